@@ -1,11 +1,11 @@
-"""Find a Chrome, Chromium or Edge to test with, or a Firefox, or install one.
+"""Find or install a browser for the tests: Chrome, Chromium, Edge or Firefox.
 
-``python scripts/find_browser.py`` prints the path of the browser, and exits 1 with one line that says what to do
-when there is none. With ``--install`` it first tries to get one: Debian's package when run by root, else
-Playwright's own build, of Chromium alone. ``find_browser.py firefox`` does the same for Firefox. The environment
-variables ``CHROME`` and ``FIREFOX`` override the search.
+``python scripts/find_browser.py`` prints the browser's path, or prints a one-line hint and exits
+with 1 if there is none. ``--install`` first tries to install one: the Debian package when run as
+root, otherwise Playwright's build (Chromium only). ``find_browser.py firefox`` does the same for
+Firefox. The ``CHROME`` and ``FIREFOX`` environment variables override the search.
 
-The tests import ``find_browser`` and ``FLAGS`` from here, so that both agree on the browser.
+The tests import ``find_browser`` and ``FLAGS``, so they use the same browser as this script.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-#: How the tests start the browser: headless machines, containers and root included, and no traffic of its own.
+#: Chrome flags that work headless, in containers and as root, and disable background traffic.
 FLAGS = (
     "--no-sandbox",
     "--disable-gpu",
@@ -36,13 +36,13 @@ FLAGS = (
 
 @dataclass(frozen=True, slots=True)
 class Kind:
-    """Browsers that do for the same tests."""
+    """A family of browsers that are interchangeable for the tests."""
 
     names: str
     variable: str
-    """Names one, whatever is installed."""
+    """Environment variable that overrides the search."""
     packages: tuple[str, ...]
-    """Debian's, the best first."""
+    """Debian packages, in order of preference."""
     commands: tuple[str, ...]
     places: tuple[str, ...]
 
@@ -58,7 +58,7 @@ CHROME = Kind(
     variable="CHROME",
     packages=("chromium-headless-shell", "chromium"),
     commands=(
-        # The same browser without windows of its own, which take half the time of the tests.
+        # The headless shell has no windowing, which takes half of the tests' time.
         "chromium-headless-shell",
         "chromium",
         "chromium-browser",
@@ -98,7 +98,7 @@ KINDS = {"chrome": CHROME, "firefox": FIREFOX}
 
 
 class NoBrowserError(Exception):
-    """There is no usable browser; the message says in one line what to do."""
+    """No usable browser was found. The message is a one-line hint."""
 
 
 def _playwright_build() -> Iterator[str]:
@@ -126,8 +126,7 @@ def find_browser(kind: Kind = CHROME) -> str:
     """Return the path of an installed browser.
 
     Raises:
-        NoBrowserError: if there is none, or if its variable names something that cannot be run.
-
+        NoBrowserError: If there is none, or the override variable does not name an executable.
     """
     named = os.environ.get(kind.variable)
     if named:

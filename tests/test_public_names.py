@@ -1,4 +1,4 @@
-"""Names that programs may import stay, with whatever else a package offers by now."""
+"""Public names stay importable, whatever else a package exports."""
 
 from __future__ import annotations
 
@@ -29,6 +29,6 @@ NAMES = {
 
 
 @pytest.mark.parametrize("module", NAMES)
-def test_what_could_be_imported_still_can_be(module: str) -> None:
+def test_public_names_are_importable(module: str) -> None:
     offered = vars(importlib.import_module(module))
     assert [name for name in NAMES[module].split() if name not in offered] == []

@@ -1,4 +1,4 @@
-"""A real server and a real browser, and the page as a person finds it: by roles and names."""
+"""Fixtures for browser tests: a real server, a real browser, and pages that show a room."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from tests.server.process import Server
 
 FIRST_PORT = 5220
 KNOWN = "if (location.protocol !== 'about:') localStorage.setItem('raftviz:seen:tour', 'yes')"
-"""Run in a page before its own scripts: this person has been here before."""
+"""Init script that marks the tour as already seen."""
 EXPECTED = re.compile(
     "WebSocket|was preloaded using link preload"
     "|ERR_(CONNECTION_(REFUSED|RESET)|EMPTY_RESPONSE|SOCKET_NOT_CONNECTED)"
@@ -38,7 +38,7 @@ REUSABLE = {"reduced_motion", "has_touch", "is_mobile"}
 """Options common enough that a context created with them is kept for later tests."""
 
 ONE_PROCESS = "--renderer-process-limit=1"
-"""The pages of a person follow each other in one process, which has read the page's scripts already."""
+"""Runs a context's pages in one renderer process, which reuses its compiled scripts."""
 
 expect.set_options(timeout=TIMEOUT_MS)
 
@@ -70,9 +70,9 @@ def newcomer(browser: Browser, *, first_visit: bool = False, **options: Any) -> 
 
 
 class Regular:
-    """Someone who comes again: of earlier visits their browser has the page's files, and nothing else.
+    """Browser context that is reused across tests, keeping its HTTP cache but no storage.
 
-    It opens a room with little more than half the work of a browser that has to read each script anew.
+    Opening a room in it takes little more than half the work that it takes in a new context.
     """
 
     def __init__(self, browser: Browser, **options: Any) -> None:
@@ -81,7 +81,7 @@ class Regular:
         self._tools = self.context.new_cdp_session(self._home)
 
     def leave(self) -> None:
-        """Close what is open and forget what pages have stored."""
+        """Close the test's pages and clear their storage."""
         for page in self.context.pages:
             if page != self._home:
                 page.close()
@@ -91,9 +91,9 @@ class Regular:
 
 @pytest.fixture(scope="session")
 def regulars() -> defaultdict[frozenset[Any], list[Regular]]:
-    """Who is in no test just now, by what they wish.
+    """Return the pool of idle reusable contexts, keyed by their options.
 
-    They come to the tests of a file that uses this fixture; to all others come people with a new browser.
+    Tests that use this fixture get pooled contexts. All others get new ones.
     """
     return defaultdict(list)
 
@@ -118,9 +118,9 @@ def context(
     request: pytest.FixtureRequest,
     start_server: Callable[..., Server],  # Torn down later, so no page sees its server stop.
 ) -> Iterator[Callable[..., BrowserContext]]:
-    """Make browser contexts (people, so to say). At the end none of their pages may have complained.
+    """Yield a factory for browser contexts, and fail if any page logs an error or warning.
 
-    They know the page already, so that no tour stands in their way, unless it is their `first_visit`.
+    The tour is marked as seen unless `first_visit` is true.
     """
     made: list[BrowserContext] = []
     here: list[tuple[frozenset[Any], Regular]] = []
@@ -162,10 +162,10 @@ def context(
 
 @pytest.fixture
 def open_room(context: Callable[..., BrowserContext], server: Server) -> Callable[..., Room]:
-    """Open a page of the server, in a context of its own, and wait until the room is there.
+    """Return a function that opens a path in its own context and waits for the room.
 
-    With a `page` that is open already it goes there instead, which costs a third. A sandbox stands still
-    unless its address says `play`.
+    Passing an open `page` reuses it, at a third of the cost. A sandbox starts paused unless the URL
+    has a `play` parameter.
     """
 
     def open_page(
@@ -190,7 +190,7 @@ def open_room(context: Callable[..., BrowserContext], server: Server) -> Callabl
 
 @pytest.fixture
 def proxy(server: Server) -> Iterator[Proxy]:
-    """A way to the server that can be cut."""
+    """Yield a proxy to the server whose connections can be cut."""
     proxy = Proxy(server.port)
     yield proxy
     proxy.close()

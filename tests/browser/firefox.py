@@ -1,6 +1,6 @@
-"""Firefox as it is installed, driven by WebDriver BiDi, which it speaks by itself.
+"""Minimal WebDriver BiDi client for the installed Firefox.
 
-Playwright drives only builds of its own, or asks of Firefox what it does not know yet.
+Playwright supports only its own Firefox builds, or needs features that Firefox still lacks.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ QUIET = {
     "network.connectivity-service.enabled": False,
     "services.settings.server": "data:,",
 }
-"""No traffic of its own, and files that are saved lie in a folder of ours."""
+"""Preferences that disable background traffic and allow a custom download folder."""
 
 BUTTON = """
 (name) => {
@@ -44,7 +44,7 @@ BUTTON = """
   return button.contains(document.elementFromPoint(x, y)) ? [x, y] : null;
 }
 """
-"""Where to press a button that can be seen; null where none can be pressed."""
+"""Script that returns the center of a visible, enabled button, or null if none is clickable."""
 
 
 def _drain(output: IO[str]) -> None:
@@ -53,10 +53,10 @@ def _drain(output: IO[str]) -> None:
 
 
 class Firefox:
-    """One window of a new Firefox. `complaints` are what its pages wrote of errors and warnings."""
+    """One window of a new Firefox process. `complaints` collects console errors and warnings."""
 
     def __init__(self, path: str, width: int = 1440, height: int = 900) -> None:
-        # Where Firefox is a snap it sees the home folder alone, and there nothing hidden.
+        # Firefox installed as a snap can access only non-hidden paths in the home folder.
         (ROOT / "test-output").mkdir(exist_ok=True)
         self._folder = tempfile.TemporaryDirectory(dir=ROOT / "test-output", prefix="firefox-")
         self.downloads = Path(self._folder.name) / "downloads"
@@ -109,7 +109,7 @@ class Firefox:
         raise AssertionError(f"Firefox did not start: {''.join(lines)}")
 
     def tell(self, method: str, **parameters: Any) -> dict[str, Any]:
-        """Carry out a command of WebDriver BiDi and return its result."""
+        """Run a WebDriver BiDi command and return its result."""
         number = next(self._numbers)
         self._socket.send(json.dumps({"id": number, "method": method, "params": parameters}))
         while True:
@@ -123,11 +123,11 @@ class Firefox:
                 return dict(answer["result"])
 
     def open(self, address: str) -> None:
-        """Go to an address."""
+        """Navigate to a URL."""
         self.tell("browsingContext.navigate", context=self._page, url=address, wait="complete")
 
     def ask(self, script: str) -> Any:
-        """Return what a JavaScript expression of the page gives, a promise too."""
+        """Evaluate a JavaScript expression in the page, await it, and return its value."""
         answer = self.tell(
             "script.evaluate",
             expression=f"(async () => JSON.stringify(await ({script})) ?? 'null')()",
@@ -138,20 +138,20 @@ class Firefox:
         return json.loads(answer["result"]["value"])
 
     def wait_for(self, script: str) -> Any:
-        """Wait until an expression gives something, and return it."""
+        """Wait until an expression is truthy, and return its value."""
         deadline = time.monotonic() + DEADLINE
         while not (found := self.ask(script)):
             assert time.monotonic() < deadline, f"never came true: {script}"
         return found
 
     def expect(self, script: str, value: Any) -> None:
-        """Wait until an expression gives this value."""
+        """Wait until an expression equals `value`."""
         deadline = time.monotonic() + DEADLINE
         while (found := self.ask(script)) != value:
             assert time.monotonic() < deadline, f"{script} is {found!r}, not {value!r}"
 
     def press(self, name: str) -> None:
-        """Press a button with the mouse, by its exact name."""
+        """Click the button with this exact name."""
         x, y = self.wait_for(f"({BUTTON})({json.dumps(name)})")
         mouse = [
             {"type": "pointerMove", "x": x, "y": y},
@@ -162,13 +162,13 @@ class Firefox:
         self.tell("input.performActions", context=self._page, actions=[pointer])
 
     def picture(self) -> bytes:
-        """Return what is on the screen, as PNG."""
+        """Return a screenshot as PNG."""
         return base64.b64decode(
             self.tell("browsingContext.captureScreenshot", context=self._page)["data"]
         )
 
     def close(self) -> None:
-        """End Firefox and forget its profile."""
+        """Quit Firefox and delete its profile."""
         self.tell("browser.close")
         self._socket.close()
         self._process.wait(DEADLINE)

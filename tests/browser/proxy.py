@@ -1,4 +1,4 @@
-"""A TCP proxy that can be cut and mended: the only honest way to lose a socket."""
+"""A TCP proxy that can be cut and restored, to test real connection loss."""
 
 from __future__ import annotations
 
@@ -8,10 +8,15 @@ import threading
 
 
 class Proxy:
-    """Passes bytes between `url` and a port of this machine, until `cut`; again after `mend`.
+    """Forwards connections from `url` to a local port.
 
-    What comes of a websocket: "passed" on, "refused", "ignored" (never answered), "mute", where it opens and then
-    nothing comes through, or "unheard", where then only the server's words come through.
+    `websockets` sets how WebSocket upgrades are treated:
+
+    - "passed": forwarded normally.
+    - "refused": rejected with 403.
+    - "ignored": never answered.
+    - "mute": opened, but nothing gets through.
+    - "unheard": opened, but only data from the server gets through.
     """
 
     def __init__(self, port: int, websockets: str = "passed") -> None:
@@ -25,7 +30,7 @@ class Proxy:
         threading.Thread(target=self._accept, daemon=True).start()
 
     def cut(self) -> None:
-        """End all connections and take no new ones."""
+        """Close all connections and reject new ones."""
         with self._lock:
             self._whole = False
             ended, self._open = self._open, set()
@@ -33,12 +38,12 @@ class Proxy:
             _end(each)
 
     def mend(self) -> None:
-        """Take connections again."""
+        """Accept connections again."""
         with self._lock:
             self._whole = True
 
     def close(self) -> None:
-        """Cut, for good."""
+        """Close all connections and stop listening."""
         self.cut()
         _end(self._listener)
 

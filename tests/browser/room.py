@@ -1,4 +1,4 @@
-"""The room's page as a person uses it: what can be seen, and what can be pressed."""
+"""Page object for the room page."""
 
 from __future__ import annotations
 
@@ -15,18 +15,18 @@ TIMEOUT_MS = 60_000
 POLL_MS = 20
 
 SPEEDS = (-2, -1.7, -1.3, -1, -0.7, -0.3, 0, 0.3, 0.7, 1)
-"""The round speeds as the slider has them: decimal logarithms of virtual seconds a real second."""
+"""Preset slider values: log10 of virtual seconds per real second."""
 
 
 DRAWN = (
     "(!stage.clientWidth || document.querySelector('.stage-picture').getAttribute('viewBox')"
     " === `0 0 ${stage.clientWidth} ${stage.clientHeight}`)"
 )
-"""Whether the stage is drawn at the size that it has, or is not to be seen."""
+"""JavaScript condition: the stage is hidden or drawn at its current size."""
 
 
 class Room:
-    """One page that shows a room."""
+    """A browser page that shows a room."""
 
     def __init__(self, page: Page) -> None:
         self.page = page
@@ -42,26 +42,28 @@ class Room:
         self.page.evaluate("document.fonts.ready.then(() => true)")
         self.drawn()
 
-    # What can be seen
+    # Queries
 
     def lines(self) -> list[str]:
-        """Return the state panel, letter by letter."""
+        """Return the exact text of each line in the state panel."""
         return self.page.locator("[data-node-line]").evaluate_all(
             "all => all.map(e => e.textContent)"
         )
 
     def expect_lines(self, lines: list[str]) -> None:
-        """Wait until the state panel shows just these lines."""
+        """Wait until the state panel shows exactly these lines."""
         expect(self.page.locator("[data-node-line]")).to_have_text(lines)
 
     def node(self, name: str, *facts: str) -> Locator:
-        """Return a node of the stage of which these facts hold, such as "leader" or "term 2"."""
+        """Return the node on the stage whose label has all of `facts`, such as "leader" or "term
+        2".
+        """
         pattern = f"^{name} " + "".join(rf"(?=.*{re.escape(fact)}\b)" for fact in facts)
         stage = self.page.get_by_role("group", name="The cluster")
         return stage.get_by_role("button", name=re.compile(pattern))
 
     def nodes(self, *facts: str) -> Locator:
-        """Return all nodes of the stage of which these facts hold."""
+        """Return all nodes on the stage whose labels have all of `facts`."""
         return self.node(r"node\d+", *facts)
 
     def expect_step(self, number: int) -> None:
@@ -69,7 +71,7 @@ class Room:
         expect(self.page.get_by_text(re.compile(rf"^Step {number} of \d+$"))).to_be_attached()
 
     def model(self, field: str) -> Any:
-        """Return a field of what the page draws; for what has no words on the screen."""
+        """Return a field of the page's view model, for state that is not visible as text."""
         return self.page.evaluate(f"raftviz.model().{field}")
 
     def wait_for(self, condition: str) -> None:
@@ -83,14 +85,14 @@ class Room:
             raise AssertionError(f"timed out waiting for {condition} at {self.where()}") from None
 
     def where(self) -> Any:
-        """Return where the page is in time, for the message of a test that fails."""
+        """Return the playback and connection state, for failure messages."""
         return self.page.evaluate(
             "(({ seq, last, p, playing, live, connection, error }) =>"
             " JSON.stringify({ seq, last, p, playing, live, connection, error }))(raftviz.model())"
         )
 
     def rest(self) -> None:
-        """Wait until nothing moves any more: two looks, a few frames apart, see the same."""
+        """Wait until playback stops and the position is stable for a few frames."""
         # The server may still be playing after the page has stopped.
         self.wait_for("model.connection !== 'open' || !raftviz.store.playing().on")
         seen = None
@@ -100,18 +102,18 @@ class Room:
             self.drawn()
 
     def drawn(self) -> None:
-        """Wait until what the model holds now is on the screen, as a person who looks does."""
+        """Wait until the current model has been drawn."""
         self.page.evaluate(
             "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
         )
 
     def resize(self, width: int, height: int) -> None:
-        """Give the window another size, and wait until the stage is drawn in it."""
+        """Resize the window and wait until the stage is redrawn."""
         self.page.set_viewport_size({"width": width, "height": height})
         self.wait_for(f"innerWidth === {width} && {DRAWN}")
         self.drawn()
 
-    # What can be pressed
+    # Actions
 
     def button(self, name: str) -> Locator:
         """Return a button by its exact name."""
@@ -122,15 +124,15 @@ class Room:
         self.button(name).click()
 
     def menu(self) -> Locator:
-        """Return the menu of what was clicked."""
+        """Return the context menu."""
         return self.page.get_by_role("dialog", name="What to do")
 
     def choose(self, verb: str) -> None:
-        """Choose a verb from the menu that is open."""
+        """Choose an item from the open context menu."""
         self.menu().get_by_role("button", name=verb, exact=True).click()
 
     def do_to_node(self, name: str, verb: str) -> None:
-        """Choose a verb from the menu of a node."""
+        """Choose an item from a node's context menu."""
         self.node(name).click()
         self.choose(verb)
 
@@ -146,7 +148,7 @@ class Room:
         return self.branches().get_by_role("treeitem", name=re.compile(f"^{re.escape(name)} "))
 
     def act(self, what: str) -> Locator:
-        """Open the form of acts and choose one; return the form."""
+        """Open the action form, select the action labeled `what`, and return the form."""
         sheet = self.page.get_by_role("dialog", name="Act on the cluster")
         if not sheet.is_visible():
             self.press("Act…")
@@ -154,7 +156,9 @@ class Room:
         return sheet
 
     def seek(self, share: float) -> None:
-        """Press on the time line at a share of its length, below the marks: each leads to its own event."""
+        """Click the timeline at a fraction of its length, below the marks, which are also
+        clickable.
+        """
         self.drawn()
         track = self.page.get_by_role("slider", name="Time", exact=True)
         box = track.bounding_box()
@@ -162,7 +166,7 @@ class Room:
         self.page.mouse.click(box["x"] + box["width"] * share, box["y"] + box["height"] * 0.85)
 
     def do(self, *commands: str) -> None:
-        """Have commands carried out, and go at once to what came of them: playing there takes a second."""
+        """Run commands and jump to their result, skipping the one-second animation."""
         for command in commands:
             last = self.model("last")
             self.page.evaluate(f"raftviz.dispatch({{type: 'command', command: {{{command}}}}})")
@@ -170,14 +174,14 @@ class Room:
             self.page.evaluate("raftviz.seekSeq(raftviz.last)")
 
     def speed(self, index: int) -> None:
-        """Choose a round speed: 0 is the slowest, 9 the fastest."""
+        """Choose a preset speed: 0 is the slowest, 9 the fastest."""
         self.page.get_by_role("slider", name="Speed").fill(str(SPEEDS[index]))
 
 
 def elected(
     open_room: Callable[..., Room], path: str = "/sandbox?nodes=3&seed=1", **options: object
 ) -> Room:
-    """Open a sandbox in which all know their leader, and which stands still."""
+    """Open a paused sandbox in which every node knows the leader."""
     room = open_room(path, **options)
     room.speed(6)
     room.do("run_until: {leader: true}", "advance: 50")
@@ -185,10 +189,10 @@ def elected(
 
 
 def leader_of(room: Room) -> str:
-    """Return the name of the node that leads."""
+    """Return the name of the leader."""
     return str(room.model("nodes.find(id => raftviz.model().view.nodes[id].state === 'leader')"))
 
 
 def follower_of(room: Room) -> str:
-    """Return the name of a node that does not lead."""
+    """Return the name of a node that is not the leader."""
     return str(room.model("nodes.find(id => raftviz.model().view.nodes[id].state !== 'leader')"))

@@ -1,4 +1,4 @@
-"""What everybody can use: axe-core looks at every page and at what opens on it, light, dark and on a phone."""
+"""Accessibility: axe-core checks every page and dialog in light, dark and phone layouts."""
 
 from __future__ import annotations
 
@@ -33,18 +33,21 @@ RUN = """async ([where, rules, colours]) => {
 RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
 
 SMALL = re.compile(r"^target-size: .*(scrub-dot|overview-|\"event|log-name)")
-"""A mark stands where its event is on the time line, and many logs stand close; the list of events and the
-stage lead to the same (WCAG 2.2, 2.5.8, "Equivalent"). The window of the overview has the length that is shown; a
-press anywhere beside it moves it, and buttons change its length."""
+"""Exempt target-size violations (WCAG 2.2, 2.5.8, "Equivalent").
+
+Timeline marks and log names are dense by nature, and the event list and the stage offer the same
+actions. The overview window is as wide as the visible time; clicking beside it moves it, and
+buttons resize it.
+"""
 
 
 def wrong(
     page: Page, where: str | None = None, *, phone: bool = False, dark: bool = True
 ) -> list[str]:
-    """Return what axe finds wrong with a page, or a part of it, as it is: in both themes, and if asked on a phone.
+    """Return the axe violations of the page, or of the part that the selector `where` matches.
 
-    The second theme has the same names and roles as the first, in other colours, so `dark` is left out where the
-    same things were looked at before; a phone has other names, roles and sizes, in the same colours.
+    `dark` adds a contrast check of the dark theme, which differs only in colors. `phone` adds a
+    check of the phone layout, which differs in everything but colors.
     """
     if not page.evaluate("'axe' in window"):
         page.evaluate(f"() => {{ {AXE} }}")
@@ -66,7 +69,7 @@ def wrong(
 
 
 def _without_its_status(route: Route) -> None:
-    """Pass an error page on as any page: a browser complains of the status."""
+    """Serve an error page with status 200, because the browser logs an error status."""
     route.fulfill(response=route.fetch(), status=200)
 
 
@@ -81,7 +84,7 @@ def _without_its_status(route: Route) -> None:
         ("/embed?lesson=nothing", "h1"),
     ),
 )
-def test_pages_around_the_room(
+def test_pages_outside_the_room_are_accessible(
     context: Callable[..., BrowserContext], server: Server, path: str, ready: str
 ) -> None:
     page = context().new_page()
@@ -92,7 +95,7 @@ def test_pages_around_the_room(
 
 
 @pytest.mark.parametrize("every_view", sweep(False, True), ids=["light-desktop", "dark-and-phone"])
-def test_a_lesson_its_panels_and_what_is_compared(open_room: Open, every_view: bool) -> None:
+def test_lesson_panels_and_comparison_are_accessible(open_room: Open, every_view: bool) -> None:
     room = open_room("/lesson/partition?step=9")
     page = room.page
     assert wrong(page, phone=every_view, dark=every_view) == []
@@ -119,7 +122,7 @@ def test_a_lesson_its_panels_and_what_is_compared(open_room: Open, every_view: b
 
 
 @pytest.mark.slow
-def test_a_question_and_the_end_of_a_lesson(open_room: Open) -> None:
+def test_question_and_lesson_summary_are_accessible(open_room: Open) -> None:
     steps = lessons.run(lessons.find("partition")).steps
     asking = next(step for step in steps if step.ask or step.predict)
     room = open_room(f"/lesson/partition?step={asking.index + 1}")
@@ -137,7 +140,7 @@ def test_a_question_and_the_end_of_a_lesson(open_room: Open) -> None:
 
 
 @pytest.mark.slow
-def test_a_sandbox_and_all_that_opens_on_it(open_room: Open) -> None:
+def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
     room = elected(open_room, "/sandbox?nodes=5&seed=1")
     page = room.page
     viewer = open_room(f"/room/{room.model('room')}")
@@ -180,7 +183,7 @@ def test_a_sandbox_and_all_that_opens_on_it(open_room: Open) -> None:
     assert wrong(page, "#lesson") == []
 
 
-def test_the_diagram_can_be_read_as_a_table(open_room: Open) -> None:
+def test_diagram_can_be_read_as_a_table(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
     page = room.page
     page.get_by_role("button", name="List these messages").focus()
@@ -237,9 +240,7 @@ PLACES = """(controls) => {
     ),
     ids=["sandbox", "lesson"],
 )
-def test_nothing_that_is_pressed_moves_while_time_runs(
-    open_room: Open, path: str, far: str
-) -> None:
+def test_controls_do_not_move_during_playback(open_room: Open, path: str, far: str) -> None:
     room = open_room(path, reduced_motion="no-preference")
     page = room.page
     room.wait_until_loaded()

@@ -1,4 +1,4 @@
-"""What an administrator may do to a server: rules of its own, a disk set back, a new cluster."""
+"""Administrator actions on a node: per-node options, restoring a disk, forcing a new cluster."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ pytestmark = pytest.mark.usefixtures("regulars")
 Open = Callable[..., Room]
 
 
-def test_servers_are_changed_one_by_one_from_their_menus(open_room: Open) -> None:
+def test_admin_actions_work_from_the_node_menu(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     room.do_to_node("node2", "Rules of its own…")
     room.menu().get_by_role("checkbox", name="PreVote").check()

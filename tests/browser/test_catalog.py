@@ -1,4 +1,4 @@
-"""The first page: lessons found, begun, gone on with, and their pictures."""
+"""The home page: lesson search, progress and thumbnails."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def count(page: Page, text: str) -> None:
     expect(page.get_by_role("status").filter(has_text=re.compile(f"^{text}$"))).to_be_attached()
 
 
-def test_lessons_are_found(context: Contexts, server: Server) -> None:
+def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server) -> None:
     page = context().new_page()
     asked: list[str] = []
     page.on("request", lambda request: asked.append(request.url))
@@ -78,7 +78,7 @@ def test_lessons_are_found(context: Contexts, server: Server) -> None:
     assert [url for url in asked if "socket.io" in url] == []
 
 
-def test_progress_is_told_and_forgotten(context: Contexts, server: Server) -> None:
+def test_progress_is_shown_and_can_be_cleared(context: Contexts, server: Server) -> None:
     browser = context(permissions=["clipboard-write", "clipboard-read"])
     browser.add_init_script(KEEP)
     page = browser.new_page()
@@ -109,9 +109,7 @@ def test_progress_is_told_and_forgotten(context: Contexts, server: Server) -> No
     expect(page).to_have_url(address)
 
 
-def test_pictures_come_when_near_and_play_while_one_is_there(
-    context: Contexts, server: Server
-) -> None:
+def test_thumbnails_load_lazily_and_animate_on_focus(context: Contexts, server: Server) -> None:
     page = context().new_page()
     page.emulate_media(reduced_motion="no-preference")
     asked: list[str] = []

@@ -1,4 +1,4 @@
-"""A lesson and its events in Chinese, alone and beside somebody who reads English."""
+"""Lessons and narration in Chinese, including in a room shared with an English reader."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ ASKING = next(step for step in CHINESE.steps if step.ask)
 
 
 def chinese(page: Page, address: str) -> Room:
-    """Open a page in Chinese, and wait until the room is there."""
+    """Open a URL in Chinese and wait for the room."""
     room = Room(page)
     page.goto(address)
     expect(page.locator("[data-node-line]").first).to_be_attached()
@@ -32,7 +32,7 @@ def chinese(page: Page, address: str) -> Room:
     return room
 
 
-def test_a_lesson_speaks_chinese_and_keeps_the_answers_in_english(
+def test_answer_given_in_chinese_is_kept_after_switching_to_english(
     context: Contexts, server: Server
 ) -> None:
     page = context().new_page()
@@ -67,7 +67,7 @@ def test_narration_and_differences_in_chinese(context: Contexts, server: Server)
     expect(page.locator(".differs dd").last).to_have_text(paper)
 
 
-def test_two_people_in_one_room_read_it_each_in_their_language(
+def test_each_client_sees_a_shared_room_in_its_own_language(
     open_room: Open, context: Contexts, server: Server
 ) -> None:
     presenter = open_room("/lesson/partition?step=3", locale="en-GB")
@@ -96,7 +96,7 @@ REFUSED = (
 )
 
 
-def test_what_cannot_be_done_is_said_in_chinese(context: Contexts, server: Server) -> None:
+def test_command_errors_are_shown_in_chinese(context: Contexts, server: Server) -> None:
     page = context().new_page()
     room = chinese(page, f"{server.url}/sandbox?nodes=3&seed=1&lang=zh&play=no")
     page.locator('[aria-controls="acts"]').click()
@@ -108,7 +108,7 @@ def test_what_cannot_be_done_is_said_in_chinese(context: Contexts, server: Serve
         assert room.model("error") == words
 
 
-def test_a_file_that_cannot_be_opened_is_said_in_chinese(context: Contexts, server: Server) -> None:
+def test_file_error_is_shown_in_chinese(context: Contexts, server: Server) -> None:
     saved = session.save(session.Session.of(Simulation(nodes=3)))
     saved["branches"][0]["log"].append({"command": {"restart": "node1"}})
     page = context().new_page()

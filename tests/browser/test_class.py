@@ -1,4 +1,4 @@
-"""A lecture: a teacher, three students, one of them with a phone, and a server that is killed in the middle."""
+"""A lecture with a teacher and students, including phones and a server that is killed midway."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ Context = Callable[..., BrowserContext]
 
 
 def teach(context: Context, server: Server, path: str) -> tuple[Room, str]:
-    """Open a page and teach there; return the room and its code."""
+    """Open a page, start a class, and return the room and its join code."""
     teacher = Room(context().new_page())
     teacher.page.goto(server.url + path)
     teacher.wait_until_open()
@@ -32,9 +32,9 @@ def teach(context: Context, server: Server, path: str) -> tuple[Room, str]:
 
 
 def join(page: Page, server: Server, code: str) -> Room:
-    """Type the code on the first page, as a student does."""
+    """Join a class by entering its code on the home page."""
     page.goto(server.url)
-    page.locator("#join-code").fill(code)  # In every language.
+    page.locator("#join-code").fill(code)  # By id, to work in any language.
     page.keyboard.press("Enter")
     page.wait_for_url("**/room/*")
     expect(page.locator("[data-node-line]").first).to_be_attached()
@@ -44,12 +44,12 @@ def join(page: Page, server: Server, code: str) -> Room:
 
 
 def bar(room: Room, words: str) -> None:
-    """Wait until the bar of the class says this."""
+    """Wait until the class bar matches the pattern `words`."""
     expect(room.page.locator(".class-words")).to_have_text(re.compile(words))
 
 
 @pytest.mark.slow
-def test_a_lecture_from_the_code_to_the_last_step(
+def test_lecture_from_join_code_to_summary(
     context: Context, start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
     server = start_server(port=5330, RAFTVIZ_DATA=str(tmp_path))
@@ -112,7 +112,7 @@ def test_a_lecture_from_the_code_to_the_last_step(
         student.wait_for("model.ended")
 
 
-def test_a_student_who_looks_around_and_a_teacher_whose_tab_is_gone_find_back(
+def test_student_and_teacher_can_leave_and_rejoin_the_class(
     context: Context, server: Server
 ) -> None:
     teacher, code = teach(context, server, "/lesson/leader-crash")

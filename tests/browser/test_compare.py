@@ -1,4 +1,4 @@
-"""Two runs side by side: a lesson under two sets of rules, and two branches, moved by one transport."""
+"""Comparing two runs side by side, under different rules or on different branches."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ def other(room: Room, name: str) -> Locator:
 
 
 def says(room: Room, name: str, words: str) -> None:
-    """Wait until the second stage tells this of itself."""
+    """Wait until the second stage's accessible description matches `words`."""
     expect(other(room, name)).to_have_accessible_description(re.compile(words))
 
 
 def apart(first: Locator, second: Locator, start: str, length: str) -> None:
-    """Check that the second one begins where the first one ends, or later."""
+    """Assert that `second` starts at or after the end of `first` along one axis."""
     one, two = first.bounding_box(), second.bounding_box()
     assert one is not None
     assert two is not None
@@ -38,7 +38,7 @@ def bar(room: Room) -> Locator:
     return room.page.get_by_role("region", name="Differences")
 
 
-def test_a_lesson_beside_itself_by_figure_2_alone(open_room: Open) -> None:
+def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=5&compare=paper")
     expect(other(room, "Figure 2 alone")).to_be_visible()
     expect(bar(room)).to_contain_text("Both are the same here.")
@@ -53,7 +53,7 @@ def test_a_lesson_beside_itself_by_figure_2_alone(open_room: Open) -> None:
     expect(marked).to_have_count(4)
     room.expect_step(7)
 
-    # On a phone and on a low screen nothing of it is under something else.
+    # Nothing is covered on a phone or in a short window.
     room.page.set_viewport_size({"width": 390, "height": 844})
     for button in bar(room).get_by_role("button").all():
         button.click(trial=True)
@@ -62,7 +62,7 @@ def test_a_lesson_beside_itself_by_figure_2_alone(open_room: Open) -> None:
     expect(room.page.get_by_role("list", name="Log of node3")).to_be_in_viewport(ratio=1)
     room.page.set_viewport_size({"width": 1440, "height": 900})
 
-    # Whose the panels are is told, and a key has them tell the other one.
+    # The panels say which run they show, and a key switches to the other.
     whose = room.page.get_by_role("group", name="Whose logs, state and store the panels tell")
     expect(whose.get_by_role("button", pressed=True)).to_have_text(
         "left The lesson · leader stickiness"
@@ -80,7 +80,7 @@ def test_a_lesson_beside_itself_by_figure_2_alone(open_room: Open) -> None:
     room.press("First difference")
     room.wait_for(f"model.p === {before}")
 
-    # Leave and come back by keys; the transport moves both.
+    # Leave and return by keyboard. The playback controls move both runs.
     room.page.keyboard.press("x")
     expect(other(room, "Figure 2 alone")).to_be_hidden()
     expect(marked).to_have_count(0)
@@ -91,7 +91,7 @@ def test_a_lesson_beside_itself_by_figure_2_alone(open_room: Open) -> None:
     room.page.keyboard.press("Home")
     says(room, "Figure 2 with PreVote", r"node1: follower, term 0\b")
 
-    # What the other side goes without is told when it has come, with its reason, and where.
+    # Commands that the other run skipped are listed once reached, with reason and position.
     sheet_of = bar(room).get_by_role("button", name="Compare with…")
     sheet_of.click()
     sheet.get_by_role("button", name=re.compile("^Figure 2 alone")).click()
@@ -102,14 +102,14 @@ def test_a_lesson_beside_itself_by_figure_2_alone(open_room: Open) -> None:
     skipped.get_by_role("button", name="node1's heartbeat").first.click()
     room.wait_for("model.seq === 86")
 
-    # A picture of this moment has both.
+    # An exported image shows both runs.
     room.page.keyboard.press("s")
     picture = room.page.get_by_role("dialog", name="Take away").locator("img")
     expect(picture).to_have_attribute("alt", re.compile(r"node1: leader.* \| node1: follower"))
     expect(picture).to_have_attribute("width", "1920")
     room.page.keyboard.press("Escape")
 
-    # The link to this moment keeps it, and another branch can stand there instead.
+    # The link to this moment includes the comparison, and a branch can be compared instead.
     room.press("Share")
     link = room.page.get_by_role("textbox", name="This moment")
     expect(link).to_have_value(re.compile(r"/lesson/partition\?step=\d+&event=86&compare=paper$"))
@@ -126,7 +126,7 @@ def test_a_lesson_beside_itself_by_figure_2_alone(open_room: Open) -> None:
     expect(bar(room)).to_contain_text(re.compile(r"node1 running \| down"))
 
 
-def test_what_cannot_be_compared_is_said_and_a_phone_shows_both_and_the_story(
+def test_unknown_comparison_is_reported_and_a_phone_fits_both_runs(
     open_room: Open,
 ) -> None:
     room = open_room(
@@ -137,9 +137,7 @@ def test_what_cannot_be_compared_is_said_and_a_phone_shows_both_and_the_story(
             "there is no papers to compare with; use one of paper, document"
         ).first
     ).to_be_visible()
-    room.page.keyboard.press(
-        "Escape"
-    )  # The line lies on the button, and goes by itself after a while.
+    room.page.keyboard.press("Escape")  # The notice covers the button until it times out.
     room.press("Compare")
     sheet = room.page.get_by_role("dialog", name="Compare with")
     sheet.get_by_role("button", name=re.compile("^Figure 2 alone")).click()
@@ -156,7 +154,7 @@ def test_what_cannot_be_compared_is_said_and_a_phone_shows_both_and_the_story(
     apart(first, second, "y", "height")
     assert room.page.evaluate("document.documentElement.scrollWidth") <= 390
 
-    # Held sideways, the phone has both stages beside the story, or without it.
+    # In landscape, a phone shows both stages with or without the narration.
     room.resize(844, 390)
     expect(story).to_be_in_viewport()
     apart(first, second, "x", "width")
@@ -165,7 +163,7 @@ def test_what_cannot_be_compared_is_said_and_a_phone_shows_both_and_the_story(
     apart(first, second, "x", "width")
 
 
-def test_the_same_commands_under_another_protocol(open_room: Open) -> None:
+def test_comparison_with_another_protocol(open_room: Open) -> None:
     room = open_room("/lesson/election?step=3&compare=protocol:multipaxos")
     says(room, "Multi-Paxos", r"node\d: \w+, ballot \d+\b")
     counts = bar(room).get_by_text("round trips").locator("xpath=../..")
@@ -173,7 +171,7 @@ def test_the_same_commands_under_another_protocol(open_room: Open) -> None:
     room.page.keyboard.press("o")
     expect(room.page.locator("[data-node-line]").first).to_contain_text("ballot:")
 
-    # Paper has both, each with its state.
+    # The printed page shows both runs and their state.
     room.page.evaluate("window.print = () => {}")
     room.page.keyboard.press("Control+p")
     sheet = room.page.locator(".print-sheet")

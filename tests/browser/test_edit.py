@@ -1,4 +1,4 @@
-"""Writing a lesson in the browser: it plays as one writes, says what is wrong and where, and is shown to a class."""
+"""The lesson editor: live preview, error locations, and opening a draft as a room."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def text_of(page: Page) -> str:
     return page.evaluate("localStorage.getItem('raftviz:draft')")
 
 
-def test_a_lesson_is_written_checked_kept_and_shown(
+def test_draft_is_edited_validated_saved_and_opened(
     context: Callable[..., BrowserContext], server: Server, tmp_path: Path
 ) -> None:
     page = context().new_page()
@@ -91,7 +91,7 @@ def test_a_lesson_is_written_checked_kept_and_shown(
     expect(solved).to_be_visible()
 
 
-def test_what_was_done_in_a_sandbox_becomes_a_lesson(
+def test_sandbox_run_can_be_exported_as_a_lesson(
     open_room: Callable[..., Room],
 ) -> None:
     room = open_room("/sandbox?nodes=3&seed=1&pre_vote=1")

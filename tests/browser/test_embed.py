@@ -1,4 +1,4 @@
-"""Lessons inside the pages of other sites."""
+"""Lessons embedded in other sites."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ from tests.conventions.files import ROOT
 from tests.server.process import Server
 
 SNIPPET = re.compile(r"<iframe .*?></iframe>", re.DOTALL)
-"""What people copy from the manual into their pages."""
+"""Matches the embed snippet in the documentation."""
 
 
 class Host:
-    """Another site, whose pages show ours in a frame."""
+    """Third-party site that shows a raftviz page in an iframe."""
 
     def __init__(self) -> None:
         host = self
@@ -36,7 +36,7 @@ class Host:
                 self.wfile.write(body)
 
             def log_message(self, *_arguments: Any) -> None:
-                """Say nothing."""
+                """Suppress request logging."""
 
         self.page = ""
         self._server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
@@ -62,7 +62,7 @@ def host() -> Iterator[Host]:
     made.close()
 
 
-def test_a_lesson_inside_another_site(
+def test_lesson_can_be_embedded_in_another_site(
     context: Callable[..., BrowserContext], server: Server, host: Host
 ) -> None:
     people = context()
@@ -90,13 +90,11 @@ def test_a_lesson_inside_another_site(
     whole = Room(opened.value)
     whole.wait_until_open()
     whole.expect_step(9)
-    whole.do_to_node("node1", "Crash")  # a form, which a page in a sandbox could not send
+    whole.do_to_node("node1", "Crash")  # Submits a form, which a sandboxed page could not.
     whole.wait_for("model.view.nodes.node1.crashed")
 
 
-def test_no_other_page_is_shown_by_another_site(
-    browser: Browser, server: Server, host: Host
-) -> None:
+def test_other_pages_cannot_be_embedded(browser: Browser, server: Server, host: Host) -> None:
     people = newcomer(browser, first_visit=True)
     page = people.new_page()
     refused: list[str] = []

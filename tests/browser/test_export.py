@@ -1,4 +1,4 @@
-"""What leaves the page: pictures, films, files and links, each looked into."""
+"""The contents of exported images, videos, files and links."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def save(sheet: Locator, kind: str, folder: Path) -> Path:
 
 
 def colours(page: Page, data: str, kind: str) -> dict[str, Any]:
-    """Load a picture as a page would, and return its size and its colours, the most frequent first."""
+    """Decode an image in the browser, and return its size and its colors by frequency."""
     looked: dict[str, Any] = page.evaluate(
         """async ([data, kind]) => {
           const bytes = Uint8Array.from(atob(data), (each) => each.charCodeAt(0));
@@ -85,7 +85,7 @@ def base64_of(file: Path) -> str:
     return base64.b64encode(file.read_bytes()).decode()
 
 
-def test_a_picture_for_a_paper(open_room: Open, tmp_path: Path) -> None:
+def test_svg_export_is_self_contained_and_printable(open_room: Open, tmp_path: Path) -> None:
     room = open_room("/lesson/partition?step=9", color_scheme="dark")
     room.expect_step(9)
     sheet = dialog(room)
@@ -115,16 +115,16 @@ def test_a_picture_for_a_paper(open_room: Open, tmp_path: Path) -> None:
             assert paint in known or re.fullmatch("#[0-9a-f]{6}", paint), paint
     seen = colours(room.page, base64_of(file), "image/svg+xml")
     assert (seen["width"], seen["colours"][0]) == (960, "255,255,255")
-    assert "27,127,90" in seen["colours"]  # the leader's green, as on light pages
+    assert "27,127,90" in seen["colours"]  # The leader's green in the light theme.
     assert "still under way" in said and "time axis: stretched where much happens" in said
-    assert "paint-order" not in text and len(text) < 40_000  # and no fonts
+    assert "paint-order" not in text and len(text) < 40_000  # No embedded fonts.
     for font in ("serif", "monospace", "Inter Variable"):
         wide = widths(room.page, text, font)
         assert max(wide) < 1.5, (font, wide)
 
 
 def widths(page: Page, text: str, font: str) -> list[float]:
-    """Draw a picture in another font: by how much the width of each text differs from what it is to be, px."""
+    """Render an SVG in `font`, and return each text's deviation from its intended width in px."""
     found: list[float] = page.evaluate(
         """([text, font]) => {
           const root = new DOMParser().parseFromString(text, 'image/svg+xml').documentElement;
@@ -147,7 +147,7 @@ def widths(page: Page, text: str, font: str) -> list[float]:
     return found
 
 
-def test_a_picture_in_pixels(open_room: Open, tmp_path: Path) -> None:
+def test_png_export_respects_size_theme_and_legend(open_room: Open, tmp_path: Path) -> None:
     room = open_room("/lesson/partition?step=9", viewport={"width": 390, "height": 844})
     room.press("Take away")
     sheet = room.page.get_by_role("dialog", name="Take away")
@@ -173,7 +173,7 @@ def test_a_picture_in_pixels(open_room: Open, tmp_path: Path) -> None:
 
 
 def gif_frames(data: bytes) -> tuple[int, int, list[int]]:
-    """Read a GIF: its size, and how long each frame stands, in hundredths of a second."""
+    """Return a GIF's width, height and frame delays in hundredths of a second."""
     assert data[:6] == b"GIF89a"
     assert data[-1:] == b";"
     width, height, flags = struct.unpack("<HHB", data[6:11])
@@ -197,7 +197,7 @@ def gif_frames(data: bytes) -> tuple[int, int, list[int]]:
 
 
 @pytest.mark.slow
-def test_a_film_has_every_frame_and_can_be_given_up(open_room: Open, tmp_path: Path) -> None:
+def test_gif_export_has_every_frame_and_can_be_canceled(open_room: Open, tmp_path: Path) -> None:
     room = open_room("/lesson/partition?step=2")
     room.speed(0)
     sheet = dialog(room)
@@ -224,7 +224,7 @@ def test_a_film_has_every_frame_and_can_be_given_up(open_room: Open, tmp_path: P
     assert (set(delays[:-1]), delays[-1]) == ({5}, 160)
 
 
-def test_a_film_says_how_long_it_is_and_a_step_can_be_followed(
+def test_gif_duration_is_shown_and_follows_the_chosen_speed(
     open_room: Open, tmp_path: Path
 ) -> None:
     room = open_room("/lesson/partition?step=9")
@@ -234,7 +234,8 @@ def test_a_film_says_how_long_it_is_and_a_step_can_be_followed(
     speed = sheet.get_by_role("combobox", name="Speed")
     expect(speed).to_have_accessible_description(re.compile(r"^4\ss at 1/400×\."))
     shown = sheet.locator(".takeaway-preview")
-    expect(shown).to_have_attribute("alt", re.compile("node1: leader[^.]*log of 1"))  # its end
+    # The last frame.
+    expect(shown).to_have_attribute("alt", re.compile("node1: leader[^.]*log of 1"))
     choose(sheet, "Size", "0.75×")
     choose(sheet, "What", "Space-time diagram")
     speed.focus()
@@ -248,7 +249,7 @@ def test_a_film_says_how_long_it_is_and_a_step_can_be_followed(
     speed.select_option("1/1000×")
     expect(speed).to_have_accessible_description(re.compile(r"^10\ss at 1/1000×\."))
     speed.evaluate(CLOSE_AND_PRESS_S)
-    expect(sheet).to_be_visible()  # what was chosen is remembered
+    expect(sheet).to_be_visible()  # The settings are remembered.
     speed = sheet.get_by_role("combobox", name="Speed")
     expect(speed).to_have_accessible_description(re.compile(r"^10\ss at 1/1000×\."))
     choose(sheet, "Film of", "From – to")
@@ -276,11 +277,11 @@ PLAYED = """async (data) => {
   await told('seeked');
   return { duration, width: videoWidth, at: film.currentTime };
 }"""
-"""What a browser makes of a film: how long it takes it to be, and whether one can jump in it."""
+"""Script that loads a video, seeks in it, and returns its duration, width and position."""
 
 
 @pytest.mark.slow
-def test_a_film_that_plays(open_room: Open, tmp_path: Path) -> None:
+def test_webm_export_is_playable(open_room: Open, tmp_path: Path) -> None:
     room = open_room("/lesson/election?step=2")
     sheet = dialog(room)
     choose(sheet, "As", "WebM")
@@ -289,11 +290,11 @@ def test_a_film_that_plays(open_room: Open, tmp_path: Path) -> None:
     speed = sheet.get_by_role("combobox", name="Speed")
     expect(speed).to_have_accessible_description(re.compile(r"^4\ss .* 1\.6\ss more"))
     speed.select_option("1/200×")
-    player = room.page.context.new_page()  # ours may not play what it made
+    player = room.page.context.new_page()  # Our own page may not play the video.
     played = player.evaluate(PLAYED, base64_of(save(sheet, "WebM", tmp_path)))
     assert played == {"duration": 2.4, "width": 720, "at": 0.5}
 
-    # Pages that came without TLS from another machine may not encode.
+    # VideoEncoder is unavailable on remote pages served without TLS.
     room.page.evaluate("delete window.VideoEncoder")
     speed.select_option("1/50×")
     data = save(sheet, "WebM", tmp_path).read_bytes()
@@ -309,7 +310,7 @@ def fork(room: Room) -> None:
     room.rest()
 
 
-def test_a_session_leaves_and_comes_back(
+def test_exported_session_can_be_reopened(
     open_room: Open, context: Callable[..., BrowserContext], server: Server, tmp_path: Path
 ) -> None:
     room = open_room("/lesson/partition?step=9")
@@ -334,7 +335,7 @@ def test_a_session_leaves_and_comes_back(
     back.expect_step(9)
 
 
-def test_a_wrong_file_is_told_in_place(
+def test_invalid_session_file_shows_an_inline_error(
     context: Callable[..., BrowserContext], server: Server, tmp_path: Path
 ) -> None:
     page = context().new_page()
@@ -371,7 +372,7 @@ def test_a_wrong_file_is_told_in_place(
 
 
 @pytest.mark.slow
-def test_a_long_session_opens_from_its_file(
+def test_long_session_opens_from_its_file(
     context: Callable[..., BrowserContext], server: Server, tmp_path: Path
 ) -> None:
     steered, chance = sandbox(), random.Random(1)
@@ -393,7 +394,7 @@ def test_a_long_session_opens_from_its_file(
 
 
 def links(room: Room) -> dict[str, str]:
-    """Open the sheet of links and return them by name."""
+    """Open the Share dialog and return its links by label."""
     room.press("Share")
     sheet = room.page.get_by_role("dialog", name="Share")
     run = sheet.get_by_role("textbox", name="This run, without a room")
@@ -437,12 +438,12 @@ def test_links_open_the_same_moment(
     watching = open_link(guest, found["This moment"])
     assert watching.model("role") == "viewer"
     assert (watching.model("seq"), watching.model("view")) == (seq, view)
-    assert set(links(watching)) == set(found)  # who watches may share too
+    assert set(links(watching)) == set(found)  # Viewers can share too.
     watching.page.close()
 
     room.branch("The lesson").click()
     room.wait_for("model.branch === 'main'")
-    late = open_link(guest, found["This moment"])  # the room shows another branch by now
+    late = open_link(guest, found["This moment"])  # The room has switched branches.
     late.wait_for(f"model.branch === 'b1' && model.seq === {seq}")
     assert late.model("view") == view
     assert room.model("branch") == "main"
@@ -453,7 +454,9 @@ def test_links_open_the_same_moment(
     assert alone.model("role") == "presenter"
 
 
-def test_a_damaged_link_is_told(context: Callable[..., BrowserContext], server: Server) -> None:
+def test_damaged_link_shows_an_error(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
     for fragment, words in (("#s=abc", "is damaged"), ("", "carries no run")):
         page = context().new_page()
         page.goto(f"{server.url}/run{fragment}")

@@ -1,4 +1,4 @@
-"""A lesson in Firefox, from its first step to its last, and films of it."""
+"""Playing a whole lesson and exporting video in Firefox."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ AT_FULL_SPEED = """(() => {
   speed.value = '1';
   speed.dispatchEvent(new Event('change'));
 })()"""
-"""Has the film run as fast as the cluster: it is over in a moment."""
+"""Script that selects real-time speed, which makes the video very short."""
 
 
 @pytest.fixture
@@ -31,9 +31,9 @@ def window(firefox: str) -> Iterator[Firefox]:
 
 
 @pytest.mark.slow
-def test_a_lesson_is_played_and_filmed(window: Firefox, server: Server) -> None:
+def test_lesson_plays_and_exports_video(window: Firefox, server: Server) -> None:
     window.open(server.url)
-    # What is on its way when a page is left, Firefox reports as an error.
+    # Firefox reports requests that are pending on navigation as errors.
     window.expect("document.querySelector('.sandbox-form .mistakes') !== null", True)
     window.ask("document.fonts.ready.then(() => true)")
     window.ask("localStorage.setItem('raftviz:seen:tour', 'yes')")
@@ -47,15 +47,15 @@ def test_a_lesson_is_played_and_filmed(window: Firefox, server: Server) -> None:
     window.press("Take away")
     window.press("WebM")
     window.ask(AT_FULL_SPEED)
-    assert seconds(film(window)) == 1.65  # two pictures, of which the last stays
-    # Older ones, and pages that came without TLS from another machine, have but a recorder.
+    assert seconds(film(window)) == 1.65  # Two frames; the last one is held.
+    # Older versions, and remote pages served without TLS, have only MediaRecorder.
     window.ask("delete window.VideoEncoder")
     assert b"webm" in film(window)[:64]
     assert window.complaints == []
 
 
 def film(window: Firefox) -> bytes:
-    """Save a film and return it."""
+    """Export a WebM video and return its bytes."""
     window.press("Save WebM")
     said = "document.querySelector('.takeaway [role=status]').textContent"
     window.wait_for(f"{said}.includes('.webm')")
@@ -69,7 +69,7 @@ def film(window: Firefox) -> bytes:
 
 
 def seconds(data: bytes) -> float:
-    """Return how long a film says it is."""
+    """Return the duration in seconds from a WebM header."""
     name, size = b"\x44\x89", 8
     start = data.index(name) + len(name) + size
     return float(struct.unpack(">d", data[start : start + 8])[0]) / 1000

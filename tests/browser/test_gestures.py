@@ -1,4 +1,4 @@
-"""The cluster taken in hand: lines that cut, nodes that change sides, menus, and what is taken back."""
+"""Direct manipulation of the cluster: cutting links, dragging nodes, menus and undo."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ CUT = "Object.values(model.view.links).filter(link => link.cut).length"
 
 
 def middle(room: Room, name: str) -> Point:
-    """Return where a node stands on the screen."""
+    """Return the screen coordinates of a node's center."""
     box = room.node(name).locator(".node-disc").bounding_box()
     assert box is not None
     return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
 
 
 def drag(room: Room, start: Point, end: Point) -> None:
-    """Press at a point, and move the mouse to another without letting go."""
+    """Press the mouse at `start` and move it to `end` without releasing it."""
     room.page.mouse.move(*start)
     room.page.mouse.down()
     room.page.mouse.move((start[0] + end[0]) / 2, (start[1] + end[1]) / 2)
@@ -34,12 +34,12 @@ def drag(room: Room, start: Point, end: Point) -> None:
 
 
 def around(room: Room, name: str) -> tuple[Point, Point]:
-    """Return the ends of a line that parts the topmost node from all others."""
+    """Return the endpoints of a line that separates the topmost node from the others."""
     x, y = middle(room, name)
     return (x - 160, y + 75), (x + 160, y + 75)
 
 
-def test_a_line_cuts_what_it_crosses_and_a_second_one_mends_it(open_room: Open) -> None:
+def test_drawn_line_cuts_links_and_a_second_one_heals_them(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     lit = room.page.locator(".will-cut")
     line = around(room, "node1")
@@ -69,7 +69,7 @@ def test_a_line_cuts_what_it_crosses_and_a_second_one_mends_it(open_room: Open) 
     room.wait_for(f"{CUT} === 0")
 
 
-def test_a_node_is_carried_to_a_side_and_back(open_room: Open) -> None:
+def test_node_can_be_dragged_between_partition_sides(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     stage = room.page.get_by_role("group", name="The cluster").bounding_box()
     assert stage is not None
@@ -100,7 +100,7 @@ def test_a_node_is_carried_to_a_side_and_back(open_room: Open) -> None:
     room.wait_for(f"{CUT} === 0")
 
 
-# Where the wall of the partition can be taken: the middle of its line.
+# Returns the midpoint of the partition wall, where it can be grabbed.
 WALL = """(() => {
   const line = document.querySelector('.layer-walls:not(.preview) .wall-hit');
   const { x, y } = line.getPointAtLength(line.getTotalLength() / 2);
@@ -109,7 +109,7 @@ WALL = """(() => {
 })()"""
 
 
-def test_a_wall_between_the_sides_is_dragged_over_a_node_and_mended(open_room: Open) -> None:
+def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     watching = open_room(f"/room/{room.model('room')}")
     mend = room.button("Mend the partition")
@@ -150,7 +150,7 @@ def test_a_wall_between_the_sides_is_dragged_over_a_node_and_mended(open_room: O
     expect(mend).to_be_hidden()
 
 
-def test_what_was_done_is_taken_back_and_brought_back(open_room: Open) -> None:
+def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     watching = open_room(f"/room/{room.model('room')}")
     expect(watching.page.get_by_role("heading", name="A cluster to watch")).to_be_visible()
@@ -213,7 +213,7 @@ def test_what_was_done_is_taken_back_and_brought_back(open_room: Open) -> None:
     ).to_be_visible()
 
 
-def test_everything_has_a_menu_by_mouse_and_by_keyboard(open_room: Open) -> None:
+def test_context_menus_work_by_mouse_and_keyboard(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     menu, keys = room.menu(), room.page.keyboard
     stage = room.page.get_by_role("group", name="The cluster")

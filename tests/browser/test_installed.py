@@ -44,7 +44,7 @@ def home(built: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     return home
 
 
-def test_wheel_and_sdist_install_the_same(built: Path, home: Path) -> None:
+def test_wheel_and_sdist_install_the_same_files(built: Path, home: Path) -> None:
     (wheel,) = map(ZipFile, built.glob("*.whl"))
     (packages,) = home.glob("lib/python*/site-packages")
     files = [path for path in packages.glob("raftviz/**/*.*") if path.suffix != ".pyc"]
@@ -74,7 +74,7 @@ def test_installed_copy_serves_lessons_and_opens_the_page(
     assert list(tmp_path.iterdir()) == []
 
 
-def test_an_installed_copy_exports_a_lesson(
+def test_installed_copy_exports_a_lesson(
     home: Path, context: Callable[..., BrowserContext], tmp_path: Path
 ) -> None:
     run(home / "bin" / "raftviz", "export", "election", folder=tmp_path)

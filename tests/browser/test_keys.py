@@ -1,4 +1,4 @@
-"""Each key that the help lists is pressed, and what it says comes about."""
+"""Every keyboard shortcut listed in the help works as described."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ pytestmark = pytest.mark.usefixtures("regulars")
 Open = Callable[..., Room]
 
 STEPS = (
-    # As the help writes it, what is pressed, and what holds then (`was`: the model before).
+    # Label in the help, key to press, and expected condition (`was` is the previous model).
     ("→", "ArrowRight", "model.seq > was.seq"),
     ("←", "ArrowLeft", "model.seq < was.seq"),
     ("Shift →", "Shift+ArrowRight", "model.step === was.step + 1"),
@@ -48,12 +48,12 @@ AT = """window.at = (kinds) => {
   const { marks, p, seq } = raftviz.model();
   return marks.some((mark) => (mark.p === p || mark.seq === seq) && (!kinds || kinds.includes(mark.kind)));
 };"""
-"""Whether the cursor stands at a moment of one of these kinds, or of any."""
+"""Defines `at(kinds)`: whether the cursor is on a mark of one of these kinds, or of any kind."""
 
 DIALOGS = (("D", "d", "Compare with"), ("S", "s", "Take away"), ("?", "?", "Keyboard"))
 
 
-def test_each_key_of_the_help_does_what_it_says(open_room: Open) -> None:
+def test_every_listed_shortcut_works(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=3")
     page = room.page
     page.evaluate("window.print = () => { window.printed = true; }; window.open = () => null;")
@@ -109,7 +109,7 @@ def test_each_key_of_the_help_does_what_it_says(open_room: Open) -> None:
     room.wait_for("model.selection === null")
     done |= {"O", "Shift O", "X", "Ctrl P", "V", "F", "L", "B", "Esc"}
 
-    # A tab that has the focus turns to the next one by an arrow, and leaves the arrow with Shift to the lesson.
+    # On a focused tab, an arrow selects the next tab, and Shift+arrow still steps the lesson.
     step = room.model("step")
     page.get_by_role("tab", name="Logs").click()
     page.keyboard.press("ArrowRight")
@@ -117,7 +117,7 @@ def test_each_key_of_the_help_does_what_it_says(open_room: Open) -> None:
     expect(page.get_by_role("tab", name="Key-value")).to_have_attribute("aria-selected", "true")
     room.wait_for(f"model.step === {step} + 1")
 
-    # Where the focus is: on the stage from node to node, to a menu and back.
+    # Focus moves between nodes on the stage, and to a menu and back.
     room.node("node1").focus()
     page.keyboard.press("ArrowRight")
     expect(room.node("node2")).to_be_focused()

@@ -1,4 +1,4 @@
-"""No label of the stage lies on another, however many nodes and messages there are, at every size of the page."""
+"""Labels and controls do not overlap or get clipped, for any cluster or window size."""
 
 from __future__ import annotations
 
@@ -20,15 +20,15 @@ pytestmark = pytest.mark.usefixtures("regulars")
 Open = Callable[..., Room]
 
 SIZES = [(1440, 900, False), (1024, 768, False), (390, 844, False), (1600, 900, True)]
-"""Width, height, and whether the type is the projector's."""
+"""Width, height, and whether projector mode is on."""
 
 CROWD = 50
-"""At least so many messages are in flight."""
+"""Minimum number of in-flight messages."""
 
 MOMENTS = (0.35, 1.0)
-"""Shares of the time in which the crowd travels, at which a picture is looked at."""
+"""Fractions of the messages' flight time at which the stage is checked."""
 
-# Each text that can be read on the stage, with its box; half a line's leading is no text.
+# Returns each visible text on the stage with its box, excluding half of the leading.
 LABELS = """() => {
   const kinds = '.node-name, .node-role, .node-term, .node-fact, .side-name, .lane-note, .client-name, .client-word, '
     + '.message-name, .message-detail, .stage-hint';
@@ -46,7 +46,7 @@ LABELS = """() => {
 
 
 def crowded(server: Server, nodes: int) -> tuple[Client, str]:
-    """Return a room in which two sides, an odd link, a client and a crowd of messages are on the stage."""
+    """Open a room with a partition, a lossy link, a client and many in-flight messages."""
     simulation = Simulation(nodes=nodes, seed=7)
     names = [f"node{i + 1}" for i in range(nodes)]
     simulation.do({"link": {"from": names[0], "to": names[1], "loss": 0.5}})
@@ -60,7 +60,7 @@ def crowded(server: Server, nodes: int) -> tuple[Client, str]:
 
 
 def overlaps(labels: list[dict[str, Any]]) -> list[str]:
-    """Return each pair of labels that share area, and each label that leaves the stage."""
+    """Return a message for each pair of overlapping labels and each label outside the stage."""
     wrong = [f"{a['kind']} {a['said']!r} leaves the stage" for a in labels if a["out"]]
     for i, a in enumerate(labels):
         for b in labels[i + 1 :]:
@@ -72,9 +72,9 @@ def overlaps(labels: list[dict[str, Any]]) -> list[str]:
 
 
 SHORT = [(1440, 900), (1024, 768), (1280, 640), (1366, 650)]
-"""Sizes of a window on which a page of a lesson or a sandbox is shown to a lecture hall."""
+"""Window sizes that are typical when a lesson or sandbox is shown in a lecture hall."""
 
-# What is cut or lies on its neighbour: controls of one row, their words, and rows of the logs out of sight.
+# Finds clipped or overlapping controls and labels, and log rows that are out of view.
 CUT = """() => {
   const there = (each) => each.getClientRects().length > 0;
   const seen = (selector) => [...document.querySelectorAll(selector)].filter(there);
@@ -123,7 +123,7 @@ CUT = """() => {
 }"""
 
 
-# How far each name beside the logs is from the middle of its row, px.
+# Returns the vertical offset in px of each log name from the center of its row.
 BESIDE = """() => {
   const middle = (each) => { const { top, bottom } = each.getBoundingClientRect(); return (top + bottom) / 2; };
   const rows = [...document.querySelectorAll('.log-row')];
@@ -137,7 +137,7 @@ def watcher(context: Callable[..., BrowserContext]) -> Page:
 
 
 @pytest.mark.parametrize("nodes", sweep(9, 3, 5, 7))
-def test_no_label_lies_on_another(watcher: Page, server: Server, nodes: int) -> None:
+def test_labels_do_not_overlap(watcher: Page, server: Server, nodes: int) -> None:
     client, name = crowded(server, nodes)
     watcher.set_viewport_size({"width": 1440, "height": 900})
     watcher.goto(f"{server.url}/room/{name}")
@@ -160,7 +160,7 @@ def test_no_label_lies_on_another(watcher: Page, server: Server, nodes: int) -> 
                 assert room.model("flights.length") >= CROWD
             labels = watcher.evaluate(LABELS)
             assert len(labels) > nodes
-            if overlaps(labels):  # What passes within a frame nobody sees; what stands counts.
+            if overlaps(labels):  # Ignore overlaps that last only one frame.
                 room.drawn()
                 labels = watcher.evaluate(LABELS)
             wrong += [f"{width}×{height} at {share}: {each}" for each in overlaps(labels)]
@@ -168,7 +168,7 @@ def test_no_label_lies_on_another(watcher: Page, server: Server, nodes: int) -> 
     assert wrong == []
 
 
-# What stands in the lines of the header and of the transport: beyond the window, or on its neighbour.
+# Finds header and playback controls that overlap or extend beyond the window.
 CROWDED = """() => ['.header', '.transport'].flatMap((line) => {
   const boxes = [...document.querySelectorAll(`${line} :is(button, a, .speed-slider, .speed-value)`)]
     .filter((each) => each.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
@@ -182,7 +182,7 @@ CROWDED = """() => ['.header', '.transport'].flatMap((line) => {
 })"""
 
 
-def test_the_projectors_lines_have_room(watcher: Page, server: Server) -> None:
+def test_controls_fit_in_projector_mode(watcher: Page, server: Server) -> None:
     watcher.goto(f"{server.url}/sandbox?nodes=5&seed=3")
     room = Room(watcher)
     room.wait_until_open()
@@ -201,7 +201,7 @@ NINE_NODES = "/sandbox?nodes=9&seed=3&play=no"
 @pytest.mark.parametrize(
     "path", sweep("/lesson/partition?step=9", "/lesson/two-sides?step=6", NINE_NODES)
 )
-def test_nothing_is_cut_where_room_is_short(open_room: Open, path: str) -> None:
+def test_nothing_is_clipped_in_small_windows(open_room: Open, path: str) -> None:
     room = open_room(path)
     room.page.evaluate("document.fonts.ready.then(() => true)")
     wrong = []
@@ -233,7 +233,7 @@ def test_notice_help_and_log_names_fit_a_small_window(open_room: Open) -> None:
     assert len(apart) == 9 and max(apart) <= 1
 
 
-# Chapters whose cards leave a column empty, and facts of a card that take more than the two lines meant for them.
+# Finds chapters whose cards leave a column empty, and card metadata longer than two lines.
 SLACK = """() => [
   ...[...document.querySelectorAll('.cards')].filter((cards) => {
     const count = cards.children.length;
@@ -253,7 +253,7 @@ def test_short_chapters_fill_their_rows(watcher: Page, server: Server) -> None:
         assert watcher.evaluate(SLACK) == []
 
 
-# Each text on the stage that can be seen, with the size in which it is drawn, px.
+# Returns each visible text on the stage with its rendered font size in px.
 TYPE = """() => [...document.querySelectorAll('#stage :is(text, span, p)')].flatMap(text => {
   const { visibility, display, fontSize } = getComputedStyle(text);
   const { width } = text.getBoundingClientRect();
@@ -267,7 +267,7 @@ RADIUS = "Number(document.querySelector('#stage .node-disc').getAttribute('r'))"
 
 
 @pytest.mark.parametrize("nodes", sweep(9, 3, 5))
-def test_the_last_row_reads_every_text_on_a_projected_stage(
+def test_stage_text_is_large_enough_in_projector_mode(
     open_room: Callable[..., Room], nodes: int
 ) -> None:
     height = 720

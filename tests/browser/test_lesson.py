@@ -1,4 +1,4 @@
-"""The document, as a person walks through it in a real browser."""
+"""Stepping through a lesson in a real browser."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.usefixtures("regulars")
 STEPS = lessons.run(lessons.find("partition")).steps
 
 
-def test_the_partition_from_the_first_step_to_the_last(open_room: Open) -> None:
+def test_partition_lesson_from_first_step_to_last(open_room: Open) -> None:
     room = open_room("/lesson/partition")
     seen: list[str] = []
     for step in STEPS:
@@ -31,7 +31,7 @@ def test_the_partition_from_the_first_step_to_the_last(open_room: Open) -> None:
     assert missing(document_lines(), iter(seen)) == []
 
 
-def test_next_in_motion_ends_where_the_step_ends(open_room: Open) -> None:
+def test_animated_step_stops_at_the_end_of_the_step(open_room: Open) -> None:
     room = open_room("/lesson/partition", reduced_motion="no-preference")
     room.speed(6)
     for step in STEPS[:4]:
@@ -55,7 +55,7 @@ def test_messages_move_while_a_step_plays(open_room: Open) -> None:
     assert after is None or abs(after["x"] - before["x"]) + abs(after["y"] - before["y"]) > 10
 
 
-def test_back_and_the_time_line_lead_to_each_step(open_room: Open) -> None:
+def test_back_button_and_timeline_reach_each_step(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=7")
     room.expect_step(7)
     for step in reversed(STEPS[:6]):
@@ -74,7 +74,7 @@ def test_back_and_the_time_line_lead_to_each_step(open_room: Open) -> None:
     room.expect_lines(STEPS[0].lines)
 
 
-def test_play_reads_on_by_itself_until_a_question(open_room: Open) -> None:
+def test_play_advances_steps_until_paused(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=4")
     room.speed(9)
     room.press("Play")
@@ -88,7 +88,7 @@ def test_play_reads_on_by_itself_until_a_question(open_room: Open) -> None:
     assert room.model("step") == step
 
 
-def test_play_tells_what_it_waits_for(open_room: Open) -> None:
+def test_play_shows_what_it_is_waiting_for(open_room: Open) -> None:
     asking = next(step for step in STEPS if step.predict or step.ask)
     room = open_room(f"/lesson/partition?step={asking.index}")
     room.press("Play")
@@ -101,7 +101,7 @@ def test_play_tells_what_it_waits_for(open_room: Open) -> None:
     expect(room.page.get_by_text("Next step in a moment")).to_be_hidden()
 
 
-def test_the_last_lesson_leads_into_a_sandbox(open_room: Open) -> None:
+def test_last_lesson_links_to_a_sandbox(open_room: Open) -> None:
     lesson = lessons.library()[-1]
     last = len(lessons.run(lesson).steps)
     room = open_room(f"/lesson/{lesson.id}?step={last}")
@@ -112,7 +112,7 @@ def test_the_last_lesson_leads_into_a_sandbox(open_room: Open) -> None:
     expect(room.button("Next step")).to_be_hidden()
 
 
-def test_where_the_paper_differs_both_are_told_and_in_reach(open_room: Open) -> None:
+def test_differences_from_the_paper_are_shown_and_reachable(open_room: Open) -> None:
     step = max(STEPS, key=lambda each: len(each.say_html) if each.differs else 0)
     room = open_room(f"/lesson/partition?step={step.index + 1}")
     assert step.differs_html is not None
@@ -138,7 +138,7 @@ def test_where_the_paper_differs_both_are_told_and_in_reach(open_room: Open) -> 
             expect(room.page.locator(part)).to_be_in_viewport(ratio=1)
 
 
-def test_choices_are_in_sight_in_a_low_window(open_room: Open) -> None:
+def test_choices_are_visible_in_a_short_window(open_room: Open) -> None:
     room = open_room("/lesson/partition")
     room.resize(1024, 768)
     for step in STEPS:
@@ -158,7 +158,7 @@ def test_choices_are_in_sight_in_a_low_window(open_room: Open) -> None:
         ("figure-8?step=6", 1280, 640),
     ),
 )
-def test_the_choices_of_a_long_question_are_in_sight(
+def test_choices_of_a_long_question_are_visible(
     open_room: Open, path: str, width: int, height: int
 ) -> None:
     room = open_room(f"/lesson/{path}", viewport={"width": width, "height": height})
@@ -166,7 +166,7 @@ def test_the_choices_of_a_long_question_are_in_sight(
     expect(room.page.locator(".choice").last).to_be_in_viewport(ratio=0.9)
 
 
-def test_a_question_is_answered_and_explained(open_room: Open) -> None:
+def test_answering_a_question_shows_the_explanation(open_room: Open) -> None:
     asking = next(step for step in STEPS if step.ask)
     assert asking.ask is not None
     room = open_room(f"/lesson/partition?step={asking.index + 1}")
@@ -186,7 +186,7 @@ def test_a_question_is_answered_and_explained(open_room: Open) -> None:
         expect(told).to_be_in_viewport(ratio=0.9)
 
 
-def test_a_reload_comes_back_to_the_same_room_and_place_and_another_tab_does_not(
+def test_reload_restores_the_room_and_position_but_a_new_tab_does_not(
     open_room: Open,
 ) -> None:
     room = open_room("/lesson/partition?step=4")
@@ -213,7 +213,7 @@ def test_a_reload_comes_back_to_the_same_room_and_place_and_another_tab_does_not
     assert other.model("step") == there
 
 
-def test_acting_in_a_lesson_makes_a_branch_and_leaves_the_lesson_whole(open_room: Open) -> None:
+def test_command_in_a_lesson_forks_and_leaves_the_lesson_intact(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=3")
     expect(room.node("node1", "leader")).to_be_visible()
     room.do_to_node("node1", "Crash")
@@ -228,7 +228,7 @@ def test_acting_in_a_lesson_makes_a_branch_and_leaves_the_lesson_whole(open_room
     expect(room.node("node1", "crashed")).to_be_visible()
 
 
-def test_the_whole_lesson_by_keyboard(open_room: Open) -> None:
+def test_lesson_can_be_navigated_by_keyboard(open_room: Open) -> None:
     room = open_room("/lesson/election")
     steps = lessons.run(lessons.find("election")).steps
     for step in steps[1:]:

@@ -1,4 +1,4 @@
-"""A lesson from its first click to its summary, at a desk and on a phone, and what is beside its steps."""
+"""Whole lessons on desktop and phone, with summaries, predictions and presenter mode."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ steps:
 
 
 def complaints(page: Page) -> list[str]:
-    """Return what the accessibility rules find on the page as it is."""
+    """Return the axe violations of the page in its current state."""
     page.evaluate(AXE.read_text("utf-8"))
     found = page.evaluate("axe.run({resultTypes: ['violations']})")
     return [
@@ -53,7 +53,7 @@ def complaints(page: Page) -> list[str]:
 
 
 def narration(room: Room) -> Any:
-    """The lesson's own place: beside the stage, or, on a phone, in the sheet below it."""
+    """Return the narration panel, which is beside the stage or, on a phone, in the bottom sheet."""
     beside = room.page.get_by_role("region", name="Narration")
     return beside.or_(room.page.get_by_role("tabpanel", name="Narration"))
 
@@ -63,7 +63,7 @@ def narration(room: Room) -> Any:
     sweep(("prevote", PHONE), ("partition", PHONE), ("election", {}), ("figure-8", {})),
     ids=["prevote-phone", "partition-phone", "election-desk", "figure-8-desk"],
 )
-def test_from_the_first_click_to_the_summary(open_room: Open, name: str, size: Any) -> None:
+def test_lesson_from_first_click_to_summary(open_room: Open, name: str, size: Any) -> None:
     room = open_room(f"/lesson/{name}", **size)
     run = lessons.run(lessons.find(name))
     expect(narration(room).get_by_text(run.lesson.goal)).to_be_visible()
@@ -86,7 +86,7 @@ def test_from_the_first_click_to_the_summary(open_room: Open, name: str, size: A
     if story.is_visible():
         story.click()
     room.press("Summary")
-    # It covers the logs, but not where they have the place of the cluster.
+    # The summary covers the logs, unless they have swapped places with the cluster.
     logs = room.page.get_by_role("list", name=re.compile("^Log of")).first
     expect(logs).to_be_visible(visible=name == "figure-8" and not size)
     questions = sum(bool(step.ask or step.predict) for step in run.steps)
@@ -102,7 +102,7 @@ def test_from_the_first_click_to_the_summary(open_room: Open, name: str, size: A
     assert kept == {"step": steps, "of": steps, "done": True, "seen": [*range(steps)], **score}
 
 
-def test_the_end_is_clean_and_leads_into_the_sandbox_and_back(open_room: Open) -> None:
+def test_summary_is_accessible_and_links_to_the_sandbox_and_back(open_room: Open) -> None:
     own = lessons.find("election")
     steps = lessons.run(own).steps
     room = open_room(f"/lesson/election?step={len(steps)}")
@@ -138,7 +138,7 @@ def test_the_end_is_clean_and_leads_into_the_sandbox_and_back(open_room: Open) -
     room.expect_lines(steps[-1].lines)
 
 
-def test_a_wrong_prediction_is_answered_on_the_stage(open_room: Open) -> None:
+def test_wrong_prediction_plays_the_outcome_on_the_stage(open_room: Open) -> None:
     run = lessons.run(lessons.find("election"))
     step = next(each for each in run.steps if each.predict)
     assert step.predict is not None
@@ -172,7 +172,7 @@ def test_a_wrong_prediction_is_answered_on_the_stage(open_room: Open) -> None:
     expect(narration(room).get_by_text(re.compile("^Not quite"))).to_be_visible()
 
 
-def test_who_watches_sees_the_summary_and_tries_things_in_a_room_of_their_own(
+def test_viewer_sees_the_summary_and_can_open_a_private_sandbox(
     open_room: Open,
 ) -> None:
     owner = open_room("/lesson/election?step=99")
@@ -190,7 +190,7 @@ def test_who_watches_sees_the_summary_and_tries_things_in_a_room_of_their_own(
     assert len(owner.model("branches")) == 1
 
 
-def test_what_an_author_expected_in_vain_is_shown(
+def test_failed_expectation_is_shown(
     open_room: Open, start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
     file = tmp_path / "broken.yaml"
@@ -209,7 +209,7 @@ def test_what_an_author_expected_in_vain_is_shown(
     expect(narration(room).get_by_text("1 expectation of this lesson")).to_be_visible()
 
 
-def test_what_a_step_changes_can_be_predicted_anywhere(open_room: Open) -> None:
+def test_predict_mode_works_in_lessons_and_sandboxes(open_room: Open) -> None:
     room = open_room("/lesson/election")
     room.page.keyboard.press("p")
     form = narration(room).get_by_role("region", name="Prediction")
@@ -235,7 +235,7 @@ def test_what_a_step_changes_can_be_predicted_anywhere(open_room: Open) -> None:
     assert room.model("last") > before
 
 
-def test_a_talk_has_slides_for_the_hall_and_notes_for_whoever_gives_it(open_room: Open) -> None:
+def test_presenter_mode_has_slides_and_private_notes(open_room: Open) -> None:
     own = lessons.find("prevote")
     room = open_room("/lesson/prevote")
     page = room.page

@@ -1,4 +1,4 @@
-"""A page that is open for hours holds no more than one that has just been opened."""
+"""A page that stays open for a long time does not leak memory."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ PLAY = """
   for (let i = 0; i <= frames; i += 1) raftviz.seek(raftviz.end * (from + ((to - from) * i) / frames));
 }
 """
-"""Draws so many frames between two shares of a run, one after the other, without waiting for the screen."""
+"""Script that draws `frames` frames between two fractions of a run, without waiting for paint."""
 
 
 class Held(NamedTuple):
-    """What the browser holds for a page, also where the page has long forgotten it."""
+    """Counts of live browser objects, including detached ones."""
 
     nodes: int
     listeners: int
@@ -28,7 +28,7 @@ class Held(NamedTuple):
 
 
 def held(room: Room) -> Held:
-    """Count what is left after everything that can be forgotten is forgotten."""
+    """Run the garbage collector and count the remaining objects."""
     room.drawn()
     cdp = room.page.context.new_cdp_session(room.page)
     cdp.send("Performance.enable")
@@ -53,7 +53,7 @@ def held(room: Room) -> Held:
 
 
 def use(room: Room) -> None:
-    """Play for a while, beside another run too, and look at a figure: each has a stage of its own."""
+    """Play, compare and preview an export, each of which creates its own stage."""
     room.page.evaluate(PLAY, [0.1, 0.9, 60])
     room.page.evaluate("raftviz.dispatch({ type: 'compare' })")
     room.page.locator(".compare-choice").first.click()
@@ -67,7 +67,7 @@ def use(room: Room) -> None:
 
 
 @pytest.mark.slow
-def test_a_page_holds_no_more_the_longer_it_plays(open_room: Open) -> None:
+def test_page_does_not_leak_during_long_playback(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1", reduced_motion="no-preference")
     room.page.evaluate("raftviz.dispatch({ type: 'command', command: { advance: 3000 } })")
     room.wait_for("model.last > 500")

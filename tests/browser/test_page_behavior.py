@@ -1,4 +1,4 @@
-"""How the page behaves towards a person: the first visit, lost connections, phones, keyboards, paper."""
+"""General page behavior: first visit, lost connections, phones, keyboard use and printing."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.usefixtures("regulars")
 Open = Callable[..., Room]
 
 
-def test_a_sandbox_runs_at_once_and_its_first_pause_brings_the_tour(
+def test_sandbox_autoplays_and_its_first_pause_starts_the_tour(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
     page = context(first_visit=True).new_page()
@@ -36,7 +36,7 @@ def test_a_sandbox_runs_at_once_and_its_first_pause_brings_the_tour(
     expect(page.get_by_role("dialog")).to_have_count(0)
 
 
-def test_the_tour_points_at_what_is_there_and_can_be_asked_for(
+def test_tour_highlights_its_targets_and_can_be_restarted(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
     page = context().new_page()
@@ -80,7 +80,9 @@ def test_the_tour_points_at_what_is_there_and_can_be_asked_for(
 
 
 @pytest.mark.slow
-def test_a_room_goes_on_while_the_socket_is_lost_in_mid_play(open_room: Open, proxy: Proxy) -> None:
+def test_room_stays_usable_when_the_connection_drops_during_playback(
+    open_room: Open, proxy: Proxy
+) -> None:
     room = open_room("/sandbox?nodes=3&seed=1", url=proxy.url)
     room.speed(6)
     room.press("Play")
@@ -112,7 +114,7 @@ def test_a_room_goes_on_while_the_socket_is_lost_in_mid_play(open_room: Open, pr
     room.wait_for(f"model.last > {held + 20} && model.live")
 
 
-def test_the_first_click_after_a_laptop_wakes_is_carried_out(open_room: Open) -> None:
+def test_first_click_after_system_sleep_works(open_room: Open) -> None:
     room = elected(open_room)
     name = follower_of(room)
     room.page.evaluate("() => { const now = Date.now; Date.now = () => now() + 3_600_000; }")
@@ -121,7 +123,7 @@ def test_the_first_click_after_a_laptop_wakes_is_carried_out(open_room: Open) ->
     expect(room.page.get_by_role("alert")).to_have_count(0)
 
 
-def test_who_looks_back_is_told_how_far_behind_and_comes_back_at_once(open_room: Open) -> None:
+def test_viewer_sees_how_far_behind_it_is_and_can_jump_to_live(open_room: Open) -> None:
     teacher = elected(open_room)
     viewer = open_room(f"/room/{teacher.model('room')}", reduced_motion="no-preference")
     teacher.press("Play")
@@ -130,11 +132,11 @@ def test_who_looks_back_is_told_how_far_behind_and_comes_back_at_once(open_room:
     pill = viewer.page.get_by_role("button", name="events behind")
     expect(pill).to_be_visible()
     assert viewer.model("behind") > 10
-    viewer.button("Compare").click(trial=True)  # nothing invisible lies over it
+    viewer.button("Compare").click(trial=True)  # No invisible element covers it.
     mouse = viewer.page.mouse
     for width, height in ((390, 844), (844, 390)):
         viewer.page.set_viewport_size({"width": width, "height": height})
-        pill.hover()  # nothing lies over it
+        pill.hover()  # Nothing covers it.
         before = pill.bounding_box()
         mouse.down()
         pill.evaluate("pill => Promise.all(pill.getAnimations().map(each => each.finished))")
@@ -158,10 +160,10 @@ COUNT_CHANGES = """async () => {
     const all = { subtree: true, childList: true, attributes: true };
     new MutationObserver(note).observe(document.querySelector('main'), all);
 }"""
-"""Counts from the next frame but one: a frame that was asked for before still comes."""
+"""Script that records DOM changes, after two frames so that a pending frame can finish."""
 
 
-def test_a_page_in_the_background_draws_nothing_and_is_back_at_once(open_room: Open) -> None:
+def test_background_page_draws_nothing_and_catches_up_when_shown(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     room.speed(6)
     room.press("Play")
@@ -183,7 +185,7 @@ def test_a_page_in_the_background_draws_nothing_and_is_back_at_once(open_room: O
     room.wait_for("model.live && model.last - model.seq < 60")
 
 
-def test_a_server_without_a_place_says_so_and_has_one_a_moment_later(
+def test_full_server_shows_an_error_and_a_retry_succeeds(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
     page = context().new_page()
@@ -200,7 +202,7 @@ def test_a_server_without_a_place_says_so_and_has_one_a_moment_later(
 
 
 def _full_at_first(socket: WebSocketRoute) -> None:
-    """Pass everything on, but answer the first "open" as a server does that has no place."""
+    """Forward all messages, but reject the first "open" as a full server would."""
     real = socket.connect_to_server()
     refused = False
 
@@ -222,7 +224,7 @@ def _full_at_first(socket: WebSocketRoute) -> None:
     socket.on_message(from_page)
 
 
-def test_what_is_printed_fits_two_pages_and_is_taken_away_after(open_room: Open) -> None:
+def test_print_sheet_fits_two_pages_and_is_removed_afterward(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=12", color_scheme="dark")
     room.page.evaluate("window.print = () => { window.asked = true; }")
     room.page.keyboard.press("Control+p")
@@ -240,7 +242,7 @@ def test_what_is_printed_fits_two_pages_and_is_taken_away_after(open_room: Open)
     expect(sheet).to_have_count(0)
 
 
-# What is wrong on a small stage: nodes on one another, off the stage or upside down, and buttons out of reach.
+# Finds nodes that overlap, leave the stage or are upside down, and off-screen buttons.
 MISPLACED = """() => {
   const there = (each) => each.getClientRects().length > 0;
   const edge = document.querySelector('#stage').getBoundingClientRect();
@@ -267,7 +269,7 @@ SMALL = [(844, 390), (667, 375), (360, 640), (375, 667), (390, 844)]
 
 
 @pytest.mark.parametrize("path", sweep("/lesson/partition?step=8", "/sandbox?nodes=5&seed=1"))
-def test_a_small_phone_shows_the_cluster_in_its_shape(open_room: Open, path: str) -> None:
+def test_cluster_layout_fits_small_phones(open_room: Open, path: str) -> None:
     width, height = SMALL[0]
     size = {"width": width, "height": height}
     room = open_room(path, viewport=size, has_touch=True, is_mobile=True)
@@ -283,7 +285,7 @@ def test_a_small_phone_shows_the_cluster_in_its_shape(open_room: Open, path: str
             room.page.keyboard.press("Escape")
 
 
-def test_a_phone_has_all_panels_in_a_sheet_below_stage_and_transport(open_room: Open) -> None:
+def test_phone_shows_all_panels_in_a_bottom_sheet(open_room: Open) -> None:
     size = {"width": 390, "height": 844}
     room = open_room("/lesson/partition?step=8", viewport=size, has_touch=True, is_mobile=True)
     page = room.page

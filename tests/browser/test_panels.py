@@ -1,4 +1,4 @@
-"""The panels beside the stage: what they say stands where it belongs, and in sight."""
+"""The contents of the side panels are aligned and visible."""
 
 from __future__ import annotations
 
@@ -15,20 +15,20 @@ pytestmark = pytest.mark.usefixtures("regulars")
 Open = Callable[..., Room]
 
 SIZES = [(1440, 900), (1280, 640), (390, 844)]
-"""Of windows: a desk, a low one, a phone."""
+"""Window sizes: desktop, short window, phone."""
 
 CELL_TOPS = """
     [...document.querySelectorAll('.store tr')].map(row =>
         [...new Set([...row.cells].filter(cell => !cell.hidden)
             .map(cell => Math.round(cell.getBoundingClientRect().top)))].length)
 """
-"""At how many heights the cells of each row of the store begin."""
+"""Script that counts the distinct top offsets of the cells in each key-value row."""
 
 
 DISC = "document.querySelector('.node-disc').getBoundingClientRect().width"
 
 
-def test_a_value_that_differs_stands_in_its_row_and_a_projector_has_larger_nodes(
+def test_key_value_rows_align_and_projector_mode_enlarges_nodes(
     open_room: Open,
 ) -> None:
     room = open_room("/lesson/partition?step=12")
@@ -60,10 +60,10 @@ HIDDEN_CHANGES = """
         });
     })()
 """
-"""The nodes of a lesson whose marks moved in its step, but are not to be seen."""
+"""Script that lists the nodes whose log markers moved in this step but are out of view."""
 
 
-def test_the_logs_show_what_a_step_changed(open_room: Open) -> None:
+def test_logs_scroll_to_what_a_step_changed(open_room: Open) -> None:
     room = open_room("/lesson/log-repair?step=7")
     hidden = {}
     for size in SIZES:
@@ -78,7 +78,7 @@ def test_the_logs_show_what_a_step_changed(open_room: Open) -> None:
     assert hidden == {size: [] for size in SIZES}
 
 
-def test_who_scrolls_the_logs_stays_there_until_the_next_step(open_room: Open) -> None:
+def test_manual_log_scroll_is_kept_until_the_next_step(open_room: Open) -> None:
     phone = {"width": 390, "height": 844}
     room = open_room("/lesson/the-client?step=12", viewport=phone)
     room.page.get_by_role("tab", name="Logs").click()
@@ -103,11 +103,11 @@ COVERED = """
             || cell.children[2].scrollWidth > cell.children[2].clientWidth;
     }).length
 """
-"""How many of the leader's entries are covered by the dots of their copies, or do not hold them."""
+"""Script that counts the leader's entries whose replica dots cover the text or overflow."""
 
 
 @pytest.mark.parametrize("nodes", sweep(9, 3, 5, 7))
-def test_the_copies_of_an_entry_cover_nothing(open_room: Open, nodes: int) -> None:
+def test_replica_dots_do_not_cover_entries(open_room: Open, nodes: int) -> None:
     room = open_room(f"/sandbox?nodes={nodes}&seed=1")
     room.page.get_by_role("tab", name="Logs").click()
     room.do("timeout: 'node1'", "advance: 60", "write: {key: 'key', value: 'value'}")

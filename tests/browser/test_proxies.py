@@ -1,4 +1,4 @@
-"""The page behind proxies: in a folder of a host, and where websockets find no way through."""
+"""The page behind a proxy: under a path prefix, and with WebSockets blocked."""
 
 from __future__ import annotations
 
@@ -17,18 +17,18 @@ IMPATIENT = """
   const later = window.setTimeout;
   window.setTimeout = (task, ms, ...rest) => later(task, ms === 5000 ? 1000 : ms, ...rest);
 """
-"""Has a page wait one second, in place of five, for the first word over its connection."""
+"""Script that shortens the page's connection timeout from five seconds to one."""
 
 
 @pytest.fixture(scope="module")
 def in_folder() -> Iterator[Server]:
-    """A server whose proxy passes on the whole path."""
+    """Run a server for a proxy that forwards the full path, including the prefix."""
     server = Server(port=5290, RAFTVIZ_PREFIX="/cs/raft")
     yield server
     server.stop()
 
 
-def test_everything_works_in_a_folder(
+def test_everything_works_under_a_path_prefix(
     context: Callable[..., BrowserContext], in_folder: Server
 ) -> None:
     there = f"{in_folder.url}/cs/raft"
@@ -65,7 +65,7 @@ def test_everything_works_in_a_folder(
 
 
 @pytest.mark.parametrize("websockets", sweep("refused", "mute", "unheard"))
-def test_a_room_is_there_without_websockets(
+def test_room_works_without_websockets(
     context: Callable[..., BrowserContext], server: Server, websockets: str
 ) -> None:
     proxy = Proxy(server.port, websockets)

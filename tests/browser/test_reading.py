@@ -1,4 +1,4 @@
-"""Reading the cluster: every value answers, and what was refused shows what was compared."""
+"""Inspecting the cluster: explanations for values and rejections, and a node's own view."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def heading(room: Room, name: str) -> Locator:
     return why(room).get_by_role("heading", name=name)
 
 
-def test_whatever_has_the_focus_answers_why(open_room: Open) -> None:
+def test_focused_element_can_be_explained(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
     page = room.page
     page.keyboard.press("w")
@@ -66,7 +66,7 @@ def test_whatever_has_the_focus_answers_why(open_room: Open) -> None:
     expect(heading(room, "Why is node3's lastApplied 0?")).to_be_visible()
 
 
-def test_a_server_knows_only_what_reached_it(open_room: Open) -> None:
+def test_node_view_shows_only_what_the_node_has_received(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=12")
     page = room.page
     cell = page.get_by_role("list", name="Log of node1").get_by_role("listitem")
@@ -90,7 +90,7 @@ def test_a_server_knows_only_what_reached_it(open_room: Open) -> None:
     heard = page.get_by_role("listitem").filter(has_text="node1: leader, term 1, commit 0")
     expect(heard).to_be_visible()
     page.set_viewport_size({"width": 390, "height": 844})
-    page.get_by_role("tab", name="Cluster").click()  # The step speaks of the logs.
+    page.get_by_role("tab", name="Cluster").click()  # This step opens on the logs.
     page.get_by_text("What it has heard").click()
     room.wait_for(
         "[...document.querySelectorAll('.node-disc')].every(e => e.getBoundingClientRect().bottom"
@@ -105,7 +105,7 @@ def test_a_server_knows_only_what_reached_it(open_room: Open) -> None:
     expect(page.get_by_text("What node3 knows")).to_be_hidden()
 
 
-def test_the_logs_tell_how_far_an_entry_has_come(open_room: Open) -> None:
+def test_logs_show_the_replication_status_of_an_entry(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=12")
     page = room.page
     cell = page.get_by_role("list", name="Log of node1").get_by_role("listitem")
@@ -136,7 +136,7 @@ HELD = """
 """
 
 
-def test_cells_that_stay_where_the_cursor_leaps_tell_of_other_entries(open_room: Open) -> None:
+def test_log_cells_are_reused_and_updated_after_a_seek(open_room: Open) -> None:
     room = elected(open_room)
     page = room.page
     reached = []

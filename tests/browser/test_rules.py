@@ -1,4 +1,4 @@
-"""The rules of a cluster and mistakes on purpose: chosen by a person, seen by all, judged by the lamps."""
+"""Choosing options and injected bugs, and the safety indicators that report on them."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ ONE_MISTAKE = re.compile("^Mistakes? on purpose:")
 
 
 def mistakes(room: Room) -> dict[str, str]:
-    """Return the mistakes that the form offers, each with its words."""
+    """Return the label of each bug that the form offers, keyed by bug name."""
     boxes = room.act("Make mistakes on purpose").get_by_role("group", name="Mistakes on purpose")
     names = boxes.get_by_role("checkbox").evaluate_all("all => all.map(e => e.value)")
     words = boxes.get_by_role("checkbox").evaluate_all("all => all.map(e => e.labels[0].innerText)")
     return dict(zip(names, words, strict=True))
 
 
-def test_every_rule_is_offered_and_every_mistake_with_the_promise_that_it_breaks(
+def test_forms_offer_every_option_and_every_bug_with_its_property(
     open_room: Open,
 ) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
@@ -41,7 +41,7 @@ def test_every_rule_is_offered_and_every_mistake_with_the_promise_that_it_breaks
         assert offered[name].endswith(f"breaks {breaks}")
 
 
-def test_rules_are_changed_and_told_beside_the_branch(open_room: Open) -> None:
+def test_changed_options_are_shown_next_to_the_branch(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     form = room.act("Change the rules")
     form.get_by_role("combobox", name="Reads").select_option("lease")
@@ -56,7 +56,7 @@ def test_rules_are_changed_and_told_beside_the_branch(open_room: Open) -> None:
     assert room.model("view.options.snapshot_threshold") == 5
 
 
-def test_a_mistake_is_shown_as_long_as_it_is_made(open_room: Open) -> None:
+def test_bug_badge_is_shown_while_the_bug_is_enabled(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     badge = room.page.get_by_role("note").filter(has_text=ONE_MISTAKE)
     expect(badge).to_be_hidden()
@@ -77,7 +77,7 @@ def test_a_mistake_is_shown_as_long_as_it_is_made(open_room: Open) -> None:
     expect(badge).to_be_hidden()
 
 
-def test_what_breaks_stands_on_top_and_leads_to_its_moment(open_room: Open) -> None:
+def test_violated_property_is_listed_first_and_links_to_its_event(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1&bugs=majority-minus-one")
     room.page.get_by_role("tab", name="Safety").click()
     lamp = room.page.get_by_role("listitem", name="Election Safety: holds")
@@ -99,7 +99,7 @@ def test_what_breaks_stands_on_top_and_leads_to_its_moment(open_room: Open) -> N
     room.wait_for(f"model.seq === {moment}")
 
 
-def test_a_lamp_unfolds_and_linearizability_is_checked_on_request(open_room: Open) -> None:
+def test_property_expands_and_linearizability_is_checked_on_request(open_room: Open) -> None:
     room = elected(open_room)
     room.page.get_by_role("tab", name="Safety").click()
     lamp = room.page.get_by_role("listitem", name="Log Matching: holds")
@@ -125,7 +125,7 @@ def open_from_home(page: Page, server: Server) -> Room:
     return room
 
 
-def test_rules_and_mistakes_from_the_home_page(
+def test_options_and_bugs_can_be_set_on_the_home_page(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
     room = open_from_home(context().new_page(), server)

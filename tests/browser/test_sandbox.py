@@ -1,4 +1,4 @@
-"""A cluster of one's own, acted on in a real browser."""
+"""Using a sandbox in a real browser."""
 
 from __future__ import annotations
 
@@ -29,16 +29,16 @@ def test_five_nodes_play_and_elect(open_room: Open) -> None:
     room.wait_for("model.live && model.last - model.seq < 200")
     room.press("Pause")
     room.rest()
-    room.press("To the end")  # What the server did in the meantime is kept.
+    room.press("To the end")  # Includes the events that the server ran ahead.
     last = room.model("last")
     assert room.model("seq") == last
-    room.press("One step forward")  # At the head it makes the next thing happen.
+    room.press("One step forward")  # At the head, this runs the next event.
     room.wait_for(f"model.last > {last}")
     room.rest()
     assert room.model("seq") == room.model("last")
 
 
-def test_the_cluster_is_acted_on_by_forms_menus_and_tools(open_room: Open) -> None:
+def test_cluster_is_controlled_by_forms_menus_and_tools(open_room: Open) -> None:
     room = elected(open_room)
     form = room.act("Partition the cluster")
     form.get_by_label("node1 on side B").check()
@@ -73,7 +73,7 @@ def test_the_cluster_is_acted_on_by_forms_menus_and_tools(open_room: Open) -> No
     room.wait_for("Object.values(model.view.links).some(link => link.cut)")
 
 
-def test_a_write_is_replicated_committed_and_shown_and_a_script_is_text(open_room: Open) -> None:
+def test_write_is_committed_and_shown_with_markup_escaped(open_room: Open) -> None:
     room = elected(open_room)
     form = room.act("Write, read or delete")
     form.get_by_label("key").fill("")
@@ -108,14 +108,14 @@ def test_a_write_is_replicated_committed_and_shown_and_a_script_is_text(open_roo
     assert room.page.locator("main b", has_text="bold").count() == 0
 
 
-def test_the_tool_to_write_opens_the_form_to_write(open_room: Open) -> None:
-    """Also the first time, when the form is only just fetched."""
+def test_write_tool_opens_the_write_form(open_room: Open) -> None:
+    """This also holds on first use, when the form is loaded lazily."""
     room = open_room("/sandbox?play=no")
     room.press("Write")
     expect(room.page.get_by_role("combobox", name="What", exact=True)).to_have_value("write")
 
 
-def test_acting_in_the_past_makes_a_branch_and_the_old_one_stays(open_room: Open) -> None:
+def test_command_in_the_past_forks_and_keeps_the_old_branch(open_room: Open) -> None:
     room = elected(open_room)
     last = room.model("last")
     room.seek(0.3)
@@ -126,7 +126,7 @@ def test_acting_in_the_past_makes_a_branch_and_the_old_one_stays(open_room: Open
     expect(room.node("node1", "crashed")).to_have_count(0)
 
 
-def test_what_the_server_refuses_is_told_in_place_and_changes_nothing(open_room: Open) -> None:
+def test_rejected_command_shows_an_error_and_changes_nothing(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     before = room.model("last")
     room.page.evaluate("raftviz.dispatch({type: 'command', command: {timeout: 'node9'}})")
@@ -141,7 +141,7 @@ def test_what_the_server_refuses_is_told_in_place_and_changes_nothing(open_room:
     assert room.model("connection") == "open"
 
 
-def test_a_reload_while_it_plays_comes_back_to_the_same_room_in_the_same_light(
+def test_reload_during_playback_restores_the_room_and_theme(
     open_room: Open,
 ) -> None:
     room = open_room("/sandbox?nodes=3&seed=1", color_scheme="light")
@@ -162,7 +162,7 @@ def test_a_reload_while_it_plays_comes_back_to_the_same_room_in_the_same_light(
     room.press("Pause")
 
 
-def test_the_socket_drops_and_comes_back(open_room: Open, proxy: Proxy) -> None:
+def test_page_reconnects_without_missing_events(open_room: Open, proxy: Proxy) -> None:
     room = open_room("/sandbox?nodes=3&seed=1", url=proxy.url)
     room.speed(5)
     room.press("Play")
@@ -182,7 +182,7 @@ def test_the_socket_drops_and_comes_back(open_room: Open, proxy: Proxy) -> None:
     assert seqs == list(range(1, len(seqs) + 1))
 
 
-def test_others_may_watch_but_not_act(open_room: Open) -> None:
+def test_viewers_can_watch_but_not_act(open_room: Open) -> None:
     room = elected(open_room)
     watcher = open_room(f"/room/{room.model('room')}")
     assert watcher.model("role") == "viewer"
@@ -193,9 +193,7 @@ def test_others_may_watch_but_not_act(open_room: Open) -> None:
     expect(watcher.page.get_by_role("alert").filter(has_text="presenter")).to_be_visible()
 
 
-def test_a_room_that_is_over_is_told_and_what_is_kept_of_it_is_carried_on(
-    browser: Browser, server: Server
-) -> None:
+def test_ended_room_can_be_resumed_from_browser_storage(browser: Browser, server: Server) -> None:
     page = newcomer(browser).new_page()
     page.goto(f"{server.url}/room/nosuchroom")
     expect(page.get_by_text("this session has ended")).to_be_visible()
@@ -219,10 +217,10 @@ def test_a_room_that_is_over_is_told_and_what_is_kept_of_it_is_carried_on(
 
 
 @pytest.mark.slow
-def test_a_run_survives_the_server_and_a_reload(
+def test_run_survives_a_server_restart_and_a_reload(
     open_room: Open, start_server: Callable[..., Server]
 ) -> None:
-    """One server after the other at the same port, each killed, and none keeps its rooms."""
+    """Successive servers on one port are killed, and none of them persists its rooms."""
     server = start_server(port=5240, RAFTVIZ_DATA="none")
     room = elected(open_room, url=server.url)
     leader = leader_of(room)
@@ -293,13 +291,13 @@ COUNT_FRAME_REQUESTS = """async (frames) => {
 """Counts the page's own requests for an animation frame during the given number of frames."""
 
 
-def test_an_idle_page_draws_nothing(open_room: Open) -> None:
+def test_idle_page_draws_nothing(open_room: Open) -> None:
     room = elected(open_room, reduced_motion="no-preference")
     room.wait_until_loaded()
     assert room.page.evaluate(COUNT_FRAME_REQUESTS, 30) == 0
 
 
-def test_leadership_is_handed_over_from_the_menu_and_by_the_form(open_room: Open) -> None:
+def test_leadership_transfer_from_the_menu_and_the_form(open_room: Open) -> None:
     room = elected(open_room)
     first = leader_of(room)
     heir = follower_of(room)
@@ -318,12 +316,13 @@ def test_leadership_is_handed_over_from_the_menu_and_by_the_form(open_room: Open
     expect(room.node(heir, f"leader → {first}")).to_be_visible()
 
 
-def test_a_sandbox_with_prevote_from_the_home_page(
+def test_sandbox_with_prevote_from_the_home_page(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
     page = context().new_page()
     page.goto(server.url)
-    expect(page.locator(".more-rules .mistakes")).to_be_visible()  # The form comes to rest with it.
+    # The form's layout is then stable.
+    expect(page.locator(".more-rules .mistakes")).to_be_visible()
     page.get_by_role("radio", name="3").check()
     page.get_by_role("checkbox", name="PreVote").check()
     # A new sandbox plays at once, and its own election would race with the one started below.
@@ -337,7 +336,7 @@ def test_a_sandbox_with_prevote_from_the_home_page(
     expect(room.node("node1", "term 0")).to_be_visible()
 
 
-def test_a_message_that_is_dropped_dies_where_it_is_and_is_gone(open_room: Open) -> None:
+def test_dropped_message_fades_in_place_and_disappears(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=5", reduced_motion="no-preference")
     room.page.evaluate("raftviz.dispatch({type: 'rate', value: 1 / 50})")
     room.page.evaluate(

@@ -1,4 +1,4 @@
-"""What is on the screen: what a lesson introduces, what it makes large, and what a sandbox offers."""
+"""Screen layout: the controls that a lesson reveals or enlarges, and sandbox shortcuts."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ LAPTOP = {"width": 1366, "height": 768}
 PHONE = {"width": 390, "height": 844}
 
 
-def test_the_first_lesson_begins_with_the_cluster_the_text_and_one_button(open_room: Open) -> None:
+def test_first_lesson_reveals_controls_gradually(open_room: Open) -> None:
     room = open_room("/lesson/what-is-consensus")
     page = room.page
     later = [
@@ -60,7 +60,7 @@ OUT_OF_SIGHT = """
 
 
 @pytest.mark.parametrize("size", [LAPTOP, PHONE], ids=["laptop", "phone"])
-def test_a_lesson_about_logs_shows_all_of_them(open_room: Open, size: dict[str, int]) -> None:
+def test_lesson_about_logs_shows_every_entry(open_room: Open, size: dict[str, int]) -> None:
     room = open_room("/lesson/log-repair?step=7", viewport=size)
     expect(room.page.locator(".log-cell.filled")).to_have_count(65)
     assert room.page.evaluate(OUT_OF_SIGHT) == 0
@@ -68,7 +68,7 @@ def test_a_lesson_about_logs_shows_all_of_them(open_room: Open, size: dict[str, 
     expect(room.page.get_by_text("L goes back for f")).to_be_in_viewport(ratio=1)
 
 
-def test_the_cluster_and_the_panels_change_places(open_room: Open) -> None:
+def test_cluster_and_panels_can_swap_places(open_room: Open) -> None:
     room = open_room("/lesson/partition", viewport=LAPTOP)
     page = room.page
     width = "document.querySelector('#cluster').clientWidth"
@@ -78,7 +78,7 @@ def test_the_cluster_and_the_panels_change_places(open_room: Open) -> None:
     expect(page.get_by_role("tab", name="Diagram")).to_be_visible()
     room.press("Let the cluster and the panels change places")
     room.wait_for(f"{width} === {large}")
-    # A phone has no place for both, so the cluster is a tab.
+    # A phone cannot fit both, so the cluster becomes a tab.
     page.set_viewport_size(PHONE)
     room.press("Let the cluster and the panels change places")
     page.get_by_role("tab", name="Cluster").click()
@@ -86,7 +86,7 @@ def test_the_cluster_and_the_panels_change_places(open_room: Open) -> None:
     expect(room.button("Next step")).to_be_in_viewport(ratio=1)
 
 
-def test_no_line_of_state_is_cut(open_room: Open) -> None:
+def test_no_state_line_is_clipped(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=12")
     lines = room.page.get_by_role("group", name="State of the nodes")
     expect(lines).to_be_visible()
@@ -96,7 +96,7 @@ def test_no_line_of_state_is_cut(open_room: Open) -> None:
         assert min(cut, 18 - cut) < 1, size
 
 
-def test_trouble_takes_one_click_and_heals(open_room: Open) -> None:
+def test_faults_are_injected_and_healed_with_one_click(open_room: Open) -> None:
     room = elected(open_room, "/sandbox?nodes=5&seed=1")
     last = "Object.values(model.view.links)"
     room.press("Split 2 | 3")
@@ -115,7 +115,7 @@ def test_trouble_takes_one_click_and_heals(open_room: Open) -> None:
     expect(room.button("Mend all")).to_be_disabled()
 
 
-def test_a_sandbox_tells_the_last_things_that_happened(open_room: Open) -> None:
+def test_sandbox_lists_recent_events(open_room: Open) -> None:
     room = elected(open_room, "/sandbox?nodes=3&seed=1")
     for value in range(4):
         last = room.model("last")

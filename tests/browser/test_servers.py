@@ -1,4 +1,4 @@
-"""Members, snapshots, disks, clocks and clients, by what a person sees and presses."""
+"""Membership, snapshots, disks, clocks and clients, through the UI."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ THREE = "/sandbox?nodes=3&seed=1&noop_on_election=1"
 
 
 def pass_until(room: Room, seen: Locator, count: int = 1) -> None:
-    """Let time pass until something is seen."""
+    """Advance virtual time until the locator `seen` matches `count` elements."""
     for _ in range(100):
         if seen.count() == count:
             return
@@ -32,7 +32,7 @@ def committed(open_room: Open, path: str = THREE, **options: object) -> Room:
     return room
 
 
-def test_a_server_is_added_catches_up_and_is_gone_before_it_came(open_room: Open) -> None:
+def test_added_node_catches_up_and_is_absent_from_earlier_states(open_room: Open) -> None:
     room = committed(open_room)
     form = room.act("Add a server")
     name = form.get_by_role("combobox", name="Server")
@@ -54,7 +54,7 @@ def test_a_server_is_added_catches_up_and_is_gone_before_it_came(open_room: Open
     assert len(room.lines()) == 4
 
 
-def test_a_member_is_removed_by_its_menu_and_added_again(open_room: Open) -> None:
+def test_member_is_removed_and_added_again_from_its_menu(open_room: Open) -> None:
     room = committed(open_room, f"{THREE}&pre_vote=1")
     name = follower_of(room)
     room.do_to_node(name, "Remove from the cluster")
@@ -65,7 +65,7 @@ def test_a_member_is_removed_by_its_menu_and_added_again(open_room: Open) -> Non
     expect(room.node(name, "not a member")).to_have_count(0)
 
 
-def test_joint_consensus_is_named_while_it_lasts(open_room: Open) -> None:
+def test_joint_consensus_is_labeled_while_it_lasts(open_room: Open) -> None:
     room = committed(
         open_room, "/sandbox?nodes=5&seed=3&noop_on_election=1&membership=joint&leader_stickiness=1"
     )
@@ -84,7 +84,7 @@ def test_joint_consensus_is_named_while_it_lasts(open_room: Open) -> None:
         expect(room.node(name, "not a member")).to_be_visible()
 
 
-def test_a_disk_is_stalled_and_a_log_compacted_to_one_wide_cell(open_room: Open) -> None:
+def test_disk_stalls_and_compacted_log_shows_one_snapshot_cell(open_room: Open) -> None:
     room = committed(open_room)
     name = follower_of(room)
     expect(room.node(name, "disk stalled")).to_have_count(0)
@@ -104,9 +104,9 @@ def test_a_disk_is_stalled_and_a_log_compacted_to_one_wide_cell(open_room: Open)
     expect(logs.get_by_role("listitem").filter(has_text="snapshot")).to_have_count(2)
 
 
-def test_a_clock_is_set_in_its_form_and_a_rate_that_is_none_is_told(open_room: Open) -> None:
+def test_clock_form_validates_and_sets_the_rate(open_room: Open) -> None:
     room = elected(open_room)
-    name = "node2"  # at the lower edge
+    name = "node2"  # At the bottom edge of the stage.
     room.do_to_node(name, "Clock…")
     menu = room.page.get_by_role("dialog", name="What to do")
     menu.get_by_role("spinbutton", name="Rate").fill("40")
@@ -132,7 +132,7 @@ def test_a_clock_is_set_in_its_form_and_a_rate_that_is_none_is_told(open_room: O
     expect(room.node(name, "×1.05 is its clock's rate")).to_be_visible()
 
 
-def test_a_leader_with_a_lease_shows_it_and_reads_by_it(open_room: Open) -> None:
+def test_leader_shows_its_lease_and_serves_lease_reads(open_room: Open) -> None:
     path = f"{THREE}&check_quorum=1&leader_stickiness=1&read_mode=lease"
     room = committed(open_room, path)
     pass_until(room, room.node(leader_of(room), "holds a lease"))
@@ -144,7 +144,7 @@ def test_a_leader_with_a_lease_shows_it_and_reads_by_it(open_room: Open) -> None
     room.wait_for("model.view.clients.client.outcome === 'ok'")
 
 
-def test_a_client_acts_by_itself(open_room: Open) -> None:
+def test_automatic_client_retries_until_it_finds_the_leader(open_room: Open) -> None:
     room = committed(open_room)
     form = room.act("Let a client act by itself")
     form.get_by_role("textbox", name="Client").fill("ann")

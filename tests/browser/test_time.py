@@ -1,4 +1,4 @@
-"""Moving through time: the bar and its marks, the diagram, the overview above them."""
+"""Navigating in time with the timeline and its marks, the diagram and the overview."""
 
 from __future__ import annotations
 
@@ -43,15 +43,15 @@ CLOSEST = """
     .map((b) => Math.hypot(a.x - b.x, a.y - b.y) - a.r - b.r));
 }
 """
-"""The space between any two messages that are on the same lane of a link, px."""
+"""Script that returns the gap in px between each pair of messages on the same lane."""
 
 
 def length(room: Room) -> float:
-    """Return how much time the diagram shows, µs."""
+    """Return the time span that the diagram shows, in µs."""
     return float(room.model("timeWindow.p1 - raftviz.model().timeWindow.p0"))
 
 
-def test_a_lesson_from_moment_to_moment(open_room: Open) -> None:
+def test_navigation_between_timeline_marks(open_room: Open) -> None:
     room = open_room("/lesson/partition")
     page, keys = room.page, room.page.keyboard
 
@@ -86,7 +86,7 @@ def test_a_lesson_from_moment_to_moment(open_room: Open) -> None:
     assert room.model("seq") == leads, "the arrow keys go from mark to mark, Enter goes there"
 
 
-def test_the_diagram_zooms_moves_and_points(open_room: Open) -> None:
+def test_diagram_zooms_pans_and_highlights_messages(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
     page, keys = room.page, room.page.keyboard
     diagram = page.get_by_role("application", name=DIAGRAM)
@@ -122,7 +122,7 @@ def test_the_diagram_zooms_moves_and_points(open_room: Open) -> None:
     assert length(room) < whole
     room.press("Show everything")
 
-    page.mouse.move(2, 2)  # a pointer that rests on the diagram points, too
+    page.mouse.move(2, 2)  # A pointer resting on the diagram also highlights.
     diagram.focus()
     keys.press("ArrowDown")
     pointed = room.model("pointed")
@@ -157,7 +157,7 @@ def test_the_diagram_zooms_moves_and_points(open_room: Open) -> None:
     room.wait_for("model.pointed === model.flights[0].id")
 
 
-def test_messages_are_where_time_puts_them_while_the_knob_is_dragged(open_room: Open) -> None:
+def test_messages_follow_the_timeline_while_scrubbing(open_room: Open) -> None:
     room = open_room("/lesson/partition")
     page = room.page
     track = page.get_by_role("slider", name="Time", exact=True)
@@ -192,7 +192,7 @@ def test_messages_are_where_time_puts_them_while_the_knob_is_dragged(open_room: 
     assert max(steps) < 3 * min(steps), "and by as much as time went on"
 
 
-def test_a_message_that_was_lost_is_whole_again_where_time_goes_back(open_room: Open) -> None:
+def test_lost_message_is_restored_when_seeking_back(open_room: Open) -> None:
     room = open_room("/lesson/partition")
     arrow = room.model("arrows.find(one => one.end === 'dropped')")
     message = room.page.locator(f"[data-message='{arrow['id']}']")
@@ -210,7 +210,7 @@ def test_a_message_that_was_lost_is_whole_again_where_time_goes_back(open_room: 
 
 
 @pytest.mark.slow
-def test_who_comes_late_can_see_what_came_before(open_room: Open) -> None:
+def test_late_joiner_can_load_earlier_events(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=9&seed=1")
     while (last := room.model("last")) < 21_000:
         room.page.evaluate("raftviz.dispatch({type: 'command', command: {advance: 9000}})")
@@ -251,13 +251,13 @@ def test_who_comes_late_can_see_what_came_before(open_room: Open) -> None:
 
 
 def box_of(found: Locator) -> FloatRect:
-    """Return where something is on the screen."""
+    """Return an element's bounding box."""
     box = found.bounding_box()
     assert box is not None
     return box
 
 
-def test_the_bar_and_the_diagram_show_the_same_time(open_room: Open) -> None:
+def test_timeline_and_diagram_share_one_time_axis(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     page, keys = room.page, room.page.keyboard
     track = page.get_by_role("slider", name="Time", exact=True)
@@ -298,7 +298,7 @@ def test_the_bar_and_the_diagram_show_the_same_time(open_room: Open) -> None:
     expect_one_axis()
 
 
-def test_a_drag_to_an_end_of_the_bar_moves_on_into_the_time_beyond(open_room: Open) -> None:
+def test_dragging_past_the_end_of_the_timeline_scrolls_it(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     page = room.page
     room.do("run_until: {leader: true, within: 5000}", "advance: 3000")
@@ -326,7 +326,7 @@ def test_a_drag_to_an_end_of_the_bar_moves_on_into_the_time_beyond(open_room: Op
     assert room.model("timeWindow") == shown, "a press at the end is no drag"
 
 
-def test_heartbeats_are_small_and_no_message_covers_another(open_room: Open) -> None:
+def test_heartbeats_are_small_and_messages_do_not_overlap(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     page = room.page
     room.do("run_until: {leader: true, within: 5000}", "advance: 100")
@@ -361,7 +361,7 @@ def test_heartbeats_are_small_and_no_message_covers_another(open_room: Open) -> 
     sweep((1440, 900, False), (390, 844, False), (1280, 720, True)),
     ids=["desktop", "phone", "projector"],
 )
-def test_nothing_moves_when_the_overview_comes(
+def test_layout_does_not_shift_when_the_overview_appears(
     open_room: Open, width: int, height: int, projector: bool
 ) -> None:
     room = open_room("/sandbox?nodes=5&seed=1", viewport={"width": width, "height": height})
@@ -388,7 +388,7 @@ def test_nothing_moves_when_the_overview_comes(
     assert places() == before
 
 
-def test_the_overview_of_a_session_has_a_window(open_room: Open) -> None:
+def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=9&seed=1")
     page, keys = room.page, room.page.keyboard
     window = page.get_by_role("slider", name="Part that is shown", exact=True)

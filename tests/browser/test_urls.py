@@ -1,4 +1,4 @@
-"""What an address asks for that is not there: a step, or an event."""
+"""URLs that ask for a step or event that does not exist."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ NO_STEP = "This lesson has 22 steps, so there is no step 999; step 22 is shown."
         ),
     ),
 )
-def test_what_a_lesson_does_not_have_is_answered_by_the_nearest_and_a_line(
+def test_out_of_range_position_shows_the_nearest_with_a_notice(
     context: Contexts, server: Server, address: str, line: str
 ) -> None:
     page = context().new_page()
@@ -49,16 +49,16 @@ def test_what_a_lesson_does_not_have_is_answered_by_the_nearest_and_a_line(
 @pytest.mark.parametrize(
     "address", ["/lesson/partition?event=40", "/embed?lesson=partition&step=9&event=40"]
 )
-def test_what_is_there_is_shown_without_a_word(
-    context: Contexts, server: Server, address: str
-) -> None:
+def test_valid_position_shows_no_notice(context: Contexts, server: Server, address: str) -> None:
     page = context().new_page()
     page.goto(server.url + address)
     expect(page.locator("[data-node]").first).to_be_visible()
     expect(page.get_by_text("there is no")).to_have_count(0)
 
 
-def test_an_event_of_a_live_room_may_still_come(context: Contexts, server: Server) -> None:
+def test_future_event_in_a_live_room_shows_the_latest_with_a_notice(
+    context: Contexts, server: Server
+) -> None:
     people = context()
     first = Room(people.new_page())
     first.page.goto(f"{server.url}/sandbox?nodes=3&seed=7&play=no")

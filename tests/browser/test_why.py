@@ -1,4 +1,4 @@
-"""Asking "why?"."""
+"""The Why? panel."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def chain(room: Room) -> Locator:
     return room.page.get_by_role("group", name="Why?").get_by_role("listitem")
 
 
-def test_entries_events_and_values_answer_why_back_to_a_command(open_room: Open) -> None:
+def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
     page = room.page
     room.page.get_by_role("list", name="Log of node1").get_by_role("listitem").first.click()
@@ -57,7 +57,7 @@ def test_entries_events_and_values_answer_why_back_to_a_command(open_room: Open)
     expect(page.get_by_text("This is how it was at")).to_have_count(0)
 
 
-def test_where_nothing_happens_one_learns_why_and_can_end_it(open_room: Open) -> None:
+def test_stalled_cluster_is_explained_with_a_working_fix(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=1")
     room.page.get_by_role("tab", name="Why?").click()
     room.press("Nothing happens. Why?")
@@ -71,7 +71,7 @@ def test_where_nothing_happens_one_learns_why_and_can_end_it(open_room: Open) ->
     ).to_be_visible()
 
 
-def test_what_waits_is_told_of_the_moment_that_is_shown(open_room: Open) -> None:
+def test_diagnosis_follows_the_displayed_event(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=21")
     page, down = room.page, re.compile("^node1 is down until somebody restarts it")
     page.evaluate("raftviz.dispatch({type: 'command', command: {crash: 'node1'}})")
@@ -87,7 +87,7 @@ def test_what_waits_is_told_of_the_moment_that_is_shown(open_room: Open) -> None
     assert len(room.model("branches")) == 1
 
 
-def test_a_snapshot_says_what_made_it(open_room: Open) -> None:
+def test_snapshot_shows_its_cause(open_room: Open) -> None:
     room = open_room("/lesson/snapshots?step=4")
     cell = room.page.get_by_role("list", name="Log of node1").get_by_title("snapshot").first
     cell.click()

@@ -1,4 +1,4 @@
-"""The command line: what it prints, where, and with which exit code."""
+"""CLI output, output streams and exit codes."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ steps:
 
 
 def raftviz(*arguments: str, **environment: str) -> subprocess.CompletedProcess[str]:
-    """`python -m raftviz` in a process of its own."""
+    """Run `python -m raftviz` in a subprocess."""
     return subprocess.run(
         [sys.executable, "-m", "raftviz", *arguments],
         cwd=ROOT,
@@ -64,7 +64,7 @@ def wrong(tmp_path: Path) -> Path:
 Capture = pytest.CaptureFixture[str]
 
 
-def test_run_tells_a_lesson_to_a_person(capsys: Capture) -> None:
+def test_run_prints_a_readable_lesson(capsys: Capture) -> None:
     assert main(["run", "election"]) == 0
     told = capsys.readouterr().out
     assert told.startswith("Electing a leader\n=================\n")
@@ -77,7 +77,7 @@ def test_run_tells_a_lesson_to_a_person(capsys: Capture) -> None:
     assert "**" not in told
 
 
-def test_run_tells_each_protocols_run_under_its_name(capsys: Capture) -> None:
+def test_run_prints_each_protocol_under_its_own_heading(capsys: Capture) -> None:
     assert main(["run", "same-partition", "--lang", "en"]) == 0
     told = capsys.readouterr().out
     parts = re.split(r"\n(Raft|Multi-Paxos|ZAB)\n-+\n", told)
@@ -91,14 +91,14 @@ def test_run_tells_each_protocols_run_under_its_name(capsys: Capture) -> None:
 
 
 @pytest.mark.parametrize(("lesson", "others"), [("partition", 0), ("same-partition", 1)])
-def test_a_format_with_one_run_says_that_there_are_more(
+def test_single_run_format_mentions_the_omitted_protocols(
     lesson: str, others: int, capsys: Capture
 ) -> None:
     assert main(["run", lesson, "--format", "document", "--lang", "en"]) == 0
     assert capsys.readouterr().err.count("too: Multi-Paxos, ZAB.") == others
 
 
-def test_run_prints_the_documents_lines_alone(capsys: Capture) -> None:
+def test_document_format_prints_only_state_lines(capsys: Capture) -> None:
     assert main(["run", "partition", "--format", "document"]) == 0
     lines = capsys.readouterr().out.split("\n")
     assert all(line == "" or line.startswith("node") for line in lines)
@@ -111,7 +111,7 @@ def test_run_prints_the_documents_lines_alone(capsys: Capture) -> None:
     )
 
 
-def test_run_prints_events_with_their_words(capsys: Capture) -> None:
+def test_events_format_includes_narration(capsys: Capture) -> None:
     assert main(["run", "election", "--format", "events"]) == 0
     events = [json.loads(line) for line in capsys.readouterr().out.splitlines()]
     assert [event["seq"] for event in events] == list(range(1, len(events) + 1))
@@ -135,7 +135,7 @@ def test_run_prints_states_of_each_step(capsys: Capture) -> None:
     assert states[-1]["nodes"]["node3"]["stateMachine"] == {"key": "value"}
 
 
-def test_run_prints_a_trace_for_other_checkers(capsys: Capture) -> None:
+def test_trace_format_prints_actions_and_states(capsys: Capture) -> None:
     assert main(["run", "partition", "--format", "trace"]) == 0
     lines = [json.loads(line) for line in capsys.readouterr().out.splitlines()]
     assert [line["step"] for line in lines] == list(range(1, len(lines) + 1))
@@ -143,12 +143,12 @@ def test_run_prints_a_trace_for_other_checkers(capsys: Capture) -> None:
     assert lines[-1]["state"]["node3"]["log"] == [{"term": 1, "value": {"set": {"key": "value"}}}]
 
 
-def test_run_of_a_file(small: Path, capsys: Capture) -> None:
+def test_run_accepts_a_file(small: Path, capsys: Capture) -> None:
     assert main(["run", str(small)]) == 0
     assert "node1 is a candidate." in capsys.readouterr().out
 
 
-def test_run_of_a_lesson_that_does_not_hold(wrong: Path, capsys: Capture) -> None:
+def test_run_exits_1_on_a_failed_expectation(wrong: Path, capsys: Capture) -> None:
     assert main(["run", str(wrong), "--format", "document"]) == 1
     out, err = capsys.readouterr()
     assert out.count("\n") == 3
@@ -157,7 +157,7 @@ def test_run_of_a_lesson_that_does_not_hold(wrong: Path, capsys: Capture) -> Non
     )
 
 
-def test_check_names_each_line_that_does_not_hold_in_each_lesson(
+def test_check_reports_every_failure_in_every_lesson(
     small: Path, wrong: Path, capsys: Capture
 ) -> None:
     text = wrong.read_text("utf-8").replace("state: leader", "state: leader, term: 7")
@@ -200,7 +200,7 @@ CORRECTED = (
         (f"\n  options: {{bugs: [{CORRECTED}]}}", "", None),
     ],
 )
-def test_check_says_how_a_lesson_keeps_the_rules_of_earlier_versions(
+def test_check_suggests_options_that_restore_legacy_rules(
     options: str, messages: str, kept: str | None, tmp_path: Path, capsys: Capture
 ) -> None:
     file = tmp_path / "quick.yaml"
@@ -215,7 +215,7 @@ def test_check_says_how_a_lesson_keeps_the_rules_of_earlier_versions(
         assert main(["check", str(file)]) == 0
 
 
-def test_check_of_what_is_malformed(tmp_path: Path, capsys: Capture) -> None:
+def test_check_reports_a_malformed_lesson(tmp_path: Path, capsys: Capture) -> None:
     file = tmp_path / "bad.yaml"
     file.write_text(LESSON.replace("title: A small one", "titel: A small one"), "utf-8")
     assert main(["check", str(file)]) == 2
@@ -227,7 +227,7 @@ def test_check_of_what_is_malformed(tmp_path: Path, capsys: Capture) -> None:
     assert err.count("\n") == 1
 
 
-def test_check_of_a_command_that_cannot_be(tmp_path: Path, capsys: Capture) -> None:
+def test_check_reports_an_invalid_command(tmp_path: Path, capsys: Capture) -> None:
     file = tmp_path / "bad.yaml"
     file.write_text(LESSON.replace("timeout: node1", "heartbeat: node1"), "utf-8")
     assert main(["check", str(file)]) == 2
@@ -252,7 +252,9 @@ def test_check_of_a_command_that_cannot_be(tmp_path: Path, capsys: Capture) -> N
         (["run", str(LIBRARY)], "this is a folder"),
     ],
 )
-def test_what_is_not_there(arguments: list[str], words: str, capsys: Capture) -> None:
+def test_missing_or_wrong_input_is_a_one_line_error(
+    arguments: list[str], words: str, capsys: Capture
+) -> None:
     assert main(arguments) == 2
     out, err = capsys.readouterr()
     assert (out, err.count("\n")) == ("", 1)
@@ -260,7 +262,7 @@ def test_what_is_not_there(arguments: list[str], words: str, capsys: Capture) ->
     assert words in err
 
 
-def test_a_folder_without_lessons(tmp_path: Path, capsys: Capture) -> None:
+def test_check_rejects_a_folder_without_lessons(tmp_path: Path, capsys: Capture) -> None:
     assert main(["check", str(tmp_path)]) == 2
     assert "there is no lesson in this folder; lessons end in .yaml" in capsys.readouterr().err
 
@@ -270,7 +272,7 @@ def test_a_folder_without_lessons(tmp_path: Path, capsys: Capture) -> None:
     [["fly"], ["run"], ["check"], ["run", "election", "--format", "pdf"], ["serve", "--port", "99999"],
      ["serve", "--port", "x"]],
 )  # fmt: skip
-def test_usage(arguments: list[str], capsys: Capture) -> None:
+def test_invalid_arguments_print_usage(arguments: list[str], capsys: Capture) -> None:
     with pytest.raises(SystemExit) as ended:
         main(arguments)
     assert ended.value.code == 2
@@ -282,7 +284,7 @@ def test_schema(capsys: Capture) -> None:
     assert json.loads(capsys.readouterr().out) == lesson_schema()
 
 
-def test_serve_hands_over_to_the_server(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_serve_passes_its_arguments_to_the_server(monkeypatch: pytest.MonkeyPatch) -> None:
     asked: dict[str, object] = {}
 
     def serve(**given: object) -> None:
@@ -299,7 +301,7 @@ def test_serve_hands_over_to_the_server(monkeypatch: pytest.MonkeyPatch) -> None
     ("arguments", "port"),
     [([], None), (["--port", "5599"], 5599), (["--port=5599"], 5599)],
 )
-def test_without_a_command_it_serves(
+def test_default_command_is_serve(
     arguments: list[str], port: int | None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[dict[str, object]] = []
@@ -327,7 +329,7 @@ def test_lessons_are_listed_by_id_and_title(lang: str, title: str, capsys: Captu
         ("/opt/raftviz/__main__.py", "python -m raftviz"),
     ],
 )
-def test_hints_repeat_how_it_was_called(
+def test_hints_use_the_invoked_program_name(
     called: str, name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Capture
 ) -> None:
     monkeypatch.setattr(sys, "argv", [called])
@@ -339,7 +341,7 @@ def test_hints_repeat_how_it_was_called(
     assert capsys.readouterr().out.startswith(f"usage: {name} ")
 
 
-def test_an_interrupt_is_quiet(monkeypatch: pytest.MonkeyPatch, capsys: Capture) -> None:
+def test_keyboard_interrupt_exits_quietly(monkeypatch: pytest.MonkeyPatch, capsys: Capture) -> None:
     def interrupted(**_: object) -> None:
         raise KeyboardInterrupt
 
@@ -349,7 +351,7 @@ def test_an_interrupt_is_quiet(monkeypatch: pytest.MonkeyPatch, capsys: Capture)
 
 
 @pytest.mark.integration
-def test_the_same_output_whatever_the_hash_seed() -> None:
+def test_output_is_independent_of_the_hash_seed() -> None:
     told = [
         ["run", "partition"],
         ["run", "partition-paper", "--format", "events"],
@@ -379,14 +381,14 @@ for arguments in {told}:
 
 
 @pytest.mark.integration
-def test_errors_are_one_line_and_no_stack_trace() -> None:
+def test_errors_are_one_line_without_a_traceback() -> None:
     done = raftviz("run", "none.yaml")
     assert (done.returncode, done.stdout) == (2, "")
     assert done.stderr == "raftviz: none.yaml: there is no such file; check the path\n"
 
 
 @pytest.mark.integration
-def test_a_reader_who_has_seen_enough() -> None:
+def test_broken_pipe_exits_quietly() -> None:
     command = [sys.executable, "-m", "raftviz", "run", "partition", "--format", "events"]
     with subprocess.Popen(
         command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
@@ -400,13 +402,13 @@ def test_a_reader_who_has_seen_enough() -> None:
 
 
 @pytest.mark.integration
-def test_a_terminal_of_few_letters() -> None:
+def test_ascii_terminal_gets_replacement_characters() -> None:
     done = raftviz("run", "partition", PYTHONIOENCODING="ascii", PYTHONUTF8="0")
     assert (done.returncode, done.stderr) == (0, "")
     assert "Raft ?5.2" in done.stdout
 
 
-def test_the_version_is_that_of_the_project(capsys: Capture) -> None:
+def test_version_matches_pyproject(capsys: Capture) -> None:
     with pytest.raises(SystemExit) as end:
         main(["--version"])
     assert end.value.code == 0
@@ -435,9 +437,7 @@ steps: [{title: 它参选}, {title: 它当选}, {title: 它结束, say: 不会�
 """
 
 
-def test_run_tells_the_story_up_to_the_step_that_cannot_be_done(
-    tmp_path: Path, capsys: Capture
-) -> None:
+def test_run_prints_the_steps_up_to_a_failing_command(tmp_path: Path, capsys: Capture) -> None:
     file = tmp_path / "breaks.yaml"
     file.write_text(GOES_WRONG, "utf-8")
     (tmp_path / "breaks.zh.yaml").write_text(ENDS_ZH, "utf-8")
@@ -459,7 +459,7 @@ def test_run_tells_the_story_up_to_the_step_that_cannot_be_done(
     assert capsys.readouterr().out == "", "half a session would pass for a whole one"
 
 
-def test_a_session_that_is_taken_for_a_lesson(tmp_path: Path, capsys: Capture) -> None:
+def test_session_file_given_as_a_lesson_gets_a_hint(tmp_path: Path, capsys: Capture) -> None:
     assert main(["run", "election", "--format", "session"]) == 0
     file = tmp_path / "saved.json"
     file.write_text(capsys.readouterr().out, "utf-8")
@@ -470,14 +470,14 @@ def test_a_session_that_is_taken_for_a_lesson(tmp_path: Path, capsys: Capture) -
         assert f"python -m raftviz replay {file}\n" in said
 
 
-def test_check_finds_lessons_of_the_library(capsys: Capture) -> None:
+def test_check_accepts_library_lesson_ids(capsys: Capture) -> None:
     assert main(["check", "partition"]) == 0
     assert capsys.readouterr().out.startswith("ok   partition: ")
     assert main(["check", "partition", "--watch"]) == 2
     assert "partition comes with raftviz and does not change" in capsys.readouterr().err
 
 
-def test_what_may_not_be_meant_is_said_beside_the_result(tmp_path: Path, capsys: Capture) -> None:
+def test_warnings_are_printed_with_the_result(tmp_path: Path, capsys: Capture) -> None:
     file = tmp_path / "small.yaml"
     file.write_text(LESSON.replace("A small one", "Issue #3"), "utf-8")
     warning = f"{file}:2: `#3` is a comment here; put a text that holds ` #` in quotes\n"
@@ -487,7 +487,7 @@ def test_what_may_not_be_meant_is_said_beside_the_result(tmp_path: Path, capsys:
     assert capsys.readouterr().err == f"raftviz: {warning}"
 
 
-def test_a_failure_hides_nothing_that_was_found_with_it(tmp_path: Path, capsys: Capture) -> None:
+def test_failure_does_not_hide_other_problems(tmp_path: Path, capsys: Capture) -> None:
     file = tmp_path / "small.yaml"
     doubtful = LESSON.replace("A small one", "Issue #3").replace(
         "state: candidate", "state: leader"
@@ -504,6 +504,6 @@ def test_a_failure_hides_nothing_that_was_found_with_it(tmp_path: Path, capsys: 
     assert "node1 is candidate and has no heartbeat timer" in err
 
 
-def test_a_copy_that_was_installed_before_still_finds_the_command_line() -> None:
+def test_entry_points_of_installed_launchers_are_importable() -> None:
     assert importlib.import_module("raftviz.cli").main is main
     assert importlib.import_module("raftviz.command_line.main").main is main

@@ -1,4 +1,4 @@
-"""The command `export`: what it writes, and what it says where it cannot."""
+"""Output and errors of the `export` command."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def recorded(page: str) -> dict[str, Any]:
     return answers
 
 
-def test_a_lesson_becomes_one_page_that_names_nothing_else(capsys: Capture) -> None:
+def test_exported_page_is_self_contained(capsys: Capture) -> None:
     assert main(["export", "partition", "--lang", "zh"]) == 0
     assert re.fullmatch(r"partition\.html: [\d,]+ bytes; .*\n", capsys.readouterr().out)
     page = Path("partition.html").read_text("utf-8")
@@ -66,7 +66,7 @@ def test_a_lesson_becomes_one_page_that_names_nothing_else(capsys: Capture) -> N
     assert "token" not in opened
 
 
-def test_a_page_holds_what_waits_at_every_event(capsys: Capture) -> None:
+def test_exported_page_includes_a_diagnosis_for_every_event(capsys: Capture) -> None:
     assert main(["export", "election", "-o", "a.html"]) == 0
     capsys.readouterr()
     why = recorded(Path("a.html").read_text("utf-8"))["why"]["main"]
@@ -81,7 +81,7 @@ def test_a_page_holds_what_waits_at_every_event(capsys: Capture) -> None:
     assert len(why["waits"]) < len(changes) * 4, "each is there once"
 
 
-def test_every_import_of_its_scripts_is_in_the_page() -> None:
+def test_exported_script_has_no_imports() -> None:
     assert main(["export", "election"]) == 0
     page = Path("election.html").read_text("utf-8")
     (encoded,) = re.findall(r'<script type="module" src="data:text/javascript;base64,(.*?)"', page)
@@ -90,7 +90,7 @@ def test_every_import_of_its_scripts_is_in_the_page() -> None:
     assert not re.search(r'\bimport\(|\b(from|import)"\.', script)
 
 
-def test_a_session_goes_along_with_its_branches_and_its_moment() -> None:
+def test_exported_session_includes_its_branches_and_position() -> None:
     run = lessons.run(lessons.find("election"))
     seen = len(run.simulation.events)
     other = run.simulation.fork(at=seen)
@@ -110,7 +110,7 @@ def test_a_session_goes_along_with_its_branches_and_its_moment() -> None:
     assert 'data-event="7"' in page
 
 
-def test_the_text_of_a_lesson_stays_text(capsys: Capture) -> None:
+def test_lesson_text_is_escaped(capsys: Capture) -> None:
     Path("sly.yaml").write_text(LESSON, "utf-8")
     assert main(["run", "sly.yaml", "--format", "html"]) == 0
     page = capsys.readouterr().out
@@ -137,7 +137,9 @@ def test_the_text_of_a_lesson_stays_text(capsys: Capture) -> None:
         (["election", "-o", "no/such/place.html"], "place.html: cannot be written"),
     ],
 )
-def test_what_cannot_be_exported(arguments: list[str], words: str, capsys: Capture) -> None:
+def test_invalid_export_is_rejected_without_writing_a_file(
+    arguments: list[str], words: str, capsys: Capture
+) -> None:
     Path("bad.json").write_text("{", "utf-8")
     assert main(["export", *arguments]) == 2
     error = capsys.readouterr().err

@@ -1,4 +1,4 @@
-"""The commands of authors: a new lesson that works, a lesson made of a run, and checking while one writes."""
+"""Commands for lesson authors: `new`, `record` and `check --watch`."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def elsewhere(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def played() -> Simulation:
-    """What a person might do in a sandbox: wait for a leader, write, crash it, and wait again."""
+    """Return a typical sandbox run: an election, a write, a leader crash and a second election."""
     simulation = Simulation(nodes=3, seed=3, timers="auto", options={"pre_vote": True})
     simulation.run_to(300_000)
     (leader,) = [n for n in simulation.node_ids if simulation.state(n)["state"] == "leader"]
@@ -42,7 +42,7 @@ def played() -> Simulation:
     return simulation
 
 
-def test_a_new_lesson_holds_and_is_never_written_over(capsys: Capture) -> None:
+def test_new_lesson_passes_and_is_not_overwritten(capsys: Capture) -> None:
     assert main(["new", "my-lesson"]) == 0
     assert main(["check", "my-lesson.yaml"]) == 0
     assert "ok   my-lesson: 3 steps" in capsys.readouterr().out
@@ -53,13 +53,13 @@ def test_a_new_lesson_holds_and_is_never_written_over(capsys: Capture) -> None:
 
 
 @pytest.mark.parametrize("name", ["My lesson", "", "-a", "a--b", "../a", "a" * 61])
-def test_an_id_that_is_none(name: str, capsys: Capture) -> None:
+def test_invalid_lesson_id_is_rejected(name: str, capsys: Capture) -> None:
     assert main(["new", "--", name]) == 2
     assert "use a-z, 0-9 and hyphens" in capsys.readouterr().err
     assert not list(Path().iterdir())
 
 
-def test_what_was_played_becomes_steps() -> None:
+def test_recorded_commands_become_steps() -> None:
     text = lessons.recorded(played(), "mine", "Mine")
     lesson = lessons.loads(text, "mine.yaml")
     run = lessons.run(lesson)
@@ -75,7 +75,7 @@ def test_what_was_played_becomes_steps() -> None:
     assert all(step.expect for step in lesson.steps[-1:])
 
 
-def test_what_it_expects_is_what_came_of_it() -> None:
+def test_recorded_expectations_match_the_run() -> None:
     text = lessons.recorded(played(), "mine")
     run = lessons.run(lessons.loads(text.replace("value: 1", "value: 2"), "mine.yaml"))
     assert run.ok, "a value is not what a step expects"
@@ -93,7 +93,7 @@ def test_what_it_expects_is_what_came_of_it() -> None:
 
 @pytest.mark.integration
 @pytest.mark.parametrize("lesson", LIBRARY, ids=lambda lesson: lesson.id)
-def test_the_run_of_every_lesson_can_be_recorded(lesson: lessons.Lesson) -> None:
+def test_every_library_run_can_be_recorded(lesson: lessons.Lesson) -> None:
     before = played_lesson(lesson.id).simulation
     again = lessons.run(lessons.loads(lessons.recorded(before, "again", lang="zh"), "again.yaml"))
     assert again.failures == []
@@ -101,7 +101,7 @@ def test_the_run_of_every_lesson_can_be_recorded(lesson: lessons.Lesson) -> None
     assert [e.data for e in again.simulation.violations] == [e.data for e in before.violations]
 
 
-def test_what_cannot_be_a_lesson() -> None:
+def test_empty_or_overlong_run_cannot_be_recorded() -> None:
     with pytest.raises(LessonError, match="nothing has been done yet; do something first"):
         lessons.recorded(Simulation(), "mine")
     busy = Simulation(timers="manual")
@@ -121,11 +121,11 @@ def test_what_cannot_be_a_lesson() -> None:
         ("(My) run", "my-run"),
     ],
 )
-def test_an_id_from_a_title(title: str, name: str) -> None:
+def test_id_is_derived_from_the_title(title: str, name: str) -> None:
     assert lessons.id_of(title) == name
 
 
-def test_a_saved_session_becomes_a_lesson(capsys: Capture) -> None:
+def test_record_converts_a_saved_session_to_a_lesson(capsys: Capture) -> None:
     simulation = played()
     other = simulation.fork(at=len(simulation.events))
     other.do({"restart": "node3"})
@@ -147,7 +147,7 @@ def test_a_saved_session_becomes_a_lesson(capsys: Capture) -> None:
 
 @pytest.fixture
 def watching() -> Iterator[Queue[str]]:
-    """The lines that `check --watch` prints, as they come."""
+    """Run `check --watch` and yield a queue of its output lines."""
     assert main(["new", "one"]) == 0
     process = subprocess.Popen(
         [sys.executable, "-m", "raftviz", "check", "--watch", "one.yaml"],
@@ -173,7 +173,7 @@ def watching() -> Iterator[Queue[str]]:
 
 
 @pytest.mark.integration
-def test_check_looks_again_at_each_change(watching: Queue[str]) -> None:
+def test_watch_rechecks_after_each_change(watching: Queue[str]) -> None:
     def wait_for(words: str) -> None:
         while words not in watching.get(timeout=DEADLINE):
             pass
@@ -191,12 +191,12 @@ def test_check_looks_again_at_each_change(watching: Queue[str]) -> None:
     wait_for("ok   one: 3 steps")
 
 
-def test_watching_what_is_not_there(capsys: Capture) -> None:
+def test_watch_rejects_a_missing_file(capsys: Capture) -> None:
     assert main(["check", "--watch", "no/such.yaml"]) == 2
     assert "there is no such file" in capsys.readouterr().err
 
 
-def test_a_lessons_own_run_keeps_its_titles_as_far_as_the_same_was_done(capsys: Capture) -> None:
+def test_recording_reuses_titles_of_matching_lesson_steps(capsys: Capture) -> None:
     assert main(["run", "partition", "--format", "session"]) == 0
     Path("saved.json").write_text(capsys.readouterr().out, "utf-8")
     script = lessons.find("partition")
@@ -218,7 +218,7 @@ def test_a_lessons_own_run_keeps_its_titles_as_far_as_the_same_was_done(capsys: 
     assert titles == [*(step.title for step in script.steps[:3]), "node2 crashes"]
 
 
-def test_an_id_that_raftviz_has_already_is_warned_of(capsys: Capture) -> None:
+def test_new_warns_about_a_library_lesson_id(capsys: Capture) -> None:
     assert main(["new", "partition"]) == 0
     assert "partition is the id of a lesson that raftviz ships" in capsys.readouterr().err
     assert main(["new", "my-lesson"]) == 0
@@ -226,7 +226,7 @@ def test_an_id_that_raftviz_has_already_is_warned_of(capsys: Capture) -> None:
 
 
 @pytest.mark.parametrize("command", [["record"], ["replay"], ["export"]])
-def test_what_is_wrong_with_a_file_names_it(command: list[str], capsys: Capture) -> None:
+def test_file_errors_include_the_file_name(command: list[str], capsys: Capture) -> None:
     Path("odd.json").write_text("odd", "utf-8")
     assert main([*command, "odd.json"]) == 2
     assert "raftviz: odd.json: this is no JSON" in capsys.readouterr().err

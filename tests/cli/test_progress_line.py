@@ -1,4 +1,4 @@
-"""How far long work is: told where somebody may wait for it, and not too often."""
+"""Throttled progress output for long replays, and the event limit."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ Capture = pytest.CaptureFixture[str]
 
 
 def told(capsys: Capture, times: list[float]) -> str:
-    """What is said of work that is asked for at these times."""
+    """Update a progress line at each of `times`, and return what it printed."""
     now = [0.0]
     progress = ProgressLine(lambda: now[0])
     for time in times:
@@ -28,13 +28,13 @@ def told(capsys: Capture, times: list[float]) -> str:
     return capsys.readouterr().err
 
 
-def test_a_log_gets_a_line_now_and_then(capsys: Capture) -> None:
+def test_non_terminal_gets_periodic_progress_lines(capsys: Capture) -> None:
     every = LOG_INTERVAL_SECONDS
     assert told(capsys, [0, every / 2]) == ""
     assert told(capsys, [0, every, every + 1, 2 * every]) == "raftviz: at 5\nraftviz: at 10\n"
 
 
-def test_a_terminal_has_one_line_that_goes_away(
+def test_terminal_gets_one_line_that_is_erased(
     capsys: Capture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(sys.stderr, "isatty", lambda: True)
@@ -58,7 +58,7 @@ def one_long_command() -> dict[str, object]:
 
 
 @pytest.mark.integration
-def test_progress_is_told_within_a_command(
+def test_progress_is_reported_during_a_long_command(
     one_long_command: dict, tmp_path: Path, capsys: Capture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("raftviz.cli.progress.LOG_INTERVAL_SECONDS", 0.0)
@@ -69,7 +69,7 @@ def test_progress_is_told_within_a_command(
     assert len(set(counts)) > 1000
 
 
-def test_a_command_past_the_stated_size_is_refused_within(
+def test_max_events_is_enforced_during_a_command(
     one_long_command: dict, tmp_path: Path, capsys: Capture
 ) -> None:
     file = tmp_path / "long.json"
@@ -80,7 +80,7 @@ def test_a_command_past_the_stated_size_is_refused_within(
 
 @pytest.mark.parametrize("honest", [True, False])
 @pytest.mark.parametrize("command", ["replay", "record"])
-def test_a_session_past_the_stated_size_is_refused(
+def test_session_over_max_events_is_rejected(
     command: str, honest: bool, long_run: dict, tmp_path: Path, capsys: Capture
 ) -> None:
     (branch,) = long_run["branches"]

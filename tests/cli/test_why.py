@@ -1,4 +1,4 @@
-"""The command `why`: what it says of a lesson's steps, of any event, and of a saved session."""
+"""Output of the `why` command for lesson steps, events and saved sessions."""
 
 from __future__ import annotations
 
@@ -14,19 +14,19 @@ Capture = pytest.CaptureFixture[str]
 
 
 def told(capsys: Capture, *arguments: str) -> str:
-    """What the command prints, in one line."""
+    """Run `why` and return its output with whitespace collapsed."""
     assert main(["why", *arguments, "--lang", "en"]) == 0
     return " ".join(capsys.readouterr().out.split())
 
 
-def test_each_step_of_a_lesson_says_what_holds_it_up(capsys: Capture) -> None:
+def test_why_explains_each_step_of_a_lesson(capsys: Capture) -> None:
     words = told(capsys, "partition")
     assert words.startswith("1. ")
     assert "the cluster Nobody leads. node1 can win an election" in words
     assert "What helps: let node1's election timer run out. [Raft §5.2]" in words
 
 
-def test_a_step_and_an_event_say_all_that_waits(capsys: Capture) -> None:
+def test_why_lists_all_waits_at_a_step_or_event(capsys: Capture) -> None:
     step = told(capsys, "partition", "--step", "9")
     assert step.startswith("9. ")
     assert (
@@ -37,7 +37,7 @@ def test_a_step_and_an_event_say_all_that_waits(capsys: Capture) -> None:
     assert "Nobody leads." in told(capsys, "partition", "--event", "1")
 
 
-def test_a_saved_session_is_asked_at_its_end(tmp_path: Path, capsys: Capture) -> None:
+def test_why_explains_the_end_of_a_saved_session(tmp_path: Path, capsys: Capture) -> None:
     simulation = Simulation(3)
     for command in (
         {"timeout": "node1"},
@@ -64,6 +64,8 @@ def test_a_saved_session_is_asked_at_its_end(tmp_path: Path, capsys: Capture) ->
         (["run.json", "--step", "1"], "a session has no steps; name an event with --event"),
     ],
 )
-def test_a_moment_that_is_not_there(arguments: list[str], words: str, capsys: Capture) -> None:
+def test_unknown_step_or_event_is_rejected(
+    arguments: list[str], words: str, capsys: Capture
+) -> None:
     assert main(["why", *arguments]) != 0
     assert words in capsys.readouterr().err

@@ -1,4 +1,4 @@
-"""What the tests of the house share: its files, and how they name what breaks a law."""
+"""Helpers for the convention tests: listing repository files and reporting violations."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ PACKAGE = ROOT / "raftviz"
 
 @cache
 def tracked() -> list[Path]:
-    """Every file that belongs to the repository, whether committed yet or not."""
+    """Return all tracked files, and untracked files that are not ignored."""
     listed = subprocess.run(
         ["git", "ls-files", "--cached", "--others", "--exclude-standard"],
         cwd=ROOT,
@@ -32,7 +32,7 @@ def is_generated(path: Path) -> bool:
 
 
 def written_here() -> list[Path]:
-    """The text files that were written for this repository, not copied into it."""
+    """Return the repository's text files, excluding generated and vendored ones."""
     kinds = {".py", ".js", ".mjs", ".css", ".html", ".md", ".yaml", ".toml", ".sh", ".txt", ".cfg"}
     names = {"Makefile", "run", ".gitignore"}
     return [

@@ -1,4 +1,4 @@
-"""The files of `deploy/` fit each other and the server: addresses, ports, paths and settings."""
+"""The files in `deploy/` agree with each other and the server on addresses, ports and settings."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ PROCESSES = {name: each for name, each in SERVICES.items() if each["image"] in B
 
 
 def instructions(name: str) -> list[str]:
-    """What the Dockerfile says after a word."""
+    """Return the arguments of every Dockerfile instruction called `name`."""
     return re.findall(rf"^{name} +(.+)$", DOCKERFILE, re.MULTILINE)
 
 
@@ -36,7 +36,7 @@ def address(service: dict[str, Any]) -> str:
     return str(network["ipv4_address"])
 
 
-def test_every_setting_is_one_that_the_server_reads() -> None:
+def test_server_reads_every_configured_setting() -> None:
     read = re.findall(r"RAFTVIZ_\w+", (ROOT / "raftviz/server/core/settings.py").read_text("utf-8"))
     for process in PROCESSES.values():
         settings = environment() | process["environment"]
@@ -44,7 +44,7 @@ def test_every_setting_is_one_that_the_server_reads() -> None:
         assert Settings.from_environment(settings).host == "0.0.0.0"
 
 
-def test_the_image_has_all_that_the_server_needs_and_no_more() -> None:
+def test_image_copies_exactly_what_the_server_needs() -> None:
     allowed = re.findall(r"^!(.+)$", (DEPLOY / "Dockerfile.dockerignore").read_text("utf-8"), re.M)
     copied = [source for line in instructions("COPY") for source in line.split()[:-1]]
     assert sorted(copied) == sorted(allowed)
@@ -62,7 +62,7 @@ def test_images_are_pinned_and_nothing_runs_as_root() -> None:
     assert instructions("USER") == ["10001:10001"]
 
 
-def test_ports_and_paths_are_the_same_everywhere() -> None:
+def test_ports_and_paths_are_consistent() -> None:
     port = environment()["RAFTVIZ_PORT"]
     assert instructions("EXPOSE") == [port]
     (check,) = re.findall(r"http://127\.0\.0\.1:(\d+)(/\w+)", DOCKERFILE)
@@ -76,7 +76,7 @@ def test_ports_and_paths_are_the_same_everywhere() -> None:
     assert re.findall(r"listen (\d+);", NGINX) == [published.split(":")[1]]
 
 
-def test_one_service_builds_the_image_of_all_processes() -> None:
+def test_one_service_builds_the_shared_image() -> None:
     building = [name for name, each in PROCESSES.items() if "build" in each]
     assert len(building) == len(BUILT) == 1
     (build,) = BUILT.values()
@@ -86,7 +86,7 @@ def test_one_service_builds_the_image_of_all_processes() -> None:
     assert policies == {"never"}, "no registry has the image"
 
 
-def test_each_service_finds_the_others() -> None:
+def test_service_addresses_and_volumes_exist() -> None:
     for process in PROCESSES.values():
         told = process["environment"]
         assert told["RAFTVIZ_PROXIES"] == address(SERVICES["nginx"])
@@ -100,7 +100,7 @@ def test_each_service_finds_the_others() -> None:
     )
 
 
-def test_prometheus_reads_each_process_and_may_do_so() -> None:
+def test_prometheus_scrapes_every_process_and_is_allowed_to() -> None:
     ((job,),) = yaml.safe_load((DEPLOY / "prometheus.yml").read_text("utf-8")).values()
     port = environment()["RAFTVIZ_PORT"]
     (group,) = job["static_configs"]
@@ -109,31 +109,31 @@ def test_prometheus_reads_each_process_and_may_do_so() -> None:
         assert process["environment"]["RAFTVIZ_METRICS"] == address(SERVICES["prometheus"])
 
 
-def test_nginx_passes_on_what_the_manual_says() -> None:
+def test_nginx_forwards_the_documented_headers() -> None:
     def headers(text: str) -> dict[str, str]:
         return dict(re.findall(r"proxy_set_header (\S+) +(\S+);", text))
 
     manual = headers((ROOT / "docs" / "deploying.md").read_text("utf-8"))
     ours = headers(NGINX)
-    assert ours.pop("Connection") == "$passed_on"  # as it is where nothing is upgraded
+    assert ours.pop("Connection") == "$passed_on"  # Unchanged unless upgrading.
     assert {name: manual[name] for name in ours} == ours
     assert {"Upgrade", "Host", "X-Forwarded-For"} == ours.keys()
 
 
-def test_nginx_leaves_a_frozen_process_before_the_page_gives_up() -> None:
+def test_nginx_times_out_before_the_page_does() -> None:
     (silent,) = re.findall(r"/socket.io/ {[^}]+proxy_read_timeout (\d+)s;", NGINX)
     page = (ROOT / "static" / "js" / "net" / "socket.js").read_text("utf-8")
     (again,) = re.findall(r"again: (\d+)", page)
     assert PING_SECONDS < int(silent) < int(again) / 1000
 
 
-def test_redis_keeps_what_is_written() -> None:
+def test_redis_persists_and_never_evicts() -> None:
     command = SERVICES["redis"]["command"]
     assert command[command.index("--appendonly") + 1] == "yes"
     assert command[command.index("--maxmemory-policy") + 1] == "noeviction"
 
 
-def test_the_plan_for_many_classes_shows_what_the_simulation_says() -> None:
+def test_capacity_plan_matches_the_simulation() -> None:
     plan = (ROOT / "docs" / "many-classes.md").read_text("utf-8")
     assert [
         each for each in (*many_classes.sums(), many_classes.row(100)) if each not in plan

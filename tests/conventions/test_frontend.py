@@ -1,6 +1,6 @@
-"""The laws of the house for the page: the one way from socket to screen, and what it may load.
+"""Conventions for the front end: layering, allowed browser APIs, and style sheets.
 
-A file of the page is known by its path below static/js; `room` is its first folder.
+A script's package is its top-level folder under static/js.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ STATIC = ROOT / "static"
 SCRIPTS = STATIC / "js"
 NODE_MODULES = ROOT / "node_modules"
 
-# Room → the rooms that it may import; every room may import types.js, which holds no code.
+# Maps each package to those it may import. Any package may import types.js, which has no code.
 MAY_IMPORT: dict[str, list[str]] = {
     "lib": [],
     "geometry": ["lib"],
@@ -52,7 +52,7 @@ def scripts() -> list[Path]:
 
 @cache
 def code_of(path: Path) -> str:
-    """A script without its comments, line for line."""
+    """Return a script with its comments blanked out, preserving line numbers."""
     text = path.read_text(encoding="utf-8")
     return COMMENT.sub(lambda found: re.sub(r"[^\n]", " ", found.group()), text)
 
@@ -83,7 +83,7 @@ def in_rooms(*rooms: str) -> list[Path]:
 
 
 def entrances() -> list[Path]:
-    """The scripts that pages load: they join everything."""
+    """Return the entry-point scripts that templates load."""
     loaded = re.compile(r"js/([\w/.-]+\.js)")
     return sorted(
         {
@@ -94,12 +94,12 @@ def entrances() -> list[Path]:
     )
 
 
-def test_every_room_of_the_page_is_in_the_table() -> None:
+def test_every_package_has_an_import_rule() -> None:
     unknown = {room_of(path) for path in scripts()} - MAY_IMPORT.keys() - {"types"}
     assert unknown == set(), "a new room: say in MAY_IMPORT what it may import"
 
 
-def test_no_script_imports_what_it_may_not() -> None:
+def test_scripts_follow_the_import_rules() -> None:
     broken = []
     for path in in_rooms(*MAY_IMPORT):
         room = room_of(path)
@@ -127,12 +127,12 @@ def test_scripts_have_no_import_cycles() -> None:
 
 
 def view_of(path: Path) -> str:
-    """Which view a file is part of: its folder below views, or the file itself."""
+    """Return the view that a file belongs to: its folder under views, or the file itself."""
     return PurePosixPath(path.relative_to(SCRIPTS / "views")).parts[0]
 
 
 def is_view(path: Path) -> bool:
-    """A view is a file that makes one; what several views share makes none, or lies in parts."""
+    """Return whether a file is outside `parts` and exports a view factory."""
     makes = re.search(r"^export (const|function) create[A-Z]", code_of(path), re.MULTILINE)
     return view_of(path) != "parts" and makes is not None
 
@@ -156,7 +156,7 @@ def test_no_view_imports_another() -> None:
 PAGE = ("document", "window", "localStorage", "sessionStorage", "navigator", "location")
 
 
-def test_the_store_and_the_geometry_never_touch_the_page() -> None:
+def test_store_and_geometry_use_no_browser_globals() -> None:
     broken = []
     for path in in_rooms("store", "geometry"):
         for name in PAGE:
@@ -168,14 +168,14 @@ def test_the_store_and_the_geometry_never_touch_the_page() -> None:
     hold(broken)
 
 
-def test_there_is_no_chance_and_one_clock() -> None:
+def test_scripts_use_no_randomness_and_one_clock() -> None:
     hold(uses(r"\bMath\.random\b", scripts(), "no chance in the page"))
     clock = SCRIPTS / "store" / "clock.js"
     timed = [path for path in scripts() if path != clock]
     hold(uses(r"\bDate\.now\b|\bnew Date\b", timed, "wall time is read in store/clock.js alone"))
 
 
-def test_one_file_asks_the_browser_to_keep_something() -> None:
+def test_browser_storage_is_accessed_only_in_storage_js() -> None:
     others = [path for path in scripts() if path != SCRIPTS / "lib" / "storage.js"]
     hold(
         uses(
@@ -186,13 +186,13 @@ def test_one_file_asks_the_browser_to_keep_something() -> None:
     )
 
 
-def test_there_is_one_frame_loop() -> None:
+def test_animation_frames_are_requested_only_in_frame_loop_js() -> None:
     loop = SCRIPTS / "lib" / "frame_loop.js"
     others = [path for path in scripts() if path != loop]
     hold(uses(r"\brequestAnimationFrame\b", others, "frames come from lib/frame_loop.js alone"))
 
 
-def test_what_people_typed_never_becomes_markup() -> None:
+def test_user_input_never_becomes_markup() -> None:
     pattern = r"\b(insertAdjacentHTML|outerHTML|document\.write|eval|new Function)\b"
     hold(uses(pattern, scripts(), "text is set as text"))
     lesson = SCRIPTS / "views" / "lesson.js"
@@ -200,8 +200,8 @@ def test_what_people_typed_never_becomes_markup() -> None:
     hold(uses(r"\binnerHTML\b", others, "only a lesson's narration, made by the server, is markup"))
 
 
-def test_no_script_is_dead() -> None:
-    """Every script is reached from one that a page loads."""
+def test_no_script_is_unused() -> None:
+    """Every script is reachable from an entry point."""
     reached = set()
     ahead = entrances()
     assert ahead, "no page loads a script"
@@ -226,13 +226,13 @@ def page_files() -> list[Path]:
 
 
 WIDEST = 120
-# A regular expression or a string without code in it: nobody can break a line there.
+# Regular expressions and plain strings, which cannot be wrapped.
 LITERAL = re.compile(
     r"""/(?![/*]).*/[a-z]*(?=[,;]?$)|'[^']*'|"[^"]*"|`(?:(?!\$\{)[^`])*`|https?://\S+"""
 )
 
 
-def test_lines_of_scripts_fit_a_screen() -> None:
+def test_script_lines_are_within_the_length_limit() -> None:
     written = [path for path in written_here() if path.suffix in (".js", ".mjs")]
     hold(
         [
@@ -244,7 +244,7 @@ def test_lines_of_scripts_fit_a_screen() -> None:
     )
 
 
-def test_the_page_loads_nothing_from_other_hosts() -> None:
+def test_pages_load_nothing_from_other_hosts() -> None:
     loading = re.compile(
         r"""(src|href|srcset|action)\s*=\s*["'](https?:)?//|url\(\s*["']?(https?:)?//|@import\s+["']?http"""
         r"""|(fetch|import|WebSocket)\(\s*["'`](https?|wss?):"""
@@ -252,7 +252,7 @@ def test_the_page_loads_nothing_from_other_hosts() -> None:
     hold(matches(loading, page_files(), "the page loads from its own server alone"))
 
 
-def test_pages_hold_no_script_or_style_of_their_own() -> None:
+def test_templates_have_no_inline_scripts_or_styles() -> None:
     inline = re.compile(r"<style|\sstyle=|<script(?![^>]*\bsrc=)|\son[a-z]+=|javascript:", re.I)
     pages = [path for path in page_files() if path.suffix == ".html"]
     hold(matches(inline, pages, "the content security policy forbids it"))
@@ -270,7 +270,7 @@ def test_every_stylesheet_is_loaded() -> None:
 
 SHEETS = STATIC / "css"
 SCREEN = re.compile(r"^ +(width|height)? +(\d+px) ", re.MULTILINE)
-"""A line of the table in tokens.css that names the sizes of screens."""
+"""Matches a row of the breakpoint table in tokens.css."""
 QUERY = re.compile(r"^\s*@media (.*) \{|matchMedia\('(.*?)'\)")
 SIZE = re.compile(r"[^()]*\b(?:width|height)\b[^()]*")
 BOUND = re.compile(r"(width|height) (?:<=|>) (\d+px)|(\d+px) < (width|height) <= (\d+px)")
@@ -281,7 +281,7 @@ def sheets() -> list[Path]:
 
 
 def screens() -> dict[str, list[str]]:
-    """The widths and heights at which the page changes, as tokens.css names them."""
+    """Return the width and height breakpoints listed in tokens.css."""
     found: dict[str, list[str]] = {"width": [], "height": []}
     kind = ""
     for match in SCREEN.finditer((SHEETS / "tokens.css").read_text(encoding="utf-8")):
@@ -291,7 +291,7 @@ def screens() -> dict[str, list[str]]:
 
 
 def is_named(size: str, known: dict[str, list[str]]) -> bool:
-    """Whether a condition on the size of the screen, such as `width <= 760px`, has a named bound."""
+    """Return whether a media condition such as `width <= 760px` uses only known breakpoints."""
     found = BOUND.fullmatch(size)
     if found is None:
         return False
@@ -299,7 +299,7 @@ def is_named(size: str, known: dict[str, list[str]]) -> bool:
     return all(bound in known[kind] for bound in (found[2], found[3], found[5]) if bound)
 
 
-def test_the_page_changes_at_three_widths_and_two_heights() -> None:
+def test_media_queries_use_only_the_listed_breakpoints() -> None:
     known = screens()
     assert [len(known[kind]) for kind in ("width", "height")] == [3, 2]
     hold(
@@ -320,12 +320,12 @@ SCALED = re.compile(
 OF_THE_DRAWING = re.compile(
     r"calc\(-?[\d.]+px \* var\(--(?:k|stroke)\b[^)]*\)\)|/ (?:[\d.]+rem|var\(.*?\))"
 )
-"""What grows with the drawing that it is part of; and the height of a line."""
+"""Matches exempt values: lengths that scale with a drawing, and line heights."""
 LENGTH = re.compile(r"(?<![\w.-])-?[\d.]+(?:px|rem)\b")
 
 
-def test_distances_type_and_corners_have_a_size_of_the_scale() -> None:
-    """Another size has its reason in a comment on the same line."""
+def test_spacing_font_sizes_and_radii_use_design_tokens() -> None:
+    """An exception needs a comment on the same line that gives the reason."""
     hold(
         [
             named(path, number, "take a size of tokens.css, or say why not on this line")
@@ -339,8 +339,8 @@ def test_distances_type_and_corners_have_a_size_of_the_scale() -> None:
     )
 
 
-def test_no_rule_is_for_a_class_that_nothing_has() -> None:
-    """Scripts may put a class together from a fixed beginning, as in `layer-${name}`."""
+def test_no_css_class_is_unused() -> None:
+    """Scripts may build a class name from a fixed prefix, as in `layer-${name}`."""
     makers = [*page_files(), *(ROOT / "raftviz" / "drawing").glob("*.py")]
     text = "\n".join(path.read_text(encoding="utf-8") for path in makers if path.suffix != ".css")
     words = set(re.findall(r"[\w-]+", text))

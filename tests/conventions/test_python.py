@@ -24,7 +24,7 @@ DETERMINISTIC = ("raft", "paxos", "zab", "protocols", "engine", "checks", "simul
 
 
 def imports_of(path: Path) -> Iterator[tuple[int, str]]:
-    """Every module that a file imports, as (line, dotted name); `from a import b` gives a.b."""
+    """Yield (line, dotted name) for each import in a file; `from a import b` gives a.b."""
     for node in nodes_of(path):
         if isinstance(node, ast.Import):
             for alias in node.names:
@@ -41,11 +41,11 @@ def files_in(*packages: str) -> list[Path]:
 
 PATCHES = PACKAGE / "server" / "patches"
 PUBLIC = {"_exit", "_replace"}
-"""Names that begin so and are for everybody all the same: of os, and of named tuples."""
+"""Underscore names that are public API of `os` and of named tuples."""
 
 
 def private_names_used(path: Path) -> Iterator[tuple[int, str]]:
-    """Every private name that a file uses of something else than itself."""
+    """Yield each private name that a file imports, or accesses other than on `self` or `cls`."""
     for node in nodes_of(path):
         if isinstance(node, ast.Attribute) and re.match("_(?!_)", node.attr):
             if ast.unparse(node.value) not in ("self", "cls"):
@@ -55,7 +55,7 @@ def private_names_used(path: Path) -> Iterator[tuple[int, str]]:
 
 
 def private_names_made(path: Path) -> Iterator[str]:
-    """Every private name that a file gives: to functions, classes, fields and what `self` holds."""
+    """Yield the names of the functions, classes, fields and `self` attributes that a file defines."""
     for node in nodes_of(path):
         if isinstance(node, ast.FunctionDef | ast.ClassDef):
             yield node.name
@@ -68,7 +68,7 @@ def private_names_made(path: Path) -> Iterator[str]:
             yield node.attr
 
 
-def test_private_parts_of_other_packages_are_used_in_one_place() -> None:
+def test_private_names_of_other_modules_are_used_only_in_patches() -> None:
     broken = [
         named(path, line, f"{name} is private: what relies on it belongs to server/patches")
         for path in (*python_files(PACKAGE), ROOT / "app.py")
@@ -79,8 +79,8 @@ def test_private_parts_of_other_packages_are_used_in_one_place() -> None:
     hold(broken)
 
 
-def test_the_application_patches_before_anything_else() -> None:
-    """Only what Python has loaded itself by then may come before."""
+def test_app_monkey_patches_before_other_imports() -> None:
+    """Only eventlet and modules that Python has already loaded may be imported first."""
     lines = [ast.unparse(node) for node in tree_of(ROOT / "app.py").body]
     patched = next(n for n, line in enumerate(lines) if line.startswith("eventlet.monkey_patch("))
     before = [line for line in lines[:patched] if line.startswith(("import", "from"))]
@@ -111,7 +111,7 @@ def is_set_annotation(node: ast.AST | None) -> bool:
 
 
 def names_of_sets(tree: ast.Module) -> set[str]:
-    """Names and attributes (as `self.x`) that a file binds to sets or annotates as sets."""
+    """Return the names and `self.x` attributes that a file assigns or annotates as sets."""
     found = set()
     for node in ast.walk(tree):
         if isinstance(node, ast.Assign) and is_set(node.value):
@@ -145,7 +145,7 @@ def test_nothing_depends_on_the_order_of_a_set() -> None:
     hold([law for path in files for law in walks_over_sets(path)])
 
 
-def test_nothing_depends_on_hash_or_identity_numbers() -> None:
+def test_nothing_depends_on_hash_or_id() -> None:
     broken = [
         named(path, node.lineno, f"{node.func.id}() differs from run to run")
         for path in files_in(*DETERMINISTIC)
@@ -164,7 +164,7 @@ MUTATORS = {
 
 
 def changes_to_module_state(path: Path) -> Iterator[str]:
-    """Where a file changes what it bound at module level."""
+    """Yield a violation for each mutation of a module-level variable."""
     tree = tree_of(path)
     bound = {
         target.id
@@ -200,8 +200,9 @@ def test_no_state_is_shared_between_simulations() -> None:
 
 
 def prose_of(path: Path, declared: tuple[str, ...]) -> Iterator[str]:
-    """The texts of several words in a file, but for those that document it, what is raised, and what
-    stands in a call of `declared`.
+    """Yield a violation for each string literal of three or more words.
+
+    Docstrings, `raise` statements and calls to the functions in `declared` are exempt.
     """
     tree = tree_of(path)
     apart = {
@@ -219,14 +220,14 @@ def prose_of(path: Path, declared: tuple[str, ...]) -> Iterator[str]:
                 yield named(path, node.lineno, f"belongs into i18n/narration: {words!r}")
 
 
-def test_checks_and_search_name_sentences_and_write_none() -> None:
-    """What they find is told in every language. A promise says in English what it is."""
+def test_checks_and_explore_have_no_hardcoded_messages() -> None:
+    """Findings must be translatable. Property definitions are exempt and are written in English."""
     declared = ("Property", "_goal", "error.add_note")
     hold([law for path in files_in("checks", "explore") for law in prose_of(path, declared)])
 
 
 @pytest.mark.parametrize("folder", ["raftviz", "scripts", "bench"])
-def test_every_module_says_what_it_is_for(folder: str) -> None:
+def test_every_module_has_a_docstring(folder: str) -> None:
     silent = [
         named(path, 1, "no docstring")
         for path in python_files(ROOT / folder)
@@ -235,8 +236,8 @@ def test_every_module_says_what_it_is_for(folder: str) -> None:
     hold(silent)
 
 
-def test_no_python_module_is_dead() -> None:
-    """Every module of raftviz is imported by another one, or is an entrance."""
+def test_no_python_module_is_unused() -> None:
+    """Every raftviz module is imported by another one or is an entry point."""
     entrances = {"raftviz", "raftviz.__main__", "raftviz.command_line", "raftviz.command_line.main"}
     used = set()
     for path in tracked():

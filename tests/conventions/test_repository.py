@@ -1,4 +1,4 @@
-"""The laws of the house for the repository as a whole: what is pinned and tidied away."""
+"""Repository-wide conventions: pinned dependencies and no leftovers."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from packaging.requirements import Requirement
 
 from tests.conventions.files import ROOT, hold, matches, named, written_here
 
-# Written in pieces, so that this file does not break its own law.
+# The patterns are split so that this file does not match them.
 LEFT_BEHIND = re.compile(
     "|".join(["TO" + "DO", "FIX" + "ME", r"\bXX" + r"X\b", r"\bHA" + r"CK\b"])
     + "|"
@@ -26,11 +26,11 @@ SKIPPED = re.compile(
 LEFT_IN_CODE = re.compile(r"\bbreakpoint\(|\bdebugger\b|console\.log\(")
 
 
-def test_nothing_is_left_behind() -> None:
+def test_no_work_markers_or_local_paths() -> None:
     hold(matches(LEFT_BEHIND, written_here(), "left behind"))
 
 
-def test_every_merge_is_finished() -> None:
+def test_no_merge_conflict_markers() -> None:
     hold(matches(UNMERGED, written_here(), "a merge was left half done"))
 
 
@@ -40,7 +40,7 @@ def test_no_test_is_skipped() -> None:
     hold(matches(SKIPPED, others, "every test runs"))
 
 
-def test_no_debugging_is_left_in_code() -> None:
+def test_no_debugging_code() -> None:
     code = [path for path in written_here() if path.suffix in (".py", ".js")]
     others = [path for path in code if path != Path(__file__)]
     hold(matches(LEFT_IN_CODE, others, "left in code"))
@@ -57,7 +57,7 @@ def test_every_requirement_is_pinned() -> None:
     hold(loose)
 
 
-def test_the_environment_is_what_the_requirements_say() -> None:
+def test_installed_versions_match_the_requirements() -> None:
     line = re.compile(r"^\s*([A-Za-z0-9_.-]+)==([\w.]+)$", re.MULTILINE)
     lists = [ROOT / f"requirements{which}.txt" for which in ("", "-servers", "-test")]
     wanted = [found for path in lists for found in line.findall(path.read_text(encoding="utf-8"))]
@@ -65,7 +65,7 @@ def test_the_environment_is_what_the_requirements_say() -> None:
     hold([f"{name} is not {pin}" for name, pin in wanted if version(name) != pin])
 
 
-def test_an_installed_copy_may_have_the_packages_that_are_tested() -> None:
+def test_project_dependencies_allow_the_pinned_versions() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     wanted = [Requirement(line) for line in project["dependencies"]]
     listed = (ROOT / "requirements.txt").read_text(encoding="utf-8")
@@ -99,8 +99,8 @@ def test_vendored_files_match_their_checksums() -> None:
         assert sha256((folder / name).read_bytes()).hexdigest()[:16] == digest, name
 
 
-def test_documents_name_files_that_there_are() -> None:
-    """By their path from the document, the repository, or a folder of code."""
+def test_files_named_in_docs_exist() -> None:
+    """A path may be relative to the document, the repository or a source folder."""
     named_file = re.compile(r"`([\w./-]+\.(?:py|js))`")
     missing = []
     for path in written_here():

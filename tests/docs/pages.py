@@ -1,4 +1,4 @@
-"""The pages of the manual as tests read them: their examples, tables, headings and links."""
+"""Helpers that parse the documentation's examples, tables, headings and links."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from pathlib import Path
 from tests.conventions.files import ROOT
 
 MANUAL = [ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md"))]
-"""The pages for those who use raftviz."""
+"""The user documentation pages."""
 
 _FENCE = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _LINK = re.compile(r'(?<=\]\()[^)\s]+|(?<=src=")[^"]+|(?<=srcset=")[^"]+')
@@ -17,7 +17,7 @@ _LINK = re.compile(r'(?<=\]\()[^)\s]+|(?<=src=")[^"]+|(?<=srcset=")[^"]+')
 
 @dataclass(frozen=True)
 class Example:
-    """A block of code on a page."""
+    """A code block on a page."""
 
     page: Path
     line: int
@@ -29,7 +29,7 @@ class Example:
 
 
 def examples(page: Path) -> list[Example]:
-    """Every block of code of a page, in its order."""
+    """Return the code blocks of a page, in order."""
     text = page.read_text("utf-8")
     return [
         Example(page, text.count("\n", 0, found.start()) + 1, found[1], found[2])
@@ -38,7 +38,7 @@ def examples(page: Path) -> list[Example]:
 
 
 def prose(page: Path) -> str:
-    """A page without its blocks of code."""
+    """Return the text of a page without its code blocks."""
     return _FENCE.sub("", page.read_text("utf-8"))
 
 
@@ -47,19 +47,19 @@ def links(page: Path) -> list[str]:
 
 
 def anchors(page: Path) -> set[str]:
-    """The names under which a page's headings can be linked to, as GitHub makes them."""
+    """Return the anchors that GitHub generates for a page's headings."""
     headings = re.findall(r"^#+ (.+)$", prose(page), re.MULTILINE)
     return {re.sub(r"[^\w\- ]", "", each.lower()).replace(" ", "-") for each in headings}
 
 
 def section(page: Path, heading: str) -> str:
-    """What stands under a heading, up to the next one."""
+    """Return the text between `heading` and the next heading, without code blocks."""
     _, found, rest = page.read_text("utf-8").partition(f"# {heading}\n")
     assert found, f"{page.name} has no heading {heading!r}"
     return re.split(r"^#+ ", _FENCE.sub("", rest), maxsplit=1, flags=re.MULTILINE)[0]
 
 
 def rows(text: str) -> list[list[str]]:
-    """The cells of the tables in a text, without their headings."""
+    """Return the cells of each table row in `text`."""
     table = re.findall(r"(?<=^\| ).*(?= \|$)", text, re.MULTILINE)
     return [row.split(" | ") for row in table]

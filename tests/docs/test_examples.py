@@ -1,4 +1,4 @@
-"""Every example of the manual is carried out, page by page, in an empty folder of its own."""
+"""Runs every example in the documentation, using an empty folder for each page."""
 
 from __future__ import annotations
 
@@ -33,27 +33,26 @@ ELSEWHERE = {
     "redis-server": "tests/server/sockets/test_shared_rooms.py",
     "RAFTVIZ_REDIS_URL": "tests/server/sockets/test_shared_rooms.py",
 }
-"""Commands that change the machine or take minutes, and who carries them out instead; of `make`, what it would do
-is looked at here."""
+"""Slow or system-changing commands, mapped to the file that covers them. `make` gets a dry run."""
 
 EXIT_CODES = {"explore": 1}
-"""Commands whose success is another code than 0: this one has found what it was to search for."""
+"""Commands that are expected to exit with a nonzero code: `explore` exits 1 on a finding."""
 
 BROKEN = {"wrong.yaml": "what `check` says of it is shown beside it"}
-"""Lessons that are wrong on purpose, and why."""
+"""Lessons that are invalid on purpose, with the reason."""
 
 MADE_BEFORE = ("raftviz new my-lesson", "raftviz run partition --format session > session.json")
-"""Files that the examples of a page may take for granted, unless it makes them itself."""
+"""Commands that create the files that examples rely on, unless the page runs them itself."""
 
 HEAD = {"id": "example", "title": "An example", "summary": "A part of a lesson, made whole."}
 
 
 @pytest.mark.parametrize("page", MANUAL, ids=lambda page: page.name)
-def test_its_examples_come_out_as_written(
+def test_page_examples_run_as_documented(
     page: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(os, "cpu_count", lambda: 1)  # To start workers takes longer than to search.
+    monkeypatch.setattr(os, "cpu_count", lambda: 1)  # Workers start slower than the search runs.
     for line in MADE_BEFORE:
         if line not in page.read_text("utf-8"):
             assert run(line)[0] == 0
@@ -66,7 +65,7 @@ def test_its_examples_come_out_as_written(
 
 
 def written_to(names: list[str]) -> None:
-    """An example writes the files that it says it does."""
+    """Assert that an example wrote the files that it says it writes."""
     for name in names:
         assert Path(name).is_file(), name
 
@@ -84,7 +83,7 @@ def try_shell(example: Example) -> None:
 
 
 def try_console(example: Example) -> None:
-    """A command after `$`, and what it prints; a line `...` stands for any lines."""
+    """Run each `$` command and compare its output. A line `...` matches any lines."""
     for part in re.split(r"^\$ ", example.text, flags=re.MULTILINE)[1:]:
         line, _, wanted = part.partition("\n")
         _, told = run(line)
@@ -93,7 +92,7 @@ def try_console(example: Example) -> None:
 
 
 def run(line: str) -> tuple[int, str]:
-    """Carry out a line of a shell, and return its exit code and what it prints."""
+    """Run a shell command line and return its exit code and output."""
     words = shlex.split(line, comments=True)
     target = words[words.index(">") + 1] if ">" in words else None
     settings = dict(word.split("=", 1) for word in words if re.match(r"[A-Z_]+=", word))
@@ -119,7 +118,7 @@ def run(line: str) -> tuple[int, str]:
 
 
 def dry_run(words: list[str], settings: dict[str, str]) -> tuple[int, str]:
-    """What `make` would do."""
+    """Run `make --dry-run` and return its exit code and output."""
     done = subprocess.run(
         [*words, "--dry-run", "--directory", str(ROOT)],
         env={**os.environ, **settings},
@@ -131,7 +130,7 @@ def dry_run(words: list[str], settings: dict[str, str]) -> tuple[int, str]:
 
 
 def started(arguments: list[str], settings: dict[str, str]) -> tuple[int, str]:
-    """Start what goes on until it is ended, wait until it is ready, and end it as Ctrl-C does."""
+    """Start a long-running command, wait until it is ready, and interrupt it as Ctrl-C does."""
     here = {"RAFTVIZ_OPEN": "no", "PYTHONPATH": str(ROOT), "PYTHONUNBUFFERED": "1"}
     with subprocess.Popen(
         [sys.executable, "-m", "raftviz", *arguments],
@@ -151,7 +150,7 @@ def started(arguments: list[str], settings: dict[str, str]) -> tuple[int, str]:
     return 1, told
 
 
-# Commands of a cluster.
+# Cluster commands.
 
 ASKED = [{"timeout": "node1"}]
 LED = [*ASKED, {"settle": True}]
@@ -161,20 +160,20 @@ BEFORE: dict[str, list[dict[str, object]]] = {
     "timeout": [], "deliver": ASKED, "drop": ANSWERED, "duplicate": ASKED, "delay": ASKED, "step": ASKED,
     "restart": [{"crash": "node1"}], "restore": [{"backup": "node1"}], "resume": [{"pause": {"disk": "node1"}}],
 }  # fmt: skip
-"""What has happened before a command's example; before the others a client has written."""
+"""Setup commands for each command's example. The default is `WRITTEN`."""
 OPTIONS: dict[str, dict[str, object]] = {
     "timer": {"leader_stickiness": True},
     "read": {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True},
     "reconfigure": {"membership": "joint"},
 }
-"""Rules that an example needs."""
+"""Options that each command's example needs."""
 SHOWN = re.findall(
     r"^## (\w+)\n.*?^    (.+?)$", (ROOT / "docs" / "commands.md").read_text("utf-8"), re.M | re.S
 )
 
 
 @pytest.mark.parametrize(("name", "example"), SHOWN, ids=[name for name, _ in SHOWN])
-def test_the_example_of_a_command_can_be_done(name: str, example: str) -> None:
+def test_command_example_runs(name: str, example: str) -> None:
     simulation = Simulation(nodes=3, options=OPTIONS.get(name, {}))
     for command in BEFORE.get(name, WRITTEN):
         simulation.do(command)
@@ -185,7 +184,7 @@ def test_the_example_of_a_command_can_be_done(name: str, example: str) -> None:
 
 
 def try_yaml(example: Example) -> None:
-    """A lesson, the texts of one, or a part of one; a first line `# NAME.yaml` names its file."""
+    """Check a lesson, translation or fragment. A first line `# NAME.yaml` gives the file name."""
     name = example.text.partition("\n")[0].removeprefix("# ")
     if name.endswith(".yaml"):
         Path(name).write_text(example.text, "utf-8")
@@ -202,7 +201,7 @@ def try_yaml(example: Example) -> None:
 
 
 def try_python(example: Example, names: dict[str, object]) -> None:
-    """A conversation with Python, or a script; a page's examples share their names."""
+    """Run a doctest or script. The examples on a page share the namespace `names`."""
     if ">>>" not in example.text:
         exec(compile(example.text, str(example), "exec"), names)
         return
@@ -219,7 +218,7 @@ def try_python(example: Example, names: dict[str, object]) -> None:
 
 
 class Addresses(HTMLParser):
-    """What a piece of HTML refers to."""
+    """Collects the `src` and `href` values in an HTML fragment."""
 
     def __init__(self, text: str) -> None:
         super().__init__()
@@ -238,7 +237,7 @@ def try_html(example: Example) -> None:
 
 
 def try_nginx(example: Example) -> None:
-    """Ask with the headers that nginx would send for a page, and for a room as that page does."""
+    """Request a page and a socket handshake with the headers that the example's nginx would send."""
     values = {"$http_host": "raft.example:8080", "$proxy_add_x_forwarded_for": "203.0.113.9"}
     lines = dict(re.findall(r'proxy_set_header (\S+) "?([^";]+)"?;', example.text))
     assert (lines.pop("Upgrade"), lines.pop("Connection")) == ("$http_upgrade", "upgrade")
@@ -251,14 +250,14 @@ def try_nginx(example: Example) -> None:
 
 
 def fetch(path: str, headers: dict[str, str]) -> str:
-    """Ask a server that stands behind a proxy for what must be there."""
+    """Return the body of a successful request to a server that is configured for a proxy."""
     with urlopen(Request(server().url + path, headers=headers), timeout=60) as answer:
         text: str = answer.read().decode()
     return text
 
 
 @pytest.mark.parametrize("name", ["teaching.md", "embedding.md"])
-def test_every_address_in_its_tables_can_be_opened(name: str) -> None:
+def test_every_url_in_a_table_can_be_opened(name: str) -> None:
     tables = re.findall(r"^\|.*", (ROOT / "docs" / name).read_text("utf-8"), re.MULTILINE)
     addresses = re.findall(r"`(/[^`]+)`", "\n".join(tables))
     assert len(addresses) > 4
@@ -266,7 +265,7 @@ def test_every_address_in_its_tables_can_be_opened(name: str) -> None:
         fetch(address, {})
 
 
-def test_the_page_on_links_names_every_rule_set_to_compare_with() -> None:
+def test_embedding_page_lists_every_rule_set() -> None:
     told = (ROOT / "docs" / "embedding.md").read_text("utf-8")
     assert [name for name in RULE_SETS if f"`{name}`" not in told] == []
 

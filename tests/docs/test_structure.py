@@ -1,6 +1,6 @@
-"""The laws of the house for the manual: its tables are whole, and its links lead somewhere.
+"""The documentation's tables are complete and its links resolve.
 
-What its examples do is tried in `test_manual.py`.
+Its examples are run in `test_examples.py`.
 """
 
 from __future__ import annotations
@@ -45,27 +45,27 @@ def test_every_option_is_in_its_table() -> None:
     ("heading", "made"),
     [("Mistakes", BUGS), ("Mistakes in Paxos", MULTI_PAXOS_BUGS), ("Mistakes in ZAB", ZAB.bugs)],
 )
-def test_every_mistake_is_in_its_table(heading: str, made: BugTable) -> None:
+def test_every_bug_is_in_its_table(heading: str, made: BugTable) -> None:
     mistakes = re.findall(r"^\| `.*\|$", section(DOCS / "python.md", heading), re.MULTILINE)
     wanted = [f"| `{name}` | {promise} | {wrong} |" for name, (promise, wrong) in made.items()]
     hold([f"docs/python.md lacks this row:\n{row}" for row in wanted if row not in mistakes])
     hold([f"docs/python.md has too much: {row}" for row in mistakes if row not in wanted])
 
 
-def test_the_page_of_the_commands_is_that_of_this_version() -> None:
+def test_command_reference_is_up_to_date() -> None:
     written = (DOCS / "commands.md").read_text("utf-8")
     assert written == reference(), "write it anew: python -m raftviz commands > docs/commands.md"
 
 
 def row_of(action: argparse.Action) -> str:
-    """How the page of the command line tells of an argument."""
+    """Return the table row that documents a CLI argument."""
     usual = f"{{{','.join(action.choices)}}}" if action.choices else action.dest.upper()
     value = "" if action.nargs == 0 else str(action.metavar or usual)
     names = ", ".join(f"`{f'{name} {value}'.strip()}`" for name in action.option_strings or [""])
     return f"| {names} | {action.help} |"
 
 
-def test_every_command_of_the_command_line_is_in_the_index() -> None:
+def test_every_cli_command_is_in_the_index() -> None:
     wanted = [
         f"| [`{each.dest}`](#raftviz-{each.dest}) | {each.help} |"
         for each in COMMANDS._choices_actions
@@ -75,7 +75,7 @@ def test_every_command_of_the_command_line_is_in_the_index() -> None:
 
 
 @pytest.mark.parametrize("name", COMMANDS.choices)
-def test_every_argument_of_a_command_is_in_its_table(name: str) -> None:
+def test_every_cli_argument_is_in_its_table(name: str) -> None:
     actions = COMMANDS.choices[name]._actions
     wanted = [row_of(each) for each in actions if not isinstance(each, argparse._HelpAction)]
     written = section(DOCS / "command-line.md", f"raftviz {name}")
@@ -83,7 +83,7 @@ def test_every_argument_of_a_command_is_in_its_table(name: str) -> None:
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
-def test_every_link_leads_somewhere(page: Path) -> None:
+def test_every_link_resolves(page: Path) -> None:
     broken = []
     for link in links(page):
         if re.match(r"\w+:", link):
@@ -95,21 +95,21 @@ def test_every_link_leads_somewhere(page: Path) -> None:
     hold(broken)
 
 
-def test_the_readme_leads_to_every_page() -> None:
+def test_readme_links_to_every_page() -> None:
     linked = links(ROOT / "README.md")
     hold(
         [f"README.md lacks {page.name}" for page in MANUAL[1:] if f"docs/{page.name}" not in linked]
     )
 
 
-def test_the_description_of_the_package_has_no_link_into_the_repository() -> None:
+def test_package_description_has_no_relative_links() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
     text = project["readme"]["text"]
     assert "raftviz" in text
     assert re.findall(r"\]\((?!https?://)|src=", text) == []
 
 
-def test_the_limits_of_a_server_are_those_of_this_version() -> None:
+def test_documented_server_limits_are_up_to_date() -> None:
     limits = Limits()
     told = section(DOCS / "deploying.md", "Many people behind one address")
     wanted = [
@@ -126,7 +126,7 @@ def test_the_limits_of_a_server_are_those_of_this_version() -> None:
     hold([f"docs/deploying.md lacks {row}" for row in wanted if row not in told])
 
 
-def test_every_setting_stands_in_one_table() -> None:
+def test_every_setting_is_in_its_table() -> None:
     read = set(
         re.findall(r"RAFTVIZ_\w+", (ROOT / "raftviz/server/core/settings.py").read_text("utf-8"))
     )
@@ -140,7 +140,7 @@ def test_every_setting_stands_in_one_table() -> None:
     )
 
 
-def test_what_the_readme_counts_is_there() -> None:
+def test_readme_counts_are_up_to_date() -> None:
     told = " ".join((ROOT / "README.md").read_text("utf-8").split())
     oldest = json.loads((ROOT / "package.json").read_text("utf-8"))["browserslist"]
     chrome, safari, firefox = (each.split()[1] for each in oldest)
@@ -155,7 +155,7 @@ def test_what_the_readme_counts_is_there() -> None:
     hold([f"README.md should say: {each}" for each in wanted if each not in told])
 
 
-def test_every_aim_on_the_page_of_figures_is_one_of_the_benchmarks() -> None:
+def test_performance_targets_match_the_benchmarks() -> None:
     aims = re.findall(r"at (?:least|most) ([\d,.]+)", prose(DOCS / "performance.md"))
     measured = "".join(path.read_text("utf-8") for path in (ROOT / "bench").glob("*.py"))
     assert len(aims) > 8
@@ -169,7 +169,7 @@ def test_every_aim_on_the_page_of_figures_is_one_of_the_benchmarks() -> None:
     )
 
 
-def test_headline_figures_stand_on_the_page_of_figures_too() -> None:
+def test_readme_sizes_appear_on_the_performance_page() -> None:
     figures = re.findall(r"[\d,]+ KB", prose(ROOT / "README.md"))
     assert figures
     measured = prose(DOCS / "performance.md")

@@ -1,4 +1,4 @@
-"""Pictures of a cluster outside the page: signs for a terminal, SVG for a notebook."""
+"""Cluster drawings outside the browser: text art for terminals and SVG for notebooks."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def inks(simulation: Simulation) -> set[tuple[str, str]]:
 
 
 @pytest.mark.parametrize("nodes", range(1, 10))
-def test_every_size_fits_and_names_every_node(nodes: int) -> None:
+def test_every_cluster_size_fits_and_labels_every_node(nodes: int) -> None:
     simulation = cluster(nodes)
     drawn = lines(simulation)
     assert len(drawn) == HEIGHT and max(map(len, drawn)) <= WIDTH
@@ -56,17 +56,19 @@ def test_every_size_fits_and_names_every_node(nodes: int) -> None:
         ([{"timeout": "node1"}], ("↘", "message")),
     ],
 )
-def test_what_changes_can_be_seen(commands: list[dict[str, Any]], sign: tuple[str, str]) -> None:
+def test_text_art_shows_each_state_change(
+    commands: list[dict[str, Any]], sign: tuple[str, str]
+) -> None:
     assert sign not in inks(cluster(3))
     assert sign in inks(cluster(3, *commands))
 
 
-def test_a_vote_is_told_as_on_the_page() -> None:
+def test_svg_shows_votes_as_the_page_does() -> None:
     drawn = svg(cluster(3, {"timeout": "node1"}).view())
     assert [drawn.count(f"votedFor {vote} · commit 0") for vote in ("–", "1")] == [2, 1]
 
 
-def test_a_log_of_paxos_is_drawn_with_its_ballots_and_gaps() -> None:
+def test_paxos_log_is_drawn_with_ballots_and_gaps() -> None:
     simulation = Simulation(protocol="multipaxos", timing={"latency": [10, 10]})
     for command in (
         {"timeout": "node1"},
@@ -94,9 +96,7 @@ def test_a_log_of_paxos_is_drawn_with_its_ballots_and_gaps() -> None:
         ("raft", "node2", "#cf8207"),
     ],
 )
-def test_a_node_that_asks_has_the_colour_of_its_own_ballot(
-    protocol: str, node: str, fill: str
-) -> None:
+def test_candidate_has_the_color_of_its_own_ballot(protocol: str, node: str, fill: str) -> None:
     simulation = Simulation(protocol=protocol, timing={"latency": [10, 10]})
     simulation.do({"timeout": node})
     drawn = ET.fromstring(svg(simulation.view(), simulation.description))
@@ -104,7 +104,7 @@ def test_a_node_that_asks_has_the_colour_of_its_own_ballot(
     assert discs.count(fill) == 1
 
 
-def test_a_picture_tells_roles_logs_cuts_and_messages() -> None:
+def test_svg_shows_roles_logs_and_messages() -> None:
     simulation = cluster(
         3,
         {"timeout": "node1"},
@@ -126,7 +126,7 @@ def test_a_picture_tells_roles_logs_cuts_and_messages() -> None:
     assert not [each for each in root.iter(f"{SVG}rect") if each.get("stroke-dasharray")]
 
 
-def test_the_name_of_a_message_leads_away_from_its_sender() -> None:
+def test_message_label_points_away_from_its_sender() -> None:
     root = ET.fromstring(svg(cluster(3, {"timeout": "node1"}).view()))
     texts = {each: float(each.get("x", 0)) for each in root.iter(f"{SVG}text")}
     (sender,) = (x for each, x in texts.items() if each.text == "node1" and each.get("text-anchor"))
@@ -141,7 +141,7 @@ def test_the_name_of_a_message_leads_away_from_its_sender() -> None:
 @pytest.mark.integration
 @pytest.mark.parametrize("width", [70, 120])
 @pytest.mark.parametrize("lang", ["en", "zh"])
-def test_a_lesson_on_a_terminal(width: int, lang: str) -> None:
+def test_lesson_is_drawn_in_a_terminal(width: int, lang: str) -> None:
     run = lessons.translate_run(played("partition"), lang)
     console = Console(width=width, record=True, force_terminal=True, file=io.StringIO())
     color_output.print_run(run, lang, console)
@@ -151,7 +151,7 @@ def test_a_lesson_on_a_terminal(width: int, lang: str) -> None:
     assert all(f"{step.index + 1}. {step.title}" in told for step in run.steps)
 
 
-def test_colour_only_where_it_is_wanted(capsys: pytest.CaptureFixture[str]) -> None:
+def test_color_option_controls_color_and_drawings(capsys: pytest.CaptureFixture[str]) -> None:
     for wish, coloured in (("never", False), ("auto", False), ("always", True)):
         assert main(["run", "election", "--color", wish]) == 0
         out = capsys.readouterr().out

@@ -1,4 +1,4 @@
-"""The catalogues of words: every language has every text, and every text is used."""
+"""Message catalogs: every language has every key, and every key is used."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def names(value: Any) -> set[str]:
 
 @cache
 def sources() -> dict[Path, str]:
-    """Everything that may name a text: scripts without their comments, templates, the server."""
+    """Return the sources that may use a UI key: scripts without comments, templates, server code."""
     found = {path: code_of(path) for path in scripts()}
     folders = [ROOT / "templates", ROOT / "raftviz" / "server"]
     for path in tracked():
@@ -65,7 +65,7 @@ def sources() -> dict[Path, str]:
 
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
-def test_every_language_has_the_same_texts(file: Path) -> None:
+def test_every_language_has_the_same_keys(file: Path) -> None:
     words = browser_ui_catalog(file.stem)
     assert words.keys() == ENGLISH.keys()
     assert list(words) == list(ENGLISH), "keep the languages in the same order"
@@ -73,7 +73,7 @@ def test_every_language_has_the_same_texts(file: Path) -> None:
 
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
-def test_every_language_fills_in_the_same_names(file: Path) -> None:
+def test_every_language_has_the_same_placeholders(file: Path) -> None:
     words = browser_ui_catalog(file.stem)
     hold(
         [
@@ -84,7 +84,7 @@ def test_every_language_fills_in_the_same_names(file: Path) -> None:
     )
 
 
-def test_every_text_that_is_asked_for_is_there() -> None:
+def test_every_referenced_key_exists() -> None:
     hold(
         [
             f"{path.relative_to(ROOT)}: there is no text {key}"
@@ -95,7 +95,7 @@ def test_every_text_that_is_asked_for_is_there() -> None:
     )
 
 
-def test_every_text_is_used() -> None:
+def test_every_key_is_used() -> None:
     all_of_it = sources().values()
     named = {key for source in all_of_it for key in KEY.findall(source)}
     built = tuple({"".join(each) for source in all_of_it for each in BUILT.findall(source)})
@@ -103,13 +103,13 @@ def test_every_text_is_used() -> None:
     hold([f"en.json: nothing uses {key}" for key in unused if key != "language.name"])
 
 
-def test_the_page_says_of_each_promise_what_the_checks_say() -> None:
+def test_ui_property_texts_match_the_checks() -> None:
     for promise in (*PROPERTIES, *PAXOS.promises, *ZAB.promises):
         key = f"promise.{promise.name.lower().replace(' ', '-')}"
         assert (ENGLISH[key], ENGLISH[f"{key}.text"]) == (promise.name, promise.text)
 
 
-def test_the_page_has_words_for_every_option_and_every_mistake() -> None:
+def test_ui_catalog_covers_every_option_and_bug() -> None:
     options = [option.name for option in fields(Options) if option.name != "bugs"]
     wanted = [f"rule.{name}{part}" for name in options for part in ("", ".hint", ".shown")]
     wanted += [f"rule.read_mode.{mode}" for mode in READ_MODES]
@@ -118,7 +118,7 @@ def test_the_page_has_words_for_every_option_and_every_mistake() -> None:
     hold([f"en.json: there is no text {key}" for key in wanted if key not in ENGLISH])
 
 
-def test_the_page_offers_every_set_of_rules_to_compare_with() -> None:
+def test_ui_offers_every_rule_set_for_comparison() -> None:
     texts_js = ROOT / "static" / "js" / "compare" / "texts.js"
     listed = re.search(r"RULE_SETS = [^\[]*\[([^]]*)\]", code_of(texts_js))
     assert listed
@@ -133,7 +133,7 @@ def test_the_page_offers_every_set_of_rules_to_compare_with() -> None:
     hold([f"en.json: there is no text {key}" for key in wanted if key not in ENGLISH])
 
 
-# What Python says: errors, and what commands print.
+# Python catalogs: errors and console output.
 
 SAID = ROOT / "raftviz" / "i18n"
 ERRORS: dict[str, Any] = json.loads((SAID / "errors" / "en.json").read_text("utf-8"))
@@ -141,7 +141,7 @@ PRINTED: dict[str, Any] = json.loads((SAID / "console" / "en.json").read_text("u
 
 
 def parts(entry: Any) -> list[str]:
-    """Every text of an entry, in all its plurals."""
+    """Return all strings in a catalog entry, including plural forms."""
     return (
         [entry]
         if isinstance(entry, str)
@@ -150,7 +150,7 @@ def parts(entry: Any) -> list[str]:
 
 
 @pytest.mark.parametrize("folder", ["errors", "console"])
-def test_python_says_the_same_in_every_language(folder: str) -> None:
+def test_python_catalogs_have_the_same_keys_and_placeholders(folder: str) -> None:
     english = json.loads((SAID / folder / "en.json").read_text("utf-8"))
     broken = []
     for file in sorted((SAID / folder).glob("*.json")):
@@ -168,14 +168,14 @@ def test_python_says_the_same_in_every_language(folder: str) -> None:
 
 
 def calls(path: Path) -> Iterator[tuple[ast.Call, str]]:
-    """Every call of a file, with the name of what is called."""
+    """Yield each call in a file with the name of the callee."""
     for node in nodes_of(path):
         if isinstance(node, ast.Call):
             yield node, getattr(node.func, "attr", None) or getattr(node.func, "id", "")
 
 
 def our_errors() -> set[str]:
-    """The names of `Error` and of all that are made from it."""
+    """Return the names of `Error` and all of its subclasses."""
     found, before = {"Error"}, 0
     classes = [
         n for path in python_files(PACKAGE) for n in nodes_of(path) if isinstance(n, ast.ClassDef)
@@ -189,14 +189,14 @@ def our_errors() -> set[str]:
 
 
 def is_written(node: ast.AST) -> bool:
-    """Whether a value is a text that stands in the code."""
+    """Return whether an AST node is a string literal or an f-string."""
     return isinstance(node, ast.JoinedStr) or (
         isinstance(node, ast.Constant) and isinstance(node.value, str)
     )
 
 
 @pytest.mark.integration
-def test_no_error_is_worded_in_the_code() -> None:
+def test_no_error_message_is_hardcoded() -> None:
     errors = our_errors()
     hold(
         [
@@ -222,7 +222,7 @@ def test_no_error_is_worded_in_the_code() -> None:
 
 
 @pytest.mark.integration
-def test_every_error_that_is_named_has_words() -> None:
+def test_every_error_kind_is_in_the_catalog() -> None:
     hold(
         [
             named(path, call.lineno, f"there are no words for {value.value}")
@@ -239,7 +239,7 @@ def test_every_error_that_is_named_has_words() -> None:
 
 @pytest.mark.parametrize("words", [ERRORS, PRINTED], ids=["errors", "console"])
 @pytest.mark.integration
-def test_python_uses_every_text(words: dict[str, Any]) -> None:
+def test_python_uses_every_key(words: dict[str, Any]) -> None:
     """A key may be a literal, an f-string with a literal prefix, or a `translatable_name` call."""
     keys: set[Any] = set()
     for path in python_files(PACKAGE):
@@ -257,6 +257,6 @@ def test_python_uses_every_text(words: dict[str, Any]) -> None:
     hold([f"nothing says {key}" for key in words if key not in keys and not key.startswith(begun)])
 
 
-def test_the_search_calls_each_goal_by_its_name() -> None:
+def test_console_goal_names_match_the_checks() -> None:
     for goal in GOALS:
         assert PRINTED[f"goal.{goal.name.lower().replace(' ', '_')}"] == goal.name

@@ -1,4 +1,4 @@
-"""In which language a command speaks: what it is told, what the system says, and what programs get."""
+"""The CLI's language, which depends on `--lang`, the system locale and the output format."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ Capture = pytest.CaptureFixture[str]
     ],
     ids=str,
 )
-def test_the_language_of_the_system(
+def test_system_language_follows_the_locale_variables(
     system: dict[str, str], expected: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name in ("LC_ALL", "LC_MESSAGES", "LANG", "LANGUAGE"):
@@ -38,12 +38,12 @@ def test_the_language_of_the_system(
 
 
 @pytest.mark.parametrize("name", ["zh", "zh-CN", "zh_CN.UTF-8", "ZH", "zh-Hans-CN"])
-def test_a_language_by_its_many_names(name: str, capsys: Capture) -> None:
+def test_lang_option_accepts_locale_aliases(name: str, capsys: Capture) -> None:
     assert main(["run", "election", "--lang", name]) == 0
     assert "选出领导者" in capsys.readouterr().out
 
 
-def test_people_read_their_own_language_and_programs_one(
+def test_only_human_readable_output_follows_the_locale(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, capsys: Capture
 ) -> None:
     monkeypatch.chdir(tmp_path)
@@ -56,7 +56,7 @@ def test_people_read_their_own_language_and_programs_one(
     assert "三个跟随者" in Path("mine.yaml").read_text("utf-8")
 
 
-def test_what_went_wrong_is_said_in_the_language_of_a_command(
+def test_errors_use_the_language_of_the_command(
     monkeypatch: pytest.MonkeyPatch, capsys: Capture
 ) -> None:
     assert main(["run", "nothing", "--lang", "zh"]) == 2
@@ -70,7 +70,7 @@ def test_what_went_wrong_is_said_in_the_language_of_a_command(
     assert capsys.readouterr().err.startswith("raftviz: there is no lesson 'nothing'")
 
 
-def test_a_command_reports_in_the_language_of_the_system(
+def test_status_messages_use_the_system_language(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, capsys: Capture
 ) -> None:
     monkeypatch.chdir(tmp_path)

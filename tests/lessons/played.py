@@ -1,4 +1,4 @@
-"""Lessons of the library as they go, for tests that only look: each is played once for all of them."""
+"""Cached runs of library lessons, shared by read-only tests."""
 
 from __future__ import annotations
 
@@ -9,5 +9,5 @@ from raftviz import lessons
 
 @cache
 def played(name: str) -> lessons.Run:
-    """Return the run of a lesson, which nobody may change."""
+    """Return the cached run of a lesson. Callers must not modify it."""
     return lessons.run(lessons.find(name))

@@ -1,4 +1,4 @@
-"""The choices of predictions as people say them, in the language of the question."""
+"""Readable labels for prediction choices, in the language of the question."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ from raftviz.lessons.choices import choice_labels
         ("n.log", ("[(set, x=1)]", "x=1"), ("[(set, x=1)]", "x=1"), ("[(set, x=1)]", "x=1")),
     ],
 )  # fmt: skip
-def test_choices_are_in_words(
+def test_choices_get_readable_labels(
     field: str, written: tuple[str, ...], english: tuple[str, ...], chinese: tuple[str, ...]
 ) -> None:
     assert choice_labels(written, field, "raft", "en") == english
@@ -48,7 +48,7 @@ def test_choices_are_in_words(
         ("node2 投票给谁？", ("没有任何节点", "node2")),
     ],
 )
-def test_a_lesson_of_ones_own_has_them_in_its_language(
+def test_custom_lesson_choices_use_the_language_of_the_question(
     tmp_path: Path, question: str, choices: tuple[str, ...]
 ) -> None:
     file = tmp_path / "own.yaml"

@@ -1,4 +1,4 @@
-"""The lessons as a course: what every one of them has, and the fact that each stands for."""
+"""The structure of the course, and the claims that its Raft lessons make."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.lessons.played import played
 LIBRARY = {lesson.id: lesson for lesson in lessons.library()}
 EACH = pytest.mark.parametrize("lesson", LIBRARY.values(), ids=list(LIBRARY))
 LONGER = {"partition"}
-"""It tells all of the document's second scenario, so it has more steps than a lesson should."""
+"""Lessons that may exceed the step limit because they cover a long scenario in full."""
 
 BREAKS = {
     "changing-members",
@@ -23,11 +23,11 @@ BREAKS = {
     "reordered-appends",
     "replaced-disk",
 }
-"""Lessons in which a promise falls, because they show the mistake that it guards against."""
+"""Lessons that violate a safety property on purpose, to show what a rule guards against."""
 
 
 def at(name: str, steps: int | None = None) -> Simulation:
-    """The cluster of a lesson after so many of its steps; after all of them if not given."""
+    """Return a lesson's simulation after `steps` steps, or after all of them by default."""
     lesson = LIBRARY[name]
     simulation = lesson.start()
     for step in lesson.steps[:steps]:
@@ -37,7 +37,7 @@ def at(name: str, steps: int | None = None) -> Simulation:
 
 
 def step(name: str, title: str) -> int:
-    """How many steps there are before the one whose title begins so."""
+    """Return the index of the step whose title starts with `title`."""
     (found,) = [i for i, one in enumerate(LIBRARY[name].steps) if one.title.startswith(title)]
     return found
 
@@ -47,7 +47,7 @@ def leaders(simulation: Simulation) -> list[str]:
 
 
 def elected(simulation: Simulation, since: int = 0) -> list[tuple[str, int]]:
-    """Who became leader, and of which term, after the event `since`."""
+    """Return (node, term) for each election won after event `since`."""
     return [
         (str(event.node), event.data["term"])
         for event in simulation.events[since:]
@@ -56,7 +56,7 @@ def elected(simulation: Simulation, since: int = 0) -> list[tuple[str, int]]:
 
 
 def applied(simulation: Simulation) -> set[tuple[str, object]]:
-    """Every key and value that some node applied."""
+    """Return every (key, value) pair that any node applied."""
     return {
         item
         for event in simulation.events
@@ -66,7 +66,7 @@ def applied(simulation: Simulation) -> set[tuple[str, object]]:
 
 
 @EACH
-def test_a_lesson_says_what_it_is_for_and_where_it_leads(lesson: Lesson) -> None:
+def test_lesson_has_a_goal_recap_and_next_lessons(lesson: Lesson) -> None:
     assert lesson.goal.startswith("You can ")
     assert lesson.minutes is not None and 5 <= lesson.minutes <= 20
     assert 3 <= lesson.recap.count("\n- ") + 1 <= 5
@@ -77,13 +77,13 @@ def test_a_lesson_says_what_it_is_for_and_where_it_leads(lesson: Lesson) -> None
 
 
 @EACH
-def test_a_lesson_is_of_a_length_that_one_can_follow(lesson: Lesson) -> None:
+def test_lesson_has_a_reasonable_length_and_enough_questions(lesson: Lesson) -> None:
     assert 6 <= len(lesson.steps) <= (22 if lesson.id in LONGER else 15)
     assert sum(bool(one.ask) + bool(one.predict) for one in lesson.steps) >= 2
 
 
 @EACH
-def test_whoever_presents_a_lesson_has_notes_and_a_clock(lesson: Lesson) -> None:
+def test_lesson_has_presenter_notes_and_timings(lesson: Lesson) -> None:
     assert all(one.seconds for one in lesson.steps)
     assert sum(bool(one.notes) for one in lesson.steps) > len(lesson.steps) / 2
     seconds = sum(one.seconds or 0 for one in lesson.steps)
@@ -91,12 +91,12 @@ def test_whoever_presents_a_lesson_has_notes_and_a_clock(lesson: Lesson) -> None
 
 
 @EACH
-def test_the_last_step_asserts_every_node(lesson: Lesson) -> None:
+def test_last_step_asserts_every_node(lesson: Lesson) -> None:
     run = played(lesson.id)
     assert set(run.simulation.node_ids) <= set(lesson.steps[-1].expect)
 
 
-def test_one_can_get_to_every_lesson_from_the_first() -> None:
+def test_every_lesson_is_reachable_from_the_first() -> None:
     reached, ahead = set(), [ORDER[0]]
     while ahead:
         name = ahead.pop()
@@ -106,8 +106,8 @@ def test_one_can_get_to_every_lesson_from_the_first() -> None:
     assert reached == set(ORDER)
 
 
-def test_every_lesson_leads_on_and_quizzes_end_the_course_on_raft() -> None:
-    """Whoever follows `next` gets further in the library's order, up to its end."""
+def test_every_lesson_links_forward_and_quizzes_end_the_raft_course() -> None:
+    """Following `next` always advances through the library, up to its last lesson."""
     on_raft = ORDER[: ORDER.index("course-quiz") + 1]
     assert on_raft[-2] == "predict-it"
     assert all("protocol" not in LIBRARY[name].cluster for name in on_raft)
@@ -115,7 +115,7 @@ def test_every_lesson_leads_on_and_quizzes_end_the_course_on_raft() -> None:
         assert any(ORDER.index(after) > place for after in LIBRARY[name].follow), name
 
 
-def test_no_clean_lesson_breaks_a_property() -> None:
+def test_only_the_expected_lessons_violate_a_property() -> None:
     broken = {name: at(name).violations for name in LIBRARY}
     assert {name for name, found in broken.items() if found} == BREAKS
 
@@ -128,13 +128,13 @@ def test_no_clean_lesson_breaks_a_property() -> None:
         ("two-sides", [("x", 2), ("y", 2)]),
     ],
 )
-def test_what_rolls_back_was_applied_nowhere(name: str, lost: list[tuple[str, object]]) -> None:
+def test_rolled_back_entries_were_never_applied(name: str, lost: list[tuple[str, object]]) -> None:
     done = applied(at(name))
     assert done and not done & set(lost)
 
 
-def test_a_split_vote_needs_the_longer_way() -> None:
-    """Without it node4 hears node1 first, like node3, and node1 has three votes."""
+def test_split_vote_depends_on_the_slow_link() -> None:
+    """Without it, node4 hears from node1 first, as node3 does, and node1 gets three votes."""
     simulation = LIBRARY["split-vote"].start()
     simulation.do({"timeout": "node1"})
     simulation.do({"timeout": "node2"})
@@ -143,7 +143,7 @@ def test_a_split_vote_needs_the_longer_way() -> None:
     assert elected(at("split-vote")) == [("node2", 3)]
 
 
-def test_in_the_crash_nobody_without_the_entry_could_have_led() -> None:
+def test_node_without_the_entry_cannot_win_after_the_leader_crash() -> None:
     simulation = at("leader-crash", step("leader-crash", "Nobody leads"))
     for _ in range(5):
         simulation.do({"timeout": "node3"})
@@ -151,7 +151,7 @@ def test_in_the_crash_nobody_without_the_entry_could_have_led() -> None:
     assert leaders(simulation) == []
 
 
-def test_the_times_that_the_lesson_on_timers_tells() -> None:
+def test_times_quoted_in_the_timers_lesson() -> None:
     simulation = at("timers")
     times = {
         (event.node, event.data["to"]): event.time / 1000
@@ -168,7 +168,7 @@ def test_the_times_that_the_lesson_on_timers_tells() -> None:
     assert 55 < (times["node3", "leader"] * 1000 - at("timers", fast).now_us) / 1000 < 65
 
 
-def test_figure_7_refusals_and_votes() -> None:
+def test_figure_7_rejections_and_votes() -> None:
     simulation = at("log-repair")
     refused = dict.fromkeys("abcdef", 0)
     for event in simulation.events:
@@ -184,8 +184,8 @@ def test_figure_7_refusals_and_votes() -> None:
     assert votes == ["L", "a", "b", "e", "f"]
 
 
-def test_figure_8_ends_as_d_without_breaking_a_promise() -> None:
-    """The fork that the lesson asks about: legal, and S5 overwrites what a majority held."""
+def test_figure_8_case_d_violates_no_property() -> None:
+    """In the fork that the lesson asks about, S5 legally overwrites an entry held by a majority."""
     where = step("figure-8", "(d) What if")
     simulation = at("figure-8", where)
     predict = LIBRARY["figure-8"].steps[where].predict
@@ -202,7 +202,7 @@ def test_figure_8_ends_as_d_without_breaking_a_promise() -> None:
     assert simulation.violations == []
 
 
-def test_figure_8_breaks_nothing_without_the_mistake() -> None:
+def test_figure_8_is_safe_without_the_bug() -> None:
     lesson = LIBRARY["figure-8"]
     simulation = lesson.start()
     for one in lesson.steps:
@@ -214,7 +214,7 @@ def test_figure_8_breaks_nothing_without_the_mistake() -> None:
 
 
 @pytest.mark.parametrize("checks", [False, True])
-def test_a_deaf_leader_blocks_the_cluster_unless_it_checks(checks: bool) -> None:
+def test_deaf_leader_blocks_the_cluster_without_check_quorum(checks: bool) -> None:
     simulation = Simulation(3, seed=9, timers="auto", options={"check_quorum": checks})
     simulation.do({"run_until": {"leader": True}})
     simulation.do({"advance": 200})
@@ -228,7 +228,7 @@ def test_a_deaf_leader_blocks_the_cluster_unless_it_checks(checks: bool) -> None
     assert (leader not in leaders(simulation)) == checks
 
 
-def test_quorum_loss_ends_well_by_figure_2_alone() -> None:
+def test_plain_raft_recovers_from_quorum_loss() -> None:
     simulation = at("partial-connectivity", 2)
     simulation.do({"option": {"pre_vote": False, "check_quorum": False}})
     for command in ({"timeout": "B"}, {"heartbeat": "C"}, {"timeout": "A"}):
@@ -238,7 +238,7 @@ def test_quorum_loss_ends_well_by_figure_2_alone() -> None:
 
 
 @pytest.mark.parametrize("asks_first", [False, True])
-def test_in_a_constrained_election_nobody_can_win(asks_first: bool) -> None:
+def test_constrained_election_has_no_winner(asks_first: bool) -> None:
     simulation = at("partial-connectivity", step("partial-connectivity", "Nobody can lead"))
     simulation.do({"option": {"pre_vote": asks_first}})
     since = len(simulation.events)
@@ -250,7 +250,7 @@ def test_in_a_constrained_election_nobody_can_win(asks_first: bool) -> None:
     assert simulation.violations == []
 
 
-def test_the_two_sides_of_the_switch_take_turns_until_prevote() -> None:
+def test_half_dead_switch_alternates_leaders_until_prevote() -> None:
     lesson = "half-dead-switch"
     turns = elected(at(lesson, step(lesson, "Which leader would last")))
     assert turns == [("node3" if term % 2 else "node1", term) for term in range(1, 11)]

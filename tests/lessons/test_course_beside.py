@@ -1,4 +1,4 @@
-"""What the lessons say of the runs that they show beside their own."""
+"""The claims that lessons make about comparison runs under other protocols."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.lessons.test_course import LIBRARY, step
 XZ = ["x", "z"]
 NOBODY = "none"
 
-#: A step, the protocol, who leads there, all messages so far, and what is in the log and the state of node1.
+#: Lesson, step, protocol, leader, message count, and node1's log keys and commit index.
 TOLD = [
     ("last-write", "Multi-Paxos writes", "multipaxos", "node2", 38, XZ, 2),
     ("last-write", "ZAB cuts", "zab", "node2", 55, XZ, 2),
@@ -33,14 +33,14 @@ RAFTS = {"A first": 8, "The same write": 18, "Two leaders": 22, "A new leader": 
 
 
 def beside(name: str, title: str, protocol: str) -> tuple[Simulation, Simulation]:
-    """The run of a lesson after a step, and the same commands under another protocol."""
+    """Return a lesson's run up to a step, and the same commands run under `protocol`."""
     run = lessons.run(LIBRARY[name])
     own = run.simulation.fork(at=run.steps[step(name, title)].end_seq)
     return own, under(own, protocol=protocol).simulation
 
 
 @pytest.mark.parametrize(("name", "title", "protocol", "leader", "messages", "log", "commit"), TOLD)
-def test_the_run_beside_a_step_is_as_the_step_says(
+def test_comparison_run_matches_the_step_text(
     name: str, title: str, protocol: str, leader: str, messages: int, log: list[str], commit: int
 ) -> None:
     own, other = beside(name, title, protocol)

@@ -1,4 +1,4 @@
-"""The facts that the lessons on members stand for."""
+"""The claims made by the lessons on membership changes."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.lessons.test_course_properties import data
 CHANGING = "changing-members"
 
 
-def test_before_an_entry_of_its_own_a_leader_may_not_change_the_members() -> None:
+def test_leader_must_commit_in_its_term_before_changing_membership() -> None:
     simulation = at(CHANGING, step(CHANGING, "May node2 begin"))
     with pytest.raises(CommandError, match="no entry of term 2 is committed yet"):
         simulation.do({"remove_node": "node1"})
@@ -22,8 +22,8 @@ def test_before_an_entry_of_its_own_a_leader_may_not_change_the_members() -> Non
     assert simulation.state("node3")["members"] == ["node2", "node3", "node4"]
 
 
-def test_after_it_the_other_change_cannot_be_completed() -> None:
-    """With all that knows of it, and whoever else it reaches."""
+def test_competing_change_cannot_complete_after_that_commit() -> None:
+    """Neither node that has the competing change can win, even with all links healed."""
     simulation = at(CHANGING, step(CHANGING, "First an entry") + 1)
     simulation.do({"heal": True})
     simulation.do({"crash": "node2"})
@@ -36,7 +36,7 @@ def test_after_it_the_other_change_cannot_be_completed() -> None:
     assert elected(simulation, since) == []
 
 
-def test_a_learner_does_not_count() -> None:
+def test_learner_does_not_count_toward_the_quorum() -> None:
     simulation = at(CHANGING, step(CHANGING, "Does its copy"))
     for peer in ("node2", "node3"):
         simulation.do({"cut": ["node1", peer]})
@@ -47,7 +47,7 @@ def test_a_learner_does_not_count() -> None:
 
 
 @pytest.mark.parametrize("sticky", [False, True])
-def test_a_removed_server_deposes_the_leader_unless_nobody_listens(sticky: bool) -> None:
+def test_removed_node_deposes_the_leader_without_stickiness(sticky: bool) -> None:
     simulation = at(CHANGING, step(CHANGING, "The removed server"))
     simulation.do({"heal": True})
     simulation.do({"option": {"leader_stickiness": sticky}})
@@ -57,7 +57,7 @@ def test_a_removed_server_deposes_the_leader_unless_nobody_listens(sticky: bool)
     assert leaders(simulation) == (["node2"] if sticky else [])
 
 
-def test_two_changes_at_once_make_two_clusters() -> None:
+def test_two_concurrent_changes_split_the_cluster() -> None:
     simulation = at(CHANGING)
     assert elected(simulation)[-2:] == [("node2", 7), ("node1", 8)]
     assert simulation.state("node2")["members"] == ["node2", "node3", "node4"]
@@ -69,8 +69,8 @@ def test_two_changes_at_once_make_two_clusters() -> None:
     assert not simulation.linearizability().ok
 
 
-def test_until_its_removal_is_committed_only_the_removed_leader_can_lead() -> None:
-    """Not by its own vote, which does not count, but by that of the one member that is left."""
+def test_only_the_removed_leader_can_win_until_its_removal_commits() -> None:
+    """Its own vote does not count, so it wins with the vote of the remaining member."""
     name = "left-too-early"
     simulation = at(name, step(name, "node1 removes itself") + 1)
     simulation.do({"crash": "node1"})
@@ -91,8 +91,8 @@ def test_until_its_removal_is_committed_only_the_removed_leader_can_lead() -> No
 JOINT = "joint-consensus"
 
 
-def test_while_two_configurations_are_joint_no_side_decides_alone() -> None:
-    """The new members cannot lead, the old ones can, and what they elect leaves the joint entry out."""
+def test_neither_side_commits_alone_during_joint_consensus() -> None:
+    """The new members cannot win. The old ones elect a leader that lacks the joint entry."""
     simulation = at(JOINT, step(JOINT, "Three of five"))
     simulation.do({"advance": 24})
     assert [len(simulation.state(n)["log"]) for n in simulation.node_ids] == [2, 1, 1, 2, 2]
@@ -105,7 +105,7 @@ def test_while_two_configurations_are_joint_no_side_decides_alone() -> None:
     assert elected(simulation, since) == [("node2", 2)]
 
 
-def test_once_the_joint_configuration_is_committed_the_old_members_cannot_go_back() -> None:
+def test_old_members_cannot_win_alone_once_the_joint_entry_commits() -> None:
     simulation = at(JOINT, step(JOINT, "When does node1 go"))
     simulation.do({"crash": "node1"})
     simulation.do({"drop": "all"})
@@ -117,7 +117,7 @@ def test_once_the_joint_configuration_is_committed_the_old_members_cannot_go_bac
     assert elected(simulation, since) == []
 
 
-def test_a_leader_that_leaves_does_not_count_itself_and_steps_down_with_the_commit() -> None:
+def test_departing_leader_excludes_itself_and_steps_down_on_commit() -> None:
     simulation = at(JOINT)
     (left,) = data(simulation, "role_changed", why="removed")
     (committed,) = data(simulation, "index_changed", node="node1", what="commitIndex", to=3)

@@ -1,4 +1,4 @@
-"""The facts that the lessons on clients, disks, messages and handing over stand for."""
+"""The claims made by the lessons on clients, disks, messages and leadership transfer."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ from tests.lessons.test_course import LIBRARY, applied, at, elected, leaders, st
 
 
 def data(simulation: Simulation, kind: str, **wanted: Any) -> list[dict[str, Any]]:
-    """The events of a kind with these fields, as the wire shows them."""
+    """Return the events of `kind` that have the given field values, as flattened JSON."""
     events = [event.to_json() for event in simulation.events if event.kind == kind]
     flat = [{**event["data"], **event} for event in events]
     return [event for event in flat if all(event.get(k) == v for k, v in wanted.items())]
 
 
 def without_mistakes(name: str) -> Simulation:
-    """The run of a lesson by right rules: with everything but what turns mistakes on."""
+    """Run a lesson, skipping the commands that set injected bugs."""
     simulation = LIBRARY[name].start()
     for one in LIBRARY[name].steps:
         for command in one.do:
@@ -28,7 +28,7 @@ def without_mistakes(name: str) -> Simulation:
 
 
 def openings(simulation: Simulation, node: str) -> list[dict[str, Any]]:
-    """How often a node opened the door: what it applied and did not leave out as known."""
+    """Return the events in which `node` applied door=open, excluding deduplicated commands."""
     opened = data(simulation, "applied", node=node)
     return [
         event
@@ -37,7 +37,7 @@ def openings(simulation: Simulation, node: str) -> list[dict[str, Any]]:
     ]
 
 
-def test_a_command_that_is_sent_again_is_executed_twice_without_sessions_and_once_with() -> None:
+def test_retried_command_runs_twice_without_sessions_and_once_with() -> None:
     twice = at("the-client", step("the-client", "Commands get numbers"))
     assert len(openings(twice, "node3")) == 2
     assert len(data(twice, "client_request", client="ann", serial=2)) == 2
@@ -51,7 +51,7 @@ def test_a_command_that_is_sent_again_is_executed_twice_without_sessions_and_onc
     assert len(again.state("node3")["log"]) == 13
 
 
-def test_with_sessions_from_the_start_the_client_breaks_nothing() -> None:
+def test_client_lesson_is_safe_with_sessions_from_the_start() -> None:
     simulation = LIBRARY["the-client"].start()
     simulation.do({"option": {"client_sessions": True}})
     for one in LIBRARY["the-client"].steps:
@@ -62,21 +62,21 @@ def test_with_sessions_from_the_start_the_client_breaks_nothing() -> None:
 
 
 def read(simulation: Simulation, node: str, mode: str = "linearizable") -> tuple[Any, Any] | None:
-    """What a new reader of the seats is told by a node, and why it may say so; None for nothing."""
+    """Read `seats` from `node` as a new client, and return (value, reason), or None without one."""
     simulation.do({"read": {"key": "seats", "to": node, "client": "zoe", "mode": mode}})
     simulation.do({"settle": True})
     answers = data(simulation, "client_reply", client="zoe", outcome="ok")
     return (answers[-1]["value"], answers[-1]["why"]) if answers else None
 
 
-def test_the_deposed_leader_answers_only_who_asks_for_any_value() -> None:
+def test_deposed_leader_serves_only_local_reads() -> None:
     where = step("stale-reads", "May node1 answer")
     assert read(at("stale-reads", where), "node1", "local") == (1, "local")
     assert read(at("stale-reads", where), "node1") is None
     assert read(at("stale-reads", where), "node2") == (0, "read_index")
 
 
-def test_a_new_leader_reads_the_new_value_though_it_holds_the_old_one() -> None:
+def test_new_leader_reads_the_new_value_despite_a_stale_state_machine() -> None:
     simulation = at("stale-reads", step("stale-reads", "The first read") + 1)
     assert leaders(simulation) == ["node3"]
     assert simulation.state("node3")["stateMachine"] == {"seats": 0}
@@ -84,8 +84,8 @@ def test_a_new_leader_reads_the_new_value_though_it_holds_the_old_one() -> None:
 
 
 @pytest.mark.parametrize(("slow", "seen"), [(False, None), (True, (1, "lease"))])
-def test_a_lease_is_as_good_as_the_clock_of_its_holder(slow: bool, seen: Any) -> None:
-    """The seat is sold by then."""
+def test_lease_read_is_stale_with_a_slow_clock(slow: bool, seen: Any) -> None:
+    """The seat has already been sold at the time of the read."""
     where = step("stale-reads", "A clock that is too slow")
     simulation = at("stale-reads", where)
     for command in LIBRARY["stale-reads"].steps[where].do[:-1]:
@@ -97,10 +97,10 @@ def test_a_lease_is_as_good_as_the_clock_of_its_holder(slow: bool, seen: Any) ->
 
 
 @pytest.mark.parametrize(("heartbeat", "seen"), [(False, "cat"), (True, "dog")])
-def test_a_follower_shows_what_was_written_once_it_knows_that_it_is_committed(
+def test_follower_reads_a_write_only_after_learning_of_its_commit(
     heartbeat: bool, seen: str
 ) -> None:
-    """The leader shows it from the moment on in which it answers the writer."""
+    """The leader returns the new value as soon as it has replied to the writer."""
     name = "own-write"
     simulation = at(name, step(name, "ann reloads"))
     write, wait, reads = LIBRARY[name].steps[step(name, "ann reloads")].do
@@ -115,7 +115,7 @@ def test_a_follower_shows_what_was_written_once_it_knows_that_it_is_committed(
 @pytest.mark.parametrize(
     ("title", "servers"), [("A shop with", 3), ("Five servers", 5), ("Nine servers", 9)]
 )
-def test_more_servers_take_more_messages_for_a_write_and_no_less_time(
+def test_write_on_more_nodes_takes_more_messages_and_the_same_time(
     title: str, servers: int
 ) -> None:
     simulation = at("more-servers", step("more-servers", title) + 1)
@@ -128,7 +128,7 @@ def test_more_servers_take_more_messages_for_a_write_and_no_less_time(
     assert (len(sent), answered["time"] - asked["time"]) == (2 * (servers - 1), 24_000)
 
 
-def test_a_forgotten_vote_makes_two_leaders_of_one_term_and_two_values_at_one_index() -> None:
+def test_lost_vote_causes_two_leaders_and_conflicting_entries() -> None:
     simulation = at("lost-vote")
     assert elected(simulation) == [("node1", 1), ("node1", 2), ("node3", 2), ("node2", 3)]
     third = {event["node"]: event["entry"] for event in data(simulation, "applied", index=3)}
@@ -138,7 +138,7 @@ def test_a_forgotten_vote_makes_two_leaders_of_one_term_and_two_values_at_one_in
     assert data(simulation, "log_truncated") == []
 
 
-def test_a_vote_on_the_disk_is_not_given_again() -> None:
+def test_persisted_vote_is_not_granted_twice() -> None:
     simulation = without_mistakes("lost-vote")
     assert elected(simulation) == [("node1", 1), ("node1", 2), ("node2", 3)]
     refused = data(simulation, "voted", node="node2", granted=False)
@@ -146,7 +146,7 @@ def test_a_vote_on_the_disk_is_not_given_again() -> None:
     assert simulation.violations == []
 
 
-def test_a_late_message_takes_nothing_back_unless_a_follower_always_truncates() -> None:
+def test_late_append_truncates_the_log_only_with_the_bug() -> None:
     where = step("reordered-appends", "But node1 crashes")
     simulation = at("reordered-appends", where)
     assert simulation.state("node1")["commitIndex"] == 4
@@ -162,7 +162,7 @@ def test_a_late_message_takes_nothing_back_unless_a_follower_always_truncates() 
     assert right.violations == [] and right.linearizability().ok
 
 
-def test_a_snapshot_replaces_a_log_that_went_another_way_and_a_late_copy_nothing() -> None:
+def test_snapshot_replaces_a_divergent_log_and_its_duplicate_is_ignored() -> None:
     simulation = at("snapshots", step("snapshots", "Each for itself"))
     installed = data(simulation, "snapshot_installed")
     assert [(e["node"], e["index"], e["term"], e["kept"]) for e in installed] == [
@@ -176,7 +176,7 @@ def test_a_snapshot_replaces_a_log_that_went_another_way_and_a_late_copy_nothing
     assert [event["index"] for event in data(simulation, "applied", node="node3")] == [1, 2, 3, 6]
 
 
-def test_a_log_that_is_all_snapshot_is_as_up_to_date_as_its_end() -> None:
+def test_fully_compacted_log_is_compared_by_its_snapshot() -> None:
     simulation = at("snapshots")
     simulation.do({"option": {"snapshot_threshold": 9}})
     simulation.do({"write": {"key": "score", "value": 9, "client": "ann"}})
@@ -192,7 +192,7 @@ def test_a_log_that_is_all_snapshot_is_as_up_to_date_as_its_end() -> None:
     assert leaders(simulation) == ["node3"]
 
 
-def test_the_word_to_take_over_is_sent_only_when_the_logs_are_equal() -> None:
+def test_timeout_now_is_sent_only_after_the_target_catches_up() -> None:
     simulation = at("leadership-transfer")
     words = data(simulation, "message_sent", type="TimeoutNow")
     assert [(word["from"], word["to"], word["term"]) for word in words] == [
@@ -207,7 +207,7 @@ def test_the_word_to_take_over_is_sent_only_when_the_logs_are_equal() -> None:
     assert simulation.linearizability().ok
 
 
-def test_a_part_of_what_is_missing_is_not_enough_to_take_over() -> None:
+def test_partial_catch_up_does_not_trigger_timeout_now() -> None:
     simulation = at("leadership-transfer", step("leadership-transfer", "First, no more"))
     simulation.do({"option": {"max_entries_per_append": 1}})
     simulation.do({"transfer": {"to": "node3"}})
@@ -218,7 +218,7 @@ def test_a_part_of_what_is_missing_is_not_enough_to_take_over() -> None:
     assert len(data(simulation, "message_sent", type="TimeoutNow")) == 1
 
 
-def test_whoever_is_told_too_early_wins_nothing_and_costs_the_leader_its_office() -> None:
+def test_early_timeout_now_deposes_the_leader_without_a_winner() -> None:
     where = step("leadership-transfer", "Why not at once")
     simulation = at("leadership-transfer", where)
     predict = LIBRARY["leadership-transfer"].steps[where].predict
@@ -235,9 +235,7 @@ def test_whoever_is_told_too_early_wins_nothing_and_costs_the_leader_its_office(
 
 
 @pytest.mark.parametrize(("failure", "wins"), [("crash", False), ("wipe", True)])
-def test_a_server_without_its_disk_elects_a_leader_that_lacks_a_committed_write(
-    failure: str, wins: bool
-) -> None:
+def test_wiped_disk_allows_a_leader_without_a_committed_write(failure: str, wins: bool) -> None:
     name = "replaced-disk"
     bad_day = step(name, "The same shortcut")
     simulation = at(name, bad_day)
@@ -251,8 +249,8 @@ def test_a_server_without_its_disk_elects_a_leader_that_lacks_a_committed_write(
 
 
 @pytest.mark.parametrize("checks", [True, False])
-def test_the_log_check_of_votes_makes_an_old_leaders_last_commit_harmless(checks: bool) -> None:
-    """node2 has the entry, so it refuses node5, which lacks it. Without the check node5 leads, and node1 commits."""
+def test_election_restriction_makes_a_late_commit_safe(checks: bool) -> None:
+    """node2 has the entry and denies node5. Without the check, node5 wins while node1 commits."""
     name = "late-commit"
     simulation = at(name, step(name, "node2 leads term 2"))
     links, _, settle = LIBRARY[name].steps[step(name, "node2 leads term 2")].do
@@ -267,7 +265,7 @@ def test_the_log_check_of_votes_makes_an_old_leaders_last_commit_harmless(checks
     )
 
 
-def test_only_what_conflicts_is_deleted_however_wrong_the_leaders_guess_is() -> None:
+def test_only_conflicting_entries_are_truncated() -> None:
     name = "possible-logs"
     alone = at(name, step(name, "Side by side") + 1)
     logs = [[e["term"] for e in alone.state(node)["log"]] for node in alone.node_ids]
@@ -281,8 +279,8 @@ def test_only_what_conflicts_is_deleted_however_wrong_the_leaders_guess_is() -> 
 
 
 @pytest.mark.parametrize("checks", [True, False])
-def test_the_majority_rule_alone_does_not_keep_what_is_committed(checks: bool) -> None:
-    """Against the document: it takes the log check of votes as well."""
+def test_majority_rule_alone_does_not_protect_committed_entries(checks: bool) -> None:
+    """The election restriction is needed as well."""
     where = step("the-document", "The majority rule alone")
     simulation = at("the-document", where)
     predict = LIBRARY["the-document"].steps[where].predict

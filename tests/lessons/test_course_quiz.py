@@ -1,4 +1,4 @@
-"""The facts that the lesson on a frozen leader and the quiz stand for."""
+"""The claims made by the frozen-leader lesson and the quizzes."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.lessons.test_course_properties import data
 FROZEN, QUIZ, SECOND = "frozen-leader", "predict-it", "course-quiz"
 
 
-def test_for_a_moment_two_leaders_act_and_the_older_one_does_no_harm() -> None:
+def test_stale_leader_is_harmless_while_two_leaders_coexist() -> None:
     both = at(FROZEN, step(FROZEN, "It wakes up") + 1)
     assert leaders(both) == ["node1", "node2"]
     assert not both.state("node1")["paused"]
@@ -31,8 +31,8 @@ def test_for_a_moment_two_leaders_act_and_the_older_one_does_no_harm() -> None:
     assert simulation.violations == [] and simulation.linearizability().ok
 
 
-def test_the_older_leader_may_finish_what_a_majority_had_stored_before_the_election() -> None:
-    """The exercise at the end of the lesson: it commits, and the newer leader has the entry too."""
+def test_stale_leader_may_commit_an_entry_replicated_before_the_election() -> None:
+    """This is the lesson's closing exercise: the entry commits, and the new leader has it too."""
     simulation = at(FROZEN, 1)
     simulation.do({"write": {"key": "y", "value": 1, "to": "node1", "client": "carol"}})
     simulation.do({"advance": 12})
@@ -50,7 +50,7 @@ def test_the_older_leader_may_finish_what_a_majority_had_stored_before_the_elect
     assert simulation.violations == [] and simulation.linearizability().ok
 
 
-def test_a_check_of_the_quorum_does_not_help_who_stands_still() -> None:
+def test_check_quorum_does_not_depose_a_paused_leader() -> None:
     simulation = LIBRARY[FROZEN].start()
     simulation.do({"option": {"check_quorum": True}})
     for one in LIBRARY[FROZEN].steps[: step(FROZEN, "What a client sees")]:
@@ -60,7 +60,7 @@ def test_a_check_of_the_quorum_does_not_help_who_stands_still() -> None:
     assert leaders(simulation) == ["node1", "node2"]
 
 
-def test_the_quiz_is_nothing_but_questions_and_these_are_its_answers() -> None:
+def test_first_quiz_has_only_questions_and_the_expected_answers() -> None:
     results = played(QUIZ).steps
     assert all(bool(one.ask) != bool(one.predict) for one in results)
     assert [one.predict.answer for one in results if one.predict] == [
@@ -85,7 +85,7 @@ def test_the_quiz_is_nothing_but_questions_and_these_are_its_answers() -> None:
     assert all(places.count(place) >= 3 for place in (0, 1, 2))
 
 
-def test_the_second_quiz_asks_what_can_happen_and_these_are_its_answers() -> None:
+def test_second_quiz_has_only_questions_and_the_expected_answers() -> None:
     results = played(SECOND).steps
     assert all(bool(one.ask) != bool(one.predict) for one in results)
     questions = [question for one in results if (question := one.ask or one.predict)]
@@ -116,7 +116,7 @@ def test_the_second_quiz_asks_what_can_happen_and_these_are_its_answers() -> Non
         ([1, 1, 2, 5, 5], [1, 1, 2, 2, 5], "Log Matching"),
     ],
 )
-def test_the_logs_that_it_asks_about(
+def test_quiz_logs_are_possible_or_impossible_as_stated(
     log: list[int], beside: list[int] | None, why: str | None
 ) -> None:
     given: dict[str, Any] = {"node1": {"term": 9, "log": log}}
@@ -133,7 +133,9 @@ def test_the_logs_that_it_asks_about(
     ("title", "field", "value"),
     [("A vote is forgotten", "state", "candidate"), ("An entry is forgotten", "votedFor", None)],
 )
-def test_with_a_sound_disk_the_answer_is_another(title: str, field: str, value: str | None) -> None:
+def test_quiz_answer_differs_without_the_disk_bug(
+    title: str, field: str, value: str | None
+) -> None:
     where = step(SECOND, title)
     predict = LIBRARY[SECOND].steps[where].predict
     assert predict is not None
@@ -144,7 +146,7 @@ def test_with_a_sound_disk_the_answer_is_another(title: str, field: str, value: 
     assert simulation.state(predict.field.split(".")[0])[field] == value
 
 
-def test_an_entry_on_three_of_five_can_still_be_replaced() -> None:
+def test_entry_on_three_of_five_nodes_can_still_be_overwritten() -> None:
     simulation = at(SECOND, step(SECOND, "What may be applied"))
     simulation.do({"crash": "S1"})
     for _ in range(2):
@@ -156,7 +158,7 @@ def test_an_entry_on_three_of_five_can_still_be_replaced() -> None:
 
 
 @pytest.mark.parametrize("quiz", [QUIZ, SECOND])
-def test_a_quiz_says_whose_idea_it_was(quiz: str) -> None:
+def test_quiz_credits_its_source(quiz: str) -> None:
     lesson = LIBRARY[quiz]
     assert any("appendix A, CC-BY 4.0" in source for source in lesson.sources)
     assert "appendix A, CC-BY 4.0" in lesson.steps[0].say
@@ -172,10 +174,10 @@ def test_a_quiz_says_whose_idea_it_was(quiz: str) -> None:
         ("Dismissed", {}, {"leader_stickiness": True}, "S4", "state", "leader"),
     ],
 )
-def test_under_other_rules_the_answer_is_another(
+def test_quiz_answer_differs_under_other_rules(
     title: str, before: dict[str, Any], after: dict[str, Any], node: str, field: str, value: Any
 ) -> None:
-    """The reason that the quiz gives is the reason: change it, and something else happens."""
+    """Changing the rule that the quiz gives as its reason changes the outcome."""
     where = step(QUIZ, title)
     predict = LIBRARY[QUIZ].steps[where].predict
     assert predict is not None
@@ -192,19 +194,19 @@ def test_under_other_rules_the_answer_is_another(
     for command in predict.after:
         simulation.do(command)
     if "check_quorum" in before:
-        for _ in range(2):  # the first looks back on the time before the cut
+        for _ in range(2):  # The first check covers the time before the cut.
             simulation.do({"timer": {"node": node, "name": "check_quorum"}})
     found = simulation.state(node)[field]
     assert (found["door"] if field == "stateMachine" else found) == value
 
 
-#: What changes the picture of the cluster before anything else happens in it.
+#: Commands that change the network or the rules.
 SURROUNDINGS = {"partition", "heal", "isolate", "cut", "option"}
-#: How a question says that this is still to come.
+#: Phrases that mark such a change as still to come.
 TO_COME = {"en": ("Next, ", "Suppose "), "zh": ("接下来", "假设")}
 
 
-def test_a_prediction_does_not_speak_as_if_the_links_had_changed_already() -> None:
+def test_prediction_describes_pending_changes_as_future() -> None:
     asked = [
         (lesson, number, one.predict)
         for lesson in LIBRARY.values()

@@ -1,4 +1,4 @@
-"""What the lessons say that leader stickiness, PreVote and CheckQuorum help against, and what not."""
+"""The claims that lessons make about leader stickiness, PreVote and CheckQuorum."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.lessons.test_course_properties import data
     ("safeguard", "helps"),
     [(None, False), ("check_quorum", False), ("pre_vote", True), ("leader_stickiness", True)],
 )
-def test_what_keeps_a_deaf_follower_from_deposing_leaders(
+def test_only_prevote_and_stickiness_stop_a_deaf_follower(
     safeguard: str | None, helps: bool
 ) -> None:
     options = {safeguard: True} if safeguard else {}
@@ -31,8 +31,8 @@ def test_what_keeps_a_deaf_follower_from_deposing_leaders(
     assert simulation.violations == []
 
 
-def test_one_refusal_of_two_does_not_stop_a_precandidate() -> None:
-    """node2 has not heard from the leader for a while, so it says yes where node1 says no."""
+def test_precandidate_wins_despite_one_rejection() -> None:
+    """node2 has not heard from the leader recently, so it grants the pre-vote that node1 denies."""
     simulation = at("prevote", step("prevote", "Now with PreVote") + 1)
     simulation.do({"cut": {"from": "node1", "to": "node2"}})
     simulation.do({"advance": 200})
@@ -47,7 +47,7 @@ def test_one_refusal_of_two_does_not_stop_a_precandidate() -> None:
     assert leaders(simulation) == ["node3"]
 
 
-def test_a_disregarded_request_for_a_vote_raises_no_term() -> None:
+def test_ignored_vote_request_does_not_raise_the_term() -> None:
     simulation = at("election")
     simulation.do({"timeout": "node3"})
     simulation.do({"settle": True})
@@ -55,7 +55,7 @@ def test_a_disregarded_request_for_a_vote_raises_no_term() -> None:
     assert leaders(simulation) == ["node1"]
 
 
-def test_what_a_deaf_leader_does_not_know_to_be_committed_survives_it() -> None:
+def test_entry_replicated_by_a_deaf_leader_survives_its_crash() -> None:
     simulation = at("check-quorum", step("check-quorum", "On three nodes") + 1)
     assert simulation.state("node1")["commitIndex"] == 1
     simulation.do({"crash": "node1"})

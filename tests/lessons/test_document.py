@@ -1,4 +1,4 @@
-"""The document that the product brings to life: its lines come out of the lessons verbatim."""
+"""The lessons reproduce the state lines of the reference text, document.txt, verbatim."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def told(*names: str) -> Iterator[str]:
 
 
 def missing(wanted: list[str], lines: Iterator[str]) -> list[str]:
-    """The lines of `wanted` that do not come, in their order, among `lines`."""
+    """Return the tail of `wanted` that does not appear, in order, in `lines`."""
     left = list(wanted)
     for line in lines:
         if left and line == left[0]:
@@ -35,20 +35,20 @@ def missing(wanted: list[str], lines: Iterator[str]) -> list[str]:
     return left
 
 
-def test_the_document_has_seven_states_of_three_nodes() -> None:
+def test_document_has_seven_states_of_three_nodes() -> None:
     lines = document_lines()
     assert len(lines) == 3 * SNAPSHOTS
     assert [line.partition(":")[0] for line in lines] == ["node1", "node2", "node3"] * SNAPSHOTS
 
 
 @pytest.mark.parametrize("names", [("partition",), ("election", "partition")])
-def test_every_state_line_of_the_document_comes_verbatim_and_in_order(
+def test_every_state_line_appears_verbatim_and_in_order(
     names: tuple[str, ...],
 ) -> None:
     assert missing(document_lines(), told(*names)) == []
 
 
-def test_every_state_of_the_document_stands_as_one_step() -> None:
+def test_every_document_state_matches_one_step() -> None:
     lines = document_lines()
     wanted = [lines[i : i + 3] for i in range(0, len(lines), 3)]
     steps = [step.lines for step in played("partition").steps]
@@ -57,15 +57,15 @@ def test_every_state_of_the_document_stands_as_one_step() -> None:
         steps = steps[steps.index(state) + 1 :]
 
 
-def test_the_election_alone_prints_the_first_scenario() -> None:
+def test_election_lesson_reproduces_the_first_scenario() -> None:
     assert missing(document_lines()[:9], told("election")) == []
 
 
-def test_the_papers_rules_do_not_print_the_document() -> None:
+def test_paper_rules_diverge_from_the_document() -> None:
     assert missing(document_lines(), told("partition-paper"))[:1] == [document_lines()[12]]
 
 
-def test_what_is_quoted_from_the_document_stands_in_it() -> None:
+def test_quotations_appear_in_the_document() -> None:
     words = " ".join(DOCUMENT.split())
     quoted = [
         " ".join(quote.split())
@@ -78,7 +78,7 @@ def test_what_is_quoted_from_the_document_stands_in_it() -> None:
     assert [quote for quote in quoted if quote not in words] == []
 
 
-def test_a_changed_line_would_be_noticed() -> None:
+def test_changed_line_is_detected() -> None:
     wrong = document_lines()
     wrong[10] = wrong[10].replace("term: 1", "term: 2")
     assert missing(wrong, told("partition"))[0] == wrong[10]

@@ -1,4 +1,4 @@
-"""Whatever is typed into a lesson, it either runs or is refused in one line that names a line."""
+"""A randomly edited lesson either runs or fails with a one-line error that gives a line number."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ TYPED = [
 
 
 @pytest.mark.parametrize("seed", campaign(range(8), fast=2))
-def test_edits(seed: int) -> None:
+def test_random_edit_runs_or_gives_a_one_line_error(seed: int) -> None:
     chance = random.Random(seed)
     for _ in range(25):
         text = SOUND

@@ -1,4 +1,4 @@
-"""Short lessons that show one command each: `check` finds nothing wrong with them."""
+"""The short example lessons, one for each command, pass `check`."""
 
 from __future__ import annotations
 
@@ -12,6 +12,6 @@ EXAMPLES = sorted((Path(__file__).parent / "examples").glob("*.yaml"))
 
 
 @pytest.mark.parametrize("example", EXAMPLES, ids=lambda path: path.stem)
-def test_an_example_does_what_it_says(example: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_example_passes_check(example: Path, capsys: pytest.CaptureFixture[str]) -> None:
     code = main(["check", str(example)])
     assert code == 0, capsys.readouterr()

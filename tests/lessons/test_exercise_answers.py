@@ -1,4 +1,4 @@
-"""An exercise takes every answer that does what its text says, and no other; a lecture leaves time for questions."""
+"""Exercises accept exactly the answers that their text asks for, and lecture plans are feasible."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ RIGHT = [
     (
         "split-vote",
         "- link: {from: node1, to: node4, latency: [15, 15]}\n"
-        # The votes are counted, and a refusal is still on its way.
+        # The votes are counted while a rejection is still in flight.
         "- timeout: node1\n- timeout: node2\n- advance: 24\n",
     ),
     (
@@ -66,7 +66,7 @@ WRONG = [
         "- write: {key: x, value: 2, to: node2}\n- settle: true\n"
         "- crash: node1\n- restart: node1\n- heal: true\n- timeout: node1\n- settle: true\n",
     ),
-    # ann has an answer with 1, but to her own write, or from a time when x was 1.
+    # ann gets a reply with 1, but for her own write or from when x was still 1.
     ("old-read", ELECT + WRITE_1.replace("ben", "ann") + WRITE_2),
     (
         "old-read",
@@ -77,7 +77,7 @@ WRONG = [
         ELECT + "- isolate: node2\n- timeout: node2\n- settle: true\n"
         "- heal: true\n- heartbeat: node1\n- settle: true\n",
     ),
-    # node3 can still be heard, and node1 steps down before anything is mended.
+    # node3 can still send, so node1 steps down before any link is healed.
     (
         "disturber",
         ELECT + "- cut: {from: node1, to: node3}\n- cut: {from: node2, to: node3}\n"
@@ -90,21 +90,21 @@ WRONG = [
     ("name", "commands", "right"),
     [(*each, True) for each in RIGHT] + [(*each, False) for each in WRONG],
 )
-def test_what_counts_is_what_the_text_asks_for(name: str, commands: str, right: bool) -> None:
+def test_exercise_accepts_only_correct_answers(name: str, commands: str, right: bool) -> None:
     task = exercise_file(exercises()[name], "en")
     text = task.replace("      - settle: true\n", indent(commands, 6 * " "))
     assert text != task
     assert lessons.run(lessons.loads(text, f"{name}.yaml")).ok is right
 
 
-def test_a_lecture_leaves_about_half_of_its_90_minutes_for_questions() -> None:
+def test_lecture_leaves_about_half_of_its_time_for_questions() -> None:
     for plan in lecture_plans("en"):
         for lecture in plan["lectures"]:
             minutes = [lessons.find(stop["lesson"]).minutes for stop in lecture["lessons"]]
             assert sum(filter(None, minutes)) <= 50, minutes
 
 
-def test_homework_goes_with_lessons_that_the_class_has_seen() -> None:
+def test_homework_requires_only_lessons_in_the_plan() -> None:
     for plan in lecture_plans("en"):
         seen = {stop["lesson"] for each in plan["lectures"] for stop in each["lessons"]}
         for name in plan["homework"]["exercises"]:

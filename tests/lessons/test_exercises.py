@@ -1,4 +1,4 @@
-"""Exercises ask for something that is not there yet, solutions bring it about; plans for lectures are whole."""
+"""Exercises fail until they are solved, their solutions pass, and lecture plans are complete."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def test_every_file_belongs_to_an_exercise() -> None:
 
 
 @pytest.mark.parametrize("name", EXERCISES)
-def test_the_solution_holds_and_adds_commands_and_answers_alone(name: str) -> None:
+def test_solution_passes_and_adds_only_commands_and_answers(name: str) -> None:
     exercise = exercises()[name]
     assert exercise.needs is not None and set(exercise.needs) <= set(ORDER)
     for language in ("en", "zh"):
@@ -46,7 +46,7 @@ def test_the_solution_holds_and_adds_commands_and_answers_alone(name: str) -> No
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])
-def test_plans_name_lessons_and_exercises_that_there_are(language: str) -> None:
+def test_plans_refer_to_existing_lessons_and_exercises(language: str) -> None:
     plans = lecture_plans(language)
     stops = [stop for plan in plans for each in plan["lectures"] for stop in each["lessons"]]
     assert len(stops) > 20
@@ -56,7 +56,7 @@ def test_plans_name_lessons_and_exercises_that_there_are(language: str) -> None:
         assert set(plan["homework"]["lessons"]) <= set(ORDER)
 
 
-def test_plans_have_all_their_texts_in_chinese() -> None:
+def test_plans_are_fully_translated_into_chinese() -> None:
     def texts(value: Any) -> list[str]:
         if isinstance(value, dict):
             said = ("title", "ask", "first_answer")

@@ -1,4 +1,4 @@
-"""`expect`: what is written, held against plain dicts."""
+"""Matching `expect` clauses against step state built from plain dicts."""
 
 from __future__ import annotations
 
@@ -72,7 +72,7 @@ def told(expected: dict[str, Any], given: StepState | None = None) -> list[str]:
         ([1, 1], False),
     ],
 )
-def test_a_log_in_its_three_notations(log: list[Any], fits: bool) -> None:
+def test_log_matches_in_all_three_notations(log: list[Any], fits: bool) -> None:
     assert log_matches(log, [ENTRY]) is fits
 
 
@@ -143,12 +143,12 @@ def test_every_kind_of_entry_can_be_written_as_text() -> None:
         ("clock", 1, 2, False),
     ],
 )
-def test_a_field_of_a_node(field: str, value: Any, got: Any, fits: bool) -> None:
+def test_node_field_matching(field: str, value: Any, got: Any, fits: bool) -> None:
     nodes = {"node1": node(), "node2": node(**{field: got})}
     assert (told({"node2": {field: value}}, facts(nodes=nodes)) == []) is fits
 
 
-def test_a_difference_shows_both_sides_as_the_document_writes_them() -> None:
+def test_difference_shows_both_sides_in_state_line_notation() -> None:
     nodes = {"node1": node(votedFor=None, log=[ENTRY], stateMachine={"key": "value"})}
     expected = {"votedFor": 1, "log": [], "stateMachine": {}, "state": "leader"}
     assert told({"node1": expected}, facts(nodes=nodes)) == [
@@ -159,7 +159,7 @@ def test_a_difference_shows_both_sides_as_the_document_writes_them() -> None:
     ]
 
 
-def test_a_log_is_shown_in_the_notation_in_which_it_was_expected() -> None:
+def test_log_difference_uses_the_notation_of_the_expectation() -> None:
     nodes = {"node1": node(log=[ENTRY, SECOND])}
     assert told({"node1": {"log": [1, 1]}}, facts(nodes=nodes)) == ["node1 log: [1, 1] / [1, 4]"]
     assert told({"node1": {"log": ["(set, key=value)"]}}, facts(nodes=nodes)) == [
@@ -179,14 +179,14 @@ def test_a_log_is_shown_in_the_notation_in_which_it_was_expected() -> None:
         ({"a": ("candidate", 3)}, None),
     ],
 )
-def test_the_leader_is_the_one_of_the_latest_term(
+def test_leader_is_the_one_with_the_highest_term(
     roles: dict[str, tuple[str, int]], leader: str | None
 ) -> None:
     nodes = {name: node(state=role, term=term) for name, (role, term) in roles.items()}
     assert leader_of(nodes) == leader
 
 
-def test_a_crashed_leader_leads_nobody() -> None:
+def test_crashed_leader_is_not_the_leader() -> None:
     assert leader_of({"a": node(state="leader", crashed=True)}) is None
 
 
@@ -218,7 +218,7 @@ def test_messages_are_a_multiset_of_partial_matches() -> None:
     ]
 
 
-def test_a_loose_match_gives_way_to_one_that_has_no_other_choice() -> None:
+def test_loose_message_pattern_yields_to_a_specific_one() -> None:
     flying = facts(messages=[vote("node2"), vote("node3")])
     assert told({"messages": [{"term": 1}, {"to": "node2"}]}, flying) == []
     assert told({"messages": [{"to": "node2"}, {"term": 1}]}, flying) == []
@@ -231,7 +231,7 @@ def event(kind: str, name: str | None, **data: Any) -> dict[str, Any]:
     return {"seq": 1, "time": 0, "kind": kind, "node": name, "data": data}
 
 
-def test_an_event_happened_in_this_step() -> None:
+def test_expected_event() -> None:
     happened = facts(
         events=[event("voted", "node2", granted=True), event("term_changed", "node2", to=1)]
     )
@@ -252,7 +252,7 @@ def test_an_event_happened_in_this_step() -> None:
     ]
 
 
-def test_a_client_is_answered() -> None:
+def test_expected_client_reply() -> None:
     answer = {"client": "c1", "serial": 1, "outcome": "ok", "value": 1, "why": None, "hint": None}
     answered = facts(events=[event("client_reply", "node1", **answer)])
     assert told({"reply": {"client": "c1", "ok": True, "value": 1}}, answered) == []
@@ -264,7 +264,7 @@ def test_a_client_is_answered() -> None:
     ]
 
 
-def test_broken_properties() -> None:
+def test_expected_violations() -> None:
     broken = facts(violations=["Election Safety"], new_violations=["Election Safety"])
     assert told({"violations": ["ElectionSafety"]}, broken) == []
     assert told({"violations": ["Election Safety"]}, broken) == []
@@ -272,33 +272,33 @@ def test_broken_properties() -> None:
     assert told({"violations": ["Log Matching"]}) == ["violations: Log Matching / none"]
 
 
-def test_a_property_that_breaks_unexpectedly_is_a_difference() -> None:
+def test_unexpected_violation_is_a_difference() -> None:
     broken = facts(violations=["Log Matching"], new_violations=["Log Matching"])
     assert told({}, broken) == ["violations: none / Log Matching"]
     earlier = facts(violations=["Log Matching"])
     assert told({}, earlier) == []
 
 
-def test_a_node_that_is_not_there_yet() -> None:
+def test_expectation_on_a_missing_node_is_a_difference() -> None:
     assert told({"node4": {"term": 1}}) == ["node4 state: {term: 1} / no such node yet"]
 
 
 @pytest.mark.parametrize("wanted", [True, {"holds": True}, {"holds": True, "local_reads": True}])
-def test_what_clients_saw_is_to_be_linearizable(wanted: Any) -> None:
+def test_expected_linearizable(wanted: Any) -> None:
     assert told({"linearizable": wanted}, facts(linearizable=True, verdict="Fits.")) == []
     assert told({"linearizable": wanted}, facts(linearizable=False, verdict="ann read 1.")) == [
         "linearizable: true / false: ann read 1."
     ]
 
 
-def test_what_clients_saw_is_to_be_wrong() -> None:
+def test_expected_not_linearizable() -> None:
     assert told({"linearizable": False}, facts(linearizable=False, verdict="ann read 1.")) == []
     assert told({"linearizable": {"holds": False}}, facts(linearizable=True)) == [
         "linearizable: false / true"
     ]
 
 
-def test_a_verdict_that_a_step_expects_is_no_surprise() -> None:
+def test_expected_linearizability_violation_is_not_a_difference() -> None:
     broken = facts(
         violations=["Linearizability"],
         new_violations=["Linearizability"],
@@ -320,7 +320,7 @@ def test_properties_have_names() -> None:
     }
 
 
-def test_partial_and_same() -> None:
+def test_partial_match_and_strict_equality() -> None:
     assert matches_partially({"a": {"b": 1}}, {"a": {"b": 1, "c": 2}, "d": 3})
     assert not matches_partially({"a": [1]}, {"a": [1, 2]})
     assert matches_partially({"a": [{"b": 1}]}, {"a": [{"b": 1, "c": 2}]})

@@ -1,6 +1,6 @@
-"""The page for authors tells of the whole format, and each of its small examples is a piece of a lesson.
+"""The lesson authoring guide covers the whole format, and its inline examples are valid.
 
-Its longer examples are tried in `tests/docs/test_examples.py`.
+Its longer examples are run in `tests/docs/test_examples.py`.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ LESSON = lesson_schema()["properties"]
 STEP = LESSON["steps"]["items"]["properties"]
 EXPECT = STEP["expect"]
 OTHERS = {"Lessons about Paxos": "multipaxos"}
-"""Tables of what only lessons of another protocol have."""
+"""Tables that apply only to another protocol, mapped to that protocol."""
 
 TABLES: dict[str, tuple[dict[str, Any], tuple[str, ...]]] = {
     "The lesson": (LESSON, ()),
@@ -44,11 +44,11 @@ TABLES: dict[str, tuple[dict[str, Any], tuple[str, ...]]] = {
         ("steps", "expect", "node1"),
     ),
 }
-"""The tables of the page: the keys that each has to name, and where in a lesson they stand."""
+"""For each table in the guide, the keys that it must list and their path in a lesson."""
 
 
 def lesson_with(example: str, place: tuple[str, ...], protocol: str = "raft") -> lessons.Lesson:
-    """A lesson in which an example like `title: A write` stands in its place."""
+    """Load a lesson that contains an example such as `title: A write` at the path `place`."""
     part = yaml.safe_load(f"{{{example}}}")
     for name in reversed(place):
         part = {name: [part] if name == "steps" else part}
@@ -58,7 +58,7 @@ def lesson_with(example: str, place: tuple[str, ...], protocol: str = "raft") ->
 
 
 @pytest.mark.parametrize("heading", TABLES)
-def test_a_table_names_every_key_with_an_example_that_can_be_read(heading: str) -> None:
+def test_table_lists_every_key_with_a_valid_example(heading: str) -> None:
     keys, place = TABLES[heading]
     told = [(row[0], row[1].strip("`")) for row in rows(section(PAGE, heading)) if len(row) > 2]
     named = re.findall(r"`(\w+)`", " ".join(name for name, _ in told))
@@ -71,7 +71,7 @@ def test_a_table_names_every_key_with_an_example_that_can_be_read(heading: str) 
             lesson_with(example, place, OTHERS.get(heading, "raft"))
 
 
-def test_every_way_to_write_a_log_can_be_read() -> None:
+def test_every_log_notation_is_valid() -> None:
     ways = [row[1].strip("`") for row in rows(section(PAGE, "Logs")) if row[1].startswith("`")]
     assert len(ways) > 5
     for way in ways:
@@ -79,7 +79,7 @@ def test_every_way_to_write_a_log_can_be_read() -> None:
         lesson_with(way, ("given", "node1") if given else ("steps", "expect", "node1"))
 
 
-def test_its_texts_in_another_language_fit_its_lesson(tmp_path: Path) -> None:
+def test_example_translation_matches_its_lesson(tmp_path: Path) -> None:
     for example in examples(PAGE):
         name = example.text.partition("\n")[0].removeprefix("# ")
         if name.startswith("crash."):
@@ -92,7 +92,7 @@ def test_its_texts_in_another_language_fit_its_lesson(tmp_path: Path) -> None:
     assert lessons.translate_run(run, "zh").steps[0].say == "它的任期是 1。"
 
 
-def test_it_names_every_command() -> None:
+def test_guide_mentions_every_command() -> None:
     commands = [
         next(iter(one["properties"])) for one in lesson_schema()["$defs"]["command"]["oneOf"]
     ]

@@ -1,4 +1,4 @@
-"""The lessons that raftviz ships: each holds, teaches, and says where it has it from."""
+"""The built-in lessons pass, ask questions and cite their sources."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ LIBRARY = {lesson.id: lesson for lesson in lessons.library()}
 EACH = pytest.mark.parametrize("lesson", LIBRARY.values(), ids=list(LIBRARY))
 
 
-def test_the_library_has_its_lessons_in_order() -> None:
+def test_library_is_in_order() -> None:
     assert tuple(LIBRARY) == ORDER
     assert ORDER[0] == "what-is-consensus"
     assert ORDER.index("election") < ORDER.index("partition")
@@ -38,25 +38,25 @@ def test_every_lesson_is_in_one_chapter() -> None:
 
 
 @EACH
-def test_a_lesson_leads_on_to_lessons_that_are_there(lesson: Lesson) -> None:
+def test_next_lessons_exist(lesson: Lesson) -> None:
     assert [name for name in lesson.follow if name not in LIBRARY or name == lesson.id] == []
 
 
 @EACH
-def test_everything_that_a_lesson_expects_holds(lesson: Lesson) -> None:
+def test_all_expectations_pass(lesson: Lesson) -> None:
     run = played(lesson.id)
     assert [str(failure) for failure in run.failures] == []
     assert run.ok
 
 
 @EACH
-def test_a_lesson_asks_and_lets_predict(lesson: Lesson) -> None:
+def test_lesson_has_a_question_and_a_prediction(lesson: Lesson) -> None:
     assert any(step.ask for step in lesson.steps)
     assert any(step.predict for step in lesson.steps)
 
 
 @EACH
-def test_every_step_that_does_something_speaks_names_its_source_and_is_held_to_it(
+def test_steps_have_text_sources_and_expectations(
     lesson: Lesson,
 ) -> None:
     for step in lesson.steps:
@@ -67,7 +67,7 @@ def test_every_step_that_does_something_speaks_names_its_source_and_is_held_to_i
 
 
 @EACH
-def test_the_events_of_the_steps_follow_on_one_another(lesson: Lesson) -> None:
+def test_step_event_ranges_are_contiguous(lesson: Lesson) -> None:
     run = played(lesson.id)
     last = 0
     for step in run.steps:
@@ -86,8 +86,7 @@ def test_live_values_are_filled_in(lesson: Lesson) -> None:
 
 
 @EACH
-def test_narration_is_plain(lesson: Lesson) -> None:
-    """Short sentences: none of more than 35 words."""
+def test_narration_uses_short_sentences(lesson: Lesson) -> None:
     for step in lesson.steps:
         for sentence in re.split(r"[.:;!?]\s", " ".join(step.say.split())):
             assert len(sentence.split()) <= 35, sentence
@@ -95,7 +94,7 @@ def test_narration_is_plain(lesson: Lesson) -> None:
 
 @EACH
 @pytest.mark.parametrize("language", ["en", "zh"])
-def test_every_wrong_choice_says_where_it_fails(lesson: Lesson, language: str) -> None:
+def test_every_wrong_choice_has_an_explanation(lesson: Lesson, language: str) -> None:
     for step in lessons.translate_run(played(lesson.id), language).steps:
         if question := step.ask or step.predict:
             told = dict(zip(question.choices, question.wrong, strict=True))
@@ -105,7 +104,7 @@ def test_every_wrong_choice_says_where_it_fails(lesson: Lesson, language: str) -
             assert question.why
 
 
-def test_the_length_of_a_choice_does_not_give_it_away() -> None:
+def test_correct_answer_is_rarely_the_longest_choice() -> None:
     asked = [step.ask for lesson in LIBRARY.values() for step in lesson.steps if step.ask]
     longest = [
         ask
@@ -115,7 +114,7 @@ def test_the_length_of_a_choice_does_not_give_it_away() -> None:
     assert len(longest) * 4 < len(asked)
 
 
-def test_messages_fly_for_their_latency() -> None:
+def test_messages_take_their_latency_to_arrive() -> None:
     run = played("partition")
     sent = {}
     for event in run.simulation.events:
@@ -128,7 +127,7 @@ def test_messages_fly_for_their_latency() -> None:
             assert event.time - sent[event.data["message"]] == 6_000
 
 
-def test_the_same_commands_part_ways_only_where_the_rules_do() -> None:
+def test_partition_lessons_diverge_only_where_their_rules_differ() -> None:
     document, paper = LIBRARY["partition"], LIBRARY["partition-paper"]
     assert document.cluster["options"] == {"leader_stickiness": True}
     assert paper.cluster["options"] == {"leader_stickiness": False}
@@ -146,7 +145,7 @@ def test_the_same_commands_part_ways_only_where_the_rules_do() -> None:
     assert b.state("node1")["state"] == "follower"
 
 
-def test_a_prediction_leaves_the_lesson_as_it_was() -> None:
+def test_predictions_do_not_affect_the_run() -> None:
     lesson = LIBRARY["partition"]
     simulation = lesson.start()
     for step in lesson.steps:
@@ -180,8 +179,8 @@ def _cached_strict_parser() -> Iterator[None]:
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.name)
 @pytest.mark.integration
 @pytest.mark.usefixtures("_cached_strict_parser")
-def test_our_own_files_are_good_yaml_to_the_strict_reader_too(file: Path) -> None:
-    """They are read by the quick one, which takes some mistakes for YAML."""
+def test_library_files_parse_identically_with_the_strict_parser(file: Path) -> None:
+    """The library is loaded with the fast parser, which accepts some invalid YAML."""
     text = file.read_text("utf-8")
     strict, quick = parse(text, file.name), parse(text, file.name, trusted=True)
     assert (strict.value, strict.lines) == (quick.value, quick.lines)
@@ -189,7 +188,7 @@ def test_our_own_files_are_good_yaml_to_the_strict_reader_too(file: Path) -> Non
 
 @pytest.mark.integration
 @pytest.mark.usefixtures("_cached_strict_parser")
-def test_check_of_the_library(capsys: pytest.CaptureFixture[str]) -> None:
+def test_library_passes_check(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["check", str(FOLDER)]) == 0
     out = capsys.readouterr().out.splitlines()
     files = sorted(FOLDER.glob("*.yaml"))

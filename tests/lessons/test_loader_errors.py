@@ -1,7 +1,6 @@
-"""Every complaint about a lesson names the file, the line, and what would be right.
+"""Every lesson error gives the file, the line and a hint.
 
-Each case changes one sound lesson: lines of it are replaced, and the complaint is held to the line,
-to what it says, and to the remedy.
+Each case replaces a line of one valid lesson, then checks the error's line, message and hint.
 """
 
 from __future__ import annotations
@@ -46,7 +45,7 @@ steps:
   - predict: {field: node2.votedFor, after: {settle: true}, choices: ["null", 1]}
 """
 
-#: name: (line that is replaced, its new text, line of the complaint, words of it, and of the remedy)
+#: name: (line to replace, new text, line of the error, part of the message, part of the hint)
 Case = tuple[int, str, int, str, str]
 CASES: dict[str, Case] = yaml.safe_load(
     (Path(__file__).parent / "complaints.yaml").read_text("utf-8")
@@ -65,13 +64,13 @@ def refusal(text: str, name: str = "wrong.yaml") -> LessonError:
     return caught.value
 
 
-def test_the_sound_lesson_is_sound() -> None:
+def test_base_lesson_is_valid() -> None:
     run = lessons.run(lessons.loads(SOUND, "sound.yaml"))
     assert [str(failure) for failure in run.failures] == []
 
 
 @pytest.mark.parametrize("case", CASES.values(), ids=list(CASES))
-def test_a_lesson_that_is_wrong(case: Case) -> None:
+def test_invalid_lesson_reports_line_message_and_hint(case: Case) -> None:
     number, text, line, message, remedy = case
     error = refusal(changed(number, text))
     assert (error.file, error.line) == ("wrong.yaml", line), error
@@ -81,7 +80,7 @@ def test_a_lesson_that_is_wrong(case: Case) -> None:
     assert "\n" not in str(error)
 
 
-def test_what_only_shows_when_it_is_run_names_its_line_too() -> None:
+def test_runtime_error_reports_its_line() -> None:
     error = refusal(
         changed(18, "      - settle: true\n      - crash: node1\n      - timeout: node1")
     )
@@ -103,13 +102,13 @@ def test_what_only_shows_when_it_is_run_names_its_line_too() -> None:
         ("[{do: 7}]", "`do` cannot be 7; give a command"),
     ],
 )
-def test_steps_of_the_wrong_shape(steps: str, words: str) -> None:
+def test_malformed_steps_are_rejected(steps: str, words: str) -> None:
     error = refusal(SOUND[: SOUND.index("steps:")] + f"steps: {steps}\n")
     assert error.line == 14
     assert words in str(error)
 
 
-def test_a_command_that_stands_alone_names_its_line() -> None:
+def test_single_command_error_reports_its_line() -> None:
     error = refusal(
         changed(17, "    do: {heartbeat: node1}\n    #").replace("      - timeout: node1\n", "")
     )
@@ -117,7 +116,7 @@ def test_a_command_that_stands_alone_names_its_line() -> None:
     assert "no heartbeat timer" in error.message
 
 
-def test_a_prediction_that_cannot_be_computed_names_its_line() -> None:
+def test_failing_prediction_reports_its_line() -> None:
     error = refusal(
         changed(28, "  - predict:\n      field: node2.term\n      after: {heal: node8}")
     )
@@ -125,7 +124,7 @@ def test_a_prediction_that_cannot_be_computed_names_its_line() -> None:
     assert "no node 'node8'" in error.message
 
 
-def test_a_prediction_whose_answer_is_no_choice() -> None:
+def test_prediction_answer_must_be_among_the_choices() -> None:
     error = refusal(
         changed(28, "  - predict: {field: node2.term, after: {settle: true}, choices: [7, 8]}")
     )
@@ -147,31 +146,31 @@ def test_a_prediction_whose_answer_is_no_choice() -> None:
         ("a: &a [*a]", "an alias here holds itself"),
     ],
 )
-def test_a_file_that_is_no_lesson(text: str, words: str) -> None:
+def test_non_lesson_file_is_rejected(text: str, words: str) -> None:
     error = refusal(text)
     assert error.line == 1
     assert words in error.message
 
 
-def test_a_bomb_of_aliases_is_refused_before_it_goes_off() -> None:
+def test_alias_bomb_is_rejected_before_expansion() -> None:
     lines = ["a0: &a0 [x, x, x, x, x, x, x, x, x, x]"]
     lines += [f"a{n}: &a{n} [{', '.join([f'*a{n - 1}'] * 10)}]" for n in range(1, 9)]
     assert "unfolds to more than 50,000 values" in refusal("\n".join(lines)).message
 
 
-def test_aliases_that_stay_small_are_fine() -> None:
+def test_small_aliases_are_allowed() -> None:
     text = changed(18, "      - timeout: &who node1").replace("node: node1}", "node: *who}")
     assert lessons.loads(text, "alias.yaml").steps[0].expect["event"]["node"] == "node1"
 
 
-def test_yes_and_no_are_words() -> None:
+def test_yes_and_no_are_strings() -> None:
     text = changed(27, "  - ask: {question: Q, choices: [yes, no], answer: no}")
     ask = lessons.loads(text, "words.yaml").steps[1].ask
     assert ask is not None
     assert (ask.choices, ask.answer) == (("yes", "no"), "no")
 
 
-def test_a_file_that_is_not_there(tmp_path: Path) -> None:
+def test_missing_file_is_reported(tmp_path: Path) -> None:
     with pytest.raises(LessonError, match="there is no such file; check the path"):
         lessons.load(tmp_path / "none.yaml")
 
@@ -188,7 +187,7 @@ def test_a_file_that_is_not_there(tmp_path: Path) -> None:
         ),
     ],
 )
-def test_a_shipped_lesson_is_read_by_its_id_unless_a_file_has_that_name(
+def test_library_id_is_used_unless_a_file_has_that_name(
     name: str | Path, told: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
@@ -201,12 +200,12 @@ def test_a_shipped_lesson_is_read_by_its_id_unless_a_file_has_that_name(
     assert found == told
 
 
-def test_a_folder_is_no_lesson(tmp_path: Path) -> None:
+def test_folder_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(LessonError, match="this is a folder"):
         lessons.load(tmp_path)
 
 
-def test_a_file_of_other_letters(tmp_path: Path) -> None:
+def test_non_utf8_file_is_rejected(tmp_path: Path) -> None:
     file = tmp_path / "latin.yaml"
     file.write_bytes(b"id: x\ntitle: caf\xe9\n")
     with pytest.raises(
@@ -215,7 +214,7 @@ def test_a_file_of_other_letters(tmp_path: Path) -> None:
         lessons.load(file)
 
 
-def test_a_huge_file_is_not_read_whole(tmp_path: Path) -> None:
+def test_oversized_file_is_rejected(tmp_path: Path) -> None:
     file = tmp_path / "huge.yaml"
     file.write_text("é" * 600_000, "utf-8")
     with pytest.raises(LessonError, match="larger than"):
@@ -230,7 +229,7 @@ def test_a_huge_file_is_not_read_whole(tmp_path: Path) -> None:
         ("none.yaml", "there is no such file"),
     ],
 )
-def test_finding_a_lesson_that_is_not_there(name: str, words: str) -> None:
+def test_unknown_lesson_gets_a_hint(name: str, words: str) -> None:
     with pytest.raises(LessonError) as caught:
         lessons.find(name)
     assert words in str(caught.value)

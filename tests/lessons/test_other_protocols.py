@@ -1,4 +1,4 @@
-"""A lesson about another protocol: its own words, and everything else as in a lesson about Raft."""
+"""Lessons for other protocols use their own field names, and otherwise work as Raft lessons do."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ GAP = [
     {"write": {"key": "b", "value": 8}},
     {"deliver": {"to": "node2"}},
 ]
-"""node2 holds the second slot, and nothing in the first."""
+"""Commands that leave node2 with slot 2 filled and slot 1 empty."""
 
 EXPECTED = [
     ({"node1": {"ballot": 11}}, None),
@@ -60,7 +60,9 @@ def written(**parts: object) -> str:
 
 
 @pytest.mark.parametrize(("expected", "difference"), EXPECTED, ids=[str(e[0]) for e in EXPECTED])
-def test_what_a_step_expects(expected: dict[str, object], difference: str | None) -> None:
+def test_expectations_use_protocol_fields(
+    expected: dict[str, object], difference: str | None
+) -> None:
     lesson = lessons.loads(written(steps=[{"do": GAP, "expect": expected}]), "x.yaml")
     assert Draft202012Validator(lesson_schema()).is_valid(lesson.tree.value)
     failures = list(map(str, lessons.run(lesson).failures))
@@ -68,13 +70,15 @@ def test_what_a_step_expects(expected: dict[str, object], difference: str | None
 
 
 @pytest.mark.parametrize(("parts", "words"), REFUSED, ids=[words for _, words in REFUSED])
-def test_what_the_protocol_does_not_have_is_refused(parts: dict[str, object], words: str) -> None:
+def test_features_that_the_protocol_lacks_are_rejected(
+    parts: dict[str, object], words: str
+) -> None:
     with pytest.raises(LessonError, match=r"x\.yaml:") as refused:
         lessons.run(lessons.loads(written(**parts), "x.yaml"))
     assert words in str(refused.value)
 
 
-def test_live_values_and_predictions_know_a_ballot() -> None:
+def test_live_values_and_predictions_support_ballots() -> None:
     ahead = {"field": "node2.ballot", "after": [{"timeout": "node2"}]}
     steps = [
         {"do": GAP, "say": "{node1.ballot} {node1.term} {node1.disk.ballot} {leader.ballot}"},
@@ -87,7 +91,7 @@ def test_live_values_and_predictions_know_a_ballot() -> None:
 
 
 @pytest.mark.parametrize(("protocol", "done"), [("paxos", GAP[2:4]), ("multipaxos", GAP)])
-def test_a_run_becomes_a_lesson_that_holds(protocol: str, done: list[dict[str, object]]) -> None:
+def test_recorded_run_passes_as_a_lesson(protocol: str, done: list[dict[str, object]]) -> None:
     simulation = Simulation(protocol=protocol)
     for command in done:
         simulation.do(command)

@@ -1,4 +1,4 @@
-"""Running lessons: places filled in, Markdown made safe, predictions computed, failures told."""
+"""Running lessons: placeholders, Markdown escaping, predictions and failure reports."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def only(steps: str, more: str = "") -> StepResult:
     return run(steps, more).steps[-1]
 
 
-def test_live_values_come_from_after_the_commands_of_the_step() -> None:
+def test_live_values_are_read_after_the_step_commands() -> None:
     step = only(
         "  - {title: 't {node1.term}', say: '{node1.state} {node2.votedFor} {leader} {x}',"
         " do: {timeout: node1}}"
@@ -28,7 +28,7 @@ def test_live_values_come_from_after_the_commands_of_the_step() -> None:
     assert step.say == "candidate null none {x}"
 
 
-def test_parts_of_fields() -> None:
+def test_placeholders_support_nested_fields() -> None:
     step = only(
         "  - {say: '{node1.nextIndex.node2} {node2.nextIndex.node1} {node1.stateMachine.k} {leader}',"
         " do: [{timeout: node1}, {settle: true}, {write: {key: k, value: v}}, {settle: true}]}"
@@ -36,7 +36,7 @@ def test_parts_of_fields() -> None:
     assert step.say == "2 null v node1"
 
 
-def test_a_value_of_a_user_is_text_and_never_markup() -> None:
+def test_user_value_is_never_markup() -> None:
     write = "{write: {key: 'a*b', value: '<b>_x_</b> [l](http://e)`'}}"
     step = only(
         "  - {say: 'It holds {node1.stateMachine}, or `{node1.log}`.',"
@@ -62,24 +62,24 @@ def test_a_value_of_a_user_is_text_and_never_markup() -> None:
         ("{n.log}", "    a", "<p>a</p>"),
     ],
 )
-def test_a_value_makes_no_list_and_no_heading(said: str, value: str, words: str) -> None:
+def test_value_cannot_start_a_list_or_heading(said: str, value: str, words: str) -> None:
     filled = template.fill(said, lambda _: value)
     assert template.html(filled) == words
 
 
-def test_a_title_shows_a_value_as_it_is() -> None:
+def test_title_shows_a_value_unescaped() -> None:
     step = only("  - {title: 'The log {node1.log}', do: {timeout: node1}}")
     assert step.title == "The log []"
 
 
-def test_html_in_a_lesson_stays_text() -> None:
+def test_html_in_a_lesson_is_escaped() -> None:
     step = only("  - say: '<img src=x onerror=alert(1)> **bold** [x](javascript:alert(1))'")
     assert "<img" not in step.say_html
     assert "<strong>bold</strong>" in step.say_html
     assert "href" not in step.say_html
 
 
-def test_comments_stand_after_their_line_and_stay_while_nothing_is_done() -> None:
+def test_state_line_comments_last_until_the_next_command() -> None:
     result = run(
         "  - {do: {timeout: node1}, comments: {node1: It stands}}\n"
         "  - {title: just look}\n"
@@ -92,21 +92,21 @@ def test_comments_stand_after_their_line_and_stay_while_nothing_is_done() -> Non
     assert third[0] == "node1: {state: candidate, term: 1, votedFor: 1, log: []}"
 
 
-def test_the_first_step_owns_the_start() -> None:
+def test_first_step_includes_the_startup_events() -> None:
     first, second = run("  - {title: look}\n  - {do: {timeout: node1}}\n").steps
     assert (first.start_seq, first.end_seq) == (0, second.start_seq)
     assert first.end_seq > 0
     assert second.end_seq > second.start_seq
 
 
-def test_steps_are_told_of_as_they_are_done() -> None:
+def test_callback_is_called_after_each_step() -> None:
     seen: list[int] = []
     lesson = lessons.loads(f"{HEAD}steps: [{{title: a}}, {{title: b}}]", "x.yaml")
     lessons.run(lesson, lambda step: seen.append(step.index))
     assert seen == [0, 1]
 
 
-def test_a_failure_names_lesson_step_node_field_expected_and_got() -> None:
+def test_failure_names_lesson_step_node_field_expected_and_got() -> None:
     result = run(
         "  - title: hm\n    do: {timeout: node1}\n    expect:\n      node1:\n        state: leader\n"
     )
@@ -116,7 +116,7 @@ def test_a_failure_names_lesson_step_node_field_expected_and_got() -> None:
     ]
 
 
-def test_a_failure_in_a_list_names_its_line() -> None:
+def test_failure_in_a_list_reports_its_line() -> None:
     result = run(
         "  - title: hm\n    do: {timeout: node1}\n    expect:\n      messages:\n"
         "        - {to: node2}\n        - {to: node1}\n"
@@ -125,7 +125,7 @@ def test_a_failure_in_a_list_names_its_line() -> None:
     assert (failure.line, failure.node, failure.field) == (10, None, "messages, item 2")
 
 
-def test_a_lesson_goes_on_after_a_failure_and_tells_all() -> None:
+def test_lesson_continues_after_a_failure_and_reports_all() -> None:
     result = run(
         "  - {expect: {leader: node1}}\n  - {expect: {leader: node2}}\n  - {expect: {leader: none}}\n"
     )
@@ -155,7 +155,7 @@ def test_a_lesson_goes_on_after_a_failure_and_tells_all() -> None:
         ),
     ],
 )
-def test_a_prediction_without_choices_gets_some(
+def test_prediction_without_choices_gets_default_choices(
     field: str, after: str, choices: tuple[str, ...], answer: str
 ) -> None:
     predict = only(f"  - predict: {{field: {field}, after: {after}}}").predict
@@ -168,7 +168,7 @@ def test_a_prediction_without_choices_gets_some(
     )
 
 
-def test_votes_for_named_nodes() -> None:
+def test_vote_choices_use_custom_node_names() -> None:
     predict = only(
         "  - predict: {field: ann.votedFor, after: {timeout: ann}}",
         "cluster: {nodes: [ann, bob]}\n",
@@ -177,7 +177,7 @@ def test_votes_for_named_nodes() -> None:
     assert (predict.choices, predict.answer) == (("nobody", "ann", "bob"), "ann")
 
 
-def test_who_may_ask_first_may_be_foretold_to() -> None:
+def test_state_choices_include_precandidate_with_prevote() -> None:
     predict = only(
         "  - predict: {field: node2.state, after: {timeout: node2}}",
         "cluster: {options: {pre_vote: true}}\n",
@@ -187,7 +187,7 @@ def test_who_may_ask_first_may_be_foretold_to() -> None:
     assert predict.answer == "precandidate"
 
 
-def test_a_target_of_a_transfer_may_be_foretold() -> None:
+def test_transfer_target_can_be_predicted() -> None:
     predict = only(
         "  - predict: {field: node1.transferTo, after: {transfer: {to: node2}}}",
         "given: {node1: {state: leader}}\n",
@@ -196,7 +196,7 @@ def test_a_target_of_a_transfer_may_be_foretold() -> None:
     assert (predict.choices, predict.answer) == (("nobody", "node1", "node2", "node3"), "node2")
 
 
-def test_a_lesson_may_begin_with_a_precandidate() -> None:
+def test_lesson_can_start_with_a_precandidate() -> None:
     yes = "{type: PreVote, reply: true, from: node3, to: node2, term: 4, voteGranted: true}"
     result = run(
         "  - expect:\n"
@@ -211,7 +211,7 @@ def test_a_lesson_may_begin_with_a_precandidate() -> None:
     assert [str(failure) for failure in result.failures] == []
 
 
-def test_a_term_far_ahead_is_among_the_choices() -> None:
+def test_choices_include_a_distant_term() -> None:
     after = "[" + ", ".join(["{timeout: node1}"] * 9) + "]"
     predict = only(f"  - predict: {{field: node1.term, after: {after}}}").predict
     assert predict is not None
@@ -220,7 +220,7 @@ def test_a_term_far_ahead_is_among_the_choices() -> None:
     assert len(predict.choices) <= 6
 
 
-def test_titles_that_an_author_left_out() -> None:
+def test_untitled_steps_get_default_titles() -> None:
     result = run(
         "  - {say: hm}\n  - {do: {advance: 1}}\n"
         "  - ask: {question: Q, choices: [a, b], answer: a}\n"
@@ -230,7 +230,7 @@ def test_titles_that_an_author_left_out() -> None:
     assert titles == ["Look", "Go on", "A question", "What comes next?"]
 
 
-def test_where_the_nodes_start_may_be_given() -> None:
+def test_initial_node_state_can_be_given() -> None:
     step = only(
         "  - {expect: {node1: {term: 3, log: [1, 3], commitIndex: 1}, leader: node2}}",
         "given:\n  node1: {term: 3, log: [1, 3], commitIndex: 1}\n  node2: {state: leader, term: 3, log: [1, 3]}\n",
@@ -242,7 +242,7 @@ ELECT = "{timeout: node1}, {settle: true}"
 NOOP = "cluster: {options: {noop_on_election: true}}\n"
 
 
-def test_a_node_that_joins_may_be_spoken_of() -> None:
+def test_added_node_can_be_referenced() -> None:
     result = run(
         f"  - {{do: [{ELECT}], expect: {{node1: {{members: [node1, node2, node3], learners: []}}}}}}\n"
         "  - do: {add_node: node4}\n"
@@ -261,7 +261,7 @@ def test_a_node_that_joins_may_be_spoken_of() -> None:
     assert result.steps[1].lines[3].endswith("// New")
 
 
-def test_nodes_that_join_by_a_new_configuration_may_be_spoken_of() -> None:
+def test_nodes_added_by_reconfigure_can_be_referenced() -> None:
     result = run(
         f"  - do: [{ELECT}, {{reconfigure: [node1, node4, node5]}}]\n"
         "    expect: {node4: {log: []}, node5: {members: []}}\n",
@@ -270,7 +270,7 @@ def test_nodes_that_join_by_a_new_configuration_may_be_spoken_of() -> None:
     assert [str(failure) for failure in result.failures] == []
 
 
-def test_a_node_that_is_not_there_yet_cannot_be_told_of() -> None:
+def test_placeholder_for_a_node_not_yet_added_is_an_error() -> None:
     with pytest.raises(LessonError) as caught:
         run(
             f"  - do: [{ELECT}]\n    say: 'See {{node4.term}}.'\n  - do: {{add_node: node4}}\n",
@@ -281,7 +281,7 @@ def test_a_node_that_is_not_there_yet_cannot_be_told_of() -> None:
     )
 
 
-def test_what_is_expected_of_a_node_that_is_not_there_yet_fails() -> None:
+def test_expectation_on_a_node_not_yet_added_fails() -> None:
     result = run(
         f"  - do: [{ELECT}]\n    expect:\n      node4: {{term: 0}}\n  - do: {{add_node: node4}}\n",
         NOOP,
@@ -291,7 +291,7 @@ def test_what_is_expected_of_a_node_that_is_not_there_yet_fails() -> None:
     ]
 
 
-def test_a_node_that_would_join_may_be_foretold() -> None:
+def test_prediction_can_refer_to_a_node_that_it_adds() -> None:
     predict = only(
         f"  - {{do: [{ELECT}], predict: {{field: node4.term, after: [{{add_node: node4}}, {{settle: true}}]}}}}",
         NOOP,
@@ -300,7 +300,7 @@ def test_a_node_that_would_join_may_be_foretold() -> None:
     assert (predict.answer, predict.choices) == ("1", ("0", "1", "2"))
 
 
-def test_a_prediction_of_a_node_that_never_joins_names_its_line() -> None:
+def test_prediction_for_a_missing_node_reports_its_line() -> None:
     with pytest.raises(LessonError) as caught:
         run(
             f"  - do: [{ELECT}]\n    predict:\n      field: node4.term\n      after: {{settle: true}}\n"
@@ -322,7 +322,7 @@ def test_a_prediction_of_a_node_that_never_joins_names_its_line() -> None:
         ("node1.members", "{advance: 1}", ("node1, node2, node3", "something else"), "node1, node2, node3"),
     ],
 )  # fmt: skip
-def test_choices_for_what_is_beyond_figure_2(
+def test_default_choices_for_fields_beyond_figure_2(
     field: str, after: str, choices: tuple[str, ...], answer: str
 ) -> None:
     predict = only(f"  - predict: {{field: {field}, after: {after}}}").predict
@@ -330,7 +330,7 @@ def test_choices_for_what_is_beyond_figure_2(
     assert (predict.choices, predict.answer) == (choices, answer)
 
 
-def test_where_snapshots_and_members_may_be_given() -> None:
+def test_initial_snapshots_and_members_can_be_given() -> None:
     step = only(
         "  - expect:\n"
         "      node1: {log: [2], snapshot: {index: 4, term: 1}, stateMachine: {x: 1}, commitIndex: 4,\n"
@@ -351,7 +351,7 @@ STALE_READ = (
 )
 
 
-def test_a_lesson_whose_clients_saw_what_cannot_be_fails_at_its_end() -> None:
+def test_non_linearizable_lesson_fails_at_the_last_step() -> None:
     _, failure = run(STALE_READ % ("", ""), STALE).failures
     assert (failure.step, failure.field, failure.line) == (3, "linearizable", 8)
     assert failure.expected == "true"
@@ -369,12 +369,12 @@ def test_a_lesson_whose_clients_saw_what_cannot_be_fails_at_its_end() -> None:
         ),
     ],
 )
-def test_a_lesson_may_mean_its_clients_to_see_what_cannot_be(check: str, expected: str) -> None:
+def test_lesson_can_expect_a_non_linearizable_history(check: str, expected: str) -> None:
     result = run(STALE_READ % ("", check) + f"    expect: {{{expected}}}\n", STALE)
     assert [str(failure) for failure in result.failures] == []
 
 
-def test_a_verdict_that_nobody_expected_is_told_once() -> None:
+def test_unexpected_verdict_is_reported_once() -> None:
     wrong = run(STALE_READ % ("", "") + "    expect: {linearizable: true}\n", STALE)
     assert [(each.field, each.line) for each in wrong.failures] == [
         ("linearizable", 9),
@@ -385,7 +385,7 @@ def test_a_verdict_that_nobody_expected_is_told_once() -> None:
     assert checked[0].got == "Reads are not stale, Linearizability"
 
 
-def test_local_reads_count_only_where_a_step_says_so() -> None:
+def test_local_reads_are_checked_only_on_request() -> None:
     local = STALE_READ % (", mode: local", "")
     assert run(local).ok
     assert run(local + "    expect: {linearizable: true}\n").ok
@@ -393,6 +393,6 @@ def test_local_reads_count_only_where_a_step_says_so() -> None:
     assert run(local + "    expect: {linearizable: {holds: false, local_reads: true}}\n").ok
 
 
-def test_plain_text_of_markdown() -> None:
+def test_markdown_is_converted_to_plain_text() -> None:
     text = "One *two*\nthree.\n\n- a\n- b `c`\n\n1. first\n\n```\ncode here\n```\n\nend\\\nhere"
     assert template.plain(text) == ("One two three.\n- a\n- b c\n1. first\n    code here\nend here")

@@ -1,4 +1,4 @@
-"""The published schema is the one that the loader obeys, and is a JSON Schema."""
+"""The published lesson schema is valid JSON Schema and agrees with the loader."""
 
 from __future__ import annotations
 
@@ -17,27 +17,26 @@ from tests.lessons.test_loader_errors import CASES, SOUND, Case, changed
 PUBLISHED = lesson_schema()
 
 
-def test_it_is_a_json_schema() -> None:
+def test_schemas_are_valid_json_schema() -> None:
     Draft202012Validator.check_schema(PUBLISHED)
     Draft202012Validator.check_schema(loader_schema())
 
 
-def test_it_is_complete_in_itself_and_knows_every_command() -> None:
+def test_published_schema_defines_every_command() -> None:
     told = str(PUBLISHED["$defs"]["command"])
     assert all(f"'{name}'" in told for name in COMMANDS)
 
 
 @pytest.mark.integration
 @pytest.mark.parametrize("lesson", lessons.library(), ids=lambda lesson: lesson.id)
-def test_the_library_fits_it(lesson: lessons.Lesson) -> None:
+def test_library_matches_the_schema(lesson: lessons.Lesson) -> None:
     errors = list(Draft202012Validator(PUBLISHED).iter_errors(lesson.tree.value))
     assert [error.message for error in errors] == []
 
 
 @pytest.mark.integration
 @pytest.mark.parametrize("case", CASES.values(), ids=list(CASES))
-def test_both_agree_on_what_is_wrong(case: Case) -> None:
-    """Our explanations and an independent validator refuse the same files."""
+def test_validator_agrees_with_jsonschema_on_invalid_lessons(case: Case) -> None:
     schema = loader_schema()
     try:
         value = parse(changed(case[0], case[1]), "wrong.yaml").value
@@ -47,12 +46,12 @@ def test_both_agree_on_what_is_wrong(case: Case) -> None:
     assert (ours is None) == Draft202012Validator(schema).is_valid(value), ours
 
 
-def test_both_agree_on_what_is_right() -> None:
+def test_validator_agrees_with_jsonschema_on_a_valid_lesson() -> None:
     value = parse(SOUND, "sound.yaml").value
     assert find_problem(value, loader_schema(), loader_schema()) is None
     assert Draft202012Validator(PUBLISHED).is_valid(value)
 
 
-def test_every_field_that_may_be_expected_may_be_told() -> None:
+def test_expect_fields_match_placeholder_fields() -> None:
     expected = PUBLISHED["properties"]["steps"]["items"]["properties"]["expect"]
     assert set(expected["additionalProperties"]["properties"]) == set(NODE_FIELDS)

@@ -1,4 +1,4 @@
-"""A lesson's texts in another language: each complaint names file, line and what would be right."""
+"""Lesson translations, whose errors give the file, the line and a hint."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ steps:
   - predict: {}
 """
 
-#: name: (line that is replaced, its new text, line of the complaint, words of it, and of the remedy)
+#: name: (line to replace, new text, line of the error, part of the message, part of the hint)
 Case = tuple[int, str, int, str, str]
 CASES: dict[str, Case] = yaml.safe_load(
     (Path(__file__).parent / "complaints_texts.yaml").read_text("utf-8")
@@ -68,7 +68,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     yield tmp_path
 
 
-def test_texts_are_found_beside_the_lesson(folder: Path) -> None:
+def test_translation_next_to_the_lesson_is_loaded(folder: Path) -> None:
     lesson = lessons.load("sound.yaml")
     assert list(lesson.texts) == ["zh"]
     run = lessons.run(lesson)
@@ -96,13 +96,13 @@ def test_texts_are_found_beside_the_lesson(folder: Path) -> None:
     assert lessons.translate_run(run, "tlh") is run
 
 
-def test_a_lesson_without_texts_has_none(folder: Path) -> None:
+def test_lesson_without_a_translation_file_has_no_texts(folder: Path) -> None:
     (folder / "other.yaml").write_text(LESSON, "utf-8")
     assert lessons.load("other.yaml").texts == {}
 
 
 @pytest.mark.parametrize("case", CASES.values(), ids=list(CASES))
-def test_texts_that_do_not_fit(case: Case, folder: Path) -> None:
+def test_invalid_translation_reports_line_message_and_hint(case: Case, folder: Path) -> None:
     number, text, line, message, remedy = case
     lines = TEXTS.split("\n")
     lines[number - 1] = text
@@ -116,20 +116,20 @@ def test_texts_that_do_not_fit(case: Case, folder: Path) -> None:
     assert "\n" not in str(error)
 
 
-def test_texts_that_are_no_mapping(folder: Path) -> None:
+def test_translation_must_be_a_mapping(folder: Path) -> None:
     Path("sound.zh.yaml").write_text("- 一\n", "utf-8")
     with pytest.raises(LessonError, match="a lesson's texts must be a mapping"):
         lessons.load("sound.yaml")
 
 
-def test_texts_are_no_lesson(folder: Path) -> None:
+def test_translation_cannot_be_loaded_as_a_lesson(folder: Path) -> None:
     with pytest.raises(
         LessonError, match=r"sound\.zh\.yaml: these are texts of sound\.yaml .* name sound\.yaml"
     ):
         lessons.load("sound.zh.yaml")
 
 
-def test_check_checks_the_texts_too(folder: Path, capsys: Capture) -> None:
+def test_check_validates_translations(folder: Path, capsys: Capture) -> None:
     for paths in (["."], ["sound.yaml"], ["sound.zh.yaml"], ["sound.yaml", "sound.zh.yaml"]):
         assert main(["check", *paths]) == 0
         assert capsys.readouterr().out == (
@@ -140,7 +140,7 @@ def test_check_checks_the_texts_too(folder: Path, capsys: Capture) -> None:
     assert capsys.readouterr().err.startswith("raftviz: sound.zh.yaml:6: `steps` has 4 items")
 
 
-def test_run_tells_in_another_language(folder: Path, capsys: Capture) -> None:
+def test_run_prints_the_translation(folder: Path, capsys: Capture) -> None:
     assert main(["run", "sound.yaml", "--lang", "zh"]) == 0
     out = capsys.readouterr().out
     assert out.startswith("完好的一课\n==========\n应有尽有。\n")
@@ -160,7 +160,7 @@ def test_run_tells_in_another_language(folder: Path, capsys: Capture) -> None:
     assert "there are no sentences in 'tlh'; use one of en, zh" in capsys.readouterr().err
 
 
-def test_lines_of_chinese_fit_the_terminal(capsys: Capture) -> None:
+def test_chinese_lines_fit_the_terminal(capsys: Capture) -> None:
     assert main(["run", "partition", "--lang", "zh"]) == 0
     lines = capsys.readouterr().out.splitlines()
     told = [line for line in lines if line.startswith("   ") and not line.startswith("    node")]
@@ -168,7 +168,7 @@ def test_lines_of_chinese_fit_the_terminal(capsys: Capture) -> None:
     assert not any(line.strip().startswith(("，", "。", "、")) for line in lines)
 
 
-def test_the_schema_is_published(capsys: Capture) -> None:
+def test_translation_schema_is_published(capsys: Capture) -> None:
     assert main(["schema", "--texts"]) == 0
     published = json.loads(capsys.readouterr().out)
     assert published == translation_file_schema()
@@ -178,7 +178,7 @@ def test_the_schema_is_published(capsys: Capture) -> None:
 
 
 @EACH
-def test_every_lesson_is_told_in_every_language(lesson: Lesson) -> None:
+def test_every_lesson_is_translated_into_every_language(lesson: Lesson) -> None:
     pages = {file.stem for file in (ROOT / "static" / "words").glob("*.json")}
     assert pages == set(narrate.languages()), "the page and the sentences speak the same languages"
     hold(
@@ -191,7 +191,7 @@ def test_every_lesson_is_told_in_every_language(lesson: Lesson) -> None:
 
 @pytest.mark.integration
 @EACH
-def test_a_lesson_is_the_same_in_every_language_that_tells_it(lesson: Lesson) -> None:
+def test_translations_preserve_state_lines_and_answers(lesson: Lesson) -> None:
     run = played(lesson.id)
     for language in lesson.texts:
         for step, plain in zip(lessons.translate_run(run, language).steps, run.steps, strict=True):
@@ -208,7 +208,7 @@ def test_a_lesson_is_the_same_in_every_language_that_tells_it(lesson: Lesson) ->
 
 
 @EACH
-def test_questions_bear_no_marks_as_they_are_shown_as_they_are(lesson: Lesson) -> None:
+def test_plain_text_fields_contain_no_markdown(lesson: Lesson) -> None:
     run = played(lesson.id)
     for language in ("en", *lesson.texts):
         told = lessons.translate_run(run, language)
@@ -218,7 +218,7 @@ def test_questions_bear_no_marks_as_they_are_shown_as_they_are(lesson: Lesson) -
         assert not [text for text in texts if re.search(r"[*`]", text)]
 
 
-def test_a_line_ends_between_two_chinese_characters_without_a_space() -> None:
+def test_line_break_between_chinese_characters_adds_no_space() -> None:
     assert (
         template.html("一行，\n又*一*\n行 two\nlines") == "<p>一行，又<em>一</em>行 two\nlines</p>"
     )

@@ -1,5 +1,7 @@
-"""Lessons as people type them: a form that is clear is read like a clean file, of another the cause is named
-on its own line, and what may not be meant is warned of.
+"""Typing variations in lesson files.
+
+Unambiguous variations are accepted, errors are explained on their line, and likely typos produce
+warnings.
 """
 
 from __future__ import annotations
@@ -53,7 +55,7 @@ def read(text: str) -> lessons.Lesson:
     return lesson
 
 
-#: Two spaces where the clean file has them, tabs here.
+#: The clean file, indented with tabs.
 TABS = "\n".join(
     "\t" * ((len(line) - len(line.lstrip(" "))) // 2) + line.lstrip(" ")
     for line in CLEAN.replace("      \t- with a tab", "").split("\n")
@@ -86,24 +88,24 @@ SAME = {
 
 
 @pytest.mark.parametrize("text", SAME.values(), ids=list(SAME))
-def test_a_form_that_is_clear_is_read_like_a_clean_file(text: str) -> None:
+def test_unambiguous_variation_loads_like_the_clean_file(text: str) -> None:
     assert text != CLEAN
     assert read(text) == read(CLEAN)
 
 
-def test_a_file_that_is_indented_by_tabs() -> None:
+def test_tab_indented_file_is_accepted() -> None:
     lesson = read(TABS)
     assert "  " not in TABS and lesson.cluster == read(CLEAN).cluster
     assert lesson.steps[0].do == read(CLEAN).steps[0].do
 
 
-def test_what_is_text_stays_as_it_is() -> None:
+def test_text_values_are_not_normalized() -> None:
     assert read(CLEAN).steps[0].say == "A list:\n\n\t- with a tab"
     assert read(changed(2, "title: Qui mène\u00a0?")).title == "Qui mène\u00a0?"
     assert read(changed(2, "title: “分区”：一，二")).title == "“分区”：一，二"
 
 
-#: The line that is wrong, what is in it, and what is said of it there.
+#: Line number, invalid text for that line, and the expected error.
 NAMED = {
     "a full-width colon": (2, "title：领导者", "`：` is a full-width colon; write `:` and a space"),
     "a full-width colon in the first line": (1, "id：typed", "`：` is a full-width colon"),
@@ -167,16 +169,14 @@ NAMED = {
 
 
 @pytest.mark.parametrize(("line", "text", "words"), NAMED.values(), ids=list(NAMED))
-def test_what_keeps_a_lesson_from_being_read_is_named_on_its_line(
-    line: int, text: str, words: str
-) -> None:
+def test_typo_is_explained_on_its_line(line: int, text: str, words: str) -> None:
     with pytest.raises(LessonError) as caught:
         read(changed(line, text))
     assert str(caught.value).startswith(f"typed.yaml:{line}: "), caught.value
     assert words in str(caught.value)
 
 
-#: The same for what can be read: it is told, and the lesson goes on.
+#: The same for input that loads with a warning.
 DOUBTS = {
     "a text with a hash": (2, "title: Issue #3 explained", "`#3 explained` is a comment here"),
     "a sentence with a hash": (3, "summary: It asks # 2", "`# 2` is a comment here"),
@@ -194,7 +194,7 @@ DOUBTS = {
 
 
 @pytest.mark.parametrize(("line", "text", "words"), DOUBTS.values(), ids=list(DOUBTS))
-def test_what_may_not_be_meant_is_warned_of_with_its_line(line: int, text: str, words: str) -> None:
+def test_likely_typo_warns_with_its_line(line: int, text: str, words: str) -> None:
     first = lessons.loads(changed(line, text), "typed.yaml").warnings[0]
     assert str(first).startswith(f"typed.yaml:{line}: ")
     assert words in str(first)
@@ -210,11 +210,11 @@ def test_what_may_not_be_meant_is_warned_of_with_its_line(line: int, text: str, 
         "title: Say “hello”",
     ],
 )
-def test_what_is_surely_meant_is_not_warned_of(text: str) -> None:
+def test_intentional_text_does_not_warn(text: str) -> None:
     assert read(changed(2, text)).warnings == ()
 
 
-def test_texts_in_another_language_are_warned_of_too(tmp_path) -> None:
+def test_translations_get_the_same_typo_handling(tmp_path) -> None:
     file = tmp_path / "typed.yaml"
     file.write_text(CLEAN, "utf-8")
     beside = tmp_path / "typed.zh.yaml"
@@ -239,7 +239,7 @@ def test_texts_in_another_language_are_warned_of_too(tmp_path) -> None:
         ("typed.yml", "typed.zh_CN.yml"),
     ],
 )
-def test_texts_are_found_by_the_names_that_people_give_them(lesson, texts, tmp_path) -> None:
+def test_translation_file_name_variants_are_found(lesson, texts, tmp_path) -> None:
     file = tmp_path / lesson
     file.write_text(CLEAN, "utf-8")
     (tmp_path / "typed.in-class.yaml").write_text("notes", "utf-8")
@@ -247,7 +247,7 @@ def test_texts_are_found_by_the_names_that_people_give_them(lesson, texts, tmp_p
     assert lessons.load(file).texts["zh"].title == "领导者"
 
 
-def test_two_files_of_texts_in_a_language(tmp_path) -> None:
+def test_two_translations_for_one_language_are_rejected(tmp_path) -> None:
     (tmp_path / "typed.yaml").write_text(CLEAN, "utf-8")
     for name in ("typed.zh.yaml", "typed.zh-CN.yaml"):
         (tmp_path / name).write_text(TEXTS, "utf-8")
@@ -255,7 +255,7 @@ def test_two_files_of_texts_in_a_language(tmp_path) -> None:
         lessons.load(tmp_path / "typed.yaml")
 
 
-def test_accents_that_are_stored_apart() -> None:
+def test_combining_accents_are_normalized() -> None:
     text = (
         changed(2, "title: E\u0301lu")
         .replace("yes, no", "e\u0301, no")

@@ -1,4 +1,4 @@
-"""One server for all tests that talk to one, and clients that are closed in the end."""
+"""Fixtures for a shared server and for clients that are closed after each test."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.server.process import Client, Server
 
 @pytest.fixture(scope="session")
 def server() -> Iterator[Server]:
-    """A running server."""
+    """Run one server for the session, and check that it logs no traceback."""
     running = Server()
     yield running
     running.stop()
@@ -22,7 +22,7 @@ def server() -> Iterator[Server]:
 
 @pytest.fixture
 def join(server: Server) -> Iterator[Callable[..., Client]]:
-    """Connect a client."""
+    """Yield a function that connects a client."""
     clients: list[Client] = []
 
     def connect(to: Server = server, **options: str) -> Client:

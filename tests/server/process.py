@@ -1,4 +1,4 @@
-"""A real server, started as a person starts it, and clients that talk to it over the network."""
+"""A real server process, and clients that connect to it over the network."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ DEADLINE = 60.0
 
 
 class Server:
-    """`python app.py` in a process of its own, or another `program`. `lines()` are what it has printed so far."""
+    """Server subprocess with captured output. By default it runs `python app.py`."""
 
     instances: ClassVar[list[Server]] = []
     """Every server started by this process, for the reports of failed tests."""
@@ -69,12 +69,12 @@ class Server:
             self._changed.notify_all()
 
     def lines(self) -> list[str]:
-        """Return what the server has printed."""
+        """Return the lines that the server has printed so far."""
         with self._changed:
             return list(self._lines)
 
     def wait_for_line(self, pattern: str, after: int = 0) -> re.Match[str]:
-        """Wait until a line, not among the first `after`, matches."""
+        """Wait for an output line that matches `pattern`, skipping the first `after` lines."""
 
         def search() -> re.Match[str] | None:
             return next(filter(None, (re.search(pattern, x) for x in self._lines[after:])), None)
@@ -86,7 +86,7 @@ class Server:
         return found
 
     def stop(self, number: int = signal.SIGTERM) -> int:
-        """End the server and return its exit code."""
+        """Stop the server and return its exit code."""
         if self.process.poll() is None:
             self.process.send_signal(number)
         try:
@@ -102,15 +102,15 @@ class Server:
 
 
 class Client:
-    """A browser's link: sends messages, and keeps what it is told in order."""
+    """Socket.IO client that records the messages it receives, in order."""
 
     def __init__(self, server: Server, transport: str = "websocket", **headers: str) -> None:
         self._io = socketio.Client(reconnection=False)
-        # The library gives each message to a thread of its own, and so loses their order.
+        # The library handles each message in its own thread, which loses their order.
         trigger = self._io.eio._trigger_event
 
         def in_order(*arguments: Any, **options: Any) -> Any:
-            if arguments == ("message", "1"):  # The server lets it go; `close` does the rest.
+            if arguments == ("message", "1"):  # Server disconnect; `close` does the rest.
                 return self._left()
             return trigger(*arguments, **{**options, "run_async": False})
 
@@ -135,15 +135,18 @@ class Client:
 
     @property
     def engine_id(self) -> str:
-        """The id of the connection below Socket.IO."""
+        """The Engine.IO session id."""
         return str(self._io.eio.sid)
 
     def ask(self, name: str, payload: Any = None) -> dict[str, Any]:
-        """Send a message and return its answer."""
+        """Send a message and return the response."""
         return self.begin(name, payload)()
 
     def begin(self, name: str, payload: Any = None) -> Callable[[], dict[str, Any]]:
-        """Send a message, and return what waits for its answer: as a page, no longer than the connection lasts."""
+        """Send a message and return a function that waits for the response.
+
+        Like a page, that function stops waiting when the connection ends.
+        """
         answers: list[dict[str, Any]] = []
 
         def take(answer: dict[str, Any]) -> None:
@@ -160,17 +163,17 @@ class Client:
         return wait
 
     def send(self, name: str, payload: Any) -> None:
-        """Send a message without waiting for its answer."""
+        """Send a message without waiting for the response."""
         self._io.emit(name, payload)
 
     def must(self, name: str, payload: Any = None) -> dict[str, Any]:
-        """Send a message that must succeed."""
+        """Send a message, assert that it succeeds, and return the response."""
         answer = self.ask(name, payload)
         assert answer["ok"] is True, answer
         return answer
 
     def error(self, name: str, payload: Any = None) -> dict[str, Any]:
-        """Send a message that must be refused, and return its error."""
+        """Send a message, assert that it is rejected, and return the error."""
         answer = self.ask(name, payload)
         assert answer["ok"] is False, answer
         error: dict[str, Any] = answer["error"]
@@ -182,12 +185,12 @@ class Client:
         return self.must("open", {"protocol": 1, **wish})
 
     def told(self, name: str) -> list[dict[str, Any]]:
-        """Return the messages of a name so far."""
+        """Return the payloads of the messages named `name` received so far."""
         with self._changed:
             return [payload for told, payload in self.messages if told == name]
 
     def wait_for(self, condition: Callable[[], Any], what: str = "it") -> None:
-        """Wait until a condition on what was told holds."""
+        """Wait until `condition` holds, checking it after each received message."""
         with self._changed:
             held = self._changed.wait_for(condition, DEADLINE)
         assert held, f"{what} never came; last: {str(self.messages[-3:])[:500]}"
@@ -195,8 +198,9 @@ class Client:
     def events(
         self, answer: dict[str, Any], branch: str | None = None, whole: bool = True
     ) -> list[dict[str, Any]]:
-        """Return the events of a branch from an answer and the frames since, which must be contiguous. If they need
-        not be `whole`, those up to the first gap.
+        """Return a branch's events from the response `answer` and from later frames.
+
+        The frames must be contiguous. If `whole` is false, stop at the first gap instead.
         """
         events = list(answer["events"])
         last = events[-1]["seq"] if events else answer["from"] - 1
@@ -214,7 +218,7 @@ class Client:
         return events
 
     def close(self) -> None:
-        """Leave, and leave nothing open."""
+        """Disconnect and release all sockets and threads."""
         engine = self._io.eio
         below = (engine.ws, engine.http, engine.read_loop_task, engine.write_loop_task)
         self._io.disconnect()
@@ -228,7 +232,7 @@ class Client:
 
 
 class Raw:
-    """A websocket that sends whatever it is told to, sense or not."""
+    """Raw WebSocket client that can send arbitrary frames, including invalid ones."""
 
     def __init__(self, server: Server, joined: bool = True) -> None:
         url = server.url.replace("http", "ws") + "/socket.io/?EIO=4&transport=websocket"
@@ -243,7 +247,7 @@ class Raw:
         self.socket.send_frame(websocket.ABNF(fin, 0, 0, 0, opcode, 1, data))
 
     def rest(self) -> tuple[list[str], int | None]:
-        """Read until the connection ends: the texts that came, and the code that it was closed with."""
+        """Read until the connection ends, and return the text messages and the close code."""
         texts: list[str] = []
         deadline = time.monotonic() + DEADLINE
         try:
@@ -260,5 +264,5 @@ class Raw:
         raise AssertionError("the connection was not closed")
 
     def close(self) -> None:
-        """Leave without a word."""
+        """Close the socket without a closing handshake."""
         self.socket.shutdown()

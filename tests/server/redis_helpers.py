@@ -1,4 +1,4 @@
-"""A real Redis for tests, and what several processes keep in it."""
+"""A real Redis server for tests, and a client that reconnects like a page."""
 
 from __future__ import annotations
 
@@ -10,24 +10,24 @@ from own_redis import LocalRedis
 from tests.server.process import Client, Server
 
 LEASE = 2.0
-"""Seconds. A process that a busy machine stalls for longer than this loses its rooms."""
+"""Lease duration in seconds. A process that stalls for longer loses its rooms."""
 
 
 class RedisServer(LocalRedis):
-    """A real Redis, and what raftviz has in it."""
+    """Redis server with helpers for inspecting raftviz's data."""
 
     def start(self) -> None:
-        """Start it, also once more with what it had."""
+        """Start or restart the server, keeping any existing data."""
         super().start()
         self.client: Any = redis.Redis.from_url(self.url)
 
     def stop(self) -> None:
-        """End it at once, as a machine that fails would."""
+        """Stop the server abruptly, like a machine failure."""
         self.client.close()
         super().stop()
 
     def let_leases_run_out(self) -> None:
-        """Make it forget who was alive, as if it had been away for long. It has to be stopped."""
+        """Delete all process leases, as after a long outage. The server must be stopped."""
         aside = LocalRedis(self._folder)
         client: Any = redis.Redis.from_url(aside.url)
         client.delete(*client.keys("raftviz:process:*"))
@@ -35,18 +35,18 @@ class RedisServer(LocalRedis):
         aside.stop()
 
     def log(self, room: str) -> list[Any]:
-        """Return all that is written down of a room."""
+        """Return everything that is stored for a room."""
         key = f"raftviz:room:{room}"
         entries = self.client.xrange(f"raftviz:log:{room}")
         return [entries, self.client.hget(key, "passing"), self.client.hget(key, "fence")]
 
     def server(self, port: int, lease: float = LEASE) -> Server:
-        """Start one of several processes of raftviz."""
+        """Start a raftviz process that uses this Redis."""
         return Server(port=port, RAFTVIZ_REDIS_URL=self.url, RAFTVIZ_LEASE=str(lease))
 
 
 class Page:
-    """What a page does: it holds the events that it was told, and enters anew with them when it is disconnected."""
+    """Client that acts like a page: it accumulates events and resumes from them on reconnect."""
 
     def __init__(self, server: Server, room: str, token: str | None = None) -> None:
         self.wish = {"room": room, **({"token": token} if token else {})}
@@ -55,9 +55,9 @@ class Page:
         self.enter(server)
 
     def enter(self, server: Server) -> dict[str, Any]:
-        """Enter the room by way of a server, with what it holds by now."""
+        """Join the room through `server`, resuming from the events received so far."""
         if self.client is not None:
-            # Right before it was disconnected, it may have missed something.
+            # The client may have missed frames just before the disconnect.
             self.look(whole=False)
             self.client.close()
         self.client = Client(server)
@@ -68,7 +68,7 @@ class Page:
         return self.answer
 
     def look(self, whole: bool = True) -> list[dict[str, Any]]:
-        """Take in all that came, which must follow on what it holds, and return the events."""
+        """Append newly received events, which must be contiguous, and return all events."""
         assert self.client is not None
         before = self.answer["from"] - 1
         assert before <= len(self.held)
@@ -76,7 +76,7 @@ class Page:
         return self.held
 
     def wait_for_frames(self, more: int) -> None:
-        """Wait until so many more frames have come."""
+        """Wait for `more` additional frames."""
         assert self.client is not None
         client, wanted = self.client, len(self.client.told("frame")) + more
         client.wait_for(lambda: len(client.told("frame")) >= wanted, "frames")

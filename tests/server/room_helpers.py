@@ -1,4 +1,4 @@
-"""Rooms for unit tests: no socket, no clock, no waiting."""
+"""Rooms for unit tests, without sockets or a real clock."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ from raftviz.simulation import Simulation
 
 @dataclass
 class SteeredRoom:
-    """A room with its messages, its time and its stopwatch in the hands of a test."""
+    """Test harness that controls a room's clock and records its messages."""
 
     room: Room
     now: float = 100.0
     messages: list[RoomMessage] = field(default_factory=list)
 
     def update(self, after: float = 0.0) -> list[RoomMessage]:
-        """Let `after` seconds pass, update the room once, and return what came of it."""
+        """Advance the clock by `after` seconds, update the room, and return its new messages."""
         self.now += after
         out = self.room.update(self.now)
         self.messages += out
@@ -44,13 +44,13 @@ class SteeredRoom:
         return results[0]
 
     def do(self, command: dict[str, Any], branch: str = "", seq: int = 0) -> dict[str, Any]:
-        """Carry out a command that must succeed."""
+        """Run a command, assert that it succeeds, and return the response."""
         result = self.ask(Do(command, HistoryPoint(branch, seq) if branch else None))
         assert isinstance(result, dict), result
         return result
 
     def refused(self, command: dict[str, Any], branch: str = "", seq: int = 0) -> Error:
-        """Try a command that must be refused."""
+        """Run a command, assert that it is rejected, and return the error."""
         result = self.ask(Do(command, HistoryPoint(branch, seq) if branch else None))
         assert isinstance(result, Error), result
         return result
@@ -64,7 +64,7 @@ class SteeredRoom:
         raise AssertionError("it never came about")
 
     def told(self, name: str) -> list[dict[str, Any]]:
-        """Return all messages of a name so far."""
+        """Return the payloads of the messages named `name` sent so far."""
         return [message.payload for message in self.messages if message.name == name]
 
 
@@ -76,14 +76,14 @@ def sandbox(limits: Limits | None = None, spare: int = 10**9, **wish: Any) -> St
 
 
 def manual(limits: Limits | None = None) -> SteeredRoom:
-    """Return a room of three nodes whose timers wait for commands."""
+    """Return a three-node room with manual timers."""
     simulation = Simulation(nodes=3, seed=7, timers="manual")
     session = describe_session("sandbox", "By hand", simulation)
     return steered(Branch("main", "Main", simulation), session, limits or Limits())
 
 
 def lesson(served: LessonLibrary, lesson_id: str, limits: Limits | None = None) -> SteeredRoom:
-    """Return a room of a lesson."""
+    """Return a room for a lesson."""
     start = served.start(lesson_id)
     return steered(start.branch, start.session, limits or Limits())
 
@@ -95,7 +95,7 @@ def steered(
     spare: int = 10**9,
     stopwatch: Callable[[], float] = lambda: 0.0,
 ) -> SteeredRoom:
-    """Return a room around a branch."""
+    """Return a room for `branch` with one presenter in it."""
     room = Room(
         "room",
         "token",
@@ -110,7 +110,7 @@ def steered(
 
 
 class Screen:
-    """What a browser would hold: it takes frames only if each follows the one before."""
+    """Model of a browser's event store, which asserts that frames are contiguous."""
 
     def __init__(self, answer: dict[str, Any]) -> None:
         self.branch: str = answer["branch"]
@@ -118,7 +118,7 @@ class Screen:
         self.active = self.branch
 
     def take(self, messages: Iterable[RoomMessage]) -> None:
-        """Take messages in order."""
+        """Apply messages in order."""
         for message in messages:
             payload = message.payload
             if message.name == "branch":

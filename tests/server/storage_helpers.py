@@ -1,4 +1,4 @@
-"""Rooms on disk for unit tests, and what a server finds there after it was killed."""
+"""Helpers for testing persisted rooms and recovery after a server is killed."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ WRITE = {"write": {"key": "k", "value": 1}}
 
 
 class KeptRooms:
-    """The rooms of a server whose time and disk are in the hands of a test."""
+    """Room registry with SQLite storage and a fake clock."""
 
     def __init__(
         self, folder: Path, served: LessonLibrary, most_bytes: int = 50 * MEGABYTES, **limits: Any
@@ -57,15 +57,17 @@ class KeptRooms:
     def killed(
         self, folder: Path, change: Callable[[Path], None] = lambda _: None, **limits: Any
     ) -> KeptRooms:
-        """Return the rooms of the next server: all that it has are the files as they are at this moment, or after
-        `change`.
+        """Simulate a kill and restart, and return the new server's rooms.
+
+        The files are copied to `folder` as they are, and `change` can edit them before they are
+        opened.
         """
         shutil.copytree(self.folder, folder)
         change(folder)
         return KeptRooms(folder, self.served, self.most_bytes, **limits)
 
     def take_up(self, room_id: str) -> Room:
-        """Take up a room that was written down."""
+        """Load a persisted room."""
         work = self.disk.load(room_id, self.served)
         while True:
             try:
@@ -85,7 +87,7 @@ class KeptRooms:
 
 
 def a_request(chance: random.Random, room: Room) -> Any:
-    """Something that a teacher or a class might ask for."""
+    """Return a random teacher or student request."""
     branch = chance.choice(list(room.branches))
     point = HistoryPoint(branch.id, chance.randint(1, branch.last))
     node, other = chance.sample(room.session["nodes"], 2)
@@ -116,7 +118,7 @@ def a_request(chance: random.Random, room: Room) -> Any:
 
 
 def story(room: Room) -> dict[str, Any]:
-    """All that a page could know of a room."""
+    """Return all room state that a client can observe."""
     return {
         "session": room.session,
         "active": room.active.id,
@@ -139,5 +141,5 @@ def story(room: Room) -> dict[str, Any]:
 
 
 def _done(entry: dict[str, Any]) -> dict[str, Any]:
-    """What was done; where time stopped at an event, until when it was to pass has no meaning any more."""
+    """Normalize a log entry by dropping the target time of a run that stopped at an event."""
     return entry if "command" in entry or "stop" not in entry else {"stop": entry["stop"]}

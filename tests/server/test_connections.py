@@ -1,4 +1,4 @@
-"""A server whose connections run out: it goes on, with everything that is open on it."""
+"""A server that runs out of file descriptors keeps serving its open rooms."""
 
 from __future__ import annotations
 
@@ -26,14 +26,14 @@ app.run(app.wsgi.server)
 
 @pytest.fixture(scope="module")
 def narrow() -> Iterator[Server]:
-    """A server that may have few files open."""
+    """Run a server with a low limit on open files."""
     server = Server(["-c", WITH_FEW_HANDLES], port=5190)
     yield server
     server.stop()
     assert "Traceback" not in "\n".join(server.lines())
 
 
-def test_a_crowd_of_connections_ends_no_room(join: Callable[..., Client], narrow: Server) -> None:
+def test_connection_flood_does_not_close_rooms(join: Callable[..., Client], narrow: Server) -> None:
     teacher = join(narrow)
     teacher.open(sandbox={"nodes": 3})
     with contextlib.ExitStack() as crowd:
@@ -41,7 +41,7 @@ def test_a_crowd_of_connections_ends_no_room(join: Callable[..., Client], narrow
             one = crowd.enter_context(
                 socket.create_connection(("127.0.0.1", narrow.port), timeout=DEADLINE)
             )
-            if number % 2:  # Browsers keep a connection on which they got an answer.
+            if number % 2:  # Browsers keep a connection alive after a response.
                 one.sendall(b"GET /healthz HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n")
                 assert one.recv(1000).startswith(b"HTTP/1.1 200 ")
         assert requests.get(f"{narrow.url}/healthz", timeout=DEADLINE).json()["ok"]
@@ -50,7 +50,9 @@ def test_a_crowd_of_connections_ends_no_room(join: Callable[..., Client], narrow
     assert page.status_code == 200
 
 
-def test_more_people_than_handles_are_told(join: Callable[..., Client], narrow: Server) -> None:
+def test_clients_over_the_connection_limit_get_an_error(
+    join: Callable[..., Client], narrow: Server
+) -> None:
     inside = [join(narrow) for _ in range(FEW // 2)]
     late = Raw(narrow, joined=False)
     late.send(b"40")
@@ -61,7 +63,7 @@ def test_more_people_than_handles_are_told(join: Callable[..., Client], narrow: 
 
 
 class Listener:
-    """Hands out sockets, or raises what a system says instead."""
+    """Fake listening socket that returns connections or raises the given OS errors."""
 
     def __init__(self, *given: int | str) -> None:
         self.given = list(given)
@@ -79,7 +81,7 @@ class Listener:
 
 @pytest.fixture
 def open_listener() -> Iterator[Callable[..., Any]]:
-    """Put bounds on a made-up listener, with a clock that only sleeping moves."""
+    """Yield a factory for bounded fake listeners, whose clock advances only on sleep."""
     now = [0.0]
     listeners: list[Listener] = []
 
@@ -103,29 +105,27 @@ def open_listener() -> Iterator[Callable[..., Any]]:
 @pytest.mark.parametrize(
     "error", [errno.EMFILE, errno.ENFILE, errno.ECONNABORTED, errno.ENOBUFS, errno.ECONNRESET]
 )
-def test_a_connection_that_cannot_be_taken_is_not_the_end(
-    open_listener: Callable[..., Any], error: int
-) -> None:
+def test_transient_accept_error_is_retried(open_listener: Callable[..., Any], error: int) -> None:
     bounded, _, now = open_listener("a", error, error, "b")
     bounded.accept()
     assert bounded.accept()[1] == ("b", 1)
     assert now[0] < 1
 
 
-def test_a_listener_that_is_gone_is_the_end(open_listener: Callable[..., Any]) -> None:
+def test_closed_listener_raises(open_listener: Callable[..., Any]) -> None:
     with pytest.raises(OSError, match="EBADF"):
         open_listener(errno.EBADF)[0].accept()
 
 
 def asked(bounded: BoundedListener, name: str) -> Callable[[], None]:
-    """Ask for something on a connection; return what ends the answer."""
+    """Start a request on a connection, and return a function that finishes the response."""
     environ: dict[str, Any] = {"REMOTE_ADDR": name, "REMOTE_PORT": "1", "eventlet.posthooks": []}
     bounded.wrap_app(lambda _environ, _start: [])(environ, None)
     ((hook, arguments, options),) = environ["eventlet.posthooks"]
     return lambda: hook(environ, *arguments, **options)
 
 
-def test_what_was_idle_longest_makes_place(open_listener: Callable[..., Any]) -> None:
+def test_longest_idle_connection_is_evicted(open_listener: Callable[..., Any]) -> None:
     bounded, listener, now = open_listener("a", "b", "c", "d")
     bounded.accept()
     bounded.accept()
@@ -140,7 +140,7 @@ def test_what_was_idle_longest_makes_place(open_listener: Callable[..., Any]) ->
     assert listener.peers["a"].recv(1) == b""
 
 
-def test_where_all_are_in_use_a_new_one_is_told_at_once(open_listener: Callable[..., Any]) -> None:
+def test_new_connection_gets_503_when_all_are_busy(open_listener: Callable[..., Any]) -> None:
     bounded, listener, now = open_listener("a", "b", errno.EBADF, most=1)
     bounded.accept()
     asked(bounded, "a")

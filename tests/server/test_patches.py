@@ -1,4 +1,4 @@
-"""The parts of other packages that `raftviz/server/patches` relies on are as they were when each patch was written."""
+"""The third-party code that `raftviz/server/patches` relies on has not changed."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-# Patch → the parts of other packages that it was written for, each with a digest of its source.
+# Maps each patch to the third-party definitions it relies on, with digests of their source.
 READ: dict[str, dict[str, str]] = {
     "packets.WirePacket": {
         "socketio.packet:Packet.__init__": "156b2e4ab52d",
@@ -78,7 +78,7 @@ READ: dict[str, dict[str, str]] = {
 
 
 def digest(part: str) -> str:
-    """What the source of a part comes to. It is read, and not imported, as eventlet warns whoever does that."""
+    """Hash the source of a definition. The file is parsed because importing eventlet warns."""
     module, _, name = part.partition(":")
     package, *inside = module.split(".")
     spec = importlib.util.find_spec(package)
@@ -95,7 +95,7 @@ def digest(part: str) -> str:
 @pytest.mark.parametrize(
     ("patch", "part"), [(p, part) for p, read in READ.items() for part in read]
 )
-def test_what_a_patch_relies_on_is_as_it_was_read(patch: str, part: str) -> None:
+def test_patched_source_is_unchanged(patch: str, part: str) -> None:
     package = part.partition(".")[0]
     name = package if package == "eventlet" else f"python-{package}"
     assert digest(part) == READ[patch][part], (
@@ -105,7 +105,7 @@ def test_what_a_patch_relies_on_is_as_it_was_read(patch: str, part: str) -> None
 
 
 def test_every_patch_is_listed() -> None:
-    """A patch that is added says what it relies on; one that goes is forgotten here."""
+    """A new patch must list its dependencies, and a removed patch must be removed from the list."""
     from raftviz.server import patches
 
     named = {patch.partition(".")[2] for patch in READ}

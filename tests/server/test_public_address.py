@@ -1,4 +1,4 @@
-"""Which address a server that listens everywhere gives to others."""
+"""The address that a server shares when it listens on all interfaces."""
 
 from __future__ import annotations
 
@@ -38,13 +38,13 @@ WIFI = adapter("wlan0", "192.168.1.20", "fe80::1", "2001:db8::5")
         ("::", [LO], ["::1"]),
     ],
 )
-def test_the_likeliest_address_comes_first(
+def test_most_likely_address_comes_first(
     host: str, adapters: list[Adapter], found: list[str]
 ) -> None:
     assert addresses(host, adapters, in_container=False) == found
 
 
-def test_a_container_is_found_at_the_machine_around_it() -> None:
+def test_container_reports_an_address_reachable_from_the_host() -> None:
     inside = adapter("eth0", "172.17.0.2", "fd00::2")
     assert addresses("0.0.0.0", [LO, inside], in_container=True) == ["127.0.0.1"]
     assert addresses("::", [LO, inside], in_container=True) == ["::1"]
@@ -52,7 +52,7 @@ def test_a_container_is_found_at_the_machine_around_it() -> None:
     assert addresses("0.0.0.0", shared, in_container=True) == ["192.168.1.20", "172.17.0.1"]
 
 
-def test_an_address_as_browsers_write_it() -> None:
+def test_url_puts_ipv6_addresses_in_brackets() -> None:
     assert url("192.168.1.20", 5000) == "http://192.168.1.20:5000"
     assert url("2001:db8::5", 80) == "http://[2001:db8::5]:80"
 
@@ -68,9 +68,7 @@ def test_an_address_as_browsers_write_it() -> None:
         ("[2001:db8::5]", False),
     ],
 )
-def test_a_page_opened_at_the_machine_itself_shares_its_address_of_the_network(
-    host: str, local: bool
-) -> None:
+def test_page_opened_on_localhost_shares_the_network_address(host: str, local: bool) -> None:
     assert is_local(host) is local
     limits = Limits()
     server_rooms = RoomRegistry(limits, lambda: 0.0)

@@ -1,4 +1,4 @@
-"""Starting the server as a person does, and ending it."""
+"""Starting and stopping the server process."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.integration
 
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
-def test_it_prints_one_line_and_ends_quietly(number: int) -> None:
+def test_server_prints_one_line_and_exits_cleanly(number: int) -> None:
     server = Server(port=5160)
     client = Client(server)
     client.open(sandbox={"nodes": 3})
@@ -31,7 +31,7 @@ def test_it_prints_one_line_and_ends_quietly(number: int) -> None:
     client.close()
 
 
-def test_it_ends_though_nobody_reads_what_it_prints_any_more() -> None:
+def test_server_exits_cleanly_with_stdout_closed() -> None:
     process = subprocess.Popen(
         [sys.executable, "app.py"],
         cwd=ROOT,
@@ -53,7 +53,7 @@ def free_port(wanted: int) -> int:
         return int(listener.getsockname()[1])
 
 
-def test_a_port_is_given_to_one_alone() -> None:
+def test_port_is_bound_exclusively() -> None:
     with listening.listen("127.0.0.1", 5180) as first:
         port = first.getsockname()[1]
         with listening.listen("127.0.0.1", port) as second:
@@ -64,7 +64,7 @@ def test_a_port_is_given_to_one_alone() -> None:
                 sharing.bind(("127.0.0.1", port))
 
 
-def test_a_taken_port_is_said_and_the_next_one_used() -> None:
+def test_busy_port_is_reported_and_the_next_one_used() -> None:
     with socket.socket() as taken:
         port = free_port(5165)
         taken.bind(("127.0.0.1", port))
@@ -86,7 +86,7 @@ def test_two_servers_do_not_share_a_port() -> None:
         first.stop()
 
 
-def test_the_command_line_starts_the_same_server() -> None:
+def test_serve_command_starts_the_server() -> None:
     port = free_port(5175)
     server = Server(["-m", "raftviz", "serve", "--port", str(port)], port=1)
     assert server.port == port
@@ -103,7 +103,7 @@ def test_the_command_line_starts_the_same_server() -> None:
         ("RAFTVIZ_HOST", "192.0.2.1", ["RAFTVIZ_HOST", "192.0.2.1", "127.0.0.1"]),
     ],
 )
-def test_a_setting_that_makes_no_sense(name: str, value: str, words: list[str]) -> None:
+def test_invalid_setting_exits_with_one_error_line(name: str, value: str, words: list[str]) -> None:
     ended = subprocess.run(
         [sys.executable, "app.py"],
         cwd=ROOT,
@@ -119,7 +119,7 @@ def test_a_setting_that_makes_no_sense(name: str, value: str, words: list[str]) 
     assert all(word in line for word in words)
 
 
-def test_ports_that_are_all_taken(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_listen_fails_when_all_ports_are_busy(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(listening, "PORTS_TRIED", 1)
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
@@ -129,7 +129,7 @@ def test_ports_that_are_all_taken(monkeypatch: pytest.MonkeyPatch) -> None:
             listening.listen("127.0.0.1", port)
 
 
-def test_a_lesson_with_a_mistake_is_refused_before_the_server_starts(tmp_path) -> None:
+def test_invalid_lesson_is_rejected_before_the_server_starts(tmp_path) -> None:
     file = tmp_path / "mine.yaml"
     file.write_text("{id: mine, title: My lesson, summary: s, stops: []}", encoding="utf-8")
     for name, said in ((str(file), "unknown key `stops`"), ("nowhere.yaml", "no such file")):

@@ -1,4 +1,4 @@
-"""Files as people and systems save them, and what becomes of files that are there already."""
+"""Reading files in various encodings, and overwriting existing files."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ steps:
     expect: {node1: {state: candidate}}
 """
 
-#: How programs save a text: Notepad, PowerShell, Excel, old and new systems.
+#: Encodings and line endings used by Notepad, PowerShell, Excel and various systems.
 SAVED = {
     "UTF-8": LESSON.encode(),
     "UTF-8 with a byte-order mark": codecs.BOM_UTF8 + LESSON.encode(),
@@ -47,12 +47,12 @@ def elsewhere(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.parametrize("raw", SAVED.values(), ids=list(SAVED))
-def test_a_text_is_read_as_it_was_saved(raw: bytes) -> None:
+def test_decode_handles_common_encodings_and_line_endings(raw: bytes) -> None:
     assert files.decode(raw) == LESSON
 
 
 @pytest.mark.parametrize("raw", SAVED.values(), ids=list(SAVED))
-def test_a_session_is_read_as_lessons_are(raw: bytes, capsys: Capture) -> None:
+def test_sessions_are_decoded_like_lessons(raw: bytes, capsys: Capture) -> None:
     Path("small.yaml").write_bytes(raw)
     assert main(["run", "small.yaml", "--format", "session"]) == 0
     session = capsys.readouterr().out
@@ -74,7 +74,7 @@ def test_a_session_is_read_as_lessons_are(raw: bytes, capsys: Capture) -> None:
     ],
     ids=["Windows of the west", "Windows in Chinese", "cut short"],
 )  # fmt: skip
-def test_another_encoding_is_named_with_its_line(
+def test_unsupported_encoding_is_reported_with_its_line(
     raw: bytes, line: int, words: str, capsys: Capture
 ) -> None:
     Path("odd").write_bytes(raw)
@@ -83,7 +83,9 @@ def test_another_encoding_is_named_with_its_line(
         assert f"raftviz: odd:{line}: this is not {words}" in capsys.readouterr().err
 
 
-def test_what_is_data_is_utf_8_whatever_the_system_speaks(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_data_output_is_utf8_regardless_of_the_system_encoding(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     Path("small.yaml").write_text(LESSON, "utf-8")
     for arguments in (
         ["run", "small.yaml", "--format", "session"],
@@ -129,7 +131,7 @@ def test_standard_input_and_output(monkeypatch: pytest.MonkeyPatch, capsys: Capt
 
 @pytest.fixture
 def quick_page(monkeypatch: pytest.MonkeyPatch) -> None:
-    """What `export` writes, without the work of it."""
+    """Replace the slow `export` rendering with a stub page."""
     page = '<html><script data-baked="recording"></script>Election</html>'
     monkeypatch.setattr(export, "page", lambda what, *_: (page, what))
 
@@ -147,7 +149,7 @@ EXPLORE = ["explore", "--bugs", "vote-twice", "--workers", "1"]
     ],
     ids=["new", "record", "export", "explore"],
 )
-def test_a_file_of_somebody_elses_is_not_written_over(
+def test_existing_file_is_not_overwritten_without_force(
     command: list[str], name: str, quick_page: None, capsys: Capture
 ) -> None:
     assert main(["run", "election", "--format", "session"]) == 0
@@ -169,7 +171,7 @@ def test_a_file_of_somebody_elses_is_not_written_over(
 @pytest.mark.parametrize(
     ("command", "name"), [(["export", "election"], "election.html"), (EXPLORE, "found.yaml")]
 )
-def test_a_command_writes_over_its_own_file_until_somebody_changes_it(
+def test_command_overwrites_its_own_output_unless_it_was_edited(
     command: list[str], name: str, quick_page: None
 ) -> None:
     codes = [main(command), main(command)]
@@ -181,14 +183,14 @@ def test_a_command_writes_over_its_own_file_until_somebody_changes_it(
     assert file.read_bytes() == changed
 
 
-def test_a_page_that_was_exported_without_a_seal_is_known_too(quick_page: None) -> None:
+def test_exported_page_without_a_checksum_can_be_overwritten(quick_page: None) -> None:
     assert main(["export", "election"]) == 0
     file = Path("election.html")
     file.write_text(file.read_text("utf-8").partition("\n")[0], "utf-8")
     assert main(["export", "election"]) == 0
 
 
-def test_a_link_stays_and_what_it_names_is_written() -> None:
+def test_write_follows_symlinks() -> None:
     Path("real.yaml").write_text("old", "utf-8")
     Path("link.yaml").symlink_to("real.yaml")
     files.write("link.yaml", "new", force=True)

@@ -1,4 +1,4 @@
-"""The lessons as the first page shows them."""
+"""The lesson catalog on the home page."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.server.process import DEADLINE, Server
 LIBRARY = lessons.library()
 
 
-def test_every_lesson_is_shown_once_by_chapters() -> None:
+def test_catalog_lists_every_lesson_once_by_chapter() -> None:
     chapters = build_catalog(LIBRARY, "en")
     told = {each["name"]: [card["id"] for card in each["lessons"]] for each in chapters}
     assert told == {name: list(names) for name, names in CHAPTERS.items()}
@@ -26,7 +26,7 @@ def test_every_lesson_is_shown_once_by_chapters() -> None:
         assert all(f"chapter.{name}" in words for name in (*told, CUSTOM_CHAPTER))
 
 
-def test_a_card_tells_what_one_chooses_a_lesson_by() -> None:
+def test_card_has_metadata_prerequisites_and_search_text() -> None:
     cards = {card["id"]: card for each in build_catalog(LIBRARY, "zh") for card in each["lessons"]}
     card, lesson = cards["election"], lessons.find("election")
     assert card["title"] == lesson.texts["zh"].title
@@ -41,7 +41,7 @@ def test_a_card_tells_what_one_chooses_a_lesson_by() -> None:
         assert all(one["id"] in before for one in each["builds"])
 
 
-def test_lessons_of_ones_own_have_a_chapter_of_their_own() -> None:
+def test_custom_lessons_get_their_own_chapter() -> None:
     own = lessons.loads(lessons.starter_lesson(), "mine.yaml")
     chapters = build_catalog([*LIBRARY, own], "en")
     assert chapters[-1]["name"] == CUSTOM_CHAPTER
@@ -50,7 +50,7 @@ def test_lessons_of_ones_own_have_a_chapter_of_their_own() -> None:
     assert alone["lessons"][0]["number"] == 1
 
 
-def test_the_page_holds_all_cards_before_any_script_runs(server: Server) -> None:
+def test_home_page_renders_all_cards_on_the_server(server: Server) -> None:
     page = unescape(requests.get(f"{server.url}/?lang=en", timeout=DEADLINE).text)
     assert re.findall(r'<a class="card-title" href="/lesson/([\w-]+)">', page) == list(ORDER)
     assert page.count('href="#chapter-') == len(CHAPTERS)

@@ -1,4 +1,4 @@
-"""What the server tells of a lesson beside its run: its ends, outcomes of predictions, notes, and a way out of it."""
+"""Lesson data served with a run: goal, recap, next lessons, prediction outcomes and notes."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def told(served: LessonLibrary, name: str) -> dict[str, Any]:
     return card
 
 
-def test_a_room_knows_the_ends_of_its_lesson(served: LessonLibrary) -> None:
+def test_session_includes_goal_recap_and_next_lessons(served: LessonLibrary) -> None:
     card, own = told(served, "prevote"), lessons.find("prevote")
     assert (card["goal"], card["minutes"]) == (own.goal, own.minutes)
     assert card["recap"].startswith("<ul>") and "<strong>PreVote</strong>" in card["recap"]
@@ -50,14 +50,14 @@ def test_a_room_knows_the_ends_of_its_lesson(served: LessonLibrary) -> None:
     assert card["leads"][0]["title"] == lessons.find(own.follow[0]).title
 
 
-def test_a_lesson_that_names_none_leads_to_the_one_after_it() -> None:
+def test_next_lesson_defaults_to_the_following_one() -> None:
     first, second = lessons.loads(BROKEN, "broken.yaml"), lessons.find("election")
     served = LessonLibrary([first, second])
     assert told(served, "broken")["leads"] == [{"id": "election", "title": second.title}]
     assert told(served, "election")["leads"] == []
 
 
-def test_what_an_author_expected_in_vain_is_told() -> None:
+def test_failed_expectation_is_reported_with_its_line() -> None:
     (step,) = told(LessonLibrary([lessons.loads(BROKEN, "broken.yaml")]), "broken")["steps"]
     (failure,) = step["failures"]
     line = 1 + next(i for i, text in enumerate(BROKEN.splitlines()) if "expect:" in text)
@@ -70,7 +70,7 @@ def test_what_an_author_expected_in_vain_is_told() -> None:
     }
 
 
-def test_an_outcome_is_what_happens_if_the_lesson_goes_on_so(served: LessonLibrary) -> None:
+def test_outcome_matches_a_fork_that_runs_the_prediction(served: LessonLibrary) -> None:
     own = lessons.find("election")
     run = lessons.run(own)
     step = next(each for each in run.steps if each.predict)
@@ -86,7 +86,7 @@ def test_an_outcome_is_what_happens_if_the_lesson_goes_on_so(served: LessonLibra
 
 
 @pytest.mark.integration
-def test_an_outcome_is_there_for_each_prediction_of_the_library(served: LessonLibrary) -> None:
+def test_every_library_prediction_has_an_outcome(served: LessonLibrary) -> None:
     for own in lessons.library():
         for step in told(served, own.id)["steps"]:
             if step["predict"]:
@@ -112,13 +112,13 @@ def test_outcomes_over_http(server: Server) -> None:
     assert requests.get(f"{address}/1.json", timeout=DEADLINE).status_code == 404
 
 
-def test_how_notes_are_asked_for() -> None:
+def test_notes_request_requires_a_language() -> None:
     assert parse("notes", ({"language": "zh"},)) == Notes("zh")
     with pytest.raises(RequestError, match="is missing"):
         parse("notes", ({},))
 
 
-def test_notes_are_for_whoever_presents_alone(join: Callable[..., Client]) -> None:
+def test_only_the_presenter_can_read_notes(join: Callable[..., Client]) -> None:
     presenter, viewer = join(), join()
     opened = presenter.open(lesson="prevote")
     assert "hiccup" not in str(opened)

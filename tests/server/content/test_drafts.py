@@ -1,4 +1,4 @@
-"""Lessons that somebody is writing, over HTTP and the socket: what runs, what is refused, and where it is wrong."""
+"""Running draft lessons over HTTP and the socket: results, error locations and limits."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def attempt(server: Server, text: str | bytes, kind: str = "application/yaml") -
     return requests.post(f"{server.url}/api/draft", body, headers=headers, timeout=DEADLINE)
 
 
-def test_a_draft_runs_as_a_lesson_does(server: Server) -> None:
+def test_draft_runs_like_a_lesson(server: Server) -> None:
     answer = attempt(server, LESSON)
     assert answer.status_code == 200
     assert answer.headers["Cache-Control"] == "no-store"
@@ -57,7 +57,7 @@ def test_a_draft_runs_as_a_lesson_does(server: Server) -> None:
     assert told["failures"] == []
 
 
-def test_what_does_not_hold_is_told_with_its_line(server: Server) -> None:
+def test_failed_expectation_is_reported_with_its_line(server: Server) -> None:
     told = attempt(server, LESSON.replace("leader: node1", "leader: node2")).json()
     (failure,) = told["failures"]
     assert (failure["step"], failure["line"]) == (2, 12)
@@ -80,7 +80,7 @@ def test_what_does_not_hold_is_told_with_its_line(server: Server) -> None:
     ],
     ids=["empty", "key", "type", "node", "span", "code", "bomb", "events"],
 )  # fmt: skip
-def test_what_cannot_be_run_is_told_with_its_line(
+def test_invalid_draft_is_reported_with_its_line(
     server: Server, text: str, line: int, words: str
 ) -> None:
     answer = attempt(server, text)
@@ -100,7 +100,7 @@ def test_what_cannot_be_run_is_told_with_its_line(
         (b"#" * 10_000_000, "application/yaml", 413, "10,000,000 bytes is too long"),
     ],
 )
-def test_what_is_no_draft(
+def test_invalid_request_body_is_rejected(
     server: Server, body: str | bytes, kind: str, status: int, words: str
 ) -> None:
     answer = attempt(server, body, kind)
@@ -108,7 +108,7 @@ def test_what_is_no_draft(
     assert words in answer.text
 
 
-def test_a_browser_tries_only_so_often_and_so_does_an_address() -> None:
+def test_drafts_are_rate_limited_per_browser_and_per_address() -> None:
     now = [0.0]
     limits = Limits(
         drafts_per_second=1.0,
@@ -129,7 +129,7 @@ def test_a_browser_tries_only_so_often_and_so_does_an_address() -> None:
 
 
 @pytest.mark.parametrize("known", [True, False], ids=["with cookies", "without"])
-def test_a_class_behind_one_address_is_not_refused(known: bool) -> None:
+def test_class_behind_one_address_is_not_rate_limited(known: bool) -> None:
     now = [0.0]
     runner = DraftRunner(Limits(), lambda: now[0], lambda _: None)
     for _ in range(8 * 10):  # eight times a minute
@@ -139,7 +139,7 @@ def test_a_class_behind_one_address_is_not_refused(known: bool) -> None:
             assert "is empty" in told["error"]["message"]
 
 
-def test_few_drafts_are_run_at_once() -> None:
+def test_concurrent_drafts_are_limited() -> None:
     times = itertools.count()
     refused: list[str] = []
 
@@ -155,14 +155,14 @@ def test_few_drafts_are_run_at_once() -> None:
     assert runner.attempt(LESSON, Visitor("a"))["ok"]
 
 
-def test_a_draft_that_takes_too_long_is_given_up() -> None:
+def test_slow_draft_times_out() -> None:
     times = iter(range(1000))
     runner = DraftRunner(Limits(draft_seconds=3.0), lambda: float(next(times)), lambda _: None)
     told = runner.attempt(LESSON, Visitor("a"))
     assert not told["ok"] and "takes longer than 3 seconds" in told["error"]["message"]
 
 
-def test_a_room_of_a_draft_is_a_lesson_of_its_own(server: Server, join: Join) -> None:
+def test_draft_can_be_opened_as_a_room(server: Server, join: Join) -> None:
     author, student = join(), join()
     opened = author.open(draft=LESSON)
     assert opened["session"]["draft"] is True
@@ -178,7 +178,7 @@ def test_a_room_of_a_draft_is_a_lesson_of_its_own(server: Server, join: Join) ->
     assert "node7" in refused["message"]
 
 
-def test_a_run_comes_back_as_a_lesson(join: Join) -> None:
+def test_run_can_be_recorded_as_a_lesson(join: Join) -> None:
     author = join()
     author.open(sandbox={"nodes": 3, "seed": 4})
     author.must("do", {"command": {"run_until": {"leader": True, "within": 2000}}})
@@ -190,7 +190,7 @@ def test_a_run_comes_back_as_a_lesson(join: Join) -> None:
     assert "there is no branch 'b9'" in author.error("record", {"branch": "b9"})["message"]
 
 
-def test_the_text_of_every_lesson_and_the_schema_are_published(server: Server) -> None:
+def test_lesson_source_and_schema_are_served(server: Server) -> None:
     text = requests.get(f"{server.url}/api/lessons/election.yaml", timeout=DEADLINE).text
     assert lessons.loads(text, "election.yaml").id == "election"
     schema = requests.get(f"{server.url}/api/lesson-schema.json", timeout=DEADLINE).json()

@@ -1,4 +1,4 @@
-"""The page for teachers, and exercises as students get them."""
+"""The lecture plans page and the exercise endpoints."""
 
 from __future__ import annotations
 
@@ -19,9 +19,7 @@ def get(server: Server, path: str) -> requests.Response:
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])
-def test_the_page_leads_to_every_lesson_of_a_plan_and_to_every_exercise(
-    server: Server, language: str
-) -> None:
+def test_page_links_to_every_planned_lesson_and_exercise(server: Server, language: str) -> None:
     assert 'href="/lectures"' in get(server, "/").text
     page = unescape(get(server, f"/lectures?lang={language}").text)
     for plan in lecture_plans(language):
@@ -38,30 +36,30 @@ def test_the_page_leads_to_every_lesson_of_a_plan_and_to_every_exercise(
 
 
 @pytest.mark.parametrize("name", ["sheet", "lectures"])
-def test_paper_is_no_narrow_screen(server: Server, name: str) -> None:
-    """A4 within its margins is as wide as a small window, where tables turn into lists without titles."""
+def test_narrow_screen_styles_do_not_apply_to_print(server: Server, name: str) -> None:
+    """A printed A4 page is as narrow as a small window, where tables become lists without headers."""
     rules = re.findall(r"@media ([^{]*width[^{]*)", get(server, f"/static/css/{name}.css").text)
     assert all(rule.startswith("screen and ") for rule in rules)
 
 
-def test_no_lesson_of_a_plan_builds_on_one_that_comes_later() -> None:
+def test_plans_put_prerequisites_first() -> None:
     for plan in lecture_plans("en"):
         planned = [stop["lesson"] for each in plan["lectures"] for stop in each["lessons"]]
         planned += plan["homework"]["lessons"]
         of_raft = lessons.find(planned[0]).cluster.get("protocol", "raft") == "raft"
-        known = set() if of_raft else {"partition", "two-sides"}  # That class knows Raft.
+        known = set() if of_raft else {"partition", "two-sides"}  # The other plans assume Raft.
         for name in planned:
             assert known >= set(lessons.find(name).needs or ()), name
             known.add(name)
 
 
-def test_solutions_are_in_the_copy_with_answers_alone(server: Server) -> None:
+def test_solutions_are_linked_only_from_the_answer_key(server: Server) -> None:
     blank, answered = (get(server, f"/lectures{query}").text for query in ("", "?answers=1"))
     assert "solution=" not in blank
     assert re.findall(r"solution=([\w-]+)", answered) == list(EXERCISES)
 
 
-def test_an_exercise_comes_without_its_solution(server: Server) -> None:
+def test_exercise_is_served_without_its_solution(server: Server) -> None:
     for folder, ok in (("exercises", False), ("solutions", True)):
         text = get(server, f"/api/{folder}/two-leaders.yaml?lang=zh").text
         assert "五个节点" in text
@@ -69,9 +67,7 @@ def test_an_exercise_comes_without_its_solution(server: Server) -> None:
 
 
 @pytest.mark.parametrize("asked", ["exercise", "solution"])
-def test_an_exercise_that_there_is_not_is_refused_as_a_lesson_is(
-    server: Server, asked: str
-) -> None:
+def test_unknown_exercise_is_404_with_a_suggestion(server: Server, asked: str) -> None:
     page = get(server, f"/edit?{asked}=two-leader")
     assert page.status_code == 404
     assert 'href="/edit?exercise=two-leaders"' in page.text

@@ -1,4 +1,4 @@
-"""What the server tells of lessons in another language: the page's titles, cards, and texts to lay over a room."""
+"""Translated lessons on the server: page titles, cards and the texts that a room page loads."""
 
 from __future__ import annotations
 
@@ -31,7 +31,9 @@ def title(text: str) -> str:
 
 
 @pytest.mark.parametrize("lesson", LIBRARY, ids=lambda lesson: lesson.id)
-def test_the_texts_of_a_lesson(server: Server, lesson: lessons.Lesson) -> None:
+def test_translation_endpoint_matches_the_translated_run(
+    server: Server, lesson: lessons.Lesson
+) -> None:
     answer = requests.get(f"{server.url}/api/lessons/{lesson.id}.zh.json", timeout=DEADLINE)
     assert answer.status_code == 200
     assert "max-age=60" in answer.headers["Cache-Control"]
@@ -70,13 +72,13 @@ def test_the_texts_of_a_lesson(server: Server, lesson: lessons.Lesson) -> None:
         ("election.zh", 404, ""),
     ],
 )
-def test_texts_that_are_not_there(server: Server, path: str, status: int, words: str) -> None:
+def test_unknown_translation_is_404(server: Server, path: str, status: int, words: str) -> None:
     answer = requests.get(f"{server.url}/api/lessons/{path}", timeout=DEADLINE)
     assert answer.status_code == status
     assert words in answer.text
 
 
-def test_pages_speak_the_language_of_whoever_reads_them(server: Server) -> None:
+def test_pages_use_the_requested_language(server: Server) -> None:
     told = {lesson.id: lesson.texts["zh"] for lesson in LIBRARY}
     home = page(server, "/?lang=zh")
     assert all(texts.title in home and texts.summary in home for texts in told.values())
@@ -92,7 +94,7 @@ def test_pages_speak_the_language_of_whoever_reads_them(server: Server) -> None:
     assert 'data-texts=""' in page(server, "/sandbox?lang=zh")
 
 
-def test_a_lesson_that_is_not_there_leads_to_those_that_are(server: Server) -> None:
+def test_unknown_lesson_page_suggests_existing_lessons(server: Server) -> None:
     wrong = page(server, "/lesson/electon?lang=zh")
     assert '<a href="/lesson/election">选出领导者</a>' in wrong
     assert wrong.count('href="/lesson/') <= 3 and "leader-crash" not in wrong
@@ -103,14 +105,14 @@ def test_a_lesson_that_is_not_there_leads_to_those_that_are(server: Server) -> N
 
 
 @pytest.mark.parametrize("lang", ["en", "zh"])
-def test_the_lesson_to_begin_with_speaks_and_holds(server: Server, lang: str) -> None:
+def test_lesson_template_is_translated_and_passes(server: Server, lang: str) -> None:
     text = page(server, f"/api/lesson-template.yaml?lang={lang}")
     lesson = lessons.loads(text, "my-lesson.yaml")
     assert lessons.run(lesson).ok
     assert lesson.title == {"en": "My lesson", "zh": "我的课程"}[lang]
 
 
-def test_a_room_tells_all_the_same_and_its_page_each_in_their_language(
+def test_room_data_is_english_while_its_page_is_translated(
     server: Server, join: Callable[..., Client]
 ) -> None:
     opened = join().ask("open", {"protocol": 1, "lesson": "election"})
@@ -126,7 +128,7 @@ def test_a_room_tells_all_the_same_and_its_page_each_in_their_language(
 
 
 @pytest.mark.integration
-def test_a_lesson_of_ones_own_has_its_texts_too(
+def test_custom_lesson_translation_is_served_and_validated(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     file = tmp_path / "sound.yaml"

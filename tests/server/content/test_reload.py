@@ -1,4 +1,4 @@
-"""Lessons of one's own on a server that runs: each request finds them as their files are now."""
+"""Reloading custom lesson files while the server runs."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def file(tmp_path: Path) -> Path:
     return file
 
 
-def test_a_lesson_is_as_its_file_is_now(file: Path, caplog: pytest.LogCaptureFixture) -> None:
+def test_refresh_picks_up_file_changes(file: Path, caplog: pytest.LogCaptureFixture) -> None:
     served = LessonLibrary(files=LessonFiles([str(file)]))
     first = served.edition("mine")
     assert served.refresh() == []
@@ -41,7 +41,7 @@ def test_a_lesson_is_as_its_file_is_now(file: Path, caplog: pytest.LogCaptureFix
 @pytest.mark.parametrize(
     "broken", ["id: mine\ntitle：x", LESSON.replace("timeout", "heartbeat")], ids=["read", "run"]
 )
-def test_a_lesson_stays_while_its_file_is_wrong(
+def test_last_valid_lesson_is_served_while_its_file_is_broken(
     broken: str, file: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     served = LessonLibrary(files=LessonFiles([str(file)]))
@@ -58,7 +58,7 @@ def test_a_lesson_stays_while_its_file_is_wrong(
     assert served.refresh() == ["mine"]
 
 
-def test_a_lesson_may_change_its_id(file: Path) -> None:
+def test_refresh_handles_a_changed_lesson_id(file: Path) -> None:
     served = LessonLibrary(files=LessonFiles([str(file)]))
     count = len(served.lessons())
     file.write_text(LESSON.replace("id: mine", "id: other"), "utf-8")
@@ -68,7 +68,7 @@ def test_a_lesson_may_change_its_id(file: Path) -> None:
 
 
 @pytest.mark.integration
-def test_a_server_follows_the_file_and_tells_who_looks_at_the_lesson(file: Path) -> None:
+def test_server_reloads_a_changed_lesson_and_notifies_clients(file: Path) -> None:
     server = Server(["-m", "raftviz", "serve", "--lesson", str(file)])
     client = None
     try:

@@ -1,4 +1,4 @@
-"""Sessions that leave a server and come back to it, and the page that other sites may show."""
+"""Saving and reopening sessions on the server, and the embeddable page."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def served() -> LessonLibrary:
 def begin(
     file: dict[str, Any], served: LessonLibrary, limits: Limits | None = None, spare: int = 10**9
 ) -> Any:
-    """Carry a file out as a server does, at once."""
+    """Replay a saved session as the server does, without pausing between time slices."""
     work = start_saved(file, served, limits or Limits(), spare)
     while True:
         try:
@@ -48,7 +48,7 @@ def begin(
             return done.value
 
 
-def test_a_lesson_with_a_branch_of_ones_own_comes_back_as_that_lesson(
+def test_saved_lesson_with_a_branch_reopens_as_that_lesson(
     served: LessonLibrary,
 ) -> None:
     first = lesson(served, "partition")
@@ -67,10 +67,10 @@ def test_a_lesson_with_a_branch_of_ones_own_comes_back_as_that_lesson(
     assert branch.encoded == first.room.active.encoded
 
 
-def test_a_lesson_that_an_earlier_version_saved_comes_back_as_that_lesson(
+def test_lesson_saved_by_an_earlier_version_reopens_as_that_lesson(
     served: LessonLibrary, root: Path
 ) -> None:
-    """It goes on by the rules of then, is saved, and comes back once more."""
+    """The session continues under the legacy rules, and can be saved and opened again."""
     text = (root / "tests/fixtures/sessions/format-1/lesson.json").read_text("utf-8")
     file, steps = json.loads(text), lesson(served, "partition").room.session["lesson"]["steps"]
     for last in (file["branches"][1]["events"], None):
@@ -88,8 +88,8 @@ def test_a_lesson_that_an_earlier_version_saved_comes_back_as_that_lesson(
 
 
 @pytest.mark.parametrize("name", ["figure-8", "check-quorum"])
-def test_a_lesson_is_known_again_by_the_rules_of_before(served: LessonLibrary, name: str) -> None:
-    """One whose steps turn mistakes on and off, and one that goes differently by now."""
+def test_lesson_is_recognized_under_legacy_rules(served: LessonLibrary, name: str) -> None:
+    """One lesson toggles bugs in its steps; the other runs differently under the current rules."""
     now = served.start(name).branch.simulation
     then = session.save(session.Session.of(now, lesson=name))
     del then["cluster"]["corrected"]
@@ -97,7 +97,7 @@ def test_a_lesson_is_known_again_by_the_rules_of_before(served: LessonLibrary, n
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-def test_a_run_comes_back_under_its_own_protocol(served: LessonLibrary, protocol: str) -> None:
+def test_saved_run_reopens_with_its_protocol(served: LessonLibrary, protocol: str) -> None:
     simulation = Simulation(protocol=protocol, timers="auto")
     for command in ({"advance": 1000}, {"write": {"key": "a", "value": 1}}, {"advance": 1000}):
         simulation.do(command)
@@ -107,8 +107,8 @@ def test_a_run_comes_back_under_its_own_protocol(served: LessonLibrary, protocol
     assert simulation.state("node1")["stateMachine"] == {"a": 1}
 
 
-def test_a_browser_is_told_all_that_a_file_holds(served: LessonLibrary) -> None:
-    """The page keeps the run by what it was told, however often the room is told on."""
+def test_broadcasts_contain_everything_in_a_saved_session(served: LessonLibrary) -> None:
+    """The page builds its own copy of the session from broadcasts, so they must stay complete."""
     for steered in (lesson(served, "election"), sandbox()):
         steered.do({"advance": 400})
         _hold(steered, steered.room.active.id)
@@ -163,7 +163,7 @@ def _hold(steered: SteeredRoom, branch: str) -> None:
     assert len(held) == len(list(steered.room.branches)) >= 3
 
 
-def test_what_is_done_in_a_room_that_came_back_is_saved_with_it(served: LessonLibrary) -> None:
+def test_commands_in_a_reopened_room_are_saved(served: LessonLibrary) -> None:
     first = lesson(served, "election")
     first.do({"crash": "node1"}, "main", 20)
     start = begin(first.room.save(None)["session"], served)
@@ -190,14 +190,14 @@ def test_what_is_done_in_a_room_that_came_back_is_saved_with_it(served: LessonLi
     ]
 
 
-def test_a_lesson_that_is_another_one_here_is_a_run_without_steps(served: LessonLibrary) -> None:
+def test_session_that_does_not_match_its_lesson_opens_as_a_sandbox(served: LessonLibrary) -> None:
     file = session.save(session.Session.of(lessons.run(lessons.find("election")).simulation))
     start = begin({**file, "lesson": "partition", "title": "<b>"}, served)
     assert (start.session["kind"], start.session["title"]) == ("sandbox", "<b>")
     assert not start.branch.lesson
 
 
-def test_more_than_a_room_holds_is_refused(served: LessonLibrary) -> None:
+def test_session_over_the_room_limits_is_rejected(served: LessonLibrary) -> None:
     sim = Simulation(nodes=5, seed=1, timers="auto")
     sim.run_to(2_000_000)
     file = session.save(session.Session.of(sim))
@@ -216,7 +216,7 @@ def test_more_than_a_room_holds_is_refused(served: LessonLibrary) -> None:
     assert "session.branches[0].log[0]" in str(wrong.value)
 
 
-def test_a_place_that_is_not_there_cannot_be_saved(served: LessonLibrary) -> None:
+def test_saving_a_future_moment_is_rejected(served: LessonLibrary) -> None:
     room = lesson(served, "election").room
     request = parse("save", ({"moment": {"branch": "main", "seq": 10**6}},))
     assert isinstance(request, Save)
@@ -224,10 +224,10 @@ def test_a_place_that_is_not_there_cannot_be_saved(served: LessonLibrary) -> Non
         room.save(request.moment)
 
 
-# Over the wire
+# Over the socket
 
 
-def test_a_viewer_takes_a_run_away_and_opens_it_anew(join: Join) -> None:
+def test_viewer_can_save_a_session_and_open_it_in_a_new_room(join: Join) -> None:
     presenter, viewer = join(), join()
     opened = presenter.open(sandbox={"nodes": 3, "seed": 5})
     presenter.must("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
@@ -252,14 +252,17 @@ def test_a_viewer_takes_a_run_away_and_opens_it_anew(join: Join) -> None:
         ({"format": "raftviz-session", "version": 1}, "session", "give"),
     ],
 )
-def test_a_wrong_file_is_refused(join: Join, file: Any, where: str, remedy: str) -> None:
+def test_invalid_session_file_is_rejected(join: Join, file: Any, where: str, remedy: str) -> None:
     error = join().error("open", {"protocol": 1, "session": file})
     assert error["where"] == where
     assert remedy in error["remedy"]
 
 
 def replaying(served: LessonLibrary, limits: Limits, tick: float) -> tuple[Handlers, list[float]]:
-    """A server's answers, without a network, whose clock goes on by `tick` at each look; and the turns of others."""
+    """Return socket handlers without a network, and the list that records their sleeps.
+
+    The clock advances by `tick` seconds on each read.
+    """
     turns: list[float] = []
     now = 0.0
 
@@ -281,7 +284,7 @@ def replaying(served: LessonLibrary, limits: Limits, tick: float) -> tuple[Handl
     ), turns
 
 
-def test_others_have_their_turn_while_a_long_run_is_carried_out(served: LessonLibrary) -> None:
+def test_long_replay_yields_to_other_tasks_and_times_out(served: LessonLibrary) -> None:
     sim = Simulation(nodes=5, seed=1, timers="auto")
     sim.run_to(3_000_000)
     file = session.save(session.Session.of(sim))
@@ -297,7 +300,7 @@ def test_others_have_their_turn_while_a_long_run_is_carried_out(served: LessonLi
     assert len(turns) >= 5
 
 
-# Inside other pages
+# Embedding
 
 
 def head(server: Server, path: str) -> requests.Response:
@@ -316,7 +319,7 @@ def head(server: Server, path: str) -> requests.Response:
         ("/embed?lesson=partition&autoplay=perhaps", 400),
     ],
 )
-def test_only_the_embedded_page_may_be_framed(server: Server, path: str, status: int) -> None:
+def test_embed_page_can_be_framed(server: Server, path: str, status: int) -> None:
     answer = head(server, path)
     assert answer.status_code == status
     policy = answer.headers["Content-Security-Policy"]
@@ -331,14 +334,14 @@ def test_only_the_embedded_page_may_be_framed(server: Server, path: str, status:
 @pytest.mark.parametrize(
     "path", ["/", "/lesson/partition", "/sandbox", "/run", "/embedded", "/embed/", "/healthz"]
 )
-def test_no_other_page_may(server: Server, path: str) -> None:
+def test_other_pages_cannot_be_framed_by_other_sites(server: Server, path: str) -> None:
     headers = head(server, path).headers
     assert "frame-ancestors 'self'" in headers["Content-Security-Policy"]
     assert headers["X-Frame-Options"] == "SAMEORIGIN"
     assert headers["Cross-Origin-Resource-Policy"] == "same-origin"
 
 
-def test_a_lesson_s_run_is_told_whole_and_kept(server: Server, join: Join) -> None:
+def test_lesson_run_endpoint_is_complete_and_cacheable(server: Server, join: Join) -> None:
     address = "/api/lessons/partition/run.json"
     told = head(server, address)
     room = join().open(lesson="partition")
@@ -350,7 +353,7 @@ def test_a_lesson_s_run_is_told_whole_and_kept(server: Server, join: Join) -> No
     assert head(server, "/api/lessons/nowhere/run.json").status_code == 404
 
 
-def test_pages_name_the_moment_that_they_open(server: Server) -> None:
+def test_pages_pass_on_the_requested_event_and_branch(server: Server) -> None:
     room = head(server, "/lesson/partition?step=3&event=40").text
     assert 'data-event="40"' in room
     assert head(server, "/lesson/partition?event=two").status_code == 400

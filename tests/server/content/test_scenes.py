@@ -1,4 +1,4 @@
-"""What a sheet of paper shows of a cluster: whole logs where they fit, and every log's end where they do not."""
+"""Cluster scenes on worksheets: whole logs if they fit, otherwise the end of each log."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def shown(simulation: Simulation, language: str = "en") -> Scene:
 
 
 def cluster(**logs: int) -> Simulation:
-    """Nodes with so many entries each."""
+    """Return a simulation whose nodes have logs of the given lengths."""
     given = {
         name: {"term": 1, "log": [{"term": 1, "set": {"x": i + 1}} for i in range(count)]}
         for name, count in logs.items()
@@ -31,7 +31,7 @@ def cluster(**logs: int) -> Simulation:
         ({"a": 100, "b": 4, "c": 50}, [4, 50, *range(103 - MAX_COLUMNS, 101)]),
     ],
 )
-def test_a_log_is_whole_or_has_its_end_and_the_last_entries(
+def test_long_logs_are_reduced_to_their_last_entries(
     logs: dict[str, int], columns: list[int]
 ) -> None:
     found = shown(cluster(**logs))
@@ -48,7 +48,7 @@ def test_a_log_is_whole_or_has_its_end_and_the_last_entries(
         ("zh", "成员 node1、node2", "领导者，任期 1"),
     ],
 )
-def test_a_change_of_members_says_who_they_are(language: str, said: str, role: str) -> None:
+def test_membership_change_lists_the_members(language: str, said: str, role: str) -> None:
     simulation = Simulation(nodes=3, timers="manual", timing={"latency": [10, 10]})
     commands: list[dict[str, Any]] = [
         {"timeout": "node1"},
@@ -65,7 +65,7 @@ def test_a_change_of_members_says_who_they_are(language: str, said: str, role: s
     assert found.sent == ("AppendEntries: node1 → node2",)
 
 
-def test_a_snapshot_stands_for_the_entries_that_it_covers() -> None:
+def test_snapshot_cell_spans_the_entries_it_covers() -> None:
     simulation = cluster(a=3, b=3)
     for command in ({"timeout": "a"}, {"settle": True}, {"write": {"key": "y", "value": 1}}):
         simulation.do(command)
@@ -78,7 +78,7 @@ def test_a_snapshot_stands_for_the_entries_that_it_covers() -> None:
     assert [cell.text for cell in whole] == ["x=1", "x=2", "x=3", "y=1"]
 
 
-def test_a_scene_names_the_rules_and_mistakes_without_which_no_answer_is_right() -> None:
+def test_scene_lists_enabled_options_and_bugs() -> None:
     options = {"pre_vote": True, "bugs": ["truncate-always"]}
     assert shown(Simulation(options=options)).rules == (
         "PreVote: ask before an election whether it could be won (§9.6)",

@@ -1,4 +1,4 @@
-"""Pictures of lessons: drawn from their runs, small, in the page's inks, kept by browsers."""
+"""Lesson thumbnails: content, size, themes and caching."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def classes(frame: ET.Element) -> list[str]:
 
 @pytest.mark.integration
 @pytest.mark.parametrize("lesson", [lesson.id for lesson in lessons.library()])
-def test_a_lesson_has_a_picture_with_something_to_see(lesson: str) -> None:
+def test_every_lesson_has_a_nonempty_thumbnail(lesson: str) -> None:
     run = played(lesson)
     still = draw(run)
     (frame,) = frames(still).values()
@@ -48,7 +48,7 @@ def test_a_lesson_has_a_picture_with_something_to_see(lesson: str) -> None:
     assert len(moving) < 40_000
 
 
-def test_a_picture_shows_what_was() -> None:
+def test_thumbnail_shows_the_state_at_the_step() -> None:
     run = played("split-vote")
     step = next(each for each in run.steps if "split" in each.title.lower() or each.index == 2)
     seen = classes(frames(draw(run, step.index + 1))[step.index + 1])
@@ -58,7 +58,7 @@ def test_a_picture_shows_what_was() -> None:
         frames(draw(run, 1))[2]
 
 
-def test_an_author_may_choose_the_step() -> None:
+def test_lesson_can_choose_its_thumbnail_step() -> None:
     text = lessons.find("election").tree.text + "\npicture: 2\n"
     run = lessons.run(lessons.loads(text, "election.yaml"))
     assert shown(draw(run)) == [2] != shown(draw(played("election")))
@@ -68,7 +68,7 @@ def get(server: Server, path: str, **headers: str) -> requests.Response:
     return requests.get(f"{server.url}/api/lessons/{path}", headers=headers, timeout=DEADLINE)
 
 
-def test_pictures_over_http(server: Server) -> None:
+def test_thumbnails_over_http(server: Server) -> None:
     answer = get(server, "election/picture.svg?moves=1")
     assert answer.headers["Content-Type"].startswith("image/svg+xml")
     assert answer.headers["Content-Encoding"] == "br"
@@ -93,7 +93,9 @@ def test_pictures_over_http(server: Server) -> None:
         ("election/picture.svg?theme=pink", 400, "light, dark"),
     ],
 )
-def test_pictures_that_there_are_not(server: Server, path: str, status: int, words: str) -> None:
+def test_invalid_thumbnail_request_is_rejected(
+    server: Server, path: str, status: int, words: str
+) -> None:
     answer = get(server, path, Accept="application/json")
     assert answer.status_code == status
     error = answer.json()["error"]

@@ -1,4 +1,4 @@
-"""The sheet of a lesson: its questions on paper, without or with the answers."""
+"""Printable worksheets of a lesson's questions, with or without answers."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.server.process import DEADLINE, Server
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])
-def test_a_sheet_asks_and_its_second_copy_answers(server: Server, language: str) -> None:
+def test_only_the_answer_key_shows_answers(server: Server, language: str) -> None:
     run = translate_run(played("partition"), language)
     asking = [step for step in run.steps if step.ask or step.predict]
     blank, answered = (
@@ -40,7 +40,7 @@ def test_a_sheet_asks_and_its_second_copy_answers(server: Server, language: str)
 
 @pytest.mark.parametrize("language", ["en", "zh"])
 @pytest.mark.parametrize("lesson", ["predict-it", "course-quiz"])
-def test_a_question_has_the_text_of_its_step_which_keeps_the_answer_before_it(
+def test_step_text_is_included_without_revealing_the_previous_answer(
     lesson: str, language: str
 ) -> None:
     run = translate_run(played(lesson), language)
@@ -48,13 +48,13 @@ def test_a_question_has_the_text_of_its_step_which_keeps_the_answer_before_it(
     for item, step in zip(build_worksheet(run, language).items, run.steps, strict=True):
         assert item.html == step.say_html
         (answer,) = (choice.text for choice in item.choices if choice.right)
-        if before and not before.isdecimal():  # A number may stand there for something else.
+        if before and not before.isdecimal():  # A number can appear in the text by coincidence.
             words = re.findall(r"[\w=]+", f"{item.title} {item.html}", re.ASCII)
             assert before not in words, item.title
         before = answer
 
 
-def test_a_sheet_shows_the_other_protocol_of_a_step() -> None:
+def test_worksheet_shows_the_compared_protocol() -> None:
     lesson = lessons.loads(BESIDE, "beside.yaml")
     (item,) = build_worksheet(lessons.run(lesson), "en").items
     assert item.beside == "multipaxos"
@@ -80,5 +80,5 @@ steps:
     ("address", "status"),
     [("/lesson/nothing/sheet", 404), ("/lesson/election/sheet?answers=perhaps", 400)],
 )
-def test_what_there_is_not_is_refused(server: Server, address: str, status: int) -> None:
+def test_invalid_worksheet_request_is_rejected(server: Server, address: str, status: int) -> None:
     assert requests.get(server.url + address, timeout=DEADLINE).status_code == status

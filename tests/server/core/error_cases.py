@@ -1,6 +1,6 @@
-"""Everything that a person can be refused, brought about: by a command, a file, a message or a limit.
+"""Triggers for every user-facing error from a command, file, message or limit.
 
-`CAUSES` names each; test_refused.py looks at what a person is then told.
+`CAUSES` maps a name to each trigger, and test_errors.py checks the resulting messages.
 """
 
 from __future__ import annotations
@@ -63,7 +63,7 @@ COMMIT: tuple[Command, ...] = (*ELECT, WRITE, {"settle": True})
 
 
 def caught(act: Callable[[], object]) -> Error:
-    """Return the error that an act is refused with."""
+    """Call `act` and return the error that it raises."""
     try:
         act()
     except Error as error:
@@ -72,7 +72,7 @@ def caught(act: Callable[[], object]) -> Error:
 
 
 def after(*commands: Command, **made: Any) -> Cause:
-    """The last of some commands is refused."""
+    """Return a case in which the last of `commands` fails."""
 
     def cause() -> Error:
         simulation = Simulation(**{"nodes": 3, **made})
@@ -84,17 +84,17 @@ def after(*commands: Command, **made: Any) -> Cause:
 
 
 def made(**wish: Any) -> Cause:
-    """A cluster cannot be made so."""
+    """Return a case in which creating a cluster with these settings fails."""
     return lambda: caught(lambda: Simulation(**{"nodes": 3, **wish}))
 
 
 def sandbox(**wish: Any) -> Cause:
-    """A sandbox cannot be opened so."""
+    """Return a case in which opening a sandbox with these settings fails."""
     return lambda: caught(lambda: start_sandbox(wish, Limits()))
 
 
 def file(change: Callable[[dict[str, Any]], object]) -> Cause:
-    """A saved session cannot be read once it is changed so."""
+    """Return a case in which a saved session fails to load after `change` edits it."""
 
     def cause() -> Error:
         simulation = Simulation(nodes=3)
@@ -108,12 +108,12 @@ def file(change: Callable[[dict[str, Any]], object]) -> Cause:
 
 
 def logged(done: dict[str, Any]) -> Cause:
-    """A saved session cannot be read whose log goes on so."""
+    """Return a case in which a saved session fails to load with `done` appended to its log."""
     return file(lambda saved: saved["branches"][0]["log"].append(done))
 
 
 def opened(limits: Limits) -> Cause:
-    """A saved session is more than a room holds."""
+    """Return a case in which a saved session exceeds `limits`."""
 
     def cause() -> Error:
         steered = room_helpers.sandbox()
@@ -126,7 +126,7 @@ def opened(limits: Limits) -> Cause:
 
 
 def asked(*requests: Any, limits: Limits | None = None, **wish: Any) -> Cause:
-    """The last of some requests to a sandbox's room is refused."""
+    """Return a case in which a sandbox room rejects the last of `requests`."""
 
     def cause() -> Error:
         steered = room_helpers.sandbox(limits, **wish)
@@ -145,7 +145,7 @@ def waiting() -> Error:
 
 
 def stopped(limits: Limits, spare: int = 10**9) -> Mapping[str, Any]:
-    """What a room says where it stops playing."""
+    """Play a room until it hits a limit, and return the notice that it sends."""
     steered = room_helpers.sandbox(limits, spare)
     steered.ask(Play(10.0))
     steered.play_until(lambda: bool(steered.told("notice")))
@@ -169,7 +169,7 @@ def rooms_of(all_rooms: RoomRegistry) -> None:
 
 
 def variant(limits: Limits, rules: str = "paper") -> Cause:
-    """A room's run cannot be compared so."""
+    """Return a case in which comparing a room's run under `rules` fails."""
 
     def cause() -> Error:
         variants = VariantCache(limits, lambda: 0.0, lambda _: None, threading.Event)
@@ -199,7 +199,7 @@ def the_whole_run_has_its_rules() -> Error:
 
 
 def tries(limits: Limits, text: str = "") -> Mapping[str, Any]:
-    """What the editor is told of a lesson that cannot be tried just now."""
+    """Return the error that the editor receives for a draft that cannot be run."""
     ticks = itertools.count()
     runner = DraftRunner(limits, lambda: float(next(ticks)), lambda _: None)
     told: Mapping[str, Any] = runner.attempt(text, Visitor("here", "mine"))
@@ -207,7 +207,7 @@ def tries(limits: Limits, text: str = "") -> Mapping[str, Any]:
 
 
 class Wire:
-    """The socket's handlers, with nobody at the other end; each look at the clock is a second later."""
+    """Socket dispatcher without a network, whose clock advances one second on each read."""
 
     def __init__(self, limits: Limits | None = None) -> None:
         limits = limits or Limits()
@@ -226,8 +226,10 @@ class Wire:
     def send(
         self, name: str, *arguments: Any, role: str | None = None, done: Sequence[Command] = ()
     ) -> Mapping[str, Any]:
-        """Return the error that a message is answered with; `role` is that of its sender in a room,
-        where some things were `done`.
+        """Send a message and return the error in the response.
+
+        If `role` is given, the sender first joins a room with that role, and the commands in `done`
+        are run there.
         """
         with flask.Flask(__name__).test_request_context():
             flask.request.sid = "me"  # type: ignore[attr-defined]
@@ -244,7 +246,7 @@ class Wire:
             return error
 
     def connect(self) -> Mapping[str, Any]:
-        """Return what a browser is told that is not let in."""
+        """Connect and return the error that the connection is rejected with."""
         with flask.Flask(__name__).test_request_context():
             flask.request.sid = "me"  # type: ignore[attr-defined]
             try:
@@ -256,7 +258,7 @@ class Wire:
 
 
 def malformed_packet() -> Mapping[str, Any]:
-    """What a page is told from whose connection a packet comes that nobody can read."""
+    """Return the error that a client receives after sending a malformed packet."""
     server = MagicMock()
     server.eio.handlers = {"message": MagicMock(side_effect=ValueError("7"))}
     guard_packets(server)
@@ -278,7 +280,7 @@ steps:
 SAVED = save(Session.of(Simulation(nodes=3)))
 
 CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
-    # Acts.
+    # Commands.
     "a node that there is not": after({"crash": "node9"}),
     "a node that is misspelt": after({"crash": "nod1"}),
     "a node that is down": after({"crash": "node1"}, {"timeout": "node1"}),
@@ -363,7 +365,7 @@ CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
     "leadership to nobody": after(*ELECT, {"transfer": {"to": "node9"}}),
     "a snapshot of nothing": after({"snapshot": "node1"}),
     "a snapshot of nothing new": after(*COMMIT, {"snapshot": "node1"}, {"snapshot": "node1"}),
-    # Options and the start.
+    # Options and cluster creation.
     **error_cases_options.CAUSES,
     "no nodes": made(nodes=0),
     "nodes of no kind": made(nodes="all"),
@@ -510,7 +512,7 @@ def _refused(result: object) -> Error:
 
 
 def wire(name: str) -> Mapping[str, Any]:
-    """Return what a page is told where that was refused."""
+    """Trigger the named error and return it as the browser receives it."""
     caused = CAUSES[name]()
     told = errors.serialize_error(caused) if isinstance(caused, Error) else caused
     plain: Mapping[str, Any] = json.loads(json.dumps(told))

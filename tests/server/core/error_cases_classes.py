@@ -1,4 +1,4 @@
-"""What teachers and classes are told where something is not possible."""
+"""Triggers for classroom errors; see error_cases.py."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ WHO = {"text": "who leads?", "choices": ["node1", "node2"]}
 
 
 def asked(*requests: ControlRequest, limits: Limits | None = None) -> Callable[[], Error]:
-    """The answer to the last of these requests to a room."""
+    """Return a case in which a room rejects the last of `requests`."""
 
     def cause() -> Error:
         steered = room_helpers.sandbox(limits)
@@ -42,7 +42,7 @@ def asked(*requests: ControlRequest, limits: Limits | None = None) -> Callable[[
 
 
 def in_class(request: Request, away: bool = False, often: int = 1) -> Callable[[], Error]:
-    """What a student is told whose class may cut links."""
+    """Return a case in which a student who may only cut links has `request` rejected."""
 
     def cause() -> Error:
         room = room_helpers.sandbox().room

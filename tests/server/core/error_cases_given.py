@@ -1,4 +1,4 @@
-"""What a file may give wrongly: a state to begin with, or a message of one's own; see refused.py."""
+"""Triggers for errors in initial states and injected messages; see error_cases.py."""
 
 from __future__ import annotations
 
@@ -12,28 +12,28 @@ LEADER = {"state": "leader", "term": 2}
 
 
 def given(**state: Any) -> Callable[[], Error]:
-    """Node 1 cannot begin so."""
+    """Return a case with an invalid initial state for node1."""
     return begun(node1=state)
 
 
 def begun(**states: Any) -> Callable[[], Error]:
-    """Three nodes cannot begin so."""
+    """Return a case with invalid initial states in a three-node cluster."""
     return lambda: _caught(lambda: Simulation(nodes=3, given=states))
 
 
 def injected(**message: Any) -> Callable[[], Error]:
-    """A message cannot be one."""
+    """Return a case that injects an invalid message."""
     ends = {"from": "node1", "to": "node2"}
     return lambda: _caught(lambda: Simulation(nodes=3).do({"inject": {**ends, **message}}))
 
 
 def appended(*entries: Any) -> Callable[[], Error]:
-    """Entries cannot come with a message."""
+    """Return a case that injects an AppendEntries with invalid entries."""
     return injected(type="AppendEntries", term=1, entries=list(entries))
 
 
 def installed(**fields: Any) -> Callable[[], Error]:
-    """A snapshot cannot come with a message."""
+    """Return a case that injects an InstallSnapshot with invalid fields."""
     last = {"lastIncludedIndex": 1, "lastIncludedTerm": 1}
     return injected(type="InstallSnapshot", term=1, **last, **fields)
 

@@ -1,4 +1,4 @@
-"""Changes of members that cannot be made; see refused.py."""
+"""Triggers for membership change errors; see error_cases.py."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ WRITE: Command = {"write": {"key": "x", "value": 1}}
 ELECT: tuple[Command, ...] = ({"timeout": "node1"}, SETTLE)
 COMMIT: tuple[Command, ...] = (*ELECT, WRITE, SETTLE)
 
-#: node2 leads, with a change in its log of which node1 has not heard that it is on a majority.
+#: Makes node2 the leader, with a configuration entry that node1 did not see reach a majority.
 INHERIT: tuple[Command, ...] = (
     *COMMIT, {"remove_node": "node3"}, {"deliver": {"to": "node2"}}, {"drop": "all"}, {"timeout": "node2"}, SETTLE,
 )  # fmt: skip
 
 
 def after(*commands: Command, nodes: int = 3) -> Callable[[], Error]:
-    """The last of some commands is refused."""
+    """Return a case in which the last of `commands` fails."""
 
     def cause() -> Error:
         simulation = Simulation(nodes)

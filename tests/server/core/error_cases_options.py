@@ -1,4 +1,4 @@
-"""Options that cannot be changed so, for all nodes or for one; see refused.py."""
+"""Triggers for errors in cluster-wide and per-node option changes; see error_cases.py."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from raftviz.simulation import Simulation
 
 
 def changed(options: dict[str, Any]) -> Callable[[], Error]:
-    """Three nodes cannot have these options."""
+    """Return a case in which setting `options` on a three-node cluster fails."""
 
     def cause() -> Error:
         try:

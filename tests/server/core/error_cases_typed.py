@@ -1,4 +1,4 @@
-"""What may be typed wrongly, in a lesson or for a node, and what a lesson's author is told; see refused.py."""
+"""Triggers for errors and warnings about typos in lessons and node names; see error_cases.py."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ steps:
 
 
 def typed(right: str, wrong: str) -> Callable[[], Mapping[str, Any]]:
-    """What is said of a slip of the keyboard: that it is wrong, or that it may be."""
+    """Return a case that yields the error or warning for typing `wrong` instead of `right`."""
 
     def cause() -> Mapping[str, Any]:
         runner = DraftRunner(Limits(), lambda: 0.0, lambda _: None)
@@ -36,7 +36,7 @@ def typed(right: str, wrong: str) -> Callable[[], Mapping[str, Any]]:
 
 
 def commanded(command: Mapping[str, Any]) -> Callable[[], Error]:
-    """A cluster in which nobody leads cannot do so."""
+    """Return a case in which `command` fails in a cluster without a leader."""
 
     def cause() -> Error:
         try:

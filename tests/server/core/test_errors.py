@@ -1,4 +1,4 @@
-"""What a person is told who is refused something: all of it, in the language of their page."""
+"""Every user-facing error is complete and fully translated."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from raftviz.i18n.errors import error_catalog
 from raftviz.server.core import errors
 from tests.server.core.error_cases import CAUSES, wire
 
-#: Names that are the same in every language: of nodes, fields, options, messages, and of what is typed.
+#: Untranslated names of nodes, fields, options, messages and typed input.
 NAMES = set(
     re.findall(
         r"\S+",
@@ -30,7 +30,7 @@ HAN = re.compile("[\u4e00-\u9fff]")
 
 
 def held(fact: Any) -> str:
-    """All that a fact holds, as one text."""
+    """Flatten an error parameter into one string."""
     if isinstance(fact, dict):
         fact = list(fact.values())
     return " ".join(map(held, fact)) if isinstance(fact, list) else str(fact)
@@ -41,14 +41,14 @@ def told(request: pytest.FixtureRequest) -> dict[str, Any]:
     return dict(wire(request.param))
 
 
-def test_in_english_it_is_what_python_says(told: dict[str, Any]) -> None:
+def test_english_text_matches_the_python_message(told: dict[str, Any]) -> None:
     parts = [told["message"], told["remedy"]] if told["remedy"] else [told["message"]]
     said, python = told["said"]["en"], "; ".join(parts)
     alone = python[:1].upper() + python[1:]
     assert said in (python, alone, f"{python}.", f"{alone}.") or said.endswith(f": {python}")
 
 
-def test_a_sentence_that_stands_alone_begins_with_a_capital_or_a_name_and_ends() -> None:
+def test_message_is_capitalized_and_ends_with_a_period() -> None:
     for command, begins in (
         ({"crash": "leader"}, "Nobody leads now; "),
         ({"restart": "node1"}, "node1 "),
@@ -61,7 +61,7 @@ def test_a_sentence_that_stands_alone_begins_with_a_capital_or_a_name_and_ends()
         assert (said["en"][-1], said["zh"][-1]) == (".", "。")
 
 
-def test_in_chinese_nothing_is_left_in_english(told: dict[str, Any]) -> None:
+def test_chinese_text_contains_no_untranslated_words(told: dict[str, Any]) -> None:
     said, texts = told["said"]["zh"], error_catalog("zh")[told["kind"]]
     assert HAN.search(said)
     assert "; " not in said
@@ -73,6 +73,6 @@ def test_in_chinese_nothing_is_left_in_english(told: dict[str, Any]) -> None:
     ] == []
 
 
-def test_every_fact_is_filled_in(told: dict[str, Any]) -> None:
+def test_every_placeholder_is_filled(told: dict[str, Any]) -> None:
     for said in told["said"].values():
         assert not any(f"{{{name}}}" in said for name in told["facts"])

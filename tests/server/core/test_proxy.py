@@ -1,4 +1,4 @@
-"""What a server makes of the proxies before it: the folder in which it is found, and whose a request is."""
+"""Running behind a reverse proxy: path prefix, client address and origin checks."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ PROXIES = "127.0.0.1, 10.0.0.0/8 ::1"
         ("127.0.0.1", "198.51.100.1, unknown", "127.0.0.1"),
     ],
 )
-def test_only_a_trusted_proxy_says_whose_a_request_is(
+def test_forwarded_address_is_accepted_only_from_trusted_proxies(
     peer: str, forwarded: str, sender: str
 ) -> None:
     environ = {"REMOTE_ADDR": peer, "HTTP_X_FORWARDED_FOR": forwarded, "PATH_INFO": "/"}
@@ -61,7 +61,7 @@ def test_only_a_trusted_proxy_says_whose_a_request_is(
         ("", '/"><script>', "/edit", ("", "/edit")),
     ],
 )
-def test_the_folder_is_taken_off_the_path(
+def test_prefix_is_stripped_from_the_path(
     setting: str, header: str, path: str, found: tuple[str, str]
 ) -> None:
     environ = {"PATH_INFO": path, "HTTP_X_FORWARDED_PREFIX": header, "SCRIPT_NAME": ""}
@@ -90,7 +90,7 @@ def test_the_folder_is_taken_off_the_path(
         ("http://raft.example:port", "raft.example", "", False),
     ],
 )
-def test_pages_of_other_sites_may_not_connect(
+def test_cross_origin_connections_are_rejected(
     origin: str | None, host: str, forwarded: str, ours: bool
 ) -> None:
     environ = {"HTTP_HOST": host, "HTTP_X_FORWARDED_HOST": forwarded}
@@ -99,7 +99,7 @@ def test_pages_of_other_sites_may_not_connect(
         assert is_same_origin(origin, {**environ, "HTTP_SEC_FETCH_SITE": said}) is accepted
 
 
-def test_settings_that_make_no_sense() -> None:
+def test_invalid_proxy_settings_are_rejected() -> None:
     assert [normalize_prefix(text) for text in ("", "/", "/raft/", "/a/b")] == [
         "",
         "",
@@ -112,7 +112,7 @@ def test_settings_that_make_no_sense() -> None:
         parse_networks("127.0.0.1,nginx", "RAFTVIZ_PROXIES")
 
 
-def test_every_address_on_a_page_lies_in_the_folder(server: Server) -> None:
+def test_every_url_on_a_page_includes_the_prefix(server: Server) -> None:
     for path in ("/", "/lesson/partition?lang=zh", "/edit", "/embed?lesson=election", "/nowhere"):
         answer = requests.get(
             server.url + path,

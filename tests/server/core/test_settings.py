@@ -1,4 +1,4 @@
-"""What the environment sets for a server: what is understood, and what a person is told about the rest."""
+"""Parsing and validating server settings from the environment."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from raftviz.server.core.proxy import Deployment
 from raftviz.server.core.settings import Settings
 
 
-def test_without_settings_it_is_as_usual() -> None:
+def test_default_settings() -> None:
     settings = Settings.from_environment({"RAFTVIZ_PORT": "", "CI": "1"})
     data = user_data_path("raftviz", appauthor=False)
     assert settings == Settings("127.0.0.1", 5000, False, [], Deployment(), data)
@@ -42,7 +42,7 @@ def test_each_setting_is_read(tmp_path: Path) -> None:
     assert settings.deployment.proxies == (ip_network("10.0.0.0/8"), ip_network("127.0.0.1"))
 
 
-def test_lesson_files_are_separated_as_in_path_or_a_list_of_json(tmp_path: Path) -> None:
+def test_lesson_files_accept_a_path_list_or_a_json_list(tmp_path: Path) -> None:
     odd = tmp_path / f"one{os.pathsep}two.yaml"
     odd.write_text("id: odd", "utf-8")
     for text, files in (
@@ -70,7 +70,7 @@ def test_lesson_files_are_separated_as_in_path_or_a_list_of_json(tmp_path: Path)
         ),
     ],
 )
-def test_what_makes_no_sense_is_said(name: str, value: str, said: str, in_chinese: str) -> None:
+def test_invalid_setting_is_reported(name: str, value: str, said: str, in_chinese: str) -> None:
     with pytest.raises(Error) as wrong:
         Settings.from_environment({f"RAFTVIZ_{name}": value})
     assert str(wrong.value) == f"RAFTVIZ_{name}: {said}"

@@ -1,4 +1,4 @@
-"""Which language a page speaks: the address, then the cookie, then the browser's preference."""
+"""Choosing the page language: query parameter, then cookie, then Accept-Language."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ CASES = {
 
 
 @pytest.mark.parametrize(("path", "cookie", "accepts", "expected"), CASES.values(), ids=CASES)
-def test_a_page_speaks(
+def test_page_language_is_negotiated(
     server: Server, path: str, cookie: str | None, accepts: str | None, expected: str
 ) -> None:
     page = requests.get(
@@ -37,7 +37,7 @@ def test_a_page_speaks(
     assert f"words/{expected}.json" in page.text
 
 
-def test_what_the_address_chose_is_kept(server: Server) -> None:
+def test_language_from_the_url_is_remembered(server: Server) -> None:
     with requests.Session() as browser:
         browser.headers["Accept"] = "text/html"
         browser.get(f"{server.url}/?lang=zh", timeout=DEADLINE)
@@ -47,7 +47,7 @@ def test_what_the_address_chose_is_kept(server: Server) -> None:
 
 
 @pytest.mark.parametrize("path", ["/", "/sandbox?nodes=3&seed=4", "/lesson/election?step=2", "/no"])
-def test_the_other_language_is_one_click_away_at_the_same_place(server: Server, path: str) -> None:
+def test_language_switch_links_to_the_same_page(server: Server, path: str) -> None:
     headers = {"Accept": "text/html", "Accept-Language": "en"}
     page = requests.get(server.url + path, headers=headers, timeout=DEADLINE)
     if "data-languages" in page.text:
@@ -64,7 +64,7 @@ def test_the_other_language_is_one_click_away_at_the_same_place(server: Server, 
     )
 
 
-def test_a_count_chooses_the_form() -> None:
+def test_count_selects_the_plural_form() -> None:
     told = [
         locale.translate("header.sandbox", tongue, count=count, seed=7)
         for tongue, count in (("en", 1), ("en", 3), ("zh", 1))

@@ -1,4 +1,4 @@
-"""Who asks: a browser behind an address, known by a number that says nothing about anybody."""
+"""Identifying visitors by subnet and by an anonymous browser cookie."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ from tests.server.process import DEADLINE, Server
         ("unknown", "unknown"),
     ],
 )
-def test_addresses_that_one_person_can_have_at_once(address: str, stands_for: str) -> None:
+def test_addresses_are_grouped_by_subnet(address: str, stands_for: str) -> None:
     assert subnet(address) == stands_for
 
 
-def test_a_browser_gets_its_number_once_and_none_from_an_embedded_lesson(server: Server) -> None:
+def test_visitor_cookie_is_set_once_and_never_by_embeds(server: Server) -> None:
     def given(browser: requests.Session, path: str) -> str | None:
         answer = browser.get(server.url + path, timeout=DEADLINE, headers={"Accept": "text/html"})
         return answer.headers.get("Set-Cookie")

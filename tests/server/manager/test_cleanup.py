@@ -1,4 +1,4 @@
-"""What is deleted from the disk by itself, also where somebody sets the clock."""
+"""Automatic deletion of expired rooms, including after a change of the system clock."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.server.storage_helpers import KeptRooms
     [(0.0, False), (365 * DAY, True), (-365 * DAY, True)],
     ids=["as it should", "a year ahead", "a year back"],
 )
-def test_a_clock_that_jumps_deletes_nothing(tmp_path: Path, jump: float, stays: bool) -> None:
+def test_clock_jump_deletes_no_rooms(tmp_path: Path, jump: float, stays: bool) -> None:
     kept = KeptRooms(tmp_path, LessonLibrary([]))
     old = sandbox(kept).id
     kept.rooms._close(kept.rooms._entries[old])

@@ -1,4 +1,4 @@
-"""Many people who want a room that is not in memory: it is taken up once, and all of them share what comes of it."""
+"""Concurrent requests for an unloaded room share one load and its result."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ PEOPLE = 5
 
 
 class Turn:
-    """An event for tasks that take turns."""
+    """Event for cooperatively scheduled greenlets."""
 
     def __init__(self) -> None:
         self._over = False
@@ -37,12 +37,12 @@ class Turn:
 
 
 def pause(_seconds: float = 0) -> None:
-    """Let the others have their turn."""
+    """Yield to the other greenlets."""
     greenlet.getcurrent().parent.switch()
 
 
 def all_at_once(ask: Callable[[], Any]) -> list[Any]:
-    """What each of several people gets who ask at the same time: an answer, or what was raised."""
+    """Call `ask` concurrently from several greenlets, and return each result or exception."""
     got: list[Any] = []
 
     def one() -> None:
@@ -71,15 +71,13 @@ def elsewhere(_room_id: str, _served: LessonLibrary) -> Generator[None, None, No
 @pytest.mark.parametrize(
     ("work", "refused"), [(None, None), (deleted, "gone"), (elsewhere, "room.moved")]
 )
-def test_who_wants_a_room_while_it_is_taken_up_shares_what_comes_of_it(
-    work: Any, refused: str | None, tmp_path: Path
-) -> None:
+def test_concurrent_requests_share_one_load(work: Any, refused: str | None, tmp_path: Path) -> None:
     before = KeptRooms(tmp_path / "before", LessonLibrary())
     room = before.rooms.create(start_sandbox({"nodes": 3}, before.limits), "a", 0.0)
     before.ask(room, Do(WRITE, None))
     kept = before.killed(tmp_path / "after")
     load = Mock(side_effect=work or kept.disk.load)
-    seconds = itertools.count()  # Each piece of work takes one, so the others have their turn.
+    seconds = itertools.count()  # Each step takes a second, so the loader yields.
     limits = Limits(load_seconds=1_000_000)
     sleeping = RoomLoader(kept.rooms, kept.served, limits, lambda: next(seconds), pause, Turn)
     with patch.object(kept.disk, "load", load):

@@ -1,4 +1,4 @@
-"""Making, finding and closing rooms, with a made-up now."""
+"""Creating, finding and closing rooms, with a fake clock."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def code_of_making(server_rooms: RoomRegistry, address: str, now: float) -> Erro
     return refused.value.code
 
 
-def test_a_room_is_found_until_it_is_over() -> None:
+def test_room_is_found_until_it_expires() -> None:
     server_rooms = rooms_within(vacant_seconds=60.0)
     room = make(server_rooms)
     assert server_rooms.find(room.id) is room
@@ -42,7 +42,7 @@ def test_a_room_is_found_until_it_is_over() -> None:
     assert refused.value.code is ErrorCode.GONE
 
 
-def test_a_room_with_somebody_in_it_stays() -> None:
+def test_occupied_room_is_not_closed_as_vacant() -> None:
     server_rooms = rooms_within(vacant_seconds=60.0, inactive_seconds=1000.0)
     room = make(server_rooms)
     server_rooms.enter("c", room, None, 10.0)
@@ -52,7 +52,7 @@ def test_a_room_with_somebody_in_it_stays() -> None:
     assert server_rooms.sweep(561.0) == [room]
 
 
-def test_a_room_in_which_nothing_is_said_for_hours_is_over() -> None:
+def test_inactive_room_expires_even_if_occupied() -> None:
     server_rooms = rooms_within(inactive_seconds=1000.0)
     room = make(server_rooms)
     server_rooms.enter("c", room, room.token, 10.0)
@@ -75,7 +75,7 @@ def test_roles() -> None:
         server_rooms.room_of("stranger", 0.0)
 
 
-def test_a_client_is_in_one_room_at_a_time() -> None:
+def test_client_is_in_one_room_at_a_time() -> None:
     server_rooms = rooms_within()
     first, second = make(server_rooms), make(server_rooms)
     server_rooms.enter("c", first, None, 0.0)
@@ -84,7 +84,7 @@ def test_a_client_is_in_one_room_at_a_time() -> None:
     assert list(second.members) == ["c"]
 
 
-def test_a_room_holds_so_many() -> None:
+def test_viewers_per_room_are_limited() -> None:
     server_rooms = rooms_within(viewers=1)
     room = make(server_rooms)
     server_rooms.enter("c", room, None, 0.0)
@@ -95,7 +95,7 @@ def test_a_room_holds_so_many() -> None:
     assert list(room.members) == ["c"]
 
 
-def test_rooms_of_one_address_are_bounded() -> None:
+def test_rooms_per_address_are_limited() -> None:
     server_rooms = rooms_within(rooms_per_address=2)
     for client in ("c", "d"):
         server_rooms.enter(client, make(server_rooms, "a"), None, 0.0)
@@ -103,7 +103,7 @@ def test_rooms_of_one_address_are_bounded() -> None:
     make(server_rooms, "b", 1000.0)
 
 
-def test_rooms_of_a_browser_are_bounded_and_leave_the_others_of_its_address_theirs() -> None:
+def test_per_browser_limit_evicts_only_rooms_of_that_browser() -> None:
     server_rooms = rooms_within(
         rooms_per_browser=2, rooms_per_address=3, eviction_grace_seconds=30.0
     )
@@ -119,14 +119,14 @@ def test_rooms_of_a_browser_are_bounded_and_leave_the_others_of_its_address_thei
         server_rooms.find(of_ben.id)
 
 
-def test_rooms_of_the_server_are_bounded() -> None:
+def test_total_rooms_are_limited() -> None:
     server_rooms = rooms_within(rooms=2)
     for address in ("a", "b"):
         server_rooms.enter(address, make(server_rooms, address), None, 0.0)
     assert code_of_making(server_rooms, "c", 1000.0) is ErrorCode.LIMIT
 
 
-def test_the_room_left_alone_longest_makes_place() -> None:
+def test_longest_vacant_room_is_evicted() -> None:
     server_rooms = rooms_within(rooms=2, eviction_grace_seconds=30.0)
     older, newer = make(server_rooms, "a", 0.0), make(server_rooms, "b", 20.0)
     assert code_of_making(server_rooms, "c", 25.0) is ErrorCode.LIMIT
@@ -137,7 +137,7 @@ def test_the_room_left_alone_longest_makes_place() -> None:
         server_rooms.find(older.id)
 
 
-def test_events_of_all_rooms_count_until_they_close() -> None:
+def test_room_events_count_against_the_server_quota_until_closed() -> None:
     server_rooms = rooms_within(total_events=100, vacant_seconds=60.0)
     one, other = make(server_rooms), make(server_rooms)
     begun = one.quota.events
@@ -152,7 +152,7 @@ def test_events_of_all_rooms_count_until_they_close() -> None:
     assert server_rooms.server_quota.remaining == 100 - other.quota.events
 
 
-def test_a_closed_room_leaves_the_memory_at_once() -> None:
+def test_closed_room_is_freed_without_garbage_collection() -> None:
     server_rooms = rooms_within(vacant_seconds=60.0)
     gc.collect()
     before = clusters()
@@ -171,5 +171,5 @@ def test_a_closed_room_leaves_the_memory_at_once() -> None:
 
 
 def clusters() -> int:
-    """How many there are in memory."""
+    """Count the clusters in memory."""
     return sum(type(each) is Cluster for each in gc.get_objects())

@@ -1,4 +1,4 @@
-"""The branches of a room: made by acting in the past and by taking back, left, named, bounded."""
+"""Creating, switching, renaming, dropping and limiting the branches of a room."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def served() -> LessonLibrary:
     return LessonLibrary()
 
 
-def test_acting_in_the_past_forks_and_keeps_the_old_branch() -> None:
+def test_command_in_the_past_forks_and_keeps_the_old_branch() -> None:
     steered = manual()
     screen = screen_of(steered)
     steered.do({"timeout": "node1"})
@@ -51,7 +51,7 @@ def test_acting_in_the_past_forks_and_keeps_the_old_branch() -> None:
     assert steered.room.active.to_json()["forked"] == main[at - 1].time
 
 
-def test_what_is_still_untold_is_told_before_another_branch() -> None:
+def test_pending_events_are_flushed_before_switching_branch() -> None:
     steered = manual()
     screen = screen_of(steered)
     for i in range(10):
@@ -66,20 +66,20 @@ def test_what_is_still_untold_is_told_before_another_branch() -> None:
     assert screen.events["b1"] == wire(steered.room.active.simulation)
 
 
-def test_acting_at_the_head_does_not_fork() -> None:
+def test_command_at_the_head_does_not_fork() -> None:
     steered = manual()
     last = steered.do({"timeout": "node1"})["last"]
     assert steered.do({"settle": True}, "main", last)["branch"] == "main"
 
 
-def test_a_refused_command_in_the_past_leaves_no_branch() -> None:
+def test_rejected_command_in_the_past_leaves_no_branch() -> None:
     steered = manual()
     steered.do({"timeout": "node1"})
     steered.refused({"crash": "nobody"}, "main", 2)
     assert [branch.id for branch in steered.room.branches] == ["main"]
 
 
-def test_before_everything_means_at_the_start() -> None:
+def test_fork_at_event_zero_starts_after_the_first_event() -> None:
     steered = manual()
     steered.do({"timeout": "node1"})
     answer = steered.do({"timeout": "node2"}, "main", 0)
@@ -87,12 +87,12 @@ def test_before_everything_means_at_the_start() -> None:
     assert steered.room.active.at == 1
 
 
-def test_the_future_has_not_happened() -> None:
+def test_command_at_a_future_event_is_rejected() -> None:
     error = manual().refused({"timeout": "node1"}, "main", 10_000)
     assert "has not happened" in str(error)
 
 
-def test_branches_that_nobody_named_make_way_for_new_ones() -> None:
+def test_unnamed_branches_are_evicted_at_the_limit() -> None:
     steered = manual(Limits(branches=3))
     steered.do({"timeout": "node1"})
     steered.do({"timeout": "node2"}, "main", 2)
@@ -113,7 +113,7 @@ def test_branches_that_nobody_named_make_way_for_new_ones() -> None:
     steered.do({"timeout": "node2"}, "main", 4)
 
 
-def test_a_branch_keeps_its_past_when_the_one_that_it_left_goes() -> None:
+def test_branch_keeps_its_history_when_its_parent_is_dropped() -> None:
     steered = manual()
     steered.do({"timeout": "node1"})
     first = steered.do({"timeout": "node2"}, "main", 2)
@@ -151,7 +151,7 @@ def test_switching_and_renaming() -> None:
     assert isinstance(steered.ask(SwitchBranch("b9", 0)), Error)
 
 
-def test_a_fork_without_a_command_is_the_room_as_it_was_there() -> None:
+def test_fork_without_a_command_restores_the_earlier_state() -> None:
     steered = manual()
     before = steered.room.active.last
     steered.do({"timeout": "node1"})
@@ -165,7 +165,7 @@ def test_a_fork_without_a_command_is_the_room_as_it_was_there() -> None:
     assert isinstance(steered.ask(Fork(HistoryPoint("main", 10_000))), Error)
 
 
-def test_a_branch_that_is_left_untouched_is_gone() -> None:
+def test_unused_fork_is_dropped_on_leaving_it() -> None:
     steered = manual(Limits(branches=2))
     first = steered.do({"timeout": "node1"})["first"]
     for _ in range(3):
@@ -177,7 +177,7 @@ def test_a_branch_that_is_left_untouched_is_gone() -> None:
     assert [branch.id for branch in steered.room.branches] == ["main"]
 
 
-def test_a_branch_leaves_the_one_whose_own_the_past_is() -> None:
+def test_fork_parent_is_the_branch_that_owns_the_event() -> None:
     steered = manual()
     first = steered.do({"timeout": "node1"})["first"]
     steered.do({"crash": "node1"}, "main", first - 1)
@@ -191,7 +191,7 @@ def test_a_branch_leaves_the_one_whose_own_the_past_is() -> None:
     )
 
 
-def test_a_lessons_own_branch_never_changes(served: LessonLibrary) -> None:
+def test_lesson_branch_is_immutable(served: LessonLibrary) -> None:
     steered = lesson(served, "election")
     other = lesson(served, "election")
     before = steered.room.active.last
@@ -203,7 +203,7 @@ def test_a_lessons_own_branch_never_changes(served: LessonLibrary) -> None:
     assert steered.room.branches.get("main").to_json()["lesson"] is True
 
 
-def test_a_lesson_comes_with_its_steps(served: LessonLibrary) -> None:
+def test_lesson_session_includes_its_steps(served: LessonLibrary) -> None:
     session = lesson(served, "partition").room.session
     steps = session["lesson"]["steps"]
     assert [step["index"] for step in steps] == list(range(len(steps)))

@@ -1,4 +1,4 @@
-"""A room whose teacher comes and goes, without a network."""
+"""Classroom state as the teacher leaves and returns, without a network."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def watched() -> SteeredRoom:
     return steered
 
 
-def test_while_the_teacher_is_away_nothing_goes_on() -> None:
+def test_playback_pauses_while_the_teacher_is_away() -> None:
     steered = watched()
     steered.ask(Play(1.0))
     steered.update(after=1)
@@ -32,7 +32,7 @@ def test_while_the_teacher_is_away_nothing_goes_on() -> None:
     assert not steered.told("class")[-1]["away"]
 
 
-def test_what_played_when_the_server_ended_goes_on_with_the_teacher() -> None:
+def test_playback_resumes_after_restart_once_a_presenter_joins() -> None:
     steered = watched()
     del steered.room.members["someone"]
     steered.room.resumes = True
@@ -43,7 +43,7 @@ def test_what_played_when_the_server_ended_goes_on_with_the_teacher() -> None:
     assert steered.room.playback.on
 
 
-def test_each_is_told_what_concerns_them_and_not_too_often() -> None:
+def test_class_updates_are_filtered_by_role_and_throttled() -> None:
     steered = watched()
     steered.ask(Teach(True, "1234567"))
     steered.update(after=1)
@@ -59,7 +59,7 @@ def test_each_is_told_what_concerns_them_and_not_too_often() -> None:
     assert steered.told("class")[-1]["people"] == 21
 
 
-def test_a_room_of_one_person_hears_nothing_of_classes() -> None:
+def test_single_user_room_sends_no_class_updates() -> None:
     steered = sandbox()
     steered.ask(Do({"crash": "node1"}, None))
     steered.update(after=60)

@@ -1,4 +1,4 @@
-"""What waits, asked for over the wire: anybody in a room may, at any event of any branch."""
+"""The `why` request, which explains to any room member what is waiting at any event."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ Join = Callable[..., Client]
 
 
 def asked() -> Branch:
-    """A run in which a client waits for an answer."""
+    """Return a branch in which a client is waiting for a read."""
     branch = Branch("main", "Main", Simulation(nodes=3, seed=1))
     for command in (
         {"timeout": "node1"},
@@ -28,7 +28,7 @@ def asked() -> Branch:
     return branch
 
 
-def test_the_answer_is_what_the_simulation_says_and_is_worked_out_once() -> None:
+def test_diagnosis_matches_the_simulation_and_is_cached() -> None:
     branch, slept = asked(), []
     waits = DiagnosisCache(lambda: 0.0, slept.append)
     last = len(branch.simulation.events)
@@ -49,7 +49,7 @@ def test_the_answer_is_what_the_simulation_says_and_is_worked_out_once() -> None
     assert len(waits._cache) <= CACHE_SIZE
 
 
-def test_a_viewer_may_ask_and_nobody_else_is_told(join: Join) -> None:
+def test_viewer_can_request_a_diagnosis_without_a_broadcast(join: Join) -> None:
     presenter, viewer = join(), join()
     room = presenter.open(lesson="partition")["room"]
     last = viewer.open(room=room)["branches"][0]["last"]
@@ -68,7 +68,7 @@ def test_a_viewer_may_ask_and_nobody_else_is_told(join: Join) -> None:
         ({"branch": "b9", "seq": 1}, "branch", "there is no branch 'b9' in this room"),
     ],
 )
-def test_a_moment_that_is_not_there_is_refused(
+def test_invalid_diagnosis_request_is_rejected(
     join: Join, request_: dict[str, Any], where: str, message: str
 ) -> None:
     client = join()

@@ -1,4 +1,4 @@
-"""The texts of a branch's events are all there, however many there are, and however few a fork takes along."""
+"""The store of a branch's encoded events: indexing, forking and lazy encoding."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def texts(count: int) -> list[str]:
 
 
 @pytest.mark.parametrize("count", [0, 9, 24, 25, 26, 107])
-def test_it_reads_like_a_list(count: int) -> None:
+def test_store_behaves_like_a_list(count: int) -> None:
     all_of_them = texts(count)
     kept = EventStore(all_of_them)
     assert len(kept) == count
@@ -33,7 +33,7 @@ def test_it_reads_like_a_list(count: int) -> None:
 
 
 @pytest.mark.parametrize("at", [0, 1, 10, 34, 90, 99, 107])
-def test_a_fork_has_what_was_before_it_and_goes_on_by_itself(at: int) -> None:
+def test_fork_shares_the_prefix_and_grows_independently(at: int) -> None:
     parent = EventStore(texts(107))
     fork = parent.until(at)
     assert list(fork) == texts(at)
@@ -46,9 +46,7 @@ def test_a_fork_has_what_was_before_it_and_goes_on_by_itself(at: int) -> None:
 
 @pytest.mark.parametrize("before", [0, 7, 34])
 @pytest.mark.parametrize("count", [3, 40, 99])
-def test_texts_that_were_left_out_are_written_when_somebody_reads_them(
-    before: int, count: int
-) -> None:
+def test_skipped_events_are_encoded_on_first_read(before: int, count: int) -> None:
     whole = texts(107)
     kept = EventStore(whole[:before])
     written: list[int] = []

@@ -1,4 +1,4 @@
-"""Whatever a room lets come about can be saved, and opened again."""
+"""Any session that a room allows can be saved and opened again."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ LIMITS = Limits()
 
 
 def constant(script: str, name: str) -> int:
-    """A number that a script of the page names."""
+    """Read an exported integer constant from a browser script."""
     text = (ROOT / "static" / "js" / script).read_text(encoding="utf-8")
     found = re.search(rf"export const {name} = ([\d_]+);", text)
     assert found is not None
@@ -36,32 +36,32 @@ LONGEST_REQUEST = constant("net/protocol.js", "MAX_REQUEST_BYTES")
 
 
 def written(value: Any) -> int:
-    """How many bytes a browser sends for a value."""
+    """Return the size in bytes of `value` as the browser serializes it."""
     return len(json.dumps(value, ensure_ascii=False, separators=(",", ":")).encode())
 
 
 def saved(steered: SteeredRoom) -> dict[str, Any]:
-    """What a browser gets as a file."""
+    """Return the room's saved session as the browser receives it."""
     file: dict[str, Any] = json.loads(json.dumps(steered.room.save(None)["session"]))
     return file
 
 
 def deflated(value: Any) -> str:
-    """A long session as the page sends it."""
+    """Compress and encode a session as the page does for long sessions."""
     text = json.dumps(value, ensure_ascii=False, separators=(",", ":")).encode()
     return base64.b64encode(zlib.compress(text)).decode()
 
 
-def test_the_page_sends_what_the_server_takes() -> None:
+def test_browser_size_limits_are_below_the_server_limits() -> None:
     assert LIMITS.session_bytes > LONGEST_SESSION
     assert LIMITS.message_bytes > LONGEST_REQUEST
 
 
-def test_the_page_knows_how_many_earlier_events_come_at_once() -> None:
+def test_browser_and_server_agree_on_the_event_page_size() -> None:
     assert constant("compare/other_run.js", "EARLIER_EVENTS") == LIMITS.events_per_page
 
 
-def test_a_long_session_is_opened_again(join: Callable[..., Client]) -> None:
+def test_long_session_can_be_reopened(join: Callable[..., Client]) -> None:
     steered = sandbox()
     for number in range(1, LIMITS.branches):
         steered.ask(Fork(HistoryPoint("main", 1)))
@@ -87,15 +87,15 @@ def test_a_long_session_is_opened_again(join: Callable[..., Client]) -> None:
         (deflated("x" * (LIMITS.session_bytes + 1)), "longer than 8,000,000 bytes"),
     ],
 )
-def test_a_session_that_cannot_be_inflated_is_refused(
+def test_session_that_cannot_be_decompressed_is_rejected(
     text: str, words: str, join: Callable[..., Client]
 ) -> None:
     assert words in join().error("open", {"protocol": 1, "deflated": text})["message"]
 
 
 @pytest.mark.integration
-def test_a_room_is_never_used_up() -> None:
-    """Old events make way: what a room takes of the memory has an end, though what happened in it has none."""
+def test_room_can_run_past_its_in_memory_event_limit() -> None:
+    """Old events are evicted, so memory use is bounded even though the history is not."""
     steered = sandbox()
     room = steered.room
     with (

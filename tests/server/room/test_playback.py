@@ -1,4 +1,4 @@
-"""The clock of playing, with a made-up now."""
+"""The playback clock, driven by fake timestamps."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ def test_virtual_time_follows_the_rate() -> None:
     assert playback.target(9.0) == 5_000
 
 
-def test_a_new_rate_goes_on_from_where_it_is() -> None:
+def test_rate_change_continues_from_the_current_time() -> None:
     playback = Playback()
     playback.start(0.0, 0, 1.0)
     playback.start(2.0, playback.target(2.0), 0.1)
     assert playback.target(3.0) == 2_100_000
 
 
-def test_the_rate_is_kept_over_a_pause() -> None:
+def test_rate_is_preserved_across_a_pause() -> None:
     playback = Playback()
     playback.start(0.0, 0, 2.0)
     playback.stop()
@@ -31,7 +31,7 @@ def test_the_rate_is_kept_over_a_pause() -> None:
     assert playback.to_json() == {"on": True, "rate": 2.0}
 
 
-def test_ticks_come_evenly() -> None:
+def test_ticks_are_evenly_spaced() -> None:
     playback = Playback()
     playback.start(0.0, 0, 1.0)
     times = []
@@ -44,7 +44,7 @@ def test_ticks_come_evenly() -> None:
     assert all(later - earlier < 2 * TICK for earlier, later in zip(times, times[1:]))
 
 
-def test_late_ticks_are_not_made_up_for() -> None:
+def test_missed_ticks_are_skipped() -> None:
     playback = Playback()
     playback.start(0.0, 0, 1.0)
     playback.schedule_tick(100.0)
@@ -52,12 +52,12 @@ def test_late_ticks_are_not_made_up_for() -> None:
     assert playback.is_due(100.0 + TICK)
 
 
-def test_a_pause_is_never_due() -> None:
+def test_no_tick_is_due_while_paused() -> None:
     playback = Playback()
     assert not playback.is_due(1e9)
 
 
-def test_it_says_how_fast_it_plays_where_that_is_less_than_was_asked_for() -> None:
+def test_actual_rate_is_reported_when_below_the_requested_rate() -> None:
     playback = Playback()
     playback.start(10.0, 0, rate=2.0)
     for tick in range(1, 30):

@@ -1,4 +1,4 @@
-"""A room without socket or clock: branches, contiguous frames, playing, limits, reconnecting."""
+"""Rooms without a socket or real clock: commands, frames, playback, limits and reconnecting."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def served() -> LessonLibrary:
 # Commands
 
 
-def test_a_command_is_answered_and_told_in_one_frame() -> None:
+def test_command_gets_a_response_and_one_frame() -> None:
     steered = manual()
     screen = screen_of(steered)
     answer = steered.do({"timeout": "node1"})
@@ -41,7 +41,7 @@ def test_a_command_is_answered_and_told_in_one_frame() -> None:
     assert screen.events["main"][answer["first"] - 1]["data"] == {"command": {"timeout": "node1"}}
 
 
-def test_the_room_tells_what_the_same_commands_do_in_a_simulation() -> None:
+def test_room_events_match_a_standalone_simulation() -> None:
     steered = manual()
     screen = screen_of(steered)
     simulation = Simulation(nodes=3, seed=7, timers="manual")
@@ -59,7 +59,7 @@ def test_the_room_tells_what_the_same_commands_do_in_a_simulation() -> None:
     assert screen.events["main"] == wire(simulation)
 
 
-def test_where_a_room_cannot_be_written_everybody_who_waits_is_told() -> None:
+def test_persistence_failure_is_reported_to_every_queued_request() -> None:
     room = manual().room
     away = RequestError(ErrorCode.BUSY, kind="rooms.away")
 
@@ -67,7 +67,8 @@ def test_where_a_room_cannot_be_written_everybody_who_waits_is_told() -> None:
         raise away
 
     seconds = itertools.count()
-    room._persist, room._stopwatch = keep, lambda: float(next(seconds))  # One request takes a turn.
+    # Each request uses up a time slice.
+    room._persist, room._stopwatch = keep, lambda: float(next(seconds))
     results: list[Any] = []
     for number in range(3):
         room.submit(room_do(number), results.append)
@@ -75,7 +76,7 @@ def test_where_a_room_cannot_be_written_everybody_who_waits_is_told() -> None:
     assert results == [away] * 3
 
 
-def test_a_command_that_cannot_be_done_changes_nothing() -> None:
+def test_rejected_command_changes_nothing() -> None:
     steered = manual()
     before = steered.room.active.last
     error = steered.refused({"timeout": "node9"})
@@ -85,7 +86,7 @@ def test_a_command_that_cannot_be_done_changes_nothing() -> None:
     assert steered.messages == []
 
 
-def test_a_full_queue_refuses() -> None:
+def test_full_queue_rejects_requests() -> None:
     steered = manual(Limits(queued_commands=2))
     steered.room.submit(Pause(), lambda _: None)
     steered.room.submit(Pause(), lambda _: None)
@@ -94,7 +95,7 @@ def test_a_full_queue_refuses() -> None:
     assert refused.value.code is ErrorCode.BUSY
 
 
-def test_our_own_failure_is_answered_without_details(
+def test_internal_error_is_reported_without_details(
     monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     steered = manual()
@@ -123,7 +124,7 @@ def test_our_own_failure_is_answered_without_details(
         ({"write": {"key": "k", "value": 10**300}}, "command.write.value"),
     ],
 )
-def test_a_command_out_of_proportion_is_refused(command: dict[str, Any], where: str) -> None:
+def test_oversized_command_is_rejected(command: dict[str, Any], where: str) -> None:
     steered = manual()
     error = steered.refused(command)
     assert isinstance(error, RequestError)
@@ -131,10 +132,10 @@ def test_a_command_out_of_proportion_is_refused(command: dict[str, Any], where: 
     assert error.hint
 
 
-# Playing
+# Playback
 
 
-def test_playing_passes_virtual_time_at_its_rate() -> None:
+def test_playback_advances_virtual_time_at_its_rate() -> None:
     steered = sandbox()
     screen = screen_of(steered)
     steered.ask(Play(0.5))
@@ -153,7 +154,7 @@ def test_playing_passes_virtual_time_at_its_rate() -> None:
     assert simulation.now_us == stopped
 
 
-def test_playing_is_what_the_same_time_is_in_a_simulation() -> None:
+def test_playback_matches_a_standalone_simulation() -> None:
     steered = sandbox()
     steered.ask(Play(3))
     steered.play_until(lambda: steered.room.active.simulation.now_us > 700_000)
@@ -169,7 +170,7 @@ def test_playing_is_what_the_same_time_is_in_a_simulation() -> None:
     assert wire(simulation) == wire(played)
 
 
-def test_a_rate_can_change_while_playing() -> None:
+def test_rate_can_change_during_playback() -> None:
     steered = sandbox()
     steered.ask(Play(1))
     steered.play_until(lambda: steered.room.active.simulation.now_us > 300_000)
@@ -180,7 +181,7 @@ def test_a_rate_can_change_while_playing() -> None:
     assert steered.told("playing")[-1] == {"on": True, "rate": 0.01}
 
 
-def test_time_that_was_missed_is_let_go(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_playback_does_not_catch_up_on_missed_time(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(player, "EVENTS_PER_TICK", 20)
     steered = sandbox(nodes=9)
     steered.ask(Play(10))
@@ -197,7 +198,7 @@ def test_time_that_was_missed_is_let_go(monkeypatch: pytest.MonkeyPatch) -> None
     assert steered.room.active.simulation.now_us - at == pytest.approx(1_000_000, abs=1_000)
 
 
-def test_one_turn_ends_when_its_time_is_used_up() -> None:
+def test_update_stops_at_the_end_of_its_time_slice() -> None:
     ticks = iter(range(10_000))
     start = start_sandbox({"nodes": 9, "seed": 7}, Limits())
     steered = around(start.branch, start.session, Limits(), stopwatch=lambda: float(next(ticks)))
@@ -212,7 +213,7 @@ def test_one_turn_ends_when_its_time_is_used_up() -> None:
     assert steered.room.wait(steered.now) == 0.0
 
 
-def test_playing_ends_when_it_is_quiet() -> None:
+def test_playback_stops_when_the_cluster_is_idle() -> None:
     steered = manual()
     steered.ask(Play(1))
     told = steered.told("playing")[-1]
@@ -228,7 +229,7 @@ def test_playing_ends_when_it_is_quiet() -> None:
     assert steered.messages[-2].name == "frame"
 
 
-def test_time_passes_where_it_is_quiet_as_long_as_the_run_beside_it_goes_on() -> None:
+def test_idle_cluster_keeps_playing_during_a_comparison() -> None:
     steered = manual()
     simulation = steered.room.active.simulation
     steered.ask(Play(1, beside=True))
@@ -239,7 +240,7 @@ def test_time_passes_where_it_is_quiet_as_long_as_the_run_beside_it_goes_on() ->
     assert steered.told("playing")[-1]["why"] == "quiet"
 
 
-def test_playing_ends_at_a_violation(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_playback_stops_at_a_violation(monkeypatch: pytest.MonkeyPatch) -> None:
     steered = sandbox()
     steered.ask(Play(1))
     steered.play_until(lambda: steered.room.active.simulation.now_us > 100_000)
@@ -266,7 +267,7 @@ def test_playing_ends_at_a_violation(monkeypatch: pytest.MonkeyPatch) -> None:
     assert not steered.room.playback.on
 
 
-def test_playing_stops_where_the_memory_of_the_server_has_an_end() -> None:
+def test_playback_stops_at_the_server_event_quota() -> None:
     steered = sandbox(spare=300)
     steered.ask(Play(10))
     steered.play_until(lambda: not steered.room.playback.on)
@@ -278,12 +279,12 @@ def test_playing_stops_where_the_memory_of_the_server_has_an_end() -> None:
     assert isinstance(steered.ask(Play(1)), Error)
 
 
-def test_the_server_has_an_end_too() -> None:
+def test_command_is_rejected_at_the_server_event_quota() -> None:
     steered = sandbox(spare=0)
     assert "as many events as it can" in str(steered.refused({"crash": "node1"}))
 
 
-def test_a_room_that_nobody_watches_stops_playing() -> None:
+def test_empty_room_stops_playing() -> None:
     steered = sandbox()
     steered.ask(Play(1))
     steered.room.members.clear()
@@ -292,14 +293,14 @@ def test_a_room_that_nobody_watches_stops_playing() -> None:
     assert steered.room.wait(steered.now) is None
 
 
-def test_a_room_at_rest_needs_no_update() -> None:
+def test_idle_room_needs_no_update() -> None:
     steered = manual()
     assert steered.room.wait(steered.now) is None
     steered.do({"timeout": "node1"})
     assert steered.room.wait(steered.now) is None
 
 
-def test_frames_are_at_most_thirty_a_second() -> None:
+def test_frames_are_limited_to_thirty_per_second() -> None:
     steered = manual()
     for i in range(100):
         done: list[Any] = []
@@ -313,7 +314,7 @@ def test_frames_are_at_most_thirty_a_second() -> None:
     assert screen.events["main"] == wire(steered.room.active.simulation)
 
 
-def test_acting_in_the_past_while_playing_plays_on_from_there() -> None:
+def test_playback_continues_on_the_fork_after_a_command_in_the_past() -> None:
     steered = sandbox()
     screen = screen_of(steered)
     steered.ask(Play(5))
@@ -329,10 +330,10 @@ def test_acting_in_the_past_while_playing_plays_on_from_there() -> None:
     assert screen.events["b1"] == wire(fork)
 
 
-# Coming back
+# Reconnecting
 
 
-def test_coming_back_brings_only_what_is_missing() -> None:
+def test_reconnect_sends_only_missing_events() -> None:
     steered = manual()
     steered.do({"timeout": "node1"})
     held = steered.room.active.last
@@ -347,7 +348,7 @@ def test_coming_back_brings_only_what_is_missing() -> None:
     assert steered.room.resync("main", held)["from"] == held + 1
 
 
-def test_too_much_to_send_comes_as_a_snapshot() -> None:
+def test_long_history_is_sent_as_a_snapshot() -> None:
     steered = sandbox(Limits(events_without_snapshot=200, events_after_snapshot=50))
     steered.ask(Play(10))
     steered.play_until(lambda: steered.room.active.last > 400)
@@ -363,7 +364,7 @@ def test_too_much_to_send_comes_as_a_snapshot() -> None:
     )
 
 
-def test_an_answer_ends_where_the_next_frame_begins() -> None:
+def test_welcome_ends_where_the_next_frame_begins() -> None:
     steered = sandbox()
     steered.ask(Play(10))
     steered.play_until(lambda: steered.room.active.last > 100)
@@ -377,19 +378,19 @@ def test_an_answer_ends_where_the_next_frame_begins() -> None:
     assert screen.events["main"] == wire(steered.room.active.simulation)
 
 
-def test_only_the_owner_learns_the_token() -> None:
+def test_only_the_presenter_receives_the_token() -> None:
     steered = manual()
     assert steered.room.welcome(ClientRole.PRESENTER, None)["token"] == "token"
     assert "token" not in steered.room.welcome(ClientRole.VIEWER, None)
 
 
-def test_options_of_a_sandbox_are_told() -> None:
+def test_session_includes_sandbox_options() -> None:
     steered = sandbox(options={"leader_stickiness": True}, timing={"heartbeat": 40})
     assert steered.room.session["options"]["leader_stickiness"] is True
     assert steered.room.session["timing"]["heartbeat"] == 40_000
 
 
-def test_what_came_before_is_sent_in_parts() -> None:
+def test_earlier_events_are_paginated() -> None:
     limits = Limits(events_without_snapshot=200, events_after_snapshot=50, events_per_page=150)
     steered = sandbox(limits)
     steered.ask(Play(10))

@@ -1,4 +1,4 @@
-"""A run under other rules, asked for over the wire."""
+"""The `variant` request, which replays a run under other rules or another protocol."""
 
 from __future__ import annotations
 
@@ -28,17 +28,20 @@ Join = Callable[..., Client]
 
 
 class Event:
-    """Something to wait for, where nobody ever has to."""
+    """Event stub that fails the test if it is waited on."""
 
     def wait(self, _seconds: float) -> None:
         raise AssertionError("nobody should wait here")
 
     def set(self) -> None:
-        """It came about."""
+        """Do nothing, because there are no waiters."""
 
 
 def variants(limits: Limits | None = None, tick: float = 0.0) -> tuple[VariantCache, list[float]]:
-    """Variants whose clock goes on by `tick` seconds whenever it is looked at, and who slept."""
+    """Return a variant cache and the list that records its sleeps.
+
+    The clock advances by `tick` seconds on each read.
+    """
     now, slept = [0.0], []
 
     def clock() -> float:
@@ -59,7 +62,7 @@ def ask(made: VariantCache, branch: Branch, rules: str, **held: int) -> dict[str
     return made.compare(branch, Compare(branch.id, rules, **held))
 
 
-def test_a_variant_is_what_python_makes_of_the_same_run() -> None:
+def test_variant_matches_the_python_api() -> None:
     branch = branch_of()
     branch.simulation.do({"option": {"pre_vote": False}})
     branch.simulation.run_to(1_000_000)
@@ -73,7 +76,7 @@ def test_a_variant_is_what_python_makes_of_the_same_run() -> None:
     assert (answer["now"], answer["upto"]) == (other.now_us, branch.last)
 
 
-def test_another_protocol_is_asked_for_like_rules_and_both_runs_are_counted() -> None:
+def test_protocol_variant_includes_counts_for_both_runs() -> None:
     branch = branch_of()
     branch.simulation.do({"write": {"key": "x", "value": 1}})
     branch.simulation.do({"settle": True})
@@ -90,8 +93,8 @@ def test_another_protocol_is_asked_for_like_rules_and_both_runs_are_counted() ->
             assert told == asdict(run.counts(at))
 
 
-def test_it_tells_whether_something_is_left_to_happen_there() -> None:
-    """Paxos rests until a client asks; Raft has a leader to elect."""
+def test_response_reports_whether_the_variant_is_idle() -> None:
+    """Paxos is idle until a client sends a request, but Raft has to elect a leader."""
     idle = Branch("main", "Main", Simulation(protocol="paxos", timers="auto"))
     made, _ = variants()
     for time_us in (0, 400_000):
@@ -102,8 +105,8 @@ def test_it_tells_whether_something_is_left_to_happen_there() -> None:
     assert ask(made, branch_of(), "protocol:paxos")["quiet"] is True
 
 
-def test_it_is_made_once_and_goes_on_with_its_run() -> None:
-    """Who follows it gets what is new; whoever comes later gets all of it."""
+def test_variant_is_cached_and_extended_incrementally() -> None:
+    """A client that is following gets only new events, and a new client gets all of them."""
     made, _ = variants()
     branch = branch_of(0.3)
     first = last = ask(made, branch, "protocol:zab")
@@ -128,7 +131,7 @@ def test_it_is_made_once_and_goes_on_with_its_run() -> None:
     assert ask(made, branch, "protocol:zab")["events"].items == whole["events"].items
 
 
-def test_what_is_kept_is_bounded_and_does_not_outlive_its_run() -> None:
+def test_cache_is_bounded_and_drops_variants_of_deleted_branches() -> None:
     branch, other = branch_of(), branch_of(seed=4)
     size = len(ask(variants()[0], branch, "paper")["events"])
     made, _ = variants(Limits(cached_variant_events=int(size * 2.5)))
@@ -139,7 +142,7 @@ def test_what_is_kept_is_bounded_and_does_not_outlive_its_run() -> None:
     for rules in ("paper", "document", "paper"):
         ask(made, branch, rules)
     assert kept() == ["document", "paper"]
-    ask(made, branch, "prevote")  # document, which nobody asked for lately, goes
+    ask(made, branch, "prevote")  # Evicts "document", the least recently used.
     assert kept() == ["paper", "prevote"]
     del branch
     gc.collect()
@@ -147,7 +150,7 @@ def test_what_is_kept_is_bounded_and_does_not_outlive_its_run() -> None:
     assert len(made._cache) == 1
 
 
-def test_who_follows_slowly_still_gets_all_that_is_new() -> None:
+def test_slow_client_still_gets_all_new_events() -> None:
     branch = branch_of(0.5)
     made, _ = variants(Limits(variant_events=branch.last + 50))
     first = ask(made, branch, "prevote")
@@ -158,7 +161,7 @@ def test_who_follows_slowly_still_gets_all_that_is_new() -> None:
     assert ask(made, branch, "prevote", **held)["upto"] == branch.last
 
 
-def test_one_that_is_followed_may_become_longer_than_one_that_is_asked_for_at_once() -> None:
+def test_followed_variant_has_a_higher_event_limit() -> None:
     branch = branch_of(0.5)
     made, _ = variants(Limits(variant_events=branch.last + 50, variant_events_followed=800))
     held = {"have": 0, "upto": 0}
@@ -173,7 +176,7 @@ def test_one_that_is_followed_may_become_longer_than_one_that_is_asked_for_at_on
         ask(made, branch, "prevote")
 
 
-def test_long_work_lets_others_have_their_turn_and_is_bounded() -> None:
+def test_long_replay_yields_to_other_tasks_and_is_limited() -> None:
     branch = branch_of(3.0)
     made, slept = variants(tick=SLICE_SECONDS * 1.1)
     ask(made, branch, "careful")
@@ -181,7 +184,7 @@ def test_long_work_lets_others_have_their_turn_and_is_bounded() -> None:
     assert set(slept) == {0}
     for limits in (Limits(variant_seconds=0.05), Limits(variant_events=100)):
         made, _ = variants(limits, tick=SLICE_SECONDS * 1.1)
-        for _ in range(2):  # nothing is left under way
+        for _ in range(2):  # The first failure leaves no replay in progress.
             with pytest.raises(RequestError, match="too long to be carried out") as refused:
                 ask(made, branch, "careful")
             assert refused.value.code is ErrorCode.LIMIT
@@ -193,7 +196,7 @@ def test_long_work_lets_others_have_their_turn_and_is_bounded() -> None:
         ask(made, branch, "strict")
 
 
-def test_a_viewer_asks_for_a_lesson_under_the_papers_rules_and_nobody_else_is_told(
+def test_viewer_can_request_a_variant_without_a_broadcast(
     join: Join,
 ) -> None:
     presenter, viewer = join(), join()
@@ -227,7 +230,7 @@ def test_a_viewer_asks_for_a_lesson_under_the_papers_rules_and_nobody_else_is_to
         ({"branch": "main", "rules": "paper", "at": 3}, "variant", "unknown field 'at'"),
     ],
 )
-def test_what_cannot_be_compared_is_refused(
+def test_invalid_variant_request_is_rejected(
     join: Join, request_: dict[str, Any], where: str, message: str
 ) -> None:
     client = join()

@@ -1,4 +1,4 @@
-"""What a page says of an address that does not work: all of it in the page's language."""
+"""Error pages are fully translated into the page's language."""
 
 from __future__ import annotations
 
@@ -130,9 +130,7 @@ def get(server: Server, path: str, language: str = "en") -> str:
 
 @pytest.mark.parametrize("path", SAID)
 @pytest.mark.parametrize(("language", "space"), [("en", " "), ("zh", "")])
-def test_it_is_said_in_the_page_s_language(
-    server: Server, path: str, language: str, space: str
-) -> None:
+def test_error_page_is_translated(server: Server, path: str, language: str, space: str) -> None:
     page = get(server, path, language)
     assert f'<html lang="{language}">' in page
     body = page.split("<h1>")[1]
@@ -162,14 +160,14 @@ def test_it_is_said_in_the_page_s_language(
         ),
     ],
 )
-def test_the_lessons_that_there_are_can_be_opened(
+def test_unknown_lesson_page_links_to_existing_lessons(
     server: Server, path: str, first: str, count: int
 ) -> None:
     offered = re.findall(r"<li>(.*?)</li>", get(server, path))
     assert (offered[0], len(offered)) == (first, count)
 
 
-def test_a_mistake_of_our_own_is_told_in_the_page_s_language() -> None:
+def test_internal_error_page_is_translated() -> None:
     limits = Limits()
     app = create_http_app(LessonLibrary([]), RoomRegistry(limits, lambda: 0.0), limits)
     app.add_url_rule("/broken", view_func=lambda: str(1 // 0))

@@ -1,4 +1,4 @@
-"""What those who run a server learn of it, and that nothing of it tells on the people who are there."""
+"""Readiness, metrics and logs, none of which may reveal user data."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def answer_of(
 
 
 def broken(disk: RoomStore) -> None:
-    """The file cannot be written to from now on."""
+    """Make the database read-only."""
     disk.database.read("PRAGMA query_only = ON")
 
 
@@ -51,7 +51,7 @@ def broken(disk: RoomStore) -> None:
         (lambda ready, disk: (ready.mark_started(), broken(disk)), True, "rooms.full"),
     ],
 )
-def test_a_server_is_ready_while_it_can_take_people(
+def test_readiness_reflects_startup_shutdown_and_storage(
     happens: Callable[[Readiness, RoomStore], object], disk: bool, why: str | None, tmp_path: Path
 ) -> None:
     limits = Limits()
@@ -77,7 +77,7 @@ def test_a_server_is_ready_while_it_can_take_people(
         ("127.0.0.1", "127.0.0.1", "192.168.1.7", 403),
     ],
 )
-def test_only_those_who_are_named_read_the_figures(
+def test_metrics_are_restricted_to_allowed_networks(
     readers: str, address: str, through: str | None, status: int
 ) -> None:
     rooms = RoomRegistry(Limits(), lambda: 0.0)
@@ -105,7 +105,7 @@ def figures(server: Server) -> dict[str, float]:
     return {name: float(value) for name, value in re.findall(r"^(raftviz\S+) (\S+)$", text, re.M)}
 
 
-def test_figures_and_logs_tell_of_rooms_and_of_nobody_in_them(
+def test_metrics_and_logs_contain_no_user_data(
     watched: Server, join: Callable[..., Client]
 ) -> None:
     teacher, student = join(watched), join(watched)

@@ -1,4 +1,4 @@
-"""Pages, static files and addresses for programs, from a running server."""
+"""Pages, static files and API endpoints of a running server."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def get(server: Server, path: str, accept: str = "text/html", **headers: str) ->
     return requests.get(server.url + path, headers={"Accept": accept, **headers}, timeout=DEADLINE)
 
 
-def test_every_answer_carries_the_headers(server: Server) -> None:
+def test_responses_have_security_headers(server: Server) -> None:
     for path in (
         "/",
         "/lesson/election",
@@ -47,7 +47,7 @@ def test_every_answer_carries_the_headers(server: Server) -> None:
         assert headers["Referrer-Policy"] == "same-origin"
 
 
-def test_parts_of_a_page_do_not_repeat_its_headers(server: Server) -> None:
+def test_scripts_and_styles_omit_page_level_headers(server: Server) -> None:
     for path in ("/static/js/pages/main.js", "/static/css/tokens.css"):
         headers = get(server, path).headers
         assert headers["X-Content-Type-Options"] == "nosniff"
@@ -55,7 +55,7 @@ def test_parts_of_a_page_do_not_repeat_its_headers(server: Server) -> None:
         assert "Permissions-Policy" not in headers
 
 
-def test_a_strange_host_does_not_get_into_the_policy() -> None:
+def test_malformed_host_is_left_out_of_the_csp() -> None:
     for host in ("evil; script-src *", "a b", "x\n", "", None, "a" * 300):
         assert "ws:" not in content_security_policy(host)
     assert "ws://[::1]:5000" in content_security_policy("[::1]:5000")
@@ -77,7 +77,7 @@ def test_pages(server: Server) -> None:
     )
 
 
-def test_what_the_home_page_offers_for_a_sandbox_is_understood(server: Server) -> None:
+def test_every_sandbox_option_on_the_home_page_is_accepted(server: Server) -> None:
     home = get(server, "/").text
     offered = re.findall(r'type="checkbox" name="(\w+)" value="(\w+)"', home)
     assert {name for name, _ in offered} == {
@@ -89,7 +89,7 @@ def test_what_the_home_page_offers_for_a_sandbox_is_understood(server: Server) -
     assert f'"options":{{{wanted}}}' in sandbox
 
 
-def test_pages_name_nothing_inline_and_nothing_from_elsewhere(server: Server) -> None:
+def test_pages_have_no_inline_code_or_external_resources(server: Server) -> None:
     for path in ("/", "/lesson/election", "/sandbox", "/nowhere"):
         text = get(server, path).text
         assert not re.search(r"<script(?![^>]*\ssrc=)", text)
@@ -100,7 +100,7 @@ def test_pages_name_nothing_inline_and_nothing_from_elsewhere(server: Server) ->
                 assert get(server, address).status_code == 200, address
 
 
-def test_a_room_to_watch(server: Server, join: Callable[..., Client]) -> None:
+def test_room_page_includes_the_room_id(server: Server, join: Callable[..., Client]) -> None:
     room = join().open(lesson="election")["room"]
     assert f'data-room="{room}"' in get(server, f"/room/{room}").text
 
@@ -132,7 +132,7 @@ def test_a_room_to_watch(server: Server, join: Callable[..., Client]) -> None:
         ("/api/phrases/..%2f..%2fen.json", 404, ""),
     ],
 )
-def test_what_cannot_be_answered_is_said_clearly(
+def test_bad_request_gets_a_clear_html_or_json_error(
     server: Server, path: str, status: int, word: str
 ) -> None:
     page = get(server, path)
@@ -146,14 +146,14 @@ def test_what_cannot_be_answered_is_said_clearly(
     assert told.json()["error"]["message"]
 
 
-def test_other_methods_are_refused(server: Server) -> None:
+def test_unsupported_method_is_rejected(server: Server) -> None:
     answer = requests.post(server.url + "/", timeout=DEADLINE)
     assert answer.status_code == 405
     assert "GET" in answer.headers["Allow"]
     assert "Traceback" not in answer.text
 
 
-def test_addresses_for_programs(server: Server) -> None:
+def test_api_endpoints(server: Server) -> None:
     lessons = get(server, "/api/lessons.json").json()["lessons"]
     assert [lesson["number"] for lesson in lessons] == list(range(1, len(lessons) + 1))
     assert [lesson["id"] for lesson in lessons] == list(ORDER)
@@ -222,7 +222,7 @@ def test_pages_preload_the_chunks_that_their_script_imports(server: Server) -> N
         assert imported and preloaded == imported
 
 
-def test_other_sites_are_kept_out(server: Server) -> None:
+def test_cross_origin_sockets_are_rejected(server: Server) -> None:
     polling = get(server, "/socket.io/?EIO=4&transport=polling", Origin="http://evil.example")
     assert polling.status_code == 400
     url = server.url.replace("http", "ws") + "/socket.io/?EIO=4&transport=websocket"
@@ -245,7 +245,7 @@ def test_other_sites_are_kept_out(server: Server) -> None:
     ],
     ids=lambda data: data[:20].decode("latin-1").strip(),
 )
-def test_raw_garbage_over_http(server: Server, data: bytes) -> None:
+def test_malformed_http_request_is_handled(server: Server, data: bytes) -> None:
     with socket.create_connection(("127.0.0.1", server.port), timeout=DEADLINE) as connection:
         answer = b""
         try:
@@ -254,7 +254,7 @@ def test_raw_garbage_over_http(server: Server, data: bytes) -> None:
             while piece := connection.recv(65536):
                 answer += piece
         except OSError:
-            pass  # it was closed on us, which is an answer too
+            pass  # Closing the connection is also acceptable.
     assert b"Traceback" not in answer
     assert not answer.startswith(b"HTTP/1.1 200")
     assert get(server, "/healthz").status_code == 200

@@ -1,4 +1,4 @@
-"""Whatever comes over the socket: one clear answer, one line in the log, nothing changed, nobody else disturbed."""
+"""Bad socket input gets one clear error and one log line, and affects no room or other client."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.server.process import DEADLINE, Client, Raw, Server
 Join = Callable[..., Client]
 
 BAD: list[tuple[str, Any, str, str, str]] = [
-    # message, what it carries, code, a word of what was wrong, a word of what would be right
+    # Message name, payload, error code, text expected in the error, text expected in the hint.
     ("do", {"command": {"explode": "node1"}}, "unknown_command", "'explode'", "use one of timeout"),
     ("do", {"command": {"timeot": "node1"}}, "unknown_command", "'timeot'", "did you mean 'timeout'"),
     ("do", {"command": {"timeout": "node9"}}, "command", "'node9'", "node1, node2, node3"),
@@ -56,7 +56,7 @@ BAD: list[tuple[str, Any, str, str, str]] = [
 
 
 @pytest.mark.parametrize(("name", "payload", "code", "wrong", "right"), BAD)
-def test_bad_input(
+def test_bad_input_is_rejected_and_logged_once(
     join: Join, server: Server, name: str, payload: Any, code: str, wrong: str, right: str
 ) -> None:
     client = join()
@@ -78,7 +78,7 @@ def test_bad_input(
     assert client.messages == []
 
 
-def test_a_script_as_a_key_is_text(join: Join) -> None:
+def test_script_tag_in_a_key_is_plain_text(join: Join) -> None:
     client = join()
     client.open(sandbox={"nodes": 3, "seed": 1})
     command = {"write": {"key": "<script>", "value": "<img onerror=x>", "to": "node1"}}
@@ -88,13 +88,15 @@ def test_a_script_as_a_key_is_text(join: Join) -> None:
     assert frame["events"][0]["data"]["command"] == command
 
 
-def test_the_browser_may_say_nothing_before_it_opens_a_room(join: Join) -> None:
+def test_messages_before_open_are_rejected(join: Join) -> None:
     error = join().error("do", {"command": {"crash": "node1"}})
     assert (error["code"], error["remedy"]) == ("bad_request", 'send "open" before anything else')
 
 
 @pytest.mark.parametrize("size", [530_000, 10_000_000])
-def test_a_long_message_is_answered_and_thrown_away(join: Join, server: Server, size: int) -> None:
+def test_oversized_message_is_rejected_without_disconnecting(
+    join: Join, server: Server, size: int
+) -> None:
     client = join()
     client.open(sandbox={"nodes": 3, "seed": 1})
     before = len(server.lines())
@@ -107,7 +109,7 @@ def test_a_long_message_is_answered_and_thrown_away(join: Join, server: Server, 
     assert client.connected
 
 
-def test_a_refusal_brings_what_a_page_says_it_with(join: Join) -> None:
+def test_error_includes_kind_and_params_for_translation(join: Join) -> None:
     client = join()
     client.open(sandbox={"nodes": 3})
     error = client.error("do", {"command": {"crash": "nod1"}})
@@ -120,7 +122,7 @@ def test_a_refusal_brings_what_a_page_says_it_with(join: Join) -> None:
     assert client.error("rename", {"branch": "main", "name": "\u200b"})["kind"] == "branch.name"
 
 
-def test_a_long_message_by_polling_is_refused(join: Join, server: Server) -> None:
+def test_oversized_polling_request_is_rejected(join: Join, server: Server) -> None:
     client = join(transport="polling")
     client.open(sandbox={"nodes": 3})
     before = len(server.lines())
@@ -137,7 +139,7 @@ def test_a_long_message_by_polling_is_refused(join: Join, server: Server) -> Non
     client.must("do", {"command": {"crash": "node1"}})
 
 
-def test_too_many_packets_by_polling_are_one_line_in_the_log(join: Join, server: Server) -> None:
+def test_too_many_polling_packets_are_logged_once(join: Join, server: Server) -> None:
     client = join(transport="polling")
     address = f"{server.url}/socket.io/?EIO=4&transport=polling&sid={client.engine_id}"
     before = len(server.lines())
@@ -159,7 +161,7 @@ def flood(client: Client) -> list[str | None]:
     return codes
 
 
-def test_a_flood_is_one_line_in_the_log(join: Join, server: Server) -> None:
+def test_message_flood_is_logged_once(join: Join, server: Server) -> None:
     client = join()
     client.open(sandbox={"nodes": 3})
     before = len(server.lines())
@@ -168,7 +170,7 @@ def test_a_flood_is_one_line_in_the_log(join: Join, server: Server) -> None:
     assert sum("they come too fast" in text for text in server.lines()[before:]) == 1
 
 
-def test_what_is_far_too_long_closes_the_connection(server: Server) -> None:
+def test_extremely_long_message_closes_the_connection(server: Server) -> None:
     raw = Raw(server)
     before = len(server.lines())
     piece = b"x" * 1_000_000
@@ -203,7 +205,7 @@ GARBAGE = [
 
 
 @pytest.mark.parametrize("data", GARBAGE, ids=lambda data: data[:12].decode())
-def test_garbage_ends_its_own_connection_with_one_line(
+def test_malformed_packet_closes_only_its_connection_and_is_logged_once(
     join: Join, server: Server, data: bytes
 ) -> None:
     other = join()
@@ -226,7 +228,7 @@ def test_garbage_ends_its_own_connection_with_one_line(
         (b"x" * 530_000, websocket.ABNF.OPCODE_TEXT, 1009),
     ],
 )
-def test_frames_that_no_browser_sends(
+def test_invalid_websocket_frame_closes_the_connection(
     server: Server, data: bytes, opcode: int, code: int | None
 ) -> None:
     before = len(server.lines())
@@ -238,7 +240,7 @@ def test_frames_that_no_browser_sends(
     assert len(server.lines()) == before + 1
 
 
-def test_a_connection_that_never_speaks_socket_io_harms_nobody(join: Join, server: Server) -> None:
+def test_connection_without_a_handshake_does_not_affect_others(join: Join, server: Server) -> None:
     raw = Raw(server, joined=False)
     raw.send(b'42["do",{"command":{"crash":"node1"}}]')
     client = join()
@@ -246,7 +248,7 @@ def test_a_connection_that_never_speaks_socket_io_harms_nobody(join: Join, serve
     raw.close()
 
 
-def test_too_many_messages_are_held_back(join: Join, server: Server) -> None:
+def test_messages_are_rate_limited(join: Join, server: Server) -> None:
     client = join()
     client.open(lesson="election")
     before = len(server.lines())
@@ -256,7 +258,7 @@ def test_too_many_messages_are_held_back(join: Join, server: Server) -> None:
     server.wait_for_line("they come too fast", after=before)
 
 
-def test_a_client_that_does_not_read_holds_nobody_up(join: Join, server: Server) -> None:
+def test_client_that_does_not_read_does_not_block_others(join: Join, server: Server) -> None:
     presenter = join()
     room = presenter.open(sandbox={"nodes": 9, "seed": 1})
     deaf = Raw(server)
@@ -273,9 +275,7 @@ def test_a_client_that_does_not_read_holds_nobody_up(join: Join, server: Server)
     presenter.must("do", {"command": {"crash": "node1"}})
 
 
-def test_a_websocket_that_stays_silent_does_not_take_the_place_of_polling(
-    join: Join, server: Server
-) -> None:
+def test_stalled_websocket_upgrade_falls_back_to_polling(join: Join, server: Server) -> None:
     address = "/socket.io/?EIO=4&transport="
     with requests.Session() as browser:
         opened = browser.get(f"{server.url}{address}polling", timeout=DEADLINE)

@@ -1,4 +1,4 @@
-"""A class over the wire: a teacher, students, helpers, and who tries what is not theirs."""
+"""Classroom features over the socket: teachers, students, helpers and their permissions."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def cookie(name: str) -> str:
 
 @pytest.fixture
 def lecture(join: Join) -> tuple[Client, dict[str, Any]]:
-    """A teacher whose room has a code, and a leader."""
+    """Return a teacher and their room, which has a join code and an elected leader."""
     teacher = join()
     room = teacher.open(sandbox={"nodes": 3, "seed": 7})
     teacher.must("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
@@ -41,9 +41,7 @@ def get(server: Server, path: str, name: str = "ann") -> requests.Response:
     )
 
 
-def test_a_code_leads_to_the_room_however_it_is_typed(
-    server: Server, lecture: tuple[Client, dict[str, Any]]
-) -> None:
+def test_join_code_is_normalized(server: Server, lecture: tuple[Client, dict[str, Any]]) -> None:
     _, room = lecture
     code = room["code"]
     wide = "".join(chr(ord("０") + int(digit)) for digit in code)
@@ -54,7 +52,7 @@ def test_a_code_leads_to_the_room_however_it_is_typed(
         assert (found.status_code, found.headers["Location"]) == (303, f"/room/{room['room']}")
 
 
-def test_codes_are_not_found_by_trying(
+def test_guessing_join_codes_is_rate_limited(
     server: Server, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
     _, room = lecture
@@ -65,7 +63,7 @@ def test_codes_are_not_found_by_trying(
     assert get(server, f"/join?code={room['code']}", "another").status_code == 303
 
 
-def test_a_picture_leads_to_the_room_and_to_nothing_else(
+def test_qr_code_is_served_only_for_existing_rooms(
     server: Server, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
     _, room = lecture
@@ -76,7 +74,7 @@ def test_a_picture_leads_to_the_room_and_to_nothing_else(
     assert get(server, "/room/<script>/qr.svg").status_code == 404
 
 
-def test_who_comes_late_is_told_where_the_teacher_is(
+def test_late_joiner_receives_the_teacher_position(
     join: Join, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
     teacher, room = lecture
@@ -107,7 +105,7 @@ def test_who_comes_late_is_told_where_the_teacher_is(
         ("do", {"command": {"crash": "node1"}}),
     ],
 )
-def test_students_get_nowhere_with_what_is_the_teachers(
+def test_students_cannot_send_teacher_requests(
     name: str, wish: dict[str, Any], join: Join, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
     _, room = lecture
@@ -116,7 +114,7 @@ def test_students_get_nowhere_with_what_is_the_teachers(
     assert student.error(name, wish)["code"] == "forbidden"
 
 
-def test_a_class_answers_and_the_teacher_sees_it_come_in(
+def test_poll_counts_one_vote_per_student(
     join: Join, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
     teacher, room = lecture
@@ -137,7 +135,7 @@ def test_a_class_answers_and_the_teacher_sees_it_come_in(
     assert students[1].error("reply", {"question": question, "choice": 0})["code"] == "command"
 
 
-def test_the_table_of_answers_is_only_text(lecture: tuple[Client, dict[str, Any]]) -> None:
+def test_results_csv_escapes_formulas(lecture: tuple[Client, dict[str, Any]]) -> None:
     teacher, _ = lecture
     evil = '=HYPERLINK("http://evil")'
     choices = [evil, "+1", "-1", "@sum", "＝1", 'a "quoted", one', "<b>bold</b>", "好"]
@@ -157,7 +155,7 @@ def test_the_table_of_answers_is_only_text(lecture: tuple[Client, dict[str, Any]
     ]
 
 
-def test_a_class_may_do_what_it_is_let_and_no_more(
+def test_students_can_run_only_allowed_commands(
     join: Join, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
     teacher, room = lecture
@@ -171,7 +169,7 @@ def test_a_class_may_do_what_it_is_let_and_no_more(
     assert student.error("do", {"command": {"cut": ["node1", "node3"]}})["code"] == "forbidden"
 
 
-def test_who_helps_steers_until_the_link_is_taken_back(
+def test_helper_has_control_until_dismissed(
     join: Join, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
     teacher, room = lecture
@@ -188,9 +186,7 @@ def test_who_helps_steers_until_the_link_is_taken_back(
     assert helper.open(room=room["room"], token=key)["role"] == "viewer"
 
 
-def test_a_student_goes_on_in_a_cluster_of_their_own(
-    join: Join, lecture: tuple[Client, dict[str, Any]]
-) -> None:
+def test_student_can_copy_the_room(join: Join, lecture: tuple[Client, dict[str, Any]]) -> None:
     teacher, room = lecture
     student = join()
     opened = student.open(room=room["room"])
@@ -201,7 +197,7 @@ def test_a_student_goes_on_in_a_cluster_of_their_own(
     assert len(teacher.told("branch")) == 0, "the class sees nothing of it"
 
 
-def test_a_room_that_its_teacher_deletes_is_gone_at_once(
+def test_deleted_room_is_gone_immediately(
     server: Server, join: Join, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
     teacher, room = lecture
@@ -215,7 +211,9 @@ def test_a_room_that_its_teacher_deletes_is_gone_at_once(
     assert join().error("open", {"protocol": 1, "room": room["room"]})["code"] == "gone"
 
 
-def test_the_log_never_has_a_key(server: Server, lecture: tuple[Client, dict[str, Any]]) -> None:
+def test_log_contains_no_tokens_or_join_codes(
+    server: Server, lecture: tuple[Client, dict[str, Any]]
+) -> None:
     teacher, room = lecture
     key = teacher.must("invite")["key"]
     teacher.error("open", {"protocol": 1, "room": "nowhere", "token": key})
@@ -224,10 +222,10 @@ def test_the_log_never_has_a_key(server: Server, lecture: tuple[Client, dict[str
     assert key not in log and room["token"] not in log and room["code"] not in log
 
 
-def test_a_hundred_who_come_and_go_leave_the_class_as_it_is(
+def test_class_survives_many_abrupt_reconnects(
     server: Server, lecture: tuple[Client, dict[str, Any]], join: Join
 ) -> None:
-    """A bad network: all connect again at once, some without a word of farewell."""
+    """Simulate a flaky network on which clients connect and drop without a closing handshake."""
     teacher, room = lecture
     question = teacher.must("ask", {"question": WHO})["question"]
     teacher.must("play", {"rate": 1})
@@ -251,8 +249,8 @@ def test_a_hundred_who_come_and_go_leave_the_class_as_it_is(
     assert teacher.must("close", {"question": question})["question"]["counts"][0] == 1
 
 
-def test_a_teacher_whose_computer_sleeps_is_away(join: Join) -> None:
-    """A connection that is open at one end only: nothing comes over it any more, and nobody has closed it."""
+def test_unresponsive_teacher_is_marked_away(join: Join) -> None:
+    """The connection is half-open, as when a laptop sleeps: it is silent but never closed."""
     quick = (
         "import app, raftviz.server.app as a, raftviz.server.room.classroom as c;"
         "a.PING_SECONDS, a.PING_TIMEOUT_SECONDS, c.AWAY_SECONDS = 0.5, 3, 0.5;"

@@ -1,4 +1,4 @@
-"""Real clients and a real server: opening, acting, watching, playing, coming back."""
+"""Real clients and a real server: opening rooms, commands, viewing, playback and reconnecting."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def wire(simulation: Simulation) -> list[dict[str, Any]]:
 
 
 @pytest.mark.parametrize("transport", ["websocket", "polling"])
-def test_a_lesson_is_there_whole(join: Join, transport: str) -> None:
+def test_opening_a_lesson_returns_the_whole_run(join: Join, transport: str) -> None:
     client = join(transport=transport)
     answer = client.open(lesson="partition")
     assert answer["role"] == "presenter"
@@ -39,7 +39,7 @@ def test_a_lesson_is_there_whole(join: Join, transport: str) -> None:
     assert [step["lines"] for step in steps] == [step.lines for step in run.steps]
 
 
-def test_who_reads_packed_answers_gets_the_same(join: Join) -> None:
+def test_compressed_response_matches_the_plain_one(join: Join) -> None:
     plain, packed = join(), join()
     whole = plain.open(lesson="partition")
     answer = packed.open(room=whole["room"], packed=True)
@@ -53,7 +53,7 @@ def test_who_reads_packed_answers_gets_the_same(join: Join) -> None:
     assert again.keys() == {"ok", "packed"}
 
 
-def test_the_server_tells_what_a_simulation_does(join: Join) -> None:
+def test_server_events_match_a_standalone_simulation(join: Join) -> None:
     client = join()
     answer = client.open(sandbox={"nodes": 5, "seed": 11, "options": {"leader_stickiness": True}})
     commands: list[dict[str, Any]] = [
@@ -75,7 +75,7 @@ def test_the_server_tells_what_a_simulation_does(join: Join) -> None:
     assert client.events(answer) == wire(simulation)
 
 
-def test_two_rooms_know_nothing_of_each_other(join: Join) -> None:
+def test_rooms_are_isolated(join: Join) -> None:
     one, other = join(), join()
     one.open(sandbox={"nodes": 3, "seed": 1})
     other.open(sandbox={"nodes": 3, "seed": 1})
@@ -88,7 +88,7 @@ def test_two_rooms_know_nothing_of_each_other(join: Join) -> None:
     assert {e["node"] for e in frames[0]["events"] if e["kind"] == "crashed"} == {"node2"}
 
 
-def test_a_viewer_watches_and_cannot_steer(join: Join) -> None:
+def test_viewer_receives_frames_but_cannot_control_the_room(join: Join) -> None:
     presenter, viewer = join(), join()
     room = presenter.open(sandbox={"nodes": 3, "seed": 1})
     seen = viewer.open(room=room["room"])
@@ -111,7 +111,7 @@ def test_a_viewer_watches_and_cannot_steer(join: Join) -> None:
     assert viewer.must("resync", {"branch": "main", "have": 0})["events"] == viewer.events(seen)
 
 
-def test_acting_in_the_past_is_a_branch_for_everyone(join: Join) -> None:
+def test_command_in_the_past_forks_for_all_clients(join: Join) -> None:
     presenter, viewer = join(), join()
     room = presenter.open(lesson="election")
     viewer.open(room=room["room"])
@@ -158,7 +158,7 @@ def test_playing_pausing_and_speed(join: Join) -> None:
     assert len(client.told("frame")) == frames
 
 
-def test_coming_back(join: Join, server: Server) -> None:
+def test_reconnect_resumes_from_the_last_event(join: Join, server: Server) -> None:
     first = join()
     room = first.open(sandbox={"nodes": 3, "seed": 5})
     last = first.must("do", {"command": {"advance": 400}})["last"]
@@ -181,7 +181,7 @@ def test_coming_back(join: Join, server: Server) -> None:
     )
 
 
-def test_without_a_disk_a_server_that_was_started_anew_says_that_the_room_is_gone(
+def test_room_is_gone_after_a_restart_without_storage(
     join: Join,
 ) -> None:
     first = Server(port=5130, RAFTVIZ_DATA="none")

@@ -1,4 +1,4 @@
-"""Several processes share their rooms by Redis: whoever dies, freezes or is away, nothing that was told is lost."""
+"""Processes that share rooms through Redis lose no broadcast event in a crash, freeze or outage."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RedisServer]:
 
 
 class Pair:
-    """Two processes of one server. One that a test has ended is started again for the next."""
+    """Two server processes. A process that one test stops is restarted for the next."""
 
     def __init__(self, store: RedisServer) -> None:
         self._store = store
@@ -79,7 +79,7 @@ def both(pair: Pair) -> tuple[Server, Server]:
     return pair.both()
 
 
-def test_people_at_every_process_are_in_the_same_room(
+def test_clients_of_different_processes_share_a_room(
     both: tuple[Server, Server], join: Join
 ) -> None:
     here, there = both
@@ -122,7 +122,7 @@ def test_people_at_every_process_are_in_the_same_room(
     assert join(there).error("open", {"protocol": 1, "room": room["room"]})["code"] == "gone"
 
 
-def test_no_token_is_written_or_sent_to_redis_or_logged(
+def test_tokens_never_reach_redis_or_the_log(
     both: tuple[Server, Server], join: Join, store: RedisServer, tmp_path_factory: Any
 ) -> None:
     here, there = both
@@ -150,7 +150,7 @@ def test_no_token_is_written_or_sent_to_redis_or_logged(
 
 
 @pytest.mark.parametrize("long", [False, slow(True)])
-def test_while_redis_is_away_nothing_is_told_and_then_all_goes_on(
+def test_room_rejects_commands_during_a_redis_outage_and_recovers(
     long: bool, both: tuple[Server, Server], store: RedisServer
 ) -> None:
     here, there = both
@@ -185,7 +185,7 @@ def test_while_redis_is_away_nothing_is_told_and_then_all_goes_on(
 
 
 @pytest.mark.slow
-def test_whoever_waits_when_redis_goes_away_is_told(
+def test_pending_requests_get_an_error_when_redis_goes_down(
     both: tuple[Server, Server], join: Join, store: RedisServer
 ) -> None:
     here, there = both
@@ -195,7 +195,7 @@ def test_whoever_waits_when_redis_goes_away_is_told(
     store.process.send_signal(signal.SIGSTOP)
     answers = [each.begin("do", WRITE) for each in (owner, other)]
     for server in both:
-        requests.get(f"{server.url}/healthz", timeout=DEADLINE)  # It has them by now.
+        requests.get(f"{server.url}/healthz", timeout=DEADLINE)  # Let the requests arrive.
     store.stop()
     try:
         assert [answer()["error"]["kind"] for answer in answers] == ["room.unsure", "rooms.away"]
@@ -204,7 +204,7 @@ def test_whoever_waits_when_redis_goes_away_is_told(
 
 
 @pytest.mark.slow
-def test_nobody_waits_for_another_process_while_redis_is_away(
+def test_pending_relayed_request_fails_when_redis_goes_down(
     both: tuple[Server, Server], join: Join, store: RedisServer
 ) -> None:
     here, there = both
@@ -225,7 +225,7 @@ def test_nobody_waits_for_another_process_while_redis_is_away(
         store.start()
 
 
-def test_who_may_have_missed_something_enters_anew(
+def test_client_is_disconnected_after_possibly_missing_a_broadcast(
     both: tuple[Server, Server], join: Join, store: RedisServer
 ) -> None:
     here, there = both
@@ -237,7 +237,7 @@ def test_who_may_have_missed_something_enters_anew(
     student.enter(there)
 
 
-def test_an_answer_that_was_lost_on_its_way_is_not_waited_for(store: RedisServer) -> None:
+def test_rpc_call_fails_if_its_response_may_have_been_lost(store: RedisServer) -> None:
     silent = store.client.pubsub()
     silent.subscribe(CHANNEL + "silent")
 
@@ -248,7 +248,7 @@ def test_an_answer_that_was_lost_on_its_way_is_not_waited_for(store: RedisServer
     with ThreadPoolExecutor() as pool:
         asked = pool.submit(here.call, "silent", {})
         assert next(each for each in silent.listen() if each["type"] == "message")
-        listening = pool.submit(here.listen)  # Its connection is made after the question.
+        listening = pool.submit(here.listen)  # Subscribes only after the call.
         with pytest.raises(NoResponseError):
             asked.result(DEADLINE / 2)
         assert isinstance(listening.exception(), EOFError)
@@ -256,9 +256,7 @@ def test_an_answer_that_was_lost_on_its_way_is_not_waited_for(store: RedisServer
 
 
 @pytest.mark.slow
-def test_an_owner_that_was_frozen_writes_nothing_more(
-    both: tuple[Server, Server], store: RedisServer
-) -> None:
+def test_frozen_former_owner_cannot_write(both: tuple[Server, Server], store: RedisServer) -> None:
     here, there = both
     old = Client(here)
     room = old.open(sandbox={"nodes": 3, "seed": 9})
@@ -268,7 +266,7 @@ def test_an_owner_that_was_frozen_writes_nothing_more(
     teacher.wait_for_frames(2)
     here.process.send_signal(signal.SIGSTOP)
     try:
-        old.send("do", WRITE)  # It is there when the owner wakes.
+        old.send("do", WRITE)  # Queued until the owner resumes.
         teacher.client.wait_for(lambda: not teacher.client.connected, "the change")
         teacher.enter(there)
         teacher.client.must("pause")
@@ -284,7 +282,7 @@ def test_an_owner_that_was_frozen_writes_nothing_more(
 
 
 @pytest.mark.parametrize("seed", campaign(range(2)))
-def test_when_the_owner_is_killed_another_process_goes_on(
+def test_another_process_takes_over_when_the_owner_is_killed(
     seed: int, both: tuple[Server, Server], join: Join
 ) -> None:
     chance = random.Random(seed)
@@ -313,7 +311,7 @@ def test_when_the_owner_is_killed_another_process_goes_on(
 
 
 @pytest.mark.slow
-def test_nobody_waits_for_the_lease_of_a_process_that_has_died(
+def test_takeover_does_not_wait_for_the_lease_of_a_dead_process(
     store: RedisServer, join: Join
 ) -> None:
     here, there = (store.server(port, lease=60) for port in (5740, 5750))
@@ -330,7 +328,7 @@ def _nothing(*_arguments: Any) -> dict[str, Any]:
 
 
 def _settled(teacher: Page, student: Page) -> list[dict[str, Any]]:
-    """Return the events of a room at rest, which both must hold."""
+    """Assert that both pages hold all events of a paused room, and return those events."""
     assert teacher.client and student.client
     branch = {"branch": teacher.branch, "have": 0}
     whole = teacher.client.must("resync", branch)["events"]

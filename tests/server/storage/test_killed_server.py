@@ -1,4 +1,4 @@
-"""A server that is killed while a class is in it: the next one goes on as if nothing had been."""
+"""After a server is killed or stopped, the next one resumes its rooms."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ PERSON = "visitor=abcdefgh12345678"
 
 
 def same_port(server: Server, data: Path) -> Server:
-    """Start a server in the place of one that ended."""
+    """Start a replacement for a stopped server on the same port."""
     again = Server(port=server.port, RAFTVIZ_DATA=str(data))
     assert again.port == server.port
     return again
@@ -33,8 +33,8 @@ def wait_for_frames(client: Client, more: int) -> None:
 
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.slow
-def test_nothing_that_was_acknowledged_is_lost(seed: int, join: Join, tmp_path: Path) -> None:
-    """The server is killed at a moment that depends on chance, while it plays and commands come in."""
+def test_acknowledged_requests_survive_a_kill(seed: int, join: Join, tmp_path: Path) -> None:
+    """The server is killed at a random moment during playback and commands."""
     chance = random.Random(seed)
     server = Server(port=5600, RAFTVIZ_DATA=str(tmp_path))
     try:
@@ -65,12 +65,12 @@ def test_nothing_that_was_acknowledged_is_lost(seed: int, join: Join, tmp_path: 
             assert back["role"] == "presenter"
             assert back["class"]["question"]["counts"] == [0, 1]
             assert back["class"]["code"] == code
-            wait_for_frames(teacher, 1)  # It plays on by itself.
+            wait_for_frames(teacher, 1)  # Playback resumes automatically.
     finally:
         server.stop()
 
 
-def test_a_page_goes_on_with_the_events_that_it_has(join: Join, tmp_path: Path) -> None:
+def test_client_resumes_from_its_last_event_after_a_kill(join: Join, tmp_path: Path) -> None:
     server = Server(port=5610, RAFTVIZ_DATA=str(tmp_path))
     try:
         client = join(server)
@@ -92,7 +92,7 @@ def test_a_page_goes_on_with_the_events_that_it_has(join: Join, tmp_path: Path) 
         server.stop()
 
 
-def test_a_server_that_is_asked_to_end_finishes_and_says_so(join: Join, tmp_path: Path) -> None:
+def test_graceful_shutdown_saves_rooms_and_notifies_clients(join: Join, tmp_path: Path) -> None:
     server = Server(port=5620, RAFTVIZ_DATA=str(tmp_path))
     client = join(server)
     room = client.open(sandbox={"nodes": 3})

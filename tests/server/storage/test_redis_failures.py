@@ -1,4 +1,4 @@
-"""What goes wrong with Redis: people, /readyz and the log say the same of it, and the log says it once."""
+"""Each Redis failure has one message for users, /readyz and the log, and is logged once."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ TAKES_MEMORY = ("SET",)
 
 
 class NoSuchDatabase(redis.ResponseError):
-    """What Redis says of /99."""
+    """The error that Redis returns for a database number that is out of range."""
 
     def __str__(self) -> str:
         return "DB index is out of range"
@@ -38,7 +38,7 @@ class NoSuchDatabase(redis.ResponseError):
         (NoSuchDatabase, EVERYTHING, "redis.database"),
     ],
 )
-def test_each_trouble_has_one_sentence(
+def test_each_failure_has_one_message_and_is_logged_once(
     error: type[Exception],
     fails: tuple[str, ...],
     kind: str,
@@ -63,7 +63,7 @@ def test_each_trouble_has_one_sentence(
             assert refused.value.kind == kind
             said.add(refused.value.message)
         with suppress(RequestError):
-            rooms.by_code("abc")  # That Redis can be read does not mean that all is well.
+            rooms.by_code("abc")  # A successful read must not count as recovery.
     (sentence,) = said
     assert caplog.messages == [f"Redis at redis.example:7000: {sentence}"]
     failing.clear()
@@ -85,7 +85,7 @@ def test_each_trouble_has_one_sentence(
         ("127.0.0.1:6379", False),
     ],
 )
-def test_what_is_no_address_of_a_redis_is_refused(url: str, right: bool) -> None:
+def test_invalid_redis_url_is_rejected(url: str, right: bool) -> None:
     try:
         RedisClient(url, 3)
     except Error as error:

@@ -1,4 +1,4 @@
-"""What Redis has of a room, and who may write it: the same story as on disk, whoever takes the room over."""
+"""Room storage in Redis: ownership, takeover, log size and eviction."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def redis_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RedisServ
 
 
 class Process(KeptRooms):
-    """The rooms of one of several processes."""
+    """The room registry of one of several server processes."""
 
     def __init__(self, url: str, served: LessonLibrary) -> None:
         self.served = served
@@ -54,7 +54,7 @@ def process(redis_server: RedisServer, served: LessonLibrary) -> Callable[[], Pr
 @pytest.mark.parametrize("seed", campaign(range(4)))
 @pytest.mark.parametrize("begins", ["sandbox", "lesson"])
 @pytest.mark.parametrize("longest", [1_000, 3])
-def test_the_next_owner_finds_all_that_anybody_was_told(
+def test_next_owner_restores_everything_that_was_broadcast(
     begins: str,
     seed: int,
     longest: int,
@@ -85,7 +85,7 @@ def test_the_next_owner_finds_all_that_anybody_was_told(
         room = again
 
 
-def test_what_redis_has_lost_is_written_once_more(
+def test_log_entries_lost_by_redis_are_rewritten(
     process: Callable[[], Process], redis_server: RedisServer
 ) -> None:
     owner = process()
@@ -99,7 +99,7 @@ def test_what_redis_has_lost_is_written_once_more(
     assert story(process().take_up(room.id)) == story(room)
 
 
-def test_time_that_passes_does_not_make_the_log_longer(
+def test_playback_does_not_grow_the_log(
     process: Callable[[], Process], redis_server: RedisServer
 ) -> None:
     owner = process()
@@ -115,7 +115,7 @@ def test_time_that_passes_does_not_make_the_log_longer(
     assert story(process().take_up(room.id)) == story(room)
 
 
-def test_where_redis_is_nearly_full_the_rooms_go_that_were_visited_longest_ago(
+def test_least_recently_visited_rooms_are_evicted_when_redis_is_nearly_full(
     process: Callable[[], Process], redis_server: RedisServer
 ) -> None:
     redis = redis_server.client

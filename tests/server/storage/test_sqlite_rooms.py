@@ -1,4 +1,4 @@
-"""What is done in a room is on disk before anybody is told, and a room is taken up again as it was."""
+"""Room changes are written to SQLite before they are broadcast, and rooms are restored exactly."""
 
 from __future__ import annotations
 
@@ -43,12 +43,12 @@ def sandbox(kept: KeptRooms, address: str = "a", **wish: Any) -> Room:
 
 
 SAMPLES = ROOT / "tests" / "fixtures" / "rooms"
-"""Rooms as each format kept them (tests/fixtures/make_rooms.py)."""
+"""Sample databases in each format, written by tests/fixtures/make_rooms.py."""
 
 
 @pytest.mark.parametrize("seed", campaign(range(6)))
 @pytest.mark.parametrize("begins", ["sandbox", "lesson"])
-def test_a_killed_server_finds_all_that_anybody_was_told(
+def test_restart_after_a_kill_restores_everything_that_was_broadcast(
     begins: str, seed: int, kept: KeptRooms, tmp_path: Path
 ) -> None:
     chance = random.Random(f"{begins} {seed}")
@@ -68,7 +68,7 @@ def test_a_killed_server_finds_all_that_anybody_was_told(
     assert list(again.active.encoded) == list(room.active.encoded)
 
 
-def test_old_events_of_a_long_run_are_written_when_somebody_asks_for_them(
+def test_old_events_of_a_restored_room_are_encoded_lazily(
     kept: KeptRooms, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(event_store, "BLOCK", 10)
@@ -101,9 +101,7 @@ def test_old_events_of_a_long_run_are_written_when_somebody_asks_for_them(
         )
 
 
-def test_a_record_that_was_half_written_is_dropped_and_all_before_it_stay(
-    kept: KeptRooms, tmp_path: Path
-) -> None:
+def test_torn_write_loses_only_the_last_record(kept: KeptRooms, tmp_path: Path) -> None:
     room = sandbox(kept)
     stories = [story(room)]
     log = kept.folder / "rooms.sqlite3-wal"
@@ -123,11 +121,11 @@ def test_a_record_that_was_half_written_is_dropped_and_all_before_it_stay(
             assert story(kept.killed(folder, tear).take_up(room.id)) == stories[number]
 
 
-def test_where_the_disk_is_full_nothing_is_done_or_told(kept: KeptRooms) -> None:
+def test_command_is_rejected_when_the_disk_is_full(kept: KeptRooms) -> None:
     room = sandbox(kept)
     before = story(room)
     kept.disk.database._connection.execute("PRAGMA max_page_count = 1")
-    for number in range(400):  # until the pages that are there are full
+    for number in range(400):  # Until the allocated pages are full.
         write = {"key": f"{number} {'x' * 190}", "value": 1, "to": "node1"}
         result = kept.ask(room, Do({"write": write}, None))
         if isinstance(result, Error):
@@ -154,7 +152,7 @@ def test_room_broadcasts_nothing_after_a_failed_write(kept: KeptRooms) -> None:
     assert room.save_error is not None and results == [room.save_error]
 
 
-def test_rooms_that_nobody_visits_are_deleted_after_a_while(kept: KeptRooms) -> None:
+def test_unvisited_rooms_expire(kept: KeptRooms) -> None:
     old = sandbox(kept)
     kept.date += 29 * 86_400
     new = sandbox(kept)
@@ -168,7 +166,7 @@ def test_rooms_that_nobody_visits_are_deleted_after_a_while(kept: KeptRooms) -> 
 
 
 @pytest.mark.integration
-def test_the_disk_is_used_within_a_limit(tmp_path: Path, served: LessonLibrary) -> None:
+def test_oldest_rooms_are_deleted_at_the_disk_limit(tmp_path: Path, served: LessonLibrary) -> None:
     kept = KeptRooms(tmp_path, served, most_bytes=MEGABYTES // 4)
     made = []
     while kept.disk.database.bytes < 0.95 * kept.most_bytes:
@@ -182,13 +180,13 @@ def test_the_disk_is_used_within_a_limit(tmp_path: Path, served: LessonLibrary) 
     assert kept.disk.database.bytes <= 0.9 * kept.most_bytes
 
 
-def test_one_file_belongs_to_one_server(kept: KeptRooms) -> None:
+def test_database_cannot_be_opened_twice(kept: KeptRooms) -> None:
     with pytest.raises(Error, match="cannot be kept in this file") as refused:
         Database(kept.disk.database.path, MEGABYTES)
     assert "RAFTVIZ_DATA" in str(refused.value)
 
 
-def test_a_damaged_file_is_put_aside_and_not_overwritten(tmp_path: Path) -> None:
+def test_corrupt_database_is_renamed_not_overwritten(tmp_path: Path) -> None:
     path = tmp_path / "rooms.sqlite3"
     path.write_bytes(b"this was never a database" * 500)
     database = Database(path, MEGABYTES)
@@ -196,7 +194,7 @@ def test_a_damaged_file_is_put_aside_and_not_overwritten(tmp_path: Path) -> None
     assert (tmp_path / "rooms.sqlite3.damaged-1").read_bytes().startswith(b"this was never")
 
 
-def test_a_file_of_an_earlier_format_is_brought_up_to_date(tmp_path: Path) -> None:
+def test_older_database_is_migrated(tmp_path: Path) -> None:
     steps = {
         1: "CREATE TABLE a (b); INSERT INTO a VALUES (1);",
         2: "ALTER TABLE a ADD c DEFAULT 2;",
@@ -217,12 +215,12 @@ def test_a_file_of_an_earlier_format_is_brought_up_to_date(tmp_path: Path) -> No
     connection.close()
 
 
-def test_the_format_has_a_number(kept: KeptRooms) -> None:
+def test_database_records_its_schema_version(kept: KeptRooms) -> None:
     assert kept.disk.database.read("PRAGMA user_version") == [(SCHEMA_VERSION,)]
 
 
 @pytest.mark.parametrize("sample", sorted(SAMPLES.glob("format-*.sql")), ids=lambda path: path.stem)
-def test_rooms_of_every_format_open_whole(
+def test_rooms_in_every_format_can_be_loaded(
     sample: Path, tmp_path: Path, served: LessonLibrary, caplog: pytest.LogCaptureFixture
 ) -> None:
     connection = sqlite3.connect(tmp_path / "rooms.sqlite3")
@@ -241,9 +239,7 @@ def test_rooms_of_every_format_open_whole(
     assert isinstance(kept.ask(room, Do({"heal": True}, None)), dict)
 
 
-def test_a_lesson_that_has_changed_since_is_kept_beside_the_old_one(
-    kept: KeptRooms, tmp_path: Path
-) -> None:
+def test_old_and_new_versions_of_a_lesson_are_both_stored(kept: KeptRooms, tmp_path: Path) -> None:
     lesson = kept.served.start("partition")
     room = kept.rooms.create(lesson, "a", kept.now)
     after = kept.killed(tmp_path / "second", _as_if_lessons_had_changed)
@@ -260,7 +256,7 @@ def _as_if_lessons_had_changed(folder: Path) -> None:
     file.close()
 
 
-def test_it_is_known_how_long_a_room_takes_to_come_back(kept: KeptRooms) -> None:
+def test_store_counts_the_events_needed_to_load_a_room(kept: KeptRooms) -> None:
     room = sandbox(kept)
     for _ in range(3):
         kept.ask(room, Do({"advance": 9_000}, None))
@@ -269,7 +265,7 @@ def test_it_is_known_how_long_a_room_takes_to_come_back(kept: KeptRooms) -> None
     assert kept.disk.events(room.id) == sum(each.last - (each.at or 0) for each in room.branches)
 
 
-def test_there_is_a_sample_of_each_format() -> None:
+def test_every_format_has_a_sample() -> None:
     assert [path.stem for path in SAMPLES.iterdir()] == [
         f"format-{n + 1}" for n in range(SCHEMA_VERSION)
     ]

@@ -1,4 +1,4 @@
-"""Frames that are packed once for a whole class."""
+"""Compression of frames, which is done once for all clients of a room."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ PACKER = FramePacker()
 
 
 @pytest.mark.parametrize(("nodes", "seed"), [(3, 1), (5, 4), (9, 2)])
-def test_a_packed_frame_says_the_same_in_few_bytes(nodes: int, seed: int) -> None:
+def test_compressed_frame_round_trips_and_is_small(nodes: int, seed: int) -> None:
     simulation = Simulation(nodes=nodes, seed=seed, timers="auto")
     simulation.run_to(3_000_000)
     events = json.loads(json.dumps(wire(simulation)))
@@ -33,6 +33,6 @@ def test_a_packed_frame_says_the_same_in_few_bytes(nodes: int, seed: int) -> Non
     assert len(packed) < len(json.dumps(last)) / 12
 
 
-def test_the_dictionary_is_the_same_everywhere_and_fits_the_window() -> None:
+def test_dictionary_is_deterministic_and_fits_the_window() -> None:
     assert FramePacker().id == PACKER.id
     assert 0.9 * WINDOW < len(PACKER.dictionary) <= WINDOW

@@ -1,4 +1,4 @@
-"""Messages of clients: what is understood, and what a wrong one is told."""
+"""Parsing client messages, serializing errors, rate limits, slow clients and roles."""
 
 from __future__ import annotations
 
@@ -41,12 +41,12 @@ from raftviz.server.wire.requests import Do, Earlier, HistoryPoint, Open, Play, 
         ("earlier", {"branch": "main", "before": 3}, Earlier("main", 3)),
     ],
 )
-def test_what_is_understood(name: str, value: Any, request_: Any) -> None:
+def test_valid_message_is_parsed(name: str, value: Any, request_: Any) -> None:
     assert parse(name, (value,)) == request_
 
 
 WRONG: list[tuple[str, tuple[Any, ...], str, str]] = [
-    # name, arguments, where it is wrong, a word of what would be right
+    # Message name, arguments, error location, text expected in the hint.
     ("zork", ({},), "None", "use one of open"),
     ("opne", ({},), "None", "did you mean 'open'"),
     ("do", ({}, {}), "do", "one object"),
@@ -89,7 +89,7 @@ WRONG: list[tuple[str, tuple[Any, ...], str, str]] = [
 
 
 @pytest.mark.parametrize(("name", "arguments", "where", "remedy"), WRONG)
-def test_a_wrong_message_is_told_what_would_be_right(
+def test_invalid_message_is_rejected_with_a_hint(
     name: str, arguments: tuple[Any, ...], where: str, remedy: str
 ) -> None:
     with pytest.raises(RequestError) as refused:
@@ -117,7 +117,7 @@ def test_errors_carry_their_code() -> None:
     assert errors.code_of(RequestError(ErrorCode.GONE, "x")) is ErrorCode.GONE
 
 
-def test_facts_go_over_the_wire_within_bounds() -> None:
+def test_serialized_error_params_are_truncated() -> None:
     deep: Any = "x"
     for _ in range(100):
         deep = [deep]
@@ -149,14 +149,14 @@ def test_facts_go_over_the_wire_within_bounds() -> None:
     assert len(json.dumps(facts)) < 2_000
 
 
-def test_an_ordinary_command_has_a_fine_size() -> None:
+def test_ordinary_command_passes_the_size_check() -> None:
     check_command_size({"write": {"key": "<script>", "value": "x" * 4_000}}, Limits())
 
 
-# Allowances
+# Rate limits
 
 
-def test_an_allowance_fills_up_again() -> None:
+def test_token_bucket_refills() -> None:
     bucket = TokenBucket(rate=2.0, burst=3.0)
     assert [bucket.take(0.0) for _ in range(4)] == [True, True, True, False]
     assert bucket.wait(0.0) == pytest.approx(0.5)
@@ -166,7 +166,7 @@ def test_an_allowance_fills_up_again() -> None:
     assert [bucket.take(1e9) for _ in range(4)] == [True, True, True, False]
 
 
-def test_an_allowance_does_not_mind_a_clock_that_stands() -> None:
+def test_token_bucket_tolerates_a_stalled_or_reversed_clock() -> None:
     bucket = TokenBucket(rate=1.0, burst=1.0)
     assert bucket.take(5.0)
     assert not bucket.take(4.0)
@@ -174,10 +174,10 @@ def test_an_allowance_does_not_mind_a_clock_that_stands() -> None:
     assert bucket.take(6.0)
 
 
-# Clients that do not read
+# Slow clients
 
 
-def test_who_does_not_read_is_left_out_then_given_up() -> None:
+def test_slow_client_is_skipped_then_disconnected() -> None:
     backlog = SlowClients(Limits(packets_unread=10, unread_seconds=5.0))
     assert backlog.check({"a": 10, "b": 11}, 0.0) == (["b"], [])
     assert backlog.check({"a": 0, "b": 500}, 5.0) == (["b"], [])
@@ -186,7 +186,7 @@ def test_who_does_not_read_is_left_out_then_given_up() -> None:
     assert backlog.check({"b": 500}, 9.0) == (["b"], [])
 
 
-def test_who_catches_up_is_forgiven() -> None:
+def test_slow_client_is_reset_after_catching_up() -> None:
     backlog = SlowClients(Limits(packets_unread=10, unread_seconds=5.0))
     backlog.check({"b": 11}, 0.0)
     assert backlog.check({"b": 3}, 4.0) == ([], [])
@@ -196,7 +196,7 @@ def test_who_catches_up_is_forgiven() -> None:
 # Roles
 
 
-def test_only_the_token_makes_a_presenter() -> None:
+def test_only_a_matching_token_grants_a_role() -> None:
     token, key = new_token(), new_token()
     known, helpers = token_hash(token), [token_hash("another"), token_hash(key)]
     assert role_of(known, helpers, token) is ClientRole.PRESENTER
@@ -205,7 +205,7 @@ def test_only_the_token_makes_a_presenter() -> None:
         assert role_of(known, helpers, wrong) is ClientRole.VIEWER
 
 
-def test_ids_and_tokens_are_rare() -> None:
+def test_ids_and_tokens_are_unique() -> None:
     assert len({new_room_id() for _ in range(1000)}) == 1000
     assert len({new_token() for _ in range(1000)}) == 1000
     assert len(new_token()) >= 32

@@ -1,4 +1,4 @@
-"""Events on the wire, and the packets that carry them."""
+"""Serialization of events and of the packets that carry them."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from raftviz.simulation import Simulation
 
 
 def assert_told(said: Any) -> None:
-    """[key, params]: text, numbers, lists of them, groups, or {"say": …} in turn."""
+    """Assert that `said` is [key, params] with text, number, list or nested {"say": …} values."""
     key, params = said
     assert isinstance(key, str)
     for value in params.values():
@@ -32,7 +32,7 @@ def assert_told(said: Any) -> None:
             assert all(isinstance(name, str | int | list) for name in names)
 
 
-def test_an_event_keeps_everything_but_old_values() -> None:
+def test_wire_event_omits_only_old_values() -> None:
     simulation = Simulation(nodes=3, seed=1)
     simulation.do({"timeout": "node1"})
     simulation.do({"settle": True})
@@ -52,14 +52,14 @@ def test_an_event_keeps_everything_but_old_values() -> None:
     assert any("say" in wire_event(event, lambda seq: events[seq - 1]) for event in events)
 
 
-def test_encoded_arrays_are_put_in_as_they_are() -> None:
+def test_encoded_arrays_are_inserted_verbatim() -> None:
     value = {"a": Encoded(['{"x":1}', '"</script>"']), "b": Encoded([]), "c": [1]}
     text = Json.dumps(value, separators=(",", ":"))
     assert text == '{"a":[{"x":1},"</script>"],"b":[],"c":[1]}'
 
 
 @pytest.mark.parametrize("count", [MIN_PACK_CHARACTERS // 8, 300_000], ids=["well", "fast"])
-def test_a_long_answer_is_packed_whole(count: int) -> None:
+def test_long_response_is_compressed(count: int) -> None:
     answer = {"ok": True, "from": 1, "events": Encoded(['{"x":1}', '"…é"'] * count)}
     packed = pack(answer)
     assert packed.keys() == {"ok", "packed"}
@@ -76,24 +76,24 @@ def test_a_long_answer_is_packed_whole(count: int) -> None:
         {"ok": True, "events": Encoded(['{"x":1}'] * 10)},
     ],
 )
-def test_a_short_answer_stays_as_it_is(answer: dict[str, object]) -> None:
+def test_short_response_is_not_compressed(answer: dict[str, object]) -> None:
     assert pack(answer) is answer
 
 
 @pytest.mark.parametrize("text", ["NaN", "[Infinity]", '{"a":-Infinity}'])
-def test_what_is_not_json_is_not_read(text: str) -> None:
+def test_loads_rejects_nonstandard_json(text: str) -> None:
     with pytest.raises(ValueError, match="not JSON"):
         Json.loads(text)
 
 
-def test_what_is_not_json_is_not_written() -> None:
+def test_dumps_rejects_non_json_values() -> None:
     with pytest.raises(ValueError):
         Json.dumps(float("nan"))
     with pytest.raises(TypeError):
         Json.dumps({"a": object()})
 
 
-def test_a_packet_goes_there_and_back() -> None:
+def test_packet_round_trips() -> None:
     packet = WirePacket(data=["frame", {"events": Encoded(["1", "2"])}], id=7)
     text = packet.encode()
     assert text == '27["frame",{"events":[1,2]}]'
@@ -119,7 +119,7 @@ def test_a_packet_goes_there_and_back() -> None:
         "2" + "9" * 200 + '["do"]',
     ],
 )
-def test_a_packet_that_makes_no_sense_is_refused(text: str) -> None:
+def test_malformed_packet_is_rejected(text: str) -> None:
     packet = WirePacket()
     with pytest.raises((ValueError, RecursionError)):
         packet.decode(text)
@@ -134,7 +134,7 @@ def test_unmasking(size: int, offset: int) -> None:
     assert unmask(slow, mask, size, offset) == data
 
 
-def test_what_is_too_long_is_not_kept() -> None:
+def test_oversized_message_is_not_buffered() -> None:
     class Message:
         def __init__(self) -> None:
             self.data: list[bytes] = []
@@ -156,5 +156,5 @@ def test_what_is_too_long_is_not_kept() -> None:
         message.push(b"x" * 10_000)
 
 
-def test_a_line_of_the_log_is_one_line() -> None:
+def test_log_text_is_sanitized_to_one_line() -> None:
     assert one_line("a\nb\x1b[31m\r" + "x" * 500, 20) == "a·b·[31m·xxxxxxxxxx…"
