@@ -57,9 +57,10 @@ export function suggestionsFor(entries, { q }, suggest) {
 }
 
 /**
+ * Parses the lesson catalog's search text and level filter from a URL. An unknown level is ignored.
  * @param {string} search The URL's query string, including the `?`.
  * @param {string[]} levels The valid level names.
- * @returns {Query} The search in the query string. An unknown level is ignored.
+ * @returns {Query}
  */
 export function parseQuery(search, levels) {
   const params = new URLSearchParams(search);
@@ -68,9 +69,11 @@ export function parseQuery(search, levels) {
 }
 
 /**
+ * Returns a URL query string updated with the lesson catalog's search text and level filter; empty if no parameters
+ * remain.
  * @param {Query} query
  * @param {string} search The current query string, including the `?`.
- * @returns {string} The query string updated with the search; empty if no parameters remain.
+ * @returns {string}
  */
 export function toQueryString(query, search) {
   const params = new URLSearchParams(search);

@@ -15,8 +15,9 @@ import { t } from '../lib/i18n.js';
 export const formatJoinCode = (code) => `${code.slice(0, 3)} ${code.slice(3)}`;
 
 /**
+ * Returns the user's status in a class, such as teaching or following the teacher, for the classroom bar to display.
  * @param {Pick<Model, 'classroom'|'role'|'connection'>} model
- * @returns {'teacher'|'own'|'ended'|'gone'|'away'|'alone'|'acts'|'with'} The status that the class bar displays.
+ * @returns {'teacher'|'own'|'ended'|'gone'|'away'|'alone'|'acts'|'with'}
  */
 export function classStatus({ classroom, role, connection }) {
   if (classroom.from !== null && role === 'presenter' && !classroom.taught) return 'own';

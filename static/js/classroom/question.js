@@ -27,11 +27,12 @@ function lessonQuestion({ session }, { kind, step, choices }) {
 }
 
 /**
+ * Returns the feedback for one choice of a classroom question. Once the answer is revealed, every choice shows its
+ * explanation, and the correct choice and the student's own are marked right or wrong.
  * @param {Pick<Model, 'session'|'classroom'>} model
  * @param {ClassQuestion} question
  * @param {number} index The index of a choice.
- * @returns {{mark: 'right'|'wrong'|null, explanation: string}} The mark and explanation of the choice. Once the answer
- *   is revealed, every choice shows its explanation, and the correct choice and the student's own are marked.
+ * @returns {{mark: 'right'|'wrong'|null, explanation: string}}
  */
 export function choiceFeedback(model, question, index) {
   const { id, open, right, choices } = question;
@@ -57,10 +58,11 @@ export function displayOrder(model, question) {
 }
 
 /**
+ * Returns the buttons to show on a classroom question's card. For a lesson question the teacher also gets Back and
+ * Next, because the card covers the lesson's own buttons.
  * @param {Pick<Model, 'role'|'lesson'|'step'>} model
  * @param {ClassQuestion} question
- * @returns {Array<'back'|'close'|'table'|'away'|'next'>} The buttons to show on the card. For a lesson question they
- *   include Back and Next, because the card covers the lesson's own buttons.
+ * @returns {Array<'back'|'close'|'table'|'away'|'next'>}
  */
 export function buttonsOf({ role, lesson, step }, question) {
   const isTeacher = role === 'presenter';

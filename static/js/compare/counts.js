@@ -23,10 +23,11 @@ import { countUpTo } from '../store/bisect.js';
 const SHOWN = ['messages', 'round_trips', 'elections', 'repaired'];
 
 /**
+ * Returns the value of a run's statistic, such as its message count, after event `seq`; null if it has no value yet.
  * @param {CountSteps} steps
  * @param {Count} count
  * @param {number} seq
- * @returns {any} The value of the statistic after event `seq`.
+ * @returns {any}
  */
 export function countAt(steps, count, seq) {
   return steps[count][countUpTo(steps[count], seq, ([from]) => from) - 1]?.[1] ?? null;
@@ -39,10 +40,11 @@ export function countAt(steps, count, seq) {
  */
 
 /**
+ * Formats one statistic of a compared run, such as its message count. If the last client request failed or its outcome
+ * is unknown, there are no round trips to count, and the outcome is returned instead.
  * @param {Side} side
  * @param {typeof SHOWN[number]} count
- * @returns {string} The formatted value. If the last client request failed or its outcome is unknown, there are no
- *   round trips to count, and the outcome is returned instead.
+ * @returns {string}
  */
 export function countText({ steps, seq }, count) {
   const value = countAt(steps, count, seq);

@@ -55,7 +55,8 @@ function journalOf({ snapshot, events, now }) {
 }
 
 /**
- * Fetches another branch. For a long branch, fetches only the time range that this run covers.
+ * Fetches the events of another branch to compare with the displayed run. For a long branch, fetches only the time
+ * range that the displayed run covers.
  * @param {Ask} ask
  * @param {Model} model
  * @param {Journal} journal The journal of this run.
@@ -79,6 +80,7 @@ async function fetchBranch(ask, model, journal, id) {
 }
 
 /**
+ * Fetches the run to compare with: another branch, or the same commands under another protocol or rule set.
  * @param {Ask} ask
  * @param {Model} model
  * @param {Journal} journal The journal of this run.
@@ -117,7 +119,7 @@ const concatCounts = (steps, more) =>
   );
 
 /**
- * Fetches the other run's new events and appends them to its journal.
+ * Fetches the new events of the run being compared with, and appends them to its journal.
  * @param {Ask} ask
  * @param {OtherRun} other A run under another protocol or rule set.
  * @returns {Promise<OtherRun>}
@@ -155,9 +157,10 @@ export async function fetchMore(ask, other) {
 const hasCaughtUp = ({ upto, until, quiet }, last, now) => upto >= last && (quiet || until >= now);
 
 /**
+ * Returns whether the displayed run has grown past the run it is compared with, which should then be fetched again.
  * @param {OtherRun} other
  * @param {Model} model
- * @returns {boolean} Whether this run has grown past the other run, which should then be fetched again.
+ * @returns {boolean}
  */
 export function isBehind(other, model) {
   if (other.ended) return false;

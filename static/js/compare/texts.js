@@ -55,9 +55,10 @@ export const isRuleSet = (target) => RULE_SETS.some((name) => name === target);
 export const ruleSetsOf = ({ options }) => (options.includes('pre_vote') ? RULE_SETS : []);
 
 /**
+ * Returns the label of a run in a comparison: its name, followed by its active protocol rules.
  * @param {string} name
  * @param {Model} model
- * @returns {string} The name of the run, followed by its active rules.
+ * @returns {string}
  */
 export function runName(name, { protocol, view }) {
   return t('compare.run', { name: branchName(name), rules: describeRules(protocol, view.options) });

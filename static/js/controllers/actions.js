@@ -67,6 +67,7 @@ const IDLE_SKIP_FRACTION = 0.9;
  */
 
 /**
+ * Creates the handlers for the user's actions on the page, such as playback and cluster commands.
  * @param {Context} context
  * @returns {{handlers: Handlers, onRunChanged: () => void, maxDuration: () => number|undefined}} Call `onRunChanged`
  *   whenever events or branches arrive. `maxDuration` returns the maximum time for animating those events, ms.

@@ -33,6 +33,7 @@ import { newRound, pendingGuess, withTurn } from '../store/prediction_round.js';
 const MAX_TURN_TIME = 1500;
 
 /**
+ * Extends the page's action handlers with those for lessons.
  * @param {Context} context
  * @param {ReturnType<typeof import('./actions.js').createHandlers>} base The handlers and functions to extend.
  * @param {(url: string) => Promise<Response>} [get]

@@ -21,10 +21,11 @@ const runningNodes = ({ nodes }) => Object.entries(nodes).filter(([, node]) => !
 const maxCommitIndex = (view) => Math.max(0, ...runningNodes(view).map(([, node]) => node.commitIndex));
 
 /**
+ * Returns the command that runs the simulation until the next election or commit. If none occurs, the server rejects
+ * the command and time does not advance.
  * @param {MomentKind} kind
  * @param {View} head
- * @returns {Record<string, any>} The command that advances time to the next such event. If none occurs, the server
- *   rejects the command and time does not advance.
+ * @returns {Record<string, any>}
  */
 export function advanceCommand(kind, head) {
   const condition = kind === 'election' ? { elected: true } : { committed: maxCommitIndex(head) + 1 };
@@ -46,10 +47,11 @@ function stableLeader(view) {
 }
 
 /**
+ * Returns a notice that explains why no further election or commit occurs, and how to cause one.
  * @param {MomentKind} kind
  * @param {View} head
  * @param {import('../lib/protocol.js').Protocol} protocol
- * @returns {string} A notice that explains why no such event occurs and how to cause one.
+ * @returns {string}
  */
 export function explainNoMoment(kind, head, protocol) {
   const params = { seconds: MAX_LOOKAHEAD / 1000 };

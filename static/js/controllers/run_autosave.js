@@ -27,10 +27,11 @@ const AUTOSAVE_DELAY = 2000;
 const UNREACHABLE_CODES = ['gone', 'offline', 'timeout'];
 
 /**
+ * Returns a saved run set to open at the given branch and event, or unchanged if the run does not contain them. Another
+ * page may have saved the same room's run at a different position.
  * @param {SavedRun} run
  * @param {SavedPosition|null} position
- * @returns {SavedRun} The run, set to open at this position if it contains it. Another page may have saved the same
- *   room's run at a different position.
+ * @returns {SavedRun}
  */
 function runAt(run, position) {
   const containsPosition = run.branches.some(({ id, events }) => id === position?.branch && events >= position.seq);

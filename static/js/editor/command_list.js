@@ -22,6 +22,8 @@ export function hasDash(text, position) {
 }
 
 /**
+ * Returns the text edit for pressing Enter in a YAML list: it starts the next command, or removes the dash of an empty
+ * one.
  * @param {string} text
  * @param {number} position
  * @returns {{from: number, insert: string}|null} The replacement for the text between `from` and the position; null if
@@ -39,9 +41,10 @@ export function enterInList(text, position) {
 }
 
 /**
+ * Locates the commands in a lesson's YAML source.
  * @param {string[]} lines
  * @returns {Array<{first: number, last: number, column: number, none: boolean}>} The line range and dash column of
- *   every command. An empty list yields one entry with the column of its key.
+ *   every command. An empty command list yields one entry with the column of its key.
  */
 function commandsIn(lines) {
   /** @type {ReturnType<typeof commandsIn>} */
@@ -67,10 +70,11 @@ function commandsIn(lines) {
 }
 
 /**
+ * Returns the text edit that starts a new command in a lesson's YAML source, after the command at the cursor or else
+ * after the last one; null if the text has no command list.
  * @param {string} text
  * @param {number} position
- * @returns {{from: number, insert: string}|null} The edit that starts a new command after the one at the position, or
- *   else after the last one; null if the text has no command list.
+ * @returns {{from: number, insert: string}|null}
  */
 export function newCommandEdit(text, position) {
   const lines = text.split('\n');

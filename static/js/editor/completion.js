@@ -20,9 +20,10 @@
 const KEY = /^([A-Za-z_][\w-]*):(?:\s|$)/;
 
 /**
+ * Parses one line of YAML into its indentation, list dashes, key and remaining text.
  * @param {string} line
- * @returns {{indent: number, items: number[], key: string|null, rest: string, at: number}} The parsed line. `items`
- *   holds the columns of its dashes; `at` is the column of the text after them.
+ * @returns {{indent: number, items: number[], key: string|null, rest: string, at: number}} `items` holds the columns of
+ *   the dashes; `at` is the column of the text after them.
  */
 function parseLine(line) {
   let at = line.length - line.trimStart().length;
@@ -135,9 +136,10 @@ export function contextAt(text, position) {
 }
 
 /**
+ * Returns the alternatives that a JSON Schema allows, with `$ref`, `anyOf`, `oneOf` and `allOf` expanded.
  * @param {Schema} root
  * @param {Schema} schema
- * @returns {Schema[]} The alternatives that the schema allows, with `$ref`, `anyOf`, `oneOf` and `allOf` expanded.
+ * @returns {Schema[]}
  */
 function alternatives(root, schema) {
   if (schema.$ref) {
@@ -175,10 +177,12 @@ function schemasAt(root, path) {
 }
 
 /**
+ * Returns the keys or values that the lesson editor suggests at the cursor, based on the JSON Schema. Required keys
+ * come first.
  * @param {Schema} root
  * @param {CursorContext} context
  * @param {string[]} nodes The names of the cluster's nodes.
- * @returns {Completion[]} The completions for the context, required keys first.
+ * @returns {Completion[]}
  */
 export function suggestions(root, context, nodes = []) {
   /** @type {Map<string, Completion>} */

@@ -19,6 +19,7 @@
 /** @typedef {{model: Model, journal: Journal, sheet: FigureOptions}} Run The input for one figure. */
 
 /**
+ * Prepares two compared runs for export side by side.
  * @param {Run} run
  * @param {ComparedRun} comparedRun
  * @returns {[here: Run, there: Run]} Both runs, named and set to corresponding time windows.

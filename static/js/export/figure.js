@@ -191,11 +191,12 @@ function drawHeading({ title, where, when }, colors) {
 }
 
 /**
+ * Draws the space-time diagram for an exported figure.
  * @param {Model} model
  * @param {Journal} journal
  * @param {FigureOptions} sheet
  * @param {Colors} colors
- * @returns {{parts: Part[], height: number}} The diagram, relative to its top left corner.
+ * @returns {{parts: Part[], height: number}} Its SVG elements, relative to its top left corner, and its height.
  */
 function diagram(model, journal, sheet, colors) {
   const ids = nodesWithLines(model, sheet.seen);

@@ -35,8 +35,9 @@ function symbolLabel(symbol) {
 }
 
 /**
+ * Returns the legend symbols, such as roles and message types, that occur in the cluster view.
  * @param {Model} model
- * @returns {Set<string>} The symbols that occur on the stage.
+ * @returns {Set<string>}
  */
 export function symbolsOnStage({ view, nodes, flights }) {
   /** @type {Set<string>} */
@@ -60,10 +61,11 @@ export function symbolsOnStage({ view, nodes, flights }) {
 }
 
 /**
+ * Returns the legend symbols, such as roles and message types, that occur in a time window of the space-time diagram.
  * @param {Pick<Model, 'arrows'|'roles'>} model
  * @param {Span} span
  * @param {number} seen The last event shown.
- * @returns {Set<string>} The symbols that occur in the space-time diagram.
+ * @returns {Set<string>}
  */
 export function symbolsInDiagram({ arrows, roles }, span, seen) {
   /** @type {Set<string>} */
@@ -119,9 +121,10 @@ const ownerGradient = (colors) =>
   ]);
 
 /**
+ * Draws a legend symbol, such as a role or a message type, as SVG shapes relative to its center.
  * @param {string} symbol
  * @param {Colors} palette
- * @returns {Part[]} The symbol's shapes, relative to its center.
+ * @returns {Part[]}
  */
 function drawSymbol(symbol, palette) {
   const colors = hasOwnerColor(symbol)

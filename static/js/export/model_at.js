@@ -71,11 +71,12 @@ export function stepSpan(model, journal) {
 }
 
 /**
+ * Trims the empty end of an exported diagram's time window, leaving room for in-flight messages to arrive.
  * @param {Model} model
  * @param {Journal} journal
  * @param {Span} window
  * @param {number} last The last event shown.
- * @returns {Span} The window with its empty tail trimmed, leaving room for in-flight messages.
+ * @returns {Span}
  */
 export function trimEmptyEnd(model, journal, { p0, p1 }, last) {
   let end = Math.max(model.p, journal.pOf(last));

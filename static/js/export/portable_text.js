@@ -48,9 +48,10 @@ function measure(text, size, weight, mono) {
 }
 
 /**
+ * Returns a copy of an SVG tree in which every text element is fixed to its measured width.
  * @param {Part} tree
  * @param {Measure} [measureText]
- * @returns {Part} A copy of the tree in which every text element has a fixed width.
+ * @returns {Part}
  */
 export function withFixedWidths(tree, measureText = measure) {
   const { name, attributes, children } = tree;

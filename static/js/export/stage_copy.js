@@ -185,9 +185,10 @@ function translationOf(element) {
 }
 
 /**
+ * Copies a displayed message's marker as SVG shapes for export, relative to its center.
  * @param {Element} element
  * @param {string} card
- * @returns {Part[]} A message's shapes, relative to its center.
+ * @returns {Part[]}
  */
 function copyMessageShape(element, card) {
   const css = getComputedStyle(element);
@@ -251,9 +252,10 @@ function copyMessageLabel(element, box, align, card) {
 }
 
 /**
+ * Copies the displayed messages as SVG elements for export.
  * @param {HTMLElement} layer
  * @param {string} card
- * @returns {Part[]} All halos, then the shapes, then the labels, so that no halo covers a shape.
+ * @returns {Part[]} All label halos, then the shapes, then the labels, so that no halo covers a shape.
  */
 function copyMessages(layer, card) {
   const box = layer.getBoundingClientRect();

@@ -30,17 +30,19 @@ const PALETTE_SIZE = 256;
  */
 
 /**
+ * Returns the number of frames in a video clip, including the frames at both ends.
  * @param {Clip} clip
- * @returns {number} The number of frames, including both ends.
+ * @returns {number}
  */
 export function frameCount({ span, rate }) {
   return Math.max(2, Math.round(((span.p1 - span.p0) / 1e6 / rate) * FRAMES_PER_SECOND) + 1);
 }
 
 /**
+ * Returns the presentation time that a video frame shows. The first and last frames are at the ends of the clip.
  * @param {Clip} clip
  * @param {number} index The 0-based frame index.
- * @returns {number} The presentation time of the frame. The first and last frames are at the ends of the window.
+ * @returns {number}
  */
 export function frameTime(clip, index) {
   const { p0, p1 } = clip.span;
@@ -75,7 +77,7 @@ function pixels(canvas) {
 }
 
 /**
- * Builds one palette from a sample of the frames, because per-frame palettes would flicker.
+ * Builds one GIF color palette from a sample of the frames, because per-frame palettes would flicker.
  * @param {EncodeJob} job
  */
 async function buildPalette({ frames, figure, scale, signal }) {

@@ -18,7 +18,7 @@ export const VIDEO_RATES = Object.freeze([1 / 1000, 1 / 500, 1 / 200, ...RATES])
 const MIN_DURATION = 4;
 
 /**
- * @param {string} choice "follow", "page", or one of FILM_RATES.
+ * @param {string} choice "follow", "page", or one of VIDEO_RATES.
  * @param {Span|null} span The video's time window; null if the video has a fixed duration.
  * @param {number} pageRate The page's playback rate.
  * @returns {number} The video's rate, in virtual seconds per real second.

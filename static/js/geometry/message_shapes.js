@@ -49,18 +49,20 @@ export function shapeOf(type) {
 }
 
 /**
+ * Returns the vertices of a message's marker shape with radius `r`, relative to its center.
  * @param {Exclude<Shape, 'dot'>} shape
  * @param {number} r
- * @returns {Array<[x: number, y: number]>} The shape's vertices, relative to its center.
+ * @returns {Array<[x: number, y: number]>}
  */
 export function corners(shape, r) {
   return CORNERS[shape].map(([x, y]) => [x * r, y * r]);
 }
 
 /**
+ * Returns the SVG path of a message's marker shape with radius `r`.
  * @param {Exclude<Shape, 'dot'>} shape
  * @param {number} r
- * @returns {string} The shape as an SVG path.
+ * @returns {string}
  */
 export function shapePath(shape, r) {
   const points = corners(shape, r).map(([x, y]) => `${+x.toFixed(2)} ${+y.toFixed(2)}`);
@@ -68,7 +70,7 @@ export function shapePath(shape, r) {
 }
 
 /**
- * Adds the shape to the current path of a canvas.
+ * Adds a message's marker shape, centered at (x, y) with radius `r`, to the current path of a canvas.
  * @param {import('../types.js').Canvas2D} context
  * @param {Shape} shape
  * @param {number} x

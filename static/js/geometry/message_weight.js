@@ -24,9 +24,10 @@ const SPARSE_DENSITY = 0.04;
 const OPACITY = Object.freeze({ max: 0.62, min: 0.05 });
 
 /**
- * @param {number} count The number of quiet arrows.
+ * Returns the opacity of heartbeat arrows in the space-time diagram, which decreases with their density.
+ * @param {number} count The number of arrows for heartbeats and their acknowledgments.
  * @param {number} width The width of the part of the diagram that they fill, px.
- * @returns {number} The opacity of quiet arrows, which decreases with their density.
+ * @returns {number}
  */
 export function quietOpacity(count, width) {
   const density = count / Math.max(1, width);

@@ -45,19 +45,21 @@ export function dropTarget(at, id, groups, { positions, center, radius, margin }
 }
 
 /**
+ * Removes a node from the groups of a network partition, and drops any group that becomes empty.
  * @param {string} id
  * @param {string[][]} groups
- * @returns {string[][]} The nodes on each side without the dragged one.
+ * @returns {string[][]} The new groups.
  */
 export function groupsWithout(id, groups) {
   return groups.map((ids) => ids.filter((each) => each !== id)).filter((ids) => ids.length > 0);
 }
 
 /**
+ * Returns the groups of the network partition after the user drops a dragged node on a target.
  * @param {string} id
  * @param {string[][]} groups
  * @param {Target} target
- * @returns {string[][]} The resulting groups, each in ring order.
+ * @returns {string[][]}
  */
 export function regroup(id, groups, target) {
   const rest = groupsWithout(id, groups);

@@ -105,13 +105,13 @@ function pillCandidates({ x, y, side }, edge, width, height, center) {
 }
 
 /**
+ * Returns candidate boxes for the first line of text next to a node, best first. Further lines go below it.
  * @param {NodePosition} position
  * @param {number} edge
  * @param {number} width
  * @param {number} line The height of a line.
  * @param {number} center The x coordinate of the ring's center.
- * @returns {Array<Box & {anchor: 'start'|'middle'|'end'}>} Candidate boxes for the first text line; further lines go
- *   below it.
+ * @returns {Array<Box & {anchor: 'start'|'middle'|'end'}>}
  */
 function lineCandidates({ x, y, side }, edge, width, line, center) {
   const height = line;

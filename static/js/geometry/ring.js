@@ -100,8 +100,9 @@ const CLIENT = 96;
 const START_ANGLES = /** @type {Record<number, number>} */ ({ 1: 0, 2: 180, 4: -135, 6: -120, 8: -112.5 });
 
 /**
+ * Returns the angle of each of `count` nodes around the ring, in radians.
  * @param {number} count
- * @returns {number[]} Angles in radians, in ring order.
+ * @returns {number[]}
  */
 export function ringAngles(count) {
   const degrees = [];

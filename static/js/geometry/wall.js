@@ -146,9 +146,11 @@ function gapBetween(before, after, geometry) {
 }
 
 /**
+ * Returns the points of the partition wall outside the ring of nodes, extending outward from a gap between two nodes as
+ * far as space allows.
  * @param {Gap} gap
  * @param {StageGeometry} geometry
- * @returns {Point[]} The part of the wall outside the ring, extending outward from the gap as far as space allows.
+ * @returns {Point[]}
  */
 function outerEnd({ at, out }, geometry) {
   const reach = geometry.radius * 1.3 + 34 * geometry.scale;
@@ -253,10 +255,12 @@ function smooth(points) {
 const isBlocked = (from, to, links) => from.every((a) => to.every((b) => links[`${a}>${b}`]?.cut));
 
 /**
+ * Returns where a message on a link stops at the wall drawn for a network partition: 0 at the sender, 1 at the
+ * receiver.
  * @param {string} lane "from>to".
  * @param {Arm[]} arms
  * @param {StageGeometry} geometry
- * @returns {number} Where a message on this lane stops at the wall: 0 at the sender, 1 at the receiver.
+ * @returns {number}
  */
 function stopFraction(lane, arms, { positions, gap }) {
   const [a, b] = lane.split('>').map((id) => positions[id]);
@@ -331,9 +335,10 @@ export function wallBetween(sides, links, geometry) {
 const SEGMENTS_PER_BOX = 3;
 
 /**
+ * Returns boxes that cover the wall drawn for a network partition.
  * @param {Arm[]} arms
  * @param {number} half Half the wall's thickness, px.
- * @returns {Box[]} The areas that the wall covers.
+ * @returns {Box[]}
  */
 export function wallBoxes(arms, half) {
   return arms.flatMap(({ points }) =>
@@ -354,10 +359,11 @@ export function wallBoxes(arms, half) {
 const DASH = Object.freeze({ solid: 26, gap: 20 });
 
 /**
+ * Returns the SVG path for one section of the wall drawn for a network partition. A one-way wall is dashed, with an
+ * arrow in each gap.
  * @param {Arm} arm
  * @param {number} scale
- * @returns {{path: string, arrows: Array<Point & {angle: number}>}} The wall as an SVG path. A one-way wall is dashed,
- *   with an arrow in each gap.
+ * @returns {{path: string, arrows: Array<Point & {angle: number}>}}
  */
 export function wallPath({ points, open }, scale) {
   const write = (/** @type {Point} */ { x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`;

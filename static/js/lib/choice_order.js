@@ -18,6 +18,7 @@ function hashText(text) {
 }
 
 /**
+ * Shuffles the choices of a quiz question, in an order fixed by the room and step. Numeric choices keep their order.
  * @param {readonly string[]} choices
  * @param {string|null} room
  * @param {number} step The step with the question.

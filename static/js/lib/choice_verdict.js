@@ -7,11 +7,12 @@
 import { t } from './i18n.js';
 
 /**
+ * Grades one choice of a multiple-choice question once the answer is revealed.
  * @param {Pick<import('../types.js').Ask, 'choices'|'answer'|'why'|'wrong'>} question
  * @param {number} index The index of a choice in the lesson.
  * @param {number} chosenIndex The index of the user's answer; -1 if there is none.
- * @returns {{mark: 'right'|'wrong'|'other', explanation: string}} The choice's mark and explanation once the answer is
- *   revealed.
+ * @returns {{mark: 'right'|'wrong'|'other', explanation: string}} Whether the choice is correct, the user's wrong
+ *   answer or neither, and its explanation.
  */
 export function gradeChoice({ choices, answer, why, wrong }, index, chosenIndex) {
   const right = choices[index] === answer;

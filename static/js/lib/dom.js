@@ -24,11 +24,12 @@ const written = {
 const texts = new WeakMap();
 
 /**
+ * Caches the value written to an element under `name`, and returns whether it differs from the previously cached one.
  * @param {Written} cache
  * @param {Element} element
  * @param {string} name
  * @param {any} value
- * @returns {boolean} Whether the value differs from the cached one, which it replaces.
+ * @returns {boolean}
  */
 function differs(cache, element, name, value) {
   let known = cache.get(element);

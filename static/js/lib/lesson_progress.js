@@ -72,9 +72,10 @@ export function scoreOf(lesson, answers) {
 }
 
 /**
+ * Returns the user's progress in a lesson during the current visit: the step, the steps viewed and the quiz score.
  * @param {Pick<Model, 'step'|'seen'|'answers'>} model
  * @param {LessonInfo} lesson
- * @returns {Reached} The user's progress in the current visit.
+ * @returns {Reached}
  */
 export function currentProgress({ step, seen, answers }, lesson) {
   const { right, asked } = scoreOf(lesson, answers);
@@ -126,11 +127,12 @@ export function progressToRestore(lesson, urlHasStep, storage = browserStorage) 
 }
 
 /**
+ * Merges the saved progress in a lesson with that of the current visit. The answers come from the visit with more
+ * answers, or the later visit on a tie.
  * @param {Progress|undefined} before
  * @param {Reached} reached
  * @param {number} at The current time, ms since the epoch.
- * @returns {Progress} The combined progress. The answers come from the visit with more answers, or the later visit on a
- *   tie.
+ * @returns {Progress}
  */
 export function mergeProgress(before, reached, at) {
   if (!before || before.of !== reached.of) return { ...reached, at };

@@ -63,7 +63,10 @@ const COUNT = '●●|○';
 /** A sample member list. */
 const MEMBERS = '[1,2]';
 
-/** @returns {SVGElement} An icon for an entry's progress; blank until its path is set. */
+/**
+ * Creates the icon that shows a log entry's progress, such as committed or applied. It is blank until its path is set.
+ * @returns {SVGElement}
+ */
 export function createStageIcon() {
   return svg('svg', { class: 'log-stage', viewBox: '-5 -5 10 10', 'aria-hidden': 'true' }, [svg('path', {})]);
 }

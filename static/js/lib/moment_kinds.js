@@ -23,9 +23,11 @@ export const MOMENTS = Object.freeze({
 export const ALL_MOMENTS = Object.freeze(/** @type {Moment[]} */ (Object.keys(MOMENTS)));
 
 /**
+ * Returns the navigation category, such as "vote" or "commit", that a kind of timeline mark belongs to. The protocol's
+ * first matching category wins; the default is "command".
  * @param {MarkKind} kind
  * @param {{moments: readonly Moment[]}} protocol
- * @returns {Moment} The protocol's first kind of moment that includes the mark.
+ * @returns {Moment}
  */
 export function momentOf(kind, { moments }) {
   return moments.find((moment) => MOMENTS[moment].includes(kind)) ?? 'command';

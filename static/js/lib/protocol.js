@@ -119,8 +119,9 @@ export const supportsAction = ({ moments }, action) => action !== 'nextElection'
 export const isAsking = (role) => kindOf(role) === 'asking';
 
 /**
+ * Returns the nodes that have granted this node's current request, such as the voters of a candidate.
  * @param {NodeView} node
- * @returns {string[]} The nodes that have supported the node's current request.
+ * @returns {string[]}
  */
 export function supportersOf(node) {
   const found = /** @type {Record<string, any>} */ (node)[ROLES[node.state]?.counts ?? ''] ?? [];

@@ -7,6 +7,7 @@
 /** @typedef {'node'|'field'|'entry'|'pair'|'message'|'link'|'client'|'event'|'all'} Topic */
 
 /**
+ * Encodes the subject of a "why?" question as a string.
  * @param {Topic} topic
  * @param {...(string|number)} parts The topic's arguments. node, message, link, client: its id. field: node, field.
  *   entry: node, index. pair: node, key. event: its number. all: none, because it covers everything that is blocked.
@@ -25,8 +26,10 @@ export function parseTopic(text) {
 }
 
 /**
+ * Returns the subject of a "why?" question about the selected object, encoded by `whyTopic`; null if nothing is
+ * selected.
  * @param {import('../types.js').Selection|null} selection
- * @returns {string|null} The selection's topic, encoded as by `whyTopic`; null if nothing is selected.
+ * @returns {string|null}
  */
 export function topicOfSelection(selection) {
   if (selection?.kind === 'entry') {

@@ -29,10 +29,11 @@ import { unpack } from './socket.js';
 const RECORDING_URL = 'recording';
 
 /**
+ * Answers a `why` request from a recording instead of the server. Throws a RequestError if the recording does not cover
+ * event `seq`.
  * @param {RecordedWaits} recorded
  * @param {number} seq
- * @returns {{ok: true, waits: import('../store/waits.js').Wait[]}} The response to a `why` request at event `seq`.
- *   Throws a RequestError if the recording does not cover that event.
+ * @returns {{ok: true, waits: import('../store/waits.js').Wait[]}} What was blocked at that event, and why.
  */
 export function waitsAt({ last, waits, changes }, seq) {
   if (seq > last) {

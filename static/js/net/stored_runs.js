@@ -36,7 +36,11 @@ function rooms(storage) {
   return Array.isArray(list) ? list.filter(isText) : [];
 }
 
-/** @param {StorageArea} storage @returns {string[][]} Pairs of a room and its replacement. */
+/**
+ * Reads from browser storage which rooms have been replaced by new ones.
+ * @param {StorageArea} storage
+ * @returns {string[][]} Pairs of a room id and its replacement's id.
+ */
 function readSuccessors(storage) {
   const list = readStoredValue(SUCCESSORS_KEY, storage);
   return Array.isArray(list) ? list.filter((each) => Array.isArray(each) && each.every(isText)) : [];

@@ -177,7 +177,7 @@ function goToUrlPosition() {
   if (page.plays) lessonPlayer.play(wallNow());
 }
 
-/** Starts fitting the stage to the available space. */
+/** Scales the cluster view to fit its container, now and whenever the container is resized. */
 function fitStage() {
   style(byId('stage'), '--k', 1);
   new ResizeObserver(

@@ -71,7 +71,10 @@ const texts = packed ? await fetchLessonTranslation(packed.texts) : lessonTexts;
 /** Returns a query parameter of the URL. @param {string} name */
 const queryParam = (name) => new URLSearchParams(location.search).get(name);
 
-/** Returns the reload storage for the current page. Call it again when the room in the URL changes. */
+/**
+ * Returns the storage that preserves this page's room and position across reloads. Call it again when the room in the
+ * URL changes.
+ */
 function openMemory() {
   const { kind, lesson, step, room: id, config, branch, event, edition } = page;
   const compare = queryParam('compare');
@@ -153,7 +156,10 @@ function draw(wall) {
 
 const loop = createFrameLoop(draw);
 
-/** Resumes the page in the foreground. After a long absence, a live page jumps to the present. */
+/**
+ * Resumes drawing when the browser tab becomes visible again. After a long absence, a page that follows a live run
+ * jumps to the latest event.
+ */
 function onVisible() {
   const missed = pageTime.resume(wallNow());
   if (missed > MAX_REPLAY_GAP && player.following()) {
@@ -176,7 +182,11 @@ function changed() {
   loop.request();
 }
 
-/** @returns {import('../net/room.js').JoinOptions['fresh']} What the server should create if there is no room yet. */
+/**
+ * Returns the lesson, session, draft or sandbox from which the server should create this page's room if it does not
+ * exist yet.
+ * @returns {import('../net/room.js').JoinOptions['fresh']}
+ */
 function newRoom() {
   if (page.kind === 'lesson' && page.lesson) return { lesson: page.lesson };
   if (packed?.session) return { session: packed.session };

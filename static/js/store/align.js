@@ -195,11 +195,13 @@ function mapTime(anchors, source, target, p) {
 }
 
 /**
+ * Returns pairs of corresponding times in two compared runs: one at each command, and one at the start of the pause
+ * before it.
  * @param {Journal} a
  * @param {Journal} b
  * @param {Pair[]} pairs Sorted by time.
  * @param {boolean} tied Whether the ends of the runs also correspond.
- * @returns {Anchor[]} Anchors from `a` to `b`: one at each command, and one at the start of the pause before it.
+ * @returns {Anchor[]}
  */
 function anchorsOf(a, b, pairs, tied) {
   /** @type {Anchor[]} */

@@ -32,9 +32,11 @@ function setOwnProperty(container, key, value) {
 }
 
 /**
+ * Returns a version of an object or array that is safe to modify: the container itself if it is in `owned`, or else a
+ * shallow copy, which is added to `owned`.
  * @param {any} container
  * @param {Set<object>} owned
- * @returns {any} The container itself if this batch created it, otherwise a shallow copy owned by the batch.
+ * @returns {any}
  */
 function copyOnWrite(container, owned) {
   if (owned.has(container)) return container;

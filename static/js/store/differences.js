@@ -145,11 +145,13 @@ export function createDifferences(crossProtocol = false) {
 const signature = (found) => JSON.stringify(found);
 
 /**
+ * Compares two runs, and returns the moments of run `a` at which a new difference between their node states appears, in
+ * order.
  * @param {Journal} a
  * @param {Journal} b
  * @param {Alignment} alignment
  * @param {boolean} [crossProtocol] Whether the runs use different protocols.
- * @returns {TurningPoint[]} All moments of `a` at which a new difference appears, in order.
+ * @returns {TurningPoint[]}
  */
 export function turningPoints(a, b, alignment, crossProtocol = false) {
   const moments = [...a.presentation.times, ...b.presentation.times.map((p) => alignment.toA(p))].sort(

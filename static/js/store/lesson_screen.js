@@ -47,10 +47,11 @@ const ALL_FEATURES = [...Object.keys(PANELS), ...OTHER_FEATURES];
 const NONE = [];
 
 /**
+ * Returns the UI features that stay hidden at a lesson step because no step so far has introduced them; empty if the
+ * lesson does not introduce features gradually.
  * @param {LessonStep[]} steps
  * @param {number} at The 0-based step.
- * @returns {string[]} The features not introduced up to this step; empty if the lesson does not introduce features
- *   gradually.
+ * @returns {string[]}
  */
 export function hiddenFeatures(steps, at) {
   if (steps.every(({ shows }) => !shows)) return NONE;
@@ -59,9 +60,9 @@ export function hiddenFeatures(steps, at) {
 }
 
 /**
- * Returns the view that a step puts in the main area. A phone has no room for a panel beside the cluster, so there the
- * step's panel, or the logs if the step highlights entries, replaces the cluster. The state panel does not, because the
- * cluster also shows the state.
+ * Returns the view that a lesson step puts in the main area. A phone has no room for a panel beside the cluster, so
+ * there the step's panel, or the logs if the step highlights entries, replaces the cluster. The state panel does not,
+ * because the cluster also shows the state.
  * @param {LessonStep|undefined} step
  * @param {boolean} phone
  * @returns {string} The name of a panel; "" for the cluster.
@@ -74,8 +75,9 @@ export function focusOf(step, phone) {
 }
 
 /**
- * @returns {(lesson: {steps: LessonStep[]}|null, at: number, reader: Reader) => Screen} A function that computes the
- *   layout, and returns the same object while its inputs are unchanged.
+ * Creates a function that computes which panels and features a lesson step shows. It returns the same object while its
+ * inputs are unchanged.
+ * @returns {(lesson: {steps: LessonStep[]}|null, at: number, reader: Reader) => Screen}
  */
 export function createScreenCache() {
   /** @type {(Reader & {steps: LessonStep[]|null, at: number, screen: Screen})|null} */

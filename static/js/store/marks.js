@@ -50,9 +50,9 @@ const UNMARKED_COMMANDS = new Set([
 ]);
 
 /**
+ * Returns the timeline mark for a cluster command, labeled like its button; null if the command gets no mark.
  * @param {Record<string, any>|undefined} command
- * @returns {Pick<Mark, 'kind'|'label'>|null} The mark for a command, labeled like its button; null if the command gets
- *   no mark.
+ * @returns {Pick<Mark, 'kind'|'label'>|null}
  */
 function commandMark(command) {
   const [name] = Object.keys(command ?? {});
@@ -117,7 +117,8 @@ export function markOf(event, p, known) {
 }
 
 /**
- * Appends an event's mark. Similar events at the same moment, such as the link cuts of a partition, share one mark.
+ * Appends an event's timeline mark, if it has one, to `marks`. Similar events at the same moment, such as the link cuts
+ * of a partition, share one mark.
  * @param {Mark[]} marks
  * @param {WireEvent} event
  * @param {number} p

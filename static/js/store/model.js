@@ -86,9 +86,10 @@ export function createUiState() {
 }
 
 /**
+ * Returns the sequence number of the event just before the last command at or before `seq`.
  * @param {Journal} journal
  * @param {number} seq
- * @returns {number} The event just before the last command at or before `seq`.
+ * @returns {number}
  */
 function beforeCommand(journal, seq) {
   for (let at = seq; at >= journal.first; at -= 1) {
@@ -98,19 +99,22 @@ function beforeCommand(journal, seq) {
 }
 
 /**
+ * Returns the sequence number of the last event with an earlier presentation time than event `seq`.
  * @param {Journal} journal
  * @param {number} seq
- * @returns {number} The last event before the moment of event `seq`.
+ * @returns {number}
  */
 function beforeMoment(journal, seq) {
   return journal.first - 1 + positionAt(journal.presentation.times, journal.pOf(seq) - 0.001);
 }
 
 /**
+ * Returns the earlier cluster state that the current one is compared with to highlight changes; null if it is
+ * unavailable.
  * @param {Store} store
  * @param {Player} player
  * @param {LessonPlayer} lessonPlayer
- * @returns {View|null} The baseline state for highlighting changes.
+ * @returns {View|null}
  */
 function previousView(store, player, lessonPlayer) {
   const journal = player.journal();

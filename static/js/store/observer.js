@@ -28,11 +28,12 @@ import { createKnowledge } from './knowledge.js';
  */
 
 /**
+ * Returns the last index up to which a node knows that a peer's log matches its own. It comes from the peer's own
+ * report, or from the last entry with the same index and term, which implies that all earlier entries match (Log
+ * Matching, Raft §5.3).
  * @param {NodeView} own
  * @param {Heard} heard
- * @returns {number} The last index up to which the peer's log is known to match the observer's. It comes from the
- *   peer's own report, or from the last entry with the same index and term, which implies that all earlier entries
- *   match (Log Matching, Raft §5.3).
+ * @returns {number}
  */
 export function knownMatchIndex(own, heard) {
   let upTo = Math.min(heard.match, lastIndex(own));
@@ -43,11 +44,12 @@ export function knownMatchIndex(own, heard) {
 }
 
 /**
+ * Reconstructs a peer's log from what one node has heard from it. For some entries only the term, or only their
+ * existence, is known.
  * @param {NodeView} own
  * @param {Heard} heard
  * @param {Model['protocol']} protocol
- * @returns {Entry[]} The known part of the peer's log. For some entries only the term, or only their existence, is
- *   known.
+ * @returns {Entry[]}
  */
 function logOf(own, heard, { matching }) {
   const same = matching ? knownMatchIndex(own, heard) : heard.match;

@@ -59,10 +59,12 @@ export function changesBetween(before, after) {
 }
 
 /**
+ * Returns the terms offered as choices to a user who predicts a node's next term. If each term belongs to one node, as
+ * ballots do, they include every node's next term.
  * @param {number} term
  * @param {View} view
  * @param {Protocol} protocol
- * @returns {number[]} The plausible next terms. If terms belong to nodes, these include each node's next term.
+ * @returns {number[]}
  */
 function laterTerms(term, { nodes }, { owned }) {
   const known = Object.values(nodes).map((each) => each.term);
@@ -78,11 +80,12 @@ function laterTerms(term, { nodes }, { owned }) {
 }
 
 /**
+ * Returns the choices offered to a user who predicts a node field's next value. The current value is excluded.
  * @param {View} view
  * @param {NodeId} id
  * @param {Field} field
  * @param {Protocol} protocol
- * @returns {string[]} The plausible next values of the field, excluding the current one.
+ * @returns {string[]}
  */
 export function plausibleValues(view, id, field, protocol) {
   const node = view.nodes[id];
@@ -114,10 +117,11 @@ function inclusiveRange(low, high) {
 }
 
 /**
+ * Finds where the turn after event `seq` ends, for the user to predict. A turn is an event and all of its immediate
+ * effects. A few turns without a visible change are skipped.
  * @param {{event: (seq: number) => WireEvent|undefined, viewAt: (seq: number) => View, last: () => number}} journal
  * @param {number} seq
- * @returns {number|null} The last event of the next turn, or null at the end of the run. A turn is an event and all of
- *   its immediate effects. A few turns without a visible change are skipped.
+ * @returns {number|null} The sequence number of the turn's last event; null at the end of the run.
  */
 export function nextTurn(journal, seq) {
   const before = journal.viewAt(seq);
@@ -130,9 +134,10 @@ export function nextTurn(journal, seq) {
 }
 
 /**
+ * Returns the sequence number of the last event that event `start` causes at the same virtual time.
  * @param {{event: (seq: number) => WireEvent|undefined}} journal
  * @param {number} start
- * @returns {number} The last event that `start` causes at the same moment.
+ * @returns {number}
  */
 function endOfTurn({ event }, start) {
   const first = event(start);

@@ -42,10 +42,12 @@ import { FIELDS, changesBetween, plausibleValues, scoreGuess } from './predictio
 export const newRound = () => ({ score: { right: 0, partly: 0, wrong: 0 }, turn: null });
 
 /**
+ * Returns the prediction state with the user's guess submitted, and scored if the predicted events have arrived. The
+ * pending guess is cleared.
  * @param {Round} round
  * @param {Omit<Turn, 'mark'|'changes'>} turn
  * @param {Journal} journal
- * @returns {Round} The round with this turn, scored if its events have arrived. The pending guess is cleared.
+ * @returns {Round}
  */
 export function withTurn(round, turn, journal) {
   if (journal.last() < turn.to) return { score: round.score, turn: { ...turn, mark: null, changes: [] } };
@@ -55,10 +57,11 @@ export function withTurn(round, turn, journal) {
 }
 
 /**
+ * Returns the user's unsubmitted prediction of the next state change, or undefined if it is no longer possible.
  * @param {Round|null} round
  * @param {View} view
  * @param {import('../lib/protocol.js').Protocol} protocol
- * @returns {Guess|null|undefined} The unsubmitted guess if it is still possible; otherwise undefined.
+ * @returns {Guess|null|undefined}
  */
 export function pendingGuess(round, view, protocol) {
   const draft = round?.draft;

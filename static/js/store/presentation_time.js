@@ -16,8 +16,9 @@ import { ARRIVAL_GAP, COMMAND_GAP, MIN_FLIGHT_TIME } from '../lib/presentation_g
 /** @typedef {import('../types.js').Arrow} Arrow */
 
 /**
+ * Returns the pause that playback inserts before an event, in µs. Only commands get a pause.
  * @param {WireEvent} event
- * @returns {number} The pause to insert before the event, µs.
+ * @returns {number}
  */
 function gapBefore(event) {
   if (event.kind !== 'command' || event.seq <= 1) return 0;

@@ -94,11 +94,12 @@ function flight(arrow, message, fraction, fade) {
 }
 
 /**
+ * Returns how far a message has traveled at presentation time `p`: 0 at the sender, 1 at the receiver.
  * @param {Arrow} arrow
  * @param {Message} message
  * @param {number} p
  * @param {number} time The virtual time at p, µs.
- * @returns {number} The position of the message, 0 at the sender, 1 at the receiver.
+ * @returns {number}
  */
 function fractionAt(arrow, message, p, time) {
   if (arrow.p1 === null) return flightProgress(message, time);
@@ -161,10 +162,11 @@ export function adjacentEvent(journal, seq, direction) {
 }
 
 /**
+ * Returns the last timeline mark of the given kinds before event `seq`; null if there is none.
  * @param {readonly Mark[]} marks
  * @param {number} seq
  * @param {MarkKind[]} kinds
- * @returns {Mark|null} The last mark of these kinds before the event.
+ * @returns {Mark|null}
  */
 export function previousMark(marks, seq, kinds) {
   for (let at = countUpTo(marks, seq - 1, (mark) => mark.seq) - 1; at >= 0; at -= 1) {
@@ -174,10 +176,11 @@ export function previousMark(marks, seq, kinds) {
 }
 
 /**
+ * Returns the first timeline mark of the given kinds after event `seq`; null if there is none.
  * @param {readonly Mark[]} marks
  * @param {number} seq
  * @param {MarkKind[]} kinds
- * @returns {Mark|null} The first mark of these kinds after the event.
+ * @returns {Mark|null}
  */
 export function nextMark(marks, seq, kinds) {
   for (let at = countUpTo(marks, seq, (mark) => mark.seq); at < marks.length; at += 1) {

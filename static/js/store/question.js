@@ -25,6 +25,7 @@ function messageQuestion({ presentation }, id, at) {
 }
 
 /**
+ * Decodes the "why?" question about a node, field, entry, message or other object that the user selected.
  * @param {string} text A topic, encoded by lib/why_topic.js.
  * @param {Pick<Journal, 'presentation'>} journal
  * @param {number} at The event at the cursor.

@@ -23,9 +23,10 @@ const HEADROOM = 1.03;
 const LOOKAHEAD = 0.5;
 
 /**
+ * Returns whether the presentation time `p` lies in the time window.
  * @param {TimeWindow} timeWindow
  * @param {number} p
- * @returns {boolean} Whether `p` is in the window.
+ * @returns {boolean}
  */
 function isWithin({ p0, p1 }, p) {
   return p >= p0 && p <= p1;

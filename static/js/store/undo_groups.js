@@ -8,10 +8,11 @@
 /** @typedef {{branch: string, seq: number}} BranchPosition The position after an event of a branch. */
 
 /**
+ * Returns the same position on the branch that originally produced its event, which is an ancestor branch if the event
+ * precedes the fork.
  * @param {Branch[]} branches
  * @param {BranchPosition} position
- * @returns {BranchPosition} The same position on the branch that created the event, which is an ancestor if the event
- *   precedes the fork.
+ * @returns {BranchPosition}
  */
 export function owningPosition(branches, { branch, seq }) {
   const found = branches.find(({ id }) => id === branch);
@@ -20,10 +21,11 @@ export function owningPosition(branches, { branch, seq }) {
 }
 
 /**
+ * Returns the sequence number of a branch's last event that no user caused: the start of a sandbox, or the end of the
+ * part inherited from a lesson.
  * @param {Branch[]} branches
  * @param {string} branch
- * @returns {number} The last event that no user caused: the start of a sandbox, or the end of the part inherited from a
- *   lesson.
+ * @returns {number}
  */
 export function lastScriptedEvent(branches, branch) {
   const found = branches.find(({ id }) => id === branch);

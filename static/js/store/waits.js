@@ -45,10 +45,11 @@ const NODE_WAIT_FIELDS = new Set([
 export const questionSeq = (question) => (question.kind === 'event' ? null : question.at);
 
 /**
+ * Selects, from the server's diagnoses of what is blocked, those that answer a "why?" question.
  * @param {Question} question
  * @param {Wait[]} waits All diagnoses at that moment.
  * @param {View} view The state at that moment.
- * @returns {Wait[]} The diagnoses that answer the question.
+ * @returns {Wait[]}
  */
 export function waitsFor(question, waits, view) {
   /** @param {Array<string|number>} topic */

@@ -18,8 +18,10 @@ export const MIN_INTERVAL = 1500;
 const LOOK_BACK = 200;
 
 /**
+ * Returns an event's priority for screen-reader announcements. Higher is more important, and 0 means that it is not
+ * announced.
  * @param {WireEvent} event
- * @returns {number} The event's priority. Higher is more important, and 0 means that it is not announced.
+ * @returns {number}
  */
 function priorityOf(event) {
   switch (event.kind) {
@@ -67,9 +69,11 @@ function priorityOf(event) {
 }
 
 /**
+ * Returns the screen-reader announcement for what changed between two page states; null if there is nothing to
+ * announce.
  * @param {Model} model
  * @param {Model} previous
- * @returns {string|null} The announcement for the change from one model to the next.
+ * @returns {string|null}
  */
 export function announcementFor(model, previous) {
   if (model.error && model.error !== previous.error) return model.error;

@@ -20,8 +20,10 @@ function closestAskable(target) {
 }
 
 /**
+ * Returns the encoded subject of the "why?" question for an element, from its closest `data-ask` attribute; null if
+ * there is none.
  * @param {EventTarget|null} target
- * @returns {string|null} The target's topic, encoded by lib/why_topic.js; null if it has none.
+ * @returns {string|null}
  */
 export function topicAt(target) {
   return closestAskable(target)?.dataset.ask ?? null;

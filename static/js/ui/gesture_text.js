@@ -8,6 +8,7 @@
 import { t } from '../lib/i18n.js';
 
 /**
+ * Summarizes the commands of one user gesture, such as cutting several links, in a sentence.
  * @param {Array<Record<string, any>>} commands
  * @returns {string|null} The summary; null if the commands' own narration suffices or they are of different kinds.
  */

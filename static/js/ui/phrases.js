@@ -16,19 +16,21 @@ import { interpolate } from '../lib/i18n.js';
 /** @typedef {Record<string, {text: string, tone?: Sentence['tone'], sources?: string[]}>} Catalog */
 
 /**
+ * Returns the narration catalog's text for a key, with its placeholders filled in; empty if the catalog lacks the key.
  * @param {Catalog} catalog
  * @param {string} key
  * @param {Record<string, SayParam>} params
- * @returns {string} The rendered phrase; empty if the catalog lacks the key.
+ * @returns {string}
  */
 function phrase(catalog, key, params) {
   return Object.hasOwn(catalog, key) ? interpolate(catalog[key].text, formatParams(catalog, params)) : '';
 }
 
 /**
+ * Formats the parameters of a narration sentence as text, by placeholder name.
  * @param {Catalog} catalog
  * @param {Record<string, SayParam>} params
- * @returns {Record<string, string>} The text for each placeholder.
+ * @returns {Record<string, string>}
  */
 function formatParams(catalog, params) {
   return Object.fromEntries(Object.entries(params).map(([name, value]) => [name, formatParam(catalog, value)]));

@@ -19,8 +19,9 @@ import { lastIndex } from '../lib/log.js';
 /** @typedef {{id: string, parts: Part[], down: string}} Line `down` is " // crashed", " // paused" or empty. */
 
 /**
+ * Formats a value for a node's one-line state summary. Strings are unquoted unless they are blank.
  * @param {any} value
- * @returns {string} The value in state notation: unquoted, unless it is a blank string.
+ * @returns {string}
  */
 function valueText(value) {
   if (value === null || value === undefined) return 'null';
@@ -62,17 +63,19 @@ function formatEntry(entry) {
 }
 
 /**
+ * Formats a node's log without the enclosing brackets, for example "(snapshot 1–3), (set, x=1)".
  * @param {NodeView} node
- * @returns {string} The log without its brackets, for example "(snapshot 1–3), (set, x=1)".
+ * @returns {string}
  */
 export function logText({ snapshot, log }) {
   return [...(snapshot ? [`(snapshot 1–${snapshot.index})`] : []), ...log.map(entryText)].join(', ');
 }
 
 /**
+ * Formats one field of a node's state as lessons write it, with a log in brackets and a map in braces.
  * @param {import('../lib/protocol.js').LineField} field
  * @param {Record<string, any>} node
- * @returns {string} The field's value in state notation.
+ * @returns {string}
  */
 function fieldText({ name, holds }, node) {
   if (holds === 'log') return `[${logText(/** @type {NodeView} */ (node))}]`;
@@ -112,16 +115,17 @@ export function notationLines(view, ids, protocol) {
 const stateText = (line) => `${line.id}: {${line.parts.map((part) => part.text).join(', ')}}`;
 
 /**
+ * Returns a node's one-line state summary, with a trailing comment if the node is crashed or paused.
  * @param {Line} line
- * @returns {string} The line's text, with a comment if the node is crashed or paused.
+ * @returns {string}
  */
 export function lineText(line) {
   return stateText(line) + line.down;
 }
 
 /**
- * Returns the comment at the end of a state line: the lesson's own, such as " // Still partitioned", or a note that the
- * node is crashed or paused.
+ * Returns the comment to show after a node's one-line state summary: the lesson's own, such as " // Still partitioned",
+ * or a note that the node is crashed or paused.
  * @param {Line} line
  * @param {string|undefined} authoritative The lesson's line for the end of the step.
  * @returns {string|null} Empty if there is no comment; null if the lines differ in more than a comment.
@@ -133,9 +137,11 @@ export function trailingComment(line, authoritative) {
 }
 
 /**
+ * Returns the names of the fields that differ between two state summaries of a node; empty if there is no previous
+ * summary.
  * @param {Line} current
  * @param {Line|undefined} previous
- * @returns {Set<string>} The names of the fields that differ; empty if there is nothing to compare with.
+ * @returns {Set<string>}
  */
 export function changedFields(current, previous) {
   if (!previous) return new Set();

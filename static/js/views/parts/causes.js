@@ -60,9 +60,10 @@ function changesKey(event, node, key) {
 }
 
 /**
+ * Returns whether an event produced the value that a "why?" question asks about.
  * @param {WireEvent} event
  * @param {Exclude<Question, {kind: 'all'}>} question
- * @returns {boolean} Whether this event produced the value that the question is about.
+ * @returns {boolean}
  */
 function answersQuestion(event, question) {
   if (question.kind === 'event') return event.seq === question.seq;
@@ -75,10 +76,11 @@ function answersQuestion(event, question) {
 }
 
 /**
+ * Finds the event that produced the value that a "why?" question asks about, searching backward from the question's
+ * time.
  * @param {Pick<Model, 'event'|'first'>} model
  * @param {Question} question
- * @returns {WireEvent|null} The latest event at or before the question's time that produced the value; null if it is no
- *   longer stored.
+ * @returns {WireEvent|null} The event; null if it is no longer stored.
  */
 export function sourceEvent(model, question) {
   if (question.kind === 'all') return null;

@@ -268,7 +268,7 @@ function healAllFields({ submit }) {
 }
 
 /**
- * Returns the fields for opening a new sandbox with another protocol, the same node count and the same seed.
+ * Creates the form fields for opening a new sandbox with another protocol, the same node count and the same seed.
  * @param {FormContext} context
  */
 function protocolFields({ model, nodes }) {
@@ -319,9 +319,10 @@ export const COMMANDS = /** @type {const} */ ([
 const COMMAND_NAMES = { add: 'add_node', remove: 'remove_node', force: 'force_new_cluster' };
 
 /**
+ * Returns whether the command form offers an action for this protocol.
  * @param {Protocol} protocol
  * @param {string} act The name of a form entry.
- * @returns {boolean} Whether the form entry is available for this protocol.
+ * @returns {boolean}
  */
 export function isSupported(protocol, act) {
   if (act === 'bugs') return Object.keys(protocol.mistakes).length > 0;
@@ -331,8 +332,10 @@ export function isSupported(protocol, act) {
 }
 
 /**
+ * Returns the ids of the voting members according to the leader or, without a leader, according to the node with the
+ * most up-to-date log.
  * @param {Model} model
- * @returns {string[]} The voting members according to the leader, or else the node with the most up-to-date log.
+ * @returns {string[]}
  */
 export function membersOf(model) {
   const configuration = currentConfiguration(model) ?? configurationOf(model.view.nodes[model.nodes[0]]);

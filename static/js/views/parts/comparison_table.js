@@ -44,8 +44,9 @@ function verdictCell(holds) {
 }
 
 /**
+ * Renders a table of the conditions that a protocol rule checks, each with the compared values and whether it holds.
  * @param {Comparison} compared
- * @returns {HTMLElement} A table with one condition and its result per row.
+ * @returns {HTMLElement}
  */
 export function comparisonTable({ title, headings, conditions, conclusion, sources }) {
   return html('div', { class: 'compared' }, [
@@ -72,10 +73,11 @@ export function comparisonTable({ title, headings, conditions, conclusion, sourc
 }
 
 /**
+ * Renders progress toward a quorum: a dot and a name for each member, and a line at the majority.
  * @param {Count} count
  * @param {'copies'|'votes'|'promises'} kind
  * @param {(seq: number) => void} onAsk Opens the explanation of the event with this sequence number.
- * @returns {HTMLElement} A dot and a name for each member, and a line at the majority.
+ * @returns {HTMLElement}
  */
 export function quorumDots({ dots, needed, have, half }, kind, onAsk) {
   const of = dots.length;

@@ -102,9 +102,11 @@ const spanParams = ([first, last]) => ({
 });
 
 /**
+ * Returns the warnings to show before forcing one node to form a new cluster, such as which committed entries would be
+ * lost.
  * @param {Model} model
  * @param {NodeId} id
- * @returns {string[]} The warnings to show before forcing a new cluster from this node.
+ * @returns {string[]}
  */
 export function forceWarnings(model, id) {
   const { unconfirmed: unsure, lost, ahead, isUnnecessary: needless } = forceImpact(model, id);
@@ -118,9 +120,10 @@ export function forceWarnings(model, id) {
 }
 
 /**
+ * Renders the list of warnings shown before forcing one node to form a new cluster.
  * @param {Model} model
  * @param {NodeId} id
- * @returns {HTMLElement} A list element with the warnings about forcing a new cluster.
+ * @returns {HTMLElement}
  */
 export function forceWarningList(model, id) {
   return html(

@@ -242,10 +242,11 @@ function createSnapshotCell(node) {
 }
 
 /**
+ * Returns the subject of the "why?" question for a node's snapshot: the event that created it, or the node's log if the
+ * snapshot existed from the start.
  * @param {Model} model
  * @param {string} node
- * @returns {string} The "why?" topic for a node's snapshot: the event that created it, or the node's log if it existed
- *   from the start.
+ * @returns {string}
  */
 function snapshotTopic({ marks, seq }, node) {
   const created = marks.findLast((mark) => mark.kind === 'snapshot' && mark.node === node && mark.seq <= seq);

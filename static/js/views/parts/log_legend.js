@@ -58,6 +58,7 @@ export function createLogLegend(dispatch) {
 }
 
 /**
+ * Returns the log markers, such as "committed" or "applied", that the log panel's legend must explain.
  * @param {NodeView[]} nodes
  * @param {boolean} hasLeader Whether there is a leader.
  * @param {Protocol} protocol

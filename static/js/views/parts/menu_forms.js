@@ -208,7 +208,7 @@ export function autoRetryForm(client, dispatch, done) {
 }
 
 /**
- * Creates a form that lists the consequences of forcing a new cluster and asks for confirmation.
+ * Creates a form that lists the consequences of forcing one node to form a new cluster, and asks for confirmation.
  * @param {Model} model
  * @param {string} id
  * @param {Dispatch} dispatch

@@ -100,10 +100,11 @@ function isFromLeaderAppend({ cause }, at) {
 }
 
 /**
+ * Returns the event to narrate in place of `event`. For a candidate's new term, this is the role change that made the
+ * node a candidate; otherwise it is `event` itself.
  * @param {Pick<Model, 'event'>} model
  * @param {WireEvent} event
- * @returns {WireEvent} The event that best describes what happened. For a candidate's new term, this is the role change
- *   that made the node a candidate.
+ * @returns {WireEvent}
  */
 function mostDescriptiveEvent({ event: at }, event) {
   if (event.kind !== 'term_changed') return event;
@@ -117,9 +118,10 @@ function mostDescriptiveEvent({ event: at }, event) {
 }
 
 /**
+ * Returns the notable event that a timeline mark stands for; null if there is none.
  * @param {Pick<Model, 'event'>} model
  * @param {number} end The last event of a marked moment.
- * @returns {WireEvent|null} The notable event behind a timeline mark, if any.
+ * @returns {WireEvent|null}
  */
 function eventForMark(model, end) {
   for (let seq = end; seq > end - MARK_SCAN_DEPTH; seq -= 1) {

@@ -13,9 +13,10 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('../../types.js').WireEvent} WireEvent */
 
 /**
+ * Returns whether an event changed the node field, or the leadership, that a prediction question asks about.
  * @param {WireEvent} event
  * @param {string} field node.field, node.field.part, or leader.
- * @returns {boolean} Whether the event changed the field.
+ * @returns {boolean}
  */
 function changesField(event, field) {
   if (field === 'leader') return event.kind === 'role_changed' && [event.data.from, event.data.to].includes('leader');
@@ -26,10 +27,12 @@ function changesField(event, field) {
 }
 
 /**
+ * Returns the event itself if it has narration, or else its nearest cause that does; null if there is none after
+ * sequence number `from`.
  * @param {Pick<Model, 'event'>} model
  * @param {WireEvent} event
  * @param {number} from
- * @returns {WireEvent|null} The event or its nearest cause after `from` that has narration; null if none does.
+ * @returns {WireEvent|null}
  */
 function nearestNarrated(model, event, from) {
   for (
@@ -43,6 +46,7 @@ function nearestNarrated(model, event, from) {
 }
 
 /**
+ * Explains the outcome of a lesson's prediction question about a node field.
  * @param {Pick<Model, 'event'>} model
  * @param {Aside} aside
  * @param {string} field
@@ -80,12 +84,13 @@ export function describeOutcome(model, predict) {
 }
 
 /**
+ * Creates a button that plays what actually happens after a lesson's prediction question. While that outcome is shown,
+ * the element also has an explanation and a back button.
  * @param {Model} model
  * @param {number} step The step with the question that was answered.
  * @param {Predict} predict
  * @param {import('../../types.js').Dispatch} dispatch
- * @returns {HTMLElement} A button that plays the prediction's outcome. While the outcome is shown, the element also has
- *   an explanation and a back button.
+ * @returns {HTMLElement}
  */
 export function createOutcome(model, step, predict, dispatch) {
   const shown = model.aside?.step === step;

@@ -34,8 +34,9 @@ export function checkedProperties({ properties }) {
 }
 
 /**
+ * Returns linearizability, the safety property that is checked only when the user asks.
  * @param {Session} session
- * @returns {Property} The property that is checked on request.
+ * @returns {Property}
  */
 export function propertyOnRequest({ properties }) {
   return properties?.find(({ name }) => name === ON_REQUEST) ?? LINEARIZABILITY;

@@ -50,10 +50,11 @@ function termAt(node, index) {
 }
 
 /**
+ * Returns the event that delivered the request of the given message type that caused `event`; null if there is none.
  * @param {Pick<Model, 'event'>} model
  * @param {WireEvent} event
  * @param {string} type
- * @returns {WireEvent|null} The delivery of the request that caused this event, if any.
+ * @returns {WireEvent|null}
  */
 function requestOf(model, event, type) {
   /** @type {WireEvent|undefined} */
@@ -202,9 +203,10 @@ function explainAppend(model, event) {
 }
 
 /**
+ * Explains a denied vote or rejected AppendEntries request in an event's causal chain.
  * @param {Pick<Model, 'event'|'viewAt'>} model
  * @param {WireEvent[]} chain The event in question and its causes.
- * @returns {Comparison|null} The comparison that explains a rejection in the causal chain; null if there is none.
+ * @returns {Comparison|null} The conditions that the node checked; null if nothing was rejected.
  */
 export function explainRejection(model, chain) {
   for (const event of chain.slice(0, MAX_CAUSE_DEPTH)) {

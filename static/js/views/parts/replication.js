@@ -39,11 +39,12 @@ export function createAnsweredLookup() {
 }
 
 /**
+ * Returns whether a log entry has been committed, applied, or answered to the client, whichever is furthest; null if it
+ * is uncommitted. Each stage implies the earlier ones.
  * @param {NodeView} node
  * @param {number} index The index of an entry in the node's log.
  * @param {boolean} answered
- * @returns {Stage|null} The latest stage the entry has reached; null if it is uncommitted. Each stage implies the
- *   earlier ones.
+ * @returns {Stage|null}
  */
 export function stageOf(node, index, answered) {
   if (index > node.commitIndex) return null;

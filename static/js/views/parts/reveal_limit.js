@@ -16,8 +16,10 @@ const LOOKAHEAD = 10_000;
 const furthest = new WeakMap();
 
 /**
+ * Returns the sequence number of the last event that the timeline may show. In a lesson, this is the furthest event
+ * that the user has reached.
  * @param {Model} model
- * @returns {number} The last event that the timeline may show.
+ * @returns {number}
  */
 export function revealLimit(model) {
   if (model.live) return model.last;
@@ -28,10 +30,11 @@ export function revealLimit(model) {
 }
 
 /**
+ * Returns the nodes that have a line in the space-time diagram. The diagram covers a time range, so this includes nodes
+ * added after the cursor.
  * @param {Model} model
  * @param {number} revealedSeq The last event that the timeline may show.
- * @returns {string[]} The nodes that have a line in the diagram. It covers a time range, so this includes nodes added
- *   after the cursor.
+ * @returns {string[]}
  */
 export function nodesWithLines(model, revealedSeq) {
   const ids = Object.keys(model.roles).filter((id) => model.roles[id][0].seq <= revealedSeq);
@@ -39,10 +42,11 @@ export function nodesWithLines(model, revealedSeq) {
 }
 
 /**
+ * Returns the presentation time, in µs, until which the nodes' lines in the space-time diagram need no redraw.
  * @param {Model} model
  * @param {number} revealedSeq The last event that the timeline may show.
  * @param {boolean} playing Whether the lines extend to the next event.
- * @returns {number} The time until which the drawn node lines need no redraw, presentation µs.
+ * @returns {number}
  */
 export function linesValidUntil(model, revealedSeq, playing) {
   if (revealedSeq < model.last) return model.pOf(playing ? revealedSeq + 1 : revealedSeq);

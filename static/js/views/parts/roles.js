@@ -67,9 +67,10 @@ export function configurationOf(node) {
 }
 
 /**
+ * Returns the cluster's voting members according to the leader or, without a leader, according to the node with the
+ * most up-to-date log (Raft §5.4.1).
  * @param {Pick<Model, 'nodes'|'view'>} model
- * @returns {Configuration|null} The voting members according to the leader, or else the node with the most up-to-date
- *   log (Raft §5.4.1).
+ * @returns {Configuration|null}
  */
 export function currentConfiguration(model) {
   const leader = leaderOf(model);

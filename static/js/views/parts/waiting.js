@@ -46,11 +46,13 @@ function countsOf(model, { about, counts = [] }, at) {
 const COUNTING_EVENTS = new Set(['vote_counted', 'promise_counted']);
 
 /**
+ * Returns the sequence number of the latest event, up to `at`, in which `node` counted the vote of `from`; null if
+ * there is none.
  * @param {Pick<Model, 'event'|'first'>} model
  * @param {string} node
  * @param {string} from
  * @param {number} at
- * @returns {number|null} The event at which the node counted that vote.
+ * @returns {number|null}
  */
 function voteCountedAt(model, node, from, at) {
   for (let seq = at; seq >= model.first; seq -= 1) {

@@ -50,10 +50,11 @@ function makeLane(id) {
 }
 
 /**
+ * Returns the bounding box of the cross that marks a cut link.
  * @param {string} id "from>to".
  * @param {Layout} layout
  * @param {boolean} singleLine Whether the link is cut in both directions.
- * @returns {import('../../geometry/labels.js').Box} The area around the cross of a cut lane.
+ * @returns {import('../../geometry/labels.js').Box}
  */
 function crossBox(id, layout, singleLine) {
   const [from, to] = id.split('>').map((each) => layout.ring.positions[each]);

@@ -29,8 +29,10 @@ function lossReasonText({ why }) {
 }
 
 /**
+ * Returns the priority of a message's label when there is no space for all labels. Votes and entries rank above
+ * heartbeats.
  * @param {Flight} flight
- * @returns {number} The label's priority when space is short. Votes and entries rank above heartbeats.
+ * @returns {number}
  */
 function labelWeight(flight) {
   const { message } = flight;

@@ -175,11 +175,12 @@ export function createSides({ areas, walls, names, wallLabels: labelLayer }) {
 }
 
 /**
+ * Returns candidate boxes for the caption of one side of a network partition, best first: above the side, below it,
+ * then next to each of its nodes.
  * @param {Side} side
  * @param {string} caption
  * @param {Layout} layout
- * @returns {Box[]} Candidate boxes for a side's name, best first: above the side, below it, then next to each of its
- *   nodes.
+ * @returns {Box[]}
  */
 function nameCandidates(side, caption, layout) {
   const { scale } = layout;
