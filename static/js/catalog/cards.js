@@ -16,6 +16,7 @@ import { countDone, summarizeProgress, recommendLesson } from './next_lesson.js'
 /** @typedef {import('./next_lesson.js').ListedLesson} ListedLesson */
 
 /**
+ * Reads a lesson's id, step count and successors from its catalog card.
  * @param {HTMLElement} card
  * @returns {ListedLesson}
  */
@@ -39,6 +40,7 @@ function progressRing({ state, share }) {
 }
 
 /**
+ * Shows the user's progress in a lesson on its catalog card.
  * @param {HTMLElement} card
  * @param {ProgressSummary} progress
  */
@@ -74,6 +76,7 @@ function renderCardProgress(card, progress) {
 }
 
 /**
+ * Creates the view that shows progress on the catalog's lesson cards and links to the lesson to resume.
  * @param {HTMLElement[]} cards The lesson cards, in catalog order.
  * @param {object} parts
  * @param {Element} parts.walked The element that shows the number of completed lessons.

@@ -13,6 +13,7 @@ import { toQueryString, normalizeText, matches, parseQuery, suggestionsFor, word
 const MAX_SUGGESTIONS = 3;
 
 /**
+ * Sets up the search field and level filter for the catalog's lesson cards.
  * @param {HTMLElement[]} cards
  * @param {object} parts
  * @param {HTMLFormElement} parts.form

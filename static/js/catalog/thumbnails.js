@@ -29,6 +29,7 @@ const AUTOPLAY_MARGIN = '-38% 0px -38% 0px';
  */
 
 /**
+ * Sets up lazy loading and hover animation for the thumbnails on lesson cards.
  * @param {Element[]} cards
  */
 export function createThumbnails(cards) {

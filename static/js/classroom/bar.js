@@ -29,6 +29,7 @@ export function classStatus({ classroom, role, connection }) {
 }
 
 /**
+ * Creates the classroom bar, which shows the join code to the teacher and the follow status to a student.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

@@ -29,6 +29,7 @@ export const STUDENT_COMMANDS = /** @type {const} */ ([
 const MAX_CHOICES = 6;
 
 /**
+ * Creates the teacher's dialog with the join code, student permissions and co-presenter links.
  * @param {{
  *   model: () => Model,
  *   dispatch: import('../types.js').Dispatch,
@@ -160,6 +161,7 @@ export function createTeachPanel({ model, dispatch, ask }) {
 }
 
 /**
+ * Creates the dialog in which the teacher composes a question for the class.
  * @param {{model: () => Model, dispatch: import('../types.js').Dispatch}} source
  * @returns {{show: () => void}}
  */

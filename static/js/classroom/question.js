@@ -76,6 +76,7 @@ export function buttonsOf({ role, lesson, step }, question) {
 }
 
 /**
+ * Creates the card that shows a classroom question and a chart of the answers.
  * @param {import('../types.js').Dispatch} dispatch
  * @param {() => void} save Downloads all answers as a table.
  * @param {(into: Element, markup: string) => void} richText Renders lesson markup into an element.

@@ -12,6 +12,7 @@ import { branchTarget, protocolTarget, otherProtocols, ruleSetsOf } from './text
 /** @typedef {import('../types.js').Model} Model */
 
 /**
+ * Creates the popover in which the user selects a run to compare with.
  * @param {(target: string) => void} choose
  * @param {() => void} leave
  * @returns {{toggle: (model: Model, chosen: string|null, anchor: Element|null) => void}}

@@ -70,6 +70,7 @@ const MAX_LAG = 1000;
 const TOO_LONG = 'limit';
 
 /**
+ * Creates the controller that shows the displayed run side by side with another run.
  * @param {Source} source
  * @returns {Compare}
  */

@@ -53,7 +53,10 @@ export function countText({ steps, seq }, count) {
   return failure ? t(`compare.count.${failure}`) : String(value ?? '–');
 }
 
-/** @returns {{root: HTMLElement, draw: (sides: [here: Side, there: Side]|null) => void}} */
+/**
+ * Creates the line that shows the statistics of two compared runs side by side.
+ * @returns {{root: HTMLElement, draw: (sides: [here: Side, there: Side]|null) => void}}
+ */
 export function createCountLine() {
   const items = SHOWN.map((count) => {
     const sides = [html('b'), html('b')];

@@ -12,6 +12,7 @@ import { attr, svg } from '../lib/dom.js';
 const ICON_OFFSET = 13;
 
 /**
+ * Marks the nodes whose state differs between two compared runs, and clears the marks of the others.
  * @param {Element} stage The stage whose nodes are marked.
  * @param {Difference[]} found The differences; an empty list removes all marks.
  */

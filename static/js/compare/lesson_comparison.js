@@ -16,6 +16,7 @@ import { protocolTarget } from './texts.js';
  */
 
 /**
+ * Creates a view that opens and closes the run comparisons that lesson steps request.
  * @param {Pick<import('../store/model.js').UiState, 'compare'>} uiState
  * @param {(what: string) => void} open
  * @param {() => void} close Closes the comparison, even one that is still loading.

@@ -47,7 +47,11 @@ import { parseBranchTarget } from './texts.js';
 /** The page size of an `earlier` response, in events. */
 export const EARLIER_EVENTS = 50_000;
 
-/** @param {any} answer @returns {Journal} */
+/**
+ * Builds an event journal from the snapshot and events in a server response.
+ * @param {any} answer
+ * @returns {Journal}
+ */
 function journalOf({ snapshot, events, now }) {
   const journal = createJournal(stateBefore(snapshot));
   journal.append(events, now);

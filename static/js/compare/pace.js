@@ -26,6 +26,7 @@ const LATENCY_DECAY = 0.8;
  */
 
 /**
+ * Creates a throttle for polling the server: one request at a time, with longer delays after slow or failed ones.
  * @param {() => number} now Returns the wall time, ms.
  * @returns {PollThrottle}
  */

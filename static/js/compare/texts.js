@@ -75,7 +75,11 @@ export function protocolName({ protocol, view }) {
 /** @param {any} vote */
 const vote = (vote) => (vote === null ? '–' : String(vote));
 
-/** @param {import('../store/differences.js').LogEnd} end @param {Protocol} protocol */
+/**
+ * Describes the end of a log by its last index and, if known, its last term.
+ * @param {import('../store/differences.js').LogEnd} end
+ * @param {Protocol} protocol
+ */
 function logEnd({ last, term }, protocol) {
   if (last === 0) return t('compare.log.empty');
   return term === null

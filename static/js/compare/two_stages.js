@@ -59,6 +59,7 @@ function summaryText({ here, there, found, lagging: left, over, crossProtocol: a
 }
 
 /**
+ * Creates the side-by-side cluster views for two compared runs, and the list of their differences.
  * @param {HTMLElement} stage The page's main stage.
  * @param {ButtonActions} actions
  * @returns {{draw: (shown: Shown) => void, close: () => void}}

@@ -61,6 +61,7 @@ const BROADCAST_INTERVAL = 120;
 const MAX_CATCH_UP_TIME = 900;
 
 /**
+ * Extends the page's action handlers with those for classrooms, such as following the teacher and answering questions.
  * @param {Pick<import('./actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'|'room'|'now'|'changed'> & {
  *   saveToken: (room: string, token: string) => void,
  *   compareWith: (what: string|null) => void,

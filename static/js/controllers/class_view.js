@@ -13,6 +13,7 @@ import { richText } from '../views/parts/rich_text.js';
 /** @typedef {import('../types.js').Model} Model */
 
 /**
+ * Creates the view that lazily loads and updates the classroom bar, question card and teacher's dialogs.
  * @param {{
  *   model: () => Model,
  *   ask: (name: 'invite'|'dismiss'|'results', request?: Record<string, any>) => Promise<any>,

@@ -9,6 +9,7 @@ import { createLessonComparison } from '../compare/lesson_comparison.js';
 import { fetchWhenIdle } from '../lib/idle.js';
 
 /**
+ * Returns a handle to a UI component whose code is loaded lazily and which is created on first use.
  * @template Loaded, Part
  * @param {() => Promise<Loaded>} load
  * @param {(loaded: Loaded) => Part} create
@@ -43,6 +44,7 @@ function createLazyPart(load, create, onError) {
  */
 
 /**
+ * Creates the controls that open the room page's lazily loaded dialogs, comparison and tour.
  * @param {Source} source
  * @param {import('../types.js').Dispatch} dispatch
  * @param {import('../store/store.js').Store} store

@@ -36,6 +36,7 @@ const STOP_NOTICES = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped
  */
 
 /**
+ * Creates the listeners that keep the playback cursor in sync with the room on the server.
  * @param {Pick<import('./actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'|'now'|'changed'>} context
  * @param {Page} page
  * @returns {Listeners}

@@ -8,6 +8,7 @@
 const DEBOUNCE_DELAY = 250;
 
 /**
+ * Creates a view that writes the current lesson step to the page's URL.
  * @param {DOMStringMap} params The page's URL parameters, which are updated along with the URL.
  * @param {() => void} onChange Called after the URL changes.
  * @returns {import('../types.js').ViewPart}

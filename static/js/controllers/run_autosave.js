@@ -39,6 +39,7 @@ function runAt(run, position) {
 }
 
 /**
+ * Creates the controller that saves the room's run in the browser, so that it survives the loss of the room.
  * @param {Pick<import('./actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'|'changed'>} context
  * @param {SavedPosition|null} before The page's position before the reload.
  * @param {{

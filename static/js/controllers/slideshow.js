@@ -35,6 +35,7 @@ const WINDOW_FEATURES = 'popup,width=560,height=680';
 const SECOND = 1000;
 
 /**
+ * Creates the controller that presents a lesson as full-screen slides.
  * @param {Context} context
  * @returns {Slideshow}
  */
@@ -190,6 +191,7 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
 }
 
 /**
+ * Creates the content of the presenter window: the step's notes, the next step and a timer.
  * @param {() => void} restartTimer Restarts the timer.
  * @returns {{root: HTMLElement, update: (model: Model, notes: Note[], elapsed: number, inStep: number) => void}}
  */

@@ -14,6 +14,7 @@ import { createUndoGroups, lastScriptedEvent, owningPosition } from '../store/un
 /** @typedef {import('../store/undo_groups.js').BranchPosition} BranchPosition */
 
 /**
+ * Creates the undo and redo operations for cluster commands.
  * @param {object} context
  * @param {Store} context.store
  * @param {Player} context.player

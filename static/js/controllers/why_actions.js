@@ -18,6 +18,7 @@ import { questionSeq, waitsFor } from '../store/waits.js';
  */
 
 /**
+ * Creates the action handlers for "why?" questions.
  * @param {Context} context
  * @param {(commands: Array<Record<string, any>>) => Promise<void>} gesture Runs commands as one action.
  * @returns {Pick<import('../lib/dispatch.js').Handlers, 'why'|'ask'|'askAgain'|'applyHint'>}

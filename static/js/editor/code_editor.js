@@ -80,6 +80,7 @@ const editorTheme = EditorView.theme({
 });
 
 /**
+ * Creates the CodeMirror editor for a lesson's YAML source inside `host`.
  * @param {HTMLElement} host
  * @param {{
  *   schema: () => Record<string, any>|null,

@@ -31,6 +31,7 @@ const RATE_LIMIT_KINDS = ['drafts.fast', 'drafts.busy'];
  */
 
 /**
+ * Converts the server's validation response for a draft lesson into the editor's status, problem list and preview run.
  * @param {any} response The server's response.
  * @returns {Outcome}
  */
@@ -59,6 +60,7 @@ export function outcomeOf(response) {
 }
 
 /**
+ * Creates a debounced validator that sends a draft lesson to the server and reports the result to `onOutcome`.
  * @param {{onOutcome: (outcome: Outcome) => void}} listener
  * @returns {{take: (text: string) => void}}
  */

@@ -39,6 +39,7 @@ import { encodeWebm } from './webm.js';
  */
 
 /**
+ * Creates the functions that render the selected part of a run as an image, a video or a file.
  * @param {Source} source
  * @param {Model} model The page's model when the dialog was opened.
  * @param {() => [from: number, to: number]|null} typedRange Returns the entered range in ms of virtual time, or null if

@@ -23,6 +23,7 @@ function formatName() {
 const sizeText = (bytes) => (bytes < 1e6 ? `${Math.ceil(bytes / 1000)} kB` : `${(bytes / 1e6).toFixed(1)} MB`);
 
 /**
+ * Creates the dialog that previews a run and exports it as an image, a video or a file.
  * @param {import('./content.js').Source} source
  * @returns {{show: () => void}}
  */

@@ -88,6 +88,7 @@ function* roundNumbers(at) {
 }
 
 /**
+ * Returns a time axis tick at `x`, with its label, text anchor and horizontal extent.
  * @param {number} x
  * @param {number} time
  * @param {number} width
@@ -166,6 +167,7 @@ export function headline({ session, lesson, step, time, seq }) {
 }
 
 /**
+ * Returns an exported figure's heading, with the compared run's name added to the title if one is given.
  * @param {Model} model
  * @param {string|undefined} name
  * @returns {ReturnType<typeof headline>}
@@ -176,6 +178,7 @@ function headlineOf(model, name) {
 }
 
 /**
+ * Draws an exported figure's heading as SVG text elements.
  * @param {ReturnType<typeof headline>} label
  * @param {Colors} colors
  * @returns {Part[]}
@@ -310,6 +313,7 @@ function assembleSvg({ parts, height: high, title, description }, width, symbols
 }
 
 /**
+ * Creates a renderer that draws moments of a run as SVG figures. The caller must close it.
  * @param {Journal} journal
  * @param {FigureOptions} sheet
  * @returns {{

@@ -42,7 +42,10 @@ export const isFigure = () => chosen.as !== 'session' && chosen.as !== 'lesson';
 /** @param {HTMLInputElement} radio */
 const choiceOf = (radio) => /** @type {Choice} */ (radio.name.replace('takeaway-', ''));
 
-/** @param {() => void} changed Called when the user changes an option. */
+/**
+ * Creates the export dialog's controls for content, file format and format settings.
+ * @param {() => void} changed Called when the user changes an option.
+ */
 export function createOptions(changed) {
   /** @param {Choice} name @param {string} value */
   function choose(name, value) {

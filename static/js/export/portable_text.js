@@ -32,7 +32,10 @@ let context = null;
  *   string, px.
  */
 
-/** @type {Measure} */
+/**
+ * Returns the width of a text in the page's fonts, in px. Measurements are cached.
+ * @type {Measure}
+ */
 function measure(text, size, weight, mono) {
   const font = `${weight} ${MEASURE_SIZE}px ${mono ? PAGE_FONTS.mono : PAGE_FONTS.sans}`;
   const key = `${mono} ${weight} ${text}`;

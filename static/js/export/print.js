@@ -47,7 +47,10 @@ function narration(model) {
   return root;
 }
 
-/** @param {import('./compared_run.js').Run} run */
+/**
+ * Renders a run's figure as an SVG element for printing.
+ * @param {import('./compared_run.js').Run} run
+ */
 function figureOf({ model, journal, sheet }) {
   const renderer = createFigureRenderer(journal, sheet);
   const { svg } = renderer.draw(model);
@@ -59,6 +62,7 @@ function figureOf({ model, journal, sheet }) {
 const linesOf = ({ view, nodes, protocol }) => notationLines(view, nodes, protocol).map(lineText);
 
 /**
+ * Builds the printable version of the current view.
  * @param {PrintSource} source
  * @returns {HTMLElement}
  */
@@ -98,6 +102,7 @@ function sheetOf(source) {
 }
 
 /**
+ * Sets up printing of the current view, including through the browser's own print command.
  * @param {PrintSource} source
  * @returns {{print: () => void}}
  */

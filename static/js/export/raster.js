@@ -74,6 +74,7 @@ async function loadFigureImage({ svg }) {
 }
 
 /**
+ * Rasterizes an SVG figure onto a canvas at the given scale, and returns the canvas.
  * @param {Figure} figure
  * @param {number} scale Output pixels per CSS pixel.
  * @param {HTMLCanvasElement} [canvas] A canvas to reuse.
@@ -92,6 +93,7 @@ export async function paintFigure(figure, scale, canvas = document.createElement
 }
 
 /**
+ * Rasterizes an SVG figure to a PNG file at the given scale.
  * @param {Figure} figure
  * @param {number} scale Output pixels per CSS pixel.
  * @returns {Promise<Blob>}

@@ -17,6 +17,7 @@ import { downloadSession } from './session_file.js';
 const COPIED_DURATION = 2500;
 
 /**
+ * Creates the Share popover with links to the current run.
  * @param {{
  *   model: () => Model,
  *   ask: (name: 'save', request: Record<string, any>) => Promise<any>,

@@ -116,6 +116,7 @@ export function arcPath(r, fraction) {
 }
 
 /**
+ * Copies a displayed SVG shape for export, with its computed style inlined as attributes.
  * @param {Element} element
  * @param {Record<string, any>} paint
  * @param {CSSStyleDeclaration} css
@@ -224,6 +225,7 @@ function copyMessageShape(element, card) {
 }
 
 /**
+ * Copies one line of a message's label as SVG text with a halo; null if it is empty or hidden.
  * @param {Element} element
  * @param {DOMRect} box The bounds of the message layer.
  * @param {string} align

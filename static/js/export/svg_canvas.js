@@ -22,6 +22,7 @@ const INITIAL_STATE = Object.freeze({
 const FULL_TURN = Math.PI * 2;
 
 /**
+ * Creates a canvas-like drawing context that records its drawing calls as SVG elements.
  * @returns {{context: CanvasRenderingContext2D, parts: () => Part[]}} `context` implements the canvas methods that
  *   diagrams use; `setTransform` and `clearRect` are no-ops. `parts` returns the recorded elements.
  */

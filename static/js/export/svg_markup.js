@@ -13,6 +13,7 @@
  */
 
 /**
+ * Returns a plain object that describes an SVG element, omitting null children.
  * @param {string} name
  * @param {Part['attributes']} [attributes] Null and undefined attributes are omitted.
  * @param {Array<Part|string|null>} [children] Text is escaped.
@@ -82,7 +83,10 @@ export function svgColor(color) {
   return opacity === 0 ? { paint: 'none', opacity: 1 } : { paint: hex(found.slice(1, 4).map(Number)), opacity };
 }
 
-/** @param {number[]} channels The RGB channels, each from 0 to 255. */
+/**
+ * Formats color channels from 0 to 255 as a hexadecimal CSS color.
+ * @param {number[]} channels The RGB channels, each from 0 to 255.
+ */
 function hex(channels) {
   const bytes = channels.map((each) => Math.max(0, Math.min(255, Math.round(each))));
   return `#${bytes.map((each) => each.toString(16).padStart(2, '0')).join('')}`;

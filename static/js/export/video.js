@@ -69,7 +69,11 @@ export const yieldToEventLoop = () =>
     port2.postMessage(null);
   });
 
-/** @param {HTMLCanvasElement} canvas @returns {Uint8ClampedArray} */
+/**
+ * Returns the RGBA pixel data of a whole canvas.
+ * @param {HTMLCanvasElement} canvas
+ * @returns {Uint8ClampedArray}
+ */
 function pixels(canvas) {
   const context = canvas.getContext('2d', { willReadFrequently: true });
   if (!context) throw new Error('no canvas');

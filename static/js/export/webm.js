@@ -51,6 +51,7 @@ export async function encodeWebm(job) {
 }
 
 /**
+ * Encodes a video's frames with WebCodecs into a WebM file.
  * @param {EncodeJob} job
  * @param {HTMLCanvasElement} canvas
  * @param {NonNullable<Awaited<ReturnType<typeof findEncoderConfig>>>} encoder

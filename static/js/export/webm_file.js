@@ -72,7 +72,11 @@ function encodeUint(value, minBytes = 1) {
   return Uint8Array.from(bytes);
 }
 
-/** @param {number} value @returns {Bytes} */
+/**
+ * Encodes a number as a big-endian 64-bit float.
+ * @param {number} value
+ * @returns {Bytes}
+ */
 function encodeFloat(value) {
   const bytes = new Uint8Array(8);
   new DataView(bytes.buffer).setFloat64(0, value);
@@ -80,6 +84,7 @@ function encodeFloat(value) {
 }
 
 /**
+ * Encodes an EBML element of a WebM file: its id, payload length and payload.
  * @param {keyof typeof ID} name
  * @param {...(Uint8Array|string|number)} parts Integers, strings, or encoded child elements.
  * @returns {Bytes}
@@ -96,6 +101,7 @@ function element(name, ...parts) {
 }
 
 /**
+ * Encodes a group of video frames as a WebM Cluster element.
  * @param {Packet[]} packets A keyframe and the frames before the next keyframe.
  * @returns {Bytes}
  */
@@ -111,6 +117,7 @@ function cluster(packets) {
 }
 
 /**
+ * Assembles encoded video frames into a WebM file.
  * @param {{codec: 'V_VP8'|'V_VP9', width: number, height: number, duration: number, packets: Packet[]}} video The
  *   video, with its duration in ms. Keyframes must be at most 30 seconds apart.
  * @returns {Blob}

@@ -67,6 +67,7 @@ export function placeLabels(labels, taken, bounds) {
 }
 
 /**
+ * Returns whether a box lies entirely within the bounds.
  * @param {Box} box
  * @param {Box} bounds
  */

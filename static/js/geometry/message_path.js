@@ -17,6 +17,8 @@
  */
 
 /**
+ * Returns the line along which messages travel from one node to another, shortened by `gap` at both ends and shifted
+ * sideways by `offset`.
  * @param {Point} from The sender's center.
  * @param {Point} to The receiver's center.
  * @param {number} gap Clearance around each center (the node's radius plus its rings), px.
@@ -40,6 +42,7 @@ export function laneBetween(from, to, gap, offset) {
 }
 
 /**
+ * Returns the point at a fraction of the way from a message's sender to its receiver, clamped to the ends.
  * @param {Lane} lane
  * @param {number} fraction 0 at the sender, 1 at the receiver; values outside are clamped.
  * @returns {Point}

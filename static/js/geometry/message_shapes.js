@@ -43,7 +43,11 @@ const CORNERS = Object.freeze({
   ],
 });
 
-/** @param {string} type The type of a message. @returns {Shape} */
+/**
+ * Returns the marker shape for a message type.
+ * @param {string} type The type of a message.
+ * @returns {Shape}
+ */
 export function shapeOf(type) {
   return SHAPES[purposeOf(type)] ?? 'dot';
 }

@@ -23,6 +23,8 @@ import { convexHull, distanceToSegment, distanceOutside } from './sides.js';
  */
 
 /**
+ * Returns what dropping a dragged node at a point would do: nothing, rejoin all nodes, start a new partition side, or
+ * join an existing one.
  * @param {Point} at Where the node was dropped.
  * @param {string} id
  * @param {string[][]} groups The current sides; one group if there is no partition.

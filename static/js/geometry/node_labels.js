@@ -59,6 +59,7 @@ const RESPONSE_SPACE = 32;
 const LINE_HEIGHT = 17;
 
 /**
+ * Returns the horizontal direction from a node away from the ring's center: -1 for left, 1 for right.
  * @param {Pick<NodePosition, 'x'|'side'>} position
  * @param {number} center The x coordinate of the ring's center.
  * @returns {1|-1}
@@ -132,6 +133,7 @@ function lineCandidates({ x, y, side }, edge, width, line, center) {
 }
 
 /**
+ * Positions every node's term, vote and commit index labels.
  * @param {Ring} ring
  * @param {number} width The width of the stage, px.
  * @param {number} height

@@ -158,6 +158,7 @@ function fit(units, box, maxAspectRatio) {
 }
 
 /**
+ * Arranges the nodes in a ring that fits the given size, and chooses the node radius.
  * @param {string[]} ids The nodes in ring order.
  * @param {number} width The width of the stage, px.
  * @param {number} height
@@ -269,6 +270,7 @@ function minCenterDistance(positions) {
 }
 
 /**
+ * Arranges nodes of a given radius in a ring, with margins for their labels.
  * @param {string[]} ids
  * @param {number} width
  * @param {number} height
@@ -462,7 +464,10 @@ export function interpolateRing(from, to, fraction) {
   };
 }
 
-/** @param {number} value */
+/**
+ * Rounds to one decimal place.
+ * @param {number} value
+ */
 function round(value) {
   return Math.round(value * 10) / 10;
 }

@@ -86,6 +86,7 @@ export function convexHull(points) {
 }
 
 /**
+ * Returns the cross product of the vectors a→b and a→c. Its sign gives the direction of the turn.
  * @param {Point} a
  * @param {Point} b
  * @param {Point} c
@@ -120,6 +121,7 @@ export function distanceOutside(shape, point) {
 }
 
 /**
+ * Returns a polygon's edges as pairs of consecutive vertices, including the closing edge.
  * @param {Point[]} shape
  * @returns {Array<[Point, Point]>}
  */

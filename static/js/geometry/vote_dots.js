@@ -32,6 +32,7 @@ const MAJORITY_LINE = Object.freeze({ alone: 2.2, between: 1.5 });
  */
 
 /**
+ * Lays out the dots that show a candidate's votes inside its node, in one or two rows.
  * @param {number} count The number of possible votes.
  * @param {number} radius The radius of the node, px.
  * @param {number} top The bottom of the text above the dots, relative to the node's center, px.
@@ -79,6 +80,7 @@ function fit(rows, r, radius, top, scale) {
 }
 
 /**
+ * Positions rows of vote dots, and the line that marks a majority.
  * @param {number[]} rows
  * @param {number} gap
  * @param {number} r

@@ -125,6 +125,7 @@ function clearanceViolation(at, { ids, positions, radius, scale, texts, width, h
  */
 
 /**
+ * Returns the point between two adjacent nodes where the partition wall passes, and the direction out of the ring.
  * @param {string} before
  * @param {string} after
  * @param {StageGeometry} geometry

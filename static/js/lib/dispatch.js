@@ -27,6 +27,7 @@
  */
 
 /**
+ * Returns a function that calls the handler for an action's type, then `after`. It throws for an unknown type.
  * @param {Handlers} handlers
  * @param {(action: Action) => void} [after] Called after each action, for example to request a redraw.
  * @returns {Dispatch}

@@ -55,6 +55,7 @@ export function attr(element, name, value) {
 }
 
 /**
+ * Sets an element's text, skipping the write if it is unchanged.
  * @param {Element} element
  * @param {string|number} text
  */
@@ -82,6 +83,7 @@ export function style(element, name, value) {
 }
 
 /**
+ * Adds or removes a CSS class, skipping the write if it is unchanged.
  * @param {Element} element
  * @param {string} name A class name.
  * @param {boolean} on
@@ -101,6 +103,7 @@ export function hide(element, hidden) {
 }
 
 /**
+ * Adds attributes, event listeners, text and children to a new element.
  * @param {Element} element
  * @param {Record<string, any>} attributes
  * @param {Array<Element|string|null>} children

@@ -22,6 +22,7 @@ const MAX_YIELD = 200;
  */
 
 /**
+ * Creates a render loop that calls `draw` in an animation frame, only on request.
  * @param {(time: number) => boolean} draw Draws one frame, given the frame's timestamp in ms, which keeps motion
  *   smooth. Returns true to request another frame.
  * @param {(callback: (time: number) => void) => number} [schedule]

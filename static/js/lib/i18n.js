@@ -36,6 +36,7 @@ export function language() {
 }
 
 /**
+ * Replaces each `{name}` placeholder in a template with its value. Unknown placeholders are left as they are.
  * @param {string} template A string with `{name}` placeholders.
  * @param {Record<string, string|number>} params
  * @returns {string}

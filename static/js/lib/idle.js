@@ -25,6 +25,7 @@ export function deferIdleUntilDrawn() {
 }
 
 /**
+ * Runs a callback once when the browser is idle, or after `timeout` ms at the latest.
  * @param {() => void} callback Called when the browser is idle.
  * @param {number} timeout The maximum wait, ms.
  */

@@ -152,6 +152,7 @@ export function mergeProgress(before, reached, at) {
 }
 
 /**
+ * Merges the user's progress in a lesson into the record in browser storage.
  * @param {string} lesson The lesson id.
  * @param {Reached} reached
  * @param {number} at The current time, ms since the epoch.

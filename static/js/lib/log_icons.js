@@ -37,6 +37,7 @@ const REQUIRED_FEATURE = {
 };
 
 /**
+ * Returns whether the protocol has the feature that a log marker stands for.
  * @param {LogMark} mark
  * @param {import('./protocol.js').Protocol} protocol
  */
@@ -71,7 +72,10 @@ export function createStageIcon() {
   return svg('svg', { class: 'log-stage', viewBox: '-5 -5 10 10', 'aria-hidden': 'true' }, [svg('path', {})]);
 }
 
-/** @param {Stage} stage */
+/**
+ * Creates the icon for a log entry that is committed, applied or answered.
+ * @param {Stage} stage
+ */
 function stageIcon(stage) {
   const icon = createStageIcon();
   icon.setAttribute('data-stage', stage);
@@ -80,6 +84,7 @@ function stageIcon(stage) {
 }
 
 /**
+ * Creates a sample of a log marker for a legend.
  * @param {LogMark} mark
  * @returns {HTMLElement}
  */

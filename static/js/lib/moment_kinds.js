@@ -34,6 +34,7 @@ export function momentOf(kind, { moments }) {
 }
 
 /**
+ * Returns the kinds of timeline marks that belong to the given navigation categories.
  * @param {readonly Moment[]} moments
  * @returns {MarkKind[]}
  */

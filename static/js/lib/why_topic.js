@@ -18,6 +18,7 @@ export function whyTopic(topic, ...parts) {
 }
 
 /**
+ * Decodes the subject of a "why?" question that `whyTopic` encoded.
  * @param {string} text A value returned by `whyTopic`.
  * @returns {[Topic, ...any[]]}
  */

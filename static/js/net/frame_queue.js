@@ -21,6 +21,7 @@ const MAX_BUFFERED = 256;
  */
 
 /**
+ * Creates a queue that delivers the server's event frames in order and without duplicates, and reports gaps.
  * @param {object} options
  * @param {(branch: string) => number} options.last Returns the last stored event of a branch.
  * @param {(frame: Frame) => void} options.deliver Receives the frames that continue the stored events.

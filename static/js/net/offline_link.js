@@ -46,7 +46,10 @@ export function waitsAt({ last, waits, changes }, seq) {
 /** @returns {boolean} */
 export const isOfflinePage = () => isEmbedded(RECORDING_URL);
 
-/** @returns {Link} */
+/**
+ * Creates a stand-in for the socket connection that answers requests from an exported page's recording.
+ * @returns {Link}
+ */
 export function createOfflineLink() {
   /** @type {Promise<Recorded>|null} */
   let recording = null;

@@ -32,6 +32,7 @@ function toStoredBlock(dictionary) {
 }
 
 /**
+ * Expands events from the compact wire format, restoring their sequence numbers, times and causes.
  * @param {Array<[number, string, string|null, number|null, any, any, any?]>} events Compact events, as encoded by
  *   raftviz/server/wire/frames.py.
  * @param {number} first The sequence number of the first event.
@@ -72,6 +73,7 @@ async function inflate(parts, skipped) {
 }
 
 /**
+ * Creates a function that decompresses an event frame from the server, fetching and caching its dictionary as needed.
  * @param {(id: string) => Promise<Uint8Array>} fetchDictionary
  * @returns {(packed: ArrayBuffer) => Promise<Frame>}
  */

@@ -42,6 +42,7 @@ export function historyEntryTime(history, now) {
 }
 
 /**
+ * Creates the storage that preserves a page's room and position across reloads.
  * @param {string} page A key for the displayed page. Each key has its own room.
  * @param {string} [edition] The lesson's edition on the server; empty for the first.
  */

@@ -75,6 +75,7 @@ const JOIN_TIMEOUT = 10_000;
 const BUSY_RETRY_DELAY = 10_000;
 
 /**
+ * Creates the page's connection to its room, which writes updates to the store and rejoins after a disconnect.
  * @param {Link} link
  * @param {Store} store
  * @param {JoinOptions} options

@@ -28,6 +28,7 @@ import { MAX_REQUEST_BYTES, REQUEST_TIMEOUT, PUSH, RequestError } from './protoc
  */
 
 /**
+ * Decodes base64-encoded, deflate-compressed JSON.
  * @param {string} packed Deflate-compressed JSON in base64, as the server sends large responses.
  * @returns {Promise<any>}
  */
@@ -70,7 +71,10 @@ const ATTEMPTS_BEFORE_WARNING = 3;
  */
 const CONNECT_TIMEOUT = Object.freeze({ first: 5000, again: 8000, later: 20000 });
 
-/** @returns {Link} */
+/**
+ * Opens the Socket.IO connection to the server, with promise-based requests.
+ * @returns {Link}
+ */
 export function createLink() {
   const socket = io({
     path: urlOf('/socket.io'),

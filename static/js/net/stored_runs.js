@@ -30,7 +30,11 @@ const MAX_RUN_LENGTH = 500_000;
 /** @param {unknown} value @returns {value is string} */
 const isText = (value) => typeof value === 'string';
 
-/** @param {StorageArea} storage @returns {string[]} */
+/**
+ * Returns the ids of the rooms whose runs are saved in browser storage, most recent first.
+ * @param {StorageArea} storage
+ * @returns {string[]}
+ */
 function rooms(storage) {
   const list = readStoredValue(RUNS_KEY, storage);
   return Array.isArray(list) ? list.filter(isText) : [];
@@ -47,6 +51,7 @@ function readSuccessors(storage) {
 }
 
 /**
+ * Deletes a room's saved run from browser storage.
  * @param {string} room
  * @param {StorageArea} [storage]
  */
@@ -97,6 +102,7 @@ export const successorOf = (room, storage = browserStorage) =>
   readSuccessors(storage).find(([from]) => from === room)?.[1] ?? null;
 
 /**
+ * Records in browser storage that `room` was replaced by the room `to`.
  * @param {string} room
  * @param {string} to
  * @param {StorageArea} [storage]

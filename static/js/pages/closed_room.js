@@ -22,6 +22,7 @@ import { downloadSession } from '../export/session_file.js';
 export const roomIdFromPath = (path) => /\/room\/([\w-]+)$/.exec(path)?.[1] ?? null;
 
 /**
+ * Offers to resume or download a closed room's run, if this browser has saved it.
  * @param {string} room
  * @param {Element} actions The container of the page's buttons.
  */

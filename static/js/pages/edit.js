@@ -118,7 +118,11 @@ const code = createCodeEditor(byId('code'), {
   },
 });
 
-/** @param {string} value @param {string} message */
+/**
+ * Replaces the editor's text, leaves any open exercise, and shows a status message.
+ * @param {string} value
+ * @param {string} message
+ */
 function replace(value, message) {
   exercise = null;
   text(byId('heading'), t('edit.title'));
@@ -126,7 +130,10 @@ function replace(value, message) {
   text(byId('kept'), message);
 }
 
-/** @param {string} path */
+/**
+ * Fetches YAML source for the editor from the server's API, in the page's language. Rejects if it is unavailable.
+ * @param {string} path
+ */
 async function fetchText(path) {
   const response = await fetchOrExplain(urlOf(`/api/${path}.yaml?lang=${language()}`));
   if (!response.ok) throw new Error(t('edit.unloaded'));
@@ -136,7 +143,11 @@ async function fetchText(path) {
 /** @param {string} path @param {string} message */
 const load = async (path, message) => replace(await fetchText(path), message);
 
-/** @param {string} id @param {string} [savedText] The user's saved work on the exercise. */
+/**
+ * Loads an exercise into the editor, using the user's saved text if there is any.
+ * @param {string} id
+ * @param {string} [savedText] The user's saved work on the exercise.
+ */
 async function openExercise(id, savedText) {
   const original = await fetchText(`exercises/${id}`);
   replace(savedText || original, t(savedText ? 'edit.exercise.kept' : 'edit.exercise'));
@@ -145,7 +156,10 @@ async function openExercise(id, savedText) {
   linkNextExercise(id);
 }
 
-/** @param {string} id */
+/**
+ * Links to the exercise after the given one, or hides the link after the last exercise.
+ * @param {string} id
+ */
 function linkNextExercise(id) {
   const next = exerciseAfter([...examples.options], id);
   const link = /** @type {HTMLAnchorElement} */ (byId('next-exercise'));
@@ -179,7 +193,10 @@ addEventListener('drop', (event) => {
   void openFile(event.dataTransfer.files[0]);
 });
 
-/** @param {File|undefined} chosen */
+/**
+ * Loads a file that the user chose into the editor, or shows an error if it is too large or unreadable.
+ * @param {File|undefined} chosen
+ */
 async function openFile(chosen) {
   file.value = '';
   if (!chosen) return;

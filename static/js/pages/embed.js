@@ -91,7 +91,10 @@ let size = { width: 0, height: 0 };
 let drawnStep = -2;
 let drawnPlaying = '';
 
-/** @param {() => void} move */
+/**
+ * Clears the notice, calls `move` to change the playback position, and requests a redraw.
+ * @param {() => void} move
+ */
 function navigate(move) {
   uiState.notice = null;
   move();
@@ -104,7 +107,10 @@ function paragraphs(markup) {
   return [...parsed.body.children].map((each) => each.textContent?.trim() ?? '').filter(Boolean);
 }
 
-/** @param {import('../types.js').Model} model */
+/**
+ * Updates the embedded lesson's notice, play button and step text.
+ * @param {import('../types.js').Model} model
+ */
 function renderStep(model) {
   note.hidden = !uiState.notice;
   text(note, uiState.notice ?? '');
@@ -131,7 +137,10 @@ function renderStep(model) {
   text(byId('announce'), step.title);
 }
 
-/** @param {number} now */
+/**
+ * Advances playback and draws one frame. Returns whether another frame is needed.
+ * @param {number} now
+ */
 function draw(now) {
   lessonPlayer.tick(now);
   player.tick(now);
@@ -147,7 +156,10 @@ function draw(now) {
 
 const loop = createFrameLoop(draw);
 
-/** @param {Pick<Opened, 'session'|'events'>} data */
+/**
+ * Replaces the embedded page's store and players with new ones for the given run.
+ * @param {Pick<Opened, 'session'|'events'>} data
+ */
 function loadRun({ session, events }) {
   store = createStore(texts);
   store.opened({

@@ -131,7 +131,10 @@ const pageNow = () => pageTime.at(wallNow());
 
 const asObserved = createObserverModel();
 
-/** @param {number} wall Wall time of the frame, ms. */
+/**
+ * Advances playback and updates all views if anything changed. Returns whether another frame is needed.
+ * @param {number} wall Wall time of the frame, ms.
+ */
 function draw(wall) {
   if (awaitingRoom && uiState.connection === 'connecting') return false;
   const now = pageTime.at(wall);

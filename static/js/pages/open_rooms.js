@@ -13,6 +13,7 @@ import { urlOf } from '../lib/urls.js';
 const MAX_ROOMS = 3;
 
 /**
+ * Adds a link for each given room that is still open, and forgets rooms that no longer exist.
  * @param {HTMLElement} root The paragraph to which the links are appended.
  * @param {import('../lib/taught_rooms.js').TaughtRoom[]} rooms The candidate rooms, most recent first.
  */

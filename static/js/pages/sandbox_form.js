@@ -10,7 +10,10 @@ import { t } from '../lib/i18n.js';
 import { linkLeaseRules, bugFields, ruleField } from '../views/parts/rule_fields.js';
 import { RULES } from '../views/parts/rules.js';
 
-/** @param {HTMLFormElement} form */
+/**
+ * Keeps the sandbox form's rule and bug fields in sync with the selected protocol.
+ * @param {HTMLFormElement} form
+ */
 export function fillSandboxForm(form) {
   const more = form.querySelector('.more-rules');
   const checkboxes = [...form.querySelectorAll('.rules input')].map((each) => /** @type {HTMLInputElement} */ (each));

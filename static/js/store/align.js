@@ -57,6 +57,7 @@ function isSimilarEvent(a, b) {
 }
 
 /**
+ * Returns the length of two runs' common prefix, in events; 0 if their journals start at different events.
  * @param {Journal} a
  * @param {Journal} b
  * @param {number} [from] The number of leading events already known to be identical.
@@ -82,6 +83,7 @@ const commandsOf = (journal) =>
   journal.events.filter(({ kind, seq }) => kind === 'command' && seq > 1).map(({ seq }) => seq);
 
 /**
+ * Matches each command of run `a` with its counterpart in `b`, a replay under another protocol or rule set.
  * @param {Journal} a A run.
  * @param {Journal} b The same commands under other rules.
  * @param {ReadonlyArray<{seq: number, now: number}>} skipped The commands of `a` that `b` skipped, with the virtual
@@ -103,6 +105,8 @@ export function pairsOfVariant(a, b, skipped, added = []) {
 }
 
 /**
+ * Matches the commands that two branches share up to event `at`. With `inStep`, also pairs their later commands in
+ * order.
  * @param {Journal} a
  * @param {Journal} b
  * @param {number} at The last event that both branches share.
@@ -172,6 +176,7 @@ function pAtTime(journal, time) {
 /** @typedef {{from: number, to: number}} Anchor A pair of corresponding presentation times. */
 
 /**
+ * Maps a presentation time of one run to the corresponding time of another, using the nearest anchors.
  * @param {Anchor[]} anchors Sorted by time.
  * @param {Journal} source
  * @param {Journal} target
@@ -232,6 +237,7 @@ function anchorsOf(a, b, pairs, tied) {
 }
 
 /**
+ * Returns the functions that map each moment of one compared run to the corresponding moment of the other.
  * @param {Journal} a The run under playback control.
  * @param {Journal} b
  * @param {{pairs: Pair[], tied: boolean, known?: number}} matching The matching commands. `known` is the number of

@@ -17,6 +17,8 @@ import { lastScriptedEvent } from './undo_groups.js';
 /** @typedef {import('../types.js').LessonStep} LessonStep */
 
 /**
+ * Returns the event at which a branch left the lesson's script or the sandbox's start, and the lesson step there, if
+ * any.
  * @param {Branch[]} branches
  * @param {string} branch
  * @param {LessonInfo|null} lesson The session's lesson.
@@ -31,6 +33,7 @@ export function branchOrigin(branches, branch, lesson, lastStep) {
 }
 
 /**
+ * Returns whether a branch descends from a lesson's scripted branch.
  * @param {Branch[]} branches
  * @param {string} branch
  * @returns {boolean}

@@ -46,6 +46,7 @@ function copyOnWrite(container, owned) {
 }
 
 /**
+ * Applies one path-and-value change to the cluster state, copying any nested container that is not in `owned`.
  * @param {View} view The state to modify in place, owned by the batch.
  * @param {Change} change
  * @param {Set<object>} owned

@@ -22,7 +22,10 @@ export function dateNow() {
  * @property {(wall: number) => number} resume Resumes the clock, and returns how long it was paused, ms.
  */
 
-/** @returns {PageTime} */
+/**
+ * Creates a clock that follows wall time but excludes the periods during which it was paused.
+ * @returns {PageTime}
+ */
 export function createPageTime() {
   let pausedTotal = 0;
   /** @type {number|null} */

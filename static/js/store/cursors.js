@@ -22,6 +22,7 @@ function forkPoint(branches, branch, from) {
 }
 
 /**
+ * Creates a tracker that saves each branch's cursor position and restores it when the user returns to the branch.
  * @param {Player} player
  * @param {LessonPlayer} lessonPlayer
  * @param {Pick<import('./store.js').Store, 'active'|'branches'|'lesson'>} store

@@ -56,6 +56,7 @@ const RETAINED_FRACTION = 0.75;
 export const stateBefore = (snapshot) => (snapshot ? { ...snapshot.view, seq: snapshot.seq } : undefined);
 
 /**
+ * Creates the append-only event log of one branch, which can return the cluster state after any stored event.
  * @param {View} [start] The state before the first event, if earlier events are not stored.
  * @param {number} [startP] The presentation time of that state.
  * @returns {Journal}

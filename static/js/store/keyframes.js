@@ -25,6 +25,8 @@ const CACHE_SIZE = 6;
  */
 
 /**
+ * Creates a cache of periodic cluster states, from which the state after any event is computed by replaying a few
+ * events.
  * @param {View} start The state before the first stored event. All positions are relative to its sequence number.
  * @returns {Keyframes}
  */

@@ -48,6 +48,7 @@ const UNKNOWN_PEER = {
 };
 
 /**
+ * Returns a node's knowledge of its peers, updated with a message delivered to it.
  * @param {Knowledge} known
  * @param {WireEvent} event A message delivery.
  * @returns {Knowledge}

@@ -66,6 +66,7 @@ export function readingTime(step) {
  */
 
 /**
+ * Creates a player that moves through a lesson step by step, stopping after each step's events.
  * @param {Player} player
  * @param {() => LessonInfo|null} lessonOf Returns the lesson if the active branch is the lesson's own run.
  * @param {(step: number) => boolean} isAnswered

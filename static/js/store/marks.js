@@ -104,6 +104,7 @@ const RULES = {
 };
 
 /**
+ * Returns the timeline mark for an event; null if the event gets none.
  * @param {WireEvent} event
  * @param {number} p
  * @param {Set<string>} known The links that were cut before the event, as "from>to", and the configurations that
@@ -158,6 +159,7 @@ export function addRoles(roles, event, view, p) {
 }
 
 /**
+ * Records a node's current role, term and crash state in its role history, unless they are unchanged.
  * @param {Record<NodeId, RoleSpan[]>} roles
  * @param {NodeId} id
  * @param {View} view

@@ -53,7 +53,10 @@ const NO_SESSION = {
   options: {},
 };
 
-/** @returns {UiState} */
+/**
+ * Returns the page's initial UI state, such as the selection, tool, theme and connection status.
+ * @returns {UiState}
+ */
 export function createUiState() {
   return {
     selection: null,
@@ -137,7 +140,12 @@ let latest = { round: null, view: null, shown: null };
 
 const screenOf = createScreenCache();
 
-/** @param {UiState['round']} round @param {View} view @param {Model['protocol']} protocol */
+/**
+ * Returns the prediction form's data, reusing the last result while the prediction and cluster state are unchanged.
+ * @param {UiState['round']} round
+ * @param {View} view
+ * @param {Model['protocol']} protocol
+ */
 function cachedShownRound(round, view, protocol) {
   if (latest.round !== round || latest.view !== view)
     latest = { round, view, shown: shownRound(round, view, protocol) };
@@ -145,6 +153,7 @@ function cachedShownRound(round, view, protocol) {
 }
 
 /**
+ * Builds the model that the views draw for one frame, from the store, the cursor position and the UI state.
  * @param {Store} store
  * @param {Player} player
  * @param {LessonPlayer} lessonPlayer

@@ -65,6 +65,7 @@ const MIN_DRAIN_DISTANCE = 50_000;
  */
 
 /**
+ * Creates the playback cursor, which seeks, plays and follows a branch's events.
  * @param {Journal} firstJournal
  * @param {number} firstRate
  * @param {() => boolean} [prefersReducedMotion] Returns whether the user prefers reduced motion, in which case

@@ -111,7 +111,11 @@ export function plausibleValues(view, id, field, protocol) {
   return [...new Set(numbers.map(String))].filter((each) => each !== displayValue(node, field)).slice(0, 8);
 }
 
-/** @param {number} low @param {number} high */
+/**
+ * Returns the integers from `low` to `high`, or just `low` if `high` is smaller.
+ * @param {number} low
+ * @param {number} high
+ */
 function inclusiveRange(low, high) {
   return Array.from({ length: Math.max(1, high - low + 1) }, (_, i) => low + i);
 }
@@ -153,6 +157,8 @@ function endOfTurn({ event }, start) {
 }
 
 /**
+ * Scores a user's prediction against the actual state changes. It is partly right if the guessed node changed in
+ * another way. A null guess predicts no change.
  * @param {Guess|null} guess The guess; null predicts no change.
  * @param {readonly VisibleChange[]} changes
  * @returns {Mark} `right` if the node, field and value are correct; `partly` if the node changes in another way;

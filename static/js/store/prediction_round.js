@@ -72,6 +72,7 @@ export function pendingGuess(round, view, protocol) {
 }
 
 /**
+ * Returns the prediction state, extended with the fields and values that the user can guess.
  * @param {Round|null} round
  * @param {View} view
  * @param {import('../lib/protocol.js').Protocol} protocol

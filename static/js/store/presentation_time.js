@@ -75,6 +75,7 @@ function reachOf(message, event) {
 }
 
 /**
+ * Creates the index that assigns presentation times to a branch's events and tracks their message arrows.
  * @param {number} startTime The virtual time of the state before the first event, µs.
  * @param {number} [startP] The presentation time of that state.
  * @returns {Presentation}

@@ -61,7 +61,10 @@ const NOT_RESTING = Object.freeze({ p: -Infinity, fade: 0 });
  */
 const labelCache = new WeakMap();
 
-/** @param {Message} message */
+/**
+ * Returns a message's label and detail texts, cached per message.
+ * @param {Message} message
+ */
 function labelsFor(message) {
   let labels = labelCache.get(message);
   if (!labels) {
@@ -72,6 +75,7 @@ function labelsFor(message) {
 }
 
 /**
+ * Returns the data needed to draw a message in flight: its position, labels, and whether and where it is dropped.
  * @param {Arrow} arrow
  * @param {Message} message The message's state at the cursor.
  * @param {number} fraction

@@ -16,6 +16,7 @@ const upToIndex = (byIndex, upTo) =>
   Object.fromEntries(Object.entries(byIndex).filter(([index]) => Number(index) <= upTo));
 
 /**
+ * Returns the known log and commit index of a peer, updated with the entries that it sent.
  * @param {Known} known
  * @param {Entry[]} entries Entries that the sender is known to have.
  * @param {number} [committed] The sender's commit index, if the message includes it.

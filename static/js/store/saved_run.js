@@ -25,7 +25,11 @@
  * @property {{branch: string, event: number}} moment The position at which the run opens.
  */
 
-/** @param {Branch} branch @returns {SavedBranch} */
+/**
+ * Converts a branch to its format in a saved run.
+ * @param {Branch} branch
+ * @returns {SavedBranch}
+ */
 function savedBranch({ id, name, parent, at, log, last }) {
   const fork = parent === null || at === null ? {} : { parent, at };
   return { id, name, ...fork, log: log ?? [], events: last };

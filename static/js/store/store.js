@@ -43,6 +43,7 @@ import { savedRun } from './saved_run.js';
  */
 
 /**
+ * Creates the page's copy of the room state: the session, its branches and their events.
  * @param {import('../types.js').LessonTexts|null} [texts] The lesson's translation into the page's language.
  * @returns {Store}
  */

@@ -72,6 +72,7 @@ export function growingRange(previous, [begin, end], ahead = 0) {
 }
 
 /**
+ * Scales a time window's length by `factor`, keeping time `p` at the same relative position.
  * @param {TimeWindow} timeWindow
  * @param {number} factor The scale factor for the window length; below 1 zooms in.
  * @param {number} p The time that keeps its position on the screen.
@@ -119,7 +120,10 @@ export function clampWindow({ p0, p1 }, whole) {
  * @property {(share: number) => void} pan Moves the window by a fraction of its length.
  */
 
-/** @returns {TimeWindows} */
+/**
+ * Creates the state that selects the timeline's visible time window: automatic, or as panned and zoomed by the user.
+ * @returns {TimeWindows}
+ */
 export function createTimeWindows() {
   /** @type {TimeWindow|null} */
   let current = null;

@@ -35,6 +35,7 @@ export function lastScriptedEvent(branches, branch) {
 }
 
 /**
+ * Creates a registry of commands that came from one user gesture and are undone together.
  * @returns {{
  *   note: (branch: string, first: number, last: number) => void,
  *   begin: (branches: Branch[], command: BranchPosition) => number,

@@ -106,6 +106,7 @@ export function announcementFor(model, previous) {
 }
 
 /**
+ * Creates a view that writes throttled screen-reader announcements to a live region.
  * @param {Element} region The ARIA live region.
  * @param {(callback: () => void, ms: number) => void} [schedule]
  * @returns {{update: (model: Model, previous: Model|null) => void}}

@@ -45,7 +45,12 @@ const ownerGradient = () =>
     ),
   ]);
 
-/** @param {string} role @param {string} [standing] @param {string} [state] */
+/**
+ * Creates a miniature node in a given role for the help dialog's legend.
+ * @param {string} role
+ * @param {string} [standing]
+ * @param {string} [state]
+ */
 function roleIcon(role, standing, state = '') {
   const owned = hasOwnerColor(role);
   const circles = [
@@ -62,7 +67,11 @@ function roleIcon(role, standing, state = '') {
   ]);
 }
 
-/** @param {string} kind @param {string|null} state */
+/**
+ * Creates a node's disk, lease or clock icon for the help dialog's legend.
+ * @param {string} kind
+ * @param {string|null} state
+ */
 function nodeStatusIcon(kind, state) {
   const paths =
     {
@@ -87,7 +96,11 @@ function nodeStatusIcon(kind, state) {
   ]);
 }
 
-/** @param {string} type @param {import('../lib/protocol.js').Protocol} protocol */
+/**
+ * Returns the legend's explanation of a message type; empty if there is none.
+ * @param {string} type
+ * @param {import('../lib/protocol.js').Protocol} protocol
+ */
 function messageMeaning(type, { heartbeat }) {
   const keys = [...(type === heartbeat ? [`sign.${type}.heartbeat`] : []), `sign.${type}`];
   const key = keys.find(hasTranslation);

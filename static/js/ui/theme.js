@@ -17,6 +17,7 @@ function savedTheme() {
 }
 
 /**
+ * Applies the saved or system color theme, and returns functions to read and toggle it.
  * @param {(theme: Theme) => void} changed
  * @returns {{theme: () => Theme, flip: () => void}}
  */

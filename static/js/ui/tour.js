@@ -57,6 +57,7 @@ function firstVisible(selectors) {
 /** @typedef {{width: number, height: number}} Size */
 
 /**
+ * Creates the guided tour of the page for new visitors.
  * @param {{cardPosition: (target: Box, card: Size, viewport: Size) => {x: number, y: number}}} geometry
  * @returns {{show: (kind: string) => void}} `kind` is "lesson", or anything else for a page with tools.
  */

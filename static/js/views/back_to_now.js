@@ -11,6 +11,7 @@ import { t } from '../lib/i18n.js';
 const COUNT_FRAMES = 12;
 
 /**
+ * Creates the button that returns to the live position while the user is viewing past events.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

@@ -58,6 +58,7 @@ function forkPointText({ parent, at, forked }) {
 }
 
 /**
+ * Creates the branch picker, a button that opens a tree of the room's branches.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

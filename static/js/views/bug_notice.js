@@ -47,6 +47,7 @@ export function bugNoticeText(bugs, corrected) {
 }
 
 /**
+ * Creates the notice that is shown while bugs are injected into the cluster.
  * @param {HTMLElement} root
  * @returns {import('../types.js').ViewPart}
  */

@@ -88,6 +88,7 @@ const FILTERS = [
 ];
 
 /**
+ * Creates the filterable, virtualized list of events with their narration.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

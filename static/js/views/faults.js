@@ -110,6 +110,7 @@ export function crashTarget(model) {
 }
 
 /**
+ * Creates a sandbox's one-click fault buttons, such as crashing the leader or partitioning the network.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

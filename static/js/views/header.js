@@ -19,6 +19,7 @@ import { icon } from './parts/icons.js';
 const PROJECTOR_STORAGE_KEY = 'raftviz:projector';
 
 /**
+ * Creates the page header with the title, connection status and page-wide buttons.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

@@ -16,6 +16,7 @@ import { whenVisible } from './parts/when_visible.js';
 const MAX_ROWS = 200;
 
 /**
+ * Creates the table that shows the nodes' key-value stores side by side.
  * @param {HTMLElement} root
  * @returns {import('../types.js').ViewPart}
  */

@@ -28,6 +28,7 @@ import { richText } from './parts/rich_text.js';
 /** @typedef {import('../types.js').Model} Model */
 
 /**
+ * Creates the lesson panel, which shows the current step or, without a lesson, the latest notable events.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

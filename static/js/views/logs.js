@@ -92,6 +92,7 @@ const isFreeRunning = (model) => model.playing && !model.lesson;
 const MAX_HIGHLIGHT_JUMP = 200;
 
 /**
+ * Creates the log panel, with one row per node and one column per log index.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

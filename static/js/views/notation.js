@@ -33,6 +33,7 @@ function valueText(value) {
 const entryTexts = new WeakMap();
 
 /**
+ * Returns a log entry's text, such as "(set, x=1)", cached per entry.
  * @param {Entry} entry
  * @returns {string} "(set, key=value)", "(delete, key)", "(cas, key=old→new)", "(members, node1 node2)", "(members,
  *   node1 node2 → node1 node3)" during joint consensus, or "(no-op)".
@@ -46,7 +47,10 @@ export function entryText(entry) {
   return cached;
 }
 
-/** @param {Entry} entry */
+/**
+ * Formats a log entry as lessons write it, such as "(set, x=1)" or "(no-op)".
+ * @param {Entry} entry
+ */
 function formatEntry(entry) {
   if (entry.set) {
     const [[key, value]] = Object.entries(entry.set);
@@ -85,6 +89,7 @@ function fieldText({ name, holds }, node) {
 }
 
 /**
+ * Returns a node's one-line state summary, split into one part per field.
  * @param {string} id
  * @param {NodeView} node
  * @param {boolean} committed Whether any node has committed an entry.
@@ -101,6 +106,7 @@ function nodeLine(id, node, committed, protocol) {
 }
 
 /**
+ * Returns the one-line state summary of each listed node that exists.
  * @param {View} view
  * @param {string[]} ids In ring order.
  * @param {Protocol} protocol

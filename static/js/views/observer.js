@@ -13,6 +13,7 @@ import { icon } from './parts/icons.js';
 /** @typedef {import('../types.js').Model} Model */
 
 /**
+ * Creates the banner that is shown while the page displays only what one node knows.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

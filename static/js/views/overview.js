@@ -42,6 +42,7 @@ const MIN_MARK_SPACING = 3;
 const COLUMN = 2;
 
 /**
+ * Creates the overview bar, which shows a whole long session and marks the visible time window.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

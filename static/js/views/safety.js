@@ -31,6 +31,7 @@ function verdictText(model, event) {
 }
 
 /**
+ * Creates the panel that lists the safety properties and any violations.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

@@ -65,6 +65,7 @@ const WEIGHT = {
 const weight = (mark) => WEIGHT[mark.kind] ?? 0;
 
 /**
+ * Creates the timeline slider, with a mark for each notable event.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

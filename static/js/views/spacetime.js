@@ -38,6 +38,7 @@ const ZOOM = 1.8;
 const PAN = 0.12;
 
 /**
+ * Creates the space-time diagram, with a line per node and an arrow per message.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

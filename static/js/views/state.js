@@ -21,6 +21,7 @@ import { icon } from './parts/icons.js';
 const MAX_DIFF_LENGTH = 4000;
 
 /**
+ * Creates the panel that shows each node's state on one line.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

@@ -31,6 +31,7 @@ const terminalState = ({ connection }) => TERMINAL_STATES.find((each) => each ==
 const continueLabel = ({ savedRunKind }) => t(savedRunKind === 'copy' ? 'veil.copy' : 'veil.carry');
 
 /**
+ * Creates the banners and overlay that report errors, notices and connection problems.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

@@ -34,6 +34,7 @@ const TABS = /** @type {const} */ ([
 ]);
 
 /**
+ * Creates the tab bar above the panels, and decides which panels become tabs at the current screen size.
  * @param {HTMLElement} root Contains the panels.
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

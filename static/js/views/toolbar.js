@@ -25,6 +25,7 @@ const CLASS_TOOLS = ['cut', 'isolate', 'crash'];
 const CLOCK_FRAMES = 6;
 
 /**
+ * Creates the toolbar above the cluster view, with the button that opens the command form.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

@@ -19,6 +19,7 @@ import { describeNodeOverrides, activeRules, describeRules } from './parts/rules
 const SPEED_STEP = 0.05;
 
 /**
+ * Creates the playback controls, such as play, step and speed.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

@@ -20,6 +20,7 @@ import { whenVisible } from './parts/when_visible.js';
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 
 /**
+ * Creates the "why?" panel, which shows the chain of causes behind an event.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}

@@ -17,6 +17,7 @@ const DRAG_THRESHOLD = 8;
 /** @typedef {typeof HEIGHTS[number]} Height */
 
 /**
+ * Turns the panel container into a bottom sheet that phone users can resize.
  * @param {HTMLElement} root The sheet element.
  * @returns {{handle: HTMLElement, expand: () => void}} `expand` opens the sheet to at least half height, so that its
  *   content is readable.

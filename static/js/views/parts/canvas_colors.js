@@ -102,6 +102,7 @@ const FORCED_COLORS = { card: 'Canvas', 'dead-soft': 'Canvas', line: 'GrayText',
 let cache = null;
 
 /**
+ * Returns the style sheet's colors resolved for canvas drawing, cached until the theme or contrast setting changes.
  * @param {HTMLElement} container An element in the same style context as the canvas.
  * @param {string} theme
  * @returns {CanvasColors}

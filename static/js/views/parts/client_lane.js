@@ -61,6 +61,7 @@ function textSprite(text, weight, fontSize, color) {
 }
 
 /**
+ * Draws a prerendered image centered at (x, y).
  * @param {Canvas2D} context
  * @param {TextSprite} sprite
  * @param {number} x The image's center.
@@ -92,7 +93,10 @@ export function clientEventIcon({ kind, data }) {
 
 /** @typedef {ReturnType<typeof createClientLane>} ClientLane */
 
-/** @returns The client lane for one diagram. It scans each event only once. */
+/**
+ * Creates the lane under the space-time diagram that shows client requests and responses.
+ * @returns The client lane for one diagram. It scans each event only once.
+ */
 export function createClientLane() {
   /** @type {readonly WireEvent[]|null} */
   let lastEvents = null;

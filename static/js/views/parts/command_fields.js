@@ -83,7 +83,10 @@ const linkFields =
     ];
   };
 
-/** @param {FormContext} context */
+/**
+ * Creates the form fields for partitioning the network, with a choice of side for each node.
+ * @param {FormContext} context
+ */
 function partitionFields({ nodes, submit }) {
   const half = Math.ceil(nodes.length / 2);
   let sideOf = /** @type {Record<string, number>} */ (Object.fromEntries(nodes.map((id, i) => [id, i < half ? 0 : 1])));
@@ -116,7 +119,10 @@ function partitionFields({ nodes, submit }) {
   ];
 }
 
-/** @param {FormContext} context */
+/**
+ * Creates the form fields for transferring leadership to a node.
+ * @param {FormContext} context
+ */
 function transferFields({ model, nodes, submit }) {
   const leaderId = leaderOf(model);
   const to = createNodeSelect(
@@ -126,7 +132,10 @@ function transferFields({ model, nodes, submit }) {
   return [field(t('act.to'), to), ...submit(() => ({ transfer: { to: to.value } }), t('act.transfer.do'))];
 }
 
-/** @param {FormContext} context */
+/**
+ * Creates the form fields for changing a node's clock rate.
+ * @param {FormContext} context
+ */
 function clockRateFields({ model, nodes, submit }) {
   const node = createNodeSelect(nodes);
   const { fields, rate } = clockFields(1.05);
@@ -157,7 +166,10 @@ export function unusedName(nodes) {
   return `node${number}`;
 }
 
-/** @param {FormContext} context */
+/**
+ * Creates the form fields for adding a node to the cluster.
+ * @param {FormContext} context
+ */
 function addNodeFields({ nodes, members, submit }) {
   const spare = nodes.filter((id) => !members.includes(id));
   const name = html('input', {
@@ -184,13 +196,19 @@ function addNodeFields({ nodes, members, submit }) {
   ];
 }
 
-/** @param {FormContext} context */
+/**
+ * Creates the form fields for removing a node from the cluster.
+ * @param {FormContext} context
+ */
 function removeNodeFields({ members, submit }) {
   const node = createNodeSelect(members);
   return [field(t('act.server'), node), ...submit(() => ({ remove_node: node.value }), t('act.remove.do'))];
 }
 
-/** @param {FormContext} context */
+/**
+ * Creates the form fields for choosing a new set of cluster members.
+ * @param {FormContext} context
+ */
 function reconfigureFields({ nodes, members, submit }) {
   const boxes = nodes.map((id) => {
     const control = html('input', { type: 'checkbox', value: id });
@@ -210,7 +228,10 @@ function reconfigureFields({ nodes, members, submit }) {
   ];
 }
 
-/** @param {FormContext} context */
+/**
+ * Creates the form fields for forcing one node to form a new cluster, with warnings about the consequences.
+ * @param {FormContext} context
+ */
 function forceClusterFields({ model, nodes, submit }) {
   const node = createNodeSelect(nodes);
   const cost = html('div', {}, [forceWarningList(model, node.value)]);
@@ -229,7 +250,10 @@ function parseInteger(text, low, high) {
   return text.trim() !== '' && Number.isInteger(number) && number >= low && number <= high ? number : null;
 }
 
-/** @param {FormContext} context */
+/**
+ * Creates the form fields for setting a client's retry timeout and number of attempts.
+ * @param {FormContext} context
+ */
 function clientFields({ model, submit }) {
   const known = Object.keys(model.view.clients);
   const name = html('input', {
@@ -257,12 +281,18 @@ function clientFields({ model, submit }) {
   ];
 }
 
-/** @param {FormContext} context */
+/**
+ * Creates the form for sending a client request, and its error message element.
+ * @param {FormContext} context
+ */
 function requestFields({ model, nodes, dispatch, createError }) {
   return [writeForm(nodes, dispatch, { clients: Object.keys(model.view.clients) }), createError()];
 }
 
-/** @param {FormContext} context */
+/**
+ * Creates the button that heals all links.
+ * @param {FormContext} context
+ */
 function healAllFields({ submit }) {
   return submit(() => ({ heal: true }), t('act.healAll.do'));
 }

@@ -38,7 +38,11 @@ function commandOptions(protocol) {
 
 /** @typedef {{root: HTMLElement, update: (model: Model) => void, choose: (act: string) => void}} CommandForm */
 
-/** @param {Dispatch} dispatch @returns {CommandForm} */
+/**
+ * Creates the form for sending any command to the cluster.
+ * @param {Dispatch} dispatch
+ * @returns {CommandForm}
+ */
 export function createCommandForm(dispatch) {
   const commandSelect = html('select');
   /** @type {Protocol|null} */

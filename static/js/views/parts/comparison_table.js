@@ -29,12 +29,18 @@ import { t } from '../../lib/i18n.js';
 /** The symbol for each status. @type {Record<Dot, string>} */
 const DOTS = { counted: '●', there: '◐', none: '○', granted: '●', refused: '×', open: '○' };
 
-/** @param {string[]} sources */
+/**
+ * Renders a list of citations; null if it is empty.
+ * @param {string[]} sources
+ */
 export function sourceCitations(sources) {
   return sources.length > 0 ? html('span', { class: 'source', text: ` ${sources.join(' · ')}` }) : null;
 }
 
-/** @param {boolean|null} holds */
+/**
+ * Renders a table cell that shows whether a condition holds, fails, or was not checked.
+ * @param {boolean|null} holds
+ */
 function verdictCell(holds) {
   const word = t(holds === null ? 'refusal.unread' : holds ? 'refusal.holds' : 'refusal.fails');
   return html('td', { class: 'compared-verdict' }, [

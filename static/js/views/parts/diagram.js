@@ -183,6 +183,7 @@ export function drawDiagram(context, model, window, size, colors, revealedSeq, k
 }
 
 /**
+ * Draws a vertical line in the space-time diagram at the start of each revealed lesson step after the first.
  * @param {Canvas2D} context
  * @param {Model} model
  * @param {Window} window
@@ -204,6 +205,7 @@ function drawSteps(context, model, window, size, colors, revealedSeq) {
 }
 
 /**
+ * Draws each node's line in the space-time diagram, colored by its role over time.
  * @param {Canvas2D} context
  * @param {Model} model
  * @param {Window} window
@@ -293,6 +295,7 @@ function drawQuiet(context, positions, colors, opacity, size) {
 }
 
 /**
+ * Draws the message arrows in the space-time diagram.
  * @param {Canvas2D} context
  * @param {Array<ArrowPosition & {arrow: Arrow}>} positions
  * @param {Window} window
@@ -347,6 +350,7 @@ function drawArrows(context, positions, window, size, colors, revealedSeq, known
 }
 
 /**
+ * Draws an × centered at (x, y).
  * @param {Canvas2D} context
  * @param {number} x
  * @param {number} y

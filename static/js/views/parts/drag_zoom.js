@@ -30,6 +30,7 @@ const WHEEL_LINE_HEIGHT = 16;
  */
 
 /**
+ * Installs pointer and wheel listeners for panning, zooming and clicking on a timeline.
  * @param {HTMLElement} surface
  * @param {Hooks} hooks
  */

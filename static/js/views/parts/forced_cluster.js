@@ -55,6 +55,7 @@ function lastCommitted(model) {
 }
 
 /**
+ * Returns the index range of committed entries that a node's log lacks; null if it has them all.
  * @param {Model} model
  * @param {NodeView} node
  * @returns {Span|null}
@@ -74,6 +75,7 @@ function missingCommitted(model, node) {
 }
 
 /**
+ * Computes the consequences of forcing one node to form a new cluster, such as lost committed entries.
  * @param {Model} model
  * @param {NodeId} id
  * @returns {ForceImpact}

@@ -19,6 +19,7 @@ const CLOCK_RATE_LIMITS = { min: 0.1, max: 10 };
 let formCount = 0;
 
 /**
+ * Wraps a form control in a label. A hidden label is still read by screen readers.
  * @param {string} label
  * @param {HTMLElement} control
  * @param {boolean} [hideLabel] Whether the label is for screen readers only.
@@ -32,6 +33,7 @@ export function field(label, control, hideLabel = false) {
 }
 
 /**
+ * Creates a drop-down list from pairs of a value and a label.
  * @param {Array<[value: string, label: string]>} options
  * @param {string} [selected]
  * @returns {HTMLSelectElement}
@@ -47,6 +49,7 @@ export function createSelect(options, selected) {
 }
 
 /**
+ * Creates a drop-down list of node names.
  * @param {string[]} nodes
  * @param {string} [selected]
  * @returns {HTMLSelectElement}
@@ -85,6 +88,7 @@ export function requestCommand({ op, key, value, to, mode = '', client = '' }) {
 }
 
 /**
+ * Creates a form that transfers leadership to one of the given nodes.
  * @param {string[]} candidates The nodes that can become leader.
  * @param {Dispatch} dispatch
  * @param {() => void} done
@@ -155,6 +159,7 @@ export function clockFields(currentRate) {
 }
 
 /**
+ * Creates a form that changes a node's clock rate.
  * @param {string} node
  * @param {number} currentRate The node's current clock rate.
  * @param {Dispatch} dispatch
@@ -184,6 +189,7 @@ export function clockForm(node, currentRate, dispatch, done) {
 }
 
 /**
+ * Creates a form that sends a client's write, read or delete request.
  * @param {string[]} nodes
  * @param {Dispatch} dispatch
  * @param {{to?: string, clients?: string[], op?: 'write'|'read'|'delete', done?: () => void}} [options] `to` is the

@@ -23,6 +23,7 @@ export function heardTerm({ heard, term }) {
 }
 
 /**
+ * Formats a node's commit index, or the value known to the observing node if the page shows one node's view.
  * @param {NodeView} node
  * @returns {string}
  */

@@ -66,6 +66,7 @@ export function createGoal(lesson, present, linked) {
 }
 
 /**
+ * Creates a section with a heading for a lesson's introduction or summary.
  * @param {string} heading
  * @param {Array<Element|string|null>} children
  * @returns {HTMLElement}
@@ -74,7 +75,10 @@ function section(heading, children) {
   return html('section', { class: 'end-part', 'aria-label': heading }, [html('h2', { text: heading }), ...children]);
 }
 
-/** @param {string} markup */
+/**
+ * Creates a block of sanitized lesson HTML.
+ * @param {string} markup
+ */
 function richTextBlock(markup) {
   const element = html('div', { class: 'lesson-text' });
   richText(element, markup);

@@ -47,7 +47,10 @@ const RECOGNIZABLE_LENGTH = 5;
  */
 const labelWidths = new WeakMap();
 
-/** @param {Entry} entry */
+/**
+ * Returns the widths of a log entry's full label and of its shortest recognizable prefix, cached per entry.
+ * @param {Entry} entry
+ */
 function labelWidthsOf(entry) {
   let widths = labelWidths.get(entry);
   if (!widths) {
@@ -220,6 +223,7 @@ export function cellsIn(model, id, range, answered) {
 }
 
 /**
+ * Creates an empty log panel cell for one of a node's entries.
  * @param {string} node
  * @returns {HTMLElement}
  */
@@ -232,7 +236,11 @@ function createEntryCell(node) {
   ]);
 }
 
-/** @param {string} node @returns {HTMLElement} */
+/**
+ * Creates an empty log panel cell for a node's snapshot.
+ * @param {string} node
+ * @returns {HTMLElement}
+ */
 function createSnapshotCell(node) {
   return html(
     'span',
@@ -254,6 +262,7 @@ function snapshotTopic({ marks, seq }, node) {
 }
 
 /**
+ * Updates a snapshot's cell in the log panel to span the indices that it covers.
  * @param {Element} element
  * @param {Cell} item
  * @param {CellContext} drawing
@@ -272,6 +281,7 @@ function updateSnapshotCell(element, { upTo, term }, { model, width }) {
 }
 
 /**
+ * Updates an entry's cell in the log panel: its position, label, term and markers.
  * @param {Element} element
  * @param {Cell} item
  * @param {CellContext} drawing
@@ -319,6 +329,7 @@ function updateEntryCell(element, item, { model, width, type: fontSize, dot, cut
 }
 
 /**
+ * Creates an empty log panel cell for an entry or a snapshot.
  * @param {string} node
  * @param {Cell} item
  * @returns {HTMLElement}
@@ -328,6 +339,7 @@ export function createCell(node, item) {
 }
 
 /**
+ * Updates a log panel cell for an entry or a snapshot.
  * @param {Element} element
  * @param {Cell} item
  * @param {CellContext} context

@@ -21,6 +21,7 @@ function cellsOf(row) {
 }
 
 /**
+ * Sets up Tab and arrow-key navigation between the log panel's cells.
  * @param {HTMLElement} rows The element with the rows of all logs.
  * @returns {{settle: () => void}} `settle` ensures that exactly one cell is in the tab order.
  */

@@ -13,6 +13,7 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('../../types.js').NodeView} NodeView */
 
 /**
+ * Creates the legend that explains the markers in the log panel.
  * @param {import('../../types.js').Dispatch} dispatch
  * @returns {{
  *   element: HTMLElement,

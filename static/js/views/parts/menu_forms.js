@@ -21,6 +21,8 @@ import { rulePart } from './rule_forms.js';
 const MAX_DELAY_MS = 3_600_000;
 
 /**
+ * Creates a form that dispatches the commands returned by `read` on submit. If `read` returns a string, the form shows
+ * it as an error instead.
  * @param {HTMLElement[]} fields
  * @param {string} label The text of the button.
  * @param {() => Commands|string} read Returns the commands or an error message.
@@ -110,6 +112,7 @@ export function linkForm(model, a, b, dispatch, done) {
 }
 
 /**
+ * Creates a form that delays an in-flight message by a given number of milliseconds.
  * @param {number} id The id of the message.
  * @param {Dispatch} dispatch
  * @param {() => void} done
@@ -169,6 +172,7 @@ export function sideForm(model, id, dispatch, done) {
 }
 
 /**
+ * Creates a form that makes a client retry its request at a chosen node.
  * @param {string[]} nodes
  * @param {string} client
  * @param {Dispatch} dispatch
@@ -187,6 +191,7 @@ export function retryForm(nodes, client, dispatch, done) {
 }
 
 /**
+ * Creates a form that sets the timeout after which a client retries automatically.
  * @param {string} client
  * @param {Dispatch} dispatch
  * @param {() => void} done

@@ -27,6 +27,7 @@ function outcomeText(model, arrow, revealedSeq) {
 }
 
 /**
+ * Creates the dialog that lists the space-time diagram's messages as a table.
  * @param {(arrow: Arrow) => void} onSelect Called when the user selects a message.
  * @param {(arrow: Arrow) => string} describe
  * @returns {{show: (model: Model, arrows: Arrow[], revealedSeq: number) => void}}

@@ -13,6 +13,7 @@ import { icon } from './icons.js';
 /** @typedef {import('../../types.js').Moment} Moment */
 
 /**
+ * Creates the buttons that jump to the next or previous notable event, and the menu that filters them by kind.
  * @param {import('../../types.js').Dispatch} dispatch
  * @returns {{
  *   element: HTMLElement,

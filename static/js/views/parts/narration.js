@@ -272,7 +272,10 @@ export function createFailures(failures) {
   ]);
 }
 
-/** @param {string} markup */
+/**
+ * Creates a `<dd>` element with sanitized lesson HTML.
+ * @param {string} markup
+ */
 function richDefinition(markup) {
   const element = html('dd');
   richText(element, markup);

@@ -19,6 +19,7 @@ const guessFieldLabel = ({ protocol }, field) => t(`guess.field.${field === 'ter
 const NO_CHANGE = '-';
 
 /**
+ * Creates an empty, labeled drop-down list that calls `change` when the selection changes.
  * @param {string} name
  * @param {() => void} change
  * @returns {{select: HTMLSelectElement, label: HTMLElement}}
@@ -30,6 +31,7 @@ function labeledSelect(name, change) {
 }
 
 /**
+ * Replaces a drop-down list's options if they changed, keeping the selection if it is still offered.
  * @param {HTMLSelectElement} select
  * @param {Array<[value: string, shown: string]>} choices The new options. The current selection is kept if it is among
  *   them.
@@ -44,6 +46,7 @@ function setOptions(select, choices) {
 }
 
 /**
+ * Creates the form in which the user predicts the next state change.
  * @param {import('../../types.js').Dispatch} dispatch
  * @returns {{root: HTMLElement, update: (model: Model) => void}}
  */

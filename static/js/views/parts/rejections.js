@@ -67,6 +67,7 @@ function requestOf(model, event, type) {
 }
 
 /**
+ * Returns a rule's conditions in order, each marked as passed, failed or not checked.
  * @param {Row[]} passed The checks that came before the failed one.
  * @param {Row|null} failed The check that failed, or null if it has no row.
  * @param {Row[]} [skipped] Later checks to show as not evaluated.
@@ -89,6 +90,8 @@ function conditionsOf(passed, failed, skipped = []) {
 const rowOf = (name, asked, own) => ({ name, asked: String(asked ?? NONE), own: String(own ?? NONE) });
 
 /**
+ * Explains a denied vote or pre-vote by comparing the request with the voter's state; null if the request is
+ * unavailable.
  * @param {Pick<Model, 'event'|'viewAt'>} model
  * @param {WireEvent} event A denied vote or pre-vote.
  * @returns {Comparison|null}
@@ -156,6 +159,8 @@ function explainVote(model, event) {
 }
 
 /**
+ * Explains a rejected AppendEntries request by comparing it with the receiver's state; null if the request is
+ * unavailable.
  * @param {Pick<Model, 'event'|'viewAt'>} model
  * @param {WireEvent} event The event that sent the AppendEntries rejection.
  * @returns {Comparison|null}

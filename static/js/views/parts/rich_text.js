@@ -27,6 +27,7 @@ const ALLOWED_TAGS = new Set([
 const isExported = 'document' in globalThis && 'recorded' in document.body.dataset;
 
 /**
+ * Copies one DOM node's children into another, keeping only text and allowlisted formatting tags.
  * @param {Node} from
  * @param {Element} to
  */
@@ -55,6 +56,7 @@ function copySanitized(from, to) {
 }
 
 /**
+ * Replaces an element's content with sanitized lesson HTML.
  * @param {Element} into The element whose content is replaced.
  * @param {string} markup
  */

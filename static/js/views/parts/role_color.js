@@ -9,6 +9,7 @@ import { attr } from '../../lib/dom.js';
 import { proposerColor, roleStyle } from '../../lib/protocol.js';
 
 /**
+ * Sets the data attributes that give an element the color of a node's role.
  * @param {Element} element
  * @param {string} role A role, or a status such as `crashed`.
  * @param {string} id

@@ -21,6 +21,7 @@ import { bugDescription } from './rules.js';
  */
 
 /**
+ * Creates the form control for one protocol rule, set to its current value.
  * @param {Rule} rule
  * @param {any} [current] The current value.
  * @returns {RuleField}
@@ -73,6 +74,7 @@ export function ruleField(rule, current) {
 }
 
 /**
+ * Returns an input's integer value from 1 to `max`; null if it is empty, NaN if it is invalid.
  * @param {HTMLInputElement} input
  * @param {number} max
  * @returns {number|null}
@@ -107,6 +109,7 @@ export function linkLeaseRules(fields) {
 }
 
 /**
+ * Creates a checkbox for each bug that can be injected into the protocol.
  * @param {import('../../lib/protocol.js').Protocol} protocol
  * @param {string[]} [enabled] The bugs that are already enabled.
  * @returns {{root: HTMLElement, chosen: () => string[]}}

@@ -34,6 +34,7 @@ export function changedOptions(before, chosen) {
 const optionsOf = (model, id) => ({ ...model.view.options, ...model.view.nodes[id]?.options });
 
 /**
+ * Creates the form section for changing the protocol rules of one node or of the whole cluster.
  * @param {Model} model
  * @param {string} id A node id, or an empty string for the cluster.
  * @returns {Part}
@@ -59,6 +60,7 @@ export function rulePart(model, id) {
 }
 
 /**
+ * Creates the form section for injecting bugs into one node or the whole cluster.
  * @param {Model} model
  * @param {string} id
  * @returns {Part}

@@ -20,6 +20,7 @@ const REPLICA_DOTS = new Set(['counted', 'there', 'none']);
 const ORDER = { counted: 0, there: 1, none: 2, granted: 0, refused: 1, open: 2 };
 
 /**
+ * Returns a blocked operation's progress toward a quorum, with each member's status, for every configuration involved.
  * @param {Model} model
  * @param {Wait} wait
  * @param {number} at The event at which the wait was diagnosed.
@@ -89,6 +90,7 @@ function commitRuleTable(counts, [term, leaderTerm]) {
 }
 
 /**
+ * Renders the section that explains why an operation is blocked and what would unblock it.
  * @param {Model} model
  * @param {Wait} wait
  * @param {number} at The event at which the wait was diagnosed. The unblocking commands are offered only while the

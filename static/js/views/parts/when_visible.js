@@ -13,6 +13,7 @@ import { style } from '../../lib/dom.js';
 export const SHOWN_EVENT = 'raftviz:shown';
 
 /**
+ * Returns a view that calls `draw` only while `root` is visible, and redraws when it reappears.
  * @param {HTMLElement} root The panel. It is not updated while it has the attribute `hidden`.
  * @param {(model: Model) => void} draw Must diff against its own last render, not the previous frame.
  * @returns {import('../../types.js').ViewPart}

@@ -62,6 +62,7 @@ export function lastMessageText(client, brief = false) {
 const briefText = (client) => lastMessageText(client, true).replace(/^\s+|[\s:：]+$/g, '');
 
 /**
+ * Creates the view that draws the clients with their latest requests and responses.
  * @param {SVGGElement} lines The layer below the nodes.
  * @param {SVGGElement} boxes The layer above the nodes.
  * @param {(id: string) => void} onSelect Called when a client was clicked.

@@ -37,6 +37,7 @@ function groupsOf(model, layout) {
 }
 
 /**
+ * Sets up the drag gestures that cut links and partition the network in the cluster view.
  * @param {SVGSVGElement} svgRoot
  * @param {SVGGElement} links The layer of the links, each with `data-link`.
  * @param {HTMLElement} root The stage element.

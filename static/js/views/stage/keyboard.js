@@ -35,6 +35,7 @@ function selectionAt(target) {
 }
 
 /**
+ * Sets up keyboard navigation and context menu shortcuts for the cluster view.
  * @param {HTMLElement} root The stage element.
  * @param {SVGSVGElement} svgRoot
  * @param {SVGGElement} clients

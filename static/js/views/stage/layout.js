@@ -50,6 +50,7 @@ const circleBoxes = ({ x, y }, radius) =>
   }));
 
 /**
+ * Completes the cluster view's layout from the node positions, adding labels, link spacing and the areas to keep clear.
  * @param {string[]} ids
  * @param {Ring} placed
  * @param {Size} size

@@ -11,6 +11,7 @@ import { leaderOf } from '../parts/roles.js';
 /** @typedef {import('./menu_items.js').MenuItem} MenuItem */
 
 /**
+ * Returns the context menu items for the link between two nodes.
  * @param {Model} model
  * @param {string} a
  * @param {string} b
@@ -56,6 +57,7 @@ export function linkMenuItems(model, a, b) {
 }
 
 /**
+ * Returns the context menu items for an in-flight message.
  * @param {number} id The id of the message.
  * @returns {MenuItem[]}
  */
@@ -71,6 +73,7 @@ export function messageMenuItems(id) {
 }
 
 /**
+ * Returns the context menu items for a client.
  * @param {Model} model
  * @param {string} id
  * @returns {MenuItem[]}

@@ -32,6 +32,7 @@ const ENDS = /** @type {const} */ (['x1', 'y1', 'x2', 'y2']);
  */
 
 /**
+ * Creates the SVG elements for one direction of a link: its line, cut marker and label.
  * @param {string} id "from>to".
  * @returns {LaneParts}
  */
@@ -77,6 +78,7 @@ function linkQualityText(link) {
 }
 
 /**
+ * Creates the view that draws the links between nodes.
  * @param {SVGGElement} layer
  * @param {SVGGElement} marks The layer above the lanes, for crosses and labels.
  * @param {(id: string) => void} onSelect Called when a link was clicked.

@@ -88,6 +88,7 @@ function whyButtons({ protocol }, id) {
 }
 
 /**
+ * Creates the context menu for the selected node, link, message or client.
  * @param {HTMLElement} root The stage element.
  * @param {Dispatch} dispatch
  * @returns {{update: (model: Model, layout: Layout, anchor: Anchor|null) => void}}

@@ -44,6 +44,7 @@ import { nodeMenuItems } from './node_menu_items.js';
  */
 
 /**
+ * Returns a node's context menu: its title, state summary and actions; null if the node does not exist.
  * @param {Model} model
  * @param {string} id
  * @returns {Menu|null}
@@ -81,6 +82,7 @@ function nodeDetails(model, id) {
 }
 
 /**
+ * Returns a link's context menu: its title, state summary and actions; null if either node does not exist.
  * @param {Model} model
  * @param {string} id "a>b"
  * @returns {Menu|null}
@@ -92,6 +94,7 @@ function linkMenu(model, id) {
 }
 
 /**
+ * Returns a message's context menu: its title, fields and actions; null if the message is not in flight.
  * @param {Model} model
  * @param {string} id
  * @returns {Menu|null}
@@ -115,6 +118,7 @@ function messageMenu(model, id) {
 }
 
 /**
+ * Formats a message field for the context menu. Lists and state machines are shown by their size.
  * @param {string} name
  * @param {any} value
  * @returns {string}
@@ -207,6 +211,7 @@ export function menuFor(model, selection) {
 }
 
 /**
+ * Returns the context menu for the selected node, link, message or client; null if there is none.
  * @param {Model} model
  * @param {Selection} selection
  * @returns {Menu|null}
@@ -219,6 +224,7 @@ function selectionMenu(model, { kind, id }) {
 }
 
 /**
+ * Returns a client's context menu: its title, latest request or response, and actions.
  * @param {Model} model
  * @param {string} id
  * @returns {Menu}

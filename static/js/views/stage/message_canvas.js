@@ -30,6 +30,7 @@ const QUIET = Object.freeze({ size: 0.65, opacity: 0.75 });
 /** @typedef {import('../../geometry/message_shapes.js').Shape|'cross'} Shape */
 
 /**
+ * Draws a message's marker, or a cross, at the canvas origin.
  * @param {import('../../types.js').Canvas2D} context A context whose origin is the shape's center.
  * @param {Shape} shape
  * @param {string} color
@@ -87,7 +88,10 @@ function createSpriteFactory(colors, scale) {
 
 /** @typedef {ReturnType<typeof createMessageCanvas>} MessageCanvas */
 
-/** @param {HTMLElement} layer The layer with the elements of the messages. */
+/**
+ * Creates the canvas that draws in-flight messages when there are too many to animate as elements.
+ * @param {HTMLElement} layer The layer with the elements of the messages.
+ */
 export function createMessageCanvas(layer) {
   const canvas = html('canvas', { class: 'message-crowd', 'aria-hidden': 'true' });
   const context = canvas.getContext('2d');

@@ -93,7 +93,10 @@ function labelOf(part, flight) {
   return part.label;
 }
 
-/** @param {Parts} part */
+/**
+ * Adds the cross that marks a lost message to the message's element, unless it already has one.
+ * @param {Parts} part
+ */
 function ensureCross(part) {
   if (part.lossMark) return;
   part.lossMark = svg('svg', { class: 'message-death', viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, [
@@ -103,6 +106,7 @@ function ensureCross(part) {
 }
 
 /**
+ * Creates the view that draws and animates in-flight messages.
  * @param {HTMLElement} layer
  * @param {(id: string) => void} onSelect Called when a message was clicked.
  * @param {(id: number|null) => void} onHover Called when the pointer is over a message.

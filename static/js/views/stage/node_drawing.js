@@ -140,6 +140,7 @@ function baselines({ radius, scale, minFontSize }, voting) {
 }
 
 /**
+ * Positions and sizes a node's SVG elements for the layout.
  * @param {Parts} parts
  * @param {string} id
  * @param {Layout} layout
@@ -214,6 +215,7 @@ function drawVotes(parts, node, layout) {
 }
 
 /**
+ * Updates a node's SVG elements to show its current state.
  * @param {Parts} parts
  * @param {Model} model
  * @param {string} id

@@ -47,7 +47,10 @@ export function clockRateText({ clock = 1 }) {
   return clock === 1 ? '' : t('node.clock', { pace: clockRate(clock) });
 }
 
-/** @returns The SVG elements for one node's status icons. */
+/**
+ * Creates a node's status icons: manual timer, paused, disk, lease and clock drift.
+ * @returns The SVG elements for one node's status icons.
+ */
 export function createNodeIcons() {
   const titles = { disk: svg('title') };
   const diskGround = svg('rect', { class: 'disk-ground', x: -9, y: -9, height: 18, rx: 9 });
@@ -99,6 +102,7 @@ const FONT_SIZE = 12;
 const iconScale = (radius, scale) => scale * Math.max(0.72, Math.min(1, radius / (36 * scale)));
 
 /**
+ * Positions a node's manual timer, paused and lease icons around it.
  * @param {NodeIcons} icons
  * @param {string} id
  * @param {Layout} layout
@@ -162,6 +166,7 @@ function placeDisk(icons, node, id, layout) {
 }
 
 /**
+ * Updates a node's disk, lease and clock drift icons to show its current state.
  * @param {NodeIcons} icons
  * @param {NodeView} node
  * @param {string} id

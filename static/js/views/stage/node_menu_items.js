@@ -31,6 +31,7 @@ function timerLabel(name) {
 }
 
 /**
+ * Returns all context menu items for a node.
  * @param {Model} model
  * @param {string} id
  * @returns {MenuItem[]}
@@ -54,6 +55,7 @@ export function nodeMenuItems(model, id) {
 }
 
 /**
+ * Returns a node's context menu items for protocol commands, such as firing its election timer.
  * @param {Model} model
  * @param {string} id
  * @param {string|null} down
@@ -94,6 +96,7 @@ function protocolItems(model, id, down) {
 }
 
 /**
+ * Returns a node's context menu item for transferring leadership.
  * @param {Model} model
  * @param {string} id
  * @param {string|null} notRunning
@@ -118,6 +121,7 @@ function transferItem(model, id, notRunning) {
 }
 
 /**
+ * Returns a node's context menu item for adding it to the cluster or removing it.
  * @param {Model} model
  * @param {string} id
  * @returns {MenuItem}
@@ -138,6 +142,7 @@ function membershipItem(model, id) {
 }
 
 /**
+ * Returns the context menu item for forcing a node to form a new cluster.
  * @param {Model} model
  * @param {string} id
  * @param {string|null} notRunning
@@ -150,7 +155,11 @@ function forceClusterItem(model, id, notRunning) {
   return { group: 'raft', label: t('verb.force'), form: 'force', danger: true, why: notRunning ?? never ?? own };
 }
 
-/** @param {string|null} down @returns {MenuItem[]} */
+/**
+ * Returns a node's context menu items for sending it a write or a read.
+ * @param {string|null} down
+ * @returns {MenuItem[]}
+ */
 function clientItems(down) {
   const group = /** @type {const} */ ('client');
   return [
@@ -160,6 +169,7 @@ function clientItems(down) {
 }
 
 /**
+ * Returns a node's context menu items for network faults, such as isolating it.
  * @param {Model} model
  * @param {string} id
  * @returns {MenuItem[]}
@@ -181,6 +191,7 @@ function networkItems(model, id) {
 }
 
 /**
+ * Returns a node's context menu items for faults of its process, disk and clock.
  * @param {Model} model
  * @param {string} id
  * @param {string|null} down

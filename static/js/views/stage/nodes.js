@@ -27,6 +27,7 @@ function isWhyClick({ target }) {
 }
 
 /**
+ * Creates the view that draws the nodes and their election timers.
  * @param {SVGGElement} layer
  * @param {SVGElement} dials A separate layer for the timers, behind the main SVG, so that running timers repaint only
  *   this layer.

@@ -40,6 +40,7 @@ function definitions() {
 }
 
 /**
+ * Creates the stage, the interactive view of the cluster's nodes, links, messages and clients.
  * @param {HTMLElement} root
  * @param {Dispatch} dispatch
  * @returns {import('../../types.js').ViewPart}

@@ -39,6 +39,7 @@ const isOnStage = ({ x, y, width, height }, layout) =>
   x >= 3 && y >= 3 && x + width <= layout.width - 3 && y + height <= layout.height - 3;
 
 /**
+ * Returns whether a line segment crosses either diagonal of a box.
  * @param {Box} box
  * @param {[Point, Point]} lane
  * @returns {boolean}
