@@ -44,10 +44,10 @@ class Kind:
     packages: tuple[str, ...]
     """Debian packages, in order of preference."""
     commands: tuple[str, ...]
-    places: tuple[str, ...]
+    paths: tuple[str, ...]
 
     @property
-    def how_to_get_one(self) -> str:
+    def install_hint(self) -> str:
         """The one-line error message that explains how to provide a missing browser."""
         example = f"{self.variable}=/path/to/{self.variable.lower()} make test"
         return f"No {self.names} was found: install one, or name it with {example}"
@@ -69,7 +69,7 @@ CHROME = Kind(
         "microsoft-edge-stable",
         "msedge",
     ),
-    places=(
+    paths=(
         "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
         "/Applications/Chromium.app/Contents/MacOS/Chromium",
         "/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge",
@@ -87,7 +87,7 @@ FIREFOX = Kind(
     variable="FIREFOX",
     packages=("firefox-esr",),
     commands=("firefox-esr", "firefox"),
-    places=(
+    paths=(
         "/Applications/Firefox.app/Contents/MacOS/firefox",
         "~/Applications/Firefox.app/Contents/MacOS/firefox",
         "${ProgramFiles}/Mozilla Firefox/firefox.exe",
@@ -116,8 +116,8 @@ def _candidates(kind: Kind) -> Iterator[str]:
         found = shutil.which(command)
         if found:
             yield found
-    for place in kind.places:
-        yield os.path.expanduser(os.path.expandvars(place))
+    for path in kind.paths:
+        yield os.path.expanduser(os.path.expandvars(path))
     if kind is CHROME:
         yield from _playwright_build()
 
@@ -139,20 +139,20 @@ def find_browser(kind: Kind = CHROME) -> str:
     for path in _candidates(kind):
         if os.access(path, os.X_OK) and Path(path).is_file():
             return path
-    raise NoBrowserError(kind.how_to_get_one)
+    raise NoBrowserError(kind.install_hint)
 
 
 def _has_apt() -> bool:
     return sys.platform == "linux" and os.geteuid() == 0 and shutil.which("apt-get") is not None
 
 
-def _could_be_better(kind: Kind) -> bool:
+def _can_install_preferred(kind: Kind) -> bool:
     """Return whether the preferred test browser is missing and can be installed with apt-get."""
     best = kind.commands[0]
     return best == kind.packages[0] and _has_apt() and shutil.which(best) is None
 
 
-def _ways_to_install(kind: Kind) -> Iterator[list[list[str]]]:
+def _install_methods(kind: Kind) -> Iterator[list[list[str]]]:
     """Yield the ways to install a browser, best first, each as a list of commands to run."""
     if _has_apt():
         for package in kind.packages:
@@ -165,7 +165,7 @@ def _ways_to_install(kind: Kind) -> Iterator[list[list[str]]]:
 def install_browser(kind: Kind = CHROME) -> None:
     """Try each browser installation method until one succeeds, printing its commands to stderr."""
     environment = dict(os.environ, DEBIAN_FRONTEND="noninteractive")
-    for commands in _ways_to_install(kind):
+    for commands in _install_methods(kind):
         for command in commands:
             print(f"Getting {kind.names} for the tests:", " ".join(command), file=sys.stderr)
             done = subprocess.run(
@@ -194,7 +194,7 @@ def main() -> int:
     try:
         try:
             path = find_browser(kind)
-            missing = _could_be_better(kind)
+            missing = _can_install_preferred(kind)
         except NoBrowserError:
             missing = True
             if not arguments.install or os.environ.get(kind.variable):

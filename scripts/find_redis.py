@@ -16,7 +16,7 @@ REDIS = Kind(
     variable="REDIS_SERVER",
     packages=("redis-server",),
     commands=("redis-server", "valkey-server"),
-    places=("/opt/homebrew/bin/redis-server", "/usr/local/bin/redis-server"),
+    paths=("/opt/homebrew/bin/redis-server", "/usr/local/bin/redis-server"),
 )
 
 

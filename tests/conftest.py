@@ -94,7 +94,7 @@ def root() -> Path:
     return ROOT
 
 
-def _found(kind: Kind) -> str:
+def _require_browser(kind: Kind) -> str:
     """Return the path of an installed browser, or fail the test if there is none."""
     try:
         return find_browser(kind)
@@ -105,13 +105,13 @@ def _found(kind: Kind) -> str:
 @pytest.fixture(scope="session")
 def chrome() -> str:
     """Return the path of an installed Chrome, Chromium or Edge."""
-    return _found(CHROME)
+    return _require_browser(CHROME)
 
 
 @pytest.fixture(scope="session")
 def firefox() -> str:
     """Return the path of an installed Firefox."""
-    return _found(FIREFOX)
+    return _require_browser(FIREFOX)
 
 
 @pytest.fixture(scope="session")

@@ -26,7 +26,7 @@ from raftviz.protocols.description import Description, Timing
 TIMING = Timing(150_000, 300_000, 50_000)
 
 
-class Letter(NamedTuple):
+class Envelope(NamedTuple):
     """An in-flight message. Nodes are numbered from 1."""
 
     source: int
@@ -47,7 +47,7 @@ class Network:
         self.names = tuple(f"node{number}" for number in self.numbers)
         self.rules = protocol.rules(self.names, ORDINALS, options, TIMING)
         self.disks: dict[int, Any] = {}
-        self.letters: list[Letter] = []
+        self.in_flight: list[Envelope] = []
         self.timers: dict[int, dict[str, SetTimer]] = {number: {} for number in self.numbers}
         self.replies: dict[str, Reply] = {}
         self.down: set[int] = set()
@@ -56,7 +56,7 @@ class Network:
         self.sent = 0
         self.seq = 0
         self.monitor = Monitor(self.names, CHECK_SUITES[protocol.check_suite])
-        self.broken: list[Violation] = []
+        self.violations: list[Violation] = []
         self.nodes: dict[int, Any] = {number: self._node(number) for number in self.numbers}
         for number in self.numbers:
             self.perform(number, self.nodes[number].start())
@@ -64,10 +64,10 @@ class Network:
     def _node(self, number: int) -> Any:
         return self.rules.node(self.names[number - 1], self.disks.get(number))
 
-    def tell(self, kind: str, number: int, payload: Any) -> None:
+    def emit(self, kind: str, number: int, payload: Any) -> None:
         self.seq += 1
         event = Event(self.seq, 0, kind, self.names[number - 1], None, payload)
-        self.broken += self.monitor.observe(event)
+        self.violations += self.monitor.observe(event)
 
     def perform(self, number: int, effects: Iterable[Effect]) -> None:
         for effect in effects:
@@ -75,14 +75,14 @@ class Network:
                 case Send(target, message):
                     self.sent += 1
                     to = self.names.index(target) + 1
-                    self._tell_sent(number, target, message)
-                    self.letters.append(Letter(number, to, message))
+                    self._emit_sent(number, target, message)
+                    self.in_flight.append(Envelope(number, to, message))
                 case Note(kind, data, _):
-                    self.tell(kind, number, data)
+                    self.emit(kind, number, data)
                 case Persist(durable):
                     self.disks[number] = durable
-                    self.tell("persisted", number, self.rules.disk_view(durable))
-                    if self._dies(number):
+                    self.emit("persisted", number, self.rules.disk_view(durable))
+                    if self._crashes_on_write(number):
                         self.crash(number)
                         return
                 case SetTimer(name):
@@ -92,15 +92,15 @@ class Network:
                 case Reply(client):
                     self.replies[client] = effect
 
-    def _dies(self, number: int) -> bool:
+    def _crashes_on_write(self, number: int) -> bool:
         left = self.writes_left.pop(number, 0)
         if left > 1:
             self.writes_left[number] = left - 1
         return left == 1
 
-    def _tell_sent(self, number: int, target: str, message: Message) -> None:
+    def _emit_sent(self, number: int, target: str, message: Message) -> None:
         flight = InFlightMessage(self.sent, self.names[number - 1], target, message, 0, 0, None, 0)
-        self.tell("message_sent", number, flight)
+        self.emit("message_sent", number, flight)
 
     # Actions.
 
@@ -113,52 +113,52 @@ class Network:
         self.ask(number, {"op": "set", "key": "key", "value": value}, client or str(value), serial)
 
     def ask(self, number: int, operation: dict[str, Any], client: str, serial: int = 1) -> None:
-        self.tell("client_request", number, {"request": operation})
+        self.emit("client_request", number, {"request": operation})
         request = ClientRequest(client, serial, operation)
         self.perform(number, self.nodes[number].request(request))
 
-    def hand(self, letter: Letter) -> None:
+    def deliver_envelope(self, envelope: Envelope) -> None:
         """Deliver a message, which may be forged or a duplicate, unless its target is down."""
-        if letter.target not in self.down:
-            source = self.names[letter.source - 1]
-            node = self.nodes[letter.target]
-            self.perform(letter.target, node.receive(source, letter.message))
+        if envelope.target not in self.down:
+            source = self.names[envelope.source - 1]
+            node = self.nodes[envelope.target]
+            self.perform(envelope.target, node.receive(source, envelope.message))
 
     def take(
         self, *kinds: str, source: int | None = None, target: int | None = None
-    ) -> list[Letter]:
+    ) -> list[Envelope]:
         """Remove and return the in-flight messages that match the kinds, source and target given."""
         found = [
-            letter
-            for letter in self.letters
-            if (not kinds or letter.kind in kinds)
-            and source in (None, letter.source)
-            and target in (None, letter.target)
+            envelope
+            for envelope in self.in_flight
+            if (not kinds or envelope.kind in kinds)
+            and source in (None, envelope.source)
+            and target in (None, envelope.target)
         ]
-        for letter in found:
-            self.letters.remove(letter)
+        for envelope in found:
+            self.in_flight.remove(envelope)
         return found
 
     def deliver(self, *kinds: str, source: int | None = None, target: int | None = None) -> None:
         """Deliver the matching messages, but not the messages sent in response."""
-        for letter in self.take(*kinds, source=source, target=target):
-            self.hand(letter)
+        for envelope in self.take(*kinds, source=source, target=target):
+            self.deliver_envelope(envelope)
 
     def settle(self, *among: int) -> None:
         """Deliver messages and fire awaited timers until none remain.
 
         If `among` is given, messages to or from any other node are dropped.
         """
-        while self.go_on(*among):
+        while self.step(*among):
             pass
 
-    def go_on(self, *among: int) -> bool:
+    def step(self, *among: int) -> bool:
         """Deliver or drop the next message, or else fire an awaited timer. Return False if idle."""
         nodes = among or tuple(self.numbers)
-        if self.letters:
-            letter = self.letters.pop(0)
-            if letter.source in nodes and letter.target in nodes:
-                self.hand(letter)
+        if self.in_flight:
+            envelope = self.in_flight.pop(0)
+            if envelope.source in nodes and envelope.target in nodes:
+                self.deliver_envelope(envelope)
             return True
         for number in nodes:
             for name, timer in self.timers[number].items():
@@ -177,7 +177,7 @@ class Network:
         self.down.add(number)
         self.nodes[number] = self._node(number)
         self.timers[number].clear()
-        self.tell("crashed", number, {})
+        self.emit("crashed", number, {})
 
     def restart(self, number: int) -> None:
         self.down.discard(number)

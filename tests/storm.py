@@ -7,16 +7,16 @@ import random
 
 from tests.lab import Network
 
-MORE = int(os.environ.get("RAFTVIZ_STORMS", "0"))
+SEED_COUNT_OVERRIDE = int(os.environ.get("RAFTVIZ_STORMS", "0"))
 """Number of runs requested by `make bench`, which overrides each test's small default."""
 
 
-def seeds(few: int) -> range:
-    """Return the seeds for a randomized test: `few` of them, unless RAFTVIZ_STORMS is set."""
-    return range(MORE or few)
+def seeds(default_count: int) -> range:
+    """Return the seeds for a randomized test: `default_count` of them, unless RAFTVIZ_STORMS is set."""
+    return range(SEED_COUNT_OVERRIDE or default_count)
 
 
-def blow(
+def inject_faults(
     lab: Network, seed: int, steps: int = 400, values: int | None = None, calm: float = 0
 ) -> None:
     """Inject random faults while clients write, then restart all crashed nodes.
@@ -26,49 +26,49 @@ def blow(
     probability that a step only handles an in-flight message. The run stops at the first safety
     violation.
     """
-    chance = random.Random(seed)
-    apart: set[int] = set()
+    rng = random.Random(seed)
+    partitioned: set[int] = set()
     for step in range(steps):
-        number = chance.choice(lab.numbers)
-        what = chance.random()
-        if lab.letters and (chance.random() < calm or what < 0.7):
-            _one_letter(lab, chance, apart)
-        elif what < 0.76:
-            _time_passes(lab, chance, number)
-        elif what < 0.8:
+        number = rng.choice(lab.numbers)
+        roll = rng.random()
+        if lab.in_flight and (rng.random() < calm or roll < 0.7):
+            _process_random_message(lab, rng, partitioned)
+        elif roll < 0.76:
+            _fire_random_timer(lab, rng, number)
+        elif roll < 0.8:
             if number in lab.down:
                 lab.restart(number)
             elif len(lab.down) < len(lab.names) // 2:
-                if chance.random() < 0.5:
+                if rng.random() < 0.5:
                     lab.crash(number)
                 else:
-                    lab.writes_left[number] = chance.randint(1, 2)
-        elif what < 0.83:
-            apart = set(chance.sample(lab.numbers, chance.randint(0, len(lab.names) // 2)))
+                    lab.writes_left[number] = rng.randint(1, 2)
+        elif roll < 0.83:
+            partitioned = set(rng.sample(lab.numbers, rng.randint(0, len(lab.names) // 2)))
         elif number in lab.down:
             continue
-        elif what > 0.97:
+        elif roll > 0.97:
             lab.compact(number)
         else:
             value = step % values if values else step
             lab.write(number, value, client=f"client{step}")
-        if lab.broken:
+        if lab.violations:
             break
     lab.writes_left.clear()
     for number in sorted(lab.down):
         lab.restart(number)
 
 
-def _one_letter(lab: Network, chance: random.Random, apart: set[int]) -> None:
-    letter = lab.letters.pop(chance.randrange(len(lab.letters)))
-    cut = (letter.source in apart) != (letter.target in apart)
-    if chance.random() < 0.1:
-        lab.letters.append(letter)
-    if not cut and chance.random() < 0.9:
-        lab.hand(letter)
+def _process_random_message(lab: Network, rng: random.Random, partitioned: set[int]) -> None:
+    envelope = lab.in_flight.pop(rng.randrange(len(lab.in_flight)))
+    cut = (envelope.source in partitioned) != (envelope.target in partitioned)
+    if rng.random() < 0.1:
+        lab.in_flight.append(envelope)
+    if not cut and rng.random() < 0.9:
+        lab.deliver_envelope(envelope)
 
 
-def _time_passes(lab: Network, chance: random.Random, number: int) -> None:
+def _fire_random_timer(lab: Network, rng: random.Random, number: int) -> None:
     timers = list(lab.timers[number])
     if timers:
-        lab.fire(number, chance.choice(timers))
+        lab.fire(number, rng.choice(timers))

@@ -24,16 +24,16 @@ from tests.server.log_report import pytest_runtest_makereport, pytest_runtest_se
 from tests.server.process import Server
 
 FIRST_PORT = 5220
-KNOWN = "if (location.protocol !== 'about:') localStorage.setItem('raftviz:seen:tour', 'yes')"
+SKIP_TOUR = "if (location.protocol !== 'about:') localStorage.setItem('raftviz:seen:tour', 'yes')"
 """Init script that marks the tour as already seen."""
-EXPECTED = re.compile(
+EXPECTED_CONSOLE_ERRORS = re.compile(
     "WebSocket|was preloaded using link preload"
     "|ERR_(CONNECTION_(REFUSED|RESET)|EMPTY_RESPONSE|SOCKET_NOT_CONNECTED)"
     r"|status of 400 .*/socket\.io/\?.*&sid="
 )
 """Console messages caused by a stopped server, an expired polling session or a busy machine."""
 
-DESK = {"width": 1440, "height": 900}
+DESKTOP = {"width": 1440, "height": 900}
 REUSABLE = {"reduced_motion", "has_touch", "is_mobile"}
 """Options common enough that a context created with them is kept for later tests."""
 
@@ -60,27 +60,29 @@ def browser(chrome: str, chrome_flags: list[str]) -> Iterator[Browser]:
         browser.close()
 
 
-def newcomer(browser: Browser, *, first_visit: bool = False, **options: Any) -> BrowserContext:
+def create_context(
+    browser: Browser, *, first_visit: bool = False, **options: Any
+) -> BrowserContext:
     """Create a browser context. Motion is reduced by default because animation is costly to draw."""
-    new = browser.new_context(**{"viewport": DESK, "reduced_motion": "reduce", **options})
+    new = browser.new_context(**{"viewport": DESKTOP, "reduced_motion": "reduce", **options})
     new.set_default_timeout(TIMEOUT_MS)
     if not first_visit:
-        new.add_init_script(KNOWN)
+        new.add_init_script(SKIP_TOUR)
     return new
 
 
-class Regular:
+class PooledContext:
     """Browser context that is reused across tests, keeping its HTTP cache but no storage.
 
     Opening a room in it takes little more than half the work that it takes in a new context.
     """
 
     def __init__(self, browser: Browser, **options: Any) -> None:
-        self.context = newcomer(browser, **options)
+        self.context = create_context(browser, **options)
         self._home = self.context.new_page()
         self._tools = self.context.new_cdp_session(self._home)
 
-    def leave(self) -> None:
+    def reset(self) -> None:
         """Close the test's pages and clear their storage."""
         for page in self.context.pages:
             if page != self._home:
@@ -90,7 +92,7 @@ class Regular:
 
 
 @pytest.fixture(scope="session")
-def regulars() -> defaultdict[frozenset[Any], list[Regular]]:
+def regulars() -> defaultdict[frozenset[Any], list[PooledContext]]:
     """Return the pool of idle reusable contexts, keyed by their options.
 
     Tests that use this fixture get pooled contexts. All others get new ones.
@@ -123,29 +125,29 @@ def context(
     The tour is marked as seen unless `first_visit` is true.
     """
     made: list[BrowserContext] = []
-    here: list[tuple[frozenset[Any], Regular]] = []
+    here: list[tuple[frozenset[Any], PooledContext]] = []
     known = "regulars" in request.fixturenames
     regulars = request.getfixturevalue("regulars") if known else {}
-    complaints: list[str] = []
+    console_errors: list[str] = []
 
     def record(message: ConsoleMessage) -> None:
         text = f"{message.text} ({message.location['url']})"
-        if message.type in ("error", "warning") and not EXPECTED.search(text):
-            complaints.append(text)
+        if message.type in ("error", "warning") and not EXPECTED_CONSOLE_ERRORS.search(text):
+            console_errors.append(text)
 
     def watch(page: Page) -> None:
-        page.on("pageerror", lambda error: complaints.append(str(error)))
+        page.on("pageerror", lambda error: console_errors.append(str(error)))
         page.on("console", record)
 
     def make(**options: Any) -> BrowserContext:
         if known and options.keys() <= REUSABLE:
-            wishes = frozenset(options.items())
-            free = regulars[wishes]
-            regular = free.pop() if free else Regular(browser, **options)
-            here.append((wishes, regular))
+            pool_key = frozenset(options.items())
+            free = regulars[pool_key]
+            regular = free.pop() if free else PooledContext(browser, **options)
+            here.append((pool_key, regular))
             new = regular.context
         else:
-            new = newcomer(browser, **options)
+            new = create_context(browser, **options)
             made.append(new)
         new.on("page", watch)
         return new
@@ -153,11 +155,11 @@ def context(
     yield make
     for each in made:
         each.close()
-    for wishes, regular in here:
-        regular.leave()
+    for pool_key, regular in here:
+        regular.reset()
         regular.context.remove_listener("page", watch)
-        regulars[wishes].append(regular)
-    assert complaints == []
+        regulars[pool_key].append(regular)
+    assert console_errors == []
 
 
 @pytest.fixture

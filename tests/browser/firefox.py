@@ -53,7 +53,7 @@ def _drain(output: IO[str]) -> None:
 
 
 class Firefox:
-    """One window of a new Firefox process. `complaints` collects console errors and warnings."""
+    """One window of a new Firefox process. `console_errors` collects console errors and warnings."""
 
     def __init__(self, path: str, width: int = 1440, height: int = 900) -> None:
         # Firefox installed as a snap can access only non-hidden paths in the home folder.
@@ -82,14 +82,14 @@ class Firefox:
             errors="replace",
         )
         self._numbers = itertools.count(1)
-        self.complaints: list[str] = []
+        self.console_errors: list[str] = []
         self._socket = websocket.create_connection(
             f"{self._address()}/session", timeout=DEADLINE, suppress_origin=True
         )
-        self.tell("session.new", capabilities={})
-        self.tell("session.subscribe", events=["log.entryAdded"])
-        self._page = self.tell("browsingContext.getTree")["contexts"][0]["context"]
-        self.tell(
+        self.command("session.new", capabilities={})
+        self.command("session.subscribe", events=["log.entryAdded"])
+        self._page = self.command("browsingContext.getTree")["contexts"][0]["context"]
+        self.command(
             "browsingContext.setViewport",
             context=self._page,
             viewport={"width": width, "height": height},
@@ -108,7 +108,7 @@ class Firefox:
             lines.append(line)
         raise AssertionError(f"Firefox did not start: {''.join(lines)}")
 
-    def tell(self, method: str, **parameters: Any) -> dict[str, Any]:
+    def command(self, method: str, **parameters: Any) -> dict[str, Any]:
         """Run a WebDriver BiDi command and return its result."""
         number = next(self._numbers)
         self._socket.send(json.dumps({"id": number, "method": method, "params": parameters}))
@@ -117,18 +117,18 @@ class Firefox:
             if answer.get("method") == "log.entryAdded":
                 entry = answer["params"]
                 if entry["level"] in ("error", "warn"):
-                    self.complaints.append(entry["text"])
+                    self.console_errors.append(entry["text"])
             elif answer.get("id") == number:
                 assert answer["type"] == "success", answer
                 return dict(answer["result"])
 
     def open(self, address: str) -> None:
         """Navigate to a URL."""
-        self.tell("browsingContext.navigate", context=self._page, url=address, wait="complete")
+        self.command("browsingContext.navigate", context=self._page, url=address, wait="complete")
 
     def ask(self, script: str) -> Any:
         """Evaluate a JavaScript expression in the page, await it, and return its value."""
-        answer = self.tell(
+        answer = self.command(
             "script.evaluate",
             expression=f"(async () => JSON.stringify(await ({script})) ?? 'null')()",
             target={"context": self._page},
@@ -159,17 +159,17 @@ class Firefox:
             {"type": "pointerUp", "button": 0},
         ]
         pointer = {"type": "pointer", "id": "mouse", "actions": mouse}
-        self.tell("input.performActions", context=self._page, actions=[pointer])
+        self.command("input.performActions", context=self._page, actions=[pointer])
 
-    def picture(self) -> bytes:
+    def screenshot(self) -> bytes:
         """Return a screenshot as PNG."""
         return base64.b64decode(
-            self.tell("browsingContext.captureScreenshot", context=self._page)["data"]
+            self.command("browsingContext.captureScreenshot", context=self._page)["data"]
         )
 
     def close(self) -> None:
         """Quit Firefox and delete its profile."""
-        self.tell("browser.close")
+        self.command("browser.close")
         self._socket.close()
         self._process.wait(DEADLINE)
         self._folder.cleanup()

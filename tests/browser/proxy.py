@@ -22,7 +22,7 @@ class Proxy:
     def __init__(self, port: int, websockets: str = "passed") -> None:
         self._target = port
         self._websockets = websockets
-        self._whole = True
+        self._accepting = True
         self._open: set[socket.socket] = set()
         self._lock = threading.Lock()
         self._listener = socket.create_server(("127.0.0.1", 0))
@@ -32,15 +32,15 @@ class Proxy:
     def cut(self) -> None:
         """Close all connections and reject new ones."""
         with self._lock:
-            self._whole = False
+            self._accepting = False
             ended, self._open = self._open, set()
         for each in ended:
             _end(each)
 
-    def mend(self) -> None:
+    def heal(self) -> None:
         """Accept connections again."""
         with self._lock:
-            self._whole = True
+            self._accepting = True
 
     def close(self) -> None:
         """Close all connections and stop listening."""
@@ -54,7 +54,7 @@ class Proxy:
             except OSError:
                 return
             with self._lock:
-                whole = self._whole
+                whole = self._accepting
             if not whole:
                 _end(near)
                 continue
@@ -62,9 +62,9 @@ class Proxy:
             with self._lock:
                 self._open |= {near, far}
             for source, sink in ((near, far), (far, near)):
-                threading.Thread(target=self._pass, args=(source, sink), daemon=True).start()
+                threading.Thread(target=self._forward, args=(source, sink), daemon=True).start()
 
-    def _pass(self, source: socket.socket, sink: socket.socket) -> None:
+    def _forward(self, source: socket.socket, sink: socket.socket) -> None:
         open_to_all = True
         with contextlib.suppress(OSError):
             while chunk := source.recv(65536):

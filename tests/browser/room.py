@@ -40,7 +40,7 @@ class Room:
         """Wait for the fonts and for the parts of the page that load when the browser is idle."""
         self.wait_for("document.querySelector('#panel-why > *')")
         self.page.evaluate("document.fonts.ready.then(() => true)")
-        self.drawn()
+        self.wait_until_drawn()
 
     # Queries
 
@@ -54,17 +54,17 @@ class Room:
         """Wait until the state panel shows exactly these lines."""
         expect(self.page.locator("[data-node-line]")).to_have_text(lines)
 
-    def node(self, name: str, *facts: str) -> Locator:
-        """Return the node on the stage whose label has all of `facts`, such as "leader" or "term
+    def node(self, name: str, *traits: str) -> Locator:
+        """Return the node on the stage whose label has all of `traits`, such as "leader" or "term
         2".
         """
-        pattern = f"^{name} " + "".join(rf"(?=.*{re.escape(fact)}\b)" for fact in facts)
+        pattern = f"^{name} " + "".join(rf"(?=.*{re.escape(trait)}\b)" for trait in traits)
         stage = self.page.get_by_role("group", name="The cluster")
         return stage.get_by_role("button", name=re.compile(pattern))
 
-    def nodes(self, *facts: str) -> Locator:
-        """Return all nodes on the stage whose labels have all of `facts`."""
-        return self.node(r"node\d+", *facts)
+    def nodes(self, *traits: str) -> Locator:
+        """Return all nodes on the stage whose labels have all of `traits`."""
+        return self.node(r"node\d+", *traits)
 
     def expect_step(self, number: int) -> None:
         """Wait until the lesson is at this step, counted from 1."""
@@ -82,16 +82,18 @@ class Room:
         try:
             self.page.wait_for_function(check, polling=POLL_MS)
         except PlaywrightTimeoutError:
-            raise AssertionError(f"timed out waiting for {condition} at {self.where()}") from None
+            raise AssertionError(
+                f"timed out waiting for {condition} at {self.debug_state()}"
+            ) from None
 
-    def where(self) -> Any:
+    def debug_state(self) -> Any:
         """Return the playback and connection state, for failure messages."""
         return self.page.evaluate(
             "(({ seq, last, p, playing, live, connection, error }) =>"
             " JSON.stringify({ seq, last, p, playing, live, connection, error }))(raftviz.model())"
         )
 
-    def rest(self) -> None:
+    def wait_until_idle(self) -> None:
         """Wait until playback stops and the position is stable for a few frames."""
         # The server may still be playing after the page has stopped.
         self.wait_for("model.connection !== 'open' || !raftviz.store.playing().on")
@@ -99,9 +101,9 @@ class Room:
         while seen is None or seen != self.model("p"):
             self.wait_for("!model.playing && !model.live")
             seen = self.model("p")
-            self.drawn()
+            self.wait_until_drawn()
 
-    def drawn(self) -> None:
+    def wait_until_drawn(self) -> None:
         """Wait until the current model has been drawn."""
         self.page.evaluate(
             "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
@@ -111,7 +113,7 @@ class Room:
         """Resize the window and wait until the stage is redrawn."""
         self.page.set_viewport_size({"width": width, "height": height})
         self.wait_for(f"innerWidth === {width} && {DRAWN}")
-        self.drawn()
+        self.wait_until_drawn()
 
     # Actions
 
@@ -159,7 +161,7 @@ class Room:
         """Click the timeline at a fraction of its length, below the marks, which are also
         clickable.
         """
-        self.drawn()
+        self.wait_until_drawn()
         track = self.page.get_by_role("slider", name="Time", exact=True)
         box = track.bounding_box()
         assert box is not None

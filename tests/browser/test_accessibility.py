@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import BrowserContext, Page, Route, expect
 
 from raftviz import lessons
-from tests.browser.conftest import DESK
+from tests.browser.conftest import DESKTOP
 from tests.browser.room import Room, elected
 from tests.browser.sweep import sweep
 from tests.server.process import Server
@@ -32,7 +32,7 @@ RUN = """async ([where, rules, colours]) => {
 
 RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
 
-SMALL = re.compile(r"^target-size: .*(scrub-dot|overview-|\"event|log-name)")
+EXEMPT_TARGETS = re.compile(r"^target-size: .*(scrub-dot|overview-|\"event|log-name)")
 """Exempt target-size violations (WCAG 2.2, 2.5.8, "Equivalent").
 
 Timeline marks and log names are dense by nature, and the event list and the stage offer the same
@@ -41,7 +41,7 @@ buttons resize it.
 """
 
 
-def wrong(
+def axe_violations(
     page: Page, where: str | None = None, *, phone: bool = False, dark: bool = True
 ) -> list[str]:
     """Return the axe violations of the page, or of the part that the selector `where` matches.
@@ -61,11 +61,11 @@ def wrong(
         size = page.viewport_size
         page.set_viewport_size(PHONE)
         page.wait_for_function(f"() => innerWidth === {PHONE['width']}")
-        Room(page).drawn()
+        Room(page).wait_until_drawn()
         found += [f"phone: {each}" for each in page.evaluate(RUN, [where, RULES, False])]
         if size:
             page.set_viewport_size(size)
-    return [each for each in found if not SMALL.match(each.partition(": ")[2])]
+    return [each for each in found if not EXEMPT_TARGETS.match(each.partition(": ")[2])]
 
 
 def _without_its_status(route: Route) -> None:
@@ -91,32 +91,35 @@ def test_pages_outside_the_room_are_accessible(
     page.route(re.compile("/nothing|=nothing"), _without_its_status)
     page.goto(server.url + path)
     page.wait_for_selector(ready)
-    assert wrong(page, phone=True) == []
+    assert axe_violations(page, phone=True) == []
 
 
 @pytest.mark.parametrize("every_view", sweep(False, True), ids=["light-desktop", "dark-and-phone"])
 def test_lesson_panels_and_comparison_are_accessible(open_room: Open, every_view: bool) -> None:
     room = open_room("/lesson/partition?step=9")
     page = room.page
-    assert wrong(page, phone=every_view, dark=every_view) == []
+    assert axe_violations(page, phone=every_view, dark=every_view) == []
     page.get_by_title("Why is the term of node3 so?").click()
     expect(page.get_by_role("heading", name="Why is node3's term 3?")).to_be_visible()
-    assert wrong(page, "#tabs", dark=every_view) == []
+    assert axe_violations(page, "#tabs", dark=every_view) == []
     message = page.locator("[data-message]").first
     message.focus()
     page.keyboard.press("Enter")
     expect(room.menu()).to_be_visible()
     page.get_by_role("tab", name="Events").click()
-    assert wrong(page, "#tabs, .menu", dark=every_view) == []
+    assert axe_violations(page, "#tabs, .menu", dark=every_view) == []
     page.keyboard.press("Escape")
     page.keyboard.press("d")
     expect(page.get_by_role("dialog", name="Compare with")).to_be_visible()
     page.get_by_role("button", name=re.compile("^Figure 2 alone")).click()
     expect(page.get_by_role("region", name="Differences")).to_be_visible()
-    assert wrong(page, "#cluster, .compare-bar, #tabs", phone=every_view, dark=every_view) == []
+    assert (
+        axe_violations(page, "#cluster, .compare-bar, #tabs", phone=every_view, dark=every_view)
+        == []
+    )
     page.keyboard.press("d")
     expect(page.get_by_role("dialog", name="Compare with")).to_be_visible()
-    assert wrong(page, ":popover-open", dark=every_view) == []
+    assert axe_violations(page, ":popover-open", dark=every_view) == []
     page.keyboard.press("Escape")
     page.keyboard.press("x")
 
@@ -127,16 +130,16 @@ def test_question_and_lesson_summary_are_accessible(open_room: Open) -> None:
     asking = next(step for step in steps if step.ask or step.predict)
     room = open_room(f"/lesson/partition?step={asking.index + 1}")
     expect(room.page.locator(".question")).to_be_visible()
-    assert wrong(room.page, "#lesson") == []
+    assert axe_violations(room.page, "#lesson") == []
     room.page.locator(".choice").first.click()
-    assert wrong(room.page, "#lesson") == []
+    assert axe_violations(room.page, "#lesson") == []
     room.page.keyboard.press("End")
     room.press("Summary")
     expect(room.page.get_by_role("link", name=re.compile("^Next lesson"))).to_be_visible()
     room.page.set_viewport_size(PHONE)
     room.page.get_by_role("tab", name="Story").click()
-    room.page.set_viewport_size(DESK)
-    assert wrong(room.page, "#lesson", phone=True) == []
+    room.page.set_viewport_size(DESKTOP)
+    assert axe_violations(room.page, "#lesson", phone=True) == []
 
 
 @pytest.mark.slow
@@ -144,43 +147,43 @@ def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
     room = elected(open_room, "/sandbox?nodes=5&seed=1")
     page = room.page
     viewer = open_room(f"/room/{room.model('room')}")
-    assert wrong(viewer.page, phone=True, dark=False) == []
+    assert axe_violations(viewer.page, phone=True, dark=False) == []
     for key, name in (("?", "Keyboard"), ("s", "Take away")):
         page.keyboard.press(key)
         expect(page.get_by_role("dialog", name=name)).to_be_visible()
-        assert wrong(page, "dialog[open]", phone=True) == [], name
+        assert axe_violations(page, "dialog[open]", phone=True) == [], name
         page.keyboard.press("Escape")
     room.press("Share")
     expect(page.get_by_role("dialog", name="Share")).to_be_visible()
-    assert wrong(page, ":popover-open") == []
+    assert axe_violations(page, ":popover-open") == []
     page.keyboard.press("Escape")
     for panel in ("Key-value", "Safety"):
         page.get_by_role("tab", name=re.compile(panel)).click()
         room.act("Partition the cluster" if panel == "Safety" else "Change the rules")
-        assert wrong(page, "#acts, #tabs", dark=panel == "Safety") == [], panel
+        assert axe_violations(page, "#acts, #tabs", dark=panel == "Safety") == [], panel
         page.keyboard.press("Escape")
     for kind, id in (("link", "node1>node2"), ("client", "client")):
         page.evaluate(
             f"raftviz.dispatch({{type: 'select', selection: {{kind: '{kind}', id: '{id}'}}}})"
         )
         expect(room.menu()).to_be_visible()
-        assert wrong(page, ".menu", dark=kind == "link") == [], kind
+        assert axe_violations(page, ".menu", dark=kind == "link") == [], kind
         page.evaluate("raftviz.dispatch({type: 'select', selection: null})")
     room.do_to_node("node1", "Crash")
     expect(room.node("node1", "crashed")).to_be_visible()
     room.seek(0.2)
     room.node("node2").click()
-    assert wrong(page, ".menu", dark=False) == []
+    assert axe_violations(page, ".menu", dark=False) == []
     room.choose("Crash")
     expect(room.branches().get_by_role("treeitem")).to_have_count(2)
-    assert wrong(page, "#branch-popover, #stage") == []
+    assert axe_violations(page, "#branch-popover, #stage") == []
     page.keyboard.press("Escape")
     page.keyboard.press("p")
     expect(page.get_by_role("button", name="Predict", exact=True)).to_have_attribute(
         "aria-pressed", "true"
     )
     expect(page.get_by_role("region", name="Prediction")).to_be_visible()
-    assert wrong(page, "#lesson") == []
+    assert axe_violations(page, "#lesson") == []
 
 
 def test_diagram_can_be_read_as_a_table(open_room: Open) -> None:
@@ -202,7 +205,7 @@ def test_diagram_can_be_read_as_a_table(open_room: Open) -> None:
         )
     )
     expect(rows.last).to_contain_text("is under way")
-    assert wrong(page, "dialog[open]") == []
+    assert axe_violations(page, "dialog[open]") == []
     rows.nth(1).get_by_role("button").click()
     expect(table).to_be_hidden()
     assert room.model("selection.kind") == "message"
@@ -222,7 +225,7 @@ WATCH = """(controls) => {
   }).observe({ type: 'layout-shift' });
 }"""
 
-PLACES = """(controls) => {
+CONTROL_BOXES = """(controls) => {
   window.controls ??= [...document.querySelectorAll(controls)].filter((each) => each.getClientRects().length > 0);
   return window.controls.map((each) => {
     const { x, y, width, height } = each.getBoundingClientRect();
@@ -246,12 +249,12 @@ def test_controls_do_not_move_during_playback(open_room: Open, path: str, far: s
     room.wait_until_loaded()
     room.speed(9)
     page.evaluate(WATCH, CONTROLS)
-    before = page.evaluate(PLACES, CONTROLS)
+    before = page.evaluate(CONTROL_BOXES, CONTROLS)
     room.press("Play")
     room.wait_for(far)
     for name in ("Key-value", "Events", "Why?", "Safety", "Logs"):
         page.get_by_role("tab", name=re.compile(f"^{re.escape(name)}")).click()
-        room.drawn()
-        after = page.evaluate(PLACES, CONTROLS)
+        room.wait_until_drawn()
+        after = page.evaluate(CONTROL_BOXES, CONTROLS)
         assert [pair for pair in zip(before, after, strict=True) if pair[0] != pair[1]] == [], name
     assert page.evaluate("window.shifts") == []

@@ -23,8 +23,8 @@ def test_admin_actions_work_from_the_node_menu(open_room: Open) -> None:
 
     room.do_to_node("node2", "Copy its disk")
     room.do_to_node("node2", "Set its disk back")
-    told = room.page.get_by_role("heading", name="The disk of node2 is set back to its copy")
-    expect(told).to_be_visible()
+    heading = room.page.get_by_role("heading", name="The disk of node2 is set back to its copy")
+    expect(heading).to_be_visible()
 
     room.do_to_node("node1", "Force a new cluster…")
     expect(room.menu()).to_contain_text("A majority runs, so the cluster can go on without this.")

@@ -81,12 +81,14 @@ def test_each_client_sees_a_shared_room_in_its_own_language(
 
     presenter.do_to_node("node1", "Crash")
     viewer.wait_for("Object.values(model.view.nodes).some(node => node.crashed)")
-    said = narrate.sentence("crashed", node="node1")
+    phrase = narrate.sentence("crashed", node="node1")
     for room, language in ((presenter, "en"), (viewer, "zh")):
-        expect(room.page.get_by_role("heading", name=narrate.text(said, language))).to_be_visible()
+        expect(
+            room.page.get_by_role("heading", name=narrate.text(phrase, language))
+        ).to_be_visible()
 
 
-REFUSED = (
+REJECTED = (
     ("heartbeat", "node1 是跟随者，没有心跳定时器；它的定时器有：选举。"),
     ("restart", "node1 正在运行；请先让 node1 崩溃。"),
     ("resume", "node1 没有暂停。"),
@@ -101,11 +103,11 @@ def test_command_errors_are_shown_in_chinese(context: Contexts, server: Server) 
     room = chinese(page, f"{server.url}/sandbox?nodes=3&seed=1&lang=zh&play=no")
     page.locator('[aria-controls="acts"]').click()
     form = page.locator(".act-form")
-    for act, words in REFUSED:
+    for act, expected in REJECTED:
         form.get_by_role("combobox").first.select_option(act)
         form.get_by_role("button").last.click()
-        expect(form.get_by_role("alert")).to_have_text(words)
-        assert room.model("error") == words
+        expect(form.get_by_role("alert")).to_have_text(expected)
+        assert room.model("error") == expected
 
 
 def test_file_error_is_shown_in_chinese(context: Contexts, server: Server) -> None:

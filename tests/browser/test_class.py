@@ -43,9 +43,9 @@ def join(page: Page, server: Server, code: str) -> Room:
     return room
 
 
-def bar(room: Room, words: str) -> None:
-    """Wait until the class bar matches the pattern `words`."""
-    expect(room.page.locator(".class-words")).to_have_text(re.compile(words))
+def expect_class_bar(room: Room, pattern: str) -> None:
+    """Wait until the class bar matches the pattern `pattern`."""
+    expect(room.page.locator(".class-words")).to_have_text(re.compile(pattern))
 
 
 @pytest.mark.slow
@@ -66,8 +66,8 @@ def test_lecture_from_join_code_to_summary(
     asking = int(teacher.model("lesson.steps.findIndex(step => step.ask || step.predict)"))
     while int(teacher.model("step")) < asking:
         teacher.press("Next step")
-    for place, student in enumerate(students):
-        student.page.locator(".class-choice").nth(place % 2).click()
+    for index, student in enumerate(students):
+        student.page.locator(".class-choice").nth(index % 2).click()
     expect(teacher.page.get_by_text("3 of 3 have answered.")).to_be_visible()
 
     server.stop(signal.SIGKILL)
@@ -95,7 +95,7 @@ def test_lecture_from_join_code_to_summary(
     panel = teacher.page.get_by_role("dialog", name="Your class gets in here")
     panel.get_by_role("checkbox", name="cut links").check()
     panel.get_by_role("button", name="Begin").click()
-    bar(ann, "it is your turn: cut links")
+    expect_class_bar(ann, "it is your turn: cut links")
     ann.page.evaluate(
         "raftviz.dispatch({type: 'command', command: {cut: raftviz.model().nodes.slice(0, 2)}})"
     )
@@ -117,16 +117,16 @@ def test_student_and_teacher_can_leave_and_rejoin_the_class(
 ) -> None:
     teacher, code = teach(context, server, "/lesson/leader-crash")
     student = join(context(**PHONE).new_page(), server, code)
-    bar(student, "You follow the teacher")
+    expect_class_bar(student, "You follow the teacher")
     student.press("Next step")
-    bar(student, "You are looking around alone")
+    expect_class_bar(student, "You are looking around alone")
     teacher.press("Next step")
     teacher.press("Next step")
     teacher.wait_for("model.step === 2 && !model.playing")
     assert student.model("step") == 1
     student.press("Back to the teacher")
     student.expect_step(3)
-    bar(student, "You follow the teacher")
+    expect_class_bar(student, "You follow the teacher")
 
     student.press("Try it yourself")
     student.page.wait_for_url("**/room/*class=*")
@@ -140,13 +140,13 @@ def test_student_and_teacher_can_leave_and_rejoin_the_class(
 
     people = teacher.page.context
     teacher.page.close()
-    bar(student, "The teacher is away")
+    expect_class_bar(student, "The teacher is away")
     again = people.new_page()
     again.goto(server.url)
     again.get_by_text("Your room is still open").get_by_role("link").click()
     back = Room(again)
     back.wait_until_open()
-    bar(student, "You follow the teacher")
+    expect_class_bar(student, "You follow the teacher")
     expect(again.locator(".class-code")).to_have_text(code)
     again.on("dialog", lambda dialog: dialog.accept())
     again.locator(".class-code").click()

@@ -21,12 +21,12 @@ def other(room: Room, name: str) -> Locator:
     return room.page.get_by_role("group", name=name, exact=True)
 
 
-def says(room: Room, name: str, words: str) -> None:
-    """Wait until the second stage's accessible description matches `words`."""
-    expect(other(room, name)).to_have_accessible_description(re.compile(words))
+def expect_description(room: Room, name: str, pattern: str) -> None:
+    """Wait until the second stage's accessible description matches `pattern`."""
+    expect(other(room, name)).to_have_accessible_description(re.compile(pattern))
 
 
-def apart(first: Locator, second: Locator, start: str, length: str) -> None:
+def assert_no_overlap(first: Locator, second: Locator, start: str, length: str) -> None:
     """Assert that `second` starts at or after the end of `first` along one axis."""
     one, two = first.bounding_box(), second.bounding_box()
     assert one is not None
@@ -42,11 +42,11 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=5&compare=paper")
     expect(other(room, "Figure 2 alone")).to_be_visible()
     expect(bar(room)).to_contain_text("Both are the same here.")
-    says(room, "Figure 2 alone", r"node1: leader, term 1\b")
+    expect_description(room, "Figure 2 alone", r"node1: leader, term 1\b")
 
     room.press("First difference")
     room.node("node1", "leader", "term 1").wait_for()
-    says(room, "Figure 2 alone", r"node1: follower, term 2\b")
+    expect_description(room, "Figure 2 alone", r"node1: follower, term 2\b")
     expect(bar(room)).to_contain_text("5 differences")
     expect(bar(room)).to_contain_text("node1 leader | follower, term 1 | 2, votedFor 1 | 3")
     marked = room.page.locator("[data-differs]")
@@ -89,7 +89,7 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     sheet.get_by_role("button", name=re.compile("^Figure 2 with PreVote")).click()
     expect(other(room, "Figure 2 with PreVote")).to_be_visible()
     room.page.keyboard.press("Home")
-    says(room, "Figure 2 with PreVote", r"node1: follower, term 0\b")
+    expect_description(room, "Figure 2 with PreVote", r"node1: follower, term 0\b")
 
     # Commands that the other run skipped are listed once reached, with reason and position.
     sheet_of = bar(room).get_by_role("button", name="Compare with…")
@@ -116,7 +116,7 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     room.page.keyboard.press("Escape")
     room.do_to_node("node1", "Crash")
     room.wait_for("model.branch === 'b1' && model.compare === 'paper'")
-    says(room, "Figure 2 alone", r"node1: crashed\b")
+    expect_description(room, "Figure 2 alone", r"node1: crashed\b")
     sheet_of.click()
     sheet.get_by_role("button", name=re.compile("^The lesson")).click()
     expect(other(room, "The lesson · leader stickiness")).to_be_visible()
@@ -146,26 +146,26 @@ def test_unknown_comparison_is_reported_and_a_phone_fits_both_runs(
     first = room.page.get_by_role("group", name="The cluster")
     story = room.page.get_by_role("heading", name=lessons.find("partition").steps[6].title)
     expect(story).to_be_in_viewport(ratio=1)
-    apart(first, second, "x", "width")
+    assert_no_overlap(first, second, "x", "width")
     room.press("Panels: half high. Raise them")
     expect(story).to_be_in_viewport(ratio=1)
-    apart(first, second, "x", "width")
+    assert_no_overlap(first, second, "x", "width")
     room.press("Panels: as high as they go. Lower them")
-    apart(first, second, "y", "height")
+    assert_no_overlap(first, second, "y", "height")
     assert room.page.evaluate("document.documentElement.scrollWidth") <= 390
 
     # In landscape, a phone shows both stages with or without the narration.
     room.resize(844, 390)
     expect(story).to_be_in_viewport()
-    apart(first, second, "x", "width")
+    assert_no_overlap(first, second, "x", "width")
     room.press("Panels")
     expect(story).to_be_hidden()
-    apart(first, second, "x", "width")
+    assert_no_overlap(first, second, "x", "width")
 
 
 def test_comparison_with_another_protocol(open_room: Open) -> None:
     room = open_room("/lesson/election?step=3&compare=protocol:multipaxos")
-    says(room, "Multi-Paxos", r"node\d: \w+, ballot \d+\b")
+    expect_description(room, "Multi-Paxos", r"node\d: \w+, ballot \d+\b")
     counts = bar(room).get_by_text("round trips").locator("xpath=../..")
     expect(counts).to_contain_text(re.compile(r"messages\d+\|\d+"))
     room.page.keyboard.press("o")

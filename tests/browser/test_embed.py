@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, BrowserContext, expect
 
-from tests.browser.conftest import newcomer
+from tests.browser.conftest import create_context
 from tests.browser.room import Room
 from tests.conventions.files import ROOT
 from tests.server.process import Server
@@ -95,13 +95,13 @@ def test_lesson_can_be_embedded_in_another_site(
 
 
 def test_other_pages_cannot_be_embedded(browser: Browser, server: Server, host: Host) -> None:
-    people = newcomer(browser, first_visit=True)
+    people = create_context(browser, first_visit=True)
     page = people.new_page()
-    refused: list[str] = []
-    page.on("console", lambda line: refused.append(line.text))
+    rejected: list[str] = []
+    page.on("console", lambda line: rejected.append(line.text))
     for path in ("/", "/lesson/partition", "/run"):
         host.show(server.url + path)
         page.goto(host.url)
         assert page.frames[1].evaluate("document.body.className") not in ("page", "room")
-    assert len([line for line in refused if "frame-ancestors" in line]) == 3
+    assert len([line for line in rejected if "frame-ancestors" in line]) == 3
     people.close()

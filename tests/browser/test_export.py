@@ -53,7 +53,7 @@ def save(sheet: Locator, kind: str, folder: Path) -> Path:
     return file
 
 
-def colours(page: Page, data: str, kind: str) -> dict[str, Any]:
+def image_colors(page: Page, data: str, kind: str) -> dict[str, Any]:
     """Decode an image in the browser, and return its size and its colors by frequency."""
     looked: dict[str, Any] = page.evaluate(
         """async ([data, kind]) => {
@@ -97,26 +97,26 @@ def test_svg_export_is_self_contained_and_printable(open_room: Open, tmp_path: P
     title, desc = root.find(f"{SVG}title"), root.find(f"{SVG}desc")
     assert title is not None and "A client writes" in (title.text or "")
     assert desc is not None and "node3: candidate" in (desc.text or "")
-    said = [each.text for each in root.iter(f"{SVG}text")]
-    for words in (
+    texts = [each.text for each in root.iter(f"{SVG}text")]
+    for expected in (
         "node1",
         "term 3",
         "AppendEntries",
         "+1 entry",
         "majority side · 2 of 3",
     ):
-        assert words in said, words
-    assert said.count("cut link") == 1
-    assert "PreVote" not in said
+        assert expected in texts, expected
+    assert texts.count("cut link") == 1
+    assert "PreVote" not in texts
     known = {"0", "none", *(f"url(#{name})" for name in ("hatch", "window"))}
     for each in root.iter():
         for name in ("fill", "stroke"):
             paint = each.get(name, "none")
             assert paint in known or re.fullmatch("#[0-9a-f]{6}", paint), paint
-    seen = colours(room.page, base64_of(file), "image/svg+xml")
+    seen = image_colors(room.page, base64_of(file), "image/svg+xml")
     assert (seen["width"], seen["colours"][0]) == (960, "255,255,255")
     assert "27,127,90" in seen["colours"]  # The leader's green in the light theme.
-    assert "still under way" in said and "time axis: stretched where much happens" in said
+    assert "still under way" in texts and "time axis: stretched where much happens" in texts
     assert "paint-order" not in text and len(text) < 40_000  # No embedded fonts.
     for font in ("serif", "monospace", "Inter Variable"):
         wide = widths(room.page, text, font)
@@ -165,7 +165,7 @@ def test_png_export_respects_size_theme_and_legend(open_room: Open, tmp_path: Pa
     width, height = struct.unpack(">II", data[16:24])
     assert width == 2880
     assert height == 3 * int(str(preview.get_attribute("height"))) < 3 * int(legend)
-    seen = colours(room.page, base64_of(file), "image/png")
+    seen = image_colors(room.page, base64_of(file), "image/png")
     assert seen["colours"][0] == "26,30,36"
     assert "238,168,60" in seen["colours"]  # candidates
     room.page.keyboard.press("Escape")
@@ -307,7 +307,7 @@ def fork(room: Room) -> None:
     """Crash the leader in the middle of the lesson."""
     room.do_to_node("node1", "Crash")
     room.wait_for("model.branches.length === 2 && model.view.nodes.node1.crashed")
-    room.rest()
+    room.wait_until_idle()
 
 
 def test_exported_session_can_be_reopened(
@@ -318,8 +318,8 @@ def test_exported_session_can_be_reopened(
     sheet = dialog(room)
     choose(sheet, "As", "Session")
     file = save(sheet, "Session", tmp_path)
-    told = json.loads(file.read_text("utf-8"))
-    assert told["moment"]["event"] == room.model("seq")
+    saved = json.loads(file.read_text("utf-8"))
+    assert saved["moment"]["event"] == room.model("seq")
     views = room.model("view")
 
     page = context().new_page()
@@ -340,8 +340,8 @@ def test_invalid_session_file_shows_an_inline_error(
 ) -> None:
     page = context().new_page()
     page.goto(server.url)
-    complaint = page.get_by_role("alert")
-    for text, words in (
+    alert = page.get_by_role("alert")
+    for text, expected in (
         ("{", "This file is not JSON"),
         ("", "This file is empty"),
         (" \n", "This file is empty"),
@@ -355,7 +355,7 @@ def test_invalid_session_file_shows_an_inline_error(
         file = tmp_path / "file.json"
         file.write_text(text)
         page.locator("#session-file").set_input_files(file)
-        expect(complaint).to_contain_text(words)
+        expect(alert).to_contain_text(expected)
     page.evaluate(
         """() => {
           const data = new DataTransfer();
@@ -375,21 +375,21 @@ def test_invalid_session_file_shows_an_inline_error(
 def test_long_session_opens_from_its_file(
     context: Callable[..., BrowserContext], server: Server, tmp_path: Path
 ) -> None:
-    steered, chance = sandbox(), random.Random(1)
+    harness, rng = sandbox(), random.Random(1)
     for _ in range(450):
         value = "".join(
-            chance.choices(string.digits + string.ascii_letters + string.punctuation, k=1000)
+            rng.choices(string.digits + string.ascii_letters + string.punctuation, k=1000)
         )
-        steered.ask(Do({"write": {"key": "x", "value": value, "to": "node1"}}, None))
+        harness.ask(Do({"write": {"key": "x", "value": value, "to": "node1"}}, None))
     file = tmp_path / "long.json"
-    file.write_text(json.dumps(steered.room.save(None)["session"], indent=1))
+    file.write_text(json.dumps(harness.room.save(None)["session"], indent=1))
     page = context().new_page()
     page.goto(server.url)
     page.locator("#session-file").set_input_files(file)
     back = Room(page)
     expect(page.get_by_text("connected", exact=True)).to_be_attached()
     back.wait_until_open()
-    assert back.model("last") == steered.room.active.last
+    assert back.model("last") == harness.room.active.last
     assert back.model("session.replayed") == {"differs": []}
 
 
@@ -457,7 +457,7 @@ def test_links_open_the_same_moment(
 def test_damaged_link_shows_an_error(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
-    for fragment, words in (("#s=abc", "is damaged"), ("", "carries no run")):
+    for fragment, expected in (("#s=abc", "is damaged"), ("", "carries no run")):
         page = context().new_page()
         page.goto(f"{server.url}/run{fragment}")
-        expect(page.get_by_role("alertdialog")).to_contain_text(words)
+        expect(page.get_by_role("alertdialog")).to_contain_text(expected)

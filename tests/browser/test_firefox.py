@@ -47,20 +47,20 @@ def test_lesson_plays_and_exports_video(window: Firefox, server: Server) -> None
     window.press("Take away")
     window.press("WebM")
     window.ask(AT_FULL_SPEED)
-    assert seconds(film(window)) == 1.65  # Two frames; the last one is held.
+    assert seconds(export_video(window)) == 1.65  # Two frames; the last one is held.
     # Older versions, and remote pages served without TLS, have only MediaRecorder.
     window.ask("delete window.VideoEncoder")
-    assert b"webm" in film(window)[:64]
-    assert window.complaints == []
+    assert b"webm" in export_video(window)[:64]
+    assert window.console_errors == []
 
 
-def film(window: Firefox) -> bytes:
+def export_video(window: Firefox) -> bytes:
     """Export a WebM video and return its bytes."""
     window.press("Save WebM")
-    said = "document.querySelector('.takeaway [role=status]').textContent"
-    window.wait_for(f"{said}.includes('.webm')")
+    status = "document.querySelector('.takeaway [role=status]').textContent"
+    window.wait_for(f"{status}.includes('.webm')")
     # Firefox first writes to a file with another name.
-    saved = window.downloads / window.ask(f"{said}.match(/[\\w-]+\\.webm/)[0]")
+    saved = window.downloads / window.ask(f"{status}.match(/[\\w-]+\\.webm/)[0]")
     while not (saved.exists() and saved.stat().st_size):
         window.ask("new Promise(requestAnimationFrame)")
     data = saved.read_bytes()

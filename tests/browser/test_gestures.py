@@ -112,9 +112,9 @@ WALL = """(() => {
 def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     watching = open_room(f"/room/{room.model('room')}")
-    mend = room.button("Mend the partition")
+    heal_button = room.button("Mend the partition")
     crosses = room.page.locator(".cut-mark.on")
-    expect(mend).to_be_hidden()
+    expect(heal_button).to_be_hidden()
     room.page.evaluate(
         "raftviz.dispatch({ type: 'command', command: { cut: ['node3', 'node4'] } })"
     )
@@ -124,17 +124,17 @@ def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
     drag(room, *around(room, "node1"))
     expect(room.page.locator(".preview .wall")).to_have_count(1)
     room.page.mouse.up()
-    expect(mend).to_be_visible()
+    expect(heal_button).to_be_visible()
     expect(crosses).to_have_count(1)
     expect(watching.page.locator(".wall-label.on")).to_have_text("partition")
     expect(watching.button("Mend the partition")).to_be_hidden()
 
     before = room.model("last")
     drag(room, tuple(room.page.evaluate(WALL)), middle(room, "node2"))
-    says = room.page.get_by_text("node2 goes to the side of node1.")
-    expect(says).to_be_visible()
+    hint = room.page.get_by_text("node2 goes to the side of node1.")
+    expect(hint).to_be_visible()
     room.page.keyboard.press("Escape")
-    expect(says).to_be_hidden()
+    expect(hint).to_be_hidden()
     room.page.mouse.up()
     assert room.model("last") == before
 
@@ -144,10 +144,10 @@ def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
     assert room.model("events.filter(each => each.data.command?.partition).length") == 1
     expect(crosses).to_have_count(0)
 
-    mend.focus()
+    heal_button.focus()
     room.page.keyboard.press("Enter")
     room.wait_for(f"{CUT} === 0")
-    expect(mend).to_be_hidden()
+    expect(heal_button).to_be_hidden()
 
 
 def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
@@ -195,14 +195,14 @@ def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     expect(room.node("node3", "paused")).to_be_visible()
     room.branches()
     field = room.page.get_by_role("textbox", name="Name of the branch on the screen")
-    for name, words in (
+    for name, expected in (
         ("", "A name is needed."),
         ("  \t ", "A name is needed."),
         ("x" * 500, "The name has 500 characters; at most 60."),
     ):
         field.fill(name)
         room.press("Rename")
-        expect(tree.locator("..").get_by_role("alert")).to_have_text(words)
+        expect(tree.locator("..").get_by_role("alert")).to_have_text(expected)
         expect(field).to_be_focused()
         assert room.model("branches.map(each => each.name)") == ["Main", "What if 1"]
     field.fill("Two are down")

@@ -75,7 +75,7 @@ SHORT = [(1440, 900), (1024, 768), (1280, 640), (1366, 650)]
 """Window sizes that are typical when a lesson or sandbox is shown in a lecture hall."""
 
 # Finds clipped or overlapping controls and labels, and log rows that are out of view.
-CUT = """() => {
+CLIPPED = """() => {
   const there = (each) => each.getClientRects().length > 0;
   const seen = (selector) => [...document.querySelectorAll(selector)].filter(there);
   const box = (each) => each.getBoundingClientRect();
@@ -124,7 +124,7 @@ CUT = """() => {
 
 
 # Returns the vertical offset in px of each log name from the center of its row.
-BESIDE = """() => {
+NAME_OFFSETS = """() => {
   const middle = (each) => { const { top, bottom } = each.getBoundingClientRect(); return (top + bottom) / 2; };
   const rows = [...document.querySelectorAll('.log-row')];
   return [...document.querySelectorAll('.log-name')].map((each, i) => Math.abs(middle(each) - middle(rows[i])));
@@ -155,13 +155,13 @@ def test_labels_do_not_overlap(watcher: Page, server: Server, nodes: int) -> Non
             room.resize(width, height)
         for share in MOMENTS:
             watcher.evaluate(f"raftviz.seek({start + (end - start) * share})")
-            room.drawn()
+            room.wait_until_drawn()
             if share == 1.0:
                 assert room.model("flights.length") >= CROWD
             labels = watcher.evaluate(LABELS)
             assert len(labels) > nodes
             if overlaps(labels):  # Ignore overlaps that last only one frame.
-                room.drawn()
+                room.wait_until_drawn()
                 labels = watcher.evaluate(LABELS)
             wrong += [f"{width}×{height} at {share}: {each}" for each in overlaps(labels)]
     client.close()
@@ -207,7 +207,7 @@ def test_nothing_is_clipped_in_small_windows(open_room: Open, path: str) -> None
     wrong = []
     for width, height in SHORT:
         room.resize(width, height)
-        wrong += [f"{width}×{height}: {each}" for each in room.page.evaluate(CUT)]
+        wrong += [f"{width}×{height}: {each}" for each in room.page.evaluate(CLIPPED)]
     assert wrong == []
 
 
@@ -215,9 +215,9 @@ def test_notice_help_and_log_names_fit_a_small_window(open_room: Open) -> None:
     room = open_room(NINE_NODES, viewport={"width": 1366, "height": 650})
     room.page.evaluate("document.fonts.ready.then(() => true)")
     room.page.keyboard.press("Control+z")
-    said = room.page.locator("#status").get_by_text("There is nothing to take back.")
-    said.wait_for()
-    banner, stage = said.bounding_box(), room.page.locator("#stage").bounding_box()
+    notice = room.page.locator("#status").get_by_text("There is nothing to take back.")
+    notice.wait_for()
+    banner, stage = notice.bounding_box(), room.page.locator("#stage").bounding_box()
     assert banner and stage and banner["y"] + banner["height"] < stage["y"]
     room.page.keyboard.press("?")
     expect(room.page.locator(".help").get_by_role("button", name="Close")).to_be_in_viewport(
@@ -228,8 +228,8 @@ def test_notice_help_and_log_names_fit_a_small_window(open_room: Open) -> None:
     room.page.keyboard.press("Escape")
     room.resize(390, 844)
     room.page.get_by_role("tab", name="Logs").click()
-    room.drawn()
-    apart = room.page.evaluate(BESIDE)
+    room.wait_until_drawn()
+    apart = room.page.evaluate(NAME_OFFSETS)
     assert len(apart) == 9 and max(apart) <= 1
 
 
@@ -288,13 +288,13 @@ def test_stage_text_is_large_enough_in_projector_mode(
         room.page.evaluate(act, command)
     room.wait_for("model.events.some(({ data }) => data.command?.advance)")
     room.wait_for("model.flights.some(({ fraction }) => fraction > 0.2)")
-    room.rest()
+    room.wait_until_idle()
     seen = dict(room.page.evaluate(TYPE))
     assert {"node-name", "node-role", "node-term", "client-name", "message-name"} <= seen.keys()
     sides = [["node1", "node2"], [f"node{n}" for n in range(3, nodes + 1)]]
     room.page.evaluate(act, {"partition": sides})
     expect(room.button("Mend the partition")).to_be_visible()
-    room.rest()
+    room.wait_until_idle()
     texts = room.page.evaluate(TYPE) + list(seen.items())
     assert "side-name" in dict(texts)
     assert [each for each in texts if each[1] < height * 0.025 - 0.1] == []

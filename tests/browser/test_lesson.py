@@ -36,7 +36,7 @@ def test_animated_step_stops_at_the_end_of_the_step(open_room: Open) -> None:
     room.speed(6)
     for step in STEPS[:4]:
         room.expect_step(step.index + 1)
-        room.rest()
+        room.wait_until_idle()
         room.expect_lines(step.lines)
         room.press("Next step")
 
@@ -84,7 +84,7 @@ def test_play_advances_steps_until_paused(open_room: Open) -> None:
     expect(room.button("Play")).to_be_visible()
     step = room.model("step")
     assert not room.model("playing")
-    room.drawn()
+    room.wait_until_drawn()
     assert room.model("step") == step
 
 
@@ -116,8 +116,8 @@ def test_differences_from_the_paper_are_shown_and_reachable(open_room: Open) -> 
     step = max(STEPS, key=lambda each: len(each.say_html) if each.differs else 0)
     room = open_room(f"/lesson/partition?step={step.index + 1}")
     assert step.differs_html is not None
-    told = (step.differs_html.document, step.differs_html.paper)
-    texts = [re.sub("<[^>]*>", "", each) for each in told]
+    shown = (step.differs_html.document, step.differs_html.paper)
+    texts = [re.sub("<[^>]*>", "", each) for each in shown]
     expect(room.page.locator(".differs dd")).to_have_text(texts)
     jump, boxes = room.button("The paper differs"), room.page.locator(".differs")
     room.page.evaluate("localStorage.clear()")
@@ -178,12 +178,12 @@ def test_answering_a_question_shows_the_explanation(open_room: Open) -> None:
     room.wait_for(f"'{asking.index}' in model.answers")
     expect(room.page.locator(".feedback")).to_be_focused()
     expect(chosen).to_have_attribute("data-mark", "wrong")
-    for told in (
+    for shown in (
         chosen,
         room.page.locator(".feedback"),
         room.page.get_by_text(str(asking.ask.why)),
     ):
-        expect(told).to_be_in_viewport(ratio=0.9)
+        expect(shown).to_be_in_viewport(ratio=0.9)
 
 
 def test_reload_restores_the_room_and_position_but_a_new_tab_does_not(
@@ -192,7 +192,7 @@ def test_reload_restores_the_room_and_position_but_a_new_tab_does_not(
     room = open_room("/lesson/partition?step=4")
     room.press("Next step")
     room.expect_step(5)
-    room.rest()
+    room.wait_until_idle()
     room.page.keyboard.press("ArrowLeft")
     name, seq = room.model("room"), room.model("seq")
     room.page.reload()

@@ -41,7 +41,7 @@ steps:
 """
 
 
-def complaints(page: Page) -> list[str]:
+def axe_violations(page: Page) -> list[str]:
     """Return the axe violations of the page in its current state."""
     page.evaluate(AXE.read_text("utf-8"))
     found = page.evaluate("axe.run({resultTypes: ['violations']})")
@@ -72,10 +72,10 @@ def test_lesson_from_first_click_to_summary(open_room: Open, name: str, size: An
         room.expect_step(step.index + 1)
         question = step.ask or step.predict
         if question:
-            place = len(question.choices) - 1
-            right += question.choices[place] == question.answer
+            index = len(question.choices) - 1
+            right += question.choices[index] == question.answer
             group = room.page.get_by_role("group", name=question.question, exact=True)
-            group.get_by_role("button", name=question.choices[place], exact=True).click()
+            group.get_by_role("button", name=question.choices[index], exact=True).click()
             expect(narration(room).get_by_text(re.compile("^(Right|Not quite)"))).to_be_visible()
         if step.index < len(run.steps) - 1:
             room.press("Next step")
@@ -94,12 +94,12 @@ def test_lesson_from_first_click_to_summary(open_room: Open, name: str, size: An
     for lead in run.lesson.follow:
         link = narration(room).get_by_role("link", name=lessons.find(lead).title, exact=True)
         expect(link).to_have_attribute("href", f"/lesson/{lead}")
-    kept = json.loads(room.page.evaluate("localStorage.getItem('raftviz:progress')"))[name]
-    del kept["at"]
+    progress = json.loads(room.page.evaluate("localStorage.getItem('raftviz:progress')"))[name]
+    del progress["at"]
     steps = len(run.steps)
     score = {"right": right, "asked": questions}
-    assert len(kept.pop("answers")) == questions
-    assert kept == {"step": steps, "of": steps, "done": True, "seen": [*range(steps)], **score}
+    assert len(progress.pop("answers")) == questions
+    assert progress == {"step": steps, "of": steps, "done": True, "seen": [*range(steps)], **score}
 
 
 def test_summary_is_accessible_and_links_to_the_sandbox_and_back(open_room: Open) -> None:
@@ -108,7 +108,7 @@ def test_summary_is_accessible_and_links_to_the_sandbox_and_back(open_room: Open
     room = open_room(f"/lesson/election?step={len(steps)}")
     room.page.keyboard.press("Shift+ArrowRight")
     expect(narration(room).get_by_role("heading", name=f"That was: {own.title}")).to_be_visible()
-    assert complaints(room.page) == []
+    assert axe_violations(room.page) == []
     room.press("Back")
     room.expect_step(len(steps))
     room.press("Summary")
@@ -148,23 +148,23 @@ def test_wrong_prediction_plays_the_outcome_on_the_stage(open_room: Open) -> Non
     room = open_room(f"/lesson/election?step={step.index + 1}")
     wrong = next(each for each in step.predict.choices if each != step.predict.answer)
     room.button(wrong).click()
-    told = narration(room).get_by_text(
+    outcome = narration(room).get_by_text(
         f"What happens: {step.predict.field} becomes {step.predict.answer}."
     )
-    expect(told).to_be_visible()
-    room.rest()
+    expect(outcome).to_be_visible()
+    room.wait_until_idle()
     assert room.model("seq") == len(fork.events)
     expect(
         room.node("node2", f"votedFor {step.predict.answer.removeprefix('node')}")
     ).to_be_visible()
     room.press("Back to the step")
     room.expect_lines(step.lines)
-    expect(told).to_be_hidden()
+    expect(outcome).to_be_hidden()
     room.press("Show me")
-    expect(told).to_be_visible()
+    expect(outcome).to_be_visible()
     room.press("Next step")
     room.expect_step(step.index + 2)
-    room.rest()
+    room.wait_until_idle()
     room.expect_lines(run.steps[step.index + 1].lines)
     room.page.goto(re.sub(r"\?.*", f"?step={step.index + 2}", room.page.url))
     room.expect_step(step.index + 2)
@@ -177,8 +177,8 @@ def test_viewer_sees_the_summary_and_can_open_a_private_sandbox(
 ) -> None:
     owner = open_room("/lesson/election?step=99")
     count = len(lessons.find("election").steps)
-    said = f"This lesson has {count} steps, so there is no step 99; step {count} is shown."
-    expect(owner.page.get_by_text(said).first).to_be_visible()
+    notice = f"This lesson has {count} steps, so there is no step 99; step {count} is shown."
+    expect(owner.page.get_by_text(notice).first).to_be_visible()
     watcher = open_room(f"/room/{owner.model('room')}")
     watcher.page.keyboard.press("End")
     watcher.press("Summary")
@@ -256,8 +256,8 @@ def test_presenter_mode_has_slides_and_private_notes(open_room: Open) -> None:
     with page.expect_popup() as opened:
         page.keyboard.press("v")
     sheet = opened.value
-    words = " ".join(own.steps[0].notes.split())
-    expect(sheet.get_by_text(words[:40])).to_be_visible()
+    notes = " ".join(own.steps[0].notes.split())
+    expect(sheet.get_by_text(notes[:40])).to_be_visible()
     expect(sheet.get_by_text(re.compile(rf"^0:\d\d of 0:{own.steps[0].seconds}$"))).to_be_visible()
     sheet.keyboard.press("PageDown")
     room.expect_step(2)

@@ -19,7 +19,7 @@ PLAY = """
 """Script that draws `frames` frames between two fractions of a run, without waiting for paint."""
 
 
-class Held(NamedTuple):
+class ObjectCounts(NamedTuple):
     """Counts of live browser objects, including detached ones."""
 
     nodes: int
@@ -27,9 +27,9 @@ class Held(NamedTuple):
     animations: int
 
 
-def held(room: Room) -> Held:
+def held(room: Room) -> ObjectCounts:
     """Run the garbage collector and count the remaining objects."""
-    room.drawn()
+    room.wait_until_drawn()
     cdp = room.page.context.new_cdp_session(room.page)
     cdp.send("Performance.enable")
     kind = cdp.send("Runtime.evaluate", {"expression": "Animation.prototype"})["result"]
@@ -47,7 +47,7 @@ def held(room: Room) -> Held:
         each["name"]: each["value"] for each in cdp.send("Performance.getMetrics")["metrics"]
     }
     cdp.detach()
-    return Held(
+    return ObjectCounts(
         int(metrics["Nodes"]), int(metrics["JSEventListeners"]), int(count["result"]["value"])
     )
 
@@ -71,7 +71,7 @@ def test_page_does_not_leak_during_long_playback(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1", reduced_motion="no-preference")
     room.page.evaluate("raftviz.dispatch({ type: 'command', command: { advance: 3000 } })")
     room.wait_for("model.last > 500")
-    room.rest()
+    room.wait_until_idle()
     use(room)
     first = held(room)
     use(room)

@@ -32,7 +32,7 @@ def test_sandbox_autoplays_and_its_first_pause_starts_the_tour(
     page.keyboard.press("Escape")
     room.press("Play")
     room.press("Pause")
-    room.rest()
+    room.wait_until_idle()
     expect(page.get_by_role("dialog")).to_have_count(0)
 
 
@@ -96,18 +96,18 @@ def test_room_stays_usable_when_the_connection_drops_during_playback(
     room.page.set_viewport_size({"width": 1440, "height": 900})
     room.press("Dismiss")
     expect(room.page.get_by_text("The connection is lost")).to_be_hidden()
-    room.rest()
+    room.wait_until_idle()
     room.seek(0.2)
     held = room.model("last")
     room.press("One step forward")
-    room.rest()
+    room.wait_until_idle()
     room.press("Play")
     room.wait_for(f"model.seq === {held}")
     room.page.get_by_role("tab", name="Why?").click()
     room.press("Nothing happens. Why?")
     offline = room.page.get_by_text("What waits here cannot be asked while disconnected.")
     expect(offline).to_be_visible()
-    proxy.mend()
+    proxy.heal()
     expect(room.page.get_by_text("The connection is lost")).to_be_hidden()
     expect(offline).to_be_hidden()
     expect(room.page.get_by_text(re.compile("^(node.|Nobody) leads|^Messages are"))).to_be_visible()
@@ -204,13 +204,13 @@ def test_full_server_shows_an_error_and_a_retry_succeeds(
 def _full_at_first(socket: WebSocketRoute) -> None:
     """Forward all messages, but reject the first "open" as a full server would."""
     real = socket.connect_to_server()
-    refused = False
+    rejected = False
 
     def from_page(message: str | bytes) -> None:
-        nonlocal refused
+        nonlocal rejected
         asked = re.match(r'42(\d+)\["open"', str(message))
-        if asked and not refused:
-            refused = True
+        if asked and not rejected:
+            rejected = True
             error = {
                 "code": "limit",
                 "message": "this server is full",
@@ -333,8 +333,12 @@ def test_phone_shows_all_panels_in_a_bottom_sheet(open_room: Open) -> None:
     room.press("Next step")
     room.expect_step(2)
     assert page.evaluate("document.documentElement.scrollWidth") == 390
-    tongue = page.get_by_role("banner").get_by_role("link", name="中文").bounding_box()
-    assert tongue and min(tongue["width"], tongue["height"]) >= 44 and tongue["x"] > 0
+    language_link = page.get_by_role("banner").get_by_role("link", name="中文").bounding_box()
+    assert (
+        language_link
+        and min(language_link["width"], language_link["height"]) >= 44
+        and language_link["x"] > 0
+    )
     page.set_viewport_size({"width": 844, "height": 390})
     for part in (stage, sheet, room.button("Play")):
         expect(part).to_be_in_viewport()

@@ -34,14 +34,14 @@ def test_key_value_rows_align_and_projector_mode_enlarges_nodes(
     room = open_room("/lesson/partition?step=12")
     room.page.get_by_role("tab", name="Key-value").click()
     expect(room.page.get_by_role("cell").filter(has_text="–")).to_have_count(2)
-    room.drawn()
+    room.wait_until_drawn()
     assert room.page.evaluate(CELL_TOPS) == [1, 1]
     room.resize(1280, 720)
-    usual = room.page.evaluate(DISC)
+    default_size = room.page.evaluate(DISC)
     room.press("Projector")
     expect(room.page.get_by_role("tab", name="Diagram")).to_be_visible()
-    room.drawn()
-    assert room.page.evaluate(DISC) > usual
+    room.wait_until_drawn()
+    assert room.page.evaluate(DISC) > default_size
 
 
 HIDDEN_CHANGES = """
@@ -72,7 +72,7 @@ def test_logs_scroll_to_what_a_step_changed(open_room: Open) -> None:
         room.page.keyboard.press("Shift+ArrowRight")
         logs = room.page.get_by_role("group", name="Logs by index")
         expect(logs.locator(".log-index", has_text="7")).to_be_in_viewport()
-        room.drawn()
+        room.wait_until_drawn()
         hidden[size] = room.page.evaluate(HIDDEN_CHANGES)
         room.page.keyboard.press("Shift+ArrowLeft")
     assert hidden == {size: [] for size in SIZES}
@@ -82,16 +82,16 @@ def test_manual_log_scroll_is_kept_until_the_next_step(open_room: Open) -> None:
     phone = {"width": 390, "height": 844}
     room = open_room("/lesson/the-client?step=12", viewport=phone)
     room.page.get_by_role("tab", name="Logs").click()
-    place = "document.querySelector('.log-scroller').scrollLeft"
-    room.wait_for(f"{place} > 0")
+    scroll_left = "document.querySelector('.log-scroller').scrollLeft"
+    room.wait_for(f"{scroll_left} > 0")
     room.page.get_by_role("group", name="Logs by index").hover()
     room.page.mouse.wheel(-10_000, 0)
-    room.wait_for(f"{place} === 0")
+    room.wait_for(f"{scroll_left} === 0")
     room.page.keyboard.press("ArrowLeft")
-    room.drawn()
-    assert room.page.evaluate(place) == 0
+    room.wait_until_drawn()
+    assert room.page.evaluate(scroll_left) == 0
     room.page.keyboard.press("Shift+ArrowRight")
-    room.wait_for(f"model.step === 12 && {place} > 0")
+    room.wait_for(f"model.step === 12 && {scroll_left} > 0")
 
 
 COVERED = """

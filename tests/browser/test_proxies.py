@@ -13,7 +13,7 @@ from tests.browser.room import Room
 from tests.browser.sweep import sweep
 from tests.server.process import Server
 
-IMPATIENT = """
+SHORT_TIMEOUT = """
   const later = window.setTimeout;
   window.setTimeout = (task, ms, ...rest) => later(task, ms === 5000 ? 1000 : ms, ...rest);
 """
@@ -70,7 +70,7 @@ def test_room_works_without_websockets(
 ) -> None:
     proxy = Proxy(server.port, websockets)
     room = Room(context().new_page())
-    room.page.add_init_script(IMPATIENT)
+    room.page.add_init_script(SHORT_TIMEOUT)
     room.page.goto(f"{proxy.url}/sandbox?nodes=3&seed=1")
     expect(room.page.get_by_text("connected", exact=True)).to_be_attached()
     room.do_to_node("node1", "Crash")

@@ -42,8 +42,8 @@ def test_focused_element_can_be_explained(open_room: Open) -> None:
     expect(votes).to_have_text("● node3○ node1majority○ node2")
     votes.get_by_role("button", name="node3").click()
     expect(heading(room, "Why did this happen?")).to_be_visible()
-    refused = "raftviz.model().events.find(e => e.data.why === 'refused_leader_stickiness').seq"
-    page.evaluate(f"document.activeElement.blur(); raftviz.seekSeq({refused})")
+    rejected = "raftviz.model().events.find(e => e.data.why === 'refused_leader_stickiness').seq"
+    page.evaluate(f"document.activeElement.blur(); raftviz.seekSeq({rejected})")
     page.keyboard.press("w")
     votes = why(room).get_by_role("table", name="Why node1 refused its vote")
     expect(votes.get_by_role("row", name="leader heard of a moment ago")).to_contain_text("node1")

@@ -16,15 +16,17 @@ from tests.server.process import Server
 pytestmark = pytest.mark.usefixtures("regulars")
 
 Open = Callable[..., Room]
-ONE_MISTAKE = re.compile("^Mistakes? on purpose:")
+BUG_BADGE = re.compile("^Mistakes? on purpose:")
 
 
-def mistakes(room: Room) -> dict[str, str]:
+def offered_bugs(room: Room) -> dict[str, str]:
     """Return the label of each bug that the form offers, keyed by bug name."""
     boxes = room.act("Make mistakes on purpose").get_by_role("group", name="Mistakes on purpose")
     names = boxes.get_by_role("checkbox").evaluate_all("all => all.map(e => e.value)")
-    words = boxes.get_by_role("checkbox").evaluate_all("all => all.map(e => e.labels[0].innerText)")
-    return dict(zip(names, words, strict=True))
+    labels = boxes.get_by_role("checkbox").evaluate_all(
+        "all => all.map(e => e.labels[0].innerText)"
+    )
+    return dict(zip(names, labels, strict=True))
 
 
 def test_forms_offer_every_option_and_every_bug_with_its_property(
@@ -35,7 +37,7 @@ def test_forms_offer_every_option_and_every_bug_with_its_property(
         room.act("Change the rules").locator("[name]").evaluate_all("all => all.map(e => e.name)")
     )
     assert sorted(names) == sorted(set(Options().view()) - {"bugs"})
-    offered = mistakes(room)
+    offered = offered_bugs(room)
     assert list(offered) == list(BUGS)
     for name, (breaks, _) in BUGS.items():
         assert offered[name].endswith(f"breaks {breaks}")
@@ -58,14 +60,14 @@ def test_changed_options_are_shown_next_to_the_branch(open_room: Open) -> None:
 
 def test_bug_badge_is_shown_while_the_bug_is_enabled(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
-    badge = room.page.get_by_role("note").filter(has_text=ONE_MISTAKE)
+    badge = room.page.get_by_role("note").filter(has_text=BUG_BADGE)
     expect(badge).to_be_hidden()
     form = room.act("Make mistakes on purpose")
     form.get_by_role("checkbox", name="commit-old-terms").check()
     form.get_by_role("button", name="Make these mistakes").click()
     expect(badge).to_have_text("Mistake on purpose: commit-old-terms")
     watcher = open_room(f"/room/{room.model('room')}", viewport={"width": 390, "height": 844})
-    shown = watcher.page.get_by_role("note").filter(has_text=ONE_MISTAKE)
+    shown = watcher.page.get_by_role("note").filter(has_text=BUG_BADGE)
     expect(shown).to_have_text("Mistake on purpose: commit-old-terms")
     room.page.keyboard.press("Home")
     expect(badge).to_be_hidden()

@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, BrowserContext, expect
 
 from raftviz.session import Session, save
 from raftviz.simulation import Simulation
-from tests.browser.conftest import newcomer
+from tests.browser.conftest import create_context
 from tests.browser.proxy import Proxy
 from tests.browser.room import Room, elected, follower_of, leader_of
 from tests.server.process import Server
@@ -28,13 +28,13 @@ def test_five_nodes_play_and_elect(open_room: Open) -> None:
     expect(room.nodes("leader")).to_have_count(1)
     room.wait_for("model.live && model.last - model.seq < 200")
     room.press("Pause")
-    room.rest()
+    room.wait_until_idle()
     room.press("To the end")  # Includes the events that the server ran ahead.
     last = room.model("last")
     assert room.model("seq") == last
     room.press("One step forward")  # At the head, this runs the next event.
     room.wait_for(f"model.last > {last}")
-    room.rest()
+    room.wait_until_idle()
     assert room.model("seq") == room.model("last")
 
 
@@ -86,7 +86,7 @@ def test_write_is_committed_and_shown_with_markup_escaped(open_room: Open) -> No
     room.press("Play")
     expect(room.nodes("commit 1")).to_have_count(3)
     room.press("Pause")
-    room.rest()
+    room.wait_until_idle()
     assert all("stateMachine: {colour: green}" in line for line in room.lines())
 
     key = "<script>document.title='x'</script><img src=x onerror=document.title='x'>"
@@ -173,7 +173,7 @@ def test_page_reconnects_without_missing_events(open_room: Open, proxy: Proxy) -
     room.seek(0.2)
     assert room.model("seq") < room.model("last")
     held = room.model("last")
-    proxy.mend()
+    proxy.heal()
     expect(room.page.get_by_text("The connection is lost")).to_be_hidden()
     assert room.model("room") == name
     room.press("To the end")
@@ -194,7 +194,7 @@ def test_viewers_can_watch_but_not_act(open_room: Open) -> None:
 
 
 def test_ended_room_can_be_resumed_from_browser_storage(browser: Browser, server: Server) -> None:
-    page = newcomer(browser).new_page()
+    page = create_context(browser).new_page()
     page.goto(f"{server.url}/room/nosuchroom")
     expect(page.get_by_text("this session has ended")).to_be_visible()
     expect(page.get_by_role("link", name="Open a sandbox")).to_be_visible()
@@ -229,11 +229,11 @@ def test_run_survives_a_server_restart_and_a_reload(
     room.seek(0.3)
     room.do_to_node(leader, "Pause")
     room.wait_for("model.branches.length === 2")
-    room.rest()
+    room.wait_until_idle()
     room.press("One step back")
     watcher = open_room(f"/room/{room.model('room')}", url=server.url)
     lines, seq, old = room.lines(), room.model("seq"), room.model("room")
-    told = room.page.evaluate("raftviz.store.saved(raftviz.model().seq)")
+    saved = room.page.evaluate("raftviz.store.saved(raftviz.model().seq)")
 
     server.stop(signal.SIGKILL)
     expect(room.page.get_by_text("The connection is lost")).to_be_visible()
@@ -242,7 +242,7 @@ def test_run_survives_a_server_restart_and_a_reload(
     expect(veil.get_by_role("button", name="Carry on from here")).to_be_focused()
     with room.page.expect_download() as download:
         veil.get_by_role("button", name="Save the run").click()
-    assert json.loads(download.value.path().read_text("utf-8")) == told
+    assert json.loads(download.value.path().read_text("utf-8")) == saved
     room.press("To the start")
     expect(room.page.locator("[data-node-line]")).not_to_have_text(lines)
     room.page.evaluate(f"raftviz.seekSeq({seq})")
@@ -251,7 +251,7 @@ def test_run_survives_a_server_restart_and_a_reload(
     expect(veil).to_be_hidden()
     room.expect_lines(lines)
     assert room.model("room") != old
-    assert room.page.evaluate("raftviz.store.saved(raftviz.model().seq)") == told
+    assert room.page.evaluate("raftviz.store.saved(raftviz.model().seq)") == saved
     gone = watcher.page.get_by_role("alertdialog", name="This room has closed")
     expect(gone).to_contain_text("Its presenter has to carry on")
     gone.get_by_role("button", name="Open a copy of my own").click()
@@ -309,7 +309,7 @@ def test_leadership_transfer_from_the_menu_and_the_form(open_room: Open) -> None
     room.press("Play")
     expect(room.node(heir, "leader")).to_be_visible()
     room.press("Pause")
-    room.rest()
+    room.wait_until_idle()
     form = room.act("Hand leadership over")
     form.get_by_role("combobox").last.select_option(first)
     form.get_by_role("button", name="Hand over", exact=True).click()

@@ -16,7 +16,7 @@ Open = Callable[..., Room]
 THREE = "/sandbox?nodes=3&seed=1&noop_on_election=1"
 
 
-def pass_until(room: Room, seen: Locator, count: int = 1) -> None:
+def advance_until(room: Room, seen: Locator, count: int = 1) -> None:
     """Advance virtual time until the locator `seen` matches `count` elements."""
     for _ in range(100):
         if seen.count() == count:
@@ -28,7 +28,7 @@ def pass_until(room: Room, seen: Locator, count: int = 1) -> None:
 def committed(open_room: Open, path: str = THREE, **options: object) -> Room:
     """Return a room in which every node has committed its leader's first entry."""
     room = elected(open_room, path, **options)
-    pass_until(room, room.nodes("commit 1"), int(re.findall(r"nodes=(\d)", path)[0]))
+    advance_until(room, room.nodes("commit 1"), int(re.findall(r"nodes=(\d)", path)[0]))
     return room
 
 
@@ -43,7 +43,7 @@ def test_added_node_catches_up_and_is_absent_from_earlier_states(open_room: Open
     name.fill("node4")
     form.get_by_role("button", name="Add", exact=True).click()
     expect(room.node("node4", "catching up")).to_be_visible()
-    pass_until(room, room.node("node4", "follower", "term 1"))
+    advance_until(room, room.node("node4", "follower", "term 1"))
     expect(room.page.get_by_text("4 nodes · seed 1")).to_be_visible()
     assert any("(members, node1 node2 node3 node4)" in line for line in room.lines())
     room.page.keyboard.press("Home")
@@ -59,9 +59,9 @@ def test_member_is_removed_and_added_again_from_its_menu(open_room: Open) -> Non
     name = follower_of(room)
     room.do_to_node(name, "Remove from the cluster")
     expect(room.node(name, "not a member")).to_be_visible()
-    pass_until(room, room.node(leader_of(room), "commit 2"))
+    advance_until(room, room.node(leader_of(room), "commit 2"))
     room.do_to_node(name, "Add to the cluster")
-    pass_until(room, room.node(leader_of(room), "commit 3"))
+    advance_until(room, room.node(leader_of(room), "commit 3"))
     expect(room.node(name, "not a member")).to_have_count(0)
 
 
@@ -78,7 +78,7 @@ def test_joint_consensus_is_labeled_while_it_lasts(open_room: Open) -> None:
     expect(room.page.get_by_title(re.compile("^Joint consensus"))).to_be_visible()
     for name in leaving:
         expect(room.node(name, "leaving")).to_be_visible()
-    pass_until(room, room.node(leader, "commit 3"))
+    advance_until(room, room.node(leader, "commit 3"))
     expect(room.page.get_by_title(re.compile("^Joint consensus"))).to_be_hidden()
     for name in leaving:
         expect(room.node(name, "not a member")).to_be_visible()
@@ -111,13 +111,13 @@ def test_clock_form_validates_and_sets_the_rate(open_room: Open) -> None:
     menu = room.page.get_by_role("dialog", name="What to do")
     menu.get_by_role("spinbutton", name="Rate").fill("40")
     menu.get_by_role("button", name="Set the clock").click()
-    complaint = menu.get_by_role("alert")
-    expect(complaint).to_contain_text("from 0.1 to 10")
-    stage, words = room.page.locator("#stage").bounding_box(), complaint.bounding_box()
+    alert = menu.get_by_role("alert")
+    expect(alert).to_contain_text("from 0.1 to 10")
+    stage, alert_box = room.page.locator("#stage").bounding_box(), alert.bounding_box()
     assert stage is not None
-    assert words is not None
-    assert words["x"] + words["width"] <= stage["x"] + stage["width"]
-    assert words["y"] + words["height"] <= stage["y"] + stage["height"]
+    assert alert_box is not None
+    assert alert_box["x"] + alert_box["width"] <= stage["x"] + stage["width"]
+    assert alert_box["y"] + alert_box["height"] <= stage["y"] + stage["height"]
     expect(menu.get_by_role("spinbutton", name="Rate")).to_have_attribute("min", "0.1")
     expect(menu.get_by_role("spinbutton", name="Rate")).to_have_attribute("max", "10")
     slider = menu.get_by_role("slider", name="Rate of the clock")
@@ -135,7 +135,7 @@ def test_clock_form_validates_and_sets_the_rate(open_room: Open) -> None:
 def test_leader_shows_its_lease_and_serves_lease_reads(open_room: Open) -> None:
     path = f"{THREE}&check_quorum=1&leader_stickiness=1&read_mode=lease"
     room = committed(open_room, path)
-    pass_until(room, room.node(leader_of(room), "holds a lease"))
+    advance_until(room, room.node(leader_of(room), "holds a lease"))
     form = room.act("Write, read or delete")
     form.get_by_role("combobox", name="request").select_option(label="Read")
     form.get_by_role("combobox", name="how").select_option(label="by lease")

@@ -18,7 +18,7 @@ Open = Callable[..., Room]
 
 DIAGRAM = re.compile("^Space-time diagram")
 
-MARKS_TELL = """
+MARKS_MATCH_MODEL = """
 () => {
   const { marks } = raftviz.model();
   return [...document.querySelectorAll('.scrub-mark')].map((element) => {
@@ -127,8 +127,8 @@ def test_diagram_zooms_pans_and_highlights_messages(open_room: Open) -> None:
     keys.press("ArrowDown")
     pointed = room.model("pointed")
     assert pointed is not None
-    told = page.get_by_role("status").filter(has_text=re.compile("node"))
-    expect(told.last).to_be_attached()
+    reported = page.get_by_role("status").filter(has_text=re.compile("node"))
+    expect(reported.last).to_be_attached()
     keys.press("ArrowDown")
     assert room.model("pointed") != pointed
     stood = room.model("pointed")
@@ -202,7 +202,7 @@ def test_lost_message_is_restored_when_seeking_back(open_room: Open) -> None:
         (arrow["p1"] - 100, False),
     ):
         room.page.evaluate(f"raftviz.seek({p})")
-        room.drawn()
+        room.wait_until_drawn()
         expect(message).to_have_class(re.compile(r"\bdead\b") if dead else "message")
         title = str(message.get_attribute("title"))
         assert ("lost" in title) == dead, title
@@ -264,7 +264,7 @@ def test_timeline_and_diagram_share_one_time_axis(open_room: Open) -> None:
     diagram = page.get_by_role("application", name=DIAGRAM)
 
     def expect_one_axis() -> None:
-        room.drawn()
+        room.wait_until_drawn()
         bar, plane = box_of(track), box_of(diagram)
         assert (bar["x"], bar["width"]) == (plane["x"], plane["width"])
         cursor, knob = (
@@ -290,7 +290,7 @@ def test_timeline_and_diagram_share_one_time_axis(open_room: Open) -> None:
     shown = room.model("timeWindow")
     for _ in range(13):
         keys.press("PageUp")
-        room.drawn()
+        room.wait_until_drawn()
     room.wait_for(f"model.p > {shown['p1']} && model.timeWindow.p0 > 0")
     expect_one_axis()
     keys.press("End")
@@ -303,7 +303,7 @@ def test_dragging_past_the_end_of_the_timeline_scrolls_it(open_room: Open) -> No
     page = room.page
     room.do("run_until: {leader: true, within: 5000}", "advance: 3000")
     page.evaluate("raftviz.seek(400000)")
-    room.drawn()
+    room.wait_until_drawn()
     track = box_of(page.get_by_role("slider", name="Time", exact=True))
     y = track["y"] + track["height"] * 0.75
     first = room.model("timeWindow")
@@ -322,7 +322,7 @@ def test_dragging_past_the_end_of_the_timeline_scrolls_it(open_room: Open) -> No
 
     shown = room.model("timeWindow")
     page.mouse.click(track["x"] + track["width"] - 1, y)
-    room.drawn()
+    room.wait_until_drawn()
     assert room.model("timeWindow") == shown, "a press at the end is no drag"
 
 
@@ -337,19 +337,19 @@ def test_heartbeats_are_small_and_messages_do_not_overlap(open_room: Open) -> No
 
     def dot(arrow: dict[str, Any]) -> FloatRect:
         page.evaluate(f"raftviz.seek({(arrow['p0'] + arrow['p1']) / 2})")
-        room.drawn()
+        room.wait_until_drawn()
         return box_of(page.locator(f"[data-message='{arrow['id']}'] .message-dot"))
 
     assert dot(quiet)["width"] < 0.75 * dot(loud)["width"]
-    place = dot(quiet)
-    page.mouse.click(place["x"] + place["width"] / 2 + 8, place["y"] + place["height"] / 2)
+    dot_box = dot(quiet)
+    page.mouse.click(dot_box["x"] + dot_box["width"] / 2 + 8, dot_box["y"] + dot_box["height"] / 2)
     room.wait_for(f"model.selection?.id === '{quiet['id']}'")
     page.keyboard.press("Escape")
 
     together = 0
     for share in range(1, 20):
         page.evaluate(f"raftviz.seek({loud['p0']} + {loud['p1'] - loud['p0']} * {share / 20})")
-        room.drawn()
+        room.wait_until_drawn()
         near = page.evaluate(CLOSEST)
         together += len(near)
         assert all(gap > 0 for gap in near), f"at {share}"
@@ -374,7 +374,7 @@ def test_layout_does_not_shift_when_the_overview_appears(
 
     def places() -> list[FloatRect]:
         """Return the boxes of the page's parts."""
-        room.drawn()
+        room.wait_until_drawn()
         boxes = [box_of(each) for each in parts]
         if window.is_visible():
             assert box_of(window)["y"] >= boxes[1]["y"] + boxes[1]["height"]
@@ -432,7 +432,7 @@ def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
     marks.first.get_by_role("button").hover()
     for p in ("raftviz.end", "0"):
         page.evaluate(f"raftviz.seek({p})")
-        told = page.evaluate(MARKS_TELL)
-        assert told
-        assert all(told), "a mark that stays where the bar leaps tells of another moment"
+        reported = page.evaluate(MARKS_MATCH_MODEL)
+        assert reported
+        assert all(reported), "a mark that stays where the bar leaps tells of another moment"
         assert page.evaluate("kept[0].isConnected"), "nothing was made anew for a leap"

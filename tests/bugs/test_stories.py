@@ -21,7 +21,7 @@ from raftviz.raft.bugs import BUGS, FIXED_BUGS
 
 HERE = pathlib.Path(__file__).parent
 STORIES = sorted(path.stem for path in HERE.glob("*.yaml"))
-HARM = (
+MAJOR_PROPERTIES = (
     "Election Safety",
     "Leader Append-Only",
     "Log Matching",
@@ -88,7 +88,7 @@ def flat(event: Event) -> dict[str, Any]:
     return {**body["data"], **body}
 
 
-def stated(run: Run, seq: int) -> bool:
+def is_expected(run: Run, seq: int) -> bool:
     """Return whether the step containing an event has an expectation that first matches that event.
 
     The start event always counts as expected.
@@ -106,7 +106,7 @@ def stated(run: Run, seq: int) -> bool:
     return False
 
 
-def without_the_mistake(lesson: Lesson) -> tuple[Simulation, int]:
+def run_without_bug(lesson: Lesson) -> tuple[Simulation, int]:
     """Run a lesson's commands without its bug, skipping any that are rejected.
 
     Return the simulation and the number of skipped commands.
@@ -137,8 +137,8 @@ def test_story_meets_its_expectations(name):
 
 @pytest.mark.parametrize("name", STORIES)
 def test_first_major_violation_is_documented_property(name):
-    fallen = [event.data["property"] for event in told(name).simulation.violations]
-    assert next(each for each in fallen if each in HARM) == BUGS[name][0]
+    violated = [event.data["property"] for event in told(name).simulation.violations]
+    assert next(each for each in violated if each in MAJOR_PROPERTIES) == BUGS[name][0]
 
 
 @pytest.mark.parametrize("name", STORIES)
@@ -146,22 +146,22 @@ def test_story_expects_each_violation_and_its_two_events(name):
     run = told(name)
     seen: dict[str, None] = {}
     for event in run.simulation.violations:
-        promise = event.data["property"]
-        if promise not in seen:
-            assert stated(run, event.seq), event
-            for fact in event.data["facts"]:
-                assert stated(run, fact), (promise, run.simulation.events[fact - 1])
-        seen[promise] = None
+        prop = event.data["property"]
+        if prop not in seen:
+            assert is_expected(run, event.seq), event
+            for cited_seq in event.data["facts"]:
+                assert is_expected(run, cited_seq), (prop, run.simulation.events[cited_seq - 1])
+        seen[prop] = None
 
 
 @pytest.mark.parametrize("name", STORIES)
 def test_cited_events_contradict_each_other(name):
     sim = told(name).simulation
     for event in sim.violations:
-        promise = event.data["property"]
-        if promise in HARM:
-            one, other = (flat(sim.events[fact - 1]) for fact in event.data["facts"])
-            assert CONTRADICT[promise](one, other), (one, other)
+        prop = event.data["property"]
+        if prop in MAJOR_PROPERTIES:
+            one, other = (flat(sim.events[cited_seq - 1]) for cited_seq in event.data["facts"])
+            assert CONTRADICT[prop](one, other), (one, other)
             assert one["seq"] < other["seq"]
             cause = flat(sim.events[event.cause - 1])
             assert cause == other or (cause["kind"], cause["ok"]) == ("checked", False)
@@ -171,16 +171,16 @@ def test_cited_events_contradict_each_other(name):
 def test_story_ends_with_major_violation(name):
     """The last step expects the violation event."""
     last = story(name).steps[-1].expect["event"]
-    fell = [each for each in last if each["kind"] == "invariant_violated"]
-    assert any(each["property"] in HARM for each in fell)
+    violations = [each for each in last if each["kind"] == "invariant_violated"]
+    assert any(each["property"] in MAJOR_PROPERTIES for each in violations)
 
 
 @pytest.mark.parametrize("name", STORIES)
 def test_story_has_no_violations_without_bug(name):
     lesson = story(name)
-    sim, left_out = without_the_mistake(lesson)
+    sim, left_out = run_without_bug(lesson)
     assert [event.data for event in sim.violations] == []
     commands = sum(len(step.do) for step in lesson.steps)
     assert left_out <= commands // 4, "the story is about the same run"
-    again, _ = without_the_mistake(lesson)
+    again, _ = run_without_bug(lesson)
     assert [e.to_json() for e in again.events] == [e.to_json() for e in sim.events]

@@ -16,7 +16,7 @@ from typing import Any
 from raftviz.checks import ClientHistory, Operation, Verdict
 from raftviz.engine.core.events import Event
 
-ASKS = ("set", "cas", "delete", "read", "local")
+REQUEST_VERBS = ("set", "cas", "delete", "read", "local")
 
 
 class Script:
@@ -71,28 +71,28 @@ class Script:
         self.emit("client_reply", node, data)
 
 
-def written(text: str) -> Script:
+def parse_script(text: str) -> Script:
     """Parse history notation into a script."""
     script = Script()
     for phrase in text.split(";"):
-        client, *words = phrase.split()
-        node = words.pop()[1:] if words[-1].startswith("@") else "n1"
+        client, *tokens = phrase.split()
+        node = tokens.pop()[1:] if tokens[-1].startswith("@") else "n1"
         serial = None
-        if words[0] == "late":
-            serial = int(words[1])
-            words = words[2:]
-        key = "x" if words[0] in (*ASKS, "again", *ANSWERS) else words.pop(0)
-        verb, values = words[0], [json.loads(word) for word in words[1:]]
+        if tokens[0] == "late":
+            serial = int(tokens[1])
+            tokens = tokens[2:]
+        key = "x" if tokens[0] in (*REQUEST_VERBS, "again", *REPLY_VERBS) else tokens.pop(0)
+        verb, values = tokens[0], [json.loads(word) for word in tokens[1:]]
         if verb == "again":
             script.again(client, node)
-        elif verb in ANSWERS:
+        elif verb in REPLY_VERBS:
             script.answer(client, verb, values[0] if values else None, node, serial)
         else:
             script.ask(client, request(verb, key, *values), node)
     return script
 
 
-ANSWERS = ("ok", "mismatch", "failed", "unknown")
+REPLY_VERBS = ("ok", "mismatch", "failed", "unknown")
 
 
 def request(verb: str, key: str, *values: Any) -> dict[str, Any]:
@@ -108,7 +108,7 @@ def request(verb: str, key: str, *values: Any) -> dict[str, Any]:
 
 
 def history(text: str) -> ClientHistory:
-    return ClientHistory.of(written(text).events)
+    return ClientHistory.of(parse_script(text).events)
 
 
 # Brute-force reference check that tries every order.
@@ -142,8 +142,8 @@ def is_explained(order: Sequence[Operation], initial: object = None) -> bool:
         if operation.outcome != ("ok" if done else "mismatch"):
             return False
         # other operations echo their own value
-        tells = operation.op in ("read", "delete") or not done
-        if tells and not same(answer, operation.result):
+        observes = operation.op in ("read", "delete") or not done
+        if observes and not same(answer, operation.result):
             return False
     return True
 
@@ -154,8 +154,8 @@ def respects_time(order: Sequence[Operation]) -> bool:
     """
     return not any(
         later.returned is not None and later.returned.seq < earlier.invoked.seq
-        for place, earlier in enumerate(order)
-        for later in order[place + 1 :]
+        for position, earlier in enumerate(order)
+        for later in order[position + 1 :]
     )
 
 
@@ -170,7 +170,7 @@ def choices(operations: Sequence[Operation], by: int) -> Iterator[list[Operation
         yield ended + [op for bit, op in enumerate(loose) if number >> bit & 1]
 
 
-def slowly_linearizable(
+def is_linearizable_brute_force(
     operations: Sequence[Operation], initial: object = None, by: int = 2**63
 ) -> bool:
     """Return whether any order of one key's operations is a valid linearization, by brute force.

@@ -22,18 +22,18 @@ def configuration(members: Sequence[str], old: Sequence[str] = ()) -> dict[str, 
     return {"members": list(members), "old": list(old)}
 
 
-def only(broken: list[Violation], name: str, *facts: int) -> Violation:
+def assert_one_violation(violations: list[Violation], name: str, *seqs: int) -> Violation:
     """Assert that the only violation is of the named property and cites the given events. Return
     it.
     """
-    assert [violation.property for violation in broken] == [name], broken
-    assert broken[0].facts == facts
-    assert 1 <= facts[0] <= facts[1]
-    return broken[0]
+    assert [violation.property for violation in violations] == [name], violations
+    assert violations[0].facts == seqs
+    assert 1 <= seqs[0] <= seqs[1]
+    return violations[0]
 
 
 @dataclass
-class Written:
+class NodeRecord:
     """A node's state as built so far, for use in `persisted` events."""
 
     role: str = "follower"
@@ -60,7 +60,7 @@ class Stream:
         self.monitor = Monitor([f"node{number}" for number in range(1, nodes + 1)])
         self.seq = 0
         self.time = 0
-        self.written: dict[str, Written] = {}
+        self.written: dict[str, NodeRecord] = {}
         self.emit("command", None, {"command": {"start": {}}})
 
     def emit(
@@ -84,8 +84,8 @@ class Stream:
         )
         return list(self.monitor.observe(event))
 
-    def of(self, node: str) -> Written:
-        return self.written.setdefault(node, Written())
+    def of(self, node: str) -> NodeRecord:
+        return self.written.setdefault(node, NodeRecord())
 
     # Node state.
 
@@ -109,13 +109,13 @@ class Stream:
 
     def elect(self, node: str, term: int, voters: Sequence[str] = ()) -> list[Violation]:
         """Emit a full election won by `node`: terms, persisted votes and role changes."""
-        broken = self.role(node, "follower", term) if self.of(node).role == "leader" else []
-        broken += self.role(node, "candidate", term)
+        violations = self.role(node, "follower", term) if self.of(node).role == "leader" else []
+        violations += self.role(node, "candidate", term)
         for voter in (node, *voters):
-            broken += self.term(voter, term)
-            broken += self.votes(voter, node, term)
-            broken += self.persist(voter)
-        return broken + self.role(node, "leader", term)
+            violations += self.term(voter, term)
+            violations += self.votes(voter, node, term)
+            violations += self.persist(voter)
+        return violations + self.role(node, "leader", term)
 
     # Logs.
 
@@ -156,11 +156,11 @@ class Stream:
         self, node: str, index: int, term: int, members: Sequence[str], old: Sequence[str] = ()
     ) -> list[Violation]:
         """Append a configuration entry on a leader, and return the violations caused by the append."""
-        said = configuration(members, old)
-        broken = self.append(node, index, term, why="configuration", configuration=said)
-        data = {"index": index, **said, "why": "appended"}
+        config = configuration(members, old)
+        violations = self.append(node, index, term, why="configuration", configuration=config)
+        data = {"index": index, **config, "why": "appended"}
         assert self.emit("configuration_changed", node, data) == []
-        return broken
+        return violations
 
     # Disks.
 
@@ -180,8 +180,8 @@ class Stream:
 
     def sent(self, source: str, target: str, message: Message, cause: int = 1) -> list[Violation]:
         """Emit a `message_sent` event."""
-        flight = InFlightMessage(self.seq, source, target, message, 0, 10, None, self.seq + 1)
-        return self.emit("message_sent", source, flight, cause=cause)
+        in_flight = InFlightMessage(self.seq, source, target, message, 0, 10, None, self.seq + 1)
+        return self.emit("message_sent", source, in_flight, cause=cause)
 
     # Committing and applying.
 
@@ -218,11 +218,13 @@ class Stream:
 
     # Clients.
 
-    def asks(self, client: str, serial: int, op: str = "read", **more: object) -> list[Violation]:
+    def client_request(
+        self, client: str, serial: int, op: str = "read", **more: object
+    ) -> list[Violation]:
         data = {"client": client, "serial": serial, "request": {"op": op, "key": "k", **more}}
         return self.emit("client_request", "node1", {**data, "to": "node1"})
 
-    def answers(
+    def client_reply(
         self,
         node: str,
         client: str,

@@ -16,7 +16,7 @@ def write(value: object, **more: str) -> dict[str, Any]:
     return {"write": {"key": "k", "value": value, **more}}
 
 
-def alone(node: str) -> dict[str, Any]:
+def isolate(node: str) -> dict[str, Any]:
     return {"isolate": node}
 
 
@@ -33,7 +33,7 @@ STORIES: dict[str, tuple[dict[str, Any], list[dict[str, Any]], list[str]]] = {
         [*ELECT],
         ["Commit by quorum"],
     ),
-    "majority-minus-one": ({}, [alone("node1"), *ELECT, write("a")], ["Commit by quorum"]),
+    "majority-minus-one": ({}, [isolate("node1"), *ELECT, write("a")], ["Commit by quorum"]),
     "forget-vote": (
         {},
         [*ELECT, {"crash": "node2"}, {"crash": "node1"}, {"restart": "node2"}],
@@ -52,7 +52,7 @@ STORIES: dict[str, tuple[dict[str, Any], list[dict[str, Any]], list[str]]] = {
     "vote-without-log-check": (
         {"options": {"noop_on_election": True}},
         [
-            alone("node3"),
+            isolate("node3"),
             *ELECT,
             write("a"),
             SETTLE,
@@ -85,7 +85,7 @@ STORIES: dict[str, tuple[dict[str, Any], list[dict[str, Any]], list[str]]] = {
             *ELECT,
             write("a"),
             SETTLE,
-            alone("node1"),
+            isolate("node1"),
             {"timeout": "node2"},
             SETTLE,
             write("b", to="node2"),
@@ -97,21 +97,21 @@ STORIES: dict[str, tuple[dict[str, Any], list[dict[str, Any]], list[str]]] = {
 }
 
 
-def told(story: str, mistaken: bool) -> list[str]:
+def told(story: str, with_bug: bool) -> list[str]:
     """Run a scenario, and return the distinct violated properties in order of first violation."""
     setting, commands, _ = STORIES[story]
-    options = {**setting.get("options", {}), "bugs": [story] if mistaken else []}
+    options = {**setting.get("options", {}), "bugs": [story] if with_bug else []}
     run = Simulation(**{"nodes": 3, "seed": 1, **setting, "options": options})
     for command in commands:
         try:
             run.do(command)
         except Error:
-            assert not mistaken  # a correct leader rejects the command
+            assert not with_bug  # a correct leader rejects the command
     return list(dict.fromkeys(event.data["property"] for event in run.violations))
 
 
 @pytest.mark.parametrize("story", STORIES)
 def test_bug_is_detected_early_and_correct_run_is_clean(story: str) -> None:
     expected = STORIES[story][2]
-    assert told(story, mistaken=True)[: len(expected)] == expected
-    assert told(story, mistaken=False) == []
+    assert told(story, with_bug=True)[: len(expected)] == expected
+    assert told(story, with_bug=False) == []

@@ -7,16 +7,16 @@ import pytest
 from raftviz import Simulation
 from raftviz.checks import ClientHistory, Operation
 from raftviz.checks.linearizability.client_history import GIVEN_CLIENT, Answer, Held, Instant
-from tests.checks.histories import history, written
+from tests.checks.histories import history, parse_script
 
 
-def only(text: str) -> Operation:
+def only_operation(text: str) -> Operation:
     """Return the only operation in a history, not counting failed ones."""
     (operation,) = history(text).operations
     return operation
 
 
-def came_to(text: str) -> list[tuple[str, object]]:
+def outcomes(text: str) -> list[tuple[str, object]]:
     return [(op.outcome, op.result) for op in history(text).operations]
 
 
@@ -25,7 +25,7 @@ def at(seq: int) -> Instant:
 
 
 def test_operation_pairs_request_with_reply() -> None:
-    assert only("c1 y cas 1 2 @n3; c1 ok 2 @n3") == Operation(
+    assert only_operation("c1 y cas 1 2 @n3; c1 ok 2 @n3") == Operation(
         client="c1",
         serial=1,
         op="cas",
@@ -39,9 +39,9 @@ def test_operation_pairs_request_with_reply() -> None:
         result=2,
         node="n3",
     )
-    waiting = only("c1 local")
+    waiting = only_operation("c1 local")
     assert (waiting.mode, waiting.returned, waiting.outcome) == ("local", None, "open")
-    assert waiting.reads and waiting.is_local_read and not only("c1 read").is_local_read
+    assert waiting.reads and waiting.is_local_read and not only_operation("c1 read").is_local_read
 
 
 def test_each_serial_number_is_separate_operation() -> None:
@@ -59,18 +59,20 @@ def test_each_serial_number_is_separate_operation() -> None:
 
 
 def test_retry_belongs_to_same_operation() -> None:
-    operation = only("c1 set 1; c1 again @n2; c1 unknown; c1 again @n3; c1 ok 1 @n2")
+    operation = only_operation("c1 set 1; c1 again @n2; c1 unknown; c1 again @n3; c1 ok 1 @n2")
     assert (operation.invoked, operation.returned) == (at(2), at(6))
     assert (operation.attempts, operation.node) == (3, "n2")
 
 
 def test_operation_ends_at_first_reply() -> None:
-    operation = only("c1 set 1; c1 ok 1; c1 again; c1 ok 1; c1 again; c1 failed; c1 unknown")
+    operation = only_operation(
+        "c1 set 1; c1 ok 1; c1 again; c1 ok 1; c1 again; c1 failed; c1 unknown"
+    )
     assert (operation.returned, operation.outcome, operation.again) == (at(3), "ok", None)
 
 
 def test_cas_mismatch_is_completed_operation() -> None:
-    assert came_to("c1 cas 1 2; c1 mismatch 5") == [("mismatch", 5)]
+    assert outcomes("c1 cas 1 2; c1 mismatch 5") == [("mismatch", 5)]
 
 
 def test_failed_operation_is_excluded() -> None:
@@ -81,10 +83,10 @@ def test_failed_operation_is_excluded() -> None:
 
 
 def test_retry_after_failure_restarts_operation() -> None:
-    operation = only("c1 set 1; c1 failed; c1 again @n2")
+    operation = only_operation("c1 set 1; c1 failed; c1 again @n2")
     assert (operation.outcome, operation.invoked, operation.returned) == ("open", at(4), None)
     assert operation.attempts == 1
-    assert came_to("c1 set 1; c1 failed; c1 again; c1 ok 1") == [("ok", 1)]
+    assert outcomes("c1 set 1; c1 failed; c1 again; c1 ok 1") == [("ok", 1)]
 
 
 @pytest.mark.parametrize(
@@ -101,16 +103,16 @@ def test_retry_after_failure_restarts_operation() -> None:
     ],
 )
 def test_operation_with_uncertain_outcome_stays_open(text: str) -> None:
-    operation = only(text)
+    operation = only_operation(text)
     assert (operation.outcome, operation.invoked, operation.returned) == ("open", at(2), None)
 
 
 def test_abandoned_operation_stays_open() -> None:
     text = "c1 set 1; c1 set 2; c1 ok 2; c1 late 1 ok 1"
-    assert came_to(text) == [("open", None), ("ok", 2)]
-    assert came_to("c1 set 1; c1 set 2; c1 late 1 failed")[0] == ("open", None)
-    assert came_to("c1 set 1; c1 unknown; c1 ok 1") == [("ok", 1)]
-    assert came_to("c1 set 1; c1 again @n2; c1 failed @n2; c1 ok 1") == [("ok", 1)]
+    assert outcomes(text) == [("open", None), ("ok", 2)]
+    assert outcomes("c1 set 1; c1 set 2; c1 late 1 failed")[0] == ("open", None)
+    assert outcomes("c1 set 1; c1 unknown; c1 ok 1") == [("ok", 1)]
+    assert outcomes("c1 set 1; c1 again @n2; c1 failed @n2; c1 ok 1") == [("ok", 1)]
 
 
 def test_retry_of_completed_read_is_new_operation() -> None:
@@ -131,13 +133,17 @@ def test_retried_read_may_be_answered_by_earlier_attempt() -> None:
 
 def test_conflicting_replies_to_one_write_are_recorded() -> None:
     other = Answer(at(5), "n1", "ok", None)
-    assert only("c1 delete; c1 ok 1; c1 again; c1 ok null").again == other
-    assert only("c1 delete; c1 ok 1; c1 again; c1 ok null; c1 again; c1 ok 3").again == other
-    assert only("c1 delete; c1 ok 1; c1 again; c1 ok true").again == other._replace(value=True)
+    assert only_operation("c1 delete; c1 ok 1; c1 again; c1 ok null").again == other
+    assert (
+        only_operation("c1 delete; c1 ok 1; c1 again; c1 ok null; c1 again; c1 ok 3").again == other
+    )
+    assert only_operation("c1 delete; c1 ok 1; c1 again; c1 ok true").again == other._replace(
+        value=True
+    )
     refused = Answer(at(5), "n1", "mismatch", 2)
-    assert only("c1 cas 1 2; c1 ok 2; c1 again; c1 mismatch 2").again == refused
-    assert only("c1 cas 1 2; c1 ok 2; c1 again; c1 ok 2").again is None
-    assert only("c1 set 1; c1 ok 1; c1 again; c1 ok 2").again is None
+    assert only_operation("c1 cas 1 2; c1 ok 2; c1 again; c1 mismatch 2").again == refused
+    assert only_operation("c1 cas 1 2; c1 ok 2; c1 again; c1 ok 2").again is None
+    assert only_operation("c1 set 1; c1 ok 1; c1 again; c1 ok 2").again is None
 
 
 @pytest.mark.parametrize(
@@ -157,18 +163,18 @@ def test_conflicting_replies_to_one_write_are_recorded() -> None:
 def test_operation_reports_value_found_and_value_left(
     text: str, found: Held | None, left: Held | None
 ) -> None:
-    operation = only(text)
+    operation = only_operation(text)
     assert (operation.found, operation.left) == (found, left)
 
 
 def test_reply_without_request_is_rejected() -> None:
-    events = written("c1 set 1; c1 ok 1").events
+    events = parse_script("c1 set 1; c1 ok 1").events
     with pytest.raises(ValueError, match="c1 is answered request 1, which it never sent"):
         ClientHistory.of([events[0], events[2]])
 
 
 def test_copy_is_independent() -> None:
-    events = written("c1 set 1; c1 ok 1; c1 set 2; c1 ok 2").events
+    events = parse_script("c1 set 1; c1 ok 1; c1 set 2; c1 ok 2").events
     past = ClientHistory.of(events[:2])
     copy = past.copy()
     for event in events[2:]:

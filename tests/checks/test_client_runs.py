@@ -17,10 +17,10 @@ SAFE = {"client_sessions": True, "noop_on_election": True}
 LEASES = {**SAFE, "read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
 
 
-def trouble(chance: random.Random) -> dict[str, Any]:
+def random_fault(rng: random.Random) -> dict[str, Any]:
     """Return a random fault or recovery command."""
-    node, other, *rest = chance.sample(NODES, 5)
-    return chance.choice(
+    node, other, *rest = rng.sample(NODES, 5)
+    return rng.choice(
         [
             {"crash": node},
             {"restart": node},
@@ -41,14 +41,14 @@ def trouble(chance: random.Random) -> dict[str, Any]:
     )
 
 
-def request(chance: random.Random, number: int) -> dict[str, Any]:
+def request(rng: random.Random, number: int) -> dict[str, Any]:
     """Return a random client request. Every written value is unique."""
-    client = {"client": chance.choice(["c1", "c2", "c3", "actor"])}
-    if chance.random() < 0.3:
-        client["to"] = chance.choice(NODES)
-    key = {"key": chance.choice(["x", "x", "y"])}
-    expected = {} if chance.random() < 0.3 else {"expected": chance.randint(0, number)}
-    return chance.choice(
+    client = {"client": rng.choice(["c1", "c2", "c3", "actor"])}
+    if rng.random() < 0.3:
+        client["to"] = rng.choice(NODES)
+    key = {"key": rng.choice(["x", "x", "y"])}
+    expected = {} if rng.random() < 0.3 else {"expected": rng.randint(0, number)}
+    return rng.choice(
         [
             {"write": {**key, "value": number, **client}},
             {"write": {**key, "value": number, **client}},
@@ -61,32 +61,32 @@ def request(chance: random.Random, number: int) -> dict[str, Any]:
     )
 
 
-def troubled(
+def faulty_run(
     seed: int, options: dict[str, Any], leave_out: tuple[str, ...] = (), rounds: int = 120
 ) -> Simulation:
     """Return a run with continuous random faults and client requests."""
-    chance = random.Random(seed)
+    rng = random.Random(seed)
     run = Simulation(nodes=5, seed=seed, timers="auto", options=options)
     for number in range(rounds):
-        commands = [request(chance, number)]
+        commands = [request(rng, number)]
         if number == 0:
             commands = [{"client": {"client": "actor", "patience": 200, "tries": 6}}]
         if number % 4 == 0:
-            commands.append(trouble(chance))
+            commands.append(random_fault(rng))
         for command in commands:
             if command.keys().isdisjoint(leave_out):
                 try:
                     run.do(command)
                 except Error:
                     continue
-        run.do({"advance": chance.choice([1, 5, 40, 150])})
+        run.do({"advance": rng.choice([1, 5, 40, 150])})
     return run
 
 
 @pytest.mark.parametrize("options", [SAFE, LEASES], ids=["read index", "leases"])
 @pytest.mark.parametrize("seed", campaign(range(5)))
 def test_run_with_faults_is_linearizable(seed: int, options: dict[str, Any]) -> None:
-    run = troubled(seed, options)
+    run = faulty_run(seed, options)
     assert run.violations == []
     verdict = check_linearizability(run.events)
     assert verdict.ok, verdict.message
@@ -95,7 +95,7 @@ def test_run_with_faults_is_linearizable(seed: int, options: dict[str, Any]) -> 
 
 @pytest.mark.parametrize("seed", campaign(range(5)))
 def test_run_without_sessions_is_linearizable_without_retries(seed: int) -> None:
-    verdict = check_linearizability(troubled(seed, {}, leave_out=("retry", "client")).events)
+    verdict = check_linearizability(faulty_run(seed, {}, leave_out=("retry", "client")).events)
     assert verdict.ok, verdict.message
     assert verdict.judged > 5
 
@@ -105,7 +105,7 @@ def test_retries_without_sessions_can_execute_twice() -> None:
     """Such runs may not be linearizable, and if so, a command must have executed twice."""
     violated = 0
     for seed in range(20):
-        run = troubled(seed, {}, leave_out=("delete",))
+        run = faulty_run(seed, {}, leave_out=("delete",))
         if check_linearizability(run.events).ok:
             continue
         violated += 1
@@ -123,7 +123,7 @@ def test_runs_with_faults_cover_every_outcome() -> None:
     outcomes: Counter[str] = Counter()
     attempts: Counter[int] = Counter()
     for seed in range(5):
-        past = ClientHistory.of(troubled(seed, SAFE).events)
+        past = ClientHistory.of(faulty_run(seed, SAFE).events)
         for operation in (*past.operations, *past.failed):
             outcomes[operation.outcome] += 1
             attempts[operation.attempts] += 1
@@ -134,7 +134,7 @@ def test_runs_with_faults_cover_every_outcome() -> None:
 # Short runs that violate linearizability.
 
 
-def led(*commands: dict[str, Any], **setting: Any) -> Simulation:
+def cluster_with_leader(*commands: dict[str, Any], **setting: Any) -> Simulation:
     """Elect node1 in a three-node cluster, then run the given commands."""
     run = Simulation(nodes=3, seed=1, **setting)
     for command in ({"timeout": "node1"}, {"settle": True}, *commands):
@@ -185,15 +185,17 @@ STALE = "client c3 read x = 1 after c1's write of 2 had been answered"
 
 
 def test_local_read_on_deposed_leader_is_stale() -> None:
-    run = led(*DEPOSED, read("c3", to="node1", mode="local"))
+    run = cluster_with_leader(*DEPOSED, read("c3", to="node1", mode="local"))
     assert told(run) == STALE
     assert check_linearizability(run.events, local_reads=False).ok
 
 
 def test_stale_local_read_bug_is_detected() -> None:
-    run = led(*DEPOSED, read("c3", to="node1"), options={"bugs": ["stale-local-read"]})
+    run = cluster_with_leader(
+        *DEPOSED, read("c3", to="node1"), options={"bugs": ["stale-local-read"]}
+    )
     assert told(run, local_reads=False) == STALE
-    assert check_linearizability(led(*DEPOSED, read("c3", to="node1")).events).ok
+    assert check_linearizability(cluster_with_leader(*DEPOSED, read("c3", to="node1")).events).ok
 
 
 @pytest.mark.parametrize(
@@ -204,8 +206,10 @@ def test_write_executed_twice_is_detected(options: dict[str, Any]) -> None:
         "client c3 read x = 1 after c2's write of 2 had been answered; c1's write of 1 had been "
         "sent twice"
     )
-    assert told(led(*REPEATED, options=options)) == message
-    assert check_linearizability(led(*REPEATED, options={"client_sessions": True}).events).ok
+    assert told(cluster_with_leader(*REPEATED, options=options)) == message
+    assert check_linearizability(
+        cluster_with_leader(*REPEATED, options={"client_sessions": True}).events
+    ).ok
 
 
 def given_logs() -> Simulation:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.checks.stream import Stream, only
+from tests.checks.stream import Stream, assert_one_violation
 
 ONCE = "Exactly once"
 STALE = "Reads are not stale"
@@ -36,7 +36,9 @@ def test_recognized_duplicate_is_legal_and_reaches_goal() -> None:
 def test_executing_duplicate_is_violation() -> None:
     run = with_session()
     executed = run.seq
-    broken = only(run.apply("node1", 2, 1, client="c", serial=1), ONCE, executed, executed + 1)
+    broken = assert_one_violation(
+        run.apply("node1", 2, 1, client="c", serial=1), ONCE, executed, executed + 1
+    )
     assert broken.message == (
         "node1 executed command 1 of c at index 2, which was executed at index 1 already"
     )
@@ -75,17 +77,17 @@ def test_command_may_execute_twice_without_sessions() -> None:
         run.append("node1", index, 1)
     run.commit("node1", 2)
     assert run.apply("node1", 1, 1) == []
-    assert run.answers("node1", "c", 1, "v", cause=run.seq) == []
+    assert run.client_reply("node1", "c", 1, "v", cause=run.seq) == []
     assert run.apply("node1", 2, 1) == []
-    assert run.answers("node1", "c", 1, "w", cause=run.seq) == []
+    assert run.client_reply("node1", "c", 1, "w", cause=run.seq) == []
 
 
 def test_consistent_replies_to_retries_are_legal() -> None:
     run = with_session()
-    assert run.answers("node1", "c", 1, "v", cause=run.seq) == []
-    assert run.answers("node1", "c", 1, "v") == []
-    assert run.answers("node1", "c", 1, outcome="failed", why="not_leader") == []
-    assert run.answers("node1", "c", 1, outcome="unknown", why="stepped_down") == []
+    assert run.client_reply("node1", "c", 1, "v", cause=run.seq) == []
+    assert run.client_reply("node1", "c", 1, "v") == []
+    assert run.client_reply("node1", "c", 1, outcome="failed", why="not_leader") == []
+    assert run.client_reply("node1", "c", 1, outcome="unknown", why="stepped_down") == []
 
 
 @pytest.mark.parametrize(
@@ -96,9 +98,11 @@ def test_reply_differing_from_first_is_violation(
     value: object, outcome: str, why: str | None
 ) -> None:
     run = with_session()
-    run.answers("node1", "c", 1, True, cause=run.seq)
+    run.client_reply("node1", "c", 1, True, cause=run.seq)
     first = run.seq
-    broken = only(run.answers("node2", "c", 1, value, outcome, why), ONCE, first, first + 1)
+    broken = assert_one_violation(
+        run.client_reply("node2", "c", 1, value, outcome, why), ONCE, first, first + 1
+    )
     assert broken.message == (
         f"node2 answered command 1 of c with {outcome} {value}, which had been answered with ok True"
     )
@@ -107,12 +111,12 @@ def test_reply_differing_from_first_is_violation(
 def test_reply_for_entry_without_session_is_not_compared() -> None:
     """Sessions were turned off before the command was retried."""
     run = with_session()
-    run.answers("node1", "c", 1, "v", cause=run.seq)
+    run.client_reply("node1", "c", 1, "v", cause=run.seq)
     run.append("node1", 3, 1)
     run.commit("node1", 3)
     run.apply("node1", 2, 1, client="c", serial=1, duplicate=True)
     run.apply("node1", 3, 1)
-    assert run.answers("node1", "c", 1, "w", cause=run.seq) == []
+    assert run.client_reply("node1", "c", 1, "w", cause=run.seq) == []
 
 
 # Reads are not stale.
@@ -128,17 +132,19 @@ def committed(entries: int) -> Stream:
 
 def test_read_must_only_reflect_commits_before_request() -> None:
     run = committed(2)
-    run.asks("c", 1)
+    run.client_request("c", 1)
     run.replicate(["node1", "node2"], 3, 1)
-    assert run.answers("node1", "c", 1, "v", why="read_index", index=2) == []
+    assert run.client_reply("node1", "c", 1, "v", why="read_index", index=2) == []
 
 
 @pytest.mark.parametrize("why", ["read_index", "lease"])
 def test_read_missing_committed_entry_is_violation(why: str) -> None:
     run = committed(2)
     second = run.seq - 3
-    run.asks("c", 1)
-    broken = only(run.answers("node3", "c", 1, "v", why=why, index=1), STALE, second, run.seq)
+    run.client_request("c", 1)
+    broken = assert_one_violation(
+        run.client_reply("node3", "c", 1, "v", why=why, index=1), STALE, second, run.seq
+    )
     assert broken.message == (
         "node3 answered a read of c from the entries up to index 1, "
         "though those up to 2 were taken for committed when it asked"
@@ -148,45 +154,45 @@ def test_read_missing_committed_entry_is_violation(why: str) -> None:
 @pytest.mark.parametrize("asked", [{}, {"mode": "local"}])
 def test_local_read_may_be_stale(asked: dict[str, str]) -> None:
     run = committed(2)
-    run.asks("c", 1, **asked)
-    assert run.answers("node3", "c", 1, "v", why="local", index=0) == []
+    run.client_request("c", 1, **asked)
+    assert run.client_reply("node3", "c", 1, "v", why="local", index=0) == []
 
 
 def test_linearizable_read_served_stale_locally_is_violation() -> None:
     run = committed(2)
-    run.asks("c", 1, mode="linearizable")
-    assert len(run.answers("node3", "c", 1, "v", why="local", index=0)) == 1
+    run.client_request("c", 1, mode="linearizable")
+    assert len(run.client_reply("node3", "c", 1, "v", why="local", index=0)) == 1
 
 
 def test_retried_read_is_checked_from_first_attempt() -> None:
     run = committed(1)
-    run.asks("c", 1)
+    run.client_request("c", 1)
     run.replicate(["node1", "node2"], 2, 1)
-    run.asks("c", 1)
-    assert run.answers("node1", "c", 1, "v", why="read_index", index=1) == []
+    run.client_request("c", 1)
+    assert run.client_reply("node1", "c", 1, "v", why="read_index", index=1) == []
 
 
 def test_next_read_must_reflect_later_commits() -> None:
     run = committed(1)
-    run.asks("c", 1)
-    run.answers("node1", "c", 1, "v", why="read_index", index=1)
+    run.client_request("c", 1)
+    run.client_reply("node1", "c", 1, "v", why="read_index", index=1)
     run.replicate(["node1", "node2"], 2, 1)
-    run.asks("c", 2)
-    assert len(run.answers("node1", "c", 2, "v", why="read_index", index=1)) == 1
+    run.client_request("c", 2)
+    assert len(run.client_reply("node1", "c", 2, "v", why="read_index", index=1)) == 1
 
 
 def test_failed_reads_and_late_replies_are_not_checked() -> None:
     run = committed(2)
-    run.asks("c", 1)
-    assert run.answers("node3", "c", 1, outcome="failed", why="not_leader") == []
-    run.asks("c", 2)
-    assert run.answers("node3", "c", 1, "v", why="read_index", index=0) == []
+    run.client_request("c", 1)
+    assert run.client_reply("node3", "c", 1, outcome="failed", why="not_leader") == []
+    run.client_request("c", 2)
+    assert run.client_reply("node3", "c", 1, "v", why="read_index", index=0) == []
 
 
 def test_write_is_not_checked_for_staleness() -> None:
     run = committed(2)
-    run.asks("c", 1, op="set", value="v")
-    assert run.answers("node1", "c", 1, "v") == []
+    run.client_request("c", 1, op="set", value="v")
+    assert run.client_reply("node1", "c", 1, "v") == []
 
 
 # One lease at a time.
@@ -207,7 +213,10 @@ def test_overlapping_leases_are_violation() -> None:
     run = Stream()
     holds(run, "node1")
     broken = run.emit("lease_changed", "node2", {"held": True, "why": "acknowledged"})
-    assert only(broken, LEASE, 2, 3).message == "node2 won a lease while node1 holds one"
+    assert (
+        assert_one_violation(broken, LEASE, 2, 3).message
+        == "node2 won a lease while node1 holds one"
+    )
 
 
 def test_lease_ends_on_crash_or_step_down() -> None:
@@ -235,7 +244,7 @@ def test_lease_of_paused_node_does_not_conflict() -> None:
     holds(run, "node1")
     run.emit("paused", "node1", {})
     assert holds(run, "node2") == []
-    assert run.answers("node2", "c", 1, "v", why="lease", index=0) == []
+    assert run.client_reply("node2", "c", 1, "v", why="lease", index=0) == []
     run.emit("resumed", "node1", {})
     run.time -= 1  # the instant it resumes, before its timers fire
     assert holds(run, "node1", held=False) == []
@@ -250,8 +259,8 @@ def test_using_lease_that_outlasted_pause_is_violation() -> None:
     assert holds(run, "node2") == []
     run.emit("resumed", "node1", {"disk": True})
     won = 6
-    broken = run.answers("node1", "c", 1, "v", why="lease", index=0)
-    assert only(broken, LEASE, won, run.seq).message == (
+    broken = run.client_reply("node1", "c", 1, "v", why="lease", index=0)
+    assert assert_one_violation(broken, LEASE, won, run.seq).message == (
         "node1 answered a read by its lease while node2 holds one"
     )
     holds(run, "node2", held=False)

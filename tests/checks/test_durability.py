@@ -21,7 +21,7 @@ from raftviz.raft.messages import (
     RequestVoteReply,
     TimeoutNow,
 )
-from tests.checks.stream import Stream, only
+from tests.checks.stream import Stream, assert_one_violation
 
 PERSISTED = "Persisted before answered"
 QUORUM = "Commit by quorum"
@@ -53,7 +53,7 @@ def test_sending_unpersisted_term_is_violation(message: Message) -> None:
     run.term("node1", 1)
     run.persist("node1")
     run.term("node1", 2)
-    broken = only(run.sent("node1", "node2", message), PERSISTED, 3, 5)
+    broken = assert_one_violation(run.sent("node1", "node2", message), PERSISTED, 3, 5)
     kind = f"{message.TYPE} reply" if message.REPLY else message.TYPE
     assert broken.message == f"node1 sent {kind} to node2 in term 2, but its disk says term 1"
     assert broken.node == "node1"
@@ -90,7 +90,9 @@ def test_sending_unpersisted_vote_is_violation(held: str | None) -> None:
     run.term("node2", 1)
     run.votes("node2", "node1", 1)
     run.persist("node2", votedFor=held)
-    broken = only(run.sent("node2", "node1", RequestVoteReply(1, True)), PERSISTED, 4, 5)
+    broken = assert_one_violation(
+        run.sent("node2", "node1", RequestVoteReply(1, True)), PERSISTED, 4, 5
+    )
     assert broken.message == (
         "node2 sent RequestVote reply to node1 with a vote of term 1 that is not on its disk"
     )
@@ -101,7 +103,7 @@ def test_requesting_votes_before_persisting_own_vote_is_violation() -> None:
     run.term("node1", 1)
     run.persist("node1")
     run.votes("node1", "node1", 1)
-    only(run.sent("node1", "node2", RequestVote(1, "node1", 0, 0)), PERSISTED, 3, 5)
+    assert_one_violation(run.sent("node1", "node2", RequestVote(1, "node1", 0, 0)), PERSISTED, 3, 5)
 
 
 def test_persisted_vote_from_older_term_does_not_count() -> None:
@@ -109,14 +111,18 @@ def test_persisted_vote_from_older_term_does_not_count() -> None:
     run.elect("node1", 1, ["node2"])
     run.term("node2", 2)
     run.persist("node2", votedFor="node1", term=1)
-    only(run.sent("node2", "node1", RequestVoteReply(2, True)), PERSISTED, run.seq - 1, run.seq)
+    assert_one_violation(
+        run.sent("node2", "node1", RequestVoteReply(2, True)), PERSISTED, run.seq - 1, run.seq
+    )
 
 
 def test_persisted_vote_from_newer_term_does_not_count() -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     run.elect("node1", 2, ["node2"])
-    only(run.sent("node2", "node1", RequestVoteReply(1, True)), PERSISTED, run.seq - 2, run.seq)
+    assert_one_violation(
+        run.sent("node2", "node1", RequestVoteReply(1, True)), PERSISTED, run.seq - 2, run.seq
+    )
 
 
 def test_acknowledging_unpersisted_entries_is_violation() -> None:
@@ -126,7 +132,9 @@ def test_acknowledging_unpersisted_entries_is_violation() -> None:
     run.persist("node2")
     assert run.sent("node2", "node1", stored(1)) == []
     run.append("node2", 2, 1)
-    broken = only(run.sent("node2", "node1", stored(2)), PERSISTED, run.seq - 3, run.seq)
+    broken = assert_one_violation(
+        run.sent("node2", "node1", stored(2)), PERSISTED, run.seq - 3, run.seq
+    )
     assert broken.message == (
         "node2 sent AppendEntries reply to node1 for the log up to index 2, "
         "but the one on its disk ends at index 1"
@@ -142,7 +150,9 @@ def test_acknowledging_log_that_differs_from_disk_is_violation() -> None:
     assert run.sent("node2", "node1", stored(2, 2)) == []
     run.truncate("node2", 2, 2)
     run.append("node2", 2, 2)
-    broken = only(run.sent("node2", "node1", stored(2, 2)), PERSISTED, run.seq - 4, run.seq)
+    broken = assert_one_violation(
+        run.sent("node2", "node1", stored(2, 2)), PERSISTED, run.seq - 4, run.seq
+    )
     assert broken.message.endswith("but the one on its disk is another up to there")
     run.persist("node2")
     run.crash("node2")
@@ -259,7 +269,7 @@ def test_commit_with_majority_on_disk_is_legal() -> None:
 
 def test_commit_without_majority_is_violation() -> None:
     run = leader_of(3)
-    broken = only(run.count("node1", 2), QUORUM, ELECTED - 1, run.seq)
+    broken = assert_one_violation(run.count("node1", 2), QUORUM, ELECTED - 1, run.seq)
     assert broken.message == (
         "node1 committed the entry at index 2, which 1 of node1, node2, node3 has on disk"
     )
@@ -271,7 +281,7 @@ def test_unpersisted_entry_does_not_count_toward_quorum() -> None:
     run.persist("node2")
     on_disk = run.seq
     run.append("node2", 2, 1)
-    only(run.count("node1", 2), QUORUM, on_disk, run.seq)
+    assert_one_violation(run.count("node1", 2), QUORUM, on_disk, run.seq)
 
 
 def test_leader_entry_counts_only_once_persisted() -> None:
@@ -312,7 +322,7 @@ def test_committing_older_term_entry_by_counting_is_violation() -> None:
     run.append("node2", 1, 1)
     run.persist("node2")
     run.elect("node1", 2, ["node2"])
-    broken = only(run.count("node1", 1), QUORUM, appended, run.seq)
+    broken = assert_one_violation(run.count("node1", 1), QUORUM, appended, run.seq)
     assert broken.message == (
         "node1 leads term 2 and committed by counting the entry of term 1 at index 1"
     )
@@ -352,7 +362,7 @@ def test_wiped_disk_does_not_count_toward_quorum() -> None:
         run.append("node2", index, 1)
     run.persist("node2")
     run.emit("crashed", "node2", {"wiped": True})
-    only(run.count("node1", 2), QUORUM, run.seq - 1, run.seq)
+    assert_one_violation(run.count("node1", 2), QUORUM, run.seq - 1, run.seq)
 
 
 def test_compacted_entries_count_as_persisted() -> None:
@@ -383,7 +393,9 @@ def test_match_index_beyond_follower_disk_is_violation() -> None:
     run.persist("node2")
     on_disk = run.seq
     run.append("node2", 2, 1)
-    broken = only(run.index("node1", "matchIndex", 2, peer="node2"), BELIEF, on_disk, run.seq)
+    broken = assert_one_violation(
+        run.index("node1", "matchIndex", 2, peer="node2"), BELIEF, on_disk, run.seq
+    )
     assert broken.message == (
         "node1 took the log of node2 to agree with its own up to index 2, "
         "but the one on the disk of node2 does not"
@@ -395,12 +407,16 @@ def test_match_index_over_conflicting_log_is_violation() -> None:
     run = leader_of(3)
     run.append("node2", 1, 1, "other")
     run.persist("node2")
-    only(run.index("node1", "matchIndex", 1, peer="node2"), BELIEF, run.seq - 1, run.seq)
+    assert_one_violation(
+        run.index("node1", "matchIndex", 1, peer="node2"), BELIEF, run.seq - 1, run.seq
+    )
 
 
 def test_match_index_beyond_leader_log_is_violation() -> None:
     run = leader_of(3)
-    only(run.index("node1", "matchIndex", 3, peer="node2"), BELIEF, ELECTED - 1, run.seq)
+    assert_one_violation(
+        run.index("node1", "matchIndex", 3, peer="node2"), BELIEF, ELECTED - 1, run.seq
+    )
 
 
 def test_match_index_of_follower_in_later_term_is_not_checked() -> None:

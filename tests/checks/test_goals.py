@@ -7,13 +7,13 @@ import pytest
 from raftviz import Error, Simulation
 from raftviz.checks import GOALS, PROPERTIES, Expectation
 from tests.checks.stream import Stream, configuration
-from tests.checks.test_runs import LEASES, troubled_run
+from tests.checks.test_runs import LEASES, faulty_run
 
 
 def test_every_goal_has_unique_name_description_and_source() -> None:
     names = [goal.name for goal in GOALS]
     assert len(names) == len(dict.fromkeys(names))
-    assert not set(names) & {promise.name for promise in PROPERTIES}
+    assert not set(names) & {prop.name for prop in PROPERTIES}
     for goal in GOALS:
         assert goal.expectation is Expectation.SOMETIMES
         assert goal.text.endswith(".")
@@ -135,8 +135,8 @@ def rounds(seed: int, **options: object) -> Simulation:
 @pytest.mark.slow
 def test_runs_with_faults_reach_nearly_every_goal() -> None:
     """Safety checks prove little unless the runs reach the situations that test them."""
-    runs = [troubled_run(seed) for seed in range(8)]
-    runs.append(troubled_run(1, pre_vote=True, check_quorum=True))
+    runs = [faulty_run(seed) for seed in range(8)]
+    runs.append(faulty_run(1, pre_vote=True, check_quorum=True))
     more = {"client_sessions": True, "snapshot_threshold": 2, "noop_on_election": True}
     for seed in range(4):
         runs.append(rounds(seed, **more, **LEASES))

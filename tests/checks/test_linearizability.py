@@ -9,8 +9,8 @@ from tests.checks.histories import (
     assert_explains,
     history,
     is_explained,
+    parse_script,
     respects_time,
-    written,
 )
 
 LEGAL = {
@@ -264,13 +264,13 @@ def test_legal_history_is_accepted(name: str) -> None:
 
 @pytest.mark.parametrize("name", ILLEGAL)
 def test_illegal_history_is_reported_with_two_events(name: str) -> None:
-    text, message, facts = ILLEGAL[name]
-    events = written(text).events
+    text, message, seqs = ILLEGAL[name]
+    events = parse_script(text).events
     verdict = check_linearizability(events)
     assert (verdict.outcome, verdict.message) == ("violated", message)
-    assert verdict.violation == Violation("Linearizability", message, "n1", facts)
+    assert verdict.violation == Violation("Linearizability", message, "n1", seqs)
     assert verdict.key == "x" and not verdict.ok
-    earlier, later = (events[seq - 1] for seq in facts)
+    earlier, later = (events[seq - 1] for seq in seqs)
     assert earlier.kind.startswith("client_") and later.kind.startswith("client_")
 
 
@@ -316,17 +316,17 @@ def test_search_limit_gives_undecided_but_other_keys_are_still_checked() -> None
     many = ";".join(f"c{number} set {number}" for number in range(12))
     done = ";".join(f"c{number} ok {number}" for number in range(12))
     seen = ";".join(f"r{number} read" for number in range(12))
-    told = ";".join(f"r{number} ok {(7 * number) % 12}" for number in range(12))
+    replies = ";".join(f"r{number} ok {(7 * number) % 12}" for number in range(12))
     again = "r0 read; r0 ok 3; r0 read; r0 ok 4; r0 read; r0 ok 3"
-    text = f"{many};{seen};{done};{told};{again}"
+    text = f"{many};{seen};{done};{replies};{again}"
     verdict = check_linearizability(history(text), most_places=500)
     assert (verdict.outcome, verdict.ok, verdict.violation) == ("undecided", False, None)
     assert verdict.message.startswith("too long to decide: after 501 places an order is known for ")
     assert verdict.message.endswith(" of the 27 operations on x") and verdict.key == "x"
     assert respects_time(verdict.order) and is_explained(verdict.order)
-    elsewhere = check_linearizability(history(f"{text};c0 y read; c0 ok 1"), most_places=500)
-    assert (elsewhere.outcome, elsewhere.key) == ("violated", "y")
-    assert elsewhere.places <= 502
+    other_key = check_linearizability(history(f"{text};c0 y read; c0 ok 1"), most_places=500)
+    assert (other_key.outcome, other_key.key) == ("violated", "y")
+    assert other_key.places <= 502
     assert check_linearizability(history(text)).outcome == "violated"
     other = text.replace(" set", " y set").replace(" read", " y read")
     twofold = check_linearizability(history(f"{text};{other}"), most_places=500)

@@ -11,16 +11,16 @@ from raftviz import Simulation
 from raftviz.checks import Expectation, eventually
 from raftviz.checks.liveness import PROPERTIES, answered_writes
 from tests.campaigns import campaign
-from tests.checks.test_runs import LEASES, troubled_run
+from tests.checks.test_runs import LEASES, faulty_run
 
 LEADER = "One leader in the end"
 STAY = "Answered writes stay"
 ALIKE = "Everyone catches up"
 
 
-def mended(seed: int = 1, **options: Any) -> Simulation:
+def healed_run(seed: int = 1, **options: Any) -> Simulation:
     """Return a run with random faults that has been healed and given time to recover."""
-    run = troubled_run(seed, rounds=15, **options)
+    run = faulty_run(seed, rounds=15, **options)
     run.do({"heal": True})
     for source in run.node_ids:
         for target in run.node_ids:
@@ -38,7 +38,7 @@ def mended(seed: int = 1, **options: Any) -> Simulation:
     return run
 
 
-def found(view: dict[str, Any], run: Simulation) -> list[tuple[str, str]]:
+def liveness_violations(view: dict[str, Any], run: Simulation) -> list[tuple[str, str]]:
     violations = eventually(view, run.events)
     for violation in violations:
         assert 1 <= violation.facts[0] <= violation.facts[1] == len(run.events)
@@ -51,10 +51,10 @@ def leader_of(view: dict[str, Any]) -> str:
 
 
 def test_liveness_properties_have_names_and_sources() -> None:
-    assert [promise.name for promise in PROPERTIES] == [LEADER, STAY, ALIKE]
-    for promise in PROPERTIES:
-        assert promise.expectation is Expectation.EVENTUALLY
-        assert "Raft §" in promise.source
+    assert [prop.name for prop in PROPERTIES] == [LEADER, STAY, ALIKE]
+    for prop in PROPERTIES:
+        assert prop.expectation is Expectation.EVENTUALLY
+        assert "Raft §" in prop.source
 
 
 @pytest.mark.parametrize(
@@ -68,34 +68,36 @@ def test_liveness_properties_have_names_and_sources() -> None:
 )
 @pytest.mark.parametrize("seed", campaign(range(3)))
 def test_healed_run_satisfies_liveness(seed: int, options: dict[str, Any]) -> None:
-    run = mended(seed, **options)
+    run = healed_run(seed, **options)
     assert run.violations == []
-    assert found(run.view(), run) == []
+    assert liveness_violations(run.view(), run) == []
     assert answered_writes(run.events)
 
 
 def test_partition_with_two_leaders_is_violation() -> None:
-    run = mended()
+    run = healed_run()
     rest = [node for node in run.node_ids if node != leader_of(run.view())]
     run.do({"isolate": leader_of(run.view())})
     run.do({"advance": 2_000})
-    ((name, message),) = found(run.view(), run)
+    ((name, message),) = liveness_violations(run.view(), run)
     assert name == LEADER
     assert message.count("leads term") == 2 and any(node in message for node in rest)
 
 
 def test_cluster_without_leader_is_violation() -> None:
     run = Simulation(nodes=3, seed=1)
-    assert found(run.view(), run) == [(LEADER, "no server leads, and the highest term is 0")]
+    assert liveness_violations(run.view(), run) == [
+        (LEADER, "no server leads, and the highest term is 0")
+    ]
 
 
 def test_leader_with_outdated_term_is_violation() -> None:
-    run = mended()
+    run = healed_run()
     view = run.view()
     leader = leader_of(view)
     other = next(node for node in run.node_ids if node != leader)
     view["nodes"][other]["term"] += 1
-    ((name, message),) = found(view, run)
+    ((name, message),) = liveness_violations(view, run)
     assert name == LEADER
     assert message.endswith(f"the highest term is {view['nodes'][other]['term']}")
 
@@ -103,9 +105,9 @@ def test_leader_with_outdated_term_is_violation() -> None:
 def test_liveness_is_not_required_without_majority() -> None:
     run = Simulation(nodes=3, seed=1)
     run.do({"crash": "node1"})
-    assert found(run.view(), run) != []
+    assert liveness_violations(run.view(), run) != []
     run.do({"pause": "node2"})
-    assert found(run.view(), run) == []
+    assert liveness_violations(run.view(), run) == []
 
 
 def test_liveness_is_not_required_without_both_majorities() -> None:
@@ -113,30 +115,30 @@ def test_liveness_is_not_required_without_both_majorities() -> None:
     view = run.view()
     for node in view["nodes"].values():
         node["oldMembers"] = ["node8", "node9", "node1"]
-    assert found(view, run) == []
+    assert liveness_violations(view, run) == []
     for node in view["nodes"].values():
         node["oldMembers"] = ["node9", "node1", "node2"]
-    assert found(view, run) != []
+    assert liveness_violations(view, run) != []
 
 
 def test_removed_node_need_not_catch_up() -> None:
-    run = mended(noop_on_election=True)
+    run = healed_run(noop_on_election=True)
     removed = next(node for node in run.node_ids if node != leader_of(run.view()))
     run.do({"remove_node": removed})
     run.do({"isolate": removed})
     run.do({"write": {"key": "x", "value": 1}})
     run.do({"advance": 1_000})
-    assert found(run.view(), run) == []
+    assert liveness_violations(run.view(), run) == []
 
 
 @pytest.mark.parametrize("options", [{}, {"client_sessions": True}])
 def test_lost_acknowledged_write_is_violation(options: dict[str, bool]) -> None:
-    run = mended(**options)
+    run = healed_run(**options)
     view = copy.deepcopy(run.view())
     leader = view["nodes"][leader_of(view)]
     write = answered_writes(run.events)[-1]
     leader["log"][write.index - 1]["set"] = {"last": "other"}
-    ((name, message),) = found(view, run)
+    ((name, message),) = liveness_violations(view, run)
     assert name == STAY
     assert message == (
         f"command 1 of healer was answered with ok, but its entry at index {write.index} "
@@ -145,18 +147,18 @@ def test_lost_acknowledged_write_is_violation(options: dict[str, bool]) -> None:
 
 
 def test_uncommitted_acknowledged_write_is_violation() -> None:
-    run = mended()
+    run = healed_run()
     view = run.view()
     write = answered_writes(run.events)[-1]
     view["nodes"][leader_of(view)]["commitIndex"] = write.index - 1
-    assert STAY in dict(found(view, run))
+    assert STAY in dict(liveness_violations(view, run))
 
 
 def test_compacted_write_counts_as_present() -> None:
-    run = mended(snapshot_threshold=1)
+    run = healed_run(snapshot_threshold=1)
     leader = run.state(leader_of(run.view()))
     assert leader["log"] == [] and leader["snapshot"]["index"] == leader["commitIndex"]
-    assert found(run.view(), run) == []
+    assert liveness_violations(run.view(), run) == []
 
 
 def test_reply_to_duplicate_maps_to_executed_entry() -> None:
@@ -177,7 +179,7 @@ def test_reply_to_duplicate_maps_to_executed_entry() -> None:
     answered = answered_writes(run.events)
     assert [(write.serial, write.index) for write in answered] == [(1, 1)] * len(answered)
     assert len(answered) > 1
-    assert found(run.view(), run) == []
+    assert liveness_violations(run.view(), run) == []
 
 
 def test_reads_and_rejections_are_not_acknowledged_writes() -> None:
@@ -191,14 +193,14 @@ def test_reads_and_rejections_are_not_acknowledged_writes() -> None:
 
 
 def test_lagging_node_is_violation() -> None:
-    run = mended()
+    run = healed_run()
     leader = leader_of(run.view())
     slow = next(node for node in run.node_ids if node != leader)
     run.do({"cut": {"from": leader, "to": slow}})
     run.do({"write": {"key": "x", "value": 1}})
     run.do({"advance": 100})
     committed = run.state(leader)["commitIndex"]
-    ((name, message),) = found(run.view(), run)
+    ((name, message),) = liveness_violations(run.view(), run)
     assert name == ALIKE
     assert message == (
         f"{slow} has applied the entries up to index {committed - 1}, "
@@ -207,11 +209,11 @@ def test_lagging_node_is_violation() -> None:
 
 
 def test_diverged_state_machines_are_violation() -> None:
-    run = mended()
+    run = healed_run()
     view = run.view()
     node = next(node for node in run.node_ids if node != leader_of(view))
     view["nodes"][node]["stateMachine"] = {"last": "other"}
-    ((name, message),) = found(view, run)
+    ((name, message),) = liveness_violations(view, run)
     assert name == ALIKE
     assert message == (
         f"{node} and {leader_of(view)} have applied the same entries and hold different values"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.checks.stream import Stream, configuration, only
+from tests.checks.stream import Stream, assert_one_violation, configuration
 
 ONE = "One configuration change at a time"
 QUORUM = "Commit by quorum"
@@ -43,7 +43,7 @@ def test_change_before_previous_one_commits_is_violation() -> None:
     run = leading(3)
     run.configure("node1", 2, 1, FIVE[:4])
     first = run.seq - 1
-    broken = only(run.configure("node1", 3, 1, FIVE[:5]), ONE, first, run.seq - 1)
+    broken = assert_one_violation(run.configure("node1", 3, 1, FIVE[:5]), ONE, first, run.seq - 1)
     assert broken.message == (
         "node1 began a change of members at index 3, but the one at index 2 is not committed yet"
     )
@@ -51,13 +51,15 @@ def test_change_before_previous_one_commits_is_violation() -> None:
 
 def test_adding_two_nodes_at_once_is_violation() -> None:
     run = leading()
-    broken = only(run.configure("node1", 2, 1, FIVE), ONE, 1, run.seq - 1)
+    broken = assert_one_violation(run.configure("node1", 2, 1, FIVE), ONE, 1, run.seq - 1)
     assert broken.message == "node1 began a change of members at index 2 of 2 servers at once"
 
 
 def test_replacing_node_counts_as_two_changes() -> None:
     run = leading()
-    only(run.configure("node1", 2, 1, ["node1", "node2", "node4"]), ONE, 1, run.seq - 1)
+    assert_one_violation(
+        run.configure("node1", 2, 1, ["node1", "node2", "node4"]), ONE, 1, run.seq - 1
+    )
 
 
 def test_change_before_commit_in_current_term_is_violation() -> None:
@@ -67,7 +69,9 @@ def test_change_before_commit_in_current_term_is_violation() -> None:
     run = leading()
     run.elect("node2", 2, ["node3"])
     elected = run.seq
-    broken = only(run.configure("node2", 2, 2, THREE[:2]), ONE, elected, run.seq - 1)
+    broken = assert_one_violation(
+        run.configure("node2", 2, 2, THREE[:2]), ONE, elected, run.seq - 1
+    )
     assert broken.message == (
         "node2 began a change of members at index 2 before it committed any entry of its term 2"
     )
@@ -210,7 +214,9 @@ def test_using_outdated_configuration_is_violation() -> None:
     run.configure("node1", 2, 1, FIVE[:4])
     appended = run.seq - 1
     data = {"index": 0, **configuration(THREE), "why": "truncated"}
-    broken = only(run.emit("configuration_changed", "node1", data), ONE, appended, run.seq)
+    broken = assert_one_violation(
+        run.emit("configuration_changed", "node1", data), ONE, appended, run.seq
+    )
     assert broken.message == (
         "node1 took node1, node2, node3 for the members, "
         "but the latest in its log are node1, node2, node3, node4"

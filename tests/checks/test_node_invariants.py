@@ -6,13 +6,13 @@ import pytest
 
 from raftviz.checks import Monitor
 from raftviz.raft.messages import AppendEntries, RequestVoteReply
-from tests.checks.stream import Stream, only
+from tests.checks.stream import Stream, assert_one_violation
 
 
 def test_term_decrease_is_violation() -> None:
     run = Stream()
     run.term("node1", 3)
-    broken = only(run.term("node1", 2), "Terms never fall", 2, 3)
+    broken = assert_one_violation(run.term("node1", 2), "Terms never fall", 2, 3)
     assert broken.message == "the term of node1 fell from 3 to 2"
     assert run.term("node1", 2) == []
 
@@ -22,7 +22,7 @@ def test_term_decrease_across_crash_is_violation() -> None:
     run.term("node1", 3)
     run.crash("node1")
     run.restart("node1")
-    only(run.term("node1", 1), "Terms never fall", 2, 6)
+    assert_one_violation(run.term("node1", 1), "Terms never fall", 2, 6)
 
 
 @pytest.mark.parametrize("kind", ["crashed", "restarted"])
@@ -31,7 +31,7 @@ def test_losing_persisted_term_is_violation(kind: str) -> None:
     run.term("node1", 3)
     run.persist("node1")
     forgotten = ((("nodes", "node1", "term"), 3, 0),)
-    only(run.emit(kind, "node1", {}, forgotten), "Terms never fall", 2, 4)
+    assert_one_violation(run.emit(kind, "node1", {}, forgotten), "Terms never fall", 2, 4)
 
 
 def test_unpersisted_unsent_term_may_be_lost_in_crash() -> None:
@@ -47,9 +47,9 @@ def test_unpersisted_unsent_term_may_be_lost_in_crash() -> None:
 def test_losing_sent_term_in_crash_is_violation() -> None:
     run = Stream()
     run.term("node1", 3)
-    told = run.seq
+    term_seq = run.seq
     assert run.sent("node1", "node2", AppendEntries(3, "node1", 0, 0, (), 0)) != []
-    only(run.crash("node1", saved=False), "Terms never fall", told, run.seq)
+    assert_one_violation(run.crash("node1", saved=False), "Terms never fall", term_seq, run.seq)
 
 
 def test_crash_reverts_to_persisted_term() -> None:
@@ -65,7 +65,7 @@ def test_term_decrease_on_disk_is_violation() -> None:
     run = Stream()
     run.term("node1", 3)
     run.persist("node1")
-    broken = only(run.persist("node1", term=2), "Terms never fall", 3, 4)
+    broken = assert_one_violation(run.persist("node1", term=2), "Terms never fall", 3, 4)
     assert broken.message == "the term on the disk of node1 fell from 3 to 2"
 
 
@@ -81,7 +81,7 @@ def test_wipe_may_reset_term_but_second_vote_is_violation() -> None:
     assert run.restart("node1") == []
     assert run.term("node1", 3) == []
     assert run.append("node1", 1, 3) == []
-    only(run.votes("node1", "node3", 3), "One vote a term", 3, 11)
+    assert_one_violation(run.votes("node1", "node3", 3), "One vote a term", 3, 11)
 
 
 @pytest.mark.parametrize("lost", [0, 1])
@@ -96,7 +96,7 @@ def test_crash_reverts_to_persisted_log(lost: int) -> None:
     run.restart("node2")
     broken = run.elect("node2", 2)
     if lost:
-        only(broken, "Leader Completeness", committed, run.seq)
+        assert_one_violation(broken, "Leader Completeness", committed, run.seq)
     else:
         assert broken == []
     with pytest.raises(ValueError, match=f"entry 3 does not follow {1 - lost}"):
@@ -129,13 +129,13 @@ def test_conflicting_given_commits_are_violation() -> None:
     run.append("node1", 1, 1, "a", why="given")
     run.commit("node1", 1, why="given")
     run.append("node2", 1, 2, "b", why="given")
-    only(run.commit("node2", 1, why="given"), "State Machine Safety", 3, 5)
+    assert_one_violation(run.commit("node2", 1, why="given"), "State Machine Safety", 3, 5)
 
 
 def test_two_votes_in_one_term_are_violation() -> None:
     run = Stream()
     run.votes("node1", "node2", 1)
-    broken = only(run.votes("node1", "node3", 1), "One vote a term", 2, 3)
+    broken = assert_one_violation(run.votes("node1", "node3", 1), "One vote a term", 2, 3)
     assert broken.message == "node1 voted for node3 in term 1, having voted for node2 in it"
 
 
@@ -145,7 +145,7 @@ def test_two_votes_in_one_term_across_crash_are_violation() -> None:
     run.votes("node1", "node2", 1)
     run.crash("node1")
     run.restart("node1")
-    only(run.votes("node1", "node3", 1), "One vote a term", 3, 7)
+    assert_one_violation(run.votes("node1", "node3", 1), "One vote a term", 3, 7)
 
 
 def test_unpersisted_unsent_vote_may_be_recast_after_crash() -> None:
@@ -156,7 +156,7 @@ def test_unpersisted_unsent_vote_may_be_recast_after_crash() -> None:
     run.term("node1", 1)
     assert run.votes("node1", "node3", 1) == []
     run.persist("node1")
-    only(run.votes("node1", "node2", 1), "One vote a term", 6, 8)
+    assert_one_violation(run.votes("node1", "node2", 1), "One vote a term", 6, 8)
 
 
 def test_vote_omitted_from_write_may_be_recast() -> None:
@@ -185,7 +185,7 @@ def test_sent_vote_counts_even_if_unpersisted() -> None:
     run.persist("node1", votedFor=None)
     assert run.sent("node1", "node2", RequestVoteReply(1, True)) != []
     run.crash("node1", saved=False)
-    only(run.votes("node1", "node3", 1), "One vote a term", 3, 7)
+    assert_one_violation(run.votes("node1", "node3", 1), "One vote a term", 3, 7)
 
 
 def test_repeated_denied_and_later_votes_are_legal() -> None:
@@ -200,7 +200,7 @@ def test_repeated_denied_and_later_votes_are_legal() -> None:
 def test_commit_index_beyond_log_is_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1)
-    broken = only(run.commit("node1", 2), "commitIndex within the log", 2, 3)
+    broken = assert_one_violation(run.commit("node1", 2), "commitIndex within the log", 2, 3)
     assert broken.message == "node1 moved commitIndex to 2, but its log ends at index 1"
 
 
@@ -209,7 +209,7 @@ def test_commit_index_decrease_is_violation() -> None:
     run.append("node1", 1, 1)
     run.append("node1", 2, 1)
     run.commit("node1", 2)
-    only(run.commit("node1", 1), "commitIndex within the log", 4, 5)
+    assert_one_violation(run.commit("node1", 1), "commitIndex within the log", 4, 5)
 
 
 def test_commit_index_may_decrease_after_restart() -> None:
@@ -228,20 +228,20 @@ def test_truncating_committed_entries_is_violation() -> None:
     run.append("node1", 2, 1)
     run.commit("node1", 1)
     assert run.truncate("node1", 2, 2) == []
-    only(run.truncate("node1", 1, 1), "commitIndex within the log", 4, 6)
+    assert_one_violation(run.truncate("node1", 1, 1), "commitIndex within the log", 4, 6)
 
 
 def test_overwriting_committed_entries_is_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1)
     run.commit("node1", 1)
-    only(run.append("node1", 1, 2), "commitIndex within the log", 3, 4)
+    assert_one_violation(run.append("node1", 1, 2), "commitIndex within the log", 3, 4)
 
 
 def test_applying_before_commit_is_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1)
-    broken = only(run.apply("node1", 1, 1), "commitIndex within the log", 1, 3)
+    broken = assert_one_violation(run.apply("node1", 1, 1), "commitIndex within the log", 1, 3)
     assert broken.message == "node1 applied the entry at index 1, but its commitIndex is 0"
 
 
@@ -250,7 +250,7 @@ def test_applying_out_of_order_is_violation() -> None:
     run.append("node1", 1, 1)
     run.append("node1", 2, 1)
     run.commit("node1", 2)
-    only(run.apply("node1", 2, 1), "commitIndex within the log", 1, 5)
+    assert_one_violation(run.apply("node1", 2, 1), "commitIndex within the log", 1, 5)
 
 
 def test_applying_twice_is_violation() -> None:
@@ -258,7 +258,7 @@ def test_applying_twice_is_violation() -> None:
     run.append("node1", 1, 1)
     run.commit("node1", 1)
     run.apply("node1", 1, 1)
-    only(run.apply("node1", 1, 1), "commitIndex within the log", 4, 5)
+    assert_one_violation(run.apply("node1", 1, 1), "commitIndex within the log", 4, 5)
 
 
 def test_role_transitions_of_figure_4_are_legal() -> None:
@@ -284,7 +284,7 @@ def test_other_role_transitions_are_violations(before: list[str], role: str) -> 
     for earlier in before:
         assert run.role("node1", earlier, 1) == []
     at = run.seq
-    broken = only(run.role("node1", role, 1), "Role transitions", at, at + 1)
+    broken = assert_one_violation(run.role("node1", role, 1), "Role transitions", at, at + 1)
     was = before[-1] if before else "follower"
     assert broken.message == f"node1 was {was} and became {role}"
 
@@ -305,7 +305,7 @@ def test_removing_entry_committed_by_another_node_is_violation(overwritten: bool
     committed = run.seq - 1
     run.append("node2", 1, 1)
     remove = run.append("node2", 1, 2) if overwritten else run.truncate("node2", 1, 1)
-    broken = only(remove, "Committed entries stay", committed, committed + 3)
+    broken = assert_one_violation(remove, "Committed entries stay", committed, committed + 3)
     assert broken.message == (
         "node2 removed its entry at index 1, which node1 took for committed in term 1"
     )
@@ -352,7 +352,7 @@ def test_monitor_copy_is_independent() -> None:
 
     run.monitor = original
     run.term("node2", 1)
-    only(run.win("node2", 1), "Election Safety", 6, run.seq)
+    assert_one_violation(run.win("node2", 1), "Election Safety", 6, run.seq)
     assert run.append("node2", 1, 2, "b") == []
     assert run.commit("node2", 1) == []
     assert run.apply("node2", 1, 2, "b") == []
@@ -366,14 +366,14 @@ def test_monitor_copy_tracks_clients_independently() -> None:
     run.commit("node1", 2)
     original, twin = run.monitor, run.monitor.copy()
     run.monitor = twin
-    run.asks("reader", 1)
+    run.client_request("reader", 1)
     run.apply("node1", 1, 1, client="c", serial=1)
-    run.answers("node1", "c", 1, "v", cause=run.seq)
+    run.client_reply("node1", "c", 1, "v", cause=run.seq)
     run.emit("lease_changed", "node1", {"held": True, "why": "acknowledged"})
 
     run.monitor = original
-    assert run.answers("node2", "reader", 1, "v", why="read_index", index=0) == []
-    assert run.answers("node2", "c", 1, "w") == []
+    assert run.client_reply("node2", "reader", 1, "v", why="read_index", index=0) == []
+    assert run.client_reply("node2", "c", 1, "w") == []
     assert run.emit("lease_changed", "node2", {"held": True, "why": "acknowledged"}) == []
     run.append("node2", 1, 1, client="c", serial=1)
     run.append("node2", 2, 1, client="c", serial=1)
@@ -382,6 +382,6 @@ def test_monitor_copy_tracks_clients_independently() -> None:
     assert run.apply("node2", 2, 1, client="c", serial=1) == []
 
     run.monitor = twin
-    assert run.answers("node2", "reader", 1, "v", why="read_index", index=0) != []
-    assert run.answers("node2", "c", 1, "w") != []
+    assert run.client_reply("node2", "reader", 1, "v", why="read_index", index=0) != []
+    assert run.client_reply("node2", "c", 1, "w") != []
     assert run.emit("lease_changed", "node2", {"held": True, "why": "acknowledged"}) != []

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from raftviz import Simulation
-from tests.checks.stream import Stream, only
+from tests.checks.stream import Stream, assert_one_violation
 
 SETTLE = {"settle": True}
 WRITE = {"write": {"key": "x", "value": 1}}
@@ -17,7 +17,7 @@ ALONE: list[dict[str, Any]] = [
 """Commands that make node3, which has missed everything, ask node2 for its vote."""
 
 
-def broken(*commands: dict[str, Any]) -> list[tuple[str, str]]:
+def violations_after_restore(*commands: dict[str, Any]) -> list[tuple[str, str]]:
     """Run the commands, restore node2, let node3 campaign, and return (property, message)
     violations.
     """
@@ -28,7 +28,9 @@ def broken(*commands: dict[str, Any]) -> list[tuple[str, str]]:
 
 
 def test_stale_backup_causes_two_leaders_in_one_term() -> None:
-    assert broken({"backup": "node2"}, {"isolate": "node3"}, {"timeout": "node1"}, SETTLE) == [
+    assert violations_after_restore(
+        {"backup": "node2"}, {"isolate": "node3"}, {"timeout": "node1"}, SETTLE
+    ) == [
         ("One vote a term", "node2 voted for node3 in term 1, having voted for node1 in it"),
         ("Election Safety", "node3 became leader of term 1, which node1 already led"),
     ]
@@ -36,7 +38,7 @@ def test_stale_backup_causes_two_leaders_in_one_term() -> None:
 
 def test_stale_backup_loses_committed_entry() -> None:
     elected = ({"timeout": "node1"}, SETTLE, {"isolate": "node3"})
-    assert broken(*elected, {"backup": "node2"}, WRITE, SETTLE) == [
+    assert violations_after_restore(*elected, {"backup": "node2"}, WRITE, SETTLE) == [
         (
             "Leader Completeness",
             "node3 leads term 2 without the entry at index 1 that node1 took for committed in term 1",
@@ -46,10 +48,10 @@ def test_stale_backup_loses_committed_entry() -> None:
 
 def test_up_to_date_backup_is_safe() -> None:
     elected = ({"timeout": "node1"}, SETTLE, {"isolate": "node3"})
-    assert broken(*elected, WRITE, SETTLE, {"backup": "node2"}) == []
+    assert violations_after_restore(*elected, WRITE, SETTLE, {"backup": "node2"}) == []
 
 
-def leader_that_was_told(entries: int) -> Stream:
+def leader_with_backed_up_follower(entries: int) -> Stream:
     """Return a stream in which node2 has node1's entries on disk and was backed up after the first."""
     run = Stream(5)
     run.elect("node1", 1, ["node2", "node3"])
@@ -63,7 +65,7 @@ def leader_that_was_told(entries: int) -> Stream:
 
 
 def test_counting_entries_lost_by_restore_is_violation() -> None:
-    run = leader_that_was_told(2)
+    run = leader_with_backed_up_follower(2)
     run.append("node3", 1, 1)
     run.append("node3", 2, 1)
     run.persist("node3")
@@ -73,11 +75,11 @@ def test_counting_entries_lost_by_restore_is_violation() -> None:
     restored = run.seq
     assert run.restart("node2") == []
     assert run.count("node1", 1) == [], "the copy has the first entry"
-    only(run.count("node1", 2), "Commit by quorum", restored, run.seq)
+    assert_one_violation(run.count("node1", 2), "Commit by quorum", restored, run.seq)
 
 
 def test_writes_after_restore_are_checked_against_restored_disk() -> None:
-    run = leader_that_was_told(3)
+    run = leader_with_backed_up_follower(3)
     run.crash("node2")
     run.emit("disk_restored", "node2", {"term": 1, "votedFor": "node1"})
     run.restart("node2")
@@ -85,7 +87,7 @@ def test_writes_after_restore_are_checked_against_restored_disk() -> None:
     assert run.append("node2", 2, 1) == []
     assert run.persist("node2") == []
     assert run.index("node1", "matchIndex", 2, peer="node2") == []
-    only(
+    assert_one_violation(
         run.index("node1", "matchIndex", 3, peer="node2"),
         "Leader knows what it believes",
         run.seq - 2,

@@ -18,10 +18,10 @@ from tests.checks.histories import (
     assert_explains,
     carry_out,
     is_explained,
+    is_linearizable_brute_force,
     request,
     respects_time,
     same,
-    slowly_linearizable,
 )
 
 VALUES = st.sampled_from([1, 2, True])
@@ -38,14 +38,16 @@ STEPS = st.lists(
 )
 
 
-def small_history(steps: list[tuple[str, str, str, object, object]], most: int = 5) -> Script:
-    """Build a script of at most `most` operations, with arbitrary and mostly inconsistent replies."""
+def small_history(
+    steps: list[tuple[str, str, str, object, object]], max_operations: int = 5
+) -> Script:
+    """Build a script of at most `max_operations` operations, with arbitrary and mostly inconsistent replies."""
     script = Script()
     waiting: dict[str, str] = {}
     asked = 0
     for client, what, verb, value, other in steps:
         if what == "ask" or client not in waiting:
-            if asked == most:
+            if asked == max_operations:
                 continue
             asked += 1
             script.ask(client, request(verb, "x", other, value))
@@ -76,7 +78,7 @@ def check_against_all_orders(past: ClientHistory) -> Verdict:
     operations = [op for op in past.operations if not op.reads or op.returned is not None]
     verdict = check_linearizability(past)
     once = all(op.again is None for op in operations)
-    assert verdict.ok == (once and slowly_linearizable(operations)), verdict
+    assert verdict.ok == (once and is_linearizable_brute_force(operations)), verdict
     if verdict.ok:
         assert_explains(verdict, past)
     else:
@@ -91,22 +93,24 @@ def check_against_all_orders(past: ClientHistory) -> Verdict:
 
 def check_blame(verdict: Verdict, operations: list[Operation]) -> None:
     """Assert that the verdict blames the first reply that no order can explain."""
-    blamed, facts = verdict.operation, verdict.facts
-    assert blamed is not None and blamed.returned is not None and facts is not None
-    assert facts[0] < facts[1]
-    if blamed.again is not None and facts == (blamed.returned.seq, blamed.again.at.seq):
+    blamed, seqs = verdict.operation, verdict.facts
+    assert blamed is not None and blamed.returned is not None and seqs is not None
+    assert seqs[0] < seqs[1]
+    if blamed.again is not None and seqs == (blamed.returned.seq, blamed.again.at.seq):
         return
     at = blamed.returned.seq
-    assert at in facts
-    assert not slowly_linearizable(operations, by=at)
-    assert slowly_linearizable(operations, by=at - 1)
+    assert at in seqs
+    assert not is_linearizable_brute_force(operations, by=at)
+    assert is_linearizable_brute_force(operations, by=at - 1)
     assert blamed.found is not None
     value = blamed.found.value
     if " after " in verdict.message or "had found and replaced" in verdict.message:
-        other = next(op for op in operations if op.returned and op.returned.seq == facts[0])
+        other = next(op for op in operations if op.returned and op.returned.seq == seqs[0])
         core = [op for op in operations if touches(op, value) and op is not other]
         shown = other if touches(other, value) else as_write(other)
-        assert not slowly_linearizable([*core, shown], by=at), "the words blame the wrong one"
+        assert not is_linearizable_brute_force([*core, shown], by=at), (
+            "the words blame the wrong one"
+        )
 
 
 def touches(operation: Operation, value: object) -> bool:
@@ -185,20 +189,20 @@ def forge(script: Script, choose: Callable[[int], int], values: int) -> list[Eve
         for event in script.events
         if event.kind == "client_request" and event.data["request"]["op"] == "read"
     }
-    tells = [
-        place
-        for place, event in enumerate(script.events)
+    read_replies = [
+        position
+        for position, event in enumerate(script.events)
         if event.kind == "client_reply"
         and event.data["outcome"] == "ok"
         and (event.data["client"], event.data["serial"]) in reads
     ]
-    if not tells:
+    if not read_replies:
         return None
-    place = tells[choose(len(tells))]
-    event = script.events[place]
+    position = read_replies[choose(len(read_replies))]
+    event = script.events[position]
     data = {**event.data, "value": (event.data["value"] or 0) + 1 + choose(values)}
     changed = Event(event.seq, event.time, event.kind, event.node, event.cause, data)
-    return [*script.events[:place], changed, *script.events[place + 1 :]]
+    return [*script.events[:position], changed, *script.events[position + 1 :]]
 
 
 @pytest.mark.slow

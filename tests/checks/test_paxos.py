@@ -11,7 +11,7 @@ from raftviz import Simulation
 Command = dict[str, Any]
 
 
-def asks(node: str, value: int) -> Command:
+def write(node: str, value: int) -> Command:
     return {"write": {"key": "x", "value": value, "to": node}}
 
 
@@ -21,7 +21,7 @@ def passes(source: str, target: str) -> Command:
 
 #: node3 promises the same ballot to two nodes.
 SHARED = [
-    asks("node1", 1), asks("node2", 2), passes("node1", "node3"), passes("node3", "node1"),
+    write("node1", 1), write("node2", 2), passes("node1", "node3"), passes("node3", "node1"),
     passes("node2", "node3"), passes("node3", "node2"),
 ]  # fmt: skip
 ONE_VALUE, DURABLE = "One value per ballot", "Durable before told"
@@ -41,7 +41,7 @@ ONE_VALUE, DURABLE = "One value per ballot", "Durable before told"
         # The acceptor forgets its promise, but the proposer still receives it.
         (
             "forget-promise",
-            [asks("node1", 1), passes("node1", "node2"), {"crash": "node2"}, {"restart": "node2"},
+            [write("node1", 1), passes("node1", "node2"), {"crash": "node2"}, {"restart": "node2"},
              passes("node2", "node1")],
             DURABLE,
         ),

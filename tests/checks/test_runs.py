@@ -15,7 +15,7 @@ from raftviz.engine.core.events import Event
 from tests.campaigns import campaign
 from tests.checks.stream import Stream, configuration, entry
 
-TROUBLE = [
+FAULTS = [
     {"partition": [["node1", "node2"], ["node3", "node4", "node5"]]},
     {"isolate": "node3"},
     {"cut": {"from": "node1", "to": "node2"}},
@@ -44,17 +44,17 @@ def is_possible(run: Simulation, command: dict[str, Any]) -> bool:
     }[str(name)]
 
 
-def troubled_run(seed: int, rounds: int = 30, **options: bool) -> Simulation:
+def faulty_run(seed: int, rounds: int = 30, **options: bool) -> Simulation:
     """Return a five-node run with automatic timers and continuous random faults."""
-    chance = random.Random(seed)
+    rng = random.Random(seed)
     run = Simulation(nodes=5, seed=seed, timers="auto", options=options)
     for number in range(rounds):
-        trouble = chance.choice(TROUBLE)
-        if is_possible(run, trouble):
-            run.do(trouble)
-        asked = f"node{chance.randint(1, 5)}"
+        fault = rng.choice(FAULTS)
+        if is_possible(run, fault):
+            run.do(fault)
+        asked = f"node{rng.randint(1, 5)}"
         run.do({"write": {"key": "k", "value": number, "to": asked, "client": f"c{number}"}})
-        run.do({"advance": chance.choice([20, 100, 400])})
+        run.do({"advance": rng.choice([20, 100, 400])})
     return run
 
 
@@ -106,7 +106,7 @@ def test_stalled_disk_causes_no_violation() -> None:
 @pytest.mark.parametrize("seed", campaign(range(8), fast=2))
 @pytest.mark.integration
 def test_run_with_faults_has_no_violations(seed: int) -> None:
-    run = troubled_run(seed)
+    run = faulty_run(seed)
     assert run.violations == []
     kinds = {event.kind for event in run.events}
     assert {"role_changed", "log_appended", "applied", "crashed"} <= kinds
@@ -115,7 +115,7 @@ def test_run_with_faults_has_no_violations(seed: int) -> None:
 @pytest.mark.parametrize("seed", campaign(range(4)))
 @pytest.mark.integration
 def test_run_with_pre_vote_and_check_quorum_has_no_violations(seed: int) -> None:
-    run = troubled_run(seed, pre_vote=True, check_quorum=True)
+    run = faulty_run(seed, pre_vote=True, check_quorum=True)
     assert run.violations == []
     roles = {event.data["to"] for event in run.events if event.kind == "role_changed"}
     assert roles == {"follower", "precandidate", "candidate", "leader"}
@@ -146,7 +146,7 @@ def test_precandidate_may_truncate_its_log() -> None:
 
 @pytest.mark.integration
 def test_runs_with_faults_cover_truncations_restarts_and_votes() -> None:
-    kinds = [event.kind for seed in range(8) for event in troubled_run(seed).events]
+    kinds = [event.kind for seed in range(8) for event in faulty_run(seed).events]
     assert kinds.count("log_truncated") > 0
     assert kinds.count("restarted") > 3
     assert kinds.count("voted") > 50
@@ -193,22 +193,24 @@ def real_events(without: str | None = None, read: bool = False) -> list[Event]:
 
 def find(events: list[Event], kind: str, node: str, **data: Any) -> int:
     """Return the position of the first event with the given kind, node and data."""
-    for place, event in enumerate(events):
+    for position, event in enumerate(events):
         if event.kind == kind and event.node == node and event.data.items() >= data.items():
-            return place
+            return position
     raise AssertionError(f"no {kind} at {node} with {data}")
 
 
-def forged(events: list[Event], kind: str, node: str, data: dict[str, Any], **other: Any) -> None:
+def forge_event(
+    events: list[Event], kind: str, node: str, data: dict[str, Any], **other: Any
+) -> None:
     """Overwrite fields of the first matching event in `events`."""
-    place = find(events, kind, node, **data)
-    events[place] = changed(events[place], **other)
+    position = find(events, kind, node, **data)
+    events[position] = changed(events[position], **other)
 
 
-def also(events: list[Event], place: int, kind: str, node: str, **data: Any) -> None:
-    """Insert a new event after position `place`."""
-    event = events[place]
-    events.insert(place + 1, Event(event.seq, event.time + 1, kind, node, 1, data))
+def insert_after(events: list[Event], position: int, kind: str, node: str, **data: Any) -> None:
+    """Insert a new event after position `position`."""
+    event = events[position]
+    events.insert(position + 1, Event(event.seq, event.time + 1, kind, node, 1, data))
 
 
 def tampered(name: str) -> list[Event]:
@@ -217,52 +219,56 @@ def tampered(name: str) -> list[Event]:
     apart = name in ("Leader Completeness", "Commit by quorum")
     events = real_events("node3" if apart else None, read)
     if name == "Election Safety":
-        place = find(events, "role_changed", "node1", to="leader")
-        events.insert(place + 1, changed(events[place], node="node2"))
+        position = find(events, "role_changed", "node1", to="leader")
+        events.insert(position + 1, changed(events[position], node="node2"))
     elif name == "Leader Append-Only":
-        place = find(events, "log_appended", "node1", index=1)
-        also(events, place, "log_truncated", "node1", **{"from": 1, "to": 1, "why": "conflict"})
+        position = find(events, "log_appended", "node1", index=1)
+        insert_after(
+            events, position, "log_truncated", "node1", **{"from": 1, "to": 1, "why": "conflict"}
+        )
     elif name == "Log Matching":
-        forged(events, "log_appended", "node2", {"index": 1}, entry=entry(1, 1, "forged"))
+        forge_event(events, "log_appended", "node2", {"index": 1}, entry=entry(1, 1, "forged"))
     elif name == "Leader Completeness":
-        place = find(events, "index_changed", "node1", what="commitIndex", to=2)
+        position = find(events, "index_changed", "node1", what="commitIndex", to=2)
         won = events[find(events, "role_changed", "node1", to="leader")]
-        events.insert(place + 1, changed(won, node="node3", term=2))
+        events.insert(position + 1, changed(won, node="node3", term=2))
     elif name == "State Machine Safety":
-        forged(events, "applied", "node2", {"index": 1}, entry=entry(1, 1, "forged"))
+        forge_event(events, "applied", "node2", {"index": 1}, entry=entry(1, 1, "forged"))
     elif name == "Committed entries stay":
-        place = find(events, "index_changed", "node1", what="commitIndex", to=1)
-        also(events, place, "log_truncated", "node3", **{"from": 1, "to": 1, "why": "conflict"})
+        position = find(events, "index_changed", "node1", what="commitIndex", to=1)
+        insert_after(
+            events, position, "log_truncated", "node3", **{"from": 1, "to": 1, "why": "conflict"}
+        )
     elif name == "Terms never fall":
-        place = find(events, "term_changed", "node2", to=1)
-        events.insert(place + 1, changed(events[place], to=0))
+        position = find(events, "term_changed", "node2", to=1)
+        events.insert(position + 1, changed(events[position], to=0))
     elif name == "One vote a term":
-        place = find(events, "voted", "node2", granted=True)
-        events.insert(place + 1, changed(events[place], **{"for": "node3"}))
+        position = find(events, "voted", "node2", granted=True)
+        events.insert(position + 1, changed(events[position], **{"for": "node3"}))
     elif name == "commitIndex within the log":
-        forged(events, "index_changed", "node2", {"what": "commitIndex"}, to=9)
+        forge_event(events, "index_changed", "node2", {"what": "commitIndex"}, to=9)
     elif name == "Role transitions":
-        place = find(events, "role_changed", "node1", to="leader")
-        also(events, place, "role_changed", "node2", to="leader", term=2, why="majority")
+        position = find(events, "role_changed", "node1", to="leader")
+        insert_after(events, position, "role_changed", "node2", to="leader", term=2, why="majority")
     elif name == "Persisted before answered":
         del events[find(events, "persisted", "node2", term=1)]
     elif name == "Commit by quorum":
-        place = find(events, "persisted", "node1", lastIndex=1)
+        position = find(events, "persisted", "node1", lastIndex=1)
         data = {"what": "commitIndex", "peer": None, "from": 0, "to": 1, "why": "majority"}
-        also(events, place, "index_changed", "node1", **data)
+        insert_after(events, position, "index_changed", "node1", **data)
     elif name == "Leader knows what it believes":
-        forged(events, "index_changed", "node1", {"what": "matchIndex", "to": 1}, to=2)
+        forge_event(events, "index_changed", "node1", {"what": "matchIndex", "to": 1}, to=2)
     elif name == "One configuration change at a time":
         alone = {"index": 1, "term": 1, "configuration": configuration(["node1"])}
-        forged(events, "log_appended", "node1", {"index": 1}, entry=alone)
+        forge_event(events, "log_appended", "node1", {"index": 1}, entry=alone)
     elif name == "Exactly once":
         entry_again = {**entry(2, 1, "b"), "client": "client", "serial": 1}
-        forged(events, "applied", "node1", {"index": 2}, entry=entry_again)
+        forge_event(events, "applied", "node1", {"index": 2}, entry=entry_again)
     elif name == "Reads are not stale":
-        forged(events, "client_reply", "node1", {"why": "read_index"}, index=1)
+        forge_event(events, "client_reply", "node1", {"why": "read_index"}, index=1)
     elif name == "One lease at a time":
-        place = find(events, "lease_changed", "node1", held=True)
-        also(events, place, "lease_changed", "node2", held=True, why="acknowledged")
+        position = find(events, "lease_changed", "node1", held=True)
+        insert_after(events, position, "lease_changed", "node2", held=True, why="acknowledged")
     return events
 
 
@@ -273,7 +279,7 @@ def test_single_forged_event_is_detected(name: str) -> None:
     broken = next(found for event in events if (found := monitor.observe(event)))
     assert broken[0].property == name
     known = [event.seq for event in events]
-    assert all(fact in known for fact in broken[0].facts)
+    assert all(seq in known for seq in broken[0].facts)
 
 
 def test_violation_event_is_caused_by_offending_event() -> None:
@@ -297,10 +303,10 @@ def test_violation_event_is_caused_by_offending_event() -> None:
     }
     run.do({"inject": forged})
     run.do({"write": {"key": "k", "value": "b"}})
-    (told,) = [event for event in run.violations if event.data["property"] == "Log Matching"]
-    culprit = run.events[told.data["facts"][1] - 1]
+    (violation,) = [event for event in run.violations if event.data["property"] == "Log Matching"]
+    culprit = run.events[violation.data["facts"][1] - 1]
     assert culprit.kind == "log_appended"
-    assert told.cause == culprit.seq
+    assert violation.cause == culprit.seq
 
 
 # Naive reference check: after every event, compare all logs that have ever existed.

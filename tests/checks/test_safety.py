@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from raftviz.checks import PROPERTIES, Expectation
-from tests.checks.stream import Stream, only
+from tests.checks.stream import Stream, assert_one_violation
 
 FIGURE_3 = [
     "Election Safety",
@@ -17,11 +17,11 @@ FIGURE_3 = [
 
 
 def test_figure_3_properties_come_first_and_all_have_sources() -> None:
-    assert [promise.name for promise in PROPERTIES[:5]] == FIGURE_3
-    for promise in PROPERTIES:
-        assert promise.expectation is Expectation.ALWAYS
-        assert promise.text.endswith(".")
-        assert "Raft" in promise.source
+    assert [prop.name for prop in PROPERTIES[:5]] == FIGURE_3
+    for prop in PROPERTIES:
+        assert prop.expectation is Expectation.ALWAYS
+        assert prop.text.endswith(".")
+        assert "Raft" in prop.source
 
 
 def test_legal_run_has_no_violations() -> None:
@@ -49,7 +49,7 @@ def test_two_leaders_in_one_term_are_violation() -> None:
     run.elect("node1", 1)
     first = run.seq
     run.term("node2", 1)
-    broken = only(run.win("node2", 1), "Election Safety", first, first + 3)
+    broken = assert_one_violation(run.win("node2", 1), "Election Safety", first, first + 3)
     assert broken.message == "node2 became leader of term 1, which node1 already led"
     assert broken.node == "node2"
 
@@ -68,7 +68,9 @@ def test_leader_truncating_log_is_violation() -> None:
     run.elect("node1", 1)
     elected = run.seq
     run.append("node1", 1, 1)
-    broken = only(run.truncate("node1", 1, 1), "Leader Append-Only", elected, elected + 2)
+    broken = assert_one_violation(
+        run.truncate("node1", 1, 1), "Leader Append-Only", elected, elected + 2
+    )
     assert "node1 leads term 1" in broken.message
 
 
@@ -77,7 +79,9 @@ def test_leader_overwriting_entry_is_violation() -> None:
     run.append("node1", 1, 1, "old")
     run.elect("node1", 2)
     elected = run.seq
-    only(run.append("node1", 1, 2, "new"), "Leader Append-Only", elected, elected + 1)
+    assert_one_violation(
+        run.append("node1", 1, 2, "new"), "Leader Append-Only", elected, elected + 1
+    )
 
 
 def test_follower_may_truncate() -> None:
@@ -95,7 +99,7 @@ def test_logs_differing_before_matching_entry_are_violation(value: object) -> No
     run.append("node1", 2, 2)
     second = run.seq
     run.append("node2", 1, 2, value)
-    broken = only(run.append("node2", 2, 2), "Log Matching", second, second + 2)
+    broken = assert_one_violation(run.append("node2", 2, 2), "Log Matching", second, second + 2)
     assert "node2 and the log of node1" in broken.message
     assert "term 2 at index 2" in broken.message
 
@@ -103,7 +107,7 @@ def test_logs_differing_before_matching_entry_are_violation(value: object) -> No
 def test_different_commands_at_same_index_and_term_are_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1, "a")
-    only(run.append("node2", 1, 1, "b"), "Log Matching", 2, 3)
+    assert_one_violation(run.append("node2", 1, 1, "b"), "Log Matching", 2, 3)
 
 
 def test_overwritten_log_can_grow_again() -> None:
@@ -132,7 +136,7 @@ def test_logs_are_compared_with_earlier_logs() -> None:
     run = Stream()
     run.append("node1", 1, 1, "a")
     run.truncate("node1", 1, 1)
-    broken = only(run.append("node1", 1, 1, "b"), "Log Matching", 2, 4)
+    broken = assert_one_violation(run.append("node1", 1, 1, "b"), "Log Matching", 2, 4)
     assert "an earlier log of it" in broken.message
 
 
@@ -143,7 +147,7 @@ def test_leader_missing_committed_entry_is_violation() -> None:
     run.replicate(["node1", "node2"], 2, 1)
     committed = run.seq - 3
     run.append("node3", 1, 1)
-    broken = only(run.elect("node3", 2), "Leader Completeness", committed, run.seq)
+    broken = assert_one_violation(run.elect("node3", 2), "Leader Completeness", committed, run.seq)
     assert broken.message == (
         "node3 leads term 2 without the entry at index 2 that node1 took for committed in term 1"
     )
@@ -159,7 +163,7 @@ def test_leader_conflicting_with_committed_entry_is_violation() -> None:
     committed = run.seq
     run.append("node3", 1, 2, "c")
     run.append("node3", 2, 2, "d")
-    broken = only(run.elect("node3", 4), "Leader Completeness", committed, run.seq)
+    broken = assert_one_violation(run.elect("node3", 4), "Leader Completeness", committed, run.seq)
     assert "at index 1" in broken.message
 
 
@@ -176,7 +180,9 @@ def test_late_commit_missing_from_later_leader_is_violation() -> None:
     run.append("node1", 1, 1)
     run.elect("node3", 2)
     elected = run.seq
-    broken = only(run.commit("node1", 1), "Leader Completeness", elected, elected + 1)
+    broken = assert_one_violation(
+        run.commit("node1", 1), "Leader Completeness", elected, elected + 1
+    )
     assert "node3 was elected leader of term 2 without it" in broken.message
 
 
@@ -188,7 +194,7 @@ def test_late_commit_conflicting_with_later_leader_is_violation() -> None:
     run.append("node1", 1, 1)
     run.elect("node3", 2)
     elected = run.seq
-    only(run.commit("node1", 1), "Leader Completeness", elected, elected + 1)
+    assert_one_violation(run.commit("node1", 1), "Leader Completeness", elected, elected + 1)
 
 
 def test_late_commit_held_by_later_leader_is_legal() -> None:
@@ -224,7 +230,7 @@ def test_figure_8_bug_violates_completeness_then_state_machine_safety() -> None:
     assert run.apply("node1", 2, 2) == []
     applied = run.seq
     run.restart("node5")
-    only(
+    assert_one_violation(
         run.elect("node5", 5, ["node2", "node3", "node4"]),
         "Leader Completeness",
         committed,
@@ -233,7 +239,9 @@ def test_figure_8_bug_violates_completeness_then_state_machine_safety() -> None:
     run.truncate("node2", 2, 2)
     assert run.append("node2", 2, 3) == []
     run.commit("node2", 2)
-    broken = only(run.apply("node2", 2, 3), "State Machine Safety", applied, run.seq)
+    broken = assert_one_violation(
+        run.apply("node2", 2, 3), "State Machine Safety", applied, run.seq
+    )
     assert broken.message == "node2 applied another entry at index 2 than node1 did"
 
 
@@ -246,7 +254,9 @@ def test_applying_different_entries_is_violation() -> None:
     run.append("node2", 1, 2, "b")
     run.append("node2", 2, 2, "c")
     run.commit("node2", 2)
-    only(run.apply("node2", 1, 2, "b"), "State Machine Safety", applied, applied + 4)
+    assert_one_violation(
+        run.apply("node2", 1, 2, "b"), "State Machine Safety", applied, applied + 4
+    )
     assert run.apply("node2", 2, 2, "c") == []
 
 
@@ -258,5 +268,5 @@ def test_applying_different_entry_after_restart_is_violation() -> None:
     run.crash("node1")
     run.restart("node1")
     assert run.commit("node1", 1) == []
-    broken = only(run.apply("node1", 1, 1, "b"), "State Machine Safety", 4, 9)
+    broken = assert_one_violation(run.apply("node1", 1, 1, "b"), "State Machine Safety", 4, 9)
     assert broken.message == "node1 applied another entry at index 1 than itself had before"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from raftviz.checks import Violation
-from tests.checks.stream import Stream, only
+from tests.checks.stream import Stream, assert_one_violation
 
 SAFETY = "State Machine Safety"
 INDEXES = "commitIndex within the log"
@@ -47,7 +47,7 @@ def test_snapshot_of_unapplied_entries_is_violation() -> None:
     run.replicate(["node1", "node2"], 1, 1)
     applied = run.seq - 2
     run.append("node1", 2, 1)
-    broken = only(run.snapshot("node1", 2, 1), INDEXES, applied, run.seq)
+    broken = assert_one_violation(run.snapshot("node1", 2, 1), INDEXES, applied, run.seq)
     assert broken.message == (
         "node1 took a snapshot of the entries up to index 2, but has applied only those up to 1"
     )
@@ -91,7 +91,7 @@ def test_installed_snapshot_sets_commit_index() -> None:
     run = compacted()
     run.install("node3", 2, 1)
     installed = run.seq
-    broken = only(run.commit("node3", 1), INDEXES, installed, run.seq)
+    broken = assert_one_violation(run.commit("node3", 1), INDEXES, installed, run.seq)
     assert broken.message == "the commitIndex of node3 fell from 2 to 1"
 
 
@@ -110,7 +110,9 @@ def test_discarding_committed_entries_on_install_is_violation() -> None:
     committed = run.seq - 5
     for index in (1, 2, 3):
         run.append("node3", index, 1, f"v{index}")
-    broken = only(run.install("node3", 2, 1), "Committed entries stay", committed, run.seq)
+    broken = assert_one_violation(
+        run.install("node3", 2, 1), "Committed entries stay", committed, run.seq
+    )
     assert "node3 removed its entry at index 3, which node1 took" in broken.message
 
 
@@ -126,7 +128,7 @@ def test_snapshot_beyond_commit_index_is_violation() -> None:
     run = compacted()
     broken = run.install("node3", 4, 1)
     latest = run.seq - 6
-    assert only(broken, SAFETY, latest, run.seq).message == (
+    assert assert_one_violation(broken, SAFETY, latest, run.seq).message == (
         "node3 took over a snapshot of the entries up to index 4, "
         "but no server knew more to be committed than those up to 3"
     )
@@ -134,7 +136,7 @@ def test_snapshot_beyond_commit_index_is_violation() -> None:
 
 def test_snapshot_before_any_commit_is_violation() -> None:
     run = Stream()
-    only(run.install("node3", 1, 1), SAFETY, 1, 2)
+    assert_one_violation(run.install("node3", 1, 1), SAFETY, 1, 2)
 
 
 def test_snapshot_conflicting_with_committed_entry_is_violation() -> None:
@@ -153,7 +155,7 @@ def test_installing_older_snapshot_is_violation() -> None:
     run.emit("command", None, {"command": {"settle": True}})
     broken = run.install("node2", 2, 1, kept=1)
     applied = run.seq - 4
-    assert only(broken, INDEXES, applied, run.seq).message == (
+    assert assert_one_violation(broken, INDEXES, applied, run.seq).message == (
         "node2 went back to a snapshot of the entries up to index 2, having applied those up to 3"
     )
 
@@ -171,7 +173,7 @@ def test_commit_index_below_snapshot_after_crash_is_violation() -> None:
     run.crash("node1")
     run.restart("node1")
     restarted = run.seq
-    only(run.commit("node1", 1), INDEXES, restarted, run.seq)
+    assert_one_violation(run.commit("node1", 1), INDEXES, restarted, run.seq)
 
 
 @pytest.mark.parametrize("index", [1, 2])
@@ -210,7 +212,7 @@ def test_leader_missing_commits_after_its_snapshot_is_violation() -> None:
     run = compacted()
     committed = run.seq - 5
     run.install("node3", 2, 1)
-    only(run.elect("node3", 2), "Leader Completeness", committed, run.seq)
+    assert_one_violation(run.elect("node3", 2), "Leader Completeness", committed, run.seq)
 
 
 # Nodes that start with a snapshot.
@@ -293,7 +295,7 @@ def test_given_snapshot_is_compatible_with_given_log(first: str) -> None:
 def test_conflicting_given_snapshots_are_violation() -> None:
     run = Stream()
     given(run, "node1", 5, 2)
-    broken = only(given(run, "node2", 5, 3), SAFETY, 2, 3)
+    broken = assert_one_violation(given(run, "node2", 5, 3), SAFETY, 2, 3)
     assert broken.message == (
         "node2 starts with a snapshot that ends with an entry of term 3 at index 5, "
         "but node1 took one of term 2 for committed there"

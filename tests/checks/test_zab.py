@@ -13,7 +13,7 @@ from raftviz.checks.zab.rules import PROPERTIES
 from tests.checks.stream import Stream
 
 
-class Answer:
+class StubReply:
     """Stub reply message."""
 
     REPLY: ClassVar = True
@@ -32,23 +32,23 @@ class Run(Stream):
     def __init__(self) -> None:
         super().__init__()
         self.monitor = Monitor(["node1", "node2", "node3"], CHECK_SUITES["zab"])
-        self.broken: list[Violation] = []
+        self.violations: list[Violation] = []
         self.epochs = dict.fromkeys(self.monitor._history.nodes, 0)
         self.histories: dict[str, list[str]] = {name: [] for name in self.epochs}
         self.applied = dict.fromkeys(self.epochs, 0)
 
-    def tell(self, kind: str, node: str, data: dict[str, Any]) -> None:
-        self.broken += self.emit(kind, node, data)
+    def record(self, kind: str, node: str, data: dict[str, Any]) -> None:
+        self.violations += self.emit(kind, node, data)
 
     def enter(self, epoch: int, *nodes: str) -> None:
         for node in nodes:
-            self.tell("epoch_accepted", node, {"to": epoch})
-            self.tell("term_changed", node, {"to": epoch})
+            self.record("epoch_accepted", node, {"to": epoch})
+            self.record("term_changed", node, {"to": epoch})
             self.epochs[node] = epoch
             self.save(node)
 
     def lead(self, node: str, epoch: int) -> None:
-        self.tell("role_changed", node, {"from": "looking", "to": "leader", "term": epoch})
+        self.record("role_changed", node, {"from": "looking", "to": "leader", "term": epoch})
 
     def entry(self, index: int, zxid: str, value: object = None) -> dict[str, Any]:
         epoch, counter = map(int, zxid.split("-"))
@@ -65,21 +65,21 @@ class Run(Stream):
         for zxid in zxids:
             self.histories[node].append(zxid)
             entry = self.entry(len(self.histories[node]), zxid, value)
-            self.tell("log_appended", node, {"entry": entry, "why": why})
+            self.record("log_appended", node, {"entry": entry, "why": why})
         if saved:
             self.save(node)
 
     def save(self, node: str) -> None:
         held = {"lastIndex": len(self.histories[node]), "snapshotIndex": 0}
         epoch = self.epochs[node]
-        self.tell("persisted", node, {"term": epoch, "acceptedEpoch": epoch, **held})
+        self.record("persisted", node, {"term": epoch, "acceptedEpoch": epoch, **held})
 
     def cut(self, node: str, keep: int) -> None:
         del self.histories[node][keep:]
-        self.tell("log_truncated", node, {"from": keep + 1, "to": 9, "why": "trunc"})
+        self.record("log_truncated", node, {"from": keep + 1, "to": 9, "why": "trunc"})
 
     def deliver(self, node: str, upto: int) -> None:
-        self.tell(
+        self.record(
             "index_changed", node, {"what": "commitIndex", "to": upto, "why": "leader_commit"}
         )
         while self.applied[node] < upto:
@@ -87,10 +87,10 @@ class Run(Stream):
             self.apply_one(node, self.applied[node], self.histories[node][self.applied[node] - 1])
 
     def apply_one(self, node: str, index: int, zxid: str, value: object = None) -> None:
-        self.tell("applied", node, {"index": index, "entry": self.entry(index, zxid, value)})
+        self.record("applied", node, {"index": index, "entry": self.entry(index, zxid, value)})
 
     def answer(self, node: str, kind: str, epoch: int, **fields: int) -> None:
-        self.broken += self.sent(node, "node1", Answer(kind, epoch, **fields))
+        self.violations += self.sent(node, "node1", StubReply(kind, epoch, **fields))
 
 
 def legal() -> Run:
@@ -116,7 +116,7 @@ def legal() -> Run:
     run.store("node2", "2-1")
     run.store("node3", "2-1")
     run.deliver("node2", 3)
-    run.tell("crashed", "node1", {})
+    run.record("crashed", "node1", {})
     run.applied["node1"] = 0
     run.enter(2, "node1")
     run.cut("node1", 2)
@@ -129,7 +129,7 @@ def second_leader(run: Run) -> None:
     run.lead("node3", 2)
 
 
-def out_of_nowhere(run: Run) -> None:
+def store_unproposed(run: Run) -> None:
     run.store("node3", "2-2")
 
 
@@ -138,14 +138,14 @@ def other_content(run: Run) -> None:
     run.store("node3", "2-2", value="other")
 
 
-def delivered_from_nowhere(run: Run) -> None:
+def deliver_unproposed(run: Run) -> None:
     run.apply_one("node2", 4, "2-2")
 
 
 def another_history(run: Run) -> None:
     run.store("node2", "2-2", "2-3")
     run.deliver("node2", 3)
-    run.tell("snapshot_installed", "node3", {"index": 1, "term": 1, "from": "node2", "kept": 0})
+    run.record("snapshot_installed", "node3", {"index": 1, "term": 1, "from": "node2", "kept": 0})
     run.apply_one("node3", 2, "2-1")
 
 
@@ -154,7 +154,7 @@ def left_out(run: Run) -> None:
     run.apply_one("node2", 4, "2-3")
 
 
-def back_in_time(run: Run) -> None:
+def store_from_older_epoch(run: Run) -> None:
     run.store("node3", "1-3")
 
 
@@ -179,7 +179,7 @@ def too_late(run: Run) -> None:
 
 def old_proposal(run: Run) -> None:
     run.store("node2", "2-2")
-    run.tell("epoch_accepted", "node3", {"to": 3})
+    run.record("epoch_accepted", "node3", {"to": 3})
     run.store("node3", "2-2")
 
 
@@ -190,7 +190,7 @@ def too_few_copies(run: Run) -> None:
 
 
 def epoch_in_memory(run: Run) -> None:
-    run.tell("epoch_accepted", "node3", {"to": 3})
+    run.record("epoch_accepted", "node3", {"to": 3})
     run.answer("node3", "LeaderInfo", 3)
 
 
@@ -202,12 +202,12 @@ def transaction_in_memory(run: Run) -> None:
 
 CAUGHT: dict[Callable[[Run], None], str] = {
     second_leader: "Leadership",
-    out_of_nowhere: "Integrity",
+    store_unproposed: "Integrity",
     other_content: "Integrity",
-    delivered_from_nowhere: "Integrity",
+    deliver_unproposed: "Integrity",
     another_history: "Total order and agreement",
     left_out: "Local primary order",
-    back_in_time: "Global primary order",
+    store_from_older_epoch: "Global primary order",
     too_early: "Primary integrity",
     too_late: "Primary integrity",
     old_proposal: "Old epochs are closed",
@@ -220,11 +220,11 @@ CAUGHT: dict[Callable[[Run], None], str] = {
 @pytest.mark.parametrize("wrong", CAUGHT, ids=lambda wrong: wrong.__name__)
 def test_legal_run_passes_and_each_violation_is_caught(wrong: Callable[[Run], None]) -> None:
     run = legal()
-    assert run.broken == []
+    assert run.violations == []
     before = run.seq
     wrong(run)
-    assert run.broken[0].property == CAUGHT[wrong], run.broken
-    earlier, later = run.broken[0].facts
+    assert run.violations[0].property == CAUGHT[wrong], run.violations
+    earlier, later = run.violations[0].facts
     assert 1 <= earlier <= later and before < later
 
 
@@ -242,7 +242,7 @@ def test_old_leader_may_first_broadcast_after_newer_leader() -> None:
     run.store("node3", "2-1")
     run.deliver("node2", 1)
     run.store("node1", "1-1")
-    assert run.broken == []
+    assert run.violations == []
 
 
 def test_monitor_resumes_from_mark() -> None:
@@ -254,24 +254,24 @@ def test_monitor_resumes_from_mark() -> None:
     run.store("node2", "2-2", value="other")
     run.store("node3", "2-2", value="other")
     run.apply_one("node2", 4, "2-2", value="other")
-    assert run.broken == []
+    assert run.violations == []
 
 
 def test_given_state_is_accepted() -> None:
     run = Run()
-    run.tell("snapshot_taken", "node1", {"index": 5, "term": 2, "why": "given"})
+    run.record("snapshot_taken", "node1", {"index": 5, "term": 2, "why": "given"})
     run.histories["node1"] = ["", "", "", "", "2-3"]
     run.histories["node2"] = ["", "", "", "", "2-3"]
-    run.tell("snapshot_taken", "node2", {"index": 5, "term": 2, "why": "given"})
+    run.record("snapshot_taken", "node2", {"index": 5, "term": 2, "why": "given"})
     run.store("node1", "2-4", why="given")
-    run.tell("index_changed", "node1", {"what": "commitIndex", "to": 6, "why": "given"})
+    run.record("index_changed", "node1", {"what": "commitIndex", "to": 6, "why": "given"})
     run.enter(3, "node1", "node2")
     run.store("node2", "2-4", why="new_leader")
     run.lead("node1", 3)
     run.store("node1", "3-1")
     run.applied["node2"] = 5
     run.deliver("node2", 6)
-    assert run.broken == []
+    assert run.violations == []
 
 
 def test_negative_prefix_index_is_unknown() -> None:

@@ -66,21 +66,21 @@ Capture = pytest.CaptureFixture[str]
 
 def test_run_prints_a_readable_lesson(capsys: Capture) -> None:
     assert main(["run", "election"]) == 0
-    told = capsys.readouterr().out
-    assert told.startswith("Electing a leader\n=================\n")
-    assert "1. Three followers, waiting for a leader" in told
-    assert "node1: {state: leader, term: 1, votedFor: 1, log: []}" in told
-    assert "Answer: 2: Two of three is a majority." in told
-    assert "     12.0 ms  node2 receives node1's RequestVote for term 1." in told
-    assert "[document: Initial State; Raft §5.1; Figure 2: State]" in told
-    assert "The paper: A lower term is no reason" in told
-    assert "**" not in told
+    printed = capsys.readouterr().out
+    assert printed.startswith("Electing a leader\n=================\n")
+    assert "1. Three followers, waiting for a leader" in printed
+    assert "node1: {state: leader, term: 1, votedFor: 1, log: []}" in printed
+    assert "Answer: 2: Two of three is a majority." in printed
+    assert "     12.0 ms  node2 receives node1's RequestVote for term 1." in printed
+    assert "[document: Initial State; Raft §5.1; Figure 2: State]" in printed
+    assert "The paper: A lower term is no reason" in printed
+    assert "**" not in printed
 
 
 def test_run_prints_each_protocol_under_its_own_heading(capsys: Capture) -> None:
     assert main(["run", "same-partition", "--lang", "en"]) == 0
-    told = capsys.readouterr().out
-    parts = re.split(r"\n(Raft|Multi-Paxos|ZAB)\n-+\n", told)
+    printed = capsys.readouterr().out
+    parts = re.split(r"\n(Raft|Multi-Paxos|ZAB)\n-+\n", printed)
     assert parts[1::2] == ["Raft", "Multi-Paxos", "ZAB"]
     for run, term in zip(parts[2::2], ("term", "ballot", "epoch"), strict=True):
         assert f"\n2.{' A first leader' if term == 'term' else ''}\n" in run
@@ -164,11 +164,11 @@ def test_check_reports_every_failure_in_every_lesson(
     wrong.write_text(text, "utf-8")
     assert main(["check", str(small), str(wrong), str(small)]) == 1
     sound = f"ok   small: 1 steps ({small})"
-    place = f"{wrong}:9: lesson small, step 1 (It stands): node1"
+    prefix = f"{wrong}:9: lesson small, step 1 (It stands): node1"
     assert capsys.readouterr().out.splitlines() == [
         sound,
-        f"{place} state: expected leader, got candidate",
-        f"{place} term: expected 7, got 1",
+        f"{prefix} state: expected leader, got candidate",
+        f"{prefix} term: expected 7, got 1",
         sound,
     ]
 
@@ -352,7 +352,7 @@ def test_keyboard_interrupt_exits_quietly(monkeypatch: pytest.MonkeyPatch, capsy
 
 @pytest.mark.integration
 def test_output_is_independent_of_the_hash_seed() -> None:
-    told = [
+    printed = [
         ["run", "partition"],
         ["run", "partition-paper", "--format", "events"],
         ["run", "partition", "--format", "trace"],
@@ -360,7 +360,7 @@ def test_output_is_independent_of_the_hash_seed() -> None:
     ]
     program = f"""
 from raftviz.cli import main
-for arguments in {told}:
+for arguments in {printed}:
     assert main(arguments) == 0
     print("---")
 """
@@ -377,7 +377,7 @@ for arguments in {told}:
         outputs.add(done.stdout)
     (output,) = outputs
     parts = output.split(b"---\n")
-    assert [len(part) > 1000 for part in parts] == [True] * len(told) + [False]
+    assert [len(part) > 1000 for part in parts] == [True] * len(printed) + [False]
 
 
 @pytest.mark.integration
@@ -416,7 +416,7 @@ def test_version_matches_pyproject(capsys: Capture) -> None:
     assert capsys.readouterr().out == f"raftviz {project['version']}\n"
 
 
-GOES_WRONG = """\
+FAILING_LESSON = """\
 id: breaks
 title: It breaks
 summary: The third step cannot be done.
@@ -430,7 +430,7 @@ steps:
     do: [{crash: node1}, {timeout: node1}]
   - title: Never
 """
-ENDS_ZH = """\
+FAILING_LESSON_ZH = """\
 title: 它会出错
 summary: 第三步做不了。
 steps: [{title: 它参选}, {title: 它当选}, {title: 它结束, say: 不会讲到。}, {title: 从不}]
@@ -439,8 +439,8 @@ steps: [{title: 它参选}, {title: 它当选}, {title: 它结束, say: 不会�
 
 def test_run_prints_the_steps_up_to_a_failing_command(tmp_path: Path, capsys: Capture) -> None:
     file = tmp_path / "breaks.yaml"
-    file.write_text(GOES_WRONG, "utf-8")
-    (tmp_path / "breaks.zh.yaml").write_text(ENDS_ZH, "utf-8")
+    file.write_text(FAILING_LESSON, "utf-8")
+    (tmp_path / "breaks.zh.yaml").write_text(FAILING_LESSON_ZH, "utf-8")
     wrong = f"raftviz: {file}:11: timeout: node1 is down; restart node1 first\n"
     assert main(["run", str(file)]) == 2
     out, err = capsys.readouterr()
@@ -465,9 +465,9 @@ def test_session_file_given_as_a_lesson_gets_a_hint(tmp_path: Path, capsys: Capt
     file.write_text(capsys.readouterr().out, "utf-8")
     for command in ("run", "check"):
         assert main([command, str(file)]) == 2
-        said = capsys.readouterr().err
-        assert f"{file}: this is a saved session, no lesson; open it on the first page" in said
-        assert f"python -m raftviz replay {file}\n" in said
+        stderr = capsys.readouterr().err
+        assert f"{file}: this is a saved session, no lesson; open it on the first page" in stderr
+        assert f"python -m raftviz replay {file}\n" in stderr
 
 
 def test_check_accepts_library_lesson_ids(capsys: Capture) -> None:

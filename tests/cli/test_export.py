@@ -40,7 +40,7 @@ steps:
 
 
 @pytest.fixture(autouse=True)
-def elsewhere(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def in_tmp_path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
@@ -76,7 +76,7 @@ def test_exported_page_includes_a_diagnosis_for_every_event(capsys: Capture) -> 
     for seq in range(1, why["last"] + 1):
         waiting = changes.get(seq, waiting)
         live = [serialize_wait(answer) for answer in simulation.waiting(seq)]
-        assert [why["waits"][place] for place in waiting] == live, seq
+        assert [why["waits"][index] for index in waiting] == live, seq
     assert why["last"] == len(simulation.events)
     assert len(why["waits"]) < len(changes) * 4, "each is there once"
 

@@ -26,7 +26,7 @@ Capture = pytest.CaptureFixture[str]
 
 
 @pytest.fixture(autouse=True)
-def elsewhere(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def in_tmp_path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
@@ -174,8 +174,8 @@ def watching() -> Iterator[Queue[str]]:
 
 @pytest.mark.integration
 def test_watch_rechecks_after_each_change(watching: Queue[str]) -> None:
-    def wait_for(words: str) -> None:
-        while words not in watching.get(timeout=DEADLINE):
+    def wait_for(text: str) -> None:
+        while text not in watching.get(timeout=DEADLINE):
             pass
 
     wait_for("ok   one: 3 steps")
@@ -202,15 +202,15 @@ def test_recording_reuses_titles_of_matching_lesson_steps(capsys: Capture) -> No
     script = lessons.find("partition")
     for lang in ("en", "zh"):
         assert main(["record", "saved.json", "--lang", lang, "-o", f"{lang}.yaml"]) == 0
-        told = script.texts.get(lang, script)
+        localized = script.texts.get(lang, script)
         made = lessons.load(f"{lang}.yaml")
         acting = [
-            words.title
-            for step, words in zip(script.steps, told.steps, strict=True)
+            text.title
+            for step, text in zip(script.steps, localized.steps, strict=True)
             if step.do or step is script.steps[0]
         ]
         assert [step.title for step in made.steps] == acting
-        assert made.summary == told.summary
+        assert made.summary == localized.summary
     simulation = lessons.run(script).simulation.fork(at=lessons.run(script).steps[2].end_seq)
     simulation.do({"crash": "node2"})
     made = lessons.loads(lessons.recorded(simulation, "mine", script=script), "mine.yaml")

@@ -31,7 +31,7 @@ def is_generated(path: Path) -> bool:
     return any(path.is_relative_to(ROOT / "static" / name) for name in ("dist", "vendor"))
 
 
-def written_here() -> list[Path]:
+def source_files() -> list[Path]:
     """Return the repository's text files, excluding generated and vendored ones."""
     kinds = {".py", ".js", ".mjs", ".css", ".html", ".md", ".yaml", ".toml", ".sh", ".txt", ".cfg"}
     names = {"Makefile", "run", ".gitignore"}
@@ -57,17 +57,17 @@ def nodes_of(path: Path) -> tuple[ast.AST, ...]:
     return tuple(ast.walk(tree_of(path)))
 
 
-def hold(broken: list[str]) -> None:
+def assert_no_violations(broken: list[str]) -> None:
     assert not broken, "\n" + "\n".join(broken)
 
 
-def named(path: Path, line: int, law: str) -> str:
-    return f"{path.relative_to(ROOT)}:{line}: {law}"
+def format_violation(path: Path, line: int, rule: str) -> str:
+    return f"{path.relative_to(ROOT)}:{line}: {rule}"
 
 
-def matches(pattern: re.Pattern[str], files: list[Path], law: str) -> list[str]:
+def matches(pattern: re.Pattern[str], files: list[Path], rule: str) -> list[str]:
     return [
-        named(path, number, f"{law}: {found.group()}")
+        format_violation(path, number, f"{rule}: {found.group()}")
         for path in files
         for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
         if (found := pattern.search(line))

@@ -88,9 +88,9 @@ def test_one_service_builds_the_shared_image() -> None:
 
 def test_service_addresses_and_volumes_exist() -> None:
     for process in PROCESSES.values():
-        told = process["environment"]
-        assert told["RAFTVIZ_PROXIES"] == address(SERVICES["nginx"])
-        assert told["RAFTVIZ_REDIS_URL"] == f"redis://{address(SERVICES['redis'])}:6379/0"
+        env = process["environment"]
+        assert env["RAFTVIZ_PROXIES"] == address(SERVICES["nginx"])
+        assert env["RAFTVIZ_REDIS_URL"] == f"redis://{address(SERVICES['redis'])}:6379/0"
         assert process["depends_on"].keys() <= SERVICES.keys()
     mounted = [
         volume.split(":")[0] for each in SERVICES.values() for volume in each.get("volumes", [])

@@ -12,7 +12,15 @@ from functools import cache
 from graphlib import TopologicalSorter
 from pathlib import Path, PurePosixPath
 
-from tests.conventions.files import ROOT, hold, is_generated, matches, named, tracked, written_here
+from tests.conventions.files import (
+    ROOT,
+    assert_no_violations,
+    format_violation,
+    is_generated,
+    matches,
+    source_files,
+    tracked,
+)
 
 STATIC = ROOT / "static"
 SCRIPTS = STATIC / "js"
@@ -57,7 +65,7 @@ def code_of(path: Path) -> str:
     return COMMENT.sub(lambda found: re.sub(r"[^\n]", " ", found.group()), text)
 
 
-def room_of(path: Path) -> str:
+def package_of(path: Path) -> str:
     return path.relative_to(SCRIPTS).parts[0].removesuffix(".js")
 
 
@@ -69,20 +77,20 @@ def imports_of(path: Path) -> Iterator[tuple[int, Path]]:
         yield line, Path(os.path.normpath(folder / found[1]))
 
 
-def uses(pattern: str, files: list[Path], law: str) -> list[str]:
+def uses(pattern: str, files: list[Path], rule: str) -> list[str]:
     return [
-        named(path, number, law)
+        format_violation(path, number, rule)
         for path in files
         for number, line in enumerate(code_of(path).splitlines(), 1)
         if re.search(pattern, line)
     ]
 
 
-def in_rooms(*rooms: str) -> list[Path]:
-    return [path for path in scripts() if room_of(path) in rooms]
+def in_packages(*packages: str) -> list[Path]:
+    return [path for path in scripts() if package_of(path) in packages]
 
 
-def entrances() -> list[Path]:
+def entry_points() -> list[Path]:
     """Return the entry-point scripts that templates load."""
     loaded = re.compile(r"js/([\w/.-]+\.js)")
     return sorted(
@@ -95,26 +103,30 @@ def entrances() -> list[Path]:
 
 
 def test_every_package_has_an_import_rule() -> None:
-    unknown = {room_of(path) for path in scripts()} - MAY_IMPORT.keys() - {"types"}
+    unknown = {package_of(path) for path in scripts()} - MAY_IMPORT.keys() - {"types"}
     assert unknown == set(), "a new room: say in MAY_IMPORT what it may import"
 
 
 def test_scripts_follow_the_import_rules() -> None:
     broken = []
-    for path in in_rooms(*MAY_IMPORT):
-        room = room_of(path)
+    for path in in_packages(*MAY_IMPORT):
+        package = package_of(path)
         for line, target in imports_of(path):
             if target.is_relative_to(NODE_MODULES):
-                if "npm" not in MAY_IMPORT[room]:
-                    broken.append(named(path, line, f"{room} may not import npm packages"))
+                if "npm" not in MAY_IMPORT[package]:
+                    broken.append(
+                        format_violation(path, line, f"{package} may not import npm packages")
+                    )
             elif not target.is_file():
-                broken.append(named(path, line, f"there is no {target.name}"))
-            elif target != SCRIPTS / "types.js" and room_of(target) not in (
-                room,
-                *MAY_IMPORT[room],
+                broken.append(format_violation(path, line, f"there is no {target.name}"))
+            elif target != SCRIPTS / "types.js" and package_of(target) not in (
+                package,
+                *MAY_IMPORT[package],
             ):
-                broken.append(named(path, line, f"{room} may not import {room_of(target)}"))
-    hold(broken)
+                broken.append(
+                    format_violation(path, line, f"{package} may not import {package_of(target)}")
+                )
+    assert_no_violations(broken)
 
 
 def test_scripts_have_no_import_cycles() -> None:
@@ -139,7 +151,7 @@ def is_view(path: Path) -> bool:
 
 def test_no_view_imports_another() -> None:
     broken = []
-    for path in in_rooms("views"):
+    for path in in_packages("views"):
         if view_of(path) == "index.js":
             continue
         for line, target in imports_of(path):
@@ -149,35 +161,39 @@ def test_no_view_imports_another() -> None:
                 and view_of(target) != view_of(path)
                 and is_view(target)
             ):
-                broken.append(named(path, line, f"a view may not import {view_of(target)}"))
-    hold(broken)
+                broken.append(
+                    format_violation(path, line, f"a view may not import {view_of(target)}")
+                )
+    assert_no_violations(broken)
 
 
-PAGE = ("document", "window", "localStorage", "sessionStorage", "navigator", "location")
+BROWSER_GLOBALS = ("document", "window", "localStorage", "sessionStorage", "navigator", "location")
 
 
 def test_store_and_geometry_use_no_browser_globals() -> None:
     broken = []
-    for path in in_rooms("store", "geometry"):
-        for name in PAGE:
+    for path in in_packages("store", "geometry"):
+        for name in BROWSER_GLOBALS:
             its_own = rf"(\b(const|let)\s+|[(,{{]\s*){name}\b\s*[,)=:]"
             if not re.search(its_own, code_of(path)):
                 broken += uses(
                     rf"(?<![.\w]){name}\b\s*[.\[]", [path], f"{name} is for views and ui"
                 )
-    hold(broken)
+    assert_no_violations(broken)
 
 
 def test_scripts_use_no_randomness_and_one_clock() -> None:
-    hold(uses(r"\bMath\.random\b", scripts(), "no chance in the page"))
+    assert_no_violations(uses(r"\bMath\.random\b", scripts(), "no chance in the page"))
     clock = SCRIPTS / "store" / "clock.js"
     timed = [path for path in scripts() if path != clock]
-    hold(uses(r"\bDate\.now\b|\bnew Date\b", timed, "wall time is read in store/clock.js alone"))
+    assert_no_violations(
+        uses(r"\bDate\.now\b|\bnew Date\b", timed, "wall time is read in store/clock.js alone")
+    )
 
 
 def test_browser_storage_is_accessed_only_in_storage_js() -> None:
     others = [path for path in scripts() if path != SCRIPTS / "lib" / "storage.js"]
-    hold(
+    assert_no_violations(
         uses(
             r"\b(local|session)Storage\b",
             others,
@@ -189,21 +205,25 @@ def test_browser_storage_is_accessed_only_in_storage_js() -> None:
 def test_animation_frames_are_requested_only_in_frame_loop_js() -> None:
     loop = SCRIPTS / "lib" / "frame_loop.js"
     others = [path for path in scripts() if path != loop]
-    hold(uses(r"\brequestAnimationFrame\b", others, "frames come from lib/frame_loop.js alone"))
+    assert_no_violations(
+        uses(r"\brequestAnimationFrame\b", others, "frames come from lib/frame_loop.js alone")
+    )
 
 
 def test_user_input_never_becomes_markup() -> None:
     pattern = r"\b(insertAdjacentHTML|outerHTML|document\.write|eval|new Function)\b"
-    hold(uses(pattern, scripts(), "text is set as text"))
+    assert_no_violations(uses(pattern, scripts(), "text is set as text"))
     lesson = SCRIPTS / "views" / "lesson.js"
     others = [path for path in scripts() if path != lesson]
-    hold(uses(r"\binnerHTML\b", others, "only a lesson's narration, made by the server, is markup"))
+    assert_no_violations(
+        uses(r"\binnerHTML\b", others, "only a lesson's narration, made by the server, is markup")
+    )
 
 
 def test_no_script_is_unused() -> None:
     """Every script is reachable from an entry point."""
     reached = set()
-    ahead = entrances()
+    ahead = entry_points()
     assert ahead, "no page loads a script"
     while ahead:
         path = ahead.pop()
@@ -211,7 +231,7 @@ def test_no_script_is_unused() -> None:
             reached.add(path)
             ahead.extend(target for _, target in imports_of(path))
     dead = [path for path in scripts() if path not in reached and path.name != "types.js"]
-    hold([f"{path.relative_to(ROOT)}: nothing loads it" for path in dead])
+    assert_no_violations([f"{path.relative_to(ROOT)}: nothing loads it" for path in dead])
 
 
 def page_files() -> list[Path]:
@@ -225,7 +245,7 @@ def page_files() -> list[Path]:
     ]
 
 
-WIDEST = 120
+MAX_LINE_LENGTH = 120
 # Regular expressions and plain strings, which cannot be wrapped.
 LITERAL = re.compile(
     r"""/(?![/*]).*/[a-z]*(?=[,;]?$)|'[^']*'|"[^"]*"|`(?:(?!\$\{)[^`])*`|https?://\S+"""
@@ -233,13 +253,18 @@ LITERAL = re.compile(
 
 
 def test_script_lines_are_within_the_length_limit() -> None:
-    written = [path for path in written_here() if path.suffix in (".js", ".mjs")]
-    hold(
+    written = [path for path in source_files() if path.suffix in (".js", ".mjs")]
+    assert_no_violations(
         [
-            named(path, number, f"{len(line)} characters, over {WIDEST}: `make format` breaks code")
+            format_violation(
+                path,
+                number,
+                f"{len(line)} characters, over {MAX_LINE_LENGTH}: `make format` breaks code",
+            )
             for path in written
             for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
-            if len(line) > WIDEST and len(LITERAL.sub("", line.strip())) > WIDEST / 4
+            if len(line) > MAX_LINE_LENGTH
+            and len(LITERAL.sub("", line.strip())) > MAX_LINE_LENGTH / 4
         ]
     )
 
@@ -249,13 +274,13 @@ def test_pages_load_nothing_from_other_hosts() -> None:
         r"""(src|href|srcset|action)\s*=\s*["'](https?:)?//|url\(\s*["']?(https?:)?//|@import\s+["']?http"""
         r"""|(fetch|import|WebSocket)\(\s*["'`](https?|wss?):"""
     )
-    hold(matches(loading, page_files(), "the page loads from its own server alone"))
+    assert_no_violations(matches(loading, page_files(), "the page loads from its own server alone"))
 
 
 def test_templates_have_no_inline_scripts_or_styles() -> None:
     inline = re.compile(r"<style|\sstyle=|<script(?![^>]*\bsrc=)|\son[a-z]+=|javascript:", re.I)
     pages = [path for path in page_files() if path.suffix == ".html"]
-    hold(matches(inline, pages, "the content security policy forbids it"))
+    assert_no_violations(matches(inline, pages, "the content security policy forbids it"))
 
 
 def test_every_stylesheet_is_loaded() -> None:
@@ -265,7 +290,7 @@ def test_every_stylesheet_is_loaded() -> None:
         for path in page_files()
         if path.suffix == ".css" and not any(path.name in text for text in texts)
     ]
-    hold([f"{path.relative_to(ROOT)}: nothing loads it" for path in dead])
+    assert_no_violations([f"{path.relative_to(ROOT)}: nothing loads it" for path in dead])
 
 
 SHEETS = STATIC / "css"
@@ -280,7 +305,7 @@ def sheets() -> list[Path]:
     return [path for path in page_files() if path.is_relative_to(SHEETS)]
 
 
-def screens() -> dict[str, list[str]]:
+def breakpoints() -> dict[str, list[str]]:
     """Return the width and height breakpoints listed in tokens.css."""
     found: dict[str, list[str]] = {"width": [], "height": []}
     kind = ""
@@ -290,7 +315,7 @@ def screens() -> dict[str, list[str]]:
     return found
 
 
-def is_named(size: str, known: dict[str, list[str]]) -> bool:
+def uses_known_breakpoints(size: str, known: dict[str, list[str]]) -> bool:
     """Return whether a media condition such as `width <= 760px` uses only known breakpoints."""
     found = BOUND.fullmatch(size)
     if found is None:
@@ -300,16 +325,16 @@ def is_named(size: str, known: dict[str, list[str]]) -> bool:
 
 
 def test_media_queries_use_only_the_listed_breakpoints() -> None:
-    known = screens()
+    known = breakpoints()
     assert [len(known[kind]) for kind in ("width", "height")] == [3, 2]
-    hold(
+    assert_no_violations(
         [
-            named(path, number, f"({size}) is none of the sizes that tokens.css names")
+            format_violation(path, number, f"({size}) is none of the sizes that tokens.css names")
             for path in [*sheets(), *scripts()]
             for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
             for query in QUERY.findall(line)
             for size in SIZE.findall("".join(query))
-            if not is_named(size, known)
+            if not uses_known_breakpoints(size, known)
         ]
     )
 
@@ -317,7 +342,7 @@ def test_media_queries_use_only_the_listed_breakpoints() -> None:
 SCALED = re.compile(
     r"\s*(?:padding|margin|(?:row-|column-)?gap|font|font-size|border-[\w-]*radius)[\w-]*: ([^;]*);(.*)"
 )
-OF_THE_DRAWING = re.compile(
+EXEMPT_LENGTH = re.compile(
     r"calc\(-?[\d.]+px \* var\(--(?:k|stroke)\b[^)]*\)\)|/ (?:[\d.]+rem|var\(.*?\))"
 )
 """Matches exempt values: lengths that scale with a drawing, and line heights."""
@@ -326,14 +351,14 @@ LENGTH = re.compile(r"(?<![\w.-])-?[\d.]+(?:px|rem)\b")
 
 def test_spacing_font_sizes_and_radii_use_design_tokens() -> None:
     """An exception needs a comment on the same line that gives the reason."""
-    hold(
+    assert_no_violations(
         [
-            named(path, number, "take a size of tokens.css, or say why not on this line")
+            format_violation(path, number, "take a size of tokens.css, or say why not on this line")
             for path in sheets()
             if path.name != "tokens.css"
             for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
             if (found := SCALED.fullmatch(line))
-            and LENGTH.search(OF_THE_DRAWING.sub("", found[1]))
+            and LENGTH.search(EXEMPT_LENGTH.sub("", found[1]))
             and "/*" not in found[2]
         ]
     )
@@ -345,9 +370,9 @@ def test_no_css_class_is_unused() -> None:
     text = "\n".join(path.read_text(encoding="utf-8") for path in makers if path.suffix != ".css")
     words = set(re.findall(r"[\w-]+", text))
     beginnings = tuple(re.findall(r"\b([a-z]+-)\$?\{", text))
-    hold(
+    assert_no_violations(
         [
-            named(path, number, f"nothing has the class {name}")
+            format_violation(path, number, f"nothing has the class {name}")
             for path in sheets()
             for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
             if line.endswith(("{", ",", "}"))

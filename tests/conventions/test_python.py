@@ -12,8 +12,8 @@ import pytest
 from tests.conventions.files import (
     PACKAGE,
     ROOT,
-    hold,
-    named,
+    assert_no_violations,
+    format_violation,
     nodes_of,
     python_files,
     tracked,
@@ -30,7 +30,7 @@ def imports_of(path: Path) -> Iterator[tuple[int, str]]:
             for alias in node.names:
                 yield node.lineno, alias.name
         elif isinstance(node, ast.ImportFrom):
-            assert node.level == 0, named(path, node.lineno, "imports are absolute")
+            assert node.level == 0, format_violation(path, node.lineno, "imports are absolute")
             for alias in node.names:
                 yield node.lineno, f"{node.module}.{alias.name}"
 
@@ -54,7 +54,7 @@ def private_names_used(path: Path) -> Iterator[tuple[int, str]]:
             yield from ((node.lineno, a.name) for a in node.names if re.match("_(?!_)", a.name))
 
 
-def private_names_made(path: Path) -> Iterator[str]:
+def names_defined(path: Path) -> Iterator[str]:
     """Yield the names of the functions, classes, fields and `self` attributes that a file defines."""
     for node in nodes_of(path):
         if isinstance(node, ast.FunctionDef | ast.ClassDef):
@@ -70,13 +70,15 @@ def private_names_made(path: Path) -> Iterator[str]:
 
 def test_private_names_of_other_modules_are_used_only_in_patches() -> None:
     broken = [
-        named(path, line, f"{name} is private: what relies on it belongs to server/patches")
+        format_violation(
+            path, line, f"{name} is private: what relies on it belongs to server/patches"
+        )
         for path in (*python_files(PACKAGE), ROOT / "app.py")
         if not path.is_relative_to(PATCHES)
         for line, name in private_names_used(path)
-        if name not in PUBLIC | set(private_names_made(path))
+        if name not in PUBLIC | set(names_defined(path))
     ]
-    hold(broken)
+    assert_no_violations(broken)
 
 
 def test_app_monkey_patches_before_other_imports() -> None:
@@ -90,7 +92,9 @@ def test_app_monkey_patches_before_other_imports() -> None:
         "import eventlet",
         "from __future__ import annotations",
     )
-    hold([f"app.py: {line} comes before the patch" for line in before if line not in harmless])
+    assert_no_violations(
+        [f"app.py: {line} comes before the patch" for line in before if line not in harmless]
+    )
 
 
 # Determinism: nothing may depend on the order of a set, on hash() or on shared state.
@@ -124,7 +128,7 @@ def names_of_sets(tree: ast.Module) -> set[str]:
     return found
 
 
-def walks_over_sets(path: Path) -> Iterator[str]:
+def set_iterations(path: Path) -> Iterator[str]:
     tree = tree_of(path)
     sets = names_of_sets(tree)
     for node in ast.walk(tree):
@@ -137,24 +141,26 @@ def walks_over_sets(path: Path) -> Iterator[str]:
                 walked = node.args[:1]
         for walk in walked:
             if is_set(walk) or ast.unparse(walk) in sets:
-                yield named(path, walk.lineno, "the order of a set is not determined: sort it")
+                yield format_violation(
+                    path, walk.lineno, "the order of a set is not determined: sort it"
+                )
 
 
 def test_nothing_depends_on_the_order_of_a_set() -> None:
     files = files_in(*DETERMINISTIC)
-    hold([law for path in files for law in walks_over_sets(path)])
+    assert_no_violations([rule for path in files for rule in set_iterations(path)])
 
 
 def test_nothing_depends_on_hash_or_id() -> None:
     broken = [
-        named(path, node.lineno, f"{node.func.id}() differs from run to run")
+        format_violation(path, node.lineno, f"{node.func.id}() differs from run to run")
         for path in files_in(*DETERMINISTIC)
         for node in nodes_of(path)
         if isinstance(node, ast.Call)
         and isinstance(node.func, ast.Name)
         and node.func.id in ("hash", "id")
     ]
-    hold(broken)
+    assert_no_violations(broken)
 
 
 MUTATORS = {
@@ -180,7 +186,7 @@ def changes_to_module_state(path: Path) -> Iterator[str]:
     }
     for node in ast.walk(tree):
         if isinstance(node, ast.Global):
-            yield named(path, node.lineno, "no state outside of objects")
+            yield format_violation(path, node.lineno, "no state outside of objects")
         holder = None
         if isinstance(node, ast.Subscript) and isinstance(node.ctx, (ast.Store, ast.Del)):
             holder = node.value
@@ -191,15 +197,15 @@ def changes_to_module_state(path: Path) -> Iterator[str]:
         ):
             holder = node.func.value
         if isinstance(holder, ast.Name) and holder.id in bound:
-            yield named(path, node.lineno, f"{holder.id} is shared by every simulation")
+            yield format_violation(path, node.lineno, f"{holder.id} is shared by every simulation")
 
 
 def test_no_state_is_shared_between_simulations() -> None:
     files = files_in(*DETERMINISTIC)
-    hold([law for path in files for law in changes_to_module_state(path)])
+    assert_no_violations([rule for path in files for rule in changes_to_module_state(path)])
 
 
-def prose_of(path: Path, declared: tuple[str, ...]) -> Iterator[str]:
+def hardcoded_messages(path: Path, declared: tuple[str, ...]) -> Iterator[str]:
     """Yield a violation for each string literal of three or more words.
 
     Docstrings, `raise` statements and calls to the functions in `declared` are exempt.
@@ -217,23 +223,29 @@ def prose_of(path: Path, declared: tuple[str, ...]) -> Iterator[str]:
         if isinstance(node, ast.Constant) and id(node) not in apart:
             words = node.value if isinstance(node.value, str) else ""
             if words.count(" ") > 1:
-                yield named(path, node.lineno, f"belongs into i18n/narration: {words!r}")
+                yield format_violation(path, node.lineno, f"belongs into i18n/narration: {words!r}")
 
 
 def test_checks_and_explore_have_no_hardcoded_messages() -> None:
     """Findings must be translatable. Property definitions are exempt and are written in English."""
     declared = ("Property", "_goal", "error.add_note")
-    hold([law for path in files_in("checks", "explore") for law in prose_of(path, declared)])
+    assert_no_violations(
+        [
+            rule
+            for path in files_in("checks", "explore")
+            for rule in hardcoded_messages(path, declared)
+        ]
+    )
 
 
 @pytest.mark.parametrize("folder", ["raftviz", "scripts", "bench"])
 def test_every_module_has_a_docstring(folder: str) -> None:
     silent = [
-        named(path, 1, "no docstring")
+        format_violation(path, 1, "no docstring")
         for path in python_files(ROOT / folder)
         if not ast.get_docstring(tree_of(path))
     ]
-    hold(silent)
+    assert_no_violations(silent)
 
 
 def test_no_python_module_is_unused() -> None:
@@ -250,7 +262,7 @@ def test_no_python_module_is_unused() -> None:
         for path in python_files(PACKAGE)
         if module_name(path) not in used | entrances
     ]
-    hold(dead)
+    assert_no_violations(dead)
 
 
 def module_name(path: Path) -> str:

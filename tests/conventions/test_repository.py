@@ -11,7 +11,13 @@ from pathlib import Path
 
 from packaging.requirements import Requirement
 
-from tests.conventions.files import ROOT, hold, matches, named, written_here
+from tests.conventions.files import (
+    ROOT,
+    assert_no_violations,
+    format_violation,
+    matches,
+    source_files,
+)
 
 # The patterns are split so that this file does not match them.
 LEFT_BEHIND = re.compile(
@@ -27,34 +33,34 @@ LEFT_IN_CODE = re.compile(r"\bbreakpoint\(|\bdebugger\b|console\.log\(")
 
 
 def test_no_work_markers_or_local_paths() -> None:
-    hold(matches(LEFT_BEHIND, written_here(), "left behind"))
+    assert_no_violations(matches(LEFT_BEHIND, source_files(), "left behind"))
 
 
 def test_no_merge_conflict_markers() -> None:
-    hold(matches(UNMERGED, written_here(), "a merge was left half done"))
+    assert_no_violations(matches(UNMERGED, source_files(), "a merge was left half done"))
 
 
 def test_no_test_is_skipped() -> None:
-    tests = [path for path in written_here() if path.is_relative_to(ROOT / "tests")]
+    tests = [path for path in source_files() if path.is_relative_to(ROOT / "tests")]
     others = [path for path in tests if path != Path(__file__)]
-    hold(matches(SKIPPED, others, "every test runs"))
+    assert_no_violations(matches(SKIPPED, others, "every test runs"))
 
 
 def test_no_debugging_code() -> None:
-    code = [path for path in written_here() if path.suffix in (".py", ".js")]
+    code = [path for path in source_files() if path.suffix in (".py", ".js")]
     others = [path for path in code if path != Path(__file__)]
-    hold(matches(LEFT_IN_CODE, others, "left in code"))
+    assert_no_violations(matches(LEFT_IN_CODE, others, "left in code"))
 
 
 def test_every_requirement_is_pinned() -> None:
     pinned = re.compile(r"^\s*[A-Za-z0-9_.-]+==[0-9][\w.]*(; .+)?$")
     loose = [
-        named(path, number, f"not pinned: {line.strip()}")
+        format_violation(path, number, f"not pinned: {line.strip()}")
         for path in sorted(ROOT.glob("requirements*.txt"))
         for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
         if line.strip() and not line.startswith(("#", "-r requirements")) and not pinned.match(line)
     ]
-    hold(loose)
+    assert_no_violations(loose)
 
 
 def test_installed_versions_match_the_requirements() -> None:
@@ -62,7 +68,7 @@ def test_installed_versions_match_the_requirements() -> None:
     lists = [ROOT / f"requirements{which}.txt" for which in ("", "-servers", "-test")]
     wanted = [found for path in lists for found in line.findall(path.read_text(encoding="utf-8"))]
     assert len(wanted) > 20
-    hold([f"{name} is not {pin}" for name, pin in wanted if version(name) != pin])
+    assert_no_violations([f"{name} is not {pin}" for name, pin in wanted if version(name) != pin])
 
 
 def test_project_dependencies_allow_the_pinned_versions() -> None:
@@ -71,7 +77,7 @@ def test_project_dependencies_allow_the_pinned_versions() -> None:
     listed = (ROOT / "requirements.txt").read_text(encoding="utf-8")
     pinned = dict(re.findall(r"^([\w.-]+)==([\w.]+)$", listed, re.MULTILINE))
     assert {each.name for each in wanted} == pinned.keys()
-    hold(
+    assert_no_violations(
         [
             f"{each} leaves out {pinned[each.name]}"
             for each in wanted
@@ -83,7 +89,7 @@ def test_project_dependencies_allow_the_pinned_versions() -> None:
 def test_npm_packages_are_pinned_and_name_no_registry() -> None:
     packages = json.loads((ROOT / "package.json").read_text(encoding="utf-8"))
     loose = [name for name, pin in packages["devDependencies"].items() if not pin[0].isdigit()]
-    hold(loose)
+    assert_no_violations(loose)
     assert "dependencies" not in packages, "libraries ship bundled in static/dist"
     lock = (ROOT / "package-lock.json").read_text(encoding="utf-8")
     assert '"resolved"' not in lock
@@ -103,14 +109,14 @@ def test_files_named_in_docs_exist() -> None:
     """A path may be relative to the document, the repository or a source folder."""
     named_file = re.compile(r"`([\w./-]+\.(?:py|js))`")
     missing = []
-    for path in written_here():
+    for path in source_files():
         if path.suffix == ".md" and path.name != "CHANGELOG.md":
             folders = [path.parent, ROOT, ROOT / "raftviz", ROOT / "static" / "js", ROOT / "tests"]
             folders += [ROOT / "raftviz" / name for name in ("checks", "narrate", "server")]
             for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
                 missing += [
-                    named(path, number, f"there is no {name}")
+                    format_violation(path, number, f"there is no {name}")
                     for name in named_file.findall(line)
                     if not any((folder / name).is_file() for folder in folders)
                 ]
-    hold(missing)
+    assert_no_violations(missing)

@@ -27,7 +27,7 @@ from tests.conventions.files import ROOT
 from tests.docs.pages import MANUAL, Example, examples
 from tests.server.process import Server
 
-ELSEWHERE = {
+TESTED_SEPARATELY = {
     "pip install": "tests/browser/test_installed.py",
     "make": "Makefile",
     "redis-server": "tests/server/sockets/test_shared_rooms.py",
@@ -41,7 +41,7 @@ EXIT_CODES = {"explore": 1}
 BROKEN = {"wrong.yaml": "what `check` says of it is shown beside it"}
 """Lessons that are invalid on purpose, with the reason."""
 
-MADE_BEFORE = ("raftviz new my-lesson", "raftviz run partition --format session > session.json")
+SETUP_COMMANDS = ("raftviz new my-lesson", "raftviz run partition --format session > session.json")
 """Commands that create the files that examples rely on, unless the page runs them itself."""
 
 HEAD = {"id": "example", "title": "An example", "summary": "A part of a lesson, made whole."}
@@ -53,18 +53,18 @@ def test_page_examples_run_as_documented(
 ) -> None:
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(os, "cpu_count", lambda: 1)  # Workers start slower than the search runs.
-    for line in MADE_BEFORE:
+    for line in SETUP_COMMANDS:
         if line not in page.read_text("utf-8"):
             assert run(line)[0] == 0
     names: dict[str, object] = {}
     for example in examples(page):
         if example.language == "python":
-            try_python(example, names)
+            run_python(example, names)
         else:
-            TRIED[example.language](example)
+            RUNNERS[example.language](example)
 
 
-def written_to(names: list[str]) -> None:
+def assert_files_exist(names: list[str]) -> None:
     """Assert that an example wrote the files that it says it writes."""
     for name in names:
         assert Path(name).is_file(), name
@@ -73,54 +73,54 @@ def written_to(names: list[str]) -> None:
 # Shell.
 
 
-def try_shell(example: Example) -> None:
+def run_shell(example: Example) -> None:
     for line in example.text.splitlines():
         if shlex.split(line, comments=True):
-            code, told = run(line)
+            code, captured = run(line)
             wanted = next((code for name, code in EXIT_CODES.items() if f" {name} " in line), 0)
-            assert code == wanted, f"{example}: {line}\n{told}"
-            written_to(re.findall(r"writes (\S+\.\w+)", line))
+            assert code == wanted, f"{example}: {line}\n{captured}"
+            assert_files_exist(re.findall(r"writes (\S+\.\w+)", line))
 
 
-def try_console(example: Example) -> None:
+def run_console(example: Example) -> None:
     """Run each `$` command and compare its output. A line `...` matches any lines."""
     for part in re.split(r"^\$ ", example.text, flags=re.MULTILINE)[1:]:
         line, _, wanted = part.partition("\n")
-        _, told = run(line)
-        same = doctest.OutputChecker().check_output(wanted, told, doctest.ELLIPSIS)
-        assert same, f"{example}: {line} prints\n{told}"
+        _, captured = run(line)
+        same = doctest.OutputChecker().check_output(wanted, captured, doctest.ELLIPSIS)
+        assert same, f"{example}: {line} prints\n{captured}"
 
 
 def run(line: str) -> tuple[int, str]:
     """Run a shell command line and return its exit code and output."""
-    words = shlex.split(line, comments=True)
-    target = words[words.index(">") + 1] if ">" in words else None
-    settings = dict(word.split("=", 1) for word in words if re.match(r"[A-Z_]+=", word))
-    words = [word for word in words if word not in (">", target)]
-    while "=" in words[0]:
-        words.pop(0)
-    for begin, file in ELSEWHERE.items():
-        if line.startswith(begin) or words[0] == begin:
+    argv = shlex.split(line, comments=True)
+    target = argv[argv.index(">") + 1] if ">" in argv else None
+    settings = dict(word.split("=", 1) for word in argv if re.match(r"[A-Z_]+=", word))
+    argv = [word for word in argv if word not in (">", target)]
+    while "=" in argv[0]:
+        argv.pop(0)
+    for begin, file in TESTED_SEPARATELY.items():
+        if line.startswith(begin) or argv[0] == begin:
             assert (ROOT / file).is_file()
-            return dry_run(words, settings) if begin == "make" else (0, "")
-    assert words[0] == "raftviz", f"nobody has said how to try {line}"
-    if words[1:2] in ([], ["serve"]) or "--watch" in words:
-        return started(words[1:], settings)
+            return dry_run(argv, settings) if begin == "make" else (0, "")
+    assert argv[0] == "raftviz", f"nobody has said how to try {line}"
+    if argv[1:2] in ([], ["serve"]) or "--watch" in argv:
+        return start_and_interrupt(argv[1:], settings)
     output = Path(target or "printed.txt")
     with output.open("w+", encoding="utf-8") as stream:
         with contextlib.redirect_stdout(stream), contextlib.redirect_stderr(stream):
-            code = main(words[1:])
+            code = main(argv[1:])
         stream.seek(0)
-        told = stream.read()
+        captured = stream.read()
     if target is None:
         output.unlink()
-    return code, told
+    return code, captured
 
 
-def dry_run(words: list[str], settings: dict[str, str]) -> tuple[int, str]:
+def dry_run(argv: list[str], settings: dict[str, str]) -> tuple[int, str]:
     """Run `make --dry-run` and return its exit code and output."""
     done = subprocess.run(
-        [*words, "--dry-run", "--directory", str(ROOT)],
+        [*argv, "--dry-run", "--directory", str(ROOT)],
         env={**os.environ, **settings},
         capture_output=True,
         text=True,
@@ -129,7 +129,7 @@ def dry_run(words: list[str], settings: dict[str, str]) -> tuple[int, str]:
     return done.returncode, done.stdout + done.stderr
 
 
-def started(arguments: list[str], settings: dict[str, str]) -> tuple[int, str]:
+def start_and_interrupt(arguments: list[str], settings: dict[str, str]) -> tuple[int, str]:
     """Start a long-running command, wait until it is ready, and interrupt it as Ctrl-C does."""
     here = {"RAFTVIZ_OPEN": "no", "PYTHONPATH": str(ROOT), "PYTHONUNBUFFERED": "1"}
     with subprocess.Popen(
@@ -140,14 +140,14 @@ def started(arguments: list[str], settings: dict[str, str]) -> tuple[int, str]:
         text=True,
     ) as process:
         assert process.stdout is not None
-        told = ""
+        captured = ""
         while line := process.stdout.readline():
-            told += line
+            captured += line
             if line.startswith(("raftviz is at http://", "ok ")):
                 process.send_signal(signal.SIGINT)
                 process.stdout.read()
-                return 0 if process.wait() in (0, 130) else 1, told
-    return 1, told
+                return 0 if process.wait() in (0, 130) else 1, captured
+    return 1, captured
 
 
 # Cluster commands.
@@ -183,7 +183,7 @@ def test_command_example_runs(name: str, example: str) -> None:
 # Lessons.
 
 
-def try_yaml(example: Example) -> None:
+def run_yaml(example: Example) -> None:
     """Check a lesson, translation or fragment. A first line `# NAME.yaml` gives the file name."""
     name = example.text.partition("\n")[0].removeprefix("# ")
     if name.endswith(".yaml"):
@@ -200,24 +200,24 @@ def try_yaml(example: Example) -> None:
 # Python.
 
 
-def try_python(example: Example, names: dict[str, object]) -> None:
+def run_python(example: Example, names: dict[str, object]) -> None:
     """Run a doctest or script. The examples on a page share the namespace `names`."""
     if ">>>" not in example.text:
         exec(compile(example.text, str(example), "exec"), names)
         return
     page = str(example.page)
     test = doctest.DocTestParser().get_doctest(example.text, names, page, page, example.line)
-    told: list[str] = []
-    doctest.DocTestRunner(verbose=False).run(test, out=told.append, clear_globs=False)
+    captured: list[str] = []
+    doctest.DocTestRunner(verbose=False).run(test, out=captured.append, clear_globs=False)
     names.update(test.globs)
-    assert told == [], "".join(told)
-    written_to(re.findall(r'save_svg\("([^"]+)"', example.text))
+    assert captured == [], "".join(captured)
+    assert_files_exist(re.findall(r'save_svg\("([^"]+)"', example.text))
 
 
 # Pages and proxies.
 
 
-class Addresses(HTMLParser):
+class UrlCollector(HTMLParser):
     """Collects the `src` and `href` values in an HTML fragment."""
 
     def __init__(self, text: str) -> None:
@@ -229,14 +229,14 @@ class Addresses(HTMLParser):
         self.found += [value for name, value in attributes if name in ("src", "href") and value]
 
 
-def try_html(example: Example) -> None:
-    found = Addresses(example.text).found
+def run_html(example: Example) -> None:
+    found = UrlCollector(example.text).found
     assert found, example
     for address in found:
         fetch(address.removeprefix("https://raft.example"), {})
 
 
-def try_nginx(example: Example) -> None:
+def run_nginx(example: Example) -> None:
     """Request a page and a socket handshake with the headers that the example's nginx would send."""
     values = {"$http_host": "raft.example:8080", "$proxy_add_x_forwarded_for": "203.0.113.9"}
     lines = dict(re.findall(r'proxy_set_header (\S+) "?([^";]+)"?;', example.text))
@@ -266,8 +266,8 @@ def test_every_url_in_a_table_can_be_opened(name: str) -> None:
 
 
 def test_embedding_page_lists_every_rule_set() -> None:
-    told = (ROOT / "docs" / "embedding.md").read_text("utf-8")
-    assert [name for name in RULE_SETS if f"`{name}`" not in told] == []
+    captured = (ROOT / "docs" / "embedding.md").read_text("utf-8")
+    assert [name for name in RULE_SETS if f"`{name}`" not in captured] == []
 
 
 @cache
@@ -282,10 +282,10 @@ def _no_server_is_left() -> Iterator[None]:
         server().stop()
 
 
-TRIED: dict[str, Callable[[Example], None]] = {
-    "sh": try_shell,
-    "console": try_console,
-    "yaml": try_yaml,
-    "html": try_html,
-    "nginx": try_nginx,
+RUNNERS: dict[str, Callable[[Example], None]] = {
+    "sh": run_shell,
+    "console": run_console,
+    "yaml": run_yaml,
+    "html": run_html,
+    "nginx": run_nginx,
 }

@@ -24,11 +24,11 @@ from raftviz.raft.bugs import BUGS
 from raftviz.server.content.sandbox import MAX_NODES
 from raftviz.server.core.limits import Limits
 from raftviz.zab import ZAB
-from tests.conventions.files import ROOT, hold, written_here
+from tests.conventions.files import ROOT, assert_no_violations, source_files
 from tests.docs.pages import MANUAL, anchors, links, prose, section
 
 DOCS = ROOT / "docs"
-PAGES = [page for page in written_here() if page.suffix == ".md"]
+PAGES = [page for page in source_files() if page.suffix == ".md"]
 
 PARSER = _parser()
 (COMMANDS,) = (
@@ -46,10 +46,14 @@ def test_every_option_is_in_its_table() -> None:
     [("Mistakes", BUGS), ("Mistakes in Paxos", MULTI_PAXOS_BUGS), ("Mistakes in ZAB", ZAB.bugs)],
 )
 def test_every_bug_is_in_its_table(heading: str, made: BugTable) -> None:
-    mistakes = re.findall(r"^\| `.*\|$", section(DOCS / "python.md", heading), re.MULTILINE)
-    wanted = [f"| `{name}` | {promise} | {wrong} |" for name, (promise, wrong) in made.items()]
-    hold([f"docs/python.md lacks this row:\n{row}" for row in wanted if row not in mistakes])
-    hold([f"docs/python.md has too much: {row}" for row in mistakes if row not in wanted])
+    bug_rows = re.findall(r"^\| `.*\|$", section(DOCS / "python.md", heading), re.MULTILINE)
+    wanted = [f"| `{name}` | {prop} | {wrong} |" for name, (prop, wrong) in made.items()]
+    assert_no_violations(
+        [f"docs/python.md lacks this row:\n{row}" for row in wanted if row not in bug_rows]
+    )
+    assert_no_violations(
+        [f"docs/python.md has too much: {row}" for row in bug_rows if row not in wanted]
+    )
 
 
 def test_command_reference_is_up_to_date() -> None:
@@ -59,8 +63,8 @@ def test_command_reference_is_up_to_date() -> None:
 
 def row_of(action: argparse.Action) -> str:
     """Return the table row that documents a CLI argument."""
-    usual = f"{{{','.join(action.choices)}}}" if action.choices else action.dest.upper()
-    value = "" if action.nargs == 0 else str(action.metavar or usual)
+    default = f"{{{','.join(action.choices)}}}" if action.choices else action.dest.upper()
+    value = "" if action.nargs == 0 else str(action.metavar or default)
     names = ", ".join(f"`{f'{name} {value}'.strip()}`" for name in action.option_strings or [""])
     return f"| {names} | {action.help} |"
 
@@ -92,12 +96,12 @@ def test_every_link_resolves(page: Path) -> None:
         target = (page.parent / name).resolve() if name else page
         if not target.exists() or (anchor and anchor not in anchors(target)):
             broken.append(f"{page.relative_to(ROOT)}: {link} leads nowhere")
-    hold(broken)
+    assert_no_violations(broken)
 
 
 def test_readme_links_to_every_page() -> None:
     linked = links(ROOT / "README.md")
-    hold(
+    assert_no_violations(
         [f"README.md lacks {page.name}" for page in MANUAL[1:] if f"docs/{page.name}" not in linked]
     )
 
@@ -111,7 +115,7 @@ def test_package_description_has_no_relative_links() -> None:
 
 def test_documented_server_limits_are_up_to_date() -> None:
     limits = Limits()
-    told = section(DOCS / "deploying.md", "Many people behind one address")
+    text = section(DOCS / "deploying.md", "Many people behind one address")
     wanted = [
         f"| rooms | {limits.rooms_per_browser} | {limits.rooms_per_address} | {limits.rooms:,} |",
         f"| {limits.drafts_per_second:.0f}, and {limits.drafts_burst:.0f} at once "
@@ -123,25 +127,25 @@ def test_documented_server_limits_are_up_to_date() -> None:
         f"| branches | {limits.branches} |",
         f"| events of a saved session that is opened | {limits.session_events:,} |",
     ]
-    hold([f"docs/deploying.md lacks {row}" for row in wanted if row not in told])
+    assert_no_violations([f"docs/deploying.md lacks {row}" for row in wanted if row not in text])
 
 
 def test_every_setting_is_in_its_table() -> None:
     read = set(
         re.findall(r"RAFTVIZ_\w+", (ROOT / "raftviz/server/core/settings.py").read_text("utf-8"))
     )
-    told = section(DOCS / "deploying.md", "Settings")
-    hold(
+    text = section(DOCS / "deploying.md", "Settings")
+    assert_no_violations(
         [
             f"docs/deploying.md says nothing of {name}"
             for name in read
-            if f"| `{name}` |" not in told
+            if f"| `{name}` |" not in text
         ]
     )
 
 
 def test_readme_counts_are_up_to_date() -> None:
-    told = " ".join((ROOT / "README.md").read_text("utf-8").split())
+    text = " ".join((ROOT / "README.md").read_text("utf-8").split())
     oldest = json.loads((ROOT / "package.json").read_text("utf-8"))["browserslist"]
     chrome, safari, firefox = (each.split()[1] for each in oldest)
     wanted = [
@@ -152,7 +156,7 @@ def test_readme_counts_are_up_to_date() -> None:
         f"| People on one server | {Limits().clients:,} at a time",
         f"Chrome and Edge {chrome}, Safari {safari}, Firefox {firefox}, or newer",
     ]
-    hold([f"README.md should say: {each}" for each in wanted if each not in told])
+    assert_no_violations([f"README.md should say: {each}" for each in wanted if each not in text])
 
 
 def test_performance_targets_match_the_benchmarks() -> None:
@@ -160,7 +164,7 @@ def test_performance_targets_match_the_benchmarks() -> None:
     measured = "".join(path.read_text("utf-8") for path in (ROOT / "bench").glob("*.py"))
     assert len(aims) > 8
     known = re.findall(r"[\d_.]+", measured)
-    hold(
+    assert_no_violations(
         [
             f"bench aims at no {aim}"
             for aim in aims
@@ -173,4 +177,6 @@ def test_readme_sizes_appear_on_the_performance_page() -> None:
     figures = re.findall(r"[\d,]+ KB", prose(ROOT / "README.md"))
     assert figures
     measured = prose(DOCS / "performance.md")
-    hold([f"docs/performance.md lacks {each}" for each in figures if each not in measured])
+    assert_no_violations(
+        [f"docs/performance.md lacks {each}" for each in figures if each not in measured]
+    )

@@ -83,8 +83,8 @@ def test_paxos_log_is_drawn_with_ballots_and_gaps() -> None:
     drawn = ET.fromstring(svg(simulation.view(), described))
     texts = [each.text for each in drawn.iter(f"{SVG}text")]
     assert [texts.count(text) for text in ("x=1", "–", "y=2", "b11")] == [1, 2, 3, 4]
-    signs = "".join(each.text for line in text_art(simulation.view(), described) for each in line)
-    assert "◉ node1 b11" in signs
+    art = "".join(each.text for line in text_art(simulation.view(), described) for each in line)
+    assert "◉ node1 b11" in art
 
 
 @pytest.mark.parametrize(
@@ -145,14 +145,14 @@ def test_lesson_is_drawn_in_a_terminal(width: int, lang: str) -> None:
     run = lessons.translate_run(played("partition"), lang)
     console = Console(width=width, record=True, force_terminal=True, file=io.StringIO())
     color_output.print_run(run, lang, console)
-    told = console.export_text()
-    assert all(line in re.sub(r"\s+", " ", told) for step in run.steps for line in step.lines)
-    assert "◉ node1 t1" in told and "╳" in told
-    assert all(f"{step.index + 1}. {step.title}" in told for step in run.steps)
+    output = console.export_text()
+    assert all(line in re.sub(r"\s+", " ", output) for step in run.steps for line in step.lines)
+    assert "◉ node1 t1" in output and "╳" in output
+    assert all(f"{step.index + 1}. {step.title}" in output for step in run.steps)
 
 
 def test_color_option_controls_color_and_drawings(capsys: pytest.CaptureFixture[str]) -> None:
-    for wish, coloured in (("never", False), ("auto", False), ("always", True)):
-        assert main(["run", "election", "--color", wish]) == 0
+    for mode, coloured in (("never", False), ("auto", False), ("always", True)):
+        assert main(["run", "election", "--color", mode]) == 0
         out = capsys.readouterr().out
         assert ("\x1b[" in out) == coloured == ("◉" in out)

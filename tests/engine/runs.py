@@ -116,10 +116,10 @@ UPHEAVAL: list[dict[str, Any]] = [
 
 def upheaval(seed: int = 3, upto: int | None = None) -> Simulation:
     """Return a run with membership changes, compaction, leases, disk stalls and a retrying client."""
-    return _run(quiet_before_upheaval(seed), UPHEAVAL[:upto])
+    return _run(upheaval_cluster(seed), UPHEAVAL[:upto])
 
 
-def quiet_before_upheaval(seed: int = 3) -> Simulation:
+def upheaval_cluster(seed: int = 3) -> Simulation:
     """Return a fresh three-node cluster with many compatible Raft extensions enabled."""
     options = {
         "leader_stickiness": True,
@@ -147,29 +147,29 @@ ROLLBACK: list[dict[str, Any]] = [
 ]
 
 
-def any_options(chance: random.Random) -> dict[str, Any]:
+def random_options(rng: random.Random) -> dict[str, Any]:
     """Return a random combination of Raft options."""
     switches = (
         "leader_stickiness", "pre_vote", "check_quorum", "noop_on_election", "conflict_hints", "client_sessions",
     )  # fmt: skip
-    options: dict[str, Any] = {name: chance.random() < 0.4 for name in switches}
-    if chance.random() < 0.3:
+    options: dict[str, Any] = {name: rng.random() < 0.4 for name in switches}
+    if rng.random() < 0.3:
         options |= {"leader_stickiness": True, "check_quorum": True, "read_mode": "lease"}
     return options | {
-        "membership": chance.choice(("single", "joint")),
-        "max_entries_per_append": chance.choice((None, None, 1)),
-        "snapshot_threshold": chance.choice((None, None, 2)),
-        "max_inflight": chance.choice((None, None, 1, 3)),
+        "membership": rng.choice(("single", "joint")),
+        "max_entries_per_append": rng.choice((None, None, 1)),
+        "snapshot_threshold": rng.choice((None, None, 2)),
+        "max_inflight": rng.choice((None, None, 1, 3)),
     }
 
 
-def any_command(chance: random.Random, simulation: Simulation) -> dict[str, Any]:
+def random_command(rng: random.Random, simulation: Simulation) -> dict[str, Any]:
     """Return a random, possibly invalid command, favoring normal operation over faults."""
     nodes = simulation.node_ids
-    one, other = chance.sample([*nodes, "node7"], 2)
-    client = {"key": "x", "client": chance.choice(("ann", "ben"))}
+    one, other = rng.sample([*nodes, "node7"], 2)
+    client = {"key": "x", "client": rng.choice(("ann", "ben"))}
     settle = {"settle": True}
-    usual: tuple[dict[str, Any], ...] = (
+    normal: tuple[dict[str, Any], ...] = (
         settle, settle, settle, {"timeout": one}, {"timeout": one}, {"heartbeat": one}, {"heartbeat": one},
         {"run_until": {"leader": True, "within": 900}}, {"step": 4}, {"step": 9}, {"advance": 10}, {"advance": 60},
         {"advance": 200}, {"deliver": {"to": one}}, {"deliver": {"from": one}}, {"write": {"value": 1, **client}},
@@ -179,11 +179,11 @@ def any_command(chance: random.Random, simulation: Simulation) -> dict[str, Any]
     faults: tuple[dict[str, Any], ...] = (
         {"cut": [one, other]}, {"cut": {"from": one, "to": other}}, {"isolate": one}, {"crash": one}, {"pause": one},
         {"pause": {"disk": one}}, {"add_node": one}, {"add_node": one}, {"remove_node": one}, {"remove_node": one},
-        {"reconfigure": chance.sample(nodes, min(len(nodes), 3))}, {"transfer": {"to": one}}, {"snapshot": one},
+        {"reconfigure": rng.sample(nodes, min(len(nodes), 3))}, {"transfer": {"to": one}}, {"snapshot": one},
         {"drop": {"to": one}}, {"duplicate": {"to": one}}, {"delay": {"messages": {"from": one}, "by": 100}},
         {"delay": {"messages": {"to": one}, "by": 300}}, {"wipe": one},
     )  # fmt: skip
-    return chance.choice(usual if chance.random() < 0.7 else faults)
+    return rng.choice(normal if rng.random() < 0.7 else faults)
 
 
 def rollback() -> Simulation:

@@ -19,12 +19,14 @@ from tests.engine.runs import dump
 WRITE = {"write": {"key": "x", "value": 1, "client": "ann"}}
 
 
-def led(patience: float = 100, tries: int = 4, leader: str = "node1", **options) -> Simulation:
+def cluster_with_leader(
+    timeout_ms: float = 100, tries: int = 4, leader: str = "node1", **options
+) -> Simulation:
     """Return a cluster with a leader and the autonomous client ann, who does not know the leader."""
     sim = Simulation(3, timing={"latency": [10, 10]}, options=options)
     sim.do({"timeout": leader})
     sim.do({"settle": True})
-    sim.do({"client": {"client": "ann", "patience": patience, "tries": tries}})
+    sim.do({"client": {"client": "ann", "patience": timeout_ms, "tries": tries}})
     return sim
 
 
@@ -32,7 +34,7 @@ def ann(sim: Simulation) -> dict[str, Any]:
     return dict(sim.view()["clients"]["ann"])
 
 
-def asked(sim: Simulation) -> list[tuple[str, int]]:
+def attempts(sim: Simulation) -> list[tuple[str, int]]:
     """Return (node, attempt number) for each of ann's requests."""
     return [
         (event.node, event.data["attempt"])
@@ -51,44 +53,44 @@ def kinds(sim: Simulation) -> list[str]:
 
 class TestRedirects:
     def test_client_tries_first_node_and_follows_redirect(self):
-        sim = led(leader="node3")
+        sim = cluster_with_leader(leader="node3")
         sim.do(WRITE)
-        assert asked(sim) == [("node1", 1)]
+        assert attempts(sim) == [("node1", 1)]
         assert ann(sim)["outcome"] == "waiting", "a refusal is no answer for it"
         sim.do({"settle": True})
-        assert asked(sim) == [("node1", 1), ("node3", 2)]
+        assert attempts(sim) == [("node1", 1), ("node3", 2)]
         assert (ann(sim)["outcome"], ann(sim)["attempt"]) == ("ok", 2)
         assert sim.state("node3")["stateMachine"] == {"x": 1}
 
     def test_client_follows_hint_without_delay(self):
-        sim = led(leader="node3")
+        sim = cluster_with_leader(leader="node3")
         sim.do(WRITE)
         before = sim.now_us
         sim.do({"step": 1})
-        assert (asked(sim)[-1], sim.now_us) == (("node3", 2), before)
+        assert (attempts(sim)[-1], sim.now_us) == (("node3", 2), before)
 
     def test_client_backs_off_and_tries_next_node_without_hint(self):
         sim = Simulation(3)
         sim.do({"client": {"client": "ann", "patience": 1000, "tries": 3}})
         sim.do(WRITE)
         sim.do({"settle": True})
-        assert asked(sim) == [("node1", 1), ("node2", 2), ("node3", 3)]
+        assert attempts(sim) == [("node1", 1), ("node2", 2), ("node3", 3)]
         assert sim.now_us == 2 * BACKOFF_US
 
     def test_client_remembers_last_node_that_responded(self):
-        sim = led(leader="node3")
+        sim = cluster_with_leader(leader="node3")
         sim.do(WRITE)
         sim.do({"settle": True})
         sim.do({"write": {"key": "y", "value": 2, "client": "ann"}})
-        assert asked(sim)[-1] == ("node3", 1)
+        assert attempts(sim)[-1] == ("node3", 1)
 
     def test_client_uses_explicit_target(self):
-        sim = led(leader="node2")
+        sim = cluster_with_leader(leader="node2")
         sim.do({"write": {"key": "x", "value": 1, "client": "ann", "to": "node2"}})
-        assert asked(sim) == [("node2", 1)]
+        assert attempts(sim) == [("node2", 1)]
         sim.do({"settle": True})
         sim.do(WRITE)
-        assert asked(sim)[-1] == ("node2", 1), "and goes back to who has answered"
+        assert attempts(sim)[-1] == ("node2", 1), "and goes back to who has answered"
 
     def test_client_resumes_at_last_node_after_giving_up(self):
         sim = Simulation(3)
@@ -96,14 +98,14 @@ class TestRedirects:
         sim.do(WRITE)
         sim.do({"settle": True})
         sim.do(WRITE)
-        assert [node for node, _ in asked(sim)] == ["node1", "node2", "node2"]
+        assert [node for node, _ in attempts(sim)] == ["node1", "node2", "node2"]
 
     def test_crashed_node_counts_as_rejection_without_hint(self):
-        sim = led(leader="node2")
+        sim = cluster_with_leader(leader="node2")
         sim.do({"crash": "node1"})
         sim.do(WRITE)
         sim.do({"settle": True})
-        assert asked(sim) == [("node1", 1), ("node2", 2)]
+        assert attempts(sim) == [("node1", 1), ("node2", 2)]
         answers = [e.data["why"] for e in sim.events if e.kind == "client_reply"]
         assert answers == ["unreachable", None]
         assert ann(sim)["outcome"] == "ok"
@@ -115,10 +117,10 @@ class TestRedirects:
         sim.do(WRITE)
         assert sim.events[-1].data["hint"] == "node1"
         sim.do({"step": 1})
-        assert (asked(sim)[-1], sim.now_us) == (("node2", 2), BACKOFF_US)
+        assert (attempts(sim)[-1], sim.now_us) == (("node2", 2), BACKOFF_US)
 
     def test_transferring_leader_redirects_to_successor(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"transfer": {"to": "node2"}})
         sim.do(WRITE)
         assert sim.events[-1].data["why"] == "transferring"
@@ -127,78 +129,80 @@ class TestRedirects:
 
     def test_redirect_loop_does_not_exhaust_attempts_immediately(self):
         """Such a loop exists between the transfer command and the election."""
-        sim = led(patience=1000, tries=5)
+        sim = cluster_with_leader(timeout_ms=1000, tries=5)
         sim.do({"transfer": {"to": "node2"}})
         sim.do(WRITE)
         before = sim.now_us
         for _ in range(3):
             sim.do({"advance": 0})
-        assert (asked(sim), sim.now_us) == ([("node1", 1), ("node2", 2)], before)
+        assert (attempts(sim), sim.now_us) == ([("node1", 1), ("node2", 2)], before)
         sim.do({"drop": "all"})
         sim.do({"advance": BACKOFF_US / 1000})
-        assert asked(sim)[2:] == [("node1", 3), ("node2", 4)], "one hint is followed at once again"
+        assert attempts(sim)[2:] == [("node1", 3), ("node2", 4)], (
+            "one hint is followed at once again"
+        )
 
 
-class TestPatience:
+class TestTimeouts:
     def test_client_tries_another_node_after_timeout(self):
-        sim = led(patience=100, leader="node1")
+        sim = cluster_with_leader(timeout_ms=100, leader="node1")
         sim.do({"isolate": "node1"})
         sim.do(WRITE)
         sim.do({"advance": 99})
-        assert asked(sim) == [("node1", 1)]
+        assert attempts(sim) == [("node1", 1)]
         sim.do({"advance": 1})
         assert kinds(sim)[-1] == "client_timed_out"
         sim.do({"advance": BACKOFF_US / 1000})
-        assert asked(sim)[:2] == [("node1", 1), ("node2", 2)]
-        assert asked(sim)[2] == ("node1", 3), "which sends it to the leader that it knows of"
+        assert attempts(sim)[:2] == [("node1", 1), ("node2", 2)]
+        assert attempts(sim)[2] == ("node1", 3), "which sends it to the leader that it knows of"
 
     def test_timeout_restarts_with_each_attempt(self):
-        sim = led(patience=100, tries=2)
+        sim = cluster_with_leader(timeout_ms=100, tries=2)
         sim.do({"isolate": "node1"})
         sim.do(WRITE)
         sim.do({"advance": 160})
-        assert asked(sim)[-1] == ("node2", 2)
+        assert attempts(sim)[-1] == ("node2", 2)
         assert kinds(sim).count("client_timed_out") == 1
 
     def test_reply_cancels_timeout(self):
-        sim = led(patience=100)
+        sim = cluster_with_leader(timeout_ms=100)
         sim.do(WRITE)
         sim.do({"settle": True})
         assert sim.nothing_pending
         sim.do({"advance": 1000})
         assert "client_timed_out" not in kinds(sim)
-        assert asked(sim) == [("node1", 1)]
+        assert attempts(sim) == [("node1", 1)]
 
     def test_settle_does_not_fire_client_timeout(self):
         """`settle` delivers messages but fires no timers, and the client timeout is a timer."""
-        sim = led(patience=5)
+        sim = cluster_with_leader(timeout_ms=5)
         sim.do(WRITE)
         sim.do({"settle": True})
         assert kinds(sim) == ["client_request", "client_reply"]
         assert ann(sim)["outcome"] == "ok"
 
     def test_reply_to_earlier_attempt_completes_request(self):
-        sim = led(patience=15, tries=9, client_sessions=True)
+        sim = cluster_with_leader(timeout_ms=15, tries=9, client_sessions=True)
         sim.do(WRITE)
         sim.do({"advance": 16})
         assert kinds(sim)[-1] == "client_timed_out"
         sim.do({"advance": 10})
         assert ann(sim)["outcome"] == "ok"
         sim.do({"advance": 1000})
-        assert asked(sim) == [("node1", 1)], "and there is nothing to ask again"
+        assert attempts(sim) == [("node1", 1)], "and there is nothing to ask again"
 
     def test_request_to_paused_node_is_not_lost(self):
-        sim = led(patience=1000)
+        sim = cluster_with_leader(timeout_ms=1000)
         sim.do({"pause": "node1"})
         sim.do(WRITE)
         sim.do({"resume": "node1"})
         sim.do({"settle": True})
-        assert (ann(sim)["outcome"], asked(sim)) == ("ok", [("node1", 1)])
+        assert (ann(sim)["outcome"], attempts(sim)) == ("ok", [("node1", 1)])
 
 
 class TestThreeOutcomes:
     def test_outcome_is_ok_after_commit(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do(WRITE)
         sim.do({"settle": True})
         assert (ann(sim)["outcome"], ann(sim)["value"]) == ("ok", 1)
@@ -218,7 +222,7 @@ class TestThreeOutcomes:
         }  # fmt: skip
 
     def test_outcome_is_unknown_if_an_attempt_may_have_taken_effect(self):
-        sim = led(patience=50, tries=2)
+        sim = cluster_with_leader(timeout_ms=50, tries=2)
         sim.do({"isolate": "node1"})
         sim.do(WRITE)
         sim.do({"advance": 1000})
@@ -226,14 +230,14 @@ class TestThreeOutcomes:
         assert len(sim.state("node1")["log"]) == 1, "it may be committed yet"
 
     def test_outcome_is_unknown_if_accepting_leader_steps_down(self):
-        sim = led(patience=1000, tries=1)
+        sim = cluster_with_leader(timeout_ms=1000, tries=1)
         sim.do({"isolate": "node1"})
         sim.do(WRITE)
         sim.do({"inject": {"type": "RequestVote", "from": "node2", "to": "node1", "term": 9}})
         assert (ann(sim)["outcome"], ann(sim)["why"]) == ("unknown", "gave_up")
 
     def test_outcome_is_unknown_if_accepting_leader_crashes(self):
-        sim = led(patience=1000, tries=1)
+        sim = cluster_with_leader(timeout_ms=1000, tries=1)
         sim.do(WRITE)
         sim.do({"crash": "node1"})
         assert ann(sim)["outcome"] == "unknown"
@@ -247,13 +251,13 @@ class TestThreeOutcomes:
         assert (ann(sim)["outcome"], ann(sim)["to"]) == ("failed", "node2")
 
     def test_late_reply_from_earlier_node_does_not_end_later_attempt(self):
-        sim = led(patience=100, tries=2)
+        sim = cluster_with_leader(timeout_ms=100, tries=2)
         sim.do({"isolate": "node1"})
         sim.do({"timeout": "node2"})
         sim.do({"settle": True})
         sim.do(WRITE | {"write": {**WRITE["write"], "to": "node1"}})
         sim.do({"advance": 151})
-        assert asked(sim)[-1] == ("node2", 2)
+        assert attempts(sim)[-1] == ("node2", 2)
         sim.do({"inject": {"type": "RequestVote", "from": "node3", "to": "node1", "term": 9}})
         assert kinds(sim)[-1] == "client_reply"
         assert ann(sim)["outcome"] == "waiting"
@@ -262,7 +266,7 @@ class TestThreeOutcomes:
 
     @pytest.mark.parametrize("first", ["unknown", "ok"])
     def test_rejected_retry_has_unknown_outcome(self, first):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"write": {"key": "x", "value": 1, "client": "bob"}})
         if first == "ok":
             sim.do({"settle": True})
@@ -274,14 +278,14 @@ class TestThreeOutcomes:
 
     def test_cas_mismatch_is_not_retried(self):
         """The command was executed, and the mismatch is its result."""
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"cas": {"key": "x", "expected": 5, "value": 6, "client": "ann"}})
         sim.do({"settle": True})
         assert (ann(sim)["outcome"], ann(sim)["why"]) == ("failed", "cas_mismatch")
-        assert asked(sim) == [("node1", 1)]
+        assert attempts(sim) == [("node1", 1)]
 
     def test_manual_client_does_not_follow_redirects(self):
-        sim = led(leader="node3")
+        sim = cluster_with_leader(leader="node3")
         sim.do({"write": {"key": "x", "value": 1, "client": "bob", "to": "node1"}})
         sim.do({"settle": True})
         bob = sim.view()["clients"]["bob"]
@@ -292,7 +296,7 @@ class TestRetries:
     @pytest.mark.parametrize(("sessions", "value"), [(True, 2), (False, 1)])
     def test_retry_is_executed_once_only_with_sessions(self, sessions, value):
         """§6.3: the leader replicates the first attempt but crashes before it can reply."""
-        sim = led(patience=30, tries=5, client_sessions=sessions)
+        sim = cluster_with_leader(timeout_ms=30, tries=5, client_sessions=sessions)
         sim.do(WRITE)
         sim.do({"deliver": {"to": "node2"}})
         sim.do({"crash": "node1"})
@@ -306,7 +310,7 @@ class TestRetries:
         assert sim.state("node2")["stateMachine"] == {"x": value}
 
     def test_retries_reuse_serial_number(self):
-        sim = led(leader="node2")
+        sim = cluster_with_leader(leader="node2")
         sim.do(WRITE)
         sim.do({"settle": True})
         sim.do(WRITE)
@@ -318,36 +322,36 @@ class TestRetries:
         sim.do({"client": {"client": "ann", "tries": 5}})
         sim.do(WRITE)
         sim.do({"advance": 60_000})
-        assert [attempt for _, attempt in asked(sim)] == [1, 2, 3, 4, 5]
+        assert [attempt for _, attempt in attempts(sim)] == [1, 2, 3, 4, 5]
         assert kinds(sim)[-1] == "client_gave_up"
         assert kinds(sim).count("client_gave_up") == 1
 
     def test_retry_command_resends_immediately(self):
-        sim = led(patience=1000)
+        sim = cluster_with_leader(timeout_ms=1000)
         sim.do({"isolate": "node1"})
         sim.do(WRITE)
         sim.do({"retry": {"client": "ann", "to": "node2"}})
-        assert asked(sim) == [("node1", 1), ("node2", 2)]
+        assert attempts(sim) == [("node1", 1), ("node2", 2)]
 
 
-class TestTheCommand:
+class TestClientCommand:
     def test_zero_timeout_disables_automatic_retries(self):
-        sim = led(leader="node3")
+        sim = cluster_with_leader(leader="node3")
         sim.do({"isolate": "node3"})
         sim.do(WRITE)
         sim.do({"client": {"client": "ann", "patience": 0}})
         sim.do({"advance": 60_000})
-        assert asked(sim) == [("node1", 1)]
+        assert attempts(sim) == [("node1", 1)]
         sim.do({"write": {"key": "x", "value": 1, "client": "ann", "to": "node1"}})
         assert ann(sim)["outcome"] == "failed"
 
     def test_zero_timeout_cancels_pending_timeout(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"isolate": "node1"})
         sim.do(WRITE)
         sim.do({"client": {"client": "ann", "patience": 0}})
         sim.do({"advance": 60_000})
-        assert (ann(sim)["outcome"], asked(sim)) == ("waiting", [("node1", 1)])
+        assert (ann(sim)["outcome"], attempts(sim)) == ("waiting", [("node1", 1)])
 
     def test_autonomous_client_needs_no_target_without_leader(self):
         sim = Simulation(3)
@@ -394,7 +398,7 @@ class TestTheCommand:
             )
 
     def test_fork_includes_autonomous_clients(self):
-        sim = led(patience=50, tries=3)
+        sim = cluster_with_leader(timeout_ms=50, tries=3)
         sim.do({"isolate": "node1"})
         sim.do(WRITE)
         fork = sim.fork()

@@ -10,7 +10,7 @@ from raftviz.engine.actions import ACTIONS
 from raftviz.engine.core.commands import COMMANDS, json_schema, validate
 from tests.engine.runs import STORM
 
-WRONG = [
+INVALID_COMMANDS = [
     (None, "the value is missing; give a mapping of one command"),
     ({}, "is no command"),
     ("timeout", "is no command"),
@@ -65,7 +65,9 @@ WRONG = [
 ]
 
 
-@pytest.mark.parametrize(("command", "message"), WRONG, ids=[m for _, m in WRONG])
+@pytest.mark.parametrize(
+    ("command", "message"), INVALID_COMMANDS, ids=[m for _, m in INVALID_COMMANDS]
+)
 def test_invalid_command_is_rejected_and_changes_nothing(command, message):
     sim = Simulation(3)
     events, view = len(sim.events), sim.view()
@@ -76,7 +78,7 @@ def test_invalid_command_is_rejected_and_changes_nothing(command, message):
     assert (len(sim.events), sim.view()) == (events, view)
 
 
-MADE_WRONG = [
+INVALID_CLUSTERS = [
     ({"nodes": 0}, "nodes: 0 nodes do not make a cluster here; give 1 to 9"),
     ({"nodes": 1000}, "1000 nodes"),
     ({"nodes": True}, "give a number from 1 to 9"),
@@ -117,7 +119,9 @@ MADE_WRONG = [
 ]
 
 
-@pytest.mark.parametrize(("arguments", "message"), MADE_WRONG, ids=[m for _, m in MADE_WRONG])
+@pytest.mark.parametrize(
+    ("arguments", "message"), INVALID_CLUSTERS, ids=[m for _, m in INVALID_CLUSTERS]
+)
 def test_invalid_cluster_settings_are_rejected(arguments, message):
     with pytest.raises(Error) as caught:
         Simulation(**arguments)
@@ -134,7 +138,7 @@ def test_published_schema_agrees_with_validator():
     for command in STORM:
         validate(command)
         validator.validate(command)
-    for command, _ in WRONG:
+    for command, _ in INVALID_COMMANDS:
         try:
             validate(command)
         except Error:

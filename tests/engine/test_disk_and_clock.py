@@ -9,7 +9,7 @@ from raftviz.errors import CommandError
 from tests.engine.runs import dump
 
 
-def led(nodes=3, timers="manual", **options) -> Simulation:
+def cluster_with_leader(nodes=3, timers="manual", **options) -> Simulation:
     """Return a cluster with node1 as the leader for term 1 and no messages in flight."""
     sim = Simulation(nodes, timers=timers, timing={"latency": [10, 10]}, options=options)
     sim.do({"timeout": "node1"})
@@ -30,9 +30,9 @@ def in_flight(sim: Simulation, **wanted) -> list[dict]:
     ]
 
 
-class TestAStalledDisk:
+class TestStalledDisk:
     def test_node_keeps_running_until_it_needs_to_write(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"heartbeat": "node1"})
         sim.do({"deliver": {"to": "node2"}})
@@ -40,7 +40,7 @@ class TestAStalledDisk:
         assert sim.state("node2")["stalled"] and not sim.state("node2")["paused"]
 
     def test_no_message_is_sent_before_write_completes(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"deliver": {"to": "node2"}})
@@ -53,7 +53,7 @@ class TestAStalledDisk:
         assert len(in_flight(sim, **{"from": "node2"})) == 1
 
     def test_stall_preserves_event_order_and_causes(self):
-        sims = [led(), led()]
+        sims = [cluster_with_leader(), cluster_with_leader()]
         sims[0].do({"pause": {"disk": "node2"}})
         for sim in sims:
             sim.do({"write": {"key": "x", "value": 1}})
@@ -70,7 +70,7 @@ class TestAStalledDisk:
 
     def test_leader_with_stalled_disk_sends_nothing(self):
         """The leader must persist an entry before replicating it."""
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": {"disk": "node1"}})
         sim.do({"write": {"key": "x", "value": 1}})
         assert in_flight(sim) == [] and len(sim.state("node1")["log"]) == 1
@@ -79,7 +79,7 @@ class TestAStalledDisk:
         assert sim.view()["clients"]["client"]["outcome"] == "ok"
 
     def test_inputs_are_queued_in_order(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": {"disk": "node2"}})
         for value in (1, 2, 3):
             sim.do({"write": {"key": "x", "value": value, "client": f"c{value}"}})
@@ -99,7 +99,7 @@ class TestAStalledDisk:
         assert delivered[:3] == [1, 2, 3]
 
     def test_disk_can_stall_again_with_inputs_still_queued(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": {"disk": "node2"}})
         for value in (1, 2):
             sim.do({"write": {"key": "x", "value": value, "client": f"c{value}"}})
@@ -113,7 +113,7 @@ class TestAStalledDisk:
         assert sim.state("node2")["disk"]["lastIndex"] == 2
 
     def test_crash_loses_pending_write(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"deliver": {"to": "node2"}})
@@ -145,7 +145,7 @@ class TestAStalledDisk:
         assert sim.violations == [], "nobody ever heard of the first vote"
 
     def test_disk_stays_stalled_after_restart(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"crash": "node2"})
         sim.do({"restart": "node2"})
@@ -155,7 +155,7 @@ class TestAStalledDisk:
         assert sim.state("node2")["disk"]["lastIndex"] == 0
 
     def test_majority_commits_without_stalled_node(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"settle": True})
@@ -163,7 +163,7 @@ class TestAStalledDisk:
         assert sim.state("node1")["matchIndex"] == {"node2": 0, "node3": 1}
 
     def test_timers_that_expire_during_stall_are_deferred(self):
-        sim = led(timers="auto")
+        sim = cluster_with_leader(timers="auto")
         sim.do({"pause": {"disk": "node1"}})
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"advance": 120})
@@ -185,7 +185,7 @@ class TestAStalledDisk:
         assert "election" not in sim.state("node1")["timers"]
 
     def test_node_blocked_on_disk_rejects_commands(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"timeout": "node2"})
         for command in (
@@ -203,7 +203,7 @@ class TestAStalledDisk:
             )
 
     def test_manual_delivery_to_blocked_node_is_rejected(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"timeout": "node2"})
         sim.do({"heartbeat": "node1"})
@@ -211,7 +211,7 @@ class TestAStalledDisk:
             sim.do({"deliver": {"to": "node2"}})
 
     def test_client_request_is_queued_during_stall(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": {"disk": "node1"}})
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"read": {"key": "x", "client": "reader", "mode": "local"}})
@@ -221,7 +221,7 @@ class TestAStalledDisk:
         assert sim.view()["clients"]["reader"]["outcome"] == "ok"
 
     def test_paused_node_stays_paused_when_its_disk_resumes(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": "node2"})
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"write": {"key": "x", "value": 1}})
@@ -258,7 +258,7 @@ class TestAStalledDisk:
         ],
     )
     def test_invalid_disk_commands_are_rejected(self, commands, error):
-        sim = led()
+        sim = cluster_with_leader()
         for command in commands[:-1]:
             sim.do(command)
         before = dump(sim)
@@ -268,7 +268,7 @@ class TestAStalledDisk:
         assert dump(sim) == before
 
     def test_fork_during_stall_is_independent(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"deliver": {"to": "node2"}})
@@ -281,18 +281,20 @@ class TestAStalledDisk:
 
 
 class TestClocks:
-    def due(self, sim: Simulation, node: str, name: str) -> int:
+    def timer_duration(self, sim: Simulation, node: str, name: str) -> int:
         timer = sim.state(node)["timers"][name]
         return int(timer["due"] - timer["set"])
 
     @pytest.mark.parametrize(("rate", "wait"), [(2, 25_000), (0.5, 100_000), (1.25, 40_000)])
     def test_timer_duration_scales_with_clock_rate(self, rate, wait):
-        sim = led(timers="auto")
+        sim = cluster_with_leader(timers="auto")
         sim.do({"clock": {"node": "node1", "rate": rate}})
         assert sim.state("node1")["clock"] == rate
-        assert self.due(sim, "node1", "heartbeat") == 50_000, "what it had set before stays"
+        assert self.timer_duration(sim, "node1", "heartbeat") == 50_000, (
+            "what it had set before stays"
+        )
         sim.do({"heartbeat": "node1"})
-        assert self.due(sim, "node1", "heartbeat") == wait
+        assert self.timer_duration(sim, "node1", "heartbeat") == wait
 
     def test_fast_clock_shortens_election_timeout(self):
         sim = Simulation(3, seed=4, timers="auto")
@@ -303,29 +305,29 @@ class TestClocks:
         assert sim.state("node3")["state"] == "leader"
         sim.do({"timeout": "node2"})
         sim.do({"settle": True})
-        assert 15_000 <= self.due(sim, "node3", "election") <= 30_000
+        assert 15_000 <= self.timer_duration(sim, "node3", "election") <= 30_000
 
     def test_passive_timers_use_node_clock(self):
-        sim = led(leader_stickiness=True)
+        sim = cluster_with_leader(leader_stickiness=True)
         sim.do({"clock": {"node": "node2", "rate": 2}})
         sim.do({"heartbeat": "node1"})
         sim.do({"settle": True})
-        assert self.due(sim, "node2", "leader_contact") == 75_000
-        assert self.due(sim, "node3", "leader_contact") == 150_000
+        assert self.timer_duration(sim, "node2", "leader_contact") == 75_000
+        assert self.timer_duration(sim, "node3", "leader_contact") == 150_000
 
     def test_clock_rate_does_not_affect_message_latency(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"clock": {"node": "node1", "rate": 10}})
         sim.do({"heartbeat": "node1"})
         assert {m["arrives"] - m["sent"] for m in in_flight(sim)} == {10_000}
 
     def test_clock_rate_can_be_reset(self):
-        sim = led(timers="auto")
+        sim = cluster_with_leader(timers="auto")
         sim.do({"clock": {"node": "node1", "rate": 2}})
         events = sim.do({"clock": {"node": "node1", "rate": 1}})
         assert [(e.kind, e.data) for e in events[1:]] == [("clock_changed", {"rate": 1})]
         sim.do({"heartbeat": "node1"})
-        assert self.due(sim, "node1", "heartbeat") == 50_000
+        assert self.timer_duration(sim, "node1", "heartbeat") == 50_000
 
     def test_clock_rate_does_not_change_random_draws(self):
         """The timeout is drawn first and then scaled, so other draws are unaffected."""
@@ -334,7 +336,7 @@ class TestClocks:
         waits = []
         for sim in sims:
             sim.do({"timeout": "node2"})
-            waits.append(self.due(sim, "node2", "election"))
+            waits.append(self.timer_duration(sim, "node2", "election"))
         assert waits[0] == round(waits[1] / 2)
 
     @pytest.mark.parametrize(
@@ -356,7 +358,7 @@ class TestClocks:
         ],
     )
     def test_invalid_clock_commands_are_rejected(self, argument, error):
-        sim = led()
+        sim = cluster_with_leader()
         before = dump(sim)
         with pytest.raises(CommandError) as caught:
             sim.do({"clock": argument})
@@ -367,7 +369,7 @@ class TestClocks:
         """§6.4.1: a lease is 10% shorter than the time for which followers deny votes."""
         leases = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
         for rates in ((1, 1.1), (0.91, 1)):
-            sim = led(**leases)
+            sim = cluster_with_leader(**leases)
             for node, rate in zip(("node1", "node2"), rates, strict=True):
                 if rate != 1:
                     sim.do({"clock": {"node": node, "rate": rate}})
@@ -375,5 +377,5 @@ class TestClocks:
             sim.do({"deliver": {"to": "node2"}})  # no delay, so its timer expires earliest
             sim.do({"deliver": {"from": "node2"}})
             lease = sim.state("node1")["timers"]["lease_b"]
-            promise = sim.state("node2")["timers"]["leader_contact"]
-            assert lease["due"] < promise["due"]
+            contact_timer = sim.state("node2")["timers"]["leader_contact"]
+            assert lease["due"] < contact_timer["due"]

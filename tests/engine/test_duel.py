@@ -15,14 +15,14 @@ DUEL = {"duel": ["node1", "node2"]}
 
 def proposed(simulation: Simulation) -> list[int]:
     """Return the distinct terms of all Accept and AppendEntries requests, in order."""
-    told = [
+    sent_terms = [
         event.data["term"]
         for event in simulation.events
         if event.kind == "message_sent"
         and event.data["type"] in ("Accept", "AppendEntries")
         and not event.data["reply"]
     ]
-    return list(dict.fromkeys(told))
+    return list(dict.fromkeys(sent_terms))
 
 
 @pytest.mark.parametrize("nodes", [3, 5])

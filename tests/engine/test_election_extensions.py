@@ -10,7 +10,7 @@ from raftviz.errors import CommandError
 ELECTION_US = (150_000, 300_000)
 
 
-def led(nodes=3, **options) -> Simulation:
+def cluster_with_leader(nodes=3, **options) -> Simulation:
     """Return a cluster with node1 as the leader for term 1 and no messages in flight."""
     sim = Simulation(nodes, timing={"latency": [10, 10]}, options=options)
     sim.do({"timeout": "node1"})
@@ -48,10 +48,10 @@ def client(sim: Simulation, name: str = "client"):
 
 
 @pytest.mark.parametrize("times", [1, 2, 5])
-class TestANodeComesBack:
+class TestRejoiningNode:
     def away(self, times: int, **options) -> Simulation:
         """Return a cluster in which node3 is isolated and has timed out `times` times."""
-        sim = led(**options)
+        sim = cluster_with_leader(**options)
         sim.do({"isolate": "node3"})
         for _ in range(times):
             sim.do({"timeout": "node3"})
@@ -192,7 +192,7 @@ class TestCheckQuorum:
         assert leader in leaders(sim) and ("follower", "check_quorum") not in roles(sim, leader)
 
     def test_pending_write_gets_unknown_outcome_on_step_down(self):
-        sim = led(check_quorum=True)
+        sim = cluster_with_leader(check_quorum=True)
         sim.do({"timer": {"node": "node1", "name": "check_quorum"}})
         sim.do({"isolate": "node1"})
         sim.do({"write": {"key": "x", "value": 1, "to": "node1"}})
@@ -203,7 +203,7 @@ class TestCheckQuorum:
 
 class TestTransfer:
     def test_transfer_to_up_to_date_node(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"transfer": {"to": "node3"}})
         assert sim.state("node1")["transferTo"] == "node3"
         sim.do({"settle": True})
@@ -213,7 +213,7 @@ class TestTransfer:
         assert "transfer" not in sim.state("node1")["timers"]
 
     def test_transfer_to_lagging_node_replicates_entries_first(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"isolate": "node3"})
         for value in range(3):
             sim.do({"write": {"key": "x", "value": value}})
@@ -262,7 +262,7 @@ class TestTransfer:
         assert leaders(sim) == [target] and sim.violations == []
 
     def test_write_during_transfer_is_rejected_with_target_as_hint(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"transfer": {"to": "node2"}})
         sim.do({"write": {"key": "x", "value": 1, "to": "node1"}})
         asked = client(sim)
@@ -280,7 +280,7 @@ class TestTransfer:
         ],
     )
     def test_invalid_transfer_is_rejected_and_changes_nothing(self, before, target, message):
-        sim = led()
+        sim = cluster_with_leader()
         for command in before:
             sim.do(command)
         events, view = len(sim.events), sim.view()

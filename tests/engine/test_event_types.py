@@ -87,11 +87,11 @@ def test_every_kind_of_event_has_its_declared_type():
 def test_random_runs_emit_the_declared_types(protocol):
     for seed in range(4):
         rng = random.Random(seed)
-        options = runs.any_options(rng) if protocol == "raft" else {}
+        options = runs.random_options(rng) if protocol == "raft" else {}
         simulation = Simulation(3, seed=seed, protocol=protocol, timers="auto", options=options)
         for _ in range(40):
             with suppress(Error):
-                simulation.do(runs.any_command(rng, simulation))
+                simulation.do(runs.random_command(rng, simulation))
         assert mismatches(simulation) == []
 
 

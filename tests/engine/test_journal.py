@@ -18,10 +18,10 @@ from tests.engine.runs import (
     STORM,
     UPHEAVAL,
     dump,
-    quiet_before_upheaval,
     storm,
     two_leaders_of_one_term,
     upheaval,
+    upheaval_cluster,
 )
 
 
@@ -43,7 +43,7 @@ def fold(events, view=None):
     ("sim", "commands"),
     [
         pytest.param(Simulation(5, seed=3, timers="auto"), STORM, id="storm"),
-        pytest.param(quiet_before_upheaval(), UPHEAVAL, id="upheaval"),
+        pytest.param(upheaval_cluster(), UPHEAVAL, id="upheaval"),
     ],
 )
 def test_applying_all_changes_reproduces_current_view(sim, commands):
@@ -103,8 +103,10 @@ def test_run_to_stops_at_violation():
     for order in sim.command_log[:3]:
         again.do(order["command"])
     events = again.run_to(1_000_000)
-    (fell,) = (event for event in events if event.kind == "invariant_violated")
-    assert fell.time == again.now_us < 1_000_000, "what befell the node then is told to its end"
+    (violation,) = (event for event in events if event.kind == "invariant_violated")
+    assert violation.time == again.now_us < 1_000_000, (
+        "what befell the node then is told to its end"
+    )
     again.run_to(1_000_000)
     while again.now_us < 1_000_000:
         again.run_to(1_000_000)
@@ -121,11 +123,11 @@ class TestForget:
         monkeypatch.setattr(journal, "EXTRA_KEYFRAME_EVENTS", 10)
         monkeypatch.setattr(journal, "MAX_CACHED_BLOCKS", 2)
         sim, other = run(), run()
-        whole, fallen = dump(sim), [event.seq for event in sim.violations]
+        whole, violation_seqs = dump(sim), [event.seq for event in sim.violations]
         sim.forget(keeping)
-        assert any(kept.events is None for kept in sim._journal.keyframes)
+        assert any(keyframe.events is None for keyframe in sim._journal.keyframes)
         assert dump(sim) == whole
-        assert [event.seq for event in sim.violations] == fallen
+        assert [event.seq for event in sim.violations] == violation_seqs
         for seq in range(1, len(whole), len(whole) // 7):
             assert sim.events[seq - 1].to_json() == whole[seq - 1]
             assert sim.view_at(seq) == other.view_at(seq)
@@ -220,9 +222,9 @@ class TestFork:
     def test_fork_at_keyframe_has_complete_command_log(self):
         sim = upheaval(upto=20)
         whole = dump(sim)
-        for kept in sim._journal.keyframes[1:]:
-            fork = sim.fork(at=kept.seq)
-            assert dump(pickle.loads(pickle.dumps(fork))) == whole[: kept.seq]
+        for keyframe in sim._journal.keyframes[1:]:
+            fork = sim.fork(at=keyframe.seq)
+            assert dump(pickle.loads(pickle.dumps(fork))) == whole[: keyframe.seq]
 
     def test_fork_and_original_are_independent(self):
         sim = storm(upto=6)

@@ -12,7 +12,7 @@ from raftviz.server.core.limits import Limits
 from tests.server.room_helpers import sandbox
 
 
-def led(**more) -> Simulation:
+def cluster_with_leader(**more) -> Simulation:
     """Return a cluster in which node2 is the leader and has committed an entry."""
     simulation = Simulation(nodes=3, **more)
     for command in ({"timeout": "node2"}, {"settle": True}, {"write": {"key": "x", "value": 1}}):
@@ -46,7 +46,10 @@ def led(**more) -> Simulation:
     ids=str,
 )  # fmt: skip
 def test_command_log_records_resolved_leader(command: dict, done: dict) -> None:
-    simulation, same = led(options={"membership": "joint"}), led(options={"membership": "joint"})
+    simulation, same = (
+        cluster_with_leader(options={"membership": "joint"}),
+        cluster_with_leader(options={"membership": "joint"}),
+    )
     simulation.do(command)
     assert simulation.command_log[-1]["command"] == done
     same.do(done)
@@ -54,7 +57,7 @@ def test_command_log_records_resolved_leader(command: dict, done: dict) -> None:
 
 
 def test_alias_prefers_leader_with_later_term() -> None:
-    simulation = led()
+    simulation = cluster_with_leader()
     simulation.do({"isolate": "leader"})
     simulation.do({"timeout": "node1"})
     simulation.do({"settle": True})
@@ -74,18 +77,18 @@ def test_alias_prefers_leader_with_later_term() -> None:
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
 def test_run_until_elected_waits_for_new_leader(protocol: str) -> None:
     simulation = Simulation(nodes=3, protocol=protocol, timers="auto")
-    wish = {"run_until": {"elected": True, "within": 5000}}
-    simulation.do(wish)
+    wait_for_election = {"run_until": {"elected": True, "within": 5000}}
+    simulation.do(wait_for_election)
     first = simulation.state("leader")["term"]
     with pytest.raises(Error, match="5000 ms were not enough for a new leader"):
-        simulation.do(wish)
+        simulation.do(wait_for_election)
     simulation.do({"isolate": "leader"})
-    simulation.do(wish)
+    simulation.do(wait_for_election)
     assert simulation.state("leader")["term"] > first
 
 
 def test_saved_session_records_resolved_leader() -> None:
-    simulation = led()
+    simulation = cluster_with_leader()
     simulation.do({"crash": "leader"})
     back = session.loads(session.dumps(session.Session.of(simulation)))
     assert back.differs == ()
@@ -94,7 +97,7 @@ def test_saved_session_records_resolved_leader() -> None:
 
 def test_node_named_leader_takes_precedence_over_alias() -> None:
     """Existing programs and saved sessions may use that name for a node."""
-    added, made = led(), Simulation(nodes=["leader", "b", "c"])
+    added, made = cluster_with_leader(), Simulation(nodes=["leader", "b", "c"])
     added.do({"add_node": "leader"})
     for command in ({"timeout": "b"}, {"settle": True}):
         made.do(command)
@@ -105,7 +108,7 @@ def test_node_named_leader_takes_precedence_over_alias() -> None:
 
 
 def test_node_named_leader_survives_session_load() -> None:
-    old = session.save(session.Session.of(led()))
+    old = session.save(session.Session.of(cluster_with_leader()))
     (branch,) = old["branches"]
     branch["log"] += [{"command": {"add_node": "leader"}}, {"command": {"crash": "leader"}}]
     simulation = session.load(json.loads(json.dumps(old))).line().simulation
@@ -143,11 +146,11 @@ def test_lesson_supports_leader_alias() -> None:
 
 
 def test_room_supports_leader_alias() -> None:
-    steered = sandbox(Limits())
-    steered.do({"timeout": "node1"})
-    steered.do({"settle": True})
-    steered.do({"crash": "leader"})
-    assert steered.room.active.simulation.command_log[-1]["command"] == {"crash": "node1"}
+    controlled = sandbox(Limits())
+    controlled.do({"timeout": "node1"})
+    controlled.do({"settle": True})
+    controlled.do({"crash": "leader"})
+    assert controlled.room.active.simulation.command_log[-1]["command"] == {"crash": "node1"}
 
 
 def test_split_follows_node_order_without_leader() -> None:
@@ -161,4 +164,4 @@ def test_split_sizes_must_add_up_to_cluster_size() -> None:
     with pytest.raises(
         CommandError, match=r"split: the sides have 4 nodes together, and the cluster has 3"
     ):
-        led().do({"split": [1, 3]})
+        cluster_with_leader().do({"split": [1, 3]})

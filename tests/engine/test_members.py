@@ -11,7 +11,7 @@ from raftviz.errors import CommandError, LimitError, OptionError
 from tests.engine.runs import dump
 
 
-def led(nodes: Any = 3, timers: str = "manual", **options) -> Simulation:
+def cluster_with_leader(nodes: Any = 3, timers: str = "manual", **options) -> Simulation:
     """Return a cluster led by node1 in term 1, with an entry from that term committed on all nodes."""
     sim = Simulation(
         nodes,
@@ -39,7 +39,9 @@ def changed(sim: Simulation, command: dict[str, Any], leader: str = "node1") -> 
     return sim
 
 
-def refused(sim: Simulation, command: dict[str, Any], kind: type[Exception] = CommandError) -> str:
+def rejection_message(
+    sim: Simulation, command: dict[str, Any], kind: type[Exception] = CommandError
+) -> str:
     """Assert that a command is rejected without changing anything, and return the error message."""
     before, view = dump(sim), sim.view()
     with pytest.raises(kind) as caught:
@@ -50,7 +52,7 @@ def refused(sim: Simulation, command: dict[str, Any], kind: type[Exception] = Co
 
 class TestJoining:
     def test_adding_new_name_creates_node(self):
-        sim = led()
+        sim = cluster_with_leader()
         events = sim.do({"add_node": "node4"})
         assert sim.node_ids == ("node1", "node2", "node3", "node4")
         kinds = [event.kind for event in events]
@@ -65,7 +67,7 @@ class TestJoining:
         assert state["timers"] == {}, "it waits to be spoken to"
 
     def test_new_node_catches_up_and_becomes_member(self):
-        sim = changed(led(), {"add_node": "node4"})
+        sim = changed(cluster_with_leader(), {"add_node": "node4"})
         members = ["node1", "node2", "node3", "node4"]
         assert [sim.state(node)["members"] for node in sim.node_ids] == [members] * 4
         assert sim.state("node4")["log"] == sim.state("node1")["log"]
@@ -73,14 +75,14 @@ class TestJoining:
         assert sim.violations == []
 
     def test_new_node_can_become_leader(self):
-        sim = changed(led(), {"add_node": "node4"})
+        sim = changed(cluster_with_leader(), {"add_node": "node4"})
         sim.do({"crash": "node1"})
         sim.do({"timeout": "node4"})
         sim.do({"settle": True})
         assert sim.state("node4")["state"] == "leader"
 
     def test_new_node_catches_up_from_snapshot(self):
-        sim = led()
+        sim = cluster_with_leader()
         for value in range(3):
             sim.do({"write": {"key": "x", "value": value}})
             sim.do({"settle": True})
@@ -91,7 +93,7 @@ class TestJoining:
         assert sim.state("node4")["members"] == list(sim.node_ids)
 
     def test_unreachable_learner_is_dropped_and_can_be_added_again(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"add_node": "node4"})
         sim.do({"isolate": "node4"})
         sim.do({"timer": {"node": "node1", "name": "catch_up"}})
@@ -103,18 +105,18 @@ class TestJoining:
         assert sim.state("node1")["members"] == list(sim.node_ids), "it is there, and may try again"
 
     def test_new_node_can_be_partitioned(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"add_node": "node4"})
         sim.do({"partition": [["node1", "node2", "node3"], ["node4"]]})
         assert sim.view()["links"]["node1>node4"]["cut"]
 
     def test_removed_node_can_rejoin(self):
-        sim = changed(led(), {"remove_node": "node3"})
+        sim = changed(cluster_with_leader(), {"remove_node": "node3"})
         changed(sim, {"add_node": "node3"})
         assert sim.state("node3")["members"] == ["node1", "node2", "node3"]
 
     def test_fork_includes_new_node_only_after_it_was_added(self):
-        sim = led()
+        sim = cluster_with_leader()
         before = len(sim.events)
         changed(sim, {"add_node": "node4"})
         assert sim.fork(at=before).node_ids == ("node1", "node2", "node3")
@@ -126,7 +128,7 @@ class TestJoining:
 
     def test_fork_does_not_treat_dropped_learner_as_initial_member(self):
         """A dropped learner is not a member, even when the checks are rebuilt for a fork."""
-        sim = led(membership="joint")
+        sim = cluster_with_leader(membership="joint")
         sim.do({"add_node": "node4"})
         sim.do({"drop": "all"})
         for _ in range(2):
@@ -150,7 +152,7 @@ class TestJoining:
 class TestLeaving:
     def test_removed_node_keeps_running_unaware_of_removal(self):
         """§4.2.2: the leader stops sending to a removed node."""
-        sim = changed(led(), {"remove_node": "node3"})
+        sim = changed(cluster_with_leader(), {"remove_node": "node3"})
         assert sim.state("node1")["members"] == ["node1", "node2"]
         assert sim.state("node3")["members"] == ["node1", "node2", "node3"]
         assert not sim.state("node3")["crashed"]
@@ -159,13 +161,13 @@ class TestLeaving:
     def test_removed_node_disrupts_cluster_without_stickiness(self):
         """§4.2.3."""
         for sticky, term in ((False, 2), (True, 1)):
-            sim = changed(led(leader_stickiness=sticky), {"remove_node": "node3"})
+            sim = changed(cluster_with_leader(leader_stickiness=sticky), {"remove_node": "node3"})
             sim.do({"timeout": "node3"})
             sim.do({"settle": True})
             assert sim.state("node1")["term"] == term
 
     def test_leader_that_removes_itself_leads_until_commit(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"remove_node": "node1"})
         assert sim.state("node1")["state"] == "leader"
         sim.do({"settle": True})
@@ -174,19 +176,19 @@ class TestLeaving:
         assert sim.state("node2")["members"] == ["node2", "node3"]
 
     def test_joint_consensus_creates_missing_nodes(self):
-        sim = led(membership="joint")
+        sim = cluster_with_leader(membership="joint")
         changed(sim, {"reconfigure": ["node1", "node4", "node5"]})
         beat(sim)
         assert sim.node_ids == ("node1", "node2", "node3", "node4", "node5")
         assert sim.state("node4")["members"] == ["node1", "node4", "node5"]
         assert sim.state("node4")["oldMembers"] == []
-        assert refused(sim, {"reconfigure": ["node1", "no de"]}).startswith(
+        assert rejection_message(sim, {"reconfigure": ["node1", "no de"]}).startswith(
             "reconfigure: 'no de' is no name for a node"
         )
         assert "no de" not in sim.node_ids
 
     def test_joint_consensus_replaces_majority_at_once(self):
-        sim = led(["node1", "node2", "node3", "node4", "node5"], membership="joint")
+        sim = cluster_with_leader(["node1", "node2", "node3", "node4", "node5"], membership="joint")
         changed(sim, {"reconfigure": ["node1", "node4", "node5"]})
         beat(sim)
         configurations = [
@@ -203,7 +205,7 @@ class TestLeaving:
         assert sim.violations == []
 
     def test_pending_read_completes_when_leader_becomes_sole_member(self):
-        sim = led(2)
+        sim = cluster_with_leader(2)
         sim.do({"isolate": "node2"})
         sim.do({"read": {"key": "x"}})
         assert sim.view()["clients"]["client"]["outcome"] == "waiting"
@@ -211,15 +213,15 @@ class TestLeaving:
         assert sim.view()["clients"]["client"]["outcome"] == "ok"
 
 
-class TestWhatIsRefused:
+class TestRejectedChanges:
     def test_existing_member_cannot_be_added(self):
-        assert refused(led(), {"add_node": "node2"}) == (
+        assert rejection_message(cluster_with_leader(), {"add_node": "node2"}) == (
             "add_node: node2 is a member already; name a server that is not"
         )
 
     @pytest.mark.parametrize("name", ["4", "no de", "-x", "n" * 21, "ärger"])
     def test_new_node_needs_valid_name(self, name):
-        assert refused(led(), {"add_node": name}) == (
+        assert rejection_message(cluster_with_leader(), {"add_node": name}) == (
             f"add_node: {name!r} is no name for a node; "
             "use a letter, then letters, digits, - and _, at most 20 in all"
         )
@@ -228,12 +230,14 @@ class TestWhatIsRefused:
         sim = Simulation(9, options={"noop_on_election": True})
         sim.do({"timeout": "node1"})
         sim.do({"settle": True})
-        assert refused(sim, {"add_node": "node10"}, LimitError) == (
+        assert rejection_message(sim, {"add_node": "node10"}, LimitError) == (
             "add_node: there are 9 nodes already, and no more than 9 may be"
         )
         sim.do({"remove_node": "node9"})
         sim.do({"settle": True})
-        assert refused(sim, {"add_node": "node10"}, LimitError).endswith("; name one of node9")
+        assert rejection_message(sim, {"add_node": "node10"}, LimitError).endswith(
+            "; name one of node9"
+        )
 
     def test_membership_change_requires_leader(self):
         for command in (
@@ -243,13 +247,13 @@ class TestWhatIsRefused:
         ):
             sim = Simulation(3)
             name = next(iter(command))
-            assert refused(sim, command).startswith(f"{name}: there is no leader to ask")
+            assert rejection_message(sim, command).startswith(f"{name}: there is no leader to ask")
             assert sim.node_ids == ("node1", "node2", "node3")
 
     def test_paused_leader_rejects_membership_change(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": "node1"})
-        assert refused(sim, {"add_node": "node4"}) == (
+        assert rejection_message(sim, {"add_node": "node4"}) == (
             "add_node: node1 stands still; resume node1 first"
         )
 
@@ -289,11 +293,11 @@ class TestWhatIsRefused:
         ],
     )  # fmt: skip
     def test_removed_and_unknown_nodes_are_not_members(self, command, error):
-        sim = changed(led(), {"remove_node": "node3"})
-        assert refused(sim, command) == error
+        sim = changed(cluster_with_leader(), {"remove_node": "node3"})
+        assert rejection_message(sim, command) == error
 
     def test_last_member_cannot_be_removed(self):
-        assert refused(led(1), {"remove_node": "node1"}) == (
+        assert rejection_message(cluster_with_leader(1), {"remove_node": "node1"}) == (
             "remove_node: node1 is the only member; add another one first"
         )
 
@@ -301,29 +305,29 @@ class TestWhatIsRefused:
         sim = Simulation(3)
         sim.do({"timeout": "node1"})
         sim.do({"settle": True})
-        assert refused(sim, {"add_node": "node4"}) == (
+        assert rejection_message(sim, {"add_node": "node4"}) == (
             "add_node: no entry of term 1 is committed yet; "
             "write something first, or set the option noop_on_election"
         )
         assert "node4" not in sim.node_ids, "nor is there a new server"
 
     def test_one_change_at_a_time(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"add_node": "node4"})
-        assert refused(sim, {"remove_node": "node2"}) == (
+        assert rejection_message(sim, {"remove_node": "node2"}) == (
             "remove_node: node4 must catch up first; "
             "wait until the change that is under way is committed"
         )
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"isolate": "node1"})
         sim.do({"remove_node": "node3"})
-        assert refused(sim, {"add_node": "node4"}) == (
+        assert rejection_message(sim, {"add_node": "node4"}) == (
             "add_node: the change of members at index 2 is not committed yet; "
             "one change at a time: wait until it is (dissertation §4.1)"
         )
 
 
-class TestContradictions:
+class TestOptionConflicts:
     @pytest.mark.parametrize("has", [{}, {"check_quorum": True}, {"leader_stickiness": True}])
     def test_lease_requires_check_quorum_and_stickiness(self, has):
         missing = "leader_stickiness" if "check_quorum" in has else "check_quorum"
@@ -335,7 +339,9 @@ class TestContradictions:
             Simulation(3, options={"read_mode": "lease", **has})
         assert str(caught.value) == error
         assert (
-            refused(Simulation(3, options=has), {"option": {"read_mode": "lease"}}, OptionError)
+            rejection_message(
+                Simulation(3, options=has), {"option": {"read_mode": "lease"}}, OptionError
+            )
             == error
         )
 
@@ -344,7 +350,7 @@ class TestContradictions:
             3, options={"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
         )
         for name in ("check_quorum", "leader_stickiness"):
-            assert refused(sim, {"option": {name: False}}, OptionError) == (
+            assert rejection_message(sim, {"option": {name: False}}, OptionError) == (
                 f"options.{name}: a lease needs {name}; "
                 "turn check_quorum and leader_stickiness on, or choose another read_mode"
             )
@@ -352,27 +358,29 @@ class TestContradictions:
         assert sim.options["check_quorum"] is False
 
     def test_lease_read_requires_lease_mode(self):
-        assert refused(led(), {"read": {"key": "x", "mode": "lease"}}) == (
+        assert rejection_message(
+            cluster_with_leader(), {"read": {"key": "x", "mode": "lease"}}
+        ) == (
             "read.mode: leaders keep no lease; "
             "set the options read_mode: lease, check_quorum and leader_stickiness"
         )
 
     @pytest.mark.parametrize("under_way", ["catching up", "not committed"])
     def test_membership_mode_cannot_change_during_reconfiguration(self, under_way):
-        sim = led()
+        sim = cluster_with_leader()
         if under_way == "catching up":
             sim.do({"add_node": "node4"})
         else:
             sim.do({"isolate": "node1"})
             sim.do({"remove_node": "node3"})
-        assert refused(sim, {"option": {"membership": "joint"}}, OptionError) == (
+        assert rejection_message(sim, {"option": {"membership": "joint"}}, OptionError) == (
             "options.membership: a change of members is under way; wait until it is committed"
         )
         sim.do({"option": {"membership": "single", "pre_vote": True}})
         assert sim.options["pre_vote"]
 
     def test_membership_mode_can_change_after_commit(self):
-        sim = changed(led(), {"remove_node": "node3"})
+        sim = changed(cluster_with_leader(), {"remove_node": "node3"})
         sim.do({"option": {"membership": "joint"}})
         changed(sim, {"reconfigure": ["node1", "node3"]})
         beat(sim)
@@ -396,7 +404,9 @@ class TestContradictions:
         with pytest.raises(OptionError) as caught:
             Simulation(3, options={"bugs": bugs})
         assert str(caught.value).startswith(error)
-        assert refused(Simulation(3), {"option": {"bugs": bugs}}, OptionError).startswith(error)
+        assert rejection_message(Simulation(3), {"option": {"bugs": bugs}}, OptionError).startswith(
+            error
+        )
 
     def test_bugs_are_deduplicated_in_canonical_order(self):
         sim = Simulation(3, options={"bugs": ["vote-twice", "forget-vote", "vote-twice"]})

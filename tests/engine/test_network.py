@@ -9,7 +9,7 @@ from raftviz.engine.core.rng import stream
 from raftviz.errors import CommandError, LimitError
 
 
-def made(nodes=3, latency=(10, 10), **more) -> Simulation:
+def make_cluster(nodes=3, latency=(10, 10), **more) -> Simulation:
     return Simulation(nodes, timing={"latency": list(latency)}, **more)
 
 
@@ -17,7 +17,7 @@ def in_flight(sim):
     return [(m["type"], m["reply"], m["from"], m["to"]) for m in sim.view()["messages"].values()]
 
 
-def ends(sim, kind):
+def endpoints(sim, kind):
     return [(e.data["from"], e.data["to"]) for e in sim.events if e.kind == kind]
 
 
@@ -26,7 +26,7 @@ def cuts(sim):
 
 
 def test_message_arrives_after_link_latency():
-    sim = made(latency=(7, 9))
+    sim = make_cluster(latency=(7, 9))
     sim.do({"timeout": "node1"})
     sim.do({"advance": 6.9})
     assert len(in_flight(sim)) == 2
@@ -35,13 +35,13 @@ def test_message_arrives_after_link_latency():
 
 
 def test_message_on_cut_link_is_dropped_halfway():
-    sim = made()
+    sim = make_cluster()
     sim.do({"cut": {"from": "node1", "to": "node3"}})
     sim.do({"timeout": "node1"})
     sim.do({"advance": 4.9})
-    assert ends(sim, "message_dropped") == []
+    assert endpoints(sim, "message_dropped") == []
     sim.do({"advance": 0.1})
-    assert ends(sim, "message_dropped") == [("node1", "node3")]
+    assert endpoints(sim, "message_dropped") == [("node1", "node3")]
     dropped = next(e for e in sim.events if e.kind == "message_dropped")
     assert dropped.data["why"] == "cut"
     assert sim.events[dropped.cause - 1].kind == "link_changed"
@@ -49,22 +49,22 @@ def test_message_on_cut_link_is_dropped_halfway():
 
 @pytest.mark.parametrize(("cut_after", "arrives"), [(4, False), (6, True)])
 def test_cut_drops_only_messages_before_midpoint(cut_after, arrives):
-    sim = made()
+    sim = make_cluster()
     sim.do({"timeout": "node1"})
     sim.do({"advance": cut_after})
     sim.do({"cut": ["node1", "node2"]})
     sim.do({"advance": 10 - cut_after})
-    assert (("node1", "node2") in ends(sim, "message_delivered")) is arrives
+    assert (("node1", "node2") in endpoints(sim, "message_delivered")) is arrives
 
 
 def test_healing_before_midpoint_saves_message():
-    sim = made()
+    sim = make_cluster()
     sim.do({"timeout": "node1"})
     sim.do({"cut": ["node1", "node2"]})
     sim.do({"advance": 3})
     sim.do({"heal": ["node1", "node2"]})
     sim.do({"advance": 7})
-    assert ("node1", "node2") in ends(sim, "message_delivered")
+    assert ("node1", "node2") in endpoints(sim, "message_delivered")
 
 
 @pytest.mark.parametrize(
@@ -84,7 +84,7 @@ def test_healing_before_midpoint_saves_message():
     ],
 )
 def test_commands_cut_expected_links(command, cut):
-    sim = made()
+    sim = make_cluster()
     sim.do(command)
     assert cuts(sim) == cut
     sim.do({"heal": True})
@@ -92,7 +92,7 @@ def test_commands_cut_expected_links(command, cut):
 
 
 def test_new_partition_replaces_old_one():
-    sim = made()
+    sim = make_cluster()
     sim.do({"partition": [["node1"], ["node2", "node3"]]})
     sim.do({"partition": [["node1", "node2"], ["node3"]]})
     assert "node1>node2" not in cuts(sim) and "node2>node3" in cuts(sim)
@@ -109,14 +109,14 @@ def test_new_partition_replaces_old_one():
     ],
 )
 def test_heal_restores_only_named_links(heal, left):
-    sim = made()
+    sim = make_cluster()
     sim.do({"partition": [["node1"], ["node2"], ["node3"]]})
     sim.do({"heal": heal})
     assert cuts(sim) == left
 
 
 def test_messages_are_lost_at_configured_rate():
-    sim = made(2)
+    sim = make_cluster(2)
     sim.do({"link": {"from": "node1", "to": "node2", "loss": 0.25}})
     for _ in range(400):
         sim.do({"timeout": "node1"})
@@ -126,7 +126,7 @@ def test_messages_are_lost_at_configured_rate():
 
 
 def test_duplication_delivers_twice():
-    sim = made(2)
+    sim = make_cluster(2)
     sim.do({"link": {"from": "node1", "to": "node2", "duplicate": 1}})
     sim.do({"timeout": "node1"})
     sim.do({"settle": True})
@@ -136,7 +136,7 @@ def test_duplication_delivers_twice():
 
 
 def test_link_latency_applies_to_one_link_only():
-    sim = made()
+    sim = make_cluster()
     sim.do({"link": {"from": "node1", "to": "node2", "latency": [100, 100]}})
     sim.do({"timeout": "node1"})
     arrives = {m["to"]: m["arrives"] for m in sim.view()["messages"].values()}
@@ -145,7 +145,7 @@ def test_link_latency_applies_to_one_link_only():
 
 class TestMessagesInFlight:
     def test_deliver_is_immediate_and_in_arrival_order(self):
-        sim = made(latency=(10, 20), seed=4)
+        sim = make_cluster(latency=(10, 20), seed=4)
         sim.do({"timeout": "node1"})
         sim.do({"deliver": {"to": "node3"}})
         assert sim.now_us == 0 and sim.state("node3")["votedFor"] == 1
@@ -153,25 +153,25 @@ class TestMessagesInFlight:
         assert sim.state("node1")["state"] == "leader"
 
     def test_deliver_over_cut_link_drops_message(self):
-        sim = made()
+        sim = make_cluster()
         sim.do({"isolate": "node3"})
         sim.do({"timeout": "node1"})
         sim.do({"deliver": {"to": "node3"}})
-        assert ends(sim, "message_dropped") == [("node1", "node3")]
+        assert endpoints(sim, "message_dropped") == [("node1", "node3")]
 
     def test_drop_delay_and_duplicate(self):
-        sim = made()
+        sim = make_cluster()
         sim.do({"timeout": "node1"})
         sim.do({"drop": {"to": "node3"}})
         sim.do({"delay": {"messages": {"to": "node2"}, "by": 5}})
         sim.do({"advance": 14})
-        assert ends(sim, "message_delivered") == []
+        assert endpoints(sim, "message_delivered") == []
         sim.do({"duplicate": {"to": "node2"}})
         sim.do({"advance": 10})
-        assert ends(sim, "message_delivered") == [("node1", "node2"), ("node1", "node2")]
+        assert endpoints(sim, "message_delivered") == [("node1", "node2"), ("node1", "node2")]
 
     def test_duplication_is_limited_by_max_in_flight_messages(self):
-        sim = made()
+        sim = make_cluster()
         sim.do({"timeout": "node1"})
         with pytest.raises(LimitError, match="would be in flight"):
             for _ in range(20):
@@ -180,7 +180,7 @@ class TestMessagesInFlight:
 
     @pytest.mark.parametrize("command", ["deliver", "drop", "duplicate"])
     def test_unmatched_selector_error_lists_in_flight_messages(self, command):
-        sim = made()
+        sim = make_cluster()
         with pytest.raises(CommandError, match="no message is in flight"):
             sim.do({command: "all"})
         sim.do({"timeout": "node1"})
@@ -206,7 +206,7 @@ def test_rng_streams_are_independent_and_uniform():
 
 
 def test_network_command_sets_and_resets_all_links():
-    sim = made(latency=(10, 10))
+    sim = make_cluster(latency=(10, 10))
     sim.do({"cut": {"from": "node1", "to": "node3"}})
     sim.do({"network": {"latency": [50, 50], "loss": 0.5}})
     links = sim.view()["links"]
@@ -219,9 +219,9 @@ def test_network_command_sets_and_resets_all_links():
     assert list(sim.view()["links"]) == ["node1>node3"]
     sim.do({"timeout": "node1"})
     sim.do({"advance": 10})
-    assert ends(sim, "message_delivered") == [("node1", "node2")]
+    assert endpoints(sim, "message_delivered") == [("node1", "node2")]
 
 
 def test_reversed_latency_range_is_rejected():
     with pytest.raises(CommandError, match=r"network\.latency: 80 is more than 50"):
-        made().do({"network": {"latency": [80, 50]}})
+        make_cluster().do({"network": {"latency": [80, 50]}})

@@ -22,7 +22,7 @@ def after(*commands, nodes=3, **cluster) -> Simulation:
     return sim
 
 
-LEFT = [*ELECT, *write(1), *write(2), {"crash": "node1"}, {"crash": "node2"}]
+ONLY_NODE3_SURVIVES = [*ELECT, *write(1), *write(2), {"crash": "node1"}, {"crash": "node2"}]
 """node3 has both entries and knows that the first is committed."""
 
 
@@ -31,17 +31,17 @@ def forced(sim):
     return event.data
 
 
-def broken(sim):
+def violated_properties(sim):
     return [event.data["property"] for event in sim.violations]
 
 
 def test_forced_node_leads_alone_and_commits_its_whole_log():
-    sim = after(*LEFT, {"force_new_cluster": "node3"})
+    sim = after(*ONLY_NODE3_SURVIVES, {"force_new_cluster": "node3"})
     state = sim.state("node3")
     assert (state["state"], state["term"], state["members"]) == ("leader", 2, ["node3"])
     assert (state["commitIndex"], state["stateMachine"]) == (3, {"x": 2})
     assert forced(sim) == {"from": 1, "to": 2, "others": 0, "ahead": None}
-    assert broken(sim) == [], "it lacked nothing that was committed"
+    assert violated_properties(sim) == [], "it lacked nothing that was committed"
     sim.do({"write": {"key": "y", "value": 1}})
     assert sim.view()["clients"]["client"]["outcome"] == "ok"
 
@@ -72,12 +72,17 @@ def test_lost_committed_entry_is_reported_as_violation():
 
 
 def test_returning_old_members_cause_split_brain():
-    sim = after(*LEFT, {"force_new_cluster": "node3"}, {"restart": "node1"}, {"restart": "node2"})
-    assert broken(sim) == []
+    sim = after(
+        *ONLY_NODE3_SURVIVES,
+        {"force_new_cluster": "node3"},
+        {"restart": "node1"},
+        {"restart": "node2"},
+    )
+    assert violated_properties(sim) == []
     sim.do({"timeout": "node1"})
     sim.do(SETTLE)
     assert [sim.state(f"node{n}")["state"] for n in (1, 2, 3)] == ["leader", "follower", "leader"]
-    assert broken(sim)[0] == "Election Safety"
+    assert violated_properties(sim)[0] == "Election Safety"
 
 
 def test_leader_without_followers_can_force_new_cluster():

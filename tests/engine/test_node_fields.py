@@ -10,11 +10,11 @@ from raftviz import Simulation
 from raftviz.protocols.fields import Field, Holds
 from raftviz.raft.given import GIVEN_SCHEMA
 from raftviz.simulation import VISIBLE
-from tests.conventions.files import ROOT, hold
+from tests.conventions.files import ROOT, assert_no_violations
 
 FIELDS = VISIBLE["raft"]
 
-ON_THE_PAGE = {
+JSDOC_TYPES = {
     Holds.ROLE: "Role",
     Holds.WORD: "string",
     Holds.NUMBER: "number",
@@ -35,14 +35,14 @@ ON_THE_PAGE = {
 }
 """JSDoc type for each field type."""
 
-OF_THE_PAGE = ["heard"]
+BROWSER_ONLY_FIELDS = ["heard"]
 """Node fields that the browser code adds."""
 
 
 def test_view_has_table_fields_in_order() -> None:
     simulation = Simulation()
-    usual = [field.name for field in FIELDS if not field.optional]
-    assert list(simulation.state("node1")) == usual
+    required = [field.name for field in FIELDS if not field.optional]
+    assert list(simulation.state("node1")) == required
     simulation.do({"backup": "node1"})
     simulation.do({"option": {"node": "node1", "pre_vote": True}})
     assert list(simulation.state("node1")) == [field.name for field in FIELDS]
@@ -63,10 +63,10 @@ def on_the_page() -> dict[str, str]:
 def test_browser_types_cover_every_node_field(on_the_page: dict[str, str]) -> None:
     def line(field: Field) -> str:
         name = f"[{field.name}]" if field.optional else field.name
-        return f" * @property {{{ON_THE_PAGE[field.type]}}} {name}"
+        return f" * @property {{{JSDOC_TYPES[field.type]}}} {name}"
 
     fields = [field for each in VISIBLE.values() for field in each]
-    missing = [f for f in fields if on_the_page.get(f.name) != ON_THE_PAGE[f.type]]
-    hold([f"static/js/types.js: NodeView lacks {line(field)}" for field in missing])
+    missing = [f for f in fields if on_the_page.get(f.name) != JSDOC_TYPES[f.type]]
+    assert_no_violations([f"static/js/types.js: NodeView lacks {line(field)}" for field in missing])
     known = {field.name for field in fields}
-    assert [name for name in on_the_page if name not in known] == OF_THE_PAGE
+    assert [name for name in on_the_page if name not in known] == BROWSER_ONLY_FIELDS

@@ -9,7 +9,7 @@ from raftviz.errors import Error
 from raftviz.session import Session, dumps, loads
 from tests.engine.runs import dump
 
-ASKS = {"option": {"node": "node1", "pre_vote": True}}
+NODE1_PRE_VOTE = {"option": {"node": "node1", "pre_vote": True}}
 LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
 
 
@@ -20,7 +20,7 @@ def after(*commands, nodes=3, **cluster) -> Simulation:
     return sim
 
 
-def own(sim):
+def overrides(sim):
     """Return each node's option overrides."""
     return [sim.state(node).get("options") for node in sim.node_ids]
 
@@ -32,8 +32,8 @@ def roles_after_timeouts(sim):
 
 
 def test_override_affects_only_one_node():
-    sim = after(ASKS)
-    assert own(sim) == [{"pre_vote": True}, None, None]
+    sim = after(NODE1_PRE_VOTE)
+    assert overrides(sim) == [{"pre_vote": True}, None, None]
     assert sim.options["pre_vote"] is False
     assert roles_after_timeouts(sim) == ["precandidate", "candidate", "candidate"]
 
@@ -44,19 +44,19 @@ def test_override_on_all_nodes_becomes_cluster_option():
         for command in ({"crash": node}, {"option": {"node": node, "pre_vote": True}}):
             sim.do(command)
         sim.do({"restart": node})
-    assert own(sim) == [None] * 3
+    assert overrides(sim) == [None] * 3
     assert sim.options["pre_vote"] is True
-    told = [(e.node, e.data["value"]) for e in sim.events if e.kind == "option_changed"]
-    assert told == [("node1", True), ("node2", True), ("node3", True), (None, True)]
+    changes = [(e.node, e.data["value"]) for e in sim.events if e.kind == "option_changed"]
+    assert changes == [("node1", True), ("node2", True), ("node3", True), (None, True)]
     assert roles_after_timeouts(sim) == ["precandidate"] * 3
 
 
 def test_cluster_option_replaces_node_override():
-    sim = after(ASKS, {"option": {"node": "node1", "max_inflight": 2}})
+    sim = after(NODE1_PRE_VOTE, {"option": {"node": "node1", "max_inflight": 2}})
     sim.do({"option": {"pre_vote": False}})
-    assert own(sim) == [{"max_inflight": 2}, None, None]
+    assert overrides(sim) == [{"max_inflight": 2}, None, None]
     sim.do({"option": {"node": "node1", "max_inflight": None}})
-    assert own(sim) == [None] * 3, "as the others have it"
+    assert overrides(sim) == [None] * 3, "as the others have it"
 
 
 @pytest.mark.parametrize(
@@ -68,13 +68,15 @@ def test_cluster_option_replaces_node_override():
     ],
 )
 def test_override_survives_restart(commands):
-    sim = after(ASKS, *commands)
-    assert own(sim)[0] == {"pre_vote": True}
+    sim = after(NODE1_PRE_VOTE, *commands)
+    assert overrides(sim)[0] == {"pre_vote": True}
     assert roles_after_timeouts(sim)[0] == "precandidate"
 
 
 def test_overrides_survive_forks_sessions_and_variants():
-    sim = after(ASKS, {"timeout": "node1"}, {"option": {"node": "node2", "check_quorum": True}})
+    sim = after(
+        NODE1_PRE_VOTE, {"timeout": "node1"}, {"option": {"node": "node2", "check_quorum": True}}
+    )
     for seq in range(1, len(sim.events) + 1):
         fork = sim.fork(at=seq)
         assert {**fork.view(), "time": 0} == {**sim.view_at(seq), "time": 0}
@@ -83,14 +85,14 @@ def test_overrides_survive_forks_sessions_and_variants():
     fork = sim.fork()
     fork.do({"crash": "node2"})
     fork.do({"restart": "node2"})
-    assert own(fork) == own(sim) == [{"pre_vote": True}, {"check_quorum": True}, None]
+    assert overrides(fork) == overrides(sim) == [{"pre_vote": True}, {"check_quorum": True}, None]
     loaded = loads(dumps(Session.of(sim)))
     assert loaded.differs == ()
-    assert own(loaded.line().simulation) == own(sim)
+    assert overrides(loaded.line().simulation) == overrides(sim)
     other = variants.under(sim, {"pre_vote": False}, hold=True)
-    assert own(other.simulation) == [None, {"check_quorum": True}, None]
+    assert overrides(other.simulation) == [None, {"check_quorum": True}, None]
     assert [(skipped.command, skipped.reason) for skipped in other.skipped] == [
-        (ASKS, "the rules were chosen for the whole run")
+        (NODE1_PRE_VOTE, "the rules were chosen for the whole run")
     ]
 
 
@@ -136,4 +138,4 @@ def test_lease_requires_stickiness_on_every_node():
     with pytest.raises(Error, match="a lease needs leader_stickiness"):
         sim.do({"option": {"read_mode": "lease"}})
     sim.do({"option": LEASE})
-    assert own(sim) == [None] * 3
+    assert overrides(sim) == [None] * 3

@@ -8,7 +8,7 @@ from raftviz import Simulation
 from raftviz.errors import CommandError, ScriptError
 
 
-def led(nodes=3, **more) -> Simulation:
+def cluster_with_leader(nodes=3, **more) -> Simulation:
     """Return a cluster with node1 as the leader for term 1 and no messages in flight."""
     sim = Simulation(nodes, timing={"latency": [10, 10]}, **more)
     sim.do({"timeout": "node1"})
@@ -23,7 +23,7 @@ def client(sim, name="client"):
 
 class TestCrash:
     def test_only_term_vote_and_log_survive_crash(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"settle": True})
         sim.do({"crash": "node1"})
@@ -35,7 +35,7 @@ class TestCrash:
         assert sim.state("node1")["timers"].keys() == {"election"}
 
     def test_state_lines_mark_crashed_and_paused_nodes(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"crash": "node1"})
         sim.do({"pause": "node2"})
         first, second, third = sim.state_lines()
@@ -43,21 +43,21 @@ class TestCrash:
         assert third.endswith("log: []}")
 
     def test_wipe_erases_persistent_state(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"wipe": "node2"})
         sim.do({"restart": "node2"})
         state = sim.state("node2")
         assert (state["term"], state["votedFor"], state["log"]) == (0, None, [])
 
     def test_message_to_crashed_node_is_dropped(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"crash": "node2"})
         sim.do({"heartbeat": "node1"})
         sim.do({"settle": True})
         assert [e.data["why"] for e in sim.events if e.kind == "message_dropped"] == ["crash"]
 
     def test_pending_request_has_unknown_outcome_after_crash(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"crash": "node1"})
         assert (client(sim)["outcome"], client(sim)["why"]) == ("unknown", "crashed")
@@ -77,7 +77,7 @@ class TestCrash:
         ],
     )
     def test_commands_invalid_for_node_state_are_rejected(self, command, message):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"crash": "node3"})
         with pytest.raises(CommandError, match=message):
             sim.do(command)
@@ -85,7 +85,7 @@ class TestCrash:
 
 class TestPause:
     def test_messages_to_paused_node_are_queued(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": "node2"})
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"write": {"key": "x", "value": 2}})
@@ -108,7 +108,7 @@ class TestPause:
         assert sim.state(leader)["state"] == "follower"
 
     def test_paused_node_queues_requests_and_rejects_manual_delivery(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"pause": "node1"})
         sim.do({"write": {"key": "x", "value": 1, "to": "node1"}})
         assert client(sim)["outcome"] == "waiting"
@@ -123,7 +123,7 @@ class TestPause:
 
 class TestClients:
     def test_write_completes_when_applied(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"write": {"key": "x", "value": 5}})
         assert client(sim)["outcome"] == "waiting"
         sim.do({"settle": True})
@@ -133,12 +133,12 @@ class TestClients:
         sim = Simulation(3)
         with pytest.raises(CommandError, match="there is no leader to ask"):
             sim.do({"write": {"key": "x", "value": 5}})
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"write": {"key": "x", "value": 5}})
         assert client(sim)["to"] == "node1"
 
     def test_follower_rejects_write_with_leader_hint(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"write": {"key": "x", "value": 5, "to": "node2"}})
         got = client(sim)
         assert (got["outcome"], got["why"], got["hint"]) == ("failed", "not_leader", "node1")
@@ -147,7 +147,7 @@ class TestClients:
         assert (client(sim)["outcome"], client(sim)["serial"]) == ("ok", 1)
 
     def test_compare_and_set(self):
-        sim = led()
+        sim = cluster_with_leader()
         for expected, outcome in ((None, "ok"), (None, "failed"), (1, "ok"), (True, "failed")):
             argument = {"key": "x", "value": 1}
             if expected is not None:
@@ -157,7 +157,7 @@ class TestClients:
             assert client(sim)["outcome"] == outcome, expected
 
     def test_delete_and_reads(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"write": {"key": "x", "value": "v"}})
         sim.do({"settle": True})
         sim.do({"read": {"key": "x"}})
@@ -171,7 +171,7 @@ class TestClients:
         assert sim.state("node1")["stateMachine"] == {}
 
     def test_deposed_leader_reports_unknown_outcome(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"isolate": "node1"})
         sim.do({"write": {"key": "x", "value": 5}})
         sim.do({"settle": True})
@@ -186,7 +186,7 @@ class TestClients:
 
 class TestOptionsAndInjection:
     def test_option_change_takes_effect_mid_run(self):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"option": {"noop_on_election": True}})
         sim.do({"timeout": "node2"})
         sim.do({"settle": True})
@@ -194,7 +194,7 @@ class TestOptionsAndInjection:
         assert sim.options["noop_on_election"] is True
 
     def test_injected_message_is_delivered(self):
-        sim = led()
+        sim = cluster_with_leader()
         events = sim.inject(
             {"type": "RequestVote", "from": "node3", "to": "node2", "term": 9, "lastLogIndex": 4}
         )
@@ -240,7 +240,7 @@ class TestRunUntil:
         [{"committed": 1}, {"state": {"node2": "follower"}}, {"quiet": True}, {"leader": "node1"}],
     )
     def test_run_until_accepts_each_condition(self, wanted):
-        sim = led()
+        sim = cluster_with_leader()
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"run_until": wanted})
 

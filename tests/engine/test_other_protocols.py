@@ -48,13 +48,13 @@ def test_nodes_converge_under_faults(protocol: str, seed: int) -> None:
 @EACH
 def test_run_is_deterministic_and_changes_reproduce_state(protocol: str) -> None:
     simulation = busy(protocol, 1)
-    shown, told = simulation.view(), simulation.view_at(len(simulation.events))
-    assert {**told, "time": 0} == {**shown, "time": 0}
+    shown, replayed = simulation.view(), simulation.view_at(len(simulation.events))
+    assert {**replayed, "time": 0} == {**shown, "time": 0}
     again = busy(protocol, 1)
     assert simulation.events == again.events
     middle = len(simulation.events) // 2
-    shown, told = simulation.fork(middle).view(), simulation.view_at(middle)
-    assert {**told, "time": 0} == {**shown, "time": 0}
+    shown, replayed = simulation.fork(middle).view(), simulation.view_at(middle)
+    assert {**replayed, "time": 0} == {**shown, "time": 0}
 
 
 @EACH
@@ -62,7 +62,7 @@ def test_raft_only_features_are_rejected_by_name(protocol: str) -> None:
     simulation = Simulation(protocol=protocol)
     simulation.do({"write": {"key": "k", "value": 1, "to": "node1"}})
     name = {"paxos": "Paxos", "multipaxos": "Multi-Paxos", "zab": "ZAB"}[protocol]
-    for refused, words in (
+    for refused, wording in (
         (lambda: simulation.do({"transfer": {"to": "node2"}}), f"there is no transfer in {name}"),
         (lambda: simulation.do({"add_node": "node4"}), f"there is no add_node in {name}"),
         (
@@ -82,5 +82,5 @@ def test_raft_only_features_are_rejected_by_name(protocol: str) -> None:
             f"there is no option 'pre_vote' in {name}",
         ),
     ):
-        with pytest.raises(Error, match=re.escape(words)):
+        with pytest.raises(Error, match=re.escape(wording)):
             refused()

@@ -13,13 +13,13 @@ from raftviz.narrate import languages, say_way_out
 from tests.campaigns import campaign
 from tests.engine.waits import (
     SETTLE,
-    assert_helps,
-    assert_said,
+    assert_diagnosis,
+    assert_fix_works,
     carry_out,
     is_over,
-    never_told,
     run,
     told,
+    unused_phrases,
 )
 
 
@@ -294,14 +294,14 @@ SITUATIONS = {
 
 @pytest.mark.parametrize("name", SITUATIONS)
 def test_diagnosis_gives_reason_and_fix(name):
-    assert_said(SITUATIONS[name])
+    assert_diagnosis(SITUATIONS[name])
 
 
 @pytest.mark.parametrize(
     "name", [name for name in SITUATIONS if SITUATIONS[name][4] and name != "nothing to do"]
 )
 def test_suggested_fix_ends_stall(name):
-    assert_helps(SITUATIONS[name])
+    assert_fix_works(SITUATIONS[name])
 
 
 def test_automatic_timers_need_no_suggested_fix():
@@ -337,7 +337,7 @@ def test_diagnosis_works_at_any_past_event_without_side_effects():
             if state["commitIndex"] == 0 and waiting and state["state"] == "leader":
                 seen[told(answers[open_[0]])] = seq
     assert [event.to_json() for event in sim.events] == before
-    assert any("1 of 2 so far" in words for words in seen)
+    assert any("1 of 2 so far" in wording for wording in seen)
     assert sim.waiting(len(sim.events)) == sim.waiting()
     for nowhere in (0, len(sim.events) + 1, "1"):
         with pytest.raises(CommandError, match="there is no event"):
@@ -351,20 +351,20 @@ def entry_term(state, index):
     return None if log is None else log[0]["term"] if log else 0
 
 
-def tells_roles_right(said, nodes):
+def roles_are_correct(phrase, nodes):
     """Return whether a diagnosis sentence matches the nodes' roles and their known leaders."""
-    node, leader = (nodes.get(said.params.get(name)) for name in ("node", "leader"))
-    if said.key == "waits.follower.idle":
-        return (node["state"], node["leader"]) == ("follower", said.params["leader"])
-    if said.key in ("waits.follower.other", "waits.follower.none"):
-        return node["leader"] == said.params.get("other") and leader["state"] == "leader"
-    if said.key == "waits.follower.leads":
+    node, leader = (nodes.get(phrase.params.get(name)) for name in ("node", "leader"))
+    if phrase.key == "waits.follower.idle":
+        return (node["state"], node["leader"]) == ("follower", phrase.params["leader"])
+    if phrase.key in ("waits.follower.other", "waits.follower.none"):
+        return node["leader"] == phrase.params.get("other") and leader["state"] == "leader"
+    if phrase.key == "waits.follower.leads":
         return node["state"] == "leader" and node["term"] < leader["term"]
-    voters = said.params["peers"] if said.key.startswith(("peer.leads.", "peer.loyal.")) else ()
-    return all((nodes[each]["state"] == "leader") is ("leads" in said.key) for each in voters)
+    voters = phrase.params["peers"] if phrase.key.startswith(("peer.leads.", "peer.loyal.")) else ()
+    return all((nodes[each]["state"] == "leader") is ("leads" in phrase.key) for each in voters)
 
 
-def is_true(said, about, nodes):
+def is_true(phrase, about, nodes):
     """Return whether a diagnosis sentence about an entry matches an independent count of the logs."""
     _, server, _, last = about
     leads = [
@@ -372,7 +372,7 @@ def is_true(said, about, nodes):
     ]
     leader = max(leads, key=lambda state: state["term"], default=None)
     term = entry_term(nodes[server], last)
-    key = said.key.removeprefix("waits.entry.")
+    key = phrase.key.removeprefix("waits.entry.")
     if key in ("nobody", "forgotten", "unheard"):
         knows = any(state["commitIndex"] >= last for state in nodes.values())
         return leader is None and knows is (key == "unheard")
@@ -390,7 +390,7 @@ def is_true(said, about, nodes):
     copies = sum(entry_term(nodes[member], counted) in same for member in leader["members"])
     enough = copies > len(leader["members"]) // 2
     if key == "copies":
-        return not enough and said.params["have"] == copies
+        return not enough and phrase.params["have"] == copies
     return enough and (key == "answer" or not own)
 
 
@@ -400,11 +400,11 @@ OPTIONS = (
 )  # fmt: skip
 
 
-def chosen(chance, sim):
+def random_command(rng, sim):
     """Return a random command, which may be invalid in the current state."""
-    one, other = chance.sample([*sim.node_ids, "node7"], 2)
-    client = chance.choice(("ann", "ben"))
-    return chance.choice((
+    one, other = rng.sample([*sim.node_ids, "node7"], 2)
+    client = rng.choice(("ann", "ben"))
+    return rng.choice((
         {"timeout": one}, {"timeout": one}, SETTLE, SETTLE, SETTLE, {"heartbeat": one}, {"step": 4},
         {"write": {"key": "x", "value": 1, "client": client}}, {"read": {"key": "x", "client": client}},
         {"cut": [one, other]}, {"isolate": one}, {"heal": True}, {"crash": one}, {"restart": one},
@@ -416,18 +416,18 @@ def chosen(chance, sim):
 
 @pytest.mark.parametrize("seed", campaign(range(8), fast=2))
 def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
-    chance = random.Random(seed)
-    sim = Simulation(chance.choice((1, 3, 4, 5)), seed=seed, options=OPTIONS[seed % len(OPTIONS)])
+    rng = random.Random(seed)
+    sim = Simulation(rng.choice((1, 3, 4, 5)), seed=seed, options=OPTIONS[seed % len(OPTIONS)])
     sim.do({"timeout": "node1"})
     sim.do(SETTLE)
     sim.do({"write": {"key": "x", "value": 1}})
     helped = 0
     for _ in range(60):
         try:
-            sim.do(chosen(chance, sim))
+            sim.do(random_command(rng, sim))
         except Error:
             continue
-        if chance.random() > 0.25:
+        if rng.random() > 0.25:
             continue
         for answer in sim.waiting():
             dots = {dot for count in answer.reason.counts for dot in count.members.values()}
@@ -438,10 +438,12 @@ def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
                 assert told(answer, lang)
                 say_way_out(answer.passes, answer.helps)
             nodes = sim.view()["nodes"]
-            assert all(tells_roles_right(said, nodes) for said in answer.reason.said), told(answer)
+            assert all(roles_are_correct(phrase, nodes) for phrase in answer.reason.said), told(
+                answer
+            )
             if answer.about[0] == "entry":
-                assert all(is_true(said, answer.about, nodes) for said in answer.reason.said), told(
-                    answer
+                assert all(is_true(phrase, answer.about, nodes) for phrase in answer.reason.said), (
+                    told(answer)
                 )
             if answer.about[0] not in ("client", "entry") or not (answer.helps or answer.passes):
                 continue
@@ -462,7 +464,7 @@ PROBES = [{"timeout": "node1"}, {"deliver": {"reply": False}}, {"deliver": {"typ
           {"write": {"key": "x", "value": 1}}]  # fmt: skip
 
 #: Extra scenarios whose final states cover the remaining phrases.
-MOMENTS = [
+EXTRA_SCENARIOS = [
     ({}, [{"crash": "node1"}, {"crash": "node2"}, {"pause": "node3"}]),
     ({}, [{"pause": {"disk": "node2"}}, {"pause": {"disk": "node3"}}, {"timeout": "node1"}, SETTLE]),
     ({}, [*elected(), {"pause": {"disk": "node1"}}, *written(client="ann"), {"crash": "node1"}]),
@@ -526,11 +528,12 @@ MOMENTS = [
 @pytest.mark.integration
 def test_every_diagnosis_phrase_is_used():
     moments = [
-        (run(made, commands), None) for made, commands, *_ in (*SITUATIONS.values(), *MOMENTS)
+        (run(made, commands), None)
+        for made, commands, *_ in (*SITUATIONS.values(), *EXTRA_SCENARIOS)
     ]
     moments += [(sim, len(sim.events) - 1) for sim, _ in moments]
     write = run({}, [*elected(), *written()])
     moments += [(write, event.seq) for event in write.events if event.kind == "index_changed"]
-    missing = never_told(moments, "waits.", "peer.", "timer.", "help.")
+    missing = unused_phrases(moments, "waits.", "peer.", "timer.", "help.")
     others = ("peer.paxos.", "peer.zab.", "help.read", "help.write.to")
     assert [key for key in missing if not key.startswith(others)] == []

@@ -15,8 +15,8 @@ from raftviz.narrate import Sentence, catalog, say_wait, say_way_out, text
 SETTLE = {"settle": True}
 
 
-def run(made, commands):
-    sim = Simulation(**{"nodes": 3, "seed": 1, **made})
+def run(cluster, commands):
+    sim = Simulation(**{"nodes": 3, "seed": 1, **cluster})
     for command in commands:
         sim.do(command)
     return sim
@@ -26,24 +26,24 @@ def told(answer, lang="en"):
     return text(say_wait(answer.reason.said), lang)
 
 
-def assert_said(situation):
+def assert_diagnosis(situation):
     """Assert that a situation's diagnosis has the expected explanation and fix."""
-    made, commands, about, words, ends = situation
-    answers = {answer.about: answer for answer in reversed(run(made, commands).waiting())}
+    cluster, commands, about, wording, ends = situation
+    answers = {answer.about: answer for answer in reversed(run(cluster, commands).waiting())}
     assert about in answers, list(answers)
     answer = answers[about]
-    assert re.search(words, told(answer)), told(answer)
+    assert re.search(wording, told(answer)), told(answer)
     assert answer.passes is (ends == "passes")
     assert list(answer.helps) == ([] if ends in (None, "passes") else ends)
 
 
-def is_over(sim, about, words):
-    """Return whether the wait of the subject `about`, diagnosed earlier as `words`, has ended."""
+def is_over(sim, about, wording):
+    """Return whether the wait of the subject `about`, diagnosed earlier as `wording`, has ended."""
     if about[0] == "client":
         return sim.view()["clients"][about[1]]["outcome"] != "waiting"
-    if about[0] == "entry" and "deletes" not in words:
+    if about[0] == "entry" and "deletes" not in wording:
         return sim.state(about[1])["commitIndex"] >= about[3]
-    return (about, words) not in [(answer.about, told(answer)) for answer in sim.waiting()]
+    return (about, wording) not in [(answer.about, told(answer)) for answer in sim.waiting()]
 
 
 def carry_out(sim, helps):
@@ -54,13 +54,13 @@ def carry_out(sim, helps):
         sim.do(SETTLE)
 
 
-def assert_helps(situation):
+def assert_fix_works(situation):
     """Assert that a situation's expected fix ends the wait."""
-    made, commands, about, _, ends = situation
-    sim = run(made, commands)
-    words = next(told(answer) for answer in sim.waiting() if answer.about == about)
+    cluster, commands, about, _, ends = situation
+    sim = run(cluster, commands)
+    wording = next(told(answer) for answer in sim.waiting() if answer.about == about)
     carry_out(sim, [] if ends == "passes" else ends)
-    assert is_over(sim, about, words)
+    assert is_over(sim, about, wording)
 
 
 def keys_of(value):
@@ -71,14 +71,14 @@ def keys_of(value):
             yield from keys_of(each)
 
 
-def never_told(moments, *stems):
+def unused_phrases(moments, *prefixes):
     """Return the catalog keys with the given prefixes that no diagnosis uses.
 
     `moments` holds (simulation, sequence number) pairs, where None means the current state.
     """
-    told_of = set()
+    used_keys = set()
     for sim, seq in moments:
         for answer in sim.waiting(seq):
             for each in (say_wait(answer.reason.said), say_way_out(answer.passes, answer.helps)):
-                told_of.update(keys_of(each))
-    return [key for key in catalog() if key.startswith(stems) and key not in told_of]
+                used_keys.update(keys_of(each))
+    return [key for key in catalog() if key.startswith(prefixes) and key not in used_keys]

@@ -15,7 +15,7 @@ from raftviz.engine.core.rng import stream
 ELECTION_MS = 600
 """Enough time for an election to finish: twice the maximum election timeout."""
 
-PATIENCE_MS = 10_000
+AGREEMENT_TIMEOUT_MS = 10_000
 """Maximum time to reach agreement on a command, allowing for faults."""
 
 
@@ -29,7 +29,7 @@ class Started(NamedTuple):
 class Cluster:
     """A simulated cluster with the operations that the lab's tests use.
 
-    `unreliable` links drop, delay and duplicate messages. `chance` is the test's own RNG.
+    `unreliable` links drop, delay and duplicate messages. `rng` is the test's own RNG.
     """
 
     def __init__(
@@ -38,7 +38,7 @@ class Cluster:
         self.sim = Simulation(servers, seed=seed, timers="auto", options=options)
         self.servers = list(self.sim.node_ids)
         self.connected = dict.fromkeys(self.servers, True)
-        self.chance = stream(seed, "test")
+        self.rng = stream(seed, "test")
         self.applied: dict[str, dict[int, Any]] = {server: {} for server in self.servers}
         """Values that each node has applied since it started, by index."""
         self.covered = dict.fromkeys(self.servers, 0)
@@ -57,7 +57,7 @@ class Cluster:
 
     def wait(self, ms: float) -> None:
         self.sim.do({"advance": ms})
-        self._look()
+        self._process_events()
 
     def disconnect(self, *servers: str) -> None:
         self._connect(servers, False)
@@ -73,16 +73,16 @@ class Cluster:
     def crash(self, *servers: str) -> None:
         for server in servers:
             self.sim.do({"crash": server})
-        self._look()
+        self._process_events()
 
     def restart(self, *servers: str) -> None:
         for server in servers:
             self.sim.do({"restart": server})
-        self._look()
+        self._process_events()
 
-    def make_unreliable(self, longest_ms: int = 27) -> None:
+    def make_unreliable(self, max_latency_ms: int = 27) -> None:
         """Make all links drop 10% of messages, duplicate 10%, and reorder them."""
-        self._set_links({"latency": [0, longest_ms], "loss": 0.1, "duplicate": 0.1})
+        self._set_links({"latency": [0, max_latency_ms], "loss": 0.1, "duplicate": 0.1})
 
     def make_reliable(self) -> None:
         self._set_links({"latency": [10, 20], "loss": 0, "duplicate": 0})
@@ -96,7 +96,7 @@ class Cluster:
     def pick(self, servers: Iterable[str] | None = None) -> str:
         """Return a random node from `servers`, or from the whole cluster."""
         among = list(self.servers if servers is None else servers)
-        return among[self.chance.between(0, len(among) - 1)]
+        return among[self.rng.between(0, len(among) - 1)]
 
     def after(self, server: str, steps: int) -> str:
         """Return the node `steps` positions after another, wrapping around."""
@@ -116,7 +116,7 @@ class Cluster:
     def one_leader(self) -> str:
         """Wait for a leader among the connected nodes and return it. Assert at most one per term."""
         for _ in range(10):
-            self.wait(self.chance.between(450, 550))
+            self.wait(self.rng.between(450, 550))
             by_term: dict[int, list[str]] = {}
             for server in self.up_and_connected():
                 if self.leads(server):
@@ -135,7 +135,7 @@ class Cluster:
         assert len(terms) == 1, terms
         return terms.pop()
 
-    def _look(self) -> None:
+    def _process_events(self) -> None:
         """Process new events, asserting that all nodes apply the same values in order."""
         events = self.sim.events
         for event in events[self._seen :]:
@@ -166,7 +166,7 @@ class Cluster:
 
     def committed(self, index: int) -> int:
         """Return the number of nodes that have applied the entry at `index`."""
-        self._look()
+        self._process_events()
         return sum(
             index in self.applied[server] or 0 < index <= self.covered[server]
             for server in self.servers
@@ -208,7 +208,7 @@ class Cluster:
         # Clients are limited, so they are reused, abandoning any earlier request.
         client = f"c{value % 40}"
         self.sim.do({"write": {"key": "x", "value": value, "to": server, "client": client}})
-        self._look()
+        self._process_events()
         for event in reversed(self.sim.events):
             if event.kind == "command":
                 return None
@@ -223,7 +223,7 @@ class Cluster:
         """
         value = self.value() if value is None else value
         begun = self.sim.now_us
-        while self.sim.now_us - begun < PATIENCE_MS * 1000:
+        while self.sim.now_us - begun < AGREEMENT_TIMEOUT_MS * 1000:
             started = None
             for server in self.up_and_connected():
                 started = self.start(server, value)
@@ -235,7 +235,7 @@ class Cluster:
                 assert retry, f"no agreement on {value}"
             else:
                 self.wait(50)
-        raise AssertionError(f"no agreement on {value} in {PATIENCE_MS} ms")
+        raise AssertionError(f"no agreement on {value} in {AGREEMENT_TIMEOUT_MS} ms")
 
     def is_agreed(self, index: int, value: int, servers: int, within_ms: int = 2000) -> bool:
         """Return whether at least `servers` nodes apply `value` at `index` within the time limit."""
@@ -253,5 +253,5 @@ class Cluster:
 
     def finish(self) -> None:
         """Assert that the run had no safety violations."""
-        self._look()
+        self._process_events()
         assert self.sim.violations == []

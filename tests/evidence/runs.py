@@ -16,25 +16,25 @@ def busy_run(
     A `wild` run also has membership changes, snapshots, leadership transfers and disk stalls.
     """
     sim = Simulation(nodes, seed=seed, timers="auto", options=options)
-    chance = stream(seed, "busy run")
+    rng = stream(seed, "busy run")
     for number in range(rounds):
-        change = _change(sim, chance) if wild else []
-        for command in (*_trouble(sim, chance), *change, _write(sim, chance, number)):
+        change = _change(sim, rng) if wild else []
+        for command in (*_random_faults(sim, rng), *change, _write(sim, rng, number)):
             try:
                 sim.do(command)
             except Error:  # skip commands that are invalid in the current state
                 continue
-        sim.do({"advance": chance.between(5, 120)})
+        sim.do({"advance": rng.between(5, 120)})
     return sim
 
 
-def _pick(chance: Stream, things: Any) -> Any:
-    return things[chance.between(0, len(things) - 1)]
+def _pick(rng: Stream, things: Any) -> Any:
+    return things[rng.between(0, len(things) - 1)]
 
 
-def _trouble(sim: Simulation, chance: Stream) -> list[dict[str, Any]]:
-    kind = chance.between(0, 11)
-    node, other = _pick(chance, sim.node_ids), _pick(chance, sim.node_ids)
+def _random_faults(sim: Simulation, rng: Stream) -> list[dict[str, Any]]:
+    kind = rng.between(0, 11)
+    node, other = _pick(rng, sim.node_ids), _pick(rng, sim.node_ids)
     if kind == 0:
         return [{"crash": node}]
     if kind == 1:
@@ -55,11 +55,11 @@ def _trouble(sim: Simulation, chance: Stream) -> list[dict[str, Any]]:
     return []
 
 
-def _change(sim: Simulation, chance: Stream) -> list[dict[str, Any]]:
-    node = _pick(chance, sim.node_ids)
-    members = [n for n in sim.node_ids if chance.chance(0.7)]
+def _change(sim: Simulation, rng: Stream) -> list[dict[str, Any]]:
+    node = _pick(rng, sim.node_ids)
+    members = [n for n in sim.node_ids if rng.chance(0.7)]
     return _pick(
-        chance,
+        rng,
         [
             [{"snapshot": node}],
             [{"transfer": {"to": node}}],
@@ -76,7 +76,7 @@ def _change(sim: Simulation, chance: Stream) -> list[dict[str, Any]]:
     )
 
 
-def _write(sim: Simulation, chance: Stream, number: int) -> dict[str, Any]:
+def _write(sim: Simulation, rng: Stream, number: int) -> dict[str, Any]:
     leaders = [n for n in sim.node_ids if sim.state(n)["state"] == "leader"]
-    to = _pick(chance, leaders or sim.node_ids)
+    to = _pick(rng, leaders or sim.node_ids)
     return {"write": {"key": "x", "value": number, "to": to, "client": f"c{number % 3}"}}

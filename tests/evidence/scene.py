@@ -67,13 +67,13 @@ class Scene:
         shown = self.sim.view()["clients"][name]
         return shown["outcome"], shown["value"], shown["why"]
 
-    def sent(self, since: int = 0, **facts: Any) -> list[Event]:
+    def sent(self, since: int = 0, **fields: Any) -> list[Event]:
         """Return the `message_sent` events after event `since` whose data matches the keyword
         arguments.
 
         Use `source` for "from" and `target` for "to".
         """
-        wanted = {{"source": "from", "target": "to"}.get(k, k): v for k, v in facts.items()}
+        wanted = {{"source": "from", "target": "to"}.get(k, k): v for k, v in fields.items()}
         return [
             event
             for event in self.sim.events[since:]

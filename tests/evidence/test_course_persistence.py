@@ -85,8 +85,8 @@ def test_figure_8(made: Make, seed: int, noop: bool) -> None:
     cluster.agree(1)
     for _ in range(400):
         started = [server for server in cluster.servers if cluster.start(server)]
-        long = cluster.chance.chance(0.1)
-        cluster.wait(cluster.chance.between(0, ELECTION_MS // 2 if long else 40))
+        long = cluster.rng.chance(0.1)
+        cluster.wait(cluster.rng.between(0, ELECTION_MS // 2 if long else 40))
         if started:
             cluster.crash(started[0])
         down = [server for server in cluster.servers if not cluster.is_up(server)]
@@ -124,11 +124,11 @@ def test_figure_8_unreliable(made: Make, seed: int) -> None:
     cluster.agree(1)
     for number in range(120):
         if number == 40:
-            cluster.make_unreliable(longest_ms=400)
+            cluster.make_unreliable(max_latency_ms=400)
         started = [server for server in cluster.servers if cluster.start(server)]
-        long = cluster.chance.chance(0.1)
-        cluster.wait(cluster.chance.between(0, ELECTION_MS // 2 if long else 40))
-        if started and cluster.chance.chance(0.5):
+        long = cluster.rng.chance(0.1)
+        cluster.wait(cluster.rng.between(0, ELECTION_MS // 2 if long else 40))
+        if started and cluster.rng.chance(0.5):
             cluster.disconnect(started[0])
         away = [server for server in cluster.servers if not cluster.connected[server]]
         if len(away) > 2:
@@ -139,7 +139,7 @@ def test_figure_8_unreliable(made: Make, seed: int) -> None:
 
 
 @dataclass
-class Asker:
+class ChurnClient:
     """A client that submits a command to every node, waits a while, and submits the next."""
 
     waits_for: list[tuple[Started, int]] = field(default_factory=list)
@@ -155,7 +155,7 @@ class Asker:
                     self.got.append(value)
         self.rounds -= 1
         if not self.waits_for or self.rounds < 0:
-            self.rounds = cluster.chance.between(2, 10)
+            self.rounds = cluster.rng.between(2, 10)
             value = cluster.value()
             started_at = [cluster.start(server, value) for server in cluster.servers]
             self.waits_for = [(one, value) for one in started_at if one is not None]
@@ -166,27 +166,27 @@ class Asker:
 def test_churn(made: Make, seed: int, unreliable: bool) -> None:
     """Nodes come and go while three clients write. Every acknowledged write must survive."""
     cluster = made(5, seed=seed, unreliable=unreliable, conflict_hints=True)
-    askers = [Asker() for _ in range(3)]
+    clients = [ChurnClient() for _ in range(3)]
     for _ in range(20):
-        if cluster.chance.chance(0.2):
+        if cluster.rng.chance(0.2):
             cluster.disconnect(cluster.pick())
-        if cluster.chance.chance(0.5):
+        if cluster.rng.chance(0.5):
             server = cluster.pick()
             if not cluster.is_up(server):
                 cluster.restart(server)
             cluster.connect(server)
-        if cluster.chance.chance(0.2):
+        if cluster.rng.chance(0.2):
             server = cluster.pick()
             if cluster.is_up(server):
                 cluster.crash(server)
         for _ in range(7):
-            for asker in askers:
-                asker.act(cluster)
+            for client in clients:
+                client.act(cluster)
             cluster.wait(ELECTION_MS / 10)
     cluster.make_reliable()
     cluster.restart(*(server for server in cluster.servers if not cluster.is_up(server)))
     cluster.connect(*cluster.servers)
     cluster.agree(5)
-    promised = [value for asker in askers for value in asker.got]
-    assert promised
-    assert set(promised) <= set(cluster.agreed.values())
+    acknowledged = [value for client in clients for value in client.got]
+    assert acknowledged
+    assert set(acknowledged) <= set(cluster.agreed.values())

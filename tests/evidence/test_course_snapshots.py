@@ -13,7 +13,7 @@ SEEDS = campaign(range(1, 4))
 INTERVAL = 10
 """Number of applied entries after which a node takes a snapshot."""
 
-LONGEST_LOG = 3 * INTERVAL
+MAX_LOG_LENGTH = 3 * INTERVAL
 """Maximum length of a compacted log: entries since the snapshot, plus those in flight."""
 
 Make = Callable[..., Cluster]
@@ -28,7 +28,7 @@ def test_snapshots_basic(made: Make, seed: int) -> None:
         for server in [leader] if leader else cluster.servers:
             cluster.start(server)
         cluster.agree(3)
-        assert max(cluster.log_lengths()) <= LONGEST_LOG
+        assert max(cluster.log_lengths()) <= MAX_LOG_LENGTH
     assert all(cluster.sim.state(server)["snapshot"]["index"] >= 50 for server in cluster.servers)
 
 
@@ -55,12 +55,12 @@ def test_install_snapshot(made: Make, seed: int, away: str | None, unreliable: b
         if number % 3 == 1:
             victim, sender = leader, cluster.after(leader, 1)
         leave(cluster, victim, away)
-        for _ in range(INTERVAL // 2 + cluster.chance.between(0, INTERVAL)):
+        for _ in range(INTERVAL // 2 + cluster.rng.between(0, INTERVAL)):
             cluster.start(sender)
         cluster.agree(2 if away else 3)
         up = [length for server, length in zip(cluster.servers, cluster.log_lengths(), strict=True)
               if server != victim]  # fmt: skip
-        assert max(up) <= LONGEST_LOG
+        assert max(up) <= MAX_LOG_LENGTH
         come_back(cluster, victim, away)
         cluster.agree(3)
         leader = cluster.one_leader()
@@ -91,7 +91,7 @@ def test_crash_all(made: Make, seed: int) -> None:
     cluster.agree(3)
     for _ in range(5):
         leader = cluster.one_leader()
-        for _ in range(INTERVAL // 2 + cluster.chance.between(0, INTERVAL)):
+        for _ in range(INTERVAL // 2 + cluster.rng.between(0, INTERVAL)):
             cluster.start(leader)
         before = cluster.agree(3)
         cluster.crash(*cluster.servers)

@@ -48,19 +48,19 @@ class TestArguments:
 
     def test_replies_carry_receiver_term(self):
         lab = Lab(term=7).request_vote("s2", term=3)
-        assert lab.answer().term == 7
-        assert lab.append("s2", term=3).answer().term == 7
+        assert lab.only_message().term == 7
+        assert lab.append("s2", term=3).only_message().term == 7
 
 
 class TestReceivers:
     def test_request_vote_1_reply_false_if_term_is_older(self):
         lab = Lab(term=3).request_vote("s2", term=2, last_index=9, last_term=2)
-        assert not lab.answer().vote_granted
+        assert not lab.only_message().vote_granted
         assert (lab.term, lab.voted_for, lab.restarts_election_timer()) == (3, None, False)
 
     def test_append_entries_1_reply_false_if_term_is_older(self):
         lab = Lab(term=3, log=[1]).append("s2", term=2, prev=(1, 1), entries=[2], commit=1)
-        assert not lab.answer().success
+        assert not lab.only_message().success
         assert (lab.terms, lab.commit_index) == ([1], 0)
 
 
@@ -79,7 +79,7 @@ class TestAllServers:
         """The vote and the reply both belong to the new term."""
         lab = Lab(term=1).timeout().request_vote("s2", term=9)
         assert (lab.term, lab.role, lab.voted_for) == (9, Role.FOLLOWER, "s2")
-        assert lab.answer() == RequestVoteReply(9, True, "granted")
+        assert lab.only_message() == RequestVoteReply(9, True, "granted")
 
 
 class TestFollowers:

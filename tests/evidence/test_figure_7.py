@@ -6,8 +6,8 @@ import pytest
 
 from raftviz.trace import trace
 from tests.evidence.scene import Scene
-from tests.trace.checker import obey
-from tests.trace.laws import keep
+from tests.trace.checker import check_steps
+from tests.trace.laws import check_invariants
 
 LEADER = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
 FOLLOWERS = {
@@ -19,7 +19,7 @@ FOLLOWERS = {
     "f": [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
 }
 # Number of AppendEntries that each follower rejects until the logs match: (without, with) hints.
-REFUSALS = {"a": (1, 1), "b": (6, 1), "c": (0, 0), "d": (0, 0), "e": (5, 2), "f": (7, 2)}
+REJECTIONS = {"a": (1, 1), "b": (6, 1), "c": (0, 0), "d": (0, 0), "e": (5, 2), "f": (7, 2)}
 
 
 def figure_7(hints: bool = False, leads: bool = True) -> Scene:
@@ -38,7 +38,7 @@ def test_rejections_until_logs_match(follower: str, hints: bool) -> None:
     scene = figure_7(hints).beat("leader")
     assert scene.terms(follower)[: len(LEADER)] == LEADER
     refused = scene.sent(source=follower, type="AppendEntries", reply=True, success=False)
-    assert len(refused) == REFUSALS[follower][hints]
+    assert len(refused) == REJECTIONS[follower][hints]
     assert scene.sim.state("leader")["matchIndex"][follower] == len(LEADER)
     assert scene.is_safe()
 
@@ -71,4 +71,4 @@ def test_only_followers_without_newer_logs_vote_for_leader() -> None:
 
 def test_trace_conforms_to_spec() -> None:
     scene = figure_7(leads=False).elect("leader").write("new", to="leader").settle()
-    assert len(list(keep(obey(trace(scene.sim.events))))) > 50
+    assert len(list(check_invariants(check_steps(trace(scene.sim.events))))) > 50

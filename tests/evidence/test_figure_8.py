@@ -6,8 +6,8 @@ import pytest
 
 from raftviz.trace import trace
 from tests.evidence.scene import Scene
-from tests.trace.checker import obey
-from tests.trace.laws import keep
+from tests.trace.checker import check_steps
+from tests.trace.laws import check_invariants
 from tests.trace.world import RejectedError
 
 SERVERS = ["S1", "S2", "S3", "S4", "S5"]
@@ -77,7 +77,7 @@ def test_d_older_entry_can_still_be_overwritten() -> None:
     scene.do({"restart": "S1"}).write("five", to="S5").settle().beat("S5")
     assert scene.logs() == [[1, 3, 5]] * 5
     assert scene.committed() == [3] * 5 and scene.is_safe()
-    assert len(list(keep(obey(trace(scene.sim.events))))) > 50
+    assert len(list(check_invariants(check_steps(trace(scene.sim.events))))) > 50
 
 
 def test_e_current_term_entry_commits_older_entry() -> None:
@@ -93,25 +93,25 @@ def test_e_current_term_entry_commits_older_entry() -> None:
     terms = scene.terms("S2")
     assert terms[:3] == [1, 2, 4] and scene.logs() == [terms] * 5
     assert scene.committed() == [4] * 5 and scene.is_safe()
-    assert len(list(keep(obey(trace(scene.sim.events))))) > 50
+    assert len(list(check_invariants(check_steps(trace(scene.sim.events))))) > 50
 
 
 def test_commit_old_terms_bug_violates_safety_at_d() -> None:
     scene = until_c(bugs=["commit-old-terms"])
     assert scene.committed()[0] == 2
     with pytest.raises(RejectedError) as caught:
-        list(obey(trace(scene.sim.events)))
-    assert caught.value.law == "AdvanceCommitIndex: the entry is of the current term"
-    assert not {"Leader Completeness", "State Machine Safety"} & fallen(scene)
+        list(check_steps(trace(scene.sim.events)))
+    assert caught.value.rule == "AdvanceCommitIndex: the entry is of the current term"
+    assert not {"Leader Completeness", "State Machine Safety"} & violated_properties(scene)
     overwritten(scene)
-    assert "Leader Completeness" in fallen(scene)
+    assert "Leader Completeness" in violated_properties(scene)
     scene.do({"restart": "S1"}).write("five", to="S5").settle()
-    assert "State Machine Safety" in fallen(scene)
+    assert "State Machine Safety" in violated_properties(scene)
     with pytest.raises(RejectedError) as caught:
-        list(keep(trace(scene.sim.events)))
-    assert caught.value.law == "Leader Completeness"
+        list(check_invariants(trace(scene.sim.events)))
+    assert caught.value.rule == "Leader Completeness"
 
 
-def fallen(scene: Scene) -> set[str]:
+def violated_properties(scene: Scene) -> set[str]:
     """Return the names of the violated properties."""
     return {event.data["property"] for event in scene.sim.violations}

@@ -203,7 +203,7 @@ class TestElection:
     )
     def test_candidate_yields_only_to_leader_of_current_term(self, term, role, success):
         lab = Lab(term=1).timeout().append("s2", term=term)
-        assert (lab.role, lab.term, lab.answer().success) == (role, 2, success)
+        assert (lab.role, lab.term, lab.only_message().success) == (role, 2, success)
 
     @pytest.mark.parametrize("seed", SEEDS)
     def test_random_timeouts_resolve_split_votes(self, seed):

@@ -14,7 +14,7 @@ from tests.campaigns import campaign
 from tests.evidence.runs import busy_run
 from tests.evidence.scene import Scene
 from tests.raft.lab import Lab
-from tests.trace.laws import History, keep
+from tests.trace.laws import History, check_invariants
 
 SEEDS = campaign(range(3))
 
@@ -80,8 +80,8 @@ class TestReplication:
         assert scene.committed() == [1, 0, 0]
         now = scene.now
         scene.beat("node1")
-        told = scene.sent(now, type="AppendEntries", reply=False)
-        assert [(e.data["leaderCommit"], e.data["entries"]) for e in told] == [(1, [])] * 2
+        heartbeats = scene.sent(now, type="AppendEntries", reply=False)
+        assert [(e.data["leaderCommit"], e.data["entries"]) for e in heartbeats] == [(1, [])] * 2
         assert scene.committed() == [1, 1, 1]
 
     def test_follower_applies_committed_entries_in_log_order(self):
@@ -124,7 +124,7 @@ class TestReplication:
 
     def test_success_confirms_log_only_through_new_entries(self):
         lab = Lab(term=2, log=[1, 1, 1, 2, 2]).append("s2", term=2, prev=(1, 1), entries=[1])
-        assert lab.answer().match_index == 2, "of the rest the request said nothing"
+        assert lab.only_message().match_index == 2, "of the rest the request said nothing"
 
     def test_conflicting_entries_are_overwritten_by_leader(self):
         scene = Scene(
@@ -151,12 +151,12 @@ class TestReplication:
             "node1": {"state": "leader", "term": 5, "log": [1] + [5] * 12},
             "node2": {"term": 4, "log": [1] + [2] * 4 + [3] * 4 + [4] * 4},
         }
-        refusals = {}
+        rejections = {}
         for hints in (False, True):
             scene = Scene(2, given=given, options={"conflict_hints": hints}).beat("node1")
             assert scene.terms("node2") == scene.terms("node1")
-            refusals[hints] = len(scene.sent(source="node2", success=False))
-        assert refusals == {False: 12, True: 3}
+            rejections[hints] = len(scene.sent(source="node2", success=False))
+        assert rejections == {False: 12, True: 3}
 
     def test_logs_converge_without_special_action_by_new_leader(self):
         given = {
@@ -180,7 +180,7 @@ class TestReplication:
     def test_leader_rejects_append_entries_from_its_own_term(self):
         """The message is forged, because a term cannot have two leaders."""
         lab = Lab().elected().write().append("s2", term=1, prev=(0, 0), entries=[1, 1])
-        assert (lab.role, lab.terms, lab.answer().success) == (Role.LEADER, [1], False)
+        assert (lab.role, lab.terms, lab.only_message().success) == (Role.LEADER, [1], False)
 
     def test_one_round_of_rpcs_to_majority_is_enough(self):
         """Slow followers add no latency: the entry commits one round trip after the write."""
@@ -218,16 +218,19 @@ class TestElectionRestriction:
 
     def test_voter_denies_vote_if_own_log_is_more_up_to_date(self):
         lab = Lab(term=2, log=[1, 2]).request_vote("s2", 3, last_index=1, last_term=1)
-        assert (lab.answer().vote_granted, lab.answer().reason) == (False, "refused_log_behind")
+        assert (lab.only_message().vote_granted, lab.only_message().reason) == (
+            False,
+            "refused_log_behind",
+        )
 
     def test_later_last_term_is_more_up_to_date_regardless_of_length(self):
-        assert Lab(term=2, log=[1] * 9).request_vote("s2", 3, 1, 2).answer().vote_granted
-        assert not Lab(term=2, log=[2]).request_vote("s2", 3, 9, 1).answer().vote_granted
+        assert Lab(term=2, log=[1] * 9).request_vote("s2", 3, 1, 2).only_message().vote_granted
+        assert not Lab(term=2, log=[2]).request_vote("s2", 3, 9, 1).only_message().vote_granted
 
     def test_longer_log_is_more_up_to_date_with_same_last_term(self):
-        assert Lab(term=1, log=[1, 1]).request_vote("s2", 2, 2, 1).answer().vote_granted
-        assert Lab(term=1, log=[1, 1]).request_vote("s2", 2, 3, 1).answer().vote_granted
-        assert not Lab(term=1, log=[1, 1]).request_vote("s2", 2, 1, 1).answer().vote_granted
+        assert Lab(term=1, log=[1, 1]).request_vote("s2", 2, 2, 1).only_message().vote_granted
+        assert Lab(term=1, log=[1, 1]).request_vote("s2", 2, 3, 1).only_message().vote_granted
+        assert not Lab(term=1, log=[1, 1]).request_vote("s2", 2, 1, 1).only_message().vote_granted
 
 
 class TestCommittingEarlierTerms:
@@ -254,7 +257,7 @@ class TestSafetyArgument:
     @pytest.mark.parametrize("seed", SEEDS)
     def test_leader_completeness_and_state_machine_safety_hold(self, seed):
         lines = list(trace(busy_run(seed).events))
-        assert list(keep(lines)) == lines
+        assert list(check_invariants(lines)) == lines
         history = History()
         for line in lines:
             history.take(line)
@@ -307,13 +310,13 @@ class TestCrashesOfFollowersAndCandidates:
 
     def test_rpcs_are_idempotent(self):
         lab = Lab().append("s2", term=1, entries=[1, 1], commit=1)
-        state, answer = lab.node.state.persistent, lab.answer()
+        state, answer = lab.node.state.persistent, lab.only_message()
         lab.append("s2", term=1, entries=[1, 1], commit=1)
-        assert (lab.node.state.persistent, lab.answer()) == (state, answer)
+        assert (lab.node.state.persistent, lab.only_message()) == (state, answer)
         lab.request_vote("s3", term=2, last_index=2, last_term=1)
-        state, answer = lab.node.state.persistent, lab.answer()
+        state, answer = lab.node.state.persistent, lab.only_message()
         lab.request_vote("s3", term=2, last_index=2, last_term=1)
-        assert (lab.node.state.persistent, lab.answer()) == (state, answer)
+        assert (lab.node.state.persistent, lab.only_message()) == (state, answer)
 
     def test_crashed_candidate_restarts_as_follower_in_same_term(self):
         scene = Scene().do({"timeout": "node1"}, {"crash": "node1"}, {"restart": "node1"})
@@ -333,7 +336,7 @@ class TestTiming:
             sim.do({"write": {"key": "x", "value": number, "to": f"node{number % 5 + 1}"}})
             sim.do({"advance": 200})
         assert sim.violations == []
-        assert list(keep(trace(sim.events)))
+        assert list(check_invariants(trace(sim.events)))
 
     def test_stable_leader_needs_broadcast_time_well_below_election_timeout(self):
         """One leader lasts if latency is a tenth of the timeout. None is elected if it exceeds it."""

@@ -18,12 +18,12 @@ NUMBERED = {
 }
 """Number of rules in each part of Figure 2."""
 
-SHOWN_ELSEWHERE = ("paper",)
+PARTLY_LISTED_FILES = ("paper",)
 """Files that also contain tests that the table does not list."""
 
 
 @cache
-def members_of(short: str) -> list[str]:
+def find_tests(short: str) -> list[str]:
     """Return a file's test names in the form that the table uses."""
     found = []
     for node in ast.parse((ROOT / FILES[short]).read_text("utf-8")).body:
@@ -41,8 +41,8 @@ def named() -> dict[str, list[str]]:
     """Return a map from every rule and claim to its tests."""
     claims = {
         f"{section}, {claim}": tests
-        for section, told in SECTIONS.items()
-        for claim, tests in told.items()
+        for section, section_claims in SECTIONS.items()
+        for claim, tests in section_claims.items()
     }
     return {**FIGURE_2, **claims}
 
@@ -51,14 +51,14 @@ def test_every_rule_of_figure_2_is_in_the_table() -> None:
     numbered = [
         f"{part} {number}" for part, count in NUMBERED.items() for number in range(1, count + 1)
     ]
-    told = [
+    rpc_rules = [
         f"{rpc} {what}"
         for rpc in ("RequestVote", "AppendEntries")
         for what in ("arguments", "results")
     ]
     state = [rule for rule in FIGURE_2 if rule.startswith("State: ")]
     assert len(state) == 4
-    assert FIGURE_2.keys() == {*numbered, *told, *state}
+    assert FIGURE_2.keys() == {*numbered, *rpc_rules, *state}
 
 
 def test_every_section_is_in_the_table() -> None:
@@ -71,7 +71,7 @@ def test_every_rule_has_existing_tests() -> None:
         f"{rule}: there is no {test}"
         for rule, tests in named().items()
         for test in tests or ["test"]
-        if test not in members_of(test.partition("::")[0])
+        if test not in find_tests(test.partition("::")[0])
     ]
     assert not missing, "\n".join(missing)
 
@@ -81,8 +81,8 @@ def test_every_evidence_test_is_in_the_table() -> None:
     forgotten = [
         test
         for short in FILES
-        if short not in SHOWN_ELSEWHERE
-        for test in members_of(short)
+        if short not in PARTLY_LISTED_FILES
+        for test in find_tests(short)
         if test not in shown
     ]
     assert not forgotten, "\n".join(forgotten)

@@ -14,7 +14,7 @@ Command = dict[str, Any]
 SETTLE: Command = {"settle": True}
 HEAL: Command = {"heal": True}
 READ: Command = {"read": {"key": "x", "to": "node1"}}
-JUDGE: Command = {"check": "linearizability"}
+CHECK_LINEARIZABILITY: Command = {"check": "linearizability"}
 
 
 def write(node: int, value: int) -> Command:
@@ -29,11 +29,11 @@ def bounce(node: int) -> list[Command]:
     return [{"crash": f"node{node}"}, {"restart": f"node{node}"}]
 
 
-def apart(node: int) -> Command:
+def isolate(node: int) -> Command:
     return {"isolate": f"node{node}"}
 
 
-def arrives(target: int, **which: Any) -> Command:
+def deliver_to(target: int, **which: Any) -> Command:
     return {"deliver": {"to": f"node{target}", **which}}
 
 
@@ -45,22 +45,22 @@ def schedule(protocol: str, commands: list[Command], *bugs: str) -> Schedule:
     return Schedule(cluster, tuple(commands))
 
 
-def without_the_mistake(schedule: Schedule) -> Schedule:
+def without_bugs(schedule: Schedule) -> Schedule:
     cluster = dict(schedule.cluster)
     cluster["options"] = {k: v for k, v in cluster["options"].items() if k != "bugs"}
     return Schedule(cluster, schedule.commands)
 
 
-def hold_story(protocol: str, bug: str, commands: list[Command]) -> None:
+def assert_story(protocol: str, bug: str, commands: list[Command]) -> None:
     """Assert that the commands violate a bug's documented property, but only with that bug
     injected.
     """
     wanted = properties_violated_by(bug, protocol)
     trial = play(schedule(protocol, commands, bug), wanted)
-    hold_finding(trial, schedule(protocol, commands), wanted)
+    assert_finding(trial, schedule(protocol, commands), wanted)
 
 
-def hold_finding(trial: Trial, right: Schedule, wanted: tuple[str, ...]) -> None:
+def assert_finding(trial: Trial, right: Schedule, wanted: tuple[str, ...]) -> None:
     """Assert that a trial violates one of `wanted` and converts to a passing lesson.
 
     `right` is the same schedule without the bug, and must have no violations.

@@ -27,9 +27,9 @@ from raftviz.explore.shrink import shrink, size
 from raftviz.raft.bugs import FIXED_BUGS
 from raftviz.simulation import PROTOCOLS
 from tests.campaigns import campaign
-from tests.explore.stories import without_the_mistake
+from tests.explore.stories import without_bugs
 
-SOON = ["vote-twice", "majority-minus-one", "vote-without-log-check", "forget-log-tail"]
+QUICK_BUGS = ["vote-twice", "majority-minus-one", "vote-without-log-check", "forget-log-tail"]
 """Bugs that are found within a few schedules."""
 
 
@@ -39,7 +39,7 @@ def hunt(bug: str, workers: int = 1, seed: int = 1, events: int = 300_000) -> Re
     )
 
 
-@pytest.mark.parametrize("bug", campaign([*SOON, "accept-stale-term"], fast=2))
+@pytest.mark.parametrize("bug", campaign([*QUICK_BUGS, "accept-stale-term"], fast=2))
 def test_bug_is_found_and_exported_as_passing_lesson(bug: str) -> None:
     finding = hunt(bug).finding
     assert finding is not None and finding.found.property in properties_violated_by(bug)
@@ -48,8 +48,8 @@ def test_bug_is_found_and_exported_as_passing_lesson(bug: str) -> None:
     lesson = lessons.loads(text, "found.yaml")
     run = lessons.run(lesson)
     assert run.ok, run.failures
-    fallen = [event.data["property"] for event in run.simulation.violations]
-    assert finding.found.property in fallen
+    violated = [event.data["property"] for event in run.simulation.violations]
+    assert finding.found.property in violated
     assert lesson.cluster["options"]["bugs"] == [bug]
     last = yaml.safe_load(text)["steps"][-1]
     assert finding.found.property in last["expect"]["violations"]
@@ -121,36 +121,40 @@ def test_budget_is_never_exceeded() -> None:
 
 
 def test_lowest_numbered_failing_schedule_is_reported() -> None:
-    aim = SearchConfig(1, None, {"bugs": ["vote-without-log-check"]}, ("Leader Completeness",))
-    report = search(aim, events=300_000)
-    first = next(number for number in range(1, 1000) if explore(number, aim).found)
+    config = SearchConfig(1, None, {"bugs": ["vote-without-log-check"]}, ("Leader Completeness",))
+    report = search(config, events=300_000)
+    first = next(number for number in range(1, 1000) if explore(number, config).found)
     assert report.finding is not None and report.finding.number == first == report.schedules
 
 
 def test_replaying_schedule_gives_same_result() -> None:
-    aim = SearchConfig(1, None, {"bugs": ["forget-log-tail"]}, ("Leader Completeness",))
-    trial = next(t for n in range(1, 200) if (t := explore(n, aim)).found)
+    config = SearchConfig(1, None, {"bugs": ["forget-log-tail"]}, ("Leader Completeness",))
+    trial = next(t for n in range(1, 200) if (t := explore(n, config)).found)
     again = play(trial.schedule, ("Leader Completeness",))
     assert again.found == trial.found and again.events == trial.events
 
 
 def test_shrinking_keeps_violation_and_is_minimal() -> None:
-    aim = SearchConfig(3, None, {"bugs": ["vote-without-log-check"]}, ("Leader Completeness",))
-    trial = next(t for n in range(1, 200) if (t := explore(n, aim)).found)
+    config = SearchConfig(3, None, {"bugs": ["vote-without-log-check"]}, ("Leader Completeness",))
+    trial = next(t for n in range(1, 200) if (t := explore(n, config)).found)
     best = shrink(trial, "Leader Completeness", ("bugs",))
     assert best.found is not None and best.found.property == "Leader Completeness"
     assert size(best.schedule) <= size(trial.schedule)
     assert best.found.commands == len(best.schedule.commands), "nothing comes after it"
     commands = best.schedule.commands
-    for place in range(len(commands)):
-        less = type(best.schedule)(best.schedule.cluster, commands[:place] + commands[place + 1 :])
+    for position in range(len(commands)):
+        less = type(best.schedule)(
+            best.schedule.cluster, commands[:position] + commands[position + 1 :]
+        )
         assert play(less, ("Leader Completeness",)).found is None, "each command is needed"
 
 
-def cluster_of(number: int, aim: SearchConfig) -> dict[str, object]:
+def cluster_of(number: int, config: SearchConfig) -> dict[str, object]:
     """Return a schedule's cluster settings without running the schedule."""
-    chance = rng.stream(aim.seed, f"schedule {number}")
-    return swarm.draw(chance, number, aim.nodes, aim.options, aim.faults, aim.protocol).cluster
+    random_stream = rng.stream(config.seed, f"schedule {number}")
+    return swarm.draw(
+        random_stream, number, config.nodes, config.options, config.faults, config.protocol
+    ).cluster
 
 
 LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
@@ -180,12 +184,12 @@ def test_tree_search_finds_nothing_without_bugs(protocol: str) -> None:
 @pytest.mark.slow
 def test_shrinking_keeps_given_state_reachable(bug: str) -> None:
     """Otherwise, the finding would also occur without the bug."""
-    aim = SearchConfig(1, None, {"bugs": [bug]}, properties_violated_by(bug))
-    numbers = (number for number in range(1, 2000) if "given" in cluster_of(number, aim))
-    trial = next(trial for number in numbers if (trial := explore(number, aim)).found)
+    config = SearchConfig(1, None, {"bugs": [bug]}, properties_violated_by(bug))
+    numbers = (number for number in range(1, 2000) if "given" in cluster_of(number, config))
+    trial = next(trial for number in numbers if (trial := explore(number, config)).found)
     assert trial.found is not None
     best = shrink(trial, trial.found.property, ("bugs",)).schedule
-    assert is_fair(best) and play(without_the_mistake(best)).broken == ()
+    assert is_fair(best) and play(without_bugs(best)).broken == ()
 
 
 SETTLE = {"settle": True}
@@ -203,7 +207,7 @@ def test_shrinking_keeps_sessions_when_command_is_retried() -> None:
     """Without sessions, executing a retry twice is not a bug (dissertation §6.3)."""
     best = shrink(play(REPEATED, ("Linearizability",)), "Linearizability", ("bugs",)).schedule
     assert best.cluster["options"] == {"client_sessions": True, "bugs": ["retry-twice"]}
-    assert play(without_the_mistake(best)).broken == ()
+    assert play(without_bugs(best)).broken == ()
 
 
 @pytest.mark.parametrize("options", [{}, {"client_sessions": False}, {"read_mode": "local"}])
@@ -258,8 +262,8 @@ def test_is_fair_classifies_schedules(options, timers, given, commands, fair) ->
 class TestCommand:
     def test_command_writes_finding_to_file(self, tmp_path, capsys) -> None:
         file = tmp_path / "found.yaml"
-        words = ["--bugs", "vote-twice", "--workers", "1", "--output", str(file)]
-        assert main(["explore", *words]) == 1
+        args = ["--bugs", "vote-twice", "--workers", "1", "--output", str(file)]
+        assert main(["explore", *args]) == 1
         out = capsys.readouterr().out
         assert "Election Safety falls in schedule" in out and str(file) in out
         assert "A leader" in out, "it says what its schedules came to"

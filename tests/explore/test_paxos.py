@@ -17,15 +17,15 @@ from raftviz.explore import (
 )
 from raftviz.simulation import PROTOCOLS
 from tests.explore.stories import (
+    CHECK_LINEARIZABILITY,
     HEAL,
-    JUDGE,
     READ,
     SETTLE,
     Command,
-    apart,
-    arrives,
+    assert_story,
     bounce,
-    hold_story,
+    deliver_to,
+    isolate,
     lead,
     write,
 )
@@ -36,52 +36,52 @@ def by(client: str, value: int) -> Command:
 
 
 LOST = {"drop": {"from": "node1"}}
-LEFT_ALONE = [*lead(1), apart(1), write(1, 1), *lead(2), write(2, 2), SETTLE, HEAL]
+LEFT_ALONE = [*lead(1), isolate(1), write(1, 1), *lead(2), write(2, 2), SETTLE, HEAL]
 """Commands that leave node1 with a value in a slot for which the others chose a different one."""
 
 DECISION: dict[str, list[Command]] = {
-    "forget-promise": [write(3, 3), arrives(2), *bounce(2), apart(3), write(1, 1), SETTLE],
+    "forget-promise": [write(3, 3), deliver_to(2), *bounce(2), isolate(3), write(1, 1), SETTLE],
     "forget-acceptance": [
-        apart(3), write(1, 1), SETTLE, *bounce(2), HEAL, apart(1), write(2, 2), SETTLE,
+        isolate(3), write(1, 1), SETTLE, *bounce(2), HEAL, isolate(1), write(2, 2), SETTLE,
     ],
-    "accept-below-promise": [write(1, 1), arrives(2), arrives(1), write(2, 2), SETTLE],
-    "own-value-first": [apart(3), write(1, 1), SETTLE, HEAL, write(3, 3), SETTLE],
+    "accept-below-promise": [write(1, 1), deliver_to(2), deliver_to(1), write(2, 2), SETTLE],
+    "own-value-first": [isolate(3), write(1, 1), SETTLE, HEAL, write(3, 3), SETTLE],
     "most-copies-win": [
-        write(1, 1), arrives(2), arrives(1), apart(1), write(3, 3), SETTLE, HEAL, apart(3), *lead(1),
+        write(1, 1), deliver_to(2), deliver_to(1), isolate(1), write(3, 3), SETTLE, HEAL, isolate(3), *lead(1),
     ],
     "shared-ballots": [write(1, 1), write(2, 2), SETTLE],
     "use-closed-ballot": [
-        write(1, 1), arrives(3), write(2, 2), arrives(1, type="Prepare", reply=False), arrives(1),
+        write(1, 1), deliver_to(3), write(2, 2), deliver_to(1, type="Prepare", reply=False), deliver_to(1),
     ],
     "majority-minus-one": [write(1, 1), write(2, 2)],
 }  # fmt: skip
 
 LOG: dict[str, list[Command]] = {
     "forget-promise": [
-        apart(1), *lead(3), *bounce(2), HEAL, apart(3), *lead(1), write(1, 1), SETTLE,
+        isolate(1), *lead(3), *bounce(2), HEAL, isolate(3), *lead(1), write(1, 1), SETTLE,
     ],
     "forget-acceptance": [
-        *lead(1), apart(3), write(1, 1), SETTLE, *bounce(2), HEAL, apart(1), *lead(2), write(2, 2), SETTLE,
+        *lead(1), isolate(3), write(1, 1), SETTLE, *bounce(2), HEAL, isolate(1), *lead(2), write(2, 2), SETTLE,
     ],
     "accept-below-promise": [*lead(1), {"timeout": "node2"}, write(1, 1), SETTLE],
-    "own-value-first": [*LEFT_ALONE, apart(2), {"heartbeat": "node1"}, SETTLE, *lead(1)],
-    "most-copies-win": [*LEFT_ALONE, apart(2), {"heartbeat": "node1"}, SETTLE, *lead(1)],
+    "own-value-first": [*LEFT_ALONE, isolate(2), {"heartbeat": "node1"}, SETTLE, *lead(1)],
+    "most-copies-win": [*LEFT_ALONE, isolate(2), {"heartbeat": "node1"}, SETTLE, *lead(1)],
     "shared-ballots": [{"timeout": "node1"}, {"timeout": "node2"}, SETTLE, write(1, 1), write(2, 2)],
     "use-closed-ballot": [
-        {"timeout": "node1"}, arrives(3), {"timeout": "node2"}, arrives(1, type="Prepare", reply=False),
-        arrives(1), write(1, 1),
+        {"timeout": "node1"}, deliver_to(3), {"timeout": "node2"}, deliver_to(1, type="Prepare", reply=False),
+        deliver_to(1), write(1, 1),
     ],
     "majority-minus-one": [{"timeout": "node1"}, {"timeout": "node2"}, write(1, 1), write(2, 2)],
     "keep-leading": [*lead(1), *lead(2), write(1, 1), write(2, 2)],
     "trust-chosen-index": [*LEFT_ALONE, {"heartbeat": "node2"}, SETTLE],
     "apply-over-gap": [*lead(1), write(1, 1), LOST, write(1, 2), SETTLE],
-    "drop-gap": [*lead(1), write(1, 1), LOST, write(1, 2), SETTLE, apart(1), *lead(2), write(2, 3)],
-    "leave-gap": [*lead(1), write(1, 1), LOST, write(1, 2), SETTLE, apart(1), *lead(2)],
+    "drop-gap": [*lead(1), write(1, 1), LOST, write(1, 2), SETTLE, isolate(1), *lead(2), write(2, 3)],
+    "leave-gap": [*lead(1), write(1, 1), LOST, write(1, 2), SETTLE, isolate(1), *lead(2)],
     "retry-twice": [
         *lead(1), by("ann", 1), SETTLE, by("bob", 2), SETTLE, {"retry": {"client": "ann"}}, SETTLE, READ,
-        SETTLE, JUDGE,
+        SETTLE, CHECK_LINEARIZABILITY,
     ],
-    "stale-local-read": [*lead(1), apart(1), *lead(2), write(2, 2), SETTLE, READ, JUDGE],
+    "stale-local-read": [*lead(1), isolate(1), *lead(2), write(2, 2), SETTLE, READ, CHECK_LINEARIZABILITY],
 }  # fmt: skip
 
 STORIES = [
@@ -100,7 +100,7 @@ def test_every_bug_has_story() -> None:
 def test_bug_violates_documented_property_and_exports_as_lesson(
     protocol: str, bug: str, commands: list[Command]
 ) -> None:
-    hold_story(protocol, bug, commands)
+    assert_story(protocol, bug, commands)
 
 
 @pytest.mark.parametrize(
@@ -108,10 +108,10 @@ def test_bug_violates_documented_property_and_exports_as_lesson(
     [("paxos", "own-value-first"), ("multipaxos", "apply-over-gap")],
 )
 def test_search_finds_bug_and_exports_lesson(protocol: str, bug: str) -> None:
-    aim = SearchConfig(
+    config = SearchConfig(
         6, None, {"bugs": [bug]}, properties_violated_by(bug, protocol), protocol=protocol
     )
-    finding = search(aim, 60_000).finding
+    finding = search(config, 60_000).finding
     assert finding is not None and finding.mistakes == (bug,)
     assert len(finding.schedule.commands) <= min(10, finding.commands)
     text = lesson_text(finding, seed=6)
@@ -153,7 +153,7 @@ def test_raft_only_arguments_are_rejected(words, said, capsys) -> None:
 
 def test_command_searches_multi_paxos(tmp_path, capsys) -> None:
     file = tmp_path / "found.yaml"
-    words = [
+    args = [
         "--protocol",
         "multipaxos",
         "--bugs",
@@ -163,7 +163,7 @@ def test_command_searches_multi_paxos(tmp_path, capsys) -> None:
         "-o",
         str(file),
     ]
-    assert main(["explore", *words]) == 1
+    assert main(["explore", *args]) == 1
     assert "One value per ballot falls in schedule" in capsys.readouterr().out
     assert main(["check", str(file)]) == 0
     assert main(["run", str(file), "--lang", "en"]) == 0

@@ -13,22 +13,22 @@ from raftviz.explore.shrink import shrink
 from raftviz.simulation import PROTOCOLS
 from tests.campaigns import slow
 from tests.explore.stories import (
+    CHECK_LINEARIZABILITY,
     HEAL,
-    JUDGE,
     READ,
     SETTLE,
     Command,
-    apart,
-    arrives,
-    hold_finding,
-    hold_story,
+    assert_finding,
+    assert_story,
+    deliver_to,
+    isolate,
     lead,
-    without_the_mistake,
+    without_bugs,
     write,
 )
 
 
-def looks(*nodes: int) -> list[Command]:
+def start_elections(*nodes: int) -> list[Command]:
     return [{"timeout": f"node{node}"} for node in nodes]
 
 
@@ -39,11 +39,11 @@ def mute(source: int, target: int) -> Command:
 def accepts(node: int, *others: int) -> list[Command]:
     """Return commands that make a node find node1 through it and `others`, and accept its epoch."""
     return [
-        *looks(node),
-        *(arrives(peer, type="Notification") for peer in (1, *others)),
-        arrives(node, type="Notification"),
-        arrives(1, type="FollowerInfo"),
-        arrives(node, type="LeaderInfo"),
+        *start_elections(node),
+        *(deliver_to(peer, type="Notification") for peer in (1, *others)),
+        deliver_to(node, type="Notification"),
+        deliver_to(1, type="FollowerInfo"),
+        deliver_to(node, type="LeaderInfo"),
     ]
 
 
@@ -54,27 +54,27 @@ STORIES: dict[str, list[Command]] = {
     "share-epoch": [
         # node1 and node2 each propose epoch 1 with node3's vote, but node3 receives neither
         # proposal.
-        apart(2), *looks(1), arrives(3), mute(1, 3), SETTLE, HEAL,
-        apart(1), *looks(3), arrives(2), arrives(3), mute(2, 3), SETTLE, HEAL,
+        isolate(2), *start_elections(1), deliver_to(3), mute(1, 3), SETTLE, HEAL,
+        isolate(1), *start_elections(3), deliver_to(2), deliver_to(3), mute(2, 3), SETTLE, HEAL,
         # node3 accepts node1's epoch, follows node2, and returns to node1.
-        apart(2), *accepts(3), mute(1, 3), SETTLE, HEAL,
-        apart(1), *lead(3), HEAL, apart(2), *lead(3),
+        isolate(2), *accepts(3), mute(1, 3), SETTLE, HEAL,
+        isolate(1), *lead(3), HEAL, isolate(2), *lead(3),
     ],
     "cut-again": [
-        {"crash": "node2"}, *lead(1), {"restart": "node2"}, *accepts(2, 3), arrives(1, type="LeaderInfo"),
+        {"crash": "node2"}, *lead(1), {"restart": "node2"}, *accepts(2, 3), deliver_to(1, type="LeaderInfo"),
         {"delay": {"messages": HISTORY, "by": 500}}, {"duplicate": HISTORY}, PASS,
         {"crash": "node3"}, write(1, 1), PASS, SETTLE,
-        {"crash": "node1"}, {"restart": "node3"}, *looks(2, 3), SETTLE, write(2, 2), SETTLE, write(2, 3), SETTLE,
+        {"crash": "node1"}, {"restart": "node3"}, *start_elections(2, 3), SETTLE, write(2, 2), SETTLE, write(2, 3), SETTLE,
     ],
     "store-after-gap": [*lead(1), write(1, 1), {"drop": {"to": "node3"}}, write(1, 2), SETTLE],
     "store-too-early": [
-        {"crash": "node3"}, *lead(1), {"restart": "node3"}, *accepts(3, 2), arrives(1, type="LeaderInfo"),
-        write(1, 1), arrives(3, type="Proposal"),
+        {"crash": "node3"}, *lead(1), {"restart": "node3"}, *accepts(3, 2), deliver_to(1, type="LeaderInfo"),
+        write(1, 1), deliver_to(3, type="Proposal"),
     ],
     "forget-log-tail": [*lead(1), write(1, 1), SETTLE],
-    "majority-minus-one": [apart(2), *looks(1, 2), SETTLE],
+    "majority-minus-one": [isolate(2), *start_elections(1, 2), SETTLE],
     "stale-local-read": [
-        *lead(1), apart(1), *looks(2, 3), SETTLE, write(2, 2), SETTLE, READ, JUDGE,
+        *lead(1), isolate(1), *start_elections(2, 3), SETTLE, write(2, 2), SETTLE, READ, CHECK_LINEARIZABILITY,
     ],
 }  # fmt: skip
 
@@ -85,7 +85,7 @@ def test_every_bug_has_story() -> None:
 
 @pytest.mark.parametrize("bug", STORIES)
 def test_bug_violates_documented_property(bug: str) -> None:
-    hold_story("zab", bug, STORIES[bug])
+    assert_story("zab", bug, STORIES[bug])
 
 
 FOUND = {
@@ -100,21 +100,21 @@ FOUND = {
 @pytest.mark.parametrize("bug", [slow(bug) if FOUND[bug][0] > 1 else bug for bug in STORIES])
 def test_bug_is_found_and_shrunk(bug: str) -> None:
     wanted, (number, first) = properties_violated_by(bug, "zab"), FOUND[bug]
-    aims = (
+    configs = (
         SearchConfig(seed, None, {"bugs": [bug]}, wanted, protocol="zab") for seed in count(first)
     )
-    trial = next(trial for aim in aims if (trial := explore(number, aim)).found)
+    trial = next(trial for config in configs if (trial := explore(number, config)).found)
     assert trial.found is not None
     best = shrink(trial, trial.found.property, ("bugs",))
     assert len(best.schedule.commands) <= min(20, len(trial.schedule.commands))
-    hold_finding(best, without_the_mistake(best.schedule), wanted)
+    assert_finding(best, without_bugs(best.schedule), wanted)
 
 
 @pytest.mark.integration
 def test_command_finds_bug(tmp_path, capsys) -> None:
     file = tmp_path / "found.yaml"
-    words = ["--protocol", "zab", "--bugs", "store-after-gap", "--workers", "1", "-o", str(file)]
-    assert main(["explore", *words]) == 1
+    args = ["--protocol", "zab", "--bugs", "store-after-gap", "--workers", "1", "-o", str(file)]
+    assert main(["explore", *args]) == 1
     assert "Stored before acknowledged falls in schedule" in capsys.readouterr().out
     assert main(["check", str(file)]) == 0
     assert main(["run", str(file), "--lang", "en"]) == 0

@@ -134,11 +134,11 @@ OUTSIDE_THE_MODEL = {"inject", "wipe", "restore", "force_new_cluster"}
 
 
 # In Raft, only the leader proposes.
-OF_OTHER_PROTOCOLS = {"duel"}
+NON_RAFT_COMMANDS = {"duel"}
 
 
 def test_fuzzer_covers_every_command():
-    assert ARGUMENTS.keys() | OUTSIDE_THE_MODEL | OF_OTHER_PROTOCOLS == COMMANDS.keys()
+    assert ARGUMENTS.keys() | OUTSIDE_THE_MODEL | NON_RAFT_COMMANDS == COMMANDS.keys()
 
 
 class ClusterMachine(RuleBasedStateMachine):
@@ -173,11 +173,11 @@ class ClusterMachine(RuleBasedStateMachine):
             assert str(error) and len(self.sim.events) == before
 
     @invariant()
-    def no_property_falls(self) -> None:
+    def no_property_is_violated(self) -> None:
         assert self.sim.violations == [], self.lesson()
 
     @invariant()
-    def the_journal_adds_up_to_what_is_shown(self) -> None:
+    def journal_reproduces_view(self) -> None:
         fold(self.sim.events[self.seen :], self.folded)
         self.seen = len(self.sim.events)
         assert {**self.folded, "time": self.sim.now_us} == self.sim.view(), self.lesson()
@@ -193,7 +193,7 @@ class ClusterMachine(RuleBasedStateMachine):
         committed = max(sim.state(name)["commitIndex"] for name in sim.node_ids)
         for _ in range(3):  # a leader steps down after committing its own removal
             if sim.timers == "manual":
-                self._elect_by_hand(sim)
+                self._elect_manually(sim)
             else:
                 sim.do({"advance": 10_000})
             sim.do({"settle": True})
@@ -202,7 +202,7 @@ class ClusterMachine(RuleBasedStateMachine):
         sim.do({"write": {"key": "last", "value": "word", "client": "healer"}})
         sim.do({"settle": True})
         if leader_of(sim) is None:  # this write committed the leader's removal
-            self._elect_by_hand(sim)
+            self._elect_manually(sim)
         leader = leader_of(sim)
         assert leader is not None, self.lesson()
         sim.do({"heartbeat": leader})
@@ -239,7 +239,7 @@ class ClusterMachine(RuleBasedStateMachine):
             if sim.timers == "manual" and "transfer" in sim.state(name)["timers"]:
                 sim.do({"timer": {"node": name, "name": "transfer"}})
 
-    def _elect_by_hand(self, sim: Simulation) -> None:
+    def _elect_manually(self, sim: Simulation) -> None:
         """Fire election timers manually, most up-to-date log first, until a node becomes the
         leader.
         """

@@ -23,16 +23,16 @@ from raftviz.variants import RULE_SETS
 from tests.conventions.files import (
     PACKAGE,
     ROOT,
-    hold,
-    named,
+    assert_no_violations,
+    format_violation,
     nodes_of,
     python_files,
     tracked,
 )
 from tests.conventions.test_frontend import code_of, scripts
 
-WORDS = ROOT / "static" / "words"
-FILES = sorted(WORDS.glob("*.json"))
+UI_CATALOG_DIR = ROOT / "static" / "words"
+FILES = sorted(UI_CATALOG_DIR.glob("*.json"))
 ENGLISH: dict[str, Any] = browser_ui_catalog("en")
 
 CALL = re.compile(r"""\b(?:t|word)\(\s*['"`]([\w.-]+)['"`]""")
@@ -69,13 +69,15 @@ def test_every_language_has_the_same_keys(file: Path) -> None:
     words = browser_ui_catalog(file.stem)
     assert words.keys() == ENGLISH.keys()
     assert list(words) == list(ENGLISH), "keep the languages in the same order"
-    hold([f"{file.name}: {key} is empty" for key, text in words.items() if not all(texts(text))])
+    assert_no_violations(
+        [f"{file.name}: {key} is empty" for key, text in words.items() if not all(texts(text))]
+    )
 
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
 def test_every_language_has_the_same_placeholders(file: Path) -> None:
     words = browser_ui_catalog(file.stem)
-    hold(
+    assert_no_violations(
         [
             f"{file.name}: {key} fills in {sorted(names(text))}, English {sorted(names(ENGLISH[key]))}"
             for key, text in words.items()
@@ -85,7 +87,7 @@ def test_every_language_has_the_same_placeholders(file: Path) -> None:
 
 
 def test_every_referenced_key_exists() -> None:
-    hold(
+    assert_no_violations(
         [
             f"{path.relative_to(ROOT)}: there is no text {key}"
             for path, source in sources().items()
@@ -100,13 +102,15 @@ def test_every_key_is_used() -> None:
     named = {key for source in all_of_it for key in KEY.findall(source)}
     built = tuple({"".join(each) for source in all_of_it for each in BUILT.findall(source)})
     unused = [key for key in ENGLISH if key not in named and not (built and key.startswith(built))]
-    hold([f"en.json: nothing uses {key}" for key in unused if key != "language.name"])
+    assert_no_violations(
+        [f"en.json: nothing uses {key}" for key in unused if key != "language.name"]
+    )
 
 
 def test_ui_property_texts_match_the_checks() -> None:
-    for promise in (*PROPERTIES, *PAXOS.promises, *ZAB.promises):
-        key = f"promise.{promise.name.lower().replace(' ', '-')}"
-        assert (ENGLISH[key], ENGLISH[f"{key}.text"]) == (promise.name, promise.text)
+    for prop in (*PROPERTIES, *PAXOS.promises, *ZAB.promises):
+        key = f"promise.{prop.name.lower().replace(' ', '-')}"
+        assert (ENGLISH[key], ENGLISH[f"{key}.text"]) == (prop.name, prop.text)
 
 
 def test_ui_catalog_covers_every_option_and_bug() -> None:
@@ -115,7 +119,9 @@ def test_ui_catalog_covers_every_option_and_bug() -> None:
     wanted += [f"rule.read_mode.{mode}" for mode in READ_MODES]
     wanted += [f"rule.membership.{way}" for way in MEMBERSHIPS]
     wanted += [f"mistake.{name}" for protocol in PROTOCOLS.values() for name in protocol.bugs]
-    hold([f"en.json: there is no text {key}" for key in wanted if key not in ENGLISH])
+    assert_no_violations(
+        [f"en.json: there is no text {key}" for key in wanted if key not in ENGLISH]
+    )
 
 
 def test_ui_offers_every_rule_set_for_comparison() -> None:
@@ -123,21 +129,23 @@ def test_ui_offers_every_rule_set_for_comparison() -> None:
     listed = re.search(r"RULE_SETS = [^\[]*\[([^]]*)\]", code_of(texts_js))
     assert listed
     offered = re.findall(r"'(\w+)'", listed[1])
-    hold(
+    assert_no_violations(
         [
             f"{name}: raftviz/variants/__init__.py and RULE_SETS in static/js/compare/texts.js differ"
             for name in {*offered} ^ {*RULE_SETS}
         ]
     )
     wanted = [f"compare.rules.{name}{part}" for name in RULE_SETS for part in ("", ".hint")]
-    hold([f"en.json: there is no text {key}" for key in wanted if key not in ENGLISH])
+    assert_no_violations(
+        [f"en.json: there is no text {key}" for key in wanted if key not in ENGLISH]
+    )
 
 
 # Python catalogs: errors and console output.
 
-SAID = ROOT / "raftviz" / "i18n"
-ERRORS: dict[str, Any] = json.loads((SAID / "errors" / "en.json").read_text("utf-8"))
-PRINTED: dict[str, Any] = json.loads((SAID / "console" / "en.json").read_text("utf-8"))
+I18N_DIR = ROOT / "raftviz" / "i18n"
+ERRORS: dict[str, Any] = json.loads((I18N_DIR / "errors" / "en.json").read_text("utf-8"))
+PRINTED: dict[str, Any] = json.loads((I18N_DIR / "console" / "en.json").read_text("utf-8"))
 
 
 def parts(entry: Any) -> list[str]:
@@ -151,9 +159,9 @@ def parts(entry: Any) -> list[str]:
 
 @pytest.mark.parametrize("folder", ["errors", "console"])
 def test_python_catalogs_have_the_same_keys_and_placeholders(folder: str) -> None:
-    english = json.loads((SAID / folder / "en.json").read_text("utf-8"))
+    english = json.loads((I18N_DIR / folder / "en.json").read_text("utf-8"))
     broken = []
-    for file in sorted((SAID / folder).glob("*.json")):
+    for file in sorted((I18N_DIR / folder).glob("*.json")):
         words = json.loads(file.read_text("utf-8"))
         assert list(words) == sorted(english), f"{file}: the same keys, from a to z"
         for key, entry in words.items():
@@ -164,7 +172,7 @@ def test_python_catalogs_have_the_same_keys_and_placeholders(folder: str) -> Non
                 broken.append(
                     f"{folder}/{file.name}: {key} fills in {sorted(filled)}, not {sorted(wanted)}"
                 )
-    hold(broken)
+    assert_no_violations(broken)
 
 
 def calls(path: Path) -> Iterator[tuple[ast.Call, str]]:
@@ -188,7 +196,7 @@ def our_errors() -> set[str]:
     return found
 
 
-def is_written(node: ast.AST) -> bool:
+def is_string_literal(node: ast.AST) -> bool:
     """Return whether an AST node is a string literal or an f-string."""
     return isinstance(node, ast.JoinedStr) or (
         isinstance(node, ast.Constant) and isinstance(node.value, str)
@@ -198,9 +206,9 @@ def is_written(node: ast.AST) -> bool:
 @pytest.mark.integration
 def test_no_error_message_is_hardcoded() -> None:
     errors = our_errors()
-    hold(
+    assert_no_violations(
         [
-            named(
+            format_violation(
                 path,
                 call.lineno,
                 f"{name} brings its own words: name a `kind` of raftviz/i18n/errors",
@@ -210,7 +218,7 @@ def test_no_error_message_is_hardcoded() -> None:
             if name in errors
             and any(
                 map(
-                    is_written,
+                    is_string_literal,
                     [
                         *call.args,
                         *(k.value for k in call.keywords if k.arg in ("message", "remedy")),
@@ -223,9 +231,9 @@ def test_no_error_message_is_hardcoded() -> None:
 
 @pytest.mark.integration
 def test_every_error_kind_is_in_the_catalog() -> None:
-    hold(
+    assert_no_violations(
         [
-            named(path, call.lineno, f"there are no words for {value.value}")
+            format_violation(path, call.lineno, f"there are no words for {value.value}")
             for path in python_files(PACKAGE)
             for call, name in calls(path)
             for value in (
@@ -254,7 +262,9 @@ def test_python_uses_every_key(words: dict[str, Any]) -> None:
             if name == "translatable_name"
         }
     begun = tuple(key[:-1] for key in keys if re.fullmatch(r"[a-z][\w.]*\.\*", str(key)))
-    hold([f"nothing says {key}" for key in words if key not in keys and not key.startswith(begun)])
+    assert_no_violations(
+        [f"nothing says {key}" for key in words if key not in keys and not key.startswith(begun)]
+    )
 
 
 def test_console_goal_names_match_the_checks() -> None:

@@ -111,8 +111,8 @@ def test_every_lesson_links_forward_and_quizzes_end_the_raft_course() -> None:
     on_raft = ORDER[: ORDER.index("course-quiz") + 1]
     assert on_raft[-2] == "predict-it"
     assert all("protocol" not in LIBRARY[name].cluster for name in on_raft)
-    for place, name in enumerate(ORDER[:-1]):
-        assert any(ORDER.index(after) > place for after in LIBRARY[name].follow), name
+    for index, name in enumerate(ORDER[:-1]):
+        assert any(ORDER.index(after) > index for after in LIBRARY[name].follow), name
 
 
 def test_only_the_expected_lessons_violate_a_property() -> None:
@@ -170,14 +170,14 @@ def test_times_quoted_in_the_timers_lesson() -> None:
 
 def test_figure_7_rejections_and_votes() -> None:
     simulation = at("log-repair")
-    refused = dict.fromkeys("abcdef", 0)
+    rejected = dict.fromkeys("abcdef", 0)
     for event in simulation.events:
         view = event.to_json()
         if view["kind"] == "message_sent" and view["data"].get("reply"):
             data = view["data"]
             if data["type"] == "AppendEntries" and not data["success"]:
-                refused[data["from"]] += 1
-    assert refused == {"a": 1, "b": 6, "c": 0, "d": 0, "e": 5, "f": 7}
+                rejected[data["from"]] += 1
+    assert rejected == {"a": 1, "b": 6, "c": 0, "d": 0, "e": 5, "f": 7}
     votes = [
         event.node for event in simulation.events if event.kind == "voted" and event.data["granted"]
     ]

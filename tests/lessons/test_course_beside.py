@@ -11,10 +11,10 @@ from raftviz.variants import under
 from tests.lessons.test_course import LIBRARY, step
 
 XZ = ["x", "z"]
-NOBODY = "none"
+NO_LEADER = "none"
 
 #: Lesson, step, protocol, leader, message count, and node1's log keys and commit index.
-TOLD = [
+CLAIMS = [
     ("last-write", "Multi-Paxos writes", "multipaxos", "node2", 38, XZ, 2),
     ("last-write", "ZAB cuts", "zab", "node2", 55, XZ, 2),
     ("last-write", "One leads", "multipaxos", "node1", 47, [*XZ, "w"], 3),
@@ -24,30 +24,32 @@ TOLD = [
     ("same-partition", "ZAB pays", "zab", "node1", 18, [], 0),
     ("same-partition", "The same write", "multipaxos", "node1", 18, ["key"], 1),
     ("same-partition", "The same write", "zab", "node1", 30, ["key"], 1),
-    ("same-partition", "Two leaders", "multipaxos", NOBODY, 22, ["key"], 1),
+    ("same-partition", "Two leaders", "multipaxos", NO_LEADER, 22, ["key"], 1),
     ("same-partition", "One goes on", "zab", "node1", 39, ["key"], 1),
     ("same-partition", "A new leader", "multipaxos", "node1", 31, ["key"], 1),
     ("same-partition", "Who is cheapest", "zab", "node1", 39, ["key"], 1),
 ]
-RAFTS = {"A first": 8, "The same write": 18, "Two leaders": 22, "A new leader": 32}
+RAFT_MESSAGE_COUNTS = {"A first": 8, "The same write": 18, "Two leaders": 22, "A new leader": 32}
 
 
-def beside(name: str, title: str, protocol: str) -> tuple[Simulation, Simulation]:
+def compare_runs(name: str, title: str, protocol: str) -> tuple[Simulation, Simulation]:
     """Return a lesson's run up to a step, and the same commands run under `protocol`."""
     run = lessons.run(LIBRARY[name])
     own = run.simulation.fork(at=run.steps[step(name, title)].end_seq)
     return own, under(own, protocol=protocol).simulation
 
 
-@pytest.mark.parametrize(("name", "title", "protocol", "leader", "messages", "log", "commit"), TOLD)
+@pytest.mark.parametrize(
+    ("name", "title", "protocol", "leader", "messages", "log", "commit"), CLAIMS
+)
 def test_comparison_run_matches_the_step_text(
     name: str, title: str, protocol: str, leader: str, messages: int, log: list[str], commit: int
 ) -> None:
-    own, other = beside(name, title, protocol)
+    own, other = compare_runs(name, title, protocol)
     node: dict[str, Any] = other.state("node1")
-    assert (other.leader or NOBODY, other.counts().messages) == (leader, messages)
+    assert (other.leader or NO_LEADER, other.counts().messages) == (leader, messages)
     assert [key for entry in node["log"] for key in entry["set"]] == log
     assert node["commitIndex"] == commit
     assert other.violations == []
-    if name == "same-partition" and title in RAFTS:
-        assert own.counts().messages == RAFTS[title]
+    if name == "same-partition" and title in RAFT_MESSAGE_COUNTS:
+        assert own.counts().messages == RAFT_MESSAGE_COUNTS[title]

@@ -17,7 +17,7 @@ def data(simulation: Simulation, kind: str, **wanted: Any) -> list[dict[str, Any
     return [event for event in flat if all(event.get(k) == v for k, v in wanted.items())]
 
 
-def without_mistakes(name: str) -> Simulation:
+def without_bugs(name: str) -> Simulation:
     """Run a lesson, skipping the commands that set injected bugs."""
     simulation = LIBRARY[name].start()
     for one in LIBRARY[name].steps:
@@ -139,10 +139,10 @@ def test_lost_vote_causes_two_leaders_and_conflicting_entries() -> None:
 
 
 def test_persisted_vote_is_not_granted_twice() -> None:
-    simulation = without_mistakes("lost-vote")
+    simulation = without_bugs("lost-vote")
     assert elected(simulation) == [("node1", 1), ("node1", 2), ("node2", 3)]
-    refused = data(simulation, "voted", node="node2", granted=False)
-    assert {event["why"] for event in refused} == {"refused_already_voted"}
+    rejected = data(simulation, "voted", node="node2", granted=False)
+    assert {event["why"] for event in rejected} == {"refused_already_voted"}
     assert simulation.violations == []
 
 
@@ -153,7 +153,7 @@ def test_late_append_truncates_the_log_only_with_the_bug() -> None:
     assert len(simulation.state("node2")["log"]) == 3
     (cut,) = data(simulation, "log_truncated")
     assert (cut["node"], cut["from"], cut["to"]) == ("node2", 3, 4)
-    right = without_mistakes("reordered-appends")
+    right = without_bugs("reordered-appends")
     replies = data(right, "message_sent", type="AppendEntries", reply=True, **{"from": "node2"})
     matched = [event["matchIndex"] for event in replies if event["success"]]
     assert matched[1:3] == [2, 1], "the older message is the later one"
@@ -194,16 +194,16 @@ def test_fully_compacted_log_is_compared_by_its_snapshot() -> None:
 
 def test_timeout_now_is_sent_only_after_the_target_catches_up() -> None:
     simulation = at("leadership-transfer")
-    words = data(simulation, "message_sent", type="TimeoutNow")
-    assert [(word["from"], word["to"], word["term"]) for word in words] == [
+    timeout_nows = data(simulation, "message_sent", type="TimeoutNow")
+    assert [(word["from"], word["to"], word["term"]) for word in timeout_nows] == [
         ("node1", "node3", 1),
         ("node3", "node2", 2),
     ]
     (caught_up,) = data(simulation, "log_appended", node="node3", index=3)
-    assert caught_up["seq"] < words[0]["seq"]
+    assert caught_up["seq"] < timeout_nows[0]["seq"]
     assert elected(simulation) == [("node1", 1), ("node3", 2), ("node2", 3)]
     (leads,) = data(simulation, "role_changed", node="node3", to="leader")
-    assert (leads["time"] - words[0]["time"]) / 1000 == 36
+    assert (leads["time"] - timeout_nows[0]["time"]) / 1000 == 36
     assert simulation.linearizability().ok
 
 

@@ -20,8 +20,8 @@ def test_stale_leader_is_harmless_while_two_leaders_coexist() -> None:
     assert leaders(both) == ["node1", "node2"]
     assert not both.state("node1")["paused"]
     simulation = at(FROZEN)
-    refused = data(simulation, "message_sent", type="AppendEntries", reply=True, success=False)
-    assert [(e["from"], e["reason"]) for e in refused] == [
+    rejected = data(simulation, "message_sent", type="AppendEntries", reply=True, success=False)
+    assert [(e["from"], e["reason"]) for e in rejected] == [
         ("node2", "stale_term"),
         ("node3", "stale_term"),
     ]
@@ -77,12 +77,12 @@ def test_first_quiz_has_only_questions_and_the_expected_answers() -> None:
         "9",
         "leader",
     ]
-    places = [
+    indexes = [
         question.choices.index(question.answer)
         for one in results
         if (question := one.ask or one.predict)
     ]
-    assert all(places.count(place) >= 3 for place in (0, 1, 2))
+    assert all(indexes.count(index) >= 3 for index in (0, 1, 2))
 
 
 def test_second_quiz_has_only_questions_and_the_expected_answers() -> None:
@@ -201,9 +201,9 @@ def test_quiz_answer_differs_under_other_rules(
 
 
 #: Commands that change the network or the rules.
-SURROUNDINGS = {"partition", "heal", "isolate", "cut", "option"}
+ENVIRONMENT_COMMANDS = {"partition", "heal", "isolate", "cut", "option"}
 #: Phrases that mark such a change as still to come.
-TO_COME = {"en": ("Next, ", "Suppose "), "zh": ("接下来", "假设")}
+FUTURE_MARKERS = {"en": ("Next, ", "Suppose "), "zh": ("接下来", "假设")}
 
 
 def test_prediction_describes_pending_changes_as_future() -> None:
@@ -212,10 +212,17 @@ def test_prediction_describes_pending_changes_as_future() -> None:
         for lesson in LIBRARY.values()
         for number, one in enumerate(lesson.steps)
         if one.predict
-        and SURROUNDINGS & {name for command in one.predict.after for name in command}
+        and ENVIRONMENT_COMMANDS & {name for command in one.predict.after for name in command}
     ]
     assert asked
     for lesson, number, predict in asked:
-        told = {"en": predict.question, "zh": lesson.texts["zh"].steps[number].predict.question}
-        for lang, words in TO_COME.items():
-            assert any(word in told[lang] for word in words), (lesson.id, number, told[lang])
+        questions = {
+            "en": predict.question,
+            "zh": lesson.texts["zh"].steps[number].predict.question,
+        }
+        for lang, markers in FUTURE_MARKERS.items():
+            assert any(word in questions[lang] for word in markers), (
+                lesson.id,
+                number,
+                questions[lang],
+            )

@@ -9,7 +9,7 @@ import pytest
 from raftviz import lessons
 from raftviz.errors import LessonError
 from tests.campaigns import campaign
-from tests.lessons.test_loader_errors import SOUND
+from tests.lessons.test_loader_errors import VALID_LESSON
 
 TYPED = [
     *"{}[]:,?&*!|>'\"#%@`-\n\t ", "\u2028", "\x85", "\x00", "\ud800", "null", "true", "1e999", "-0",
@@ -19,14 +19,12 @@ TYPED = [
 
 @pytest.mark.parametrize("seed", campaign(range(8), fast=2))
 def test_random_edit_runs_or_gives_a_one_line_error(seed: int) -> None:
-    chance = random.Random(seed)
+    rng = random.Random(seed)
     for _ in range(25):
-        text = SOUND
-        for _ in range(chance.randint(1, 3)):
-            at = chance.randrange(len(text))
-            text = (
-                text[:at] + chance.choice([*TYPED, ""]) + text[at + chance.choice([0, 1, 3, 20]) :]
-            )
+        text = VALID_LESSON
+        for _ in range(rng.randint(1, 3)):
+            at = rng.randrange(len(text))
+            text = text[:at] + rng.choice([*TYPED, ""]) + text[at + rng.choice([0, 1, 3, 20]) :]
         try:
             lessons.run(lessons.loads(text, "typed.yaml"))
         except LessonError as error:

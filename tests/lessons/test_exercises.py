@@ -34,10 +34,10 @@ def test_solution_passes_and_adds_only_commands_and_answers(name: str) -> None:
             lessons.loads(exercise_file(exercise, language, solved), f"{name}.yaml")
             for solved in (False, True)
         )
-        told = exercise.texts.get(language, exercise)
-        assert (task.id, task.title, task.summary) == (name, told.title, told.summary)
+        localized = exercise.texts.get(language, exercise)
+        assert (task.id, task.title, task.summary) == (name, localized.title, localized.summary)
         first, solved_step = task.steps[0], solution.steps[0]
-        assert (first.title, first.say) == (told.steps[0].title, told.steps[0].say)
+        assert (first.title, first.say) == (localized.steps[0].title, localized.steps[0].say)
         assert replace(first, do=()) == replace(solved_step, do=(), say=first.say)
         answer = solved_step.say.removeprefix(first.say.rstrip()).strip()
         assert bool(answer) is ("?" in first.say or "？" in first.say)
@@ -59,10 +59,13 @@ def test_plans_refer_to_existing_lessons_and_exercises(language: str) -> None:
 def test_plans_are_fully_translated_into_chinese() -> None:
     def texts(value: Any) -> list[str]:
         if isinstance(value, dict):
-            said = ("title", "ask", "first_answer")
-            own = [value[name] for name in said if name in value]
+            text_keys = ("title", "ask", "first_answer")
+            own = [value[name] for name in text_keys if name in value]
             return own + [
-                text for name, each in value.items() if name not in said for text in texts(each)
+                text
+                for name, each in value.items()
+                if name not in text_keys
+                for text in texts(each)
             ]
         return [text for each in value for text in texts(each)] if isinstance(value, list) else []
 

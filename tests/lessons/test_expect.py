@@ -38,7 +38,7 @@ def vote(target: str, **fields: Any) -> dict[str, Any]:
     return {**plain, **fields}
 
 
-def facts(**given: Any) -> StepState:
+def step_state(**given: Any) -> StepState:
     fresh: dict[str, Any] = {
         "nodes": {"node1": node(state="leader"), "node2": node(), "node3": node()},
         "messages": [],
@@ -50,7 +50,7 @@ def facts(**given: Any) -> StepState:
 
 
 def told(expected: dict[str, Any], given: StepState | None = None) -> list[str]:
-    found = differences(expected, given or facts())
+    found = differences(expected, given or step_state())
     return [f"{d.node or ''} {d.field}: {d.expected} / {d.got}".strip() for d in found]
 
 
@@ -145,13 +145,13 @@ def test_every_kind_of_entry_can_be_written_as_text() -> None:
 )
 def test_node_field_matching(field: str, value: Any, got: Any, fits: bool) -> None:
     nodes = {"node1": node(), "node2": node(**{field: got})}
-    assert (told({"node2": {field: value}}, facts(nodes=nodes)) == []) is fits
+    assert (told({"node2": {field: value}}, step_state(nodes=nodes)) == []) is fits
 
 
 def test_difference_shows_both_sides_in_state_line_notation() -> None:
     nodes = {"node1": node(votedFor=None, log=[ENTRY], stateMachine={"key": "value"})}
     expected = {"votedFor": 1, "log": [], "stateMachine": {}, "state": "leader"}
-    assert told({"node1": expected}, facts(nodes=nodes)) == [
+    assert told({"node1": expected}, step_state(nodes=nodes)) == [
         "node1 votedFor: 1 / null",
         "node1 log: [] / [(set, key=value)]",
         "node1 stateMachine: {} / {key: value}",
@@ -161,11 +161,13 @@ def test_difference_shows_both_sides_in_state_line_notation() -> None:
 
 def test_log_difference_uses_the_notation_of_the_expectation() -> None:
     nodes = {"node1": node(log=[ENTRY, SECOND])}
-    assert told({"node1": {"log": [1, 1]}}, facts(nodes=nodes)) == ["node1 log: [1, 1] / [1, 4]"]
-    assert told({"node1": {"log": ["(set, key=value)"]}}, facts(nodes=nodes)) == [
+    assert told({"node1": {"log": [1, 1]}}, step_state(nodes=nodes)) == [
+        "node1 log: [1, 1] / [1, 4]"
+    ]
+    assert told({"node1": {"log": ["(set, key=value)"]}}, step_state(nodes=nodes)) == [
         "node1 log: [(set, key=value)] / [(set, key=value), (delete, key)]"
     ]
-    assert told({"node1": {"log": [{"term": 1}]}}, facts(nodes=nodes))[0].startswith(
+    assert told({"node1": {"log": [{"term": 1}]}}, step_state(nodes=nodes))[0].startswith(
         "node1 log: [{term: 1}] / [{index: 1, term: 1, set: {key: value}}, {index: 2"
     )
 
@@ -194,14 +196,14 @@ def test_expected_leader() -> None:
     assert told({"leader": "node1"}) == []
     assert told({"leader": "node2"}) == ["leader: node2 / node1"]
     assert told({"leader": "none"}) == ["leader: none / node1"]
-    nobody = facts(nodes={"node1": node()})
-    assert told({"leader": "none"}, nobody) == []
-    assert told({"leader": None}, nobody) == []
-    assert told({"leader": "node1"}, nobody) == ["leader: node1 / none"]
+    leaderless = step_state(nodes={"node1": node()})
+    assert told({"leader": "none"}, leaderless) == []
+    assert told({"leader": None}, leaderless) == []
+    assert told({"leader": "node1"}, leaderless) == ["leader: node1 / none"]
 
 
 def test_messages_are_a_multiset_of_partial_matches() -> None:
-    flying = facts(messages=[vote("node2"), vote("node3")])
+    flying = step_state(messages=[vote("node2"), vote("node3")])
     assert told({"messages": [{"to": "node3"}, {"to": "node2"}]}, flying) == []
     assert told({"messages": [{"term": 1}, {"term": 1}]}, flying) == []
     assert told({"messages": [{"to": "node2"}, {"to": "node2"}]}, flying) == [
@@ -210,7 +212,7 @@ def test_messages_are_a_multiset_of_partial_matches() -> None:
     assert told({"messages": [{"to": "node2"}]}, flying) == [
         "messages: 1 in flight / also RequestVote node1→node3 of term 1"
     ]
-    assert told({"messages": []}, facts(messages=[vote("node2", reply=True)])) == [
+    assert told({"messages": []}, step_state(messages=[vote("node2", reply=True)])) == [
         "messages: none in flight / also RequestVote reply node1→node2 of term 1"
     ]
     assert told({"messages": [{"to": "node2"}]}) == [
@@ -219,10 +221,10 @@ def test_messages_are_a_multiset_of_partial_matches() -> None:
 
 
 def test_loose_message_pattern_yields_to_a_specific_one() -> None:
-    flying = facts(messages=[vote("node2"), vote("node3")])
+    flying = step_state(messages=[vote("node2"), vote("node3")])
     assert told({"messages": [{"term": 1}, {"to": "node2"}]}, flying) == []
     assert told({"messages": [{"to": "node2"}, {"term": 1}]}, flying) == []
-    three = facts(messages=[vote("node2"), vote("node3"), vote("node2", term=2)])
+    three = step_state(messages=[vote("node2"), vote("node3"), vote("node2", term=2)])
     wanted = [{"from": "node1"}, {"term": 1}, {"to": "node2", "term": 1}]
     assert told({"messages": wanted}, three) == []
 
@@ -232,7 +234,7 @@ def event(kind: str, name: str | None, **data: Any) -> dict[str, Any]:
 
 
 def test_expected_event() -> None:
-    happened = facts(
+    happened = step_state(
         events=[event("voted", "node2", granted=True), event("term_changed", "node2", to=1)]
     )
     assert told({"event": {"kind": "voted", "granted": True}}, happened) == []
@@ -254,7 +256,7 @@ def test_expected_event() -> None:
 
 def test_expected_client_reply() -> None:
     answer = {"client": "c1", "serial": 1, "outcome": "ok", "value": 1, "why": None, "hint": None}
-    answered = facts(events=[event("client_reply", "node1", **answer)])
+    answered = step_state(events=[event("client_reply", "node1", **answer)])
     assert told({"reply": {"client": "c1", "ok": True, "value": 1}}, answered) == []
     assert told({"reply": {"outcome": "ok"}}, answered) == []
     assert len(told({"reply": {"ok": False}}, answered)) == 1
@@ -265,7 +267,7 @@ def test_expected_client_reply() -> None:
 
 
 def test_expected_violations() -> None:
-    broken = facts(violations=["Election Safety"], new_violations=["Election Safety"])
+    broken = step_state(violations=["Election Safety"], new_violations=["Election Safety"])
     assert told({"violations": ["ElectionSafety"]}, broken) == []
     assert told({"violations": ["Election Safety"]}, broken) == []
     assert told({"violations": []}, broken) == ["violations: none / Election Safety"]
@@ -273,9 +275,9 @@ def test_expected_violations() -> None:
 
 
 def test_unexpected_violation_is_a_difference() -> None:
-    broken = facts(violations=["Log Matching"], new_violations=["Log Matching"])
+    broken = step_state(violations=["Log Matching"], new_violations=["Log Matching"])
     assert told({}, broken) == ["violations: none / Log Matching"]
-    earlier = facts(violations=["Log Matching"])
+    earlier = step_state(violations=["Log Matching"])
     assert told({}, earlier) == []
 
 
@@ -285,21 +287,23 @@ def test_expectation_on_a_missing_node_is_a_difference() -> None:
 
 @pytest.mark.parametrize("wanted", [True, {"holds": True}, {"holds": True, "local_reads": True}])
 def test_expected_linearizable(wanted: Any) -> None:
-    assert told({"linearizable": wanted}, facts(linearizable=True, verdict="Fits.")) == []
-    assert told({"linearizable": wanted}, facts(linearizable=False, verdict="ann read 1.")) == [
-        "linearizable: true / false: ann read 1."
-    ]
+    assert told({"linearizable": wanted}, step_state(linearizable=True, verdict="Fits.")) == []
+    assert told(
+        {"linearizable": wanted}, step_state(linearizable=False, verdict="ann read 1.")
+    ) == ["linearizable: true / false: ann read 1."]
 
 
 def test_expected_not_linearizable() -> None:
-    assert told({"linearizable": False}, facts(linearizable=False, verdict="ann read 1.")) == []
-    assert told({"linearizable": {"holds": False}}, facts(linearizable=True)) == [
+    assert (
+        told({"linearizable": False}, step_state(linearizable=False, verdict="ann read 1.")) == []
+    )
+    assert told({"linearizable": {"holds": False}}, step_state(linearizable=True)) == [
         "linearizable: false / true"
     ]
 
 
 def test_expected_linearizability_violation_is_not_a_difference() -> None:
-    broken = facts(
+    broken = step_state(
         violations=["Linearizability"],
         new_violations=["Linearizability"],
         linearizable=False,

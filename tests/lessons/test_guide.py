@@ -47,10 +47,10 @@ TABLES: dict[str, tuple[dict[str, Any], tuple[str, ...]]] = {
 """For each table in the guide, the keys that it must list and their path in a lesson."""
 
 
-def lesson_with(example: str, place: tuple[str, ...], protocol: str = "raft") -> lessons.Lesson:
-    """Load a lesson that contains an example such as `title: A write` at the path `place`."""
+def lesson_with(example: str, path: tuple[str, ...], protocol: str = "raft") -> lessons.Lesson:
+    """Load a lesson that contains an example such as `title: A write` at the path `path`."""
     part = yaml.safe_load(f"{{{example}}}")
-    for name in reversed(place):
+    for name in reversed(path):
         part = {name: [part] if name == "steps" else part}
     whole = {"id": "x", "title": "X", "summary": "X.", "steps": [{"title": "X"}] * 2, **part}
     whole.setdefault("cluster", {}).setdefault("protocol", protocol)
@@ -59,16 +59,16 @@ def lesson_with(example: str, place: tuple[str, ...], protocol: str = "raft") ->
 
 @pytest.mark.parametrize("heading", TABLES)
 def test_table_lists_every_key_with_a_valid_example(heading: str) -> None:
-    keys, place = TABLES[heading]
-    told = [(row[0], row[1].strip("`")) for row in rows(section(PAGE, heading)) if len(row) > 2]
-    named = re.findall(r"`(\w+)`", " ".join(name for name, _ in told))
+    keys, path = TABLES[heading]
+    entries = [(row[0], row[1].strip("`")) for row in rows(section(PAGE, heading)) if len(row) > 2]
+    named = re.findall(r"`(\w+)`", " ".join(name for name, _ in entries))
     assert set(keys) <= set(named)
-    for name, example in told:
+    for name, example in entries:
         if example != "example":
             assert name == "a node's name" or set(re.findall(r"\w+", name)) & set(
                 re.findall(r"\w+(?=:)", example)
             )
-            lesson_with(example, place, OTHERS.get(heading, "raft"))
+            lesson_with(example, path, OTHERS.get(heading, "raft"))
 
 
 def test_every_log_notation_is_valid() -> None:

@@ -29,11 +29,11 @@ def test_library_is_in_order() -> None:
 
 
 def test_every_lesson_is_in_one_chapter() -> None:
-    told = [name for chapter in CHAPTERS.values() for name in chapter]
-    assert sorted(told) == sorted(set(told))
+    listed = [name for chapter in CHAPTERS.values() for name in chapter]
+    assert sorted(listed) == sorted(set(listed))
     folder = importlib.resources.files("raftviz.lessons") / "library"
     files = {file.name.split(".")[0] for file in folder.iterdir() if file.name.endswith(".yaml")}
-    assert files == set(told), "name a new lesson in CHAPTERS, in lessons/loader.py"
+    assert files == set(listed), "name a new lesson in CHAPTERS, in lessons/loader.py"
     assert all(CHAPTERS.values())
 
 
@@ -97,9 +97,9 @@ def test_narration_uses_short_sentences(lesson: Lesson) -> None:
 def test_every_wrong_choice_has_an_explanation(lesson: Lesson, language: str) -> None:
     for step in lessons.translate_run(played(lesson.id), language).steps:
         if question := step.ask or step.predict:
-            told = dict(zip(question.choices, question.wrong, strict=True))
+            listed = dict(zip(question.choices, question.wrong, strict=True))
             assert [
-                choice for choice, why in told.items() if bool(why) is (choice == question.answer)
+                choice for choice, why in listed.items() if bool(why) is (choice == question.answer)
             ] == []
             assert question.why
 

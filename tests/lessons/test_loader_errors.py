@@ -14,7 +14,7 @@ from raftviz import lessons
 from raftviz.errors import LessonError
 from raftviz.lessons.loader import ORDER
 
-SOUND = """\
+VALID_LESSON = """\
 id: sound
 title: A sound lesson
 summary: It has one of everything.
@@ -53,35 +53,35 @@ CASES: dict[str, Case] = yaml.safe_load(
 
 
 def changed(number: int, text: str) -> str:
-    lines = SOUND.split("\n")
+    lines = VALID_LESSON.split("\n")
     lines[number - 1] = text
     return "\n".join(lines)
 
 
-def refusal(text: str, name: str = "wrong.yaml") -> LessonError:
+def lesson_error(text: str, name: str = "wrong.yaml") -> LessonError:
     with pytest.raises(LessonError) as caught:
         lessons.run(lessons.loads(text, name))
     return caught.value
 
 
 def test_base_lesson_is_valid() -> None:
-    run = lessons.run(lessons.loads(SOUND, "sound.yaml"))
+    run = lessons.run(lessons.loads(VALID_LESSON, "sound.yaml"))
     assert [str(failure) for failure in run.failures] == []
 
 
 @pytest.mark.parametrize("case", CASES.values(), ids=list(CASES))
 def test_invalid_lesson_reports_line_message_and_hint(case: Case) -> None:
-    number, text, line, message, remedy = case
-    error = refusal(changed(number, text))
+    number, text, line, message, hint = case
+    error = lesson_error(changed(number, text))
     assert (error.file, error.line) == ("wrong.yaml", line), error
     assert message in error.message, error
-    assert remedy in (error.hint or ""), error
+    assert hint in (error.hint or ""), error
     assert str(error).startswith(f"wrong.yaml:{line}: ")
     assert "\n" not in str(error)
 
 
 def test_runtime_error_reports_its_line() -> None:
-    error = refusal(
+    error = lesson_error(
         changed(18, "      - settle: true\n      - crash: node1\n      - timeout: node1")
     )
     assert error.line == 20
@@ -103,13 +103,13 @@ def test_runtime_error_reports_its_line() -> None:
     ],
 )
 def test_malformed_steps_are_rejected(steps: str, words: str) -> None:
-    error = refusal(SOUND[: SOUND.index("steps:")] + f"steps: {steps}\n")
+    error = lesson_error(VALID_LESSON[: VALID_LESSON.index("steps:")] + f"steps: {steps}\n")
     assert error.line == 14
     assert words in str(error)
 
 
 def test_single_command_error_reports_its_line() -> None:
-    error = refusal(
+    error = lesson_error(
         changed(17, "    do: {heartbeat: node1}\n    #").replace("      - timeout: node1\n", "")
     )
     assert error.line == 17
@@ -117,7 +117,7 @@ def test_single_command_error_reports_its_line() -> None:
 
 
 def test_failing_prediction_reports_its_line() -> None:
-    error = refusal(
+    error = lesson_error(
         changed(28, "  - predict:\n      field: node2.term\n      after: {heal: node8}")
     )
     assert error.line == 30
@@ -125,7 +125,7 @@ def test_failing_prediction_reports_its_line() -> None:
 
 
 def test_prediction_answer_must_be_among_the_choices() -> None:
-    error = refusal(
+    error = lesson_error(
         changed(28, "  - predict: {field: node2.term, after: {settle: true}, choices: [7, 8]}")
     )
     assert error.line == 28
@@ -147,7 +147,7 @@ def test_prediction_answer_must_be_among_the_choices() -> None:
     ],
 )
 def test_non_lesson_file_is_rejected(text: str, words: str) -> None:
-    error = refusal(text)
+    error = lesson_error(text)
     assert error.line == 1
     assert words in error.message
 
@@ -155,7 +155,7 @@ def test_non_lesson_file_is_rejected(text: str, words: str) -> None:
 def test_alias_bomb_is_rejected_before_expansion() -> None:
     lines = ["a0: &a0 [x, x, x, x, x, x, x, x, x, x]"]
     lines += [f"a{n}: &a{n} [{', '.join([f'*a{n - 1}'] * 10)}]" for n in range(1, 9)]
-    assert "unfolds to more than 50,000 values" in refusal("\n".join(lines)).message
+    assert "unfolds to more than 50,000 values" in lesson_error("\n".join(lines)).message
 
 
 def test_small_aliases_are_allowed() -> None:

@@ -38,7 +38,7 @@ EXPECTED = [
     ({"messages": []}, "also Accept node1→node3 of ballot 11"),
 ]
 
-REFUSED = [
+REJECTED = [
     ({"given": {"node1": {"ballot": 11}}}, "in Multi-Paxos all servers start with nothing"),
     ({"cluster": {"protocol": "multipaxo"}}, "did you mean `multipaxos`?"),
     ({"steps": [{"beside": "multipaxos"}]}, "this lesson runs `multipaxos` itself"),
@@ -54,28 +54,28 @@ REFUSED = [
 ]
 
 
-def written(**parts: object) -> str:
-    usual = {"id": "x", "title": "X", "summary": "X.", "cluster": {"protocol": "multipaxos"}}
-    return yaml.safe_dump({**usual, "steps": [{"title": "X"}], **parts}, allow_unicode=True)
+def lesson_yaml(**parts: object) -> str:
+    defaults = {"id": "x", "title": "X", "summary": "X.", "cluster": {"protocol": "multipaxos"}}
+    return yaml.safe_dump({**defaults, "steps": [{"title": "X"}], **parts}, allow_unicode=True)
 
 
 @pytest.mark.parametrize(("expected", "difference"), EXPECTED, ids=[str(e[0]) for e in EXPECTED])
 def test_expectations_use_protocol_fields(
     expected: dict[str, object], difference: str | None
 ) -> None:
-    lesson = lessons.loads(written(steps=[{"do": GAP, "expect": expected}]), "x.yaml")
+    lesson = lessons.loads(lesson_yaml(steps=[{"do": GAP, "expect": expected}]), "x.yaml")
     assert Draft202012Validator(lesson_schema()).is_valid(lesson.tree.value)
     failures = list(map(str, lessons.run(lesson).failures))
     assert [difference in failure for failure in failures] == [True] * bool(difference), failures
 
 
-@pytest.mark.parametrize(("parts", "words"), REFUSED, ids=[words for _, words in REFUSED])
+@pytest.mark.parametrize(("parts", "words"), REJECTED, ids=[words for _, words in REJECTED])
 def test_features_that_the_protocol_lacks_are_rejected(
     parts: dict[str, object], words: str
 ) -> None:
-    with pytest.raises(LessonError, match=r"x\.yaml:") as refused:
-        lessons.run(lessons.loads(written(**parts), "x.yaml"))
-    assert words in str(refused.value)
+    with pytest.raises(LessonError, match=r"x\.yaml:") as rejected:
+        lessons.run(lessons.loads(lesson_yaml(**parts), "x.yaml"))
+    assert words in str(rejected.value)
 
 
 def test_live_values_and_predictions_support_ballots() -> None:
@@ -84,8 +84,8 @@ def test_live_values_and_predictions_support_ballots() -> None:
         {"do": GAP, "say": "{node1.ballot} {node1.term} {node1.disk.ballot} {leader.ballot}"},
         {"predict": ahead},
     ]
-    told, asked = lessons.run(lessons.loads(written(steps=steps), "x.yaml")).steps
-    assert told.say == "11 11 11 11"
+    narrated, asked = lessons.run(lessons.loads(lesson_yaml(steps=steps), "x.yaml")).steps
+    assert narrated.say == "11 11 11 11"
     assert asked.predict is not None
     assert asked.predict.answer == "12"
 

@@ -12,7 +12,7 @@ from raftviz.lessons.schema import lesson_schema, loader_schema
 from raftviz.lessons.schema_parts import NODE_FIELDS
 from raftviz.lessons.yaml_tree import parse
 from raftviz.validation import find_problem
-from tests.lessons.test_loader_errors import CASES, SOUND, Case, changed
+from tests.lessons.test_loader_errors import CASES, VALID_LESSON, Case, changed
 
 PUBLISHED = lesson_schema()
 
@@ -23,8 +23,8 @@ def test_schemas_are_valid_json_schema() -> None:
 
 
 def test_published_schema_defines_every_command() -> None:
-    told = str(PUBLISHED["$defs"]["command"])
-    assert all(f"'{name}'" in told for name in COMMANDS)
+    text = str(PUBLISHED["$defs"]["command"])
+    assert all(f"'{name}'" in text for name in COMMANDS)
 
 
 @pytest.mark.integration
@@ -47,7 +47,7 @@ def test_validator_agrees_with_jsonschema_on_invalid_lessons(case: Case) -> None
 
 
 def test_validator_agrees_with_jsonschema_on_a_valid_lesson() -> None:
-    value = parse(SOUND, "sound.yaml").value
+    value = parse(VALID_LESSON, "sound.yaml").value
     assert find_problem(value, loader_schema(), loader_schema()) is None
     assert Draft202012Validator(PUBLISHED).is_valid(value)
 

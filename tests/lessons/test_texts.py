@@ -17,16 +17,16 @@ from raftviz.errors import LessonError
 from raftviz.lessons import Lesson, template
 from raftviz.lessons.translation_schema import translation_file_schema
 from raftviz.lessons.yaml_tree import parse
-from tests.conventions.files import ROOT, hold
+from tests.conventions.files import ROOT, assert_no_violations
 from tests.lessons.played import played
-from tests.lessons.test_loader_errors import SOUND
+from tests.lessons.test_loader_errors import VALID_LESSON
 
 LIBRARY = lessons.library()
 EACH = pytest.mark.parametrize("lesson", LIBRARY, ids=[lesson.id for lesson in LIBRARY])
 Capture = pytest.CaptureFixture[str]
 
 LESSON = (
-    SOUND.replace(
+    VALID_LESSON.replace(
         "summary: It has one of everything.",
         "summary: All.\ngoal: Explain.\nrecap: It was so.\ntry: Cut it.",
     )
@@ -72,14 +72,14 @@ def test_translation_next_to_the_lesson_is_loaded(folder: Path) -> None:
     lesson = lessons.load("sound.yaml")
     assert list(lesson.texts) == ["zh"]
     run = lessons.run(lesson)
-    told = lessons.translate_run(run, "zh")
-    assert (told.lesson.title, told.lesson.goal, told.lesson.try_it) == (
+    translated = lessons.translate_run(run, "zh")
+    assert (translated.lesson.title, translated.lesson.goal, translated.lesson.try_it) == (
         "完好的一课",
         "解释。",
         "切断它。",
     )
-    assert told.lesson.steps[0].notes == "慢慢讲。"
-    first, ask, which, acts, predict = told.steps
+    assert translated.lesson.steps[0].notes == "慢慢讲。"
+    first, ask, which, acts, predict = translated.steps
     assert (first.title, first.say) == ("node1 参加选举", "它在任期 1。")
     assert first.say_html == "<p>它在任期 1。</p>"
     assert first.differs_html is not None and first.differs_html.paper == "<p>乙</p>"
@@ -103,7 +103,7 @@ def test_lesson_without_a_translation_file_has_no_texts(folder: Path) -> None:
 
 @pytest.mark.parametrize("case", CASES.values(), ids=list(CASES))
 def test_invalid_translation_reports_line_message_and_hint(case: Case, folder: Path) -> None:
-    number, text, line, message, remedy = case
+    number, text, line, message, hint = case
     lines = TEXTS.split("\n")
     lines[number - 1] = text
     Path("sound.zh.yaml").write_text("\n".join(lines), "utf-8")
@@ -112,7 +112,7 @@ def test_invalid_translation_reports_line_message_and_hint(case: Case, folder: P
     error = caught.value
     assert (error.file, error.line) == ("sound.zh.yaml", line), error
     assert message in error.message, error
-    assert remedy in (error.hint or ""), error
+    assert hint in (error.hint or ""), error
     assert "\n" not in str(error)
 
 
@@ -154,8 +154,8 @@ def test_run_prints_the_translation(folder: Path, capsys: Capture) -> None:
         assert words in out
     assert "By command" not in out
     assert main(["run", "sound.yaml", "--lang", "zh", "--format", "events"]) == 0
-    said = [json.loads(line)["text"] for line in capsys.readouterr().out.splitlines()]
-    assert "按命令，node1 的选举定时器到期。" in said
+    narration = [json.loads(line)["text"] for line in capsys.readouterr().out.splitlines()]
+    assert "按命令，node1 的选举定时器到期。" in narration
     assert main(["run", "sound.yaml", "--lang", "tlh"]) == 2
     assert "there are no sentences in 'tlh'; use one of en, zh" in capsys.readouterr().err
 
@@ -163,8 +163,10 @@ def test_run_prints_the_translation(folder: Path, capsys: Capture) -> None:
 def test_chinese_lines_fit_the_terminal(capsys: Capture) -> None:
     assert main(["run", "partition", "--lang", "zh"]) == 0
     lines = capsys.readouterr().out.splitlines()
-    told = [line for line in lines if line.startswith("   ") and not line.startswith("    node")]
-    assert max(sum(1 + (ord(letter) > 0x2E80) for letter in line) for line in told) <= 102
+    translated = [
+        line for line in lines if line.startswith("   ") and not line.startswith("    node")
+    ]
+    assert max(sum(1 + (ord(letter) > 0x2E80) for letter in line) for line in translated) <= 102
     assert not any(line.strip().startswith(("，", "。", "、")) for line in lines)
 
 
@@ -181,7 +183,7 @@ def test_translation_schema_is_published(capsys: Capture) -> None:
 def test_every_lesson_is_translated_into_every_language(lesson: Lesson) -> None:
     pages = {file.stem for file in (ROOT / "static" / "words").glob("*.json")}
     assert pages == set(narrate.languages()), "the page and the sentences speak the same languages"
-    hold(
+    assert_no_violations(
         [
             f"raftviz/lessons/library/{lesson.id}.{language}.yaml is missing"
             for language in sorted(pages - {"en"} - set(lesson.texts))
@@ -200,21 +202,21 @@ def test_translations_preserve_state_lines_and_answers(lesson: Lesson) -> None:
             assert template.placeholders(step.say) == []
             assert step.lines == plain.lines
             assert bool(step.differs) == bool(plain.differs)
-            for told, asked in ((step.ask, plain.ask), (step.predict, plain.predict)):
-                assert bool(told) == bool(asked)
-                if told and asked:
+            for translated, asked in ((step.ask, plain.ask), (step.predict, plain.predict)):
+                assert bool(translated) == bool(asked)
+                if translated and asked:
                     right = asked.choices.index(asked.answer)
-                    assert told.choices.index(told.answer) == right
+                    assert translated.choices.index(translated.answer) == right
 
 
 @EACH
 def test_plain_text_fields_contain_no_markdown(lesson: Lesson) -> None:
     run = played(lesson.id)
     for language in ("en", *lesson.texts):
-        told = lessons.translate_run(run, language)
-        asked = [each for step in told.steps for each in (step.ask, step.predict) if each]
+        translated = lessons.translate_run(run, language)
+        asked = [each for step in translated.steps for each in (step.ask, step.predict) if each]
         texts = [text for each in asked for text in (each.question, each.why, *each.choices)]
-        texts += [told.lesson.title, told.lesson.summary, told.lesson.goal]
+        texts += [translated.lesson.title, translated.lesson.summary, translated.lesson.goal]
         assert not [text for text in texts if re.search(r"[*`]", text)]
 
 

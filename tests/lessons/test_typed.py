@@ -61,7 +61,7 @@ TABS = "\n".join(
     for line in CLEAN.replace("      \t- with a tab", "").split("\n")
 )
 
-SAME = {
+EQUIVALENT = {
     "a tab after a key": changed(6, "  nodes:\t3"),
     "tabs after a value": changed(6, "  nodes: 3\t\t# three"),
     "tabs in a list": changed(7, "  timing: {heartbeat:\t50,\tlatency: [12,\t12]}"),
@@ -87,7 +87,7 @@ SAME = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize("text", SAME.values(), ids=list(SAME))
+@pytest.mark.parametrize("text", EQUIVALENT.values(), ids=list(EQUIVALENT))
 def test_unambiguous_variation_loads_like_the_clean_file(text: str) -> None:
     assert text != CLEAN
     assert read(text) == read(CLEAN)
@@ -106,7 +106,7 @@ def test_text_values_are_not_normalized() -> None:
 
 
 #: Line number, invalid text for that line, and the expected error.
-NAMED = {
+ERRORS = {
     "a full-width colon": (2, "title：领导者", "`：` is a full-width colon; write `:` and a space"),
     "a full-width colon in the first line": (1, "id：typed", "`：` is a full-width colon"),
     "a full-width colon after an item's key": (9, "  - title：One", "`：` is a full-width colon"),
@@ -168,7 +168,7 @@ NAMED = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize(("line", "text", "words"), NAMED.values(), ids=list(NAMED))
+@pytest.mark.parametrize(("line", "text", "words"), ERRORS.values(), ids=list(ERRORS))
 def test_typo_is_explained_on_its_line(line: int, text: str, words: str) -> None:
     with pytest.raises(LessonError) as caught:
         read(changed(line, text))
@@ -177,7 +177,7 @@ def test_typo_is_explained_on_its_line(line: int, text: str, words: str) -> None
 
 
 #: The same for input that loads with a warning.
-DOUBTS = {
+WARNINGS = {
     "a text with a hash": (2, "title: Issue #3 explained", "`#3 explained` is a comment here"),
     "a sentence with a hash": (3, "summary: It asks # 2", "`# 2` is a comment here"),
     "a hash after two blanks": (3, "summary: It asks  #2", "`#2` is a comment here"),
@@ -193,7 +193,7 @@ DOUBTS = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize(("line", "text", "words"), DOUBTS.values(), ids=list(DOUBTS))
+@pytest.mark.parametrize(("line", "text", "words"), WARNINGS.values(), ids=list(WARNINGS))
 def test_likely_typo_warns_with_its_line(line: int, text: str, words: str) -> None:
     first = lessons.loads(changed(line, text), "typed.yaml").warnings[0]
     assert str(first).startswith(f"typed.yaml:{line}: ")

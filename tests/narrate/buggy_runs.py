@@ -11,9 +11,9 @@ from tests.explore.stories import (
     READ,
     SETTLE,
     Command,
-    apart,
-    arrives,
     bounce,
+    deliver_to,
+    isolate,
     lead,
     schedule,
     write,
@@ -26,36 +26,36 @@ STORIES: dict[str, dict[str, list[Command]]] = {
 }
 
 #: Extra runs for phrases that the bug stories do not cover.
-MORE: list[tuple[str, str, list[Command]]] = [
-    ("zab", "majority-minus-one", [*lead(1), apart(1), write(1, 1)]),
-    ("zab", "majority-minus-one", [*lead(1), apart(1), write(1, 1), *bounce(1), *lead(1)]),
+EXTRA_RUNS: list[tuple[str, str, list[Command]]] = [
+    ("zab", "majority-minus-one", [*lead(1), isolate(1), write(1, 1)]),
+    ("zab", "majority-minus-one", [*lead(1), isolate(1), write(1, 1), *bounce(1), *lead(1)]),
     ("zab", "forget-log-tail", [*lead(1), write(1, 1), SETTLE, *bounce(2)]),
     (
         "zab",
         "forget-log-tail",
-        [*lead(1), write(1, 1), SETTLE, apart(1), {"timeout": "node2"}, *lead(3)],
+        [*lead(1), write(1, 1), SETTLE, isolate(1), {"timeout": "node2"}, *lead(3)],
     ),
     (
         "multipaxos", "forget-acceptance",
-        [*lead(1), write(1, 1), SETTLE, *bounce(2), apart(1), *lead(3), HEAL, SETTLE, READ],
+        [*lead(1), write(1, 1), SETTLE, *bounce(2), isolate(1), *lead(3), HEAL, SETTLE, READ],
     ),
     (
         "multipaxos", "majority-minus-one",
-        [*lead(1), apart(3), write(1, 1), SETTLE, HEAL, {"heartbeat": "node1"}, SETTLE],
+        [*lead(1), isolate(3), write(1, 1), SETTLE, HEAL, {"heartbeat": "node1"}, SETTLE],
     ),
     (
         "zab", "store-too-early",
         [
             {"crash": "node3"}, *lead(1), write(1, 1), SETTLE, {"restart": "node3"},
-            *test_zab.accepts(3, 2), arrives(1, type="LeaderInfo"),
-            {"heartbeat": "node1"}, arrives(3, type="Ping"),
+            *test_zab.accepts(3, 2), deliver_to(1, type="LeaderInfo"),
+            {"heartbeat": "node1"}, deliver_to(3, type="Ping"),
         ],
     ),
     (
         "zab", "majority-minus-one",
         [
             {"crash": "node3"}, *lead(1), {"restart": "node3"}, {"heartbeat": "node1"}, SETTLE,
-            *lead(3), apart(1), READ,
+            *lead(3), isolate(1), READ,
         ],
     ),
     (
@@ -68,7 +68,7 @@ MORE: list[tuple[str, str, list[Command]]] = [
     (
         "zab", "majority-minus-one",
         [
-            *lead(1), apart(1), write(1, 1), SETTLE, {"timeout": "node2"}, *lead(3), write(2, 2), SETTLE,
+            *lead(1), isolate(1), write(1, 1), SETTLE, {"timeout": "node2"}, *lead(3), write(2, 2), SETTLE,
             HEAL, *[{"heartbeat": "node2"}, SETTLE] * 2,
         ],
     ),
@@ -76,16 +76,16 @@ MORE: list[tuple[str, str, list[Command]]] = [
 
 
 @cache
-def mistaken(protocol: str, bug: str, more: int = -1) -> Simulation:
+def buggy_run(protocol: str, bug: str, more: int = -1) -> Simulation:
     """Run the story for an injected bug, or the entry of MORE at index `more`."""
-    commands = STORIES[protocol][bug] if more < 0 else MORE[more][2]
+    commands = STORIES[protocol][bug] if more < 0 else EXTRA_RUNS[more][2]
     simulation = Simulation(**schedule(protocol, commands, bug).cluster)
     for command in commands:
         simulation.do(command)
     return simulation
 
 
-def all_mistaken() -> list[Simulation]:
+def all_buggy_runs() -> list[Simulation]:
     """Return all runs with injected bugs."""
-    runs = [mistaken(protocol, bug) for protocol, stories in STORIES.items() for bug in stories]
-    return runs + [mistaken(protocol, bug, i) for i, (protocol, bug, _) in enumerate(MORE)]
+    runs = [buggy_run(protocol, bug) for protocol, stories in STORIES.items() for bug in stories]
+    return runs + [buggy_run(protocol, bug, i) for i, (protocol, bug, _) in enumerate(EXTRA_RUNS)]

@@ -24,7 +24,7 @@ class Rule:
 
     node: ast.FunctionDef
     file: str
-    says: set[str] = field(default_factory=set)
+    kinds: set[str] = field(default_factory=set)
     hands_on: list[str] = field(default_factory=list)
 
 
@@ -45,7 +45,7 @@ def is_why(value: ast.AST | None) -> bool:
     return isinstance(value, ast.Name) and value.id == WHY
 
 
-def stated(rule: Rule) -> Iterator[tuple[str, ast.AST]]:
+def emitted_reasons(rule: Rule) -> Iterator[tuple[str, ast.AST]]:
     """Yield (event kind, reason expression) for each note or reply that a function emits."""
     calls = [node for node in ast.walk(rule.node) if isinstance(node, ast.Call)]
     dicts = {
@@ -58,10 +58,10 @@ def stated(rule: Rule) -> Iterator[tuple[str, ast.AST]]:
     for call in calls:
         name, arguments = name_of(call), call.args
         if name in ("note", "Note") and isinstance(arguments[0], ast.Attribute):
-            told = facts(arguments[1], dicts)
+            items = dict_items(arguments[1], dicts)
             kind = getattr(event_data, arguments[0].attr)
-            if WHY in told:
-                yield f"{kind}.{_text(told['what'])}" if "what" in told else kind, told[WHY]
+            if WHY in items:
+                yield f"{kind}.{_text(items['what'])}" if "what" in items else kind, items[WHY]
         elif name == "AppendEntriesReply" and len(arguments) > 8:
             yield "message_sent.AppendEntriesReply", arguments[8]
         elif name in ("reply", "Reply"):
@@ -70,17 +70,17 @@ def stated(rule: Rule) -> Iterator[tuple[str, ast.AST]]:
                 yield f"client_reply.{_text(arguments[2])}", why
 
 
-def facts(data: ast.AST, dicts: dict[str, ast.Dict]) -> dict[str, ast.AST]:
+def dict_items(data: ast.AST, dicts: dict[str, ast.Dict]) -> dict[str, ast.AST]:
     """Return the items of a dict expression, expanding `**` with the named dict literals in
     `dicts`.
     """
     if isinstance(data, ast.Name):
         others = {name: each for name, each in dicts.items() if name != data.id}  # avoids cycles
-        return facts(dicts[data.id], others) if data.id in dicts else {}
+        return dict_items(dicts[data.id], others) if data.id in dicts else {}
     found: dict[str, ast.AST] = {}
     if isinstance(data, ast.Dict):
         for key, value in zip(data.keys, data.values, strict=True):
-            found |= facts(value, dicts) if key is None else {_text(key): value}
+            found |= dict_items(value, dicts) if key is None else {_text(key): value}
     return found
 
 
@@ -91,11 +91,11 @@ def _text(value: ast.AST | None) -> str:
 def given(rule: Rule, call: ast.Call, target: Rule) -> ast.AST | None:
     """Return the expression that a call passes as `why`, or None."""
     names = [each.arg for each in target.node.args.args]
-    place = names.index(WHY) - (names[0] == "self")
+    position = names.index(WHY) - (names[0] == "self")
     for keyword in call.keywords:
         if keyword.arg == WHY:
             return keyword.value
-    return call.args[place] if place < len(call.args) else None
+    return call.args[position] if position < len(call.args) else None
 
 
 def reasons() -> Reasons:
@@ -109,10 +109,10 @@ def reasons() -> Reasons:
     ]
     found: Reasons = {}
     for rule in rules:
-        for kind, why in stated(rule):
+        for kind, why in emitted_reasons(rule):
             found |= {(kind, text): f"{rule.file}:{why.lineno}" for text in texts(why)}
             if is_why(why):
-                rule.says.add(kind)
+                rule.kinds.add(kind)
     takers = {
         rule.node.name: rule for rule in rules if WHY in [each.arg for each in rule.node.args.args]
     }
@@ -124,20 +124,20 @@ def reasons() -> Reasons:
         if (why := given(rule, call, taker)) is not None
     ]
     for _ in rules:  # propagate through callers that forward `why`
-        before = sum(len(rule.says) for rule in rules)
+        before = sum(len(rule.kinds) for rule in rules)
         for rule, taker, why in calls:
             if is_why(why):
-                rule.says |= taker.says
-        if sum(len(rule.says) for rule in rules) == before:
+                rule.kinds |= taker.kinds
+        if sum(len(rule.kinds) for rule in rules) == before:
             break
     for rule, taker, why in calls:
         at = f"{rule.file}:{why.lineno}"
-        found |= {(kind, text): at for kind in sorted(taker.says) for text in texts(why)}
+        found |= {(kind, text): at for kind in sorted(taker.kinds) for text in texts(why)}
     for rule in rules:
         for node in ast.walk(rule.node):
             if isinstance(node, ast.Assign) and is_why(node.targets[0]):
                 at = f"{rule.file}:{node.lineno}"
                 found |= {
-                    (kind, text): at for kind in sorted(rule.says) for text in texts(node.value)
+                    (kind, text): at for kind in sorted(rule.kinds) for text in texts(node.value)
                 }
     return found

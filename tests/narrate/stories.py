@@ -233,16 +233,16 @@ STORIES: dict[str, tuple[dict[str, Any], list[Command]]] = {
 }  # fmt: skip
 
 
-def told(simulation: Simulation, mistaken: bool = False) -> list[tuple[Event, Sentence]]:
+def told(simulation: Simulation, after_bug: bool = False) -> list[tuple[Event, Sentence]]:
     """Return (event, sentence) for each narrated event of a run.
 
-    With `mistaken`, narrate every event as if a bug had been injected earlier.
+    With `after_bug`, narrate every event as if a bug had been injected earlier.
     """
     events = [copy(event) for event in simulation.events]
     for event in events:
-        event.mistaken = event.mistaken or mistaken
+        event.mistaken = event.mistaken or after_bug
     pairs = [(event, say(event, lambda seq: events[seq - 1])) for event in events]
-    return [(event, said) for event, said in pairs if said is not None]
+    return [(event, phrase) for event, phrase in pairs if phrase is not None]
 
 
 def run(name: str) -> Simulation:
@@ -256,4 +256,4 @@ def run(name: str) -> Simulation:
 
 def texts(simulation: Simulation) -> list[str]:
     """Return a run's narration as English text."""
-    return [text(said) for _, said in told(simulation)]
+    return [text(phrase) for _, phrase in told(simulation)]

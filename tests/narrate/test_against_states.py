@@ -16,7 +16,7 @@ from raftviz.engine.core.events import Event
 from raftviz.errors import Error
 from raftviz.narrate import Sentence, say, text
 from tests.campaigns import campaign
-from tests.engine.runs import any_command, any_options
+from tests.engine.runs import random_command, random_options
 
 State = dict[str, Any]
 
@@ -75,18 +75,18 @@ def is_majority(node: State, servers: set[str]) -> bool:
 
 
 def votes_are_right(moment: Moment) -> bool:
-    node, data, facts = moment.node, moment.data, moment.said.params
+    node, data, params = moment.node, moment.data, moment.said.params
     members = set().union(*halves(node))
     granted = {*node["votesGranted"], *([data["from"]] if data["granted"] else [])}
     needed = len(node["members"]) // 2 + 1
-    return (facts["votes"], facts.get("needed", needed)) == (len(granted & members), needed)
+    return (params["votes"], params.get("needed", needed)) == (len(granted & members), needed)
 
 
-def follower_is_loyal(moment: Moment) -> bool:
-    facts, heard = moment.said.params, moment.heard
-    if moment.role == "leader" or heard is None or heard[0] != facts["leader"]:
+def follower_heard_leader_recently(moment: Moment) -> bool:
+    params, heard = moment.said.params, moment.heard
+    if moment.role == "leader" or heard is None or heard[0] != params["leader"]:
         return False
-    return moment.event.time - heard[1] < float(str(facts["ms"])) * 1000
+    return moment.event.time - heard[1] < float(str(params["ms"])) * 1000
 
 
 def copies_commit(moment: Moment) -> bool:
@@ -99,7 +99,7 @@ def copies_commit(moment: Moment) -> bool:
 
 
 #: Condition that must hold whenever a phrase is used, by catalog key or key prefix.
-TRUE: dict[str, Callable[[Moment], bool]] = {
+CONDITIONS: dict[str, Callable[[Moment], bool]] = {
     "message_delivered.RequestVoteReply.leads": lambda m: m.is_answer_to("leader"),
     "message_delivered.RequestVoteReply.over": lambda m: m.role != "candidate" and m.now == 0,
     "message_delivered.RequestVoteReply.stale": lambda m: m.now < 0,
@@ -116,8 +116,8 @@ TRUE: dict[str, Callable[[Moment], bool]] = {
     "message_delivered.AppendEntriesReply.leads": lambda m: m.data["reason"] == "is_leader",
     "message_delivered.AppendEntriesReply.refused": lambda m: m.data["reason"].startswith("prev_"),
     "message_delivered.AppendEntriesReply.success": lambda m: m.is_answer_to("leader"),
-    "voted.refused_leader_stickiness.follower": follower_is_loyal,
-    "pre_voted.refused_leader_alive.follower": follower_is_loyal,
+    "voted.refused_leader_stickiness.follower": follower_heard_leader_recently,
+    "pre_voted.refused_leader_alive.follower": follower_heard_leader_recently,
     "voted.refused_leader_stickiness.leader": lambda m: m.role == "leader",
     "pre_voted.refused_leader_alive.leader": lambda m: m.role == "leader",
     "voted.refused_leader_stickiness.restarted": lambda m: m.heard is None,
@@ -140,9 +140,9 @@ TRUE: dict[str, Callable[[Moment], bool]] = {
 
 def rule_for(key: str) -> Callable[[Moment], bool] | None:
     """Return the condition for a key or its longest matching prefix, or None."""
-    while key and key not in TRUE:
+    while key and key not in CONDITIONS:
         key = key.rpartition(".")[0]
-    return TRUE.get(key)
+    return CONDITIONS.get(key)
 
 
 def moments(simulation: Simulation) -> Iterator[Moment]:
@@ -151,10 +151,10 @@ def moments(simulation: Simulation) -> Iterator[Moment]:
     heard: dict[str, tuple[str, int]] = {}
     for event in events:
         data, node = event.data, view["nodes"].get(event.node)
-        said = say(event, lambda seq: events[seq - 1])
-        if node is not None and said is not None:
+        phrase = say(event, lambda seq: events[seq - 1])
+        if node is not None and phrase is not None:
             request = events[event.cause - 1].data if event.cause else {}
-            yield Moment(event, said, node, heard.get(str(event.node)), request)
+            yield Moment(event, phrase, node, heard.get(str(event.node)), request)
         if event.kind == "message_delivered" and "leaderId" in data:
             rivals = (node["state"], node["term"]) == ("leader", data["term"])
             if data["term"] >= node["term"] and not rivals:
@@ -171,16 +171,16 @@ SEEDS = (5, 16, 17, 29, 35, 52, 61, 79, 103, 124, 125, 151, 152, 237, 241, 251, 
 
 @pytest.mark.parametrize("seed", campaign(SEEDS, fast=2))
 def test_narration_matches_node_state(seed: int) -> None:
-    chance = random.Random(seed)
+    rng = random.Random(seed)
     simulation = Simulation(
-        chance.choice((1, 2, 3, 3, 4, 5)), seed=seed, options=any_options(chance),
-        timers=chance.choice(("manual", "auto")),
+        rng.choice((1, 2, 3, 3, 4, 5)), seed=seed, options=random_options(rng),
+        timers=rng.choice(("manual", "auto")),
     )  # fmt: skip
     simulation.do({"timeout": "node1"})
     simulation.do({"settle": True})
     for _ in range(150):
         with suppress(Error):
-            simulation.do(any_command(chance, simulation))
+            simulation.do(random_command(rng, simulation))
     for moment in moments(simulation):
         rule = rule_for(moment.said.key)
         assert rule is None or rule(moment), (moment.event.seq, text(moment.said))

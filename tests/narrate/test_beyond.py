@@ -13,24 +13,24 @@ from raftviz import Simulation
 from raftviz.narrate import text
 from tests.campaigns import campaign
 from tests.narrate.stories import STORIES, run, texts, told
-from tests.narrate.test_sentences import alone, expect
+from tests.narrate.test_sentences import expect, narrate_single_event
 
-MISTAKE = "deliberate mistake"
+BUG_MARKER = "deliberate mistake"
 
 
-def mistaken(name: str) -> bool:
+def has_injected_bug(name: str) -> bool:
     """Return whether a story injects a bug, either at the start or by a command."""
     return "'bugs': ['" in str(STORIES[name])
 
 
-RIGHT = [name for name in STORIES if not mistaken(name)]
-WRONG = [name for name in STORIES if mistaken(name)]
+CORRECT_STORIES = [name for name in STORIES if not has_injected_bug(name)]
+BUGGY_STORIES = [name for name in STORIES if has_injected_bug(name)]
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize("name", RIGHT)
+@pytest.mark.parametrize("name", CORRECT_STORIES)
 def test_correct_story_mentions_no_bug(name: str) -> None:
-    assert [words for words in texts(run(name)) if MISTAKE in words] == []
+    assert [wording for wording in texts(run(name)) if BUG_MARKER in wording] == []
 
 
 @pytest.mark.parametrize("seed", campaign(range(6)))
@@ -50,22 +50,22 @@ def test_long_correct_run_mentions_no_bug(seed: int) -> None:
         simulation.do({"run_until": {"leader": True, "within": 9000}})
         simulation.do(command)
     assert len(simulation.events) > 500
-    assert [text(said) for _, said in told(simulation) if MISTAKE in text(said)] == []
+    assert [text(phrase) for _, phrase in told(simulation) if BUG_MARKER in text(phrase)] == []
 
 
-@pytest.mark.parametrize("name", [name for name in WRONG if "ask" not in name and "forgotten" not in name
+@pytest.mark.parametrize("name", [name for name in BUGGY_STORIES if "ask" not in name and "forgotten" not in name
                                   and "know" not in name])  # fmt: skip
 def test_injected_bug_is_mentioned_with_bad_tone(name: str) -> None:
-    found = [said for _, said in told(run(name)) if MISTAKE in text(said)]
+    found = [phrase for _, phrase in told(run(name)) if BUG_MARKER in text(phrase)]
     assert found
-    assert all(said.tone == "bad" for said in found)
+    assert all(phrase.tone == "bad" for phrase in found)
 
 
 def test_bug_is_mentioned_only_while_enabled() -> None:
-    said = texts(run("one less than a majority"))
+    phrase = texts(run("one less than a majority"))
     short = "node1 commits up to index 1. One copy less than a majority is enough for it: a deliberate mistake."
     right = "node1 commits up to index 2, as it takes a majority to hold that entry."
-    assert short in said and right in said
+    assert short in phrase and right in phrase
 
 
 def test_disks() -> None:
@@ -236,6 +236,6 @@ def test_rule_breaking_votes() -> None:
     ],
 )  # fmt: skip
 def test_commands_are_narrated(argument: dict[str, Any], words: str) -> None:
-    said = alone("command", {"command": argument})
-    assert said is not None
-    assert text(said) == words
+    phrase = narrate_single_event("command", {"command": argument})
+    assert phrase is not None
+    assert text(phrase) == words

@@ -11,15 +11,15 @@ from tests.explore.stories import (
     READ,
     SETTLE,
     Command,
-    apart,
-    arrives,
     bounce,
+    deliver_to,
+    isolate,
     lead,
     schedule,
     write,
 )
 from tests.explore.test_paxos import LOST
-from tests.narrate.buggy_runs import MORE, mistaken
+from tests.narrate.buggy_runs import EXTRA_RUNS, buggy_run
 from tests.narrate.stories import texts
 
 #: For each bug: text that must appear, and text that must not because the bug makes it false.
@@ -97,34 +97,34 @@ ZAB: dict[str, tuple[str, str]] = {
     "stale-local-read": ("ZooKeeper reads so on purpose", "Its empty transaction is committed"),
 }  # fmt: skip
 
-SAID = {"paxos": PAXOS, "multipaxos": LOG, "zab": ZAB}
+EXPECTED_TEXT = {"paxos": PAXOS, "multipaxos": LOG, "zab": ZAB}
 
 
 @pytest.mark.parametrize(
-    ("protocol", "bug"), [(name, bug) for name in SAID for bug in PROTOCOLS[name].bugs]
+    ("protocol", "bug"), [(name, bug) for name in EXPECTED_TEXT for bug in PROTOCOLS[name].bugs]
 )
 def test_broken_rule_is_not_given_as_reason(protocol: str, bug: str) -> None:
-    told = "\n".join(texts(mistaken(protocol, bug)))
-    said, unsaid = SAID[protocol][bug]
-    assert said in told
-    assert unsaid not in told
+    narration = "\n".join(texts(buggy_run(protocol, bug)))
+    expected, forbidden = EXPECTED_TEXT[protocol][bug]
+    assert expected in narration
+    assert forbidden not in narration
 
 
 def test_commit_below_majority_is_narrated_as_bug() -> None:
-    told = texts(mistaken("zab", "majority-minus-one", more=0))
+    narration = texts(buggy_run("zab", "majority-minus-one", more=0))
     assert (
         "node1 commits up to index 1. One copy less than a majority is enough for it: a deliberate mistake."
-        in told
+        in narration
     )
 
 
 def test_unpersisted_history_is_not_described_as_persisted() -> None:
-    told = "\n".join(texts(mistaken("zab", "forget-log-tail", more=3)))
-    assert "node3 enters epoch 2, and takes what it holds for the history of node2." in told
-    assert "node3 has node2's whole history on" not in told
+    narration = "\n".join(texts(buggy_run("zab", "forget-log-tail", more=3)))
+    assert "node3 enters epoch 2, and takes what it holds for the history of node2." in narration
+    assert "node3 has node2's whole history on" not in narration
 
 
-def told_of(protocol: str, bug: str, commands: list[Command]) -> list[str]:
+def narrate_run(protocol: str, bug: str, commands: list[Command]) -> list[str]:
     simulation = Simulation(**schedule(protocol, commands, bug).cluster)
     for command in commands:
         simulation.do(command)
@@ -133,15 +133,15 @@ def told_of(protocol: str, bug: str, commands: list[Command]) -> list[str]:
 
 def test_empty_slot_is_not_described_as_losing_its_value() -> None:
     values = [write(1, 1), LOST, write(1, 2), LOST, write(1, 3), SETTLE]
-    told = "\n".join(
-        told_of(
+    narration = "\n".join(
+        narrate_run(
             "multipaxos",
             "drop-gap",
-            [*lead(1), *values, apart(1), *lead(2), write(2, 4), write(2, 5)],
+            [*lead(1), *values, isolate(1), *lead(2), write(2, 4), write(2, 5)],
         )
     )
-    assert "node2 proposes (set, x=4) for slot 2 in ballot 12, as a client wants it." in told
-    assert "node2 proposes (set, x=5) for slot 3 in ballot 12, though a value was" in told
+    assert "node2 proposes (set, x=4) for slot 2 in ballot 12, as a client wants it." in narration
+    assert "node2 proposes (set, x=5) for slot 3 in ballot 12, though a value was" in narration
 
 
 @pytest.mark.parametrize(
@@ -156,21 +156,23 @@ def test_empty_slot_is_not_described_as_losing_its_value() -> None:
     ],
 )
 def test_data_lost_in_crash_is_reported_once(protocol: str, bug: str, lost: str) -> None:
-    told = told_of(protocol, bug, [*lead(1), write(1, 1), SETTLE, *bounce(2), *bounce(2)])
-    assert sum(text.startswith(lost) for text in told) == 1
+    narration = narrate_run(protocol, bug, [*lead(1), write(1, 1), SETTLE, *bounce(2), *bounce(2)])
+    assert sum(text.startswith(lost) for text in narration) == 1
 
 
 def test_refilled_slot_is_not_described_as_forgotten() -> None:
     taught = [{"heartbeat": "node1"}, SETTLE] * 2
     story = [*lead(1), write(1, 1), SETTLE, *bounce(2), *taught, *lead(3)]
-    told = told_of("multipaxos", "forget-acceptance", story)
-    assert "node2 promises node3 ballot 13, and tells of no value." in told
+    narration = narrate_run("multipaxos", "forget-acceptance", story)
+    assert "node2 promises node3 ballot 13, and tells of no value." in narration
 
 
 def test_value_reported_by_others_is_not_described_as_lost() -> None:
-    story = [*lead(1), write(1, 1), SETTLE, apart(1), *bounce(2), *lead(2)]
-    told = "\n".join(told_of("multipaxos", "forget-acceptance", story))
-    assert "node2 proposes (set, x=1) for slot 1 in ballot 12, as it knows of that value." in told
+    story = [*lead(1), write(1, 1), SETTLE, isolate(1), *bounce(2), *lead(2)]
+    narration = "\n".join(narrate_run("multipaxos", "forget-acceptance", story))
+    assert (
+        "node2 proposes (set, x=1) for slot 1 in ballot 12, as it knows of that value." in narration
+    )
 
 
 @pytest.mark.parametrize(
@@ -183,75 +185,80 @@ def test_value_reported_by_others_is_not_described_as_lost() -> None:
     ],
 )
 def test_majority_is_not_claimed_without_one(more: int, said: str, unsaid: str) -> None:
-    told = "\n".join(texts(mistaken("zab", MORE[more][1], more)))
-    assert said in told
-    assert unsaid not in told
+    narration = "\n".join(texts(buggy_run("zab", EXTRA_RUNS[more][1], more)))
+    assert said in narration
+    assert unsaid not in narration
 
 
 def test_value_from_shared_ballot_is_not_described_as_chosen() -> None:
     cut = [{"cut": {"from": f"node{a}", "to": f"node{b}"}} for a, b in ((1, 3), (3, 1))]
     writes = [write(1, 1), SETTLE, write(3, 2), SETTLE, {"heartbeat": "node1"}, SETTLE]
-    told = "\n".join(told_of("multipaxos", "shared-ballots", [*cut, *lead(1), *lead(3), *writes]))
-    assert "node2 hears from its leader that all slots up to 1 are chosen, and applies" in told
-    assert "so it knows their values" not in told
+    narration = "\n".join(
+        narrate_run("multipaxos", "shared-ballots", [*cut, *lead(1), *lead(3), *writes])
+    )
+    assert "node2 hears from its leader that all slots up to 1 are chosen, and applies" in narration
+    assert "so it knows their values" not in narration
 
 
 def test_read_without_quorum_does_not_claim_majority() -> None:
-    story = [apart(1), write(2, 2), SETTLE, READ, SETTLE]
-    told = told_of("paxos", "majority-minus-one", story)
-    assert "node1 answers client: no value was reported to it." in told
+    story = [isolate(1), write(2, 2), SETTLE, READ, SETTLE]
+    narration = narrate_run("paxos", "majority-minus-one", story)
+    assert "node1 answers client: no value was reported to it." in narration
 
 
 def test_reapplying_slot_after_restart_is_not_narrated_as_bug() -> None:
     beats = [{"heartbeat": "node1"}, SETTLE] * 2
     story = [*lead(1), write(1, 1), SETTLE, *beats, *bounce(2), *beats]
-    told = told_of("multipaxos", "retry-twice", story)
-    assert told.count("node2 carries out slot 1: (set, x=1).") == 2
+    narration = narrate_run("multipaxos", "retry-twice", story)
+    assert narration.count("node2 carries out slot 1: (set, x=1).") == 2
 
 
 def test_proposal_ignores_promises_that_arrived_later() -> None:
-    told = told_of("multipaxos", "majority-minus-one", [*lead(1), write(1, 1)])
+    narration = narrate_run("multipaxos", "majority-minus-one", [*lead(1), write(1, 1)])
     assert (
         "node1 proposes (set, x=1) for slot 1 in ballot 11. It takes one promise less than a majority for "
-        "enough: a deliberate mistake." in told
+        "enough: a deliberate mistake." in narration
     )
 
 
 def test_wrongly_committed_transaction_is_not_described_as_uncommitted() -> None:
-    told = texts(mistaken("zab", MORE[9][1], 9))
-    assert "node1 removes the end of its history, as its leader tells it to." in told
+    narration = texts(buggy_run("zab", EXTRA_RUNS[9][1], 9))
+    assert "node1 removes the end of its history, as its leader tells it to." in narration
 
 
 def test_node_with_empty_disk_following_too_early_is_narrated() -> None:
-    ping = [{"heartbeat": "node1"}, arrives(3, type="Ping")]
+    ping = [{"heartbeat": "node1"}, deliver_to(3, type="Ping")]
     story = [{"crash": "node3"}, *lead(1), write(1, 1), SETTLE, {"restart": "node3"}, *ping, *ping]
-    told = told_of("zab", "store-too-early", story)
-    assert "node3 is a follower in epoch 0." in told
+    narration = narrate_run("zab", "store-too-early", story)
+    assert "node3 is a follower in epoch 0." in narration
 
 
 def test_history_with_gap_is_not_described_as_complete() -> None:
-    told = texts(mistaken("zab", MORE[8][1], 8))
-    assert "node2 answers node1: its history ends with 1-2." in told
-    assert "node1 now knows that node2 has everything" not in "\n".join(told)
+    narration = texts(buggy_run("zab", EXTRA_RUNS[8][1], 8))
+    assert "node2 answers node1: its history ends with 1-2." in narration
+    assert "node1 now knows that node2 has everything" not in "\n".join(narration)
 
 
 def test_correct_node_misled_by_buggy_node_is_narrated_neutrally() -> None:
     only = {"option": {"bugs": ["majority-minus-one"], "node": "node1"}}
-    story = [only, apart(1), write(1, 1), SETTLE, HEAL, {"heartbeat": "node1"}, SETTLE]
+    story = [only, isolate(1), write(1, 1), SETTLE, HEAL, {"heartbeat": "node1"}, SETTLE]
     simulation = Simulation(nodes=3, seed=1, timers="manual", protocol="paxos")
     for command in story:
         simulation.do(command)
-    told = texts(simulation)
-    assert "node2 is told by node1 that (set, x=1) is chosen for slot 1." in told
+    narration = texts(simulation)
+    assert "node2 is told by node1 that (set, x=1) is chosen for slot 1." in narration
 
 
 def test_correct_leader_counting_unpersisted_copy_is_narrated_neutrally() -> None:
     only = {"option": {"bugs": ["forget-log-tail"], "node": "node2"}}
     simulation = Simulation(nodes=3, seed=1, timers="manual", protocol="zab")
-    for command in [only, *lead(1), apart(3), write(1, 1), SETTLE]:
+    for command in [only, *lead(1), isolate(3), write(1, 1), SETTLE]:
         simulation.do(command)
-    told = texts(simulation)
-    assert "node1 commits up to index 1, as it takes that to be on the disks of a majority." in told
+    narration = texts(simulation)
+    assert (
+        "node1 commits up to index 1, as it takes that to be on the disks of a majority."
+        in narration
+    )
 
 
 PREPARED = [*lead(1), write(1, 1), {"drop": "all"}, write(1, 2), {"deliver": {"to": "node2"}}]

@@ -76,47 +76,49 @@ def test_chinese_catalog_has_no_stray_english() -> None:
         "client", "zxid", "ZAB", "ZooKeeper", "DIFF", "TRUNC", "SNAP", "Ping",
     }  # fmt: skip
     for key, phrase in catalog("zh").items():
-        words = set(re.findall(r"[A-Za-z]+", PLACEHOLDER.sub("", phrase["text"])))
-        assert words <= names, key
+        wording = set(re.findall(r"[A-Za-z]+", PLACEHOLDER.sub("", phrase["text"])))
+        assert wording <= names, key
         assert not re.search(r"[,;:?!.]", PLACEHOLDER.sub("", phrase["text"])), (
             f"{key}: Chinese stops"
         )
 
 
 def test_sentence_keeps_only_params_with_placeholders() -> None:
-    said = sentence("voted.self", node="node1", term=3, other="x")
-    assert said == Sentence("voted.self", {"node": "node1", "term": 3}, "info")
-    assert text(said) == "node1 votes for itself in term 3."
+    narrated_sentence = sentence("voted.self", node="node1", term=3, other="x")
+    assert narrated_sentence == Sentence("voted.self", {"node": "node1", "term": 3}, "info")
+    assert text(narrated_sentence) == "node1 votes for itself in term 3."
 
 
 def test_placeholders_in_values_are_not_expanded() -> None:
-    said = sentence("voted.self", node="{term}", term=3)
-    assert text(said) == "{term} votes for itself in term 3."
+    narrated_sentence = sentence("voted.self", node="{term}", term=3)
+    assert text(narrated_sentence) == "{term} votes for itself in term 3."
 
 
 def test_lists_are_joined_per_language() -> None:
-    def told(names: list[str]) -> list[str]:
-        said = sentence("command.reconfigure", members=names)
-        return [text(said, lang).removesuffix(", and no others.") for lang in ("en", "zh")]
+    def render(names: list[str]) -> list[str]:
+        narrated_sentence = sentence("command.reconfigure", members=names)
+        return [
+            text(narrated_sentence, lang).removesuffix(", and no others.") for lang in ("en", "zh")
+        ]
 
-    assert told(["a"]) == [
+    assert render(["a"]) == [
         "By command, the members are to be a",
         "按命令，成员要变为 a，别无其他。",
     ]
-    assert told(["a", "b"])[0].endswith("be a and b")
-    assert told(["a", "b", "c"])[0].endswith("be a, b and c")
-    assert told(["a", "b", "c"])[1] == "按命令，成员要变为 a、b 和 c，别无其他。"
-    said = sentence("command.partition", groups=[["a", "b"], ["c"]])
-    assert "splits into a and b | c:" in text(said)
-    assert "分成 a 和 b | c：" in text(said, "zh")
+    assert render(["a", "b"])[0].endswith("be a and b")
+    assert render(["a", "b", "c"])[0].endswith("be a, b and c")
+    assert render(["a", "b", "c"])[1] == "按命令，成员要变为 a、b 和 c，别无其他。"
+    narrated_sentence = sentence("command.partition", groups=[["a", "b"], ["c"]])
+    assert "splits into a and b | c:" in text(narrated_sentence)
+    assert "分成 a 和 b | c：" in text(narrated_sentence, "zh")
 
 
 def test_nested_sentence_is_translated() -> None:
     role = sentence("role.leader")
-    said = sentence("role_changed.given", node="a", to=role, term=2)
-    assert text(said) == "a starts as leader of term 2."
-    assert text(said, "zh") == "a 一开始就是任期 2 的领导者。"
-    assert wire(said) == [
+    narrated_sentence = sentence("role_changed.given", node="a", to=role, term=2)
+    assert text(narrated_sentence) == "a starts as leader of term 2."
+    assert text(narrated_sentence, "zh") == "a 一开始就是任期 2 的领导者。"
+    assert wire(narrated_sentence) == [
         "role_changed.given",
         {"node": "a", "to": {"say": ["role.leader", {}]}, "term": 2},
     ]

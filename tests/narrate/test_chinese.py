@@ -9,7 +9,7 @@ import pytest
 
 from raftviz.i18n.catalogs import PLACEHOLDER
 from raftviz.narrate import text
-from tests.narrate.test_sentences import alone, everything_told
+from tests.narrate.test_sentences import all_narrated_events, narrate_single_event
 
 
 @pytest.mark.parametrize(
@@ -77,9 +77,9 @@ from tests.narrate.test_sentences import alone, everything_told
 def test_sentence_fragments_in_both_languages(
     kind: str, data: dict[str, Any], english: str, chinese: str
 ) -> None:
-    said = alone(kind, data)
-    assert said is not None
-    assert (text(said), text(said, "zh")) == (english, chinese)
+    phrase = narrate_single_event(kind, data)
+    assert phrase is not None
+    assert (text(phrase), text(phrase, "zh")) == (english, chinese)
 
 
 #: Events whose client names, keys and values are not translated.
@@ -97,13 +97,15 @@ def test_every_story_is_narrated_in_chinese() -> None:
     known = re.compile(
         r"[A-Z]\w+|[a-z]+(?:-[a-z]+)+|[a-z]+[A-Z]\w+|node\d+|\w+_\w+|\(.*?[)…]|\[.*?\]|\{.*?\}|\S+ = \S+|“\w+”"
     )
-    told = everything_told()
-    own = set().union(*(words_of(event.data) for event, _ in told if event.kind in FROM_CLIENTS))
-    for words, event in {text(said, "zh"): event for event, said in told}.items():
-        assert not PLACEHOLDER.search(words), words
-        assert "None" not in words, words
-        left = set(re.findall(r"[a-z]{2,}", known.sub("", words)))
-        assert left <= NAMES | own, (event.kind, words, left - NAMES - own)
+    narrated = all_narrated_events()
+    own = set().union(
+        *(words_of(event.data) for event, _ in narrated if event.kind in FROM_CLIENTS)
+    )
+    for wording, event in {text(phrase, "zh"): event for event, phrase in narrated}.items():
+        assert not PLACEHOLDER.search(wording), wording
+        assert "None" not in wording, wording
+        left = set(re.findall(r"[a-z]{2,}", known.sub("", wording)))
+        assert left <= NAMES | own, (event.kind, wording, left - NAMES - own)
 
 
 #: Words that are the same in both languages, apart from client names.

@@ -20,18 +20,18 @@ from raftviz.raft import RaftRules, core
 from raftviz.raft import messages as rpcs
 from raftviz.raft.options import READ_MODES
 from raftviz.raft.types import Role
-from tests.conventions.files import hold
+from tests.conventions.files import assert_no_violations
 from tests.narrate.reasons import reasons
 from tests.narrate.stories import STORIES, run
 
 
-def has_words(stem: str) -> bool:
+def has_phrase(stem: str) -> bool:
     """Return whether the catalog has the key `stem` or any key below it."""
     return any(key == stem or key.startswith(f"{stem}.") for key in catalog())
 
 
 def lacking(stems: list[str]) -> list[str]:
-    return [f"i18n/narration lacks {stem}" for stem in stems if not has_words(stem)]
+    return [f"i18n/narration lacks {stem}" for stem in stems if not has_phrase(stem)]
 
 
 def properties(schema: dict[str, Any]) -> dict[str, Any]:
@@ -44,14 +44,14 @@ def properties(schema: dict[str, Any]) -> dict[str, Any]:
 
 @pytest.mark.parametrize("name", COMMANDS)
 def test_every_command_has_phrase(name: str) -> None:
-    said = say_command({name: COMMANDS[name].example})
-    assert said.key.startswith(f"command.{name}"), f"i18n/narration lacks command.{name}"
+    phrase = say_command({name: COMMANDS[name].example})
+    assert phrase.key.startswith(f"command.{name}"), f"i18n/narration lacks command.{name}"
 
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_event_kind_has_phrase(kind: str) -> None:
     assert kind in NARRATORS, f"narrate/dispatch.py does not tell {kind}"
-    assert kind in ("timer_set", "timer_cancelled") or has_words(kind), kind
+    assert kind in ("timer_set", "timer_cancelled") or has_phrase(kind), kind
 
 
 def test_every_role_timer_and_message_has_phrase() -> None:
@@ -65,7 +65,7 @@ def test_every_role_timer_and_message_has_phrase() -> None:
         core.LEADER_CONTACT,
         *(name.partition("_")[0] for name in core.LEASE_TIMERS),
     ]
-    hold(
+    assert_no_violations(
         lacking(
             [
                 *(f"role.{role.value}" for role in Role),
@@ -81,7 +81,7 @@ def test_every_setting_selector_and_read_mode_has_phrase() -> None:
     settings = properties(COMMANDS["link"].argument).keys() - {"from", "to"}
     selected = properties(SELECTOR).keys() - {"type", "reply"}
     asked_apart = [mode for mode in READ_MODES if mode != "linearizable"]
-    hold(
+    assert_no_violations(
         lacking(
             [
                 *(f"setting.{name}" for name in sorted(settings)),
@@ -101,7 +101,9 @@ def test_every_reason_has_phrase() -> None:
     """
     found = {f"{kind}.{why}": at for (kind, why), at in reasons().items()}
     del found["log_truncated.conflict"]  # the default, covered by the generic phrase
-    hold([f"{found[law.split()[-1]]}: {law}" for law in lacking(list(found))])
+    assert_no_violations(
+        [f"{found[problem.split()[-1]]}: {problem}" for problem in lacking(list(found))]
+    )
 
 
 @pytest.mark.parametrize("why", get_args(DropReason))
@@ -119,19 +121,19 @@ def test_every_client_request_has_phrase(name: str) -> None:
     for command in ({"timeout": "node1"}, {"settle": True}, {name: COMMANDS[name].example}):
         simulation.do(command)
     asked = next(event for event in simulation.events if event.kind == "client_request")
-    said = say(asked, lambda seq: simulation.events[seq - 1])
-    assert said is not None and said.key != "client_request.other", asked.data["request"]
+    phrase = say(asked, lambda seq: simulation.events[seq - 1])
+    assert phrase is not None and phrase.key != "client_request.other", asked.data["request"]
 
 
 @pytest.mark.integration
 def test_static_extraction_finds_all_reasons_seen_in_runs() -> None:
     known = {why for _, why in reasons()}
-    beside = {"given", "read_index", "lease", "local", *get_args(DropReason)}
-    told = {
+    not_extracted = {"given", "read_index", "lease", "local", *get_args(DropReason)}
+    seen = {
         event.data["why"]
         for name, (arguments, _) in STORIES.items()
         if "protocol" not in arguments
         for event in run(name).events
         if event.data.get("why") is not None
     }
-    assert told - known == beside & told
+    assert seen - known == not_extracted & seen

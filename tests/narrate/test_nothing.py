@@ -19,8 +19,8 @@ def test_reply_without_value_is_not_narrated_as_null(protocol: str) -> None:
     simulation.do({"settle": True})
     events = simulation.events
     answer = [event for event in events if event.kind == "client_reply"][-1]
-    said = narrate.say(answer, lambda seq: events[seq - 1])
-    assert said is not None
-    assert "null" not in narrate.text(said, "en")
-    assert "null" not in narrate.text(said, "zh")
+    phrase = narrate.say(answer, lambda seq: events[seq - 1])
+    assert phrase is not None
+    assert "null" not in narrate.text(phrase, "en")
+    assert "null" not in narrate.text(phrase, "zh")
     assert answer.data["value"] is None

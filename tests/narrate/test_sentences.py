@@ -13,7 +13,7 @@ from raftviz.engine.core.events import KINDS, Event, Payload
 from raftviz.i18n.catalogs import PLACEHOLDER
 from raftviz.narrate import Sentence, catalog, say, text
 from tests.lessons.played import played
-from tests.narrate.buggy_runs import all_mistaken
+from tests.narrate.buggy_runs import all_buggy_runs
 from tests.narrate.stories import STORIES, run, texts, told
 
 LIBRARY = {lesson.id: lesson for lesson in lessons.library()}
@@ -164,7 +164,7 @@ OUT_OF_REACH = {
 
 
 #: Phrases covered by the tests below or by the CLI.
-ELSEWHERE = [
+COVERED_SEPARATELY = [
     "goal.none", "selected.id", "selected.requests", "setting.duplicate", "span.one",
     "role.follower", "role.candidate", "role.precandidate", "listed.more", "listed.last",
     *(key for key in catalog() if key.startswith("lesson.")),
@@ -177,7 +177,7 @@ FROM_CHECKS = (
 )  # fmt: skip
 
 #: Stall diagnosis phrases, covered by tests/engine/test_waiting.py.
-OF_WAITS = ("help.", "paxos.waits.", "peer.", "timer.", "waits.", "zab.waits.")
+DIAGNOSIS_PREFIXES = ("help.", "paxos.waits.", "peer.", "timer.", "waits.", "zab.waits.")
 
 
 def keys_of(value: Any) -> Iterator[str]:
@@ -191,33 +191,33 @@ def keys_of(value: Any) -> Iterator[str]:
             yield from keys_of(each)
 
 
-def alone(kind: str, data: Payload) -> Sentence | None:
+def narrate_single_event(kind: str, data: Payload) -> Sentence | None:
     """Narrate a single event that has no history."""
     event = Event(1, 0, kind, "b", None, data)
     return say(event, lambda seq: event)
 
 
 @cache
-def everything_told() -> list[tuple[Event, Sentence]]:
+def all_narrated_events() -> list[tuple[Event, Sentence]]:
     runs = [run(name) for name in STORIES]
     runs += [played(name).simulation for name in LIBRARY]
-    runs += all_mistaken()
-    return [pair for one in runs for pair in told(one) + told(one, mistaken=True)]
+    runs += all_buggy_runs()
+    return [pair for one in runs for pair in told(one) + told(one, after_bug=True)]
 
 
 @pytest.mark.parametrize("key", RARE)
 def test_rare_events_have_fallback_phrases(key: str) -> None:
-    kind, data, words = RARE[key]
-    said = alone(kind, data)
-    assert said is not None
-    assert (said.key, text(said)) == (key, words)
+    kind, data, wording = RARE[key]
+    phrase = narrate_single_event(kind, data)
+    assert phrase is not None
+    assert (phrase.key, text(phrase)) == (key, wording)
 
 
 @pytest.mark.integration
 def test_every_phrase_is_used_by_story_or_lesson() -> None:
-    keys = {key for _, said in everything_told() for key in keys_of(said)}
-    keys |= RARE.keys() | set(OUT_OF_REACH.values()) | set(ELSEWHERE)
-    others = (*FROM_CHECKS, *OF_WAITS)
+    keys = {key for _, phrase in all_narrated_events() for key in keys_of(phrase)}
+    keys |= RARE.keys() | set(OUT_OF_REACH.values()) | set(COVERED_SEPARATELY)
+    others = (*FROM_CHECKS, *DIAGNOSIS_PREFIXES)
     missing = [key for key in catalog() if key not in keys and not key.startswith(others)]
     assert missing == []
 
@@ -225,36 +225,36 @@ def test_every_phrase_is_used_by_story_or_lesson() -> None:
 @pytest.mark.integration
 def test_every_visible_event_kind_is_narrated() -> None:
     silent = {"timer_set", "timer_cancelled"}
-    kinds = {event.kind for event, _ in everything_told()}
+    kinds = {event.kind for event, _ in all_narrated_events()}
     assert set(KINDS) - kinds == silent
 
 
 @pytest.mark.integration
 def test_every_sentence_is_complete_and_plain() -> None:
-    for event, said in everything_told():
-        words = text(said)
-        assert words[-1] in ".!?" or event.kind in ("invariant_violated", "checked"), words
-        assert "None" not in words, words
-        assert not PLACEHOLDER.search(words), words
-        assert "_" not in words or said.key.startswith(("command.", "option_changed")), words
-        assert event.data.get("why") is None or "other" not in said.key, (event, words)
+    for event, phrase in all_narrated_events():
+        wording = text(phrase)
+        assert wording[-1] in ".!?" or event.kind in ("invariant_violated", "checked"), wording
+        assert "None" not in wording, wording
+        assert not PLACEHOLDER.search(wording), wording
+        assert "_" not in wording or phrase.key.startswith(("command.", "option_changed")), wording
+        assert event.data.get("why") is None or "other" not in phrase.key, (event, wording)
 
 
 @pytest.mark.integration
 def test_denied_vote_gives_reason() -> None:
-    for event, said in everything_told():
+    for event, phrase in all_narrated_events():
         if event.kind in ("voted", "pre_voted") and not event.data["granted"]:
-            refusal = "refuses its vote: " if event.kind == "voted" else "would not vote for "
-            assert refusal in text(said) and ": " in text(said)
-            assert said.tone == ("bad" if "deliberate mistake" in text(said) else "warn")
+            denial = "refuses its vote: " if event.kind == "voted" else "would not vote for "
+            assert denial in text(phrase) and ": " in text(phrase)
+            assert phrase.tone == ("bad" if "deliberate mistake" in text(phrase) else "warn")
 
 
 def expect(story: str, *sentences: str) -> None:
     """Assert that a story's narration contains the given sentences in order."""
-    said = texts(run(story))
+    phrase = texts(run(story))
     for sentence in sentences:
-        assert sentence in said, (sentence, said)
-        said = said[said.index(sentence) + 1 :]
+        assert sentence in phrase, (sentence, phrase)
+        phrase = phrase[phrase.index(sentence) + 1 :]
 
 
 def test_election() -> None:
@@ -300,7 +300,7 @@ def test_stickiness_denial_by_recent_follower_uses_leader_role() -> None:
         {"deliver": "all"},
     ):
         simulation.do(command)
-    refused = [words for words in texts(simulation) if words.startswith("node2 refuses")]
+    refused = [wording for wording in texts(simulation) if wording.startswith("node2 refuses")]
     assert refused[0].startswith("node2 refuses its vote: it is a leader itself")
 
 
@@ -324,10 +324,10 @@ def test_stickiness_denial_beyond_lookback_limit(kind: str, why: str, words: str
     filler = Event(2, 90_000, "timer_set", "a", 1, {"name": "election", "due": None})
     data = {"for": "a", "granted": False, "term": 2, "why": why}
     event = Event(9000, 100_000, kind, "b", 8999, data)
-    said = say(event, lambda seq: start if seq == 1 else filler)
-    assert said is not None
-    assert said.key == OUT_OF_REACH[kind]
-    assert text(said).startswith(words)
+    phrase = say(event, lambda seq: start if seq == 1 else filler)
+    assert phrase is not None
+    assert phrase.key == OUT_OF_REACH[kind]
+    assert text(phrase).startswith(words)
 
 
 def test_vote_after_bug_omits_reason_beyond_lookback_limit() -> None:
@@ -335,9 +335,9 @@ def test_vote_after_bug_omits_reason_beyond_lookback_limit() -> None:
     asked = Event(2, 90_000, "message_delivered", "a", 1, {"lastLogIndex": 1, "lastLogTerm": 1})
     data = {"for": "a", "granted": True, "term": 2, "why": "granted"}
     event = Event(9000, 100_000, "voted", "b", 8999, data, mistaken=True)
-    said = say(event, lambda seq: start if seq == 1 else asked)
-    assert said is not None
-    assert text(said) == "b votes for a in term 2."
+    phrase = say(event, lambda seq: start if seq == 1 else asked)
+    assert phrase is not None
+    assert text(phrase) == "b votes for a in term 2."
 
 
 def test_pre_vote() -> None:
@@ -455,26 +455,28 @@ def test_lagging_log() -> None:
 
 
 def test_duplicate_message_is_narrated_like_original() -> None:
-    said = texts(run("a bad network"))
-    assert said.count("node3 receives a heartbeat from node1, leader of term 1.") >= 2
-    assert said.count("node1 hears from node3: success up to index 0.") >= 2
+    phrase = texts(run("a bad network"))
+    assert phrase.count("node3 receives a heartbeat from node1, leader of term 1.") >= 2
+    assert phrase.count("node1 hears from node3: success up to index 0.") >= 2
 
 
 def test_user_input_is_truncated_and_not_expanded() -> None:
     simulation = run("an election and a write")
     evil = "<script>{node}</script>" + "x" * 500
     simulation.do({"write": {"key": "{node}", "value": evil, "to": "node1"}})
-    said = next(words for words in texts(simulation) if words.startswith("client") and "<" in words)
-    assert said.startswith("client asks node1 to set {node} = <script>{node}</script>xxx")
-    assert said.endswith("x….")
-    assert len(said) < 120
+    phrase = next(
+        wording for wording in texts(simulation) if wording.startswith("client") and "<" in wording
+    )
+    assert phrase.startswith("client asks node1 to set {node} = <script>{node}</script>xxx")
+    assert phrase.endswith("x….")
+    assert len(phrase) < 120
 
 
 def test_control_characters_are_replaced() -> None:
     data = {"command": {"write": {"key": "a\x1b[31m\u202eb\n", "value": 1}}}
-    said = alone("command", data)
-    assert said is not None
-    assert text(said) == "By command, a client asks to set a [31m b  = 1."
+    phrase = narrate_single_event("command", data)
+    assert phrase is not None
+    assert text(phrase) == "By command, a client asks to set a [31m b  = 1."
 
 
 @pytest.mark.parametrize(
@@ -490,6 +492,6 @@ def test_control_characters_are_replaced() -> None:
     ],
 )
 def test_selectors_are_narrated(selector: Any, words: str) -> None:
-    said = alone("command", {"command": {"deliver": selector}})
-    assert said is not None
-    assert text(said) == f"By command, these arrive now: {words}."
+    phrase = narrate_single_event("command", {"command": {"deliver": selector}})
+    assert phrase is not None
+    assert text(phrase) == f"By command, these arrive now: {words}."

@@ -52,6 +52,6 @@ def test_empty_value_is_shown_in_quotes() -> None:
         },
         "zh": {'node1 把索引 1 应用到状态机：y = ""。'},
     }.items():
-        assert sentences <= {text(said, lang) for _, said in told(sim)}
+        assert sentences <= {text(phrase, lang) for _, phrase in told(sim)}
     assert 'log: [(set, y="")]' in sim.state_lines()[0]
     assert 'stateMachine: {y: ""}' in sim.state_lines()[0]

@@ -16,10 +16,10 @@ from raftviz.i18n.narration import Value, placeholders
 from raftviz.narrate import Sentence, catalog, say, sentence, text
 from raftviz.narrate.formatting import property_name
 from raftviz.session import Session
-from tests.checks.histories import written
+from tests.checks.histories import parse_script
 from tests.checks.test_linearizability import ILLEGAL
 from tests.conventions.files import ROOT, nodes_of, python_files
-from tests.narrate.test_sentences import alone
+from tests.narrate.test_sentences import narrate_single_event
 
 WHOLE = [key for key in catalog() if key.startswith(("broken.", "found.", "verdict."))]
 
@@ -36,16 +36,18 @@ SAMPLES: dict[str, Value] = {
 }  # fmt: skip
 
 
-def in_english(words: str) -> set[str]:
+def english_words(wording: str) -> set[str]:
     """Return the English words in a translated text, ignoring user and field names."""
-    left = re.sub(r"\w*[A-Z]\w*", "", words)
+    left = re.sub(r"\w*[A-Z]\w*", "", wording)
     return set(re.findall(r"[a-z]{4,}", left)) - {"client", "node"}
 
 
-def fallen(simulation: Simulation, lang: str) -> list[str]:
+def violation_texts(simulation: Simulation, lang: str) -> list[str]:
     """Return the narration of each violation of a run in the given language."""
-    told = [say(event, lambda seq: simulation.events[seq - 1]) for event in simulation.violations]
-    return [text(said, lang) for said in told if said is not None]
+    narrated = [
+        say(event, lambda seq: simulation.events[seq - 1]) for event in simulation.violations
+    ]
+    return [text(phrase, lang) for phrase in narrated if phrase is not None]
 
 
 def test_checks_and_catalog_use_same_keys() -> None:
@@ -70,25 +72,27 @@ def checked(simulation: Simulation) -> Sentence | None:
 
 @pytest.mark.parametrize("key", WHOLE)
 def test_every_verdict_is_translated(key: str) -> None:
-    said = sentence(key, **{place: SAMPLES.get(place, "7") for place in placeholders(key)})
-    assert "{" not in text(said)
-    assert re.search(r"[\u4e00-\u9fff]", text(said, "zh"))
-    assert in_english(text(said, "zh")) == set()
+    phrase = sentence(
+        key, **{placeholder: SAMPLES.get(placeholder, "7") for placeholder in placeholders(key)}
+    )
+    assert "{" not in text(phrase)
+    assert re.search(r"[\u4e00-\u9fff]", text(phrase, "zh"))
+    assert english_words(text(phrase, "zh")) == set()
 
 
 @pytest.mark.parametrize("name", ILLEGAL)
 def test_linearizability_violations_are_translated(name: str) -> None:
     history, message, _ = ILLEGAL[name]
-    said = check_linearizability(written(history).events).said
-    assert text(said) == message
-    assert in_english(text(said, "zh")) <= {"null", "true"}
+    phrase = check_linearizability(parse_script(history).events).said
+    assert text(phrase) == message
+    assert english_words(text(phrase, "zh")) <= {"null", "true"}
 
 
 def test_contradiction_is_assembled_from_translated_parts() -> None:
-    said = check_linearizability(
-        written("client k set 2; client ok 2; bob k read; bob ok null").events
+    phrase = check_linearizability(
+        parse_script("client k set 2; client ok 2; bob k read; bob ok null").events
     ).said
-    assert (text(said), text(said, "zh")) == (
+    assert (text(phrase), text(phrase, "zh")) == (
         "client bob read k = null after the client's write of 2 had been answered",
         "客户端 bob 读到 k = null，而此前 客户端 client 写入 2 的操作已得到答复",
     )
@@ -153,10 +157,10 @@ def two_leaders() -> Simulation:
 
 
 def test_violation_is_narrated_in_requested_language(two_leaders: Simulation) -> None:
-    assert fallen(two_leaders, "en")[-1] == (
+    assert violation_texts(two_leaders, "en")[-1] == (
         "Election Safety is broken: node2 became leader of term 1, which node1 already led."
     )
-    assert fallen(two_leaders, "zh")[-1].endswith(
+    assert violation_texts(two_leaders, "zh")[-1].endswith(
         "node2 成为任期 1 的领导者，而 node1 已领导过该任期。"
     )
 
@@ -172,27 +176,27 @@ def test_forks_and_reloaded_sessions_narrate_same_violations(two_leaders: Simula
         again,
     )
     for copy in copies:
-        assert fallen(copy, "zh") == fallen(two_leaders, "zh") != []
+        assert violation_texts(copy, "zh") == violation_texts(two_leaders, "zh") != []
         assert checked(copy) == checked(two_leaders)
 
 
 def test_unknown_property_is_left_untranslated() -> None:
     found = {"property": "Something new", "message": "node1 did something new", "facts": [1, 1]}
-    said = alone("invariant_violated", found)
-    assert said is not None
+    phrase = narrate_single_event("invariant_violated", found)
+    assert phrase is not None
     for lang in ("en", "zh"):
-        assert "node1 did something new" in text(said, lang)
-        assert "Something new" in text(said, lang)
+        assert "node1 did something new" in text(phrase, lang)
+        assert "Something new" in text(phrase, lang)
 
 
 def test_long_user_keys_are_truncated_in_verdict() -> None:
     key = "k" * 100
-    said = check_linearizability(written(f"bob {key} read; bob ok 7").events).said
-    told = alone(
-        "invariant_violated", CheckResult({"property": "Linearizability", "message": said})
+    phrase = check_linearizability(parse_script(f"bob {key} read; bob ok 7").events).said
+    narrated = narrate_single_event(
+        "invariant_violated", CheckResult({"property": "Linearizability", "message": phrase})
     )
-    assert key in text(said) and told is not None
-    assert f"client bob read {'k' * 59}… = 7, which nobody had written" in text(told)
+    assert key in text(phrase) and narrated is not None
+    assert f"client bob read {'k' * 59}… = 7, which nobody had written" in text(narrated)
 
 
 def test_every_property_name_is_translated() -> None:

@@ -12,7 +12,7 @@ from tests.narrate.stories import STORIES, run, told
 
 def chain_of(events: list[Event], kind: str, node: str) -> list[str]:
     event = next(event for event in events if event.kind == kind and event.node == node)
-    return [text(said) for _, said in why(event, lambda seq: events[seq - 1])]
+    return [text(phrase) for _, phrase in why(event, lambda seq: events[seq - 1])]
 
 
 def test_vote_chain_leads_back_to_election_timeout() -> None:
@@ -49,7 +49,7 @@ def test_lesson_chain_ends_at_step_command() -> None:
     done = lessons.run(lessons.find("partition"))
     events = done.simulation.events
     answered = next(event for event in events if event.kind == "client_reply")
-    chain = [text(said) for _, said in why(answered, lambda seq: events[seq - 1])]
+    chain = [text(phrase) for _, phrase in why(answered, lambda seq: events[seq - 1])]
     assert chain[0] == "node1 answers client: ok, value."
     assert "client asks node1 to set key = value." in chain
     assert chain[-1] == "By command, a client asks node1 to set key = value."
@@ -58,7 +58,7 @@ def test_lesson_chain_ends_at_step_command() -> None:
 def test_chain_explains_reproposed_value() -> None:
     events = list(run("multipaxos: a new leader proposes again, and fills a gap").events)
     proposed = [event for event in events if event.kind == "accepted" and event.node == "node2"]
-    chain = [text(said) for _, said in why(proposed[-1], lambda seq: events[seq - 1])]
+    chain = [text(phrase) for _, phrase in why(proposed[-1], lambda seq: events[seq - 1])]
     assert chain[0] == (
         "node2 proposes (set, k=2) for slot 2 in ballot 12. It has no choice: of all that its majority has"
         " reported there, this has the highest ballot."
@@ -75,6 +75,6 @@ def test_chain_explains_reproposed_value() -> None:
 )
 def test_other_protocols_cite_their_own_sources(protocol: str, own: tuple[str, ...]) -> None:
     for name in (name for name in STORIES if protocol in name):
-        for _, said in told(run(name)):
-            for source in sources(said.key):
-                assert source.startswith((*own, "dissertation §")), said
+        for _, phrase in told(run(name)):
+            for source in sources(phrase.key):
+                assert source.startswith((*own, "dissertation §")), phrase

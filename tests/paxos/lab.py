@@ -6,9 +6,9 @@ from typing import Any
 
 from raftviz.paxos import MULTIPAXOS, PAXOS
 from raftviz.paxos.slots import Entry
-from tests.lab import Letter, Network
+from tests.lab import Envelope, Network
 
-__all__ = ["Lab", "Letter"]
+__all__ = ["Envelope", "Lab"]
 
 
 class Lab(Network):

@@ -46,8 +46,8 @@ def learned_over_an_older_value() -> Lab:
 
 def test_learned_value_keeps_its_accepted_ballot(monkeypatch: Patch) -> None:
     lab = learned_over_an_older_value()
-    assert (lab.machine(3), lab.broken) == ({"key": "X"}, [])
+    assert (lab.machine(3), lab.violations) == ({"key": "X"}, [])
     monkeypatch.setattr(learning, "higher_ballot", lambda held, learned: learned.with_ballot(0))
     lab = learned_over_an_older_value()
     assert lab.machine(3) == {"key": "Z"}
-    assert {"Chosen stays", "Agreement"} <= {each.property for each in lab.broken}
+    assert {"Chosen stays", "Agreement"} <= {each.property for each in lab.violations}

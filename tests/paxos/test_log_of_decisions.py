@@ -8,14 +8,14 @@ import pytest
 
 from raftviz.errors import CommandError
 from raftviz.paxos.messages import Accept, Accepted
-from tests.paxos.lab import Lab, Letter
+from tests.paxos.lab import Envelope, Lab
 
 
 @pytest.fixture
 def three() -> Iterator[Lab]:
     lab = Lab(3)
     yield lab
-    assert not lab.broken
+    assert not lab.violations
 
 
 def elect(lab: Lab, number: int, *among: int) -> None:
@@ -70,7 +70,7 @@ def test_new_leader_fills_gaps(three: Lab) -> None:
     elect(three, 1)
     for value in "ABC":
         three.write(1, value)
-    three.hand(three.take("Accept", target=2)[2])
+    three.deliver_envelope(three.take("Accept", target=2)[2])
     three.take()
     three.crash(1)
     assert three.log(2) == [None, None, (11, "C")]
@@ -89,7 +89,7 @@ def test_slots_are_chosen_in_any_order_but_applied_in_slot_order(three: Lab) -> 
     three.settle()
     assert (three.commit_index(1), three.outcome("A"), three.outcome("B")) == (0, None, None)
     three.fire(1, "heartbeat")
-    assert [len(letter.message.entries) for letter in three.letters] == [1, 1]
+    assert [len(envelope.message.entries) for envelope in three.in_flight] == [1, 1]
     three.settle()
     assert (three.commit_index(1), three.machine(1)) == (2, {"key": "B"})
     assert (three.outcome("A"), three.outcome("B")) == ("ok", "ok")
@@ -107,7 +107,7 @@ def test_stale_value_in_chosen_slot_is_not_treated_as_chosen(three: Lab) -> None
     three.deliver("Accept", target=1)
     assert (three.log(1), three.commit_index(1)) == ([(11, "X")], 0)
     assert three.outcome("X") == "unknown"
-    assert three.letters[-1].message.first_missing == 1
+    assert three.in_flight[-1].message.first_missing == 1
     three.settle()
     assert (three.log(1), three.machine(1)) == ([(12, "Y")], {"key": "Y"})
 
@@ -178,7 +178,7 @@ def test_duplicate_command_is_executed_once() -> None:
     assert lab.log(2) == [(12, "A"), (12, "A")]
     lab.settle(2, 3)
     assert (lab.commit_index(2), lab.outcome("client"), lab.machine(2)) == (2, "ok", {"key": "A"})
-    assert not lab.broken
+    assert not lab.violations
 
 
 def test_late_promise_for_abandoned_ballot_does_not_elect_leader(three: Lab) -> None:
@@ -189,7 +189,7 @@ def test_late_promise_for_abandoned_ballot_does_not_elect_leader(three: Lab) -> 
     (late,) = three.take("Promise")
     three.fire(2)
     three.deliver("Prepare", target=1)
-    three.hand(late)
+    three.deliver_envelope(late)
     assert three.role(1) == "follower"
     three.settle()
     assert three.role(2) == "leader"
@@ -202,12 +202,12 @@ def test_acceptance_from_older_ballot_is_ignored(three: Lab) -> None:
     three.take()
     three.fire(1, "heartbeat")
     three.take()
-    three.hand(late[0])
+    three.deliver_envelope(late[0])
     (answer,) = three.take("Accepted")
     elect(three, 3, 2, 3)
     three.fire(1)
     three.settle(1)
-    three.hand(answer)
+    three.deliver_envelope(answer)
     assert three.commit_index(1) == 0
 
 
@@ -233,7 +233,7 @@ def test_single_node_chooses_value_immediately() -> None:
     lab = Lab(1)
     lab.fire(1)
     lab.write(1, "A")
-    assert (lab.outcome("A"), lab.machine(1), lab.broken) == ("ok", {"key": "A"}, [])
+    assert (lab.outcome("A"), lab.machine(1), lab.violations) == ("ok", {"key": "A"}, [])
 
 
 def test_leader_resends_only_unaccepted_slots_to_each_node(three: Lab) -> None:
@@ -242,9 +242,9 @@ def test_leader_resends_only_unaccepted_slots_to_each_node(three: Lab) -> None:
     three.take("Accept", target=3)
     three.write(1, "B")
     three.take()
-    three.hand(Letter(2, 1, Accepted(11, True, (2,))))
+    three.deliver_envelope(Envelope(2, 1, Accepted(11, True, (2,))))
     three.fire(1, "heartbeat")
-    sent = {letter.target: letter.message for letter in three.letters}
+    sent = {envelope.target: envelope.message for envelope in three.in_flight}
     assert all(isinstance(message, Accept) for message in sent.values())
     assert {to: [entry.index for entry in message.entries] for to, message in sent.items()} == {
         2: [1],

@@ -7,21 +7,21 @@ from collections.abc import Iterator
 import pytest
 
 from raftviz.paxos.messages import Prepare
-from tests.paxos.lab import Lab, Letter
+from tests.paxos.lab import Envelope, Lab
 
 
 @pytest.fixture
 def three() -> Iterator[Lab]:
     lab = Lab(3, one_decision=True)
     yield lab
-    assert not lab.broken
+    assert not lab.violations
 
 
 @pytest.fixture
 def five() -> Iterator[Lab]:
     lab = Lab(5, one_decision=True)
     yield lab
-    assert not lab.broken
+    assert not lab.violations
 
 
 def propose(
@@ -61,8 +61,8 @@ def test_duplicate_acceptance_is_counted_once(five: Lab) -> None:
     five.deliver("Promise")
     five.deliver("Accept")
     (acceptance,) = five.take("Accepted", source=2)
-    five.hand(acceptance)
-    five.hand(acceptance)
+    five.deliver_envelope(acceptance)
+    five.deliver_envelope(acceptance)
     assert (five.commit_index(1), five.outcome("X")) == (0, None), "two of five is not a majority"
     five.deliver("Accepted", source=3)
     assert (five.commit_index(1), five.outcome("X")) == (1, "ok")
@@ -81,7 +81,7 @@ def test_missed_learn_message_is_resent(three: Lab) -> None:
     three.write(1, "X")
     three.settle(1, 2)
     three.fire(1, "heartbeat")
-    assert [letter.target for letter in three.letters] == [3]
+    assert [envelope.target for envelope in three.in_flight] == [3]
     three.settle()
     assert three.machine(3) == {"key": "X"}
     assert not three.timers[1]
@@ -131,8 +131,8 @@ def test_acceptor_rejects_ballot_lower_than_promised(three: Lab) -> None:
     three.write(2, "Y")
     three.deliver("Prepare", target=3)
     three.deliver("Accept")
-    refusals = three.take("Accepted")
-    assert [(letter.message.accepted, letter.message.ballot) for letter in refusals] == [
+    rejections = three.take("Accepted")
+    assert [(envelope.message.accepted, envelope.message.ballot) for envelope in rejections] == [
         (False, 12)
     ] * 2
     assert [three.log(number) for number in three.numbers] == [[(11, "X")], [], []]
@@ -156,9 +156,9 @@ def test_acceptance_raises_promised_ballot(five: Lab) -> None:
     five.deliver("Accept", target=4)
     five.deliver("Accept", target=2)
     five.take("Accept")
-    five.hand(slow[0])
+    five.deliver_envelope(slow[0])
     assert five.log(2) == [(15, "Y")]
-    assert not five.letters[-1].message.accepted
+    assert not five.in_flight[-1].message.accepted
     five.settle()
     assert (five.outcome("Y"), five.outcome("X")) == ("ok", "failed")
 
@@ -166,11 +166,11 @@ def test_acceptance_raises_promised_ballot(five: Lab) -> None:
 def test_repeated_prepare_gets_same_reply(three: Lab) -> None:
     """P3-6"""
     three.write(1, "X")
-    (letter,) = three.take("Prepare", target=2)
+    (envelope,) = three.take("Prepare", target=2)
     three.take()
-    three.hand(letter)
-    three.hand(letter)
-    first, second = three.letters
+    three.deliver_envelope(envelope)
+    three.deliver_envelope(envelope)
+    first, second = three.in_flight
     assert first == second
     assert first.message.promised
     three.settle()
@@ -212,7 +212,7 @@ def test_late_promise_does_not_revive_abandoned_ballot(three: Lab) -> None:
     (late,) = three.take("Promise")
     three.write(2, "Y")
     three.deliver("Prepare", target=1)
-    three.hand(late)
+    three.deliver_envelope(late)
     assert three.role(1) == "acceptor"
     assert not three.take("Accept")
     three.settle()
@@ -262,7 +262,7 @@ def test_read_does_not_use_promises_from_before_it_started(three: Lab) -> None:
     three.settle(2, 3)
     assert three.outcome("X") == "ok"
     three.ask(1, read, "second")
-    three.hand(old[0])
+    three.deliver_envelope(old[0])
     assert three.replies["first"].value is None
     assert "second" not in three.replies
     three.settle()
@@ -272,6 +272,6 @@ def test_read_does_not_use_promises_from_before_it_started(three: Lab) -> None:
 def test_stale_prepare_is_rejected_with_higher_ballot(three: Lab) -> None:
     three.write(2, "Y")
     three.settle()
-    three.hand(Letter(1, 3, Prepare(11)))
-    (answer,) = three.letters
+    three.deliver_envelope(Envelope(1, 3, Prepare(11)))
+    (answer,) = three.in_flight
     assert (answer.message.promised, answer.message.ballot) == (False, 12)

@@ -66,6 +66,6 @@ def test_partition_scenario_under_single_decree_paxos() -> None:
         empty,
     ]
     late = {"write": {"key": "other", "value": "thing", "to": "node3", "client": "late"}}
-    told = lines(simulation, {"settle": True}, {"heal": True}, late, {"settle": True})
-    assert told == [f"state: acceptor, ballot: 13, {APPLIED}"] * 3
+    state_lines = lines(simulation, {"settle": True}, {"heal": True}, late, {"settle": True})
+    assert state_lines == [f"state: acceptor, ballot: 13, {APPLIED}"] * 3
     assert simulation.view()["clients"]["late"]["why"] == "different_value"

@@ -6,12 +6,12 @@ import pytest
 
 from tests.campaigns import campaign
 from tests.paxos.lab import Lab
-from tests.storm import blow, seeds
+from tests.storm import inject_faults, seeds
 
 SEEDS = seeds(60)
 
 
-def lead_again(lab: Lab) -> int:
+def elect_leader(lab: Lab) -> int:
     """Fire election timers until a leader emerges, and return it. Early ballots may be too low."""
     lab.settle()
     for _ in range(3):
@@ -27,9 +27,9 @@ def lead_again(lab: Lab) -> int:
 @pytest.mark.parametrize("seed", campaign(SEEDS, fast=8))
 def test_multi_paxos_stays_safe_and_recovers(seed: int) -> None:
     lab = Lab(3 + seed % 5, sessions=seed % 2 == 0)
-    blow(lab, seed)
-    assert not lab.broken
-    leader = lead_again(lab)
+    inject_faults(lab, seed)
+    assert not lab.violations
+    leader = elect_leader(lab)
     lab.write(leader, "last")
     lab.settle()
     assert lab.outcome("last") == "ok"
@@ -37,14 +37,14 @@ def test_multi_paxos_stays_safe_and_recovers(seed: int) -> None:
     lab.settle()
     assert all(lab.machine(number) == {"key": "last"} for number in lab.numbers)
     assert len({lab.commit_index(number) for number in lab.numbers}) == 1
-    assert not lab.broken
+    assert not lab.violations
 
 
 @pytest.mark.parametrize("seed", campaign(SEEDS, fast=8))
 def test_single_decree_paxos_stays_safe_and_decides(seed: int) -> None:
     lab = Lab(3 + seed % 5, one_decision=True)
-    blow(lab, seed, values=3)
-    assert not lab.broken
+    inject_faults(lab, seed, values=3)
+    assert not lab.violations
     lab.settle()
     for number in lab.numbers:
         lab.write(number, "late", client=f"late{number}")
@@ -53,4 +53,4 @@ def test_single_decree_paxos_stays_safe_and_decides(seed: int) -> None:
             lab.fire(number)
             lab.settle()
     assert len({str(lab.machine(number)) for number in lab.numbers}) == 1
-    assert not lab.broken
+    assert not lab.violations

@@ -14,25 +14,25 @@ from raftviz.simulation import PROTOCOLS
 from tests.campaigns import campaign
 from tests.engine.waits import (
     SETTLE,
-    assert_helps,
-    assert_said,
+    assert_diagnosis,
+    assert_fix_works,
     carry_out,
     is_over,
-    never_told,
     run,
     told,
+    unused_phrases,
 )
 
-LOG = {"protocol": "multipaxos"}
-ONE = {"protocol": "paxos"}
-LED = [{"timeout": "node1"}, SETTLE]
+MULTI_PAXOS = {"protocol": "multipaxos"}
+SINGLE_DECREE = {"protocol": "paxos"}
+ELECT_NODE1 = [{"timeout": "node1"}, SETTLE]
 
 
 def write(key="x", **more):
     return {"write": {"key": key, "value": 1, **more}}
 
 
-def wrote(key="x", **more):
+def write_and_settle(key="x", **more):
     return [write(key, **more), SETTLE]
 
 
@@ -57,148 +57,159 @@ OVERTAKEN = [
     {"deliver": {"from": "node3", "to": "node2"}},
 ]
 #: Only node1 has slot 1, and all nodes have slot 2.
-GAP = [*LED, write("a", client="ann"), {"drop": {"from": "node1"}}, *wrote("b", client="ben")]
+GAP = [
+    *ELECT_NODE1,
+    write("a", client="ann"),
+    {"drop": {"from": "node1"}},
+    *write_and_settle("b", client="ben"),
+]
 #: node1 has its own value in slot 1 and does not know that node2 is the leader.
-OLD_LEADER = [*LED, {"isolate": "node1"}, *wrote(client="ann"), {"timeout": "node2"}, SETTLE]
+OLD_LEADER = [
+    *ELECT_NODE1,
+    {"isolate": "node1"},
+    *write_and_settle(client="ann"),
+    {"timeout": "node2"},
+    SETTLE,
+]
 
 #: Each row: cluster settings, commands, subject, expected explanation, and suggested fix.
 SITUATIONS = {
     "nobody has asked for promises": (
-        LOG, [], ("cluster",), "Nobody leads.*node1 can lead: it asks for promises when.*only when you let it",
+        MULTI_PAXOS, [], ("cluster",), "Nobody leads.*node1 can lead: it asks for promises when.*only when you let it",
         [{"timeout": "node1"}],
     ),
     "two of three are down": (
-        LOG, [{"crash": "node1"}, {"crash": "node2"}], ("cluster",),
+        MULTI_PAXOS, [{"crash": "node1"}, {"crash": "node2"}], ("cluster",),
         "takes promises from a majority of node1, node2 and node3. node1 and node2 are down.",
         [{"restart": "node1"}, {"timeout": "node1"}],
     ),
     "promises are on their way": (
-        LOG, [{"timeout": "node1"}, {"deliver": "all"}], ("node", "node1"),
+        MULTI_PAXOS, [{"timeout": "node1"}, {"deliver": "all"}], ("node", "node1"),
         "1 of the 2 promises that it needs to lead. Messages from node2 and node3 to node1 are", "passes",
     ),
     "a request for promises was lost": (
-        LOG, [{"timeout": "node1"}, {"drop": "all"}], ("node", "node1"),
+        MULTI_PAXOS, [{"timeout": "node1"}, {"drop": "all"}], ("node", "node1"),
         "1 of the 2 promises.*requests to node2 and node3, or the answers, were lost.*only in a new ballot",
         [{"timeout": "node1"}],
     ),
     "another has promised a higher ballot": (
-        LOG,
+        MULTI_PAXOS,
         [{"timeout": "node1"}, {"drop": "all"}, {"cut": ["node1", "node2"]}, {"timeout": "node2"}, SETTLE],
         ("node", "node1"),
         "1 of the 2.*node1 to node2 is cut. node3 has promised a higher ballot, and refuses what node1 asks for.",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "a leader that nobody hears": (
-        LOG, [*LED, {"isolate": "node1"}, *wrote(client="ann")], ("client", "ann"),
+        MULTI_PAXOS, [*ELECT_NODE1, {"isolate": "node1"}, *write_and_settle(client="ann")], ("client", "ann"),
         "in slot 1, is chosen and applied. node1 needs 2 acceptances in ballot 11.*knows of 1. The links from",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "a gap before a chosen slot": (
-        LOG, GAP, ("client", "ben"),
+        MULTI_PAXOS, GAP, ("client", "ben"),
         "Slot 2 is chosen. But values are applied in the order of their slots, and slot 1 is not known.*knows of 1",
         [{"heartbeat": "node1"}],
     ),
     "news that has not arrived": (
-        LOG, [*LED, *wrote()], ("entry", "node2", 1, 1), "Its slot is chosen, and node1 knows that. node2 hears of it",
+        MULTI_PAXOS, [*ELECT_NODE1, *write_and_settle()], ("entry", "node2", 1, 1), "Its slot is chosen, and node1 knows that. node2 hears of it",
         [{"heartbeat": "node1"}],
     ),
     "a value of an older ballot, while another is chosen": (
-        LOG, [*OLD_LEADER, *wrote("y", to="node2"), *crash_all("node1")], ("entry", "node1", 1, 1),
+        MULTI_PAXOS, [*OLD_LEADER, *write_and_settle("y", to="node2"), *crash_all("node1")], ("entry", "node1", 1, 1),
         "But node1 accepted its value for slot 1 in ballot 11, and node2 leads ballot 12: another value may have",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "an old leader's value": (
-        LOG, [*OLD_LEADER, *wrote("y", to="node2")], ("entry", "node1", 1, 1),
+        MULTI_PAXOS, [*OLD_LEADER, *write_and_settle("y", to="node2")], ("entry", "node1", 1, 1),
         "It will never be chosen: another value is chosen for this slot.",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "an old leader's client": (
-        LOG, [*OLD_LEADER, *wrote("y", to="node2")], ("client", "ann"),
+        MULTI_PAXOS, [*OLD_LEADER, *write_and_settle("y", to="node2")], ("client", "ann"),
         "ann gets an answer once node1 learns that it leads no more.",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "an old leader": (
-        LOG, OLD_LEADER, ("node", "node1"), "in ballot 11, but node2 leads the higher ballot 12.",
+        MULTI_PAXOS, OLD_LEADER, ("node", "node1"), "in ballot 11, but node2 leads the higher ballot 12.",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "a value that the new leader did not find": (
-        LOG, [*OLD_LEADER, {"crash": "node1"}], ("entry", "node1", 1, 1),
+        MULTI_PAXOS, [*OLD_LEADER, {"crash": "node1"}], ("entry", "node1", 1, 1),
         "node2 leads ballot 12, and knows of no value for this slot. So node2 may propose another value here.",
         [{"restart": "node1"}, {"heal": ["node2", "node1"]}, write("more"), {"heartbeat": "node2"}],
     ),
     "all have forgotten what is chosen": (
-        LOG, [*LED, *wrote(), *beat(), *crash_all("node1", "node2", "node3")], ("entry", "node2", 1, 1),
+        MULTI_PAXOS, [*ELECT_NODE1, *write_and_settle(), *beat(), *crash_all("node1", "node2", "node3")], ("entry", "node2", 1, 1),
         "a majority has accepted one value in ballot 11. But no running server knows that. The next leader finds",
         [{"timeout": "node1"}, {"heartbeat": "node1"}],
     ),
     "a read that waits for its slot": (
-        LOG, [*LED, {"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE], ("client", "ben"),
+        MULTI_PAXOS, [*ELECT_NODE1, {"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE], ("client", "ben"),
         "ben's read waits until the blank value in slot 1 is chosen",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "a follower behind a cut": (
-        LOG, [*LED, {"isolate": "node3"}, *wrote()], ("node", "node3"),
+        MULTI_PAXOS, [*ELECT_NODE1, {"isolate": "node3"}, *write_and_settle()], ("node", "node3"),
         "does not know of any chosen slot yet, and node1 knows what is chosen up to slot 1. The link from node1",
         [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
     ),
     "a request at a door": (
-        LOG, [*LED, {"pause": "node1"}, *wrote(client="ann")], ("client", "ann"),
+        MULTI_PAXOS, [*ELECT_NODE1, {"pause": "node1"}, *write_and_settle(client="ann")], ("client", "ann"),
         "ann's request waits at node1, which stands still.", [{"resume": "node1"}],
     ),
     "nobody has asked for a decision": (
-        ONE, [], ("cluster",), "Nothing is chosen yet. No server is trying", [write("more", to="node1")],
+        SINGLE_DECREE, [], ("cluster",), "Nothing is chosen yet. No server is trying", [write("more", to="node1")],
     ),
     "a proposer that nobody hears": (
-        ONE, [{"isolate": "node1"}, *wrote(to="node1", client="ann")], ("client", "ann"),
+        SINGLE_DECREE, [{"isolate": "node1"}, *write_and_settle(to="node1", client="ann")], ("client", "ann"),
         "be it ann's value or another one. node1 has 1 of the 2 promises that it needs before it may propose",
         [{"heal": ["node1", "node2"]}, {"timeout": "node1"}],
     ),
     "two proposers, and nothing is chosen though all are up": (
-        ONE, [*OVERTAKEN, {"drop": "all"}], ("cluster",),
+        SINGLE_DECREE, [*OVERTAKEN, {"drop": "all"}], ("cluster",),
         "Nothing is chosen yet. node1 and node3 compete. Whenever one of them opens a higher ballot, the acceptors",
         [{"timeout": "node1"}],
     ),
     "a proposer whose ballot was overtaken": (
-        ONE, [*OVERTAKEN, {"drop": "all"}], ("node", "node1"),
+        SINGLE_DECREE, [*OVERTAKEN, {"drop": "all"}], ("node", "node1"),
         "2 acceptances in ballot 11.*knows of 1. node2 and node3 have promised higher ballots", [{"timeout": "node1"}],
     ),
     "a proposer that has given up for now": (
-        ONE, [*OVERTAKEN, {"deliver": {"from": "node3", "to": "node1"}}, {"drop": "all"}], ("client", "ann"),
+        SINGLE_DECREE, [*OVERTAKEN, {"deliver": {"from": "node3", "to": "node1"}}, {"drop": "all"}], ("client", "ann"),
         "node1 has closed its own ballot, as it has promised node3's ballot 13. It tries again", [{"timeout": "node1"}],
     ),
     "a majority has accepted, and nobody knows": (
-        ONE, [*PROPOSED, {"deliver": {"to": "node2"}}, {"crash": "node1"}, {"drop": "all"}], ("cluster",),
+        SINGLE_DECREE, [*PROPOSED, {"deliver": {"to": "node2"}}, {"crash": "node1"}, {"drop": "all"}], ("cluster",),
         "A value is chosen, as a majority has accepted it in ballot 11. But no running server knows that",
         [{"restart": "node1"}, {"read": {"key": "more", "to": "node1"}}],
     ),
     "the news does not get through": (
-        ONE, [{"isolate": "node3"}, *wrote(to="node1")], ("node", "node3"),
+        SINGLE_DECREE, [{"isolate": "node3"}, *write_and_settle(to="node1")], ("node", "node3"),
         "node1 knows it, and repeats it to node3 until node3 confirms that. The link from node1 to node3 is cut.",
         [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
     ),
     "nobody repeats the news": (
-        ONE, [*wrote(to="node1"), *crash_all("node2")], ("entry", "node2", 1, 1),
+        SINGLE_DECREE, [*write_and_settle(to="node1"), *crash_all("node2")], ("entry", "node2", 1, 1),
         "A value is chosen, as node1 and node3 can tell, but nobody repeats it to node2.",
         [{"read": {"key": "more", "to": "node2"}}],
     ),
     "all is decided": (
-        ONE, wrote(to="node1"), ("cluster",), "node1 got through in ballot 11: the value that all logs hold", None,
+        SINGLE_DECREE, write_and_settle(to="node1"), ("cluster",), "node1 got through in ballot 11: the value that all logs hold", None,
     ),
     "an acceptance that is lost with its disk": (
-        {**LOG, "nodes": 5},
-        [*LED, *({"cut": ["node1", f"node{n}"]} for n in (3, 4, 5)), *wrote(), {"wipe": "node2"}],
+        {**MULTI_PAXOS, "nodes": 5},
+        [*ELECT_NODE1, *({"cut": ["node1", f"node{n}"]} for n in (3, 4, 5)), *write_and_settle(), {"wipe": "node2"}],
         ("entry", "node1", 1, 1), "node1 still counts node2, where that copy is no more",
         [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
     ),
     "a duel is decided": (
-        ONE, [{"duel": ["node1", "node2"]}, SETTLE], ("cluster",), "node2 got through in ballot 22", None,
+        SINGLE_DECREE, [{"duel": ["node1", "node2"]}, SETTLE], ("cluster",), "node2 got through in ballot 22", None,
     ),
     "a read before anything is chosen": (
-        ONE, [{"isolate": "node1"}, {"read": {"key": "x", "to": "node1", "client": "ben"}}, SETTLE], ("client", "ben"),
+        SINGLE_DECREE, [{"isolate": "node1"}, {"read": {"key": "x", "to": "node1", "client": "ben"}}, SETTLE], ("client", "ben"),
         "ben's read waits until a majority has told node1", [{"heal": ["node1", "node2"]}, {"timeout": "node1"}],
     ),
     "a crashed server": (
-        ONE, [{"crash": "node2"}], ("node", "node2"), "node2 is down until somebody restarts it.",
+        SINGLE_DECREE, [{"crash": "node2"}], ("node", "node2"), "node2 is down until somebody restarts it.",
         [{"restart": "node2"}],
     ),
 }  # fmt: skip
@@ -215,20 +226,20 @@ def test_protocol_without_diagnosis_raises_error(monkeypatch):
 
 @pytest.mark.parametrize("name", SITUATIONS)
 def test_diagnosis_gives_reason_and_fix(name):
-    assert_said(SITUATIONS[name])
+    assert_diagnosis(SITUATIONS[name])
 
 
 @pytest.mark.parametrize("name", [name for name, row in SITUATIONS.items() if row[4]])
 def test_suggested_fix_ends_stall(name):
-    assert_helps(SITUATIONS[name])
+    assert_fix_works(SITUATIONS[name])
 
 
-def by_chance(chance, sim):
+def random_command(rng, sim):
     """Return a random command, which may be invalid in the current state."""
-    one, other = chance.sample(sim.node_ids, 2)
-    client = chance.choice(("ann", "ben"))
-    asked = {"key": "x", "client": client, **chance.choice(({}, {"to": one}))}
-    return chance.choice((
+    one, other = rng.sample(sim.node_ids, 2)
+    client = rng.choice(("ann", "ben"))
+    asked = {"key": "x", "client": client, **rng.choice(({}, {"to": one}))}
+    return rng.choice((
         {"timeout": one}, {"timeout": one}, SETTLE, SETTLE, {"heartbeat": one}, {"step": 2}, {"deliver": "all"},
         {"write": {**asked, "value": 1}}, {"write": {**asked, "value": 2}}, {"read": asked}, {"drop": "all"},
         {"cut": [one, other]}, {"isolate": one}, {"heal": True}, {"crash": one}, {"restart": one},
@@ -248,11 +259,11 @@ def majority_in_one_ballot(sim, index):
     return any(ballots.count(ballot) > len(sim.node_ids) // 2 for ballot in ballots)
 
 
-def is_true(said, about, sim):
+def is_true(phrase, about, sim):
     """Return whether a diagnosis sentence is consistent with the visible cluster state."""
     nodes = sim.view()["nodes"].values()
     known = max(state["commitIndex"] for state in nodes)
-    key = said.key.removeprefix("paxos.waits.")
+    key = phrase.key.removeprefix("paxos.waits.")
     if key == "slot.open":
         return known < about[2] and not majority_in_one_ballot(sim, about[2])
     if key in ("nothing", "duel"):
@@ -267,15 +278,15 @@ def is_true(said, about, sim):
 @pytest.mark.integration
 @pytest.mark.parametrize("seed", campaign(range(12), fast=2))
 def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
-    chance = random.Random(seed)
-    sim = Simulation(chance.choice((3, 4, 5)), seed=seed, **(LOG, ONE)[seed % 2])
+    rng = random.Random(seed)
+    sim = Simulation(rng.choice((3, 4, 5)), seed=seed, **(MULTI_PAXOS, SINGLE_DECREE)[seed % 2])
     helped = 0
     for _ in range(60):
         try:
-            sim.do(by_chance(chance, sim))
+            sim.do(random_command(rng, sim))
         except Error:
             continue
-        if chance.random() > 0.25:
+        if rng.random() > 0.25:
             continue
         answers = sim.waiting()
         assert [answer.about for answer in answers].count(("cluster",)) == 1
@@ -284,15 +295,15 @@ def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
         ]
         assert [each.about[1] for each in answers if each.about[0] == "client"] == waiting
         for answer in answers:
-            words = told(answer)
+            wording = told(answer)
             assert all(told(answer, lang) for lang in languages())
             assert all(
                 source.startswith(("Paxos Made Simple", "dissertation §6.2"))
                 for source in wait_sources(answer.reason.said)
-            ), words
-            assert all(is_true(said, answer.about, sim) for said in answer.reason.said), (
+            ), wording
+            assert all(is_true(phrase, answer.about, sim) for phrase in answer.reason.said), (
                 answer.about,
-                words,
+                wording,
             )
             if not answer.helps and not answer.passes:
                 continue
@@ -300,42 +311,43 @@ def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
             known = max(state["commitIndex"] for state in fork.view()["nodes"].values())
             carry_out(fork, answer.helps)
             later = max(state["commitIndex"] for state in fork.view()["nodes"].values())
-            assert is_over(fork, answer.about, words) or (
+            assert is_over(fork, answer.about, wording) or (
                 answer.about == ("cluster",) and later > known
-            ), (answer.about, words, answer.helps)
+            ), (answer.about, wording, answer.helps)
             helped += 1
     assert helped
 
 
 #: Extra scenarios whose final states cover the remaining phrases.
-MOMENTS = [
-    (LOG, [{"timeout": "node1"}, {"timeout": "node2"}]),
-    (LOG, [{"timeout": "node1"}, {"drop": {"to": "node2"}}, {"crash": "node3"}]),
-    (LOG, [{"crash": "node1"}, {"crash": "node2"}, {"pause": "node3"}]),
-    (LOG, [*LED, {"pause": {"disk": "node1"}}, write(client="ann"), {"crash": "node1"}]),
-    (LOG, [*LED, {"pause": {"disk": "node1"}}, write(client="ann")]),
-    (LOG, [*LED, {"heartbeat": "node1"}]),
-    (LOG, [*LED, *wrote(), *beat(), {"isolate": "node3"}, *wrote("y")]),
-    (LOG, [*LED, *wrote(), {"heartbeat": "node1"}, {"drop": {"to": "node3"}}, SETTLE, {"crash": "node1"}]),
-    (LOG, [*LED, write("a"), {"drop": {"to": "node3"}}, *wrote("b")]),
-    (LOG, [*LED, write(), {"deliver": {"reply": False}}]),
-    (LOG, [*LED, write(), {"deliver": {"to": "node2"}}, {"drop": "all"}, *crash_all("node1"), {"timeout": "node3"},
+EXTRA_SCENARIOS = [
+    (MULTI_PAXOS, [{"timeout": "node1"}, {"timeout": "node2"}]),
+    (MULTI_PAXOS, [{"timeout": "node1"}, {"drop": {"to": "node2"}}, {"crash": "node3"}]),
+    (MULTI_PAXOS, [{"crash": "node1"}, {"crash": "node2"}, {"pause": "node3"}]),
+    (MULTI_PAXOS, [*ELECT_NODE1, {"pause": {"disk": "node1"}}, write(client="ann"), {"crash": "node1"}]),
+    (MULTI_PAXOS, [*ELECT_NODE1, {"pause": {"disk": "node1"}}, write(client="ann")]),
+    (MULTI_PAXOS, [*ELECT_NODE1, {"heartbeat": "node1"}]),
+    (MULTI_PAXOS, [*ELECT_NODE1, *write_and_settle(), *beat(), {"isolate": "node3"}, *write_and_settle("y")]),
+    (MULTI_PAXOS, [*ELECT_NODE1, *write_and_settle(), {"heartbeat": "node1"}, {"drop": {"to": "node3"}}, SETTLE, {"crash": "node1"}]),
+    (MULTI_PAXOS, [*ELECT_NODE1, write("a"), {"drop": {"to": "node3"}}, *write_and_settle("b")]),
+    (MULTI_PAXOS, [*ELECT_NODE1, write(), {"deliver": {"reply": False}}]),
+    (MULTI_PAXOS, [*ELECT_NODE1, write(), {"deliver": {"to": "node2"}}, {"drop": "all"}, *crash_all("node1"), {"timeout": "node3"},
            {"deliver": {"to": "node2"}}, {"deliver": {"to": "node3"}}]),
-    ({**ONE, "options": {"bugs": ["shared-ballots"]}}, [write(to="node1"), SETTLE]),
-    ({**ONE, "nodes": 2, "options": {"bugs": ["majority-minus-one"]}},
+    ({**SINGLE_DECREE, "options": {"bugs": ["shared-ballots"]}}, [write(to="node1"), SETTLE]),
+    ({**SINGLE_DECREE, "nodes": 2, "options": {"bugs": ["majority-minus-one"]}},
      [write(to="node1"), {"drop": "all"}, {"write": {"key": "x", "value": 3, "to": "node2"}}, {"drop": "all"}]),
 ]  # fmt: skip
 
 
 def test_every_diagnosis_phrase_is_used():
     moments = [
-        (run(made, commands), None) for made, commands, *_ in (*SITUATIONS.values(), *MOMENTS)
+        (run(made, commands), None)
+        for made, commands, *_ in (*SITUATIONS.values(), *EXTRA_SCENARIOS)
     ]
     moments += [(sim, max(1, len(sim.events) - 1)) for sim, _ in moments]
-    asked = run(LOG, [*LED, write()])
+    asked = run(MULTI_PAXOS, [*ELECT_NODE1, write()])
     moments += [(asked, event.seq) for event in asked.events if event.kind == "client_request"]
     for bugs in ([], ["shared-ballots"]):
-        opened = run({**ONE, "options": {"bugs": bugs}}, [write(to="node2")])
+        opened = run({**SINGLE_DECREE, "options": {"bugs": bugs}}, [write(to="node2")])
         moments += [(opened, event.seq) for event in opened.events if event.kind == "promised"]
     stems = ("paxos.waits.", "peer.paxos.", "help.read", "help.write.to")
-    assert never_told(moments, *stems) == []
+    assert unused_phrases(moments, *stems) == []

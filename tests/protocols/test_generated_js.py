@@ -26,5 +26,5 @@ def test_role_name_has_same_kind_in_every_protocol():
 
 def test_command_schema_lists_every_message_type():
     """Commands are validated before their protocol is known."""
-    told = [name for each in PROTOCOLS.values() for name in each.messages]
-    assert set(told) == set(MESSAGE_TYPES)
+    names = [name for each in PROTOCOLS.values() for name in each.messages]
+    assert set(names) == set(MESSAGE_TYPES)

@@ -68,9 +68,9 @@ class Lab:
         state = state_after_restart(self.disk)
         self.node = RaftNode("s1", self.members, self.options, TIMING, state)
         self.effects: list[Effect] = []
-        return self._keep(self.node.start())
+        return self._record(self.node.start())
 
-    def _keep(self, effects: list[Effect]) -> Lab:
+    def _record(self, effects: list[Effect]) -> Lab:
         self.effects = effects
         for written in self.all(Persist):
             self.disk = written.durable
@@ -79,13 +79,13 @@ class Lab:
     # Inputs.
 
     def timeout(self, name: str = "election") -> Lab:
-        return self._keep(self.node.timer(name))
+        return self._record(self.node.timer(name))
 
     def receive(self, source: str, message: Any) -> Lab:
-        return self._keep(self.node.receive(source, message))
+        return self._record(self.node.receive(source, message))
 
     def order(self, name: str, argument: Any = None) -> Lab:
-        return self._keep(self.node.order(name, argument))
+        return self._record(self.node.order(name, argument))
 
     def request_vote(self, source: str, term: int, last_index: int = 0, last_term: int = 0) -> Lab:
         return self.receive(source, RequestVote(term, source, last_index, last_term))
@@ -118,7 +118,7 @@ class Lab:
     def installed(self, source: str, index: int) -> Lab:
         return self.receive(source, InstallSnapshotReply(self.term, index, self.term))
 
-    def refused(self, source: str, prev: int, **hints: Any) -> Lab:
+    def rejected(self, source: str, prev: int, **hints: Any) -> Lab:
         reply = AppendEntriesReply(
             self.term, False, 0, self.term, prev, reason="prev_missing", **hints
         )
@@ -131,7 +131,7 @@ class Lab:
         return self.request({"op": "read", "key": key, "mode": mode}, serial)
 
     def request(self, operation: dict[str, Any], serial: int, client: str = "c") -> Lab:
-        return self._keep(self.node.request(ClientRequest(client, serial, operation)))
+        return self._record(self.node.request(ClientRequest(client, serial, operation)))
 
     def elected(self) -> Lab:
         """Time out and collect votes until the node becomes the leader."""
@@ -201,7 +201,7 @@ class Lab:
     def sent(self, target: str | None = None) -> list[Any]:
         return [s.message for s in self.all(Send) if target in (None, s.target)]
 
-    def answer(self) -> Any:
+    def only_message(self) -> Any:
         """Return the only message that the latest input caused the node to send."""
         (message,) = self.sent()
         return message
@@ -209,7 +209,7 @@ class Lab:
     def replies(self) -> list[Reply]:
         return self.all(Reply)
 
-    def noted(self) -> list[str]:
+    def note_kinds(self) -> list[str]:
         return [note.kind for note in self.all(Note)]
 
     def notes(self, kind: str) -> list[dict[str, Any]]:

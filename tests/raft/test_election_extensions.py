@@ -50,7 +50,7 @@ class TestPreVote:
         before = lab.node.state
         lab.receive("s2", request_)
         assert lab.node.state is before and not lab.restarts_election_timer()
-        reply = lab.answer()
+        reply = lab.only_message()
         assert (reply.reason, reply.vote_granted) == (why, why == "granted")
         assert reply.term == (
             request_.term if reply.vote_granted else before.persistent.current_term
@@ -58,13 +58,13 @@ class TestPreVote:
 
     def test_pre_vote_is_denied_after_recent_leader_contact(self):
         lab = Lab(pre_vote=True).append("s2", term=1).receive("s3", PreVote(9, "s3", 9, 9))
-        assert lab.answer() == PreVoteReply(1, False, "refused_leader_alive")
+        assert lab.only_message() == PreVoteReply(1, False, "refused_leader_alive")
         lab.timeout("leader_contact").receive("s3", PreVote(9, "s3", 9, 9))
-        assert lab.answer().vote_granted
+        assert lab.only_message().vote_granted
 
     def test_leader_denies_pre_vote(self):
         lab = Lab().elected().receive("s3", PreVote(9, "s3", 9, 9))
-        assert lab.answer().reason == "refused_leader_alive" and lab.term == 1
+        assert lab.only_message().reason == "refused_leader_alive" and lab.term == 1
 
     def test_denial_from_later_term_updates_precandidate_term(self):
         lab = Lab(term=1, pre_vote=True).timeout().receive("s2", PreVoteReply(7, False))
@@ -83,7 +83,7 @@ class TestPreVote:
 
     def test_precandidate_still_grants_votes(self):
         lab = Lab(pre_vote=True).timeout().request_vote("s2", term=1)
-        assert lab.answer() == RequestVoteReply(1, True, "granted")
+        assert lab.only_message() == RequestVoteReply(1, True, "granted")
 
     def test_single_node_becomes_leader_immediately(self):
         assert Lab(size=1, pre_vote=True).timeout().role is Role.LEADER
@@ -105,7 +105,7 @@ class TestCheckQuorum:
         assert lab.role is Role.FOLLOWER
 
     def test_rejections_count_toward_quorum(self):
-        lab = Lab(log=[1], term=1, check_quorum=True).elected().refused("s2", prev=1)
+        lab = Lab(log=[1], term=1, check_quorum=True).elected().rejected("s2", prev=1)
         assert lab.timeout("check_quorum").role is Role.LEADER
 
 
@@ -156,4 +156,4 @@ class TestTransfer:
     def test_transfer_overrides_leader_stickiness(self):
         lab = Lab(term=1, leader_stickiness=True).append("s2", term=1)
         lab.receive("s3", RequestVote(2, "s3", 0, 0, leadership_transfer=True))
-        assert lab.answer().vote_granted
+        assert lab.only_message().vote_granted

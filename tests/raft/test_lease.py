@@ -33,9 +33,9 @@ def round_of(lab: Lab) -> int:
 def leader(size: int = 3) -> Lab:
     """Return a term 1 leader that holds a lease and has committed an entry from its term."""
     lab = lab_of(size).elected()
-    begun = round_of(lab)
+    lease_round = round_of(lab)
     for peer in lab.node.peers[: size // 2]:
-        lab.stored(peer, 0, round=begun)
+        lab.stored(peer, 0, round=lease_round)
     assert held(lab)
     lab.write("x", 5)
     for peer in lab.node.peers[: size // 2]:
@@ -43,20 +43,20 @@ def leader(size: int = 3) -> Lab:
     return lab
 
 
-class TestWinning:
+class TestAcquiring:
     def test_lease_is_acquired_when_majority_acknowledges_round(self):
         lab = lab_of(5).elected()
-        begun = round_of(lab)
-        lab.stored("s2", 0, round=begun)
+        lease_round = round_of(lab)
+        lab.stored("s2", 0, round=lease_round)
         assert not held(lab)
-        lab.stored("s3", 0, round=begun)
+        lab.stored("s3", 0, round=lease_round)
         assert held(lab)
         assert lab.notes("lease_changed") == [{"held": True, "why": "acknowledged"}]
 
     def test_duplicate_acknowledgment_counts_once(self):
         lab = lab_of(5).elected()
-        begun = round_of(lab)
-        lab.stored("s2", 0, round=begun).stored("s2", 0, round=begun)
+        lease_round = round_of(lab)
+        lab.stored("s2", 0, round=lease_round).stored("s2", 0, round=lease_round)
         assert not held(lab)
 
     def test_lease_is_timed_from_start_of_round(self):
@@ -90,15 +90,15 @@ class TestWinning:
 
     def test_round_acknowledged_too_late_does_not_grant_lease(self):
         lab = lab_of().elected()
-        begun = round_of(lab)
-        lab.timeout("lease_a").stored("s2", 0, round=begun)
+        lease_round = round_of(lab)
+        lab.timeout("lease_a").stored("s2", 0, round=lease_round)
         assert not held(lab)
 
     def test_rejection_counts_as_acknowledgment(self):
         """A rejection in the current term still shows that the follower heard from the leader."""
         lab = lab_of(log=[1], term=1).elected()
-        begun = round_of(lab)
-        lab.receive("s2", AppendEntriesReply(2, False, 0, 2, 1, begun, reason="prev_missing"))
+        lease_round = round_of(lab)
+        lab.receive("s2", AppendEntriesReply(2, False, 0, 2, 1, lease_round, reason="prev_missing"))
         assert held(lab)
 
     def test_single_node_leader_acquires_lease_immediately(self):
@@ -137,7 +137,7 @@ class TestReading:
         assert lab.replies() == [] and len(lab.sent()) == 2
 
 
-class TestKeeping:
+class TestRenewing:
     def test_renewal_round_uses_second_timer_while_lease_is_held(self):
         lab = leader().timeout("heartbeat")
         assert B in lab.effects and held(lab)
@@ -154,16 +154,16 @@ class TestKeeping:
 
     def test_renewal_can_succeed_after_old_lease_expires(self):
         lab = leader().timeout("heartbeat")
-        begun = round_of(lab)
-        lab.timeout("lease_a").stored("s2", 1, round=begun)
+        lease_round = round_of(lab)
+        lab.timeout("lease_a").stored("s2", 1, round=lease_round)
         assert held(lab)
 
     def test_heartbeat_does_not_extend_pending_round(self):
         lab = lab_of().elected()
-        begun = round_of(lab)
+        lease_round = round_of(lab)
         lab.timeout("heartbeat")
         assert [t for t in (A, B) if t in lab.effects] == []
-        lab.stored("s2", 0, round=begun)
+        lab.stored("s2", 0, round=lease_round)
         assert held(lab)
 
 
@@ -187,8 +187,8 @@ class TestLosing:
         assert kinds.index("lease_changed") < kinds.index("Send")
         lab.timeout("transfer").timeout("heartbeat")
         assert [t for t in (A, B) if t in lab.effects] == []
-        begun = round_of(lab)
-        lab.stored("s2", 1, round=begun).stored("s3", 1, round=begun)
+        lease_round = round_of(lab)
+        lab.stored("s2", 1, round=lease_round).stored("s3", 1, round=lease_round)
         assert not held(lab), "the target may have heard it, and campaign at any time"
         lab.read(mode="lease")
         assert lab.replies() == [] and len(lab.sent()) == 2
@@ -201,34 +201,34 @@ class TestLosing:
         assert not held(lab)
 
 
-class TestWhoPromised:
+class TestFollowerStickiness:
     def test_follower_denies_votes_for_election_timeout_after_acknowledging(self):
         """The follower's timer outlasts the lease by the 10% allowed for clock drift."""
         lab = lab_of().append("s2", 1)
         assert SetTimer("leader_contact", 150_000, 150_000, passive=True) in lab.effects
         lab.receive("s3", RequestVote(2, "s3", 0, 0))
-        assert (lab.answer().vote_granted, lab.term) == (False, 1)
+        assert (lab.only_message().vote_granted, lab.term) == (False, 1)
 
     def test_restarted_node_denies_votes_for_election_timeout(self):
         """The node cannot know what it acknowledged before the crash."""
         lab = lab_of().append("s2", 1).start()
         assert SetTimer("leader_contact", 150_000, 150_000, passive=True) in lab.effects
         lab.receive("s3", RequestVote(2, "s3", 0, 0))
-        assert (lab.answer().reason, lab.term) == ("refused_leader_stickiness", 1)
+        assert (lab.only_message().reason, lab.term) == ("refused_leader_stickiness", 1)
         lab.timeout("leader_contact").receive("s3", RequestVote(2, "s3", 0, 0))
-        assert lab.answer().vote_granted
+        assert lab.only_message().vote_granted
 
     def test_node_grants_votes_immediately_on_first_start(self):
         lab = lab_of().receive("s3", RequestVote(1, "s3", 0, 0))
-        assert lab.answer().vote_granted
+        assert lab.only_message().vote_granted
 
     def test_restarted_node_grants_votes_immediately_without_leases(self):
         lab = Lab(3, check_quorum=True, leader_stickiness=True).append("s2", 1).start()
         lab.receive("s3", RequestVote(2, "s3", 0, 0))
-        assert lab.answer().vote_granted
+        assert lab.only_message().vote_granted
 
 
-class TestWhatALeaseNeeds:
+class TestPrerequisites:
     @pytest.mark.parametrize("missing", ["check_quorum", "leader_stickiness"])
     def test_lease_mode_requires_check_quorum_and_stickiness(self, missing):
         with pytest.raises(OptionError) as caught:

@@ -77,13 +77,13 @@ def test_replicated_index_is_highest_index_held_by_majority(copies):
 
 @pytest.mark.parametrize("size", range(1, 10))
 def test_majority_is_smallest_size_for_which_quorums_intersect(size):
-    least = majority(size)
+    quorum_size = majority(size)
     members = range(size)
-    for one in combinations(members, least):
-        assert all(set(one) & set(two) for two in combinations(members, least))
+    for one in combinations(members, quorum_size):
+        assert all(set(one) & set(two) for two in combinations(members, quorum_size))
     if size > 2:
         assert any(
             not set(one) & set(two)
-            for one in combinations(members, least - 1)
-            for two in combinations(members, least - 1)
+            for one in combinations(members, quorum_size - 1)
+            for two in combinations(members, quorum_size - 1)
         )

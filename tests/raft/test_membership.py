@@ -35,7 +35,7 @@ def added(**options) -> Lab:
     return adding(**options).stored("s4", 1)
 
 
-class TestInForceFromTheLog:
+class TestLatestConfiguration:
     """§4.1: "a server always uses the latest configuration in its log, regardless of whether the
     entry is committed".
     """
@@ -90,9 +90,9 @@ class TestInForceFromTheLog:
     def test_node_responds_to_non_members(self):
         """§4.1: nodes process incoming RPCs without consulting their configurations."""
         lab = Lab(3).receive("s9", RequestVote(1, "s9", 0, 0))
-        assert lab.answer().vote_granted
+        assert lab.only_message().vote_granted
         lab.append("s9", 2, entries=[2])
-        assert lab.answer().success
+        assert lab.only_message().success
 
     def test_candidate_counts_only_votes_from_members(self):
         lab = Lab(3, log=[configuration(1, 1, "s1 s2 s3 s4 s5")]).timeout()
@@ -252,7 +252,7 @@ class TestCatchingUp:
         lab = Lab(3, snapshot=Snapshot(configuration=Configuration(())))
         assert lab.voters == ""
         lab.receive("s2", RequestVote(1, "s2", 0, 0))
-        assert lab.answer().vote_granted
+        assert lab.only_message().vote_granted
 
     def test_node_without_configuration_does_not_campaign(self):
         lab = Lab(3, snapshot=Snapshot(configuration=Configuration(())))
@@ -331,7 +331,7 @@ class TestCatchingUp:
         assert (lab.voters, lab.old_voters) == ("s1 s4 s5", THREE)
 
 
-class TestTheRemovedLeader:
+class TestRemovedLeader:
     """§4.2.2."""
 
     def test_removed_leader_leads_without_counting_itself_until_commit(self):
@@ -370,7 +370,7 @@ class TestTheRemovedLeader:
         assert (lab.commit_index, lab.role) == (2, Role.FOLLOWER)
 
 
-class TestWhoMayCampaign:
+class TestCampaignEligibility:
     """§4.2.2: a node that is not in its own latest configuration may still be needed."""
 
     def removed(self, commit: int) -> Lab:

@@ -18,18 +18,18 @@ class TestOptions:
         """Dissertation §4.2.3."""
         lab = Lab(leader_stickiness=True).append("s2", term=1)
         lab.request_vote("s3", term=2, last_index=9, last_term=9)
-        assert lab.answer() == RequestVoteReply(1, False, "refused_leader_stickiness")
+        assert lab.only_message() == RequestVoteReply(1, False, "refused_leader_stickiness")
         assert (lab.term, lab.restarts_election_timer()) == (1, False)
 
     def test_leader_stickiness_lapses_after_the_minimum_election_timeout(self):
         lab = Lab(leader_stickiness=True).append("s2", term=1)
         assert SetTimer("leader_contact", 150_000, 150_000, passive=True) in lab.effects
         lab.timeout("leader_contact").request_vote("s3", term=2)
-        assert lab.answer().vote_granted
+        assert lab.only_message().vote_granted
 
     def test_sticky_leader_denies_votes(self):
         lab = Lab(leader_stickiness=True).elected().request_vote("s3", term=9)
-        assert (lab.role, lab.answer().vote_granted) == (Role.LEADER, False)
+        assert (lab.role, lab.only_message().vote_granted) == (Role.LEADER, False)
 
     def test_stickiness_does_not_ignore_higher_term_in_reply(self):
         lab = Lab(leader_stickiness=True).elected()
@@ -40,7 +40,7 @@ class TestOptions:
         lab = Lab(leader_stickiness=True).append("s2", term=1).timeout()
         assert CancelTimer("leader_contact") in lab.effects
         lab.request_vote("s3", term=3)
-        assert lab.answer().vote_granted
+        assert lab.only_message().vote_granted
 
     def test_noop_on_election_lets_the_leader_commit_at_once(self):
         """§8."""
@@ -59,7 +59,7 @@ class TestOptions:
     def test_follower_sends_conflict_hints(self, log, prev, hint):
         """§5.3."""
         lab = Lab(term=4, log=log, conflict_hints=True).append("s2", term=4, prev=prev)
-        assert (lab.answer().conflict_index, lab.answer().conflict_term) == hint
+        assert (lab.only_message().conflict_index, lab.only_message().conflict_term) == hint
 
     @pytest.mark.parametrize(
         ("conflict_index", "conflict_term", "next_index"),
@@ -67,7 +67,7 @@ class TestOptions:
     )
     def test_leader_uses_conflict_hints(self, conflict_index, conflict_term, next_index):
         lab = Lab(term=4, log=[1, 2, 2, 4, 4], conflict_hints=True).elected()
-        lab.refused("s2", prev=5, conflict_index=conflict_index, conflict_term=conflict_term)
+        lab.rejected("s2", prev=5, conflict_index=conflict_index, conflict_term=conflict_term)
         assert lab.next_index("s2") == next_index
 
     def test_max_entries_per_append(self):

@@ -41,10 +41,10 @@ class TestAllServers:
 
     def test_stale_term_is_rejected(self):
         """§5.1: "If a server receives a request with a stale term number, it rejects it"."""
-        assert Lab(term=3).request_vote("s2", term=2).answer() == RequestVoteReply(
+        assert Lab(term=3).request_vote("s2", term=2).only_message() == RequestVoteReply(
             3, False, "refused_stale_term"
         )
-        reply = Lab(term=3).append("s2", term=2).answer()
+        reply = Lab(term=3).append("s2", term=2).only_message()
         assert (reply.term, reply.success) == (3, False)
 
     def test_committed_entries_are_applied_in_order(self):
@@ -159,26 +159,26 @@ class TestElection:
     ):
         """RequestVote receiver 2; §5.4.1."""
         lab = Lab(term=2, log=log).request_vote("s2", 3, last_index, last_term)
-        assert lab.answer().vote_granted is granted
+        assert lab.only_message().vote_granted is granted
         assert lab.voted_for == ("s2" if granted else None)
         assert lab.restarts_election_timer() is granted
 
     def test_receiver_2_grants_one_vote_per_term_first_come_first_served(self):
         """§5.2."""
         lab = Lab().request_vote("s2", term=1)
-        assert lab.answer().vote_granted
+        assert lab.only_message().vote_granted
         lab.request_vote("s3", term=1)
-        assert lab.answer() == RequestVoteReply(1, False, "refused_already_voted")
+        assert lab.only_message() == RequestVoteReply(1, False, "refused_already_voted")
         assert not lab.restarts_election_timer()
 
     def test_repeated_request_gets_same_vote(self):
         lab = Lab().request_vote("s2", term=1).request_vote("s2", term=1)
-        assert lab.answer().vote_granted
+        assert lab.only_message().vote_granted
 
     def test_candidate_and_leader_deny_votes_in_their_own_term(self):
         for lab in (Lab().timeout(), Lab().elected()):
             lab.request_vote("s3", term=1)
-            assert not lab.answer().vote_granted
+            assert not lab.only_message().vote_granted
 
 
 class TestLeader:
@@ -211,18 +211,18 @@ class TestLeader:
         assert (lab.next_index("s2"), lab.match_index("s2")) == (2, 1)
 
     def test_leaders_3_failed_check_decrements_next_index_and_retries(self):
-        lab = Lab(term=2, log=[1, 1, 2]).elected().refused("s2", prev=3)
+        lab = Lab(term=2, log=[1, 1, 2]).elected().rejected("s2", prev=3)
         assert lab.next_index("s2") == 3
         (message,) = lab.sent("s2")
         assert (message.prev_log_index, message.prev_log_term) == (2, 1)
 
     def test_stale_append_replies_do_not_change_indexes(self):
         lab = Lab(term=2, log=[1, 1, 2]).elected()
-        lab.refused("s2", prev=3).refused("s2", prev=3)
+        lab.rejected("s2", prev=3).rejected("s2", prev=3)
         assert lab.next_index("s2") == 3
         lab.stored("s2", 3).stored("s2", 1)
         assert (lab.next_index("s2"), lab.match_index("s2")) == (4, 3)
-        lab.refused("s2", prev=2)
+        lab.rejected("s2", prev=2)
         assert lab.next_index("s2") == 4
 
     def test_rejection_of_request_from_earlier_term_is_ignored(self):
@@ -252,7 +252,7 @@ class TestLeader:
         """Leader Append-Only, §5.3: even a forged AppendEntries from its own term is rejected."""
         lab = Lab().elected().write()
         lab.append("s2", term=1, entries=[1, 1])
-        assert not lab.answer().success and lab.terms == [1]
+        assert not lab.only_message().success and lab.terms == [1]
 
     def test_stepping_down_keeps_log_and_reports_unknown_outcome(self):
         lab = Lab().elected().write().request_vote("s2", term=2, last_index=9, last_term=9)
@@ -278,11 +278,11 @@ class TestFollower:
     )
     def test_receiver_2_rejects_mismatched_previous_entry(self, log, prev, why):
         lab = Lab(term=2, log=log).append("s2", term=2, prev=prev, entries=[2])
-        assert (lab.answer().success, lab.answer().reason) == (False, why)
+        assert (lab.only_message().success, lab.only_message().reason) == (False, why)
         assert lab.terms == log
 
     def test_receiver_2_heartbeat_is_subject_to_consistency_check(self):
-        assert not Lab(term=1).append("s2", term=1, prev=(1, 1)).answer().success
+        assert not Lab(term=1).append("s2", term=1, prev=(1, 1)).only_message().success
 
     @pytest.mark.parametrize(
         ("log", "prev", "entries", "after", "truncated"),
@@ -300,8 +300,8 @@ class TestFollower:
     ):
         lab = Lab(term=3, log=log).append("s2", term=3, prev=prev, entries=entries)
         assert lab.terms == after
-        assert ("log_truncated" in lab.noted()) is truncated
-        assert lab.answer().match_index == prev[0] + len(entries)
+        assert ("log_truncated" in lab.note_kinds()) is truncated
+        assert lab.only_message().match_index == prev[0] + len(entries)
 
     @pytest.mark.parametrize(
         ("leader_commit", "prev", "entries", "commit"),

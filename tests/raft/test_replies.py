@@ -17,63 +17,63 @@ from tests.raft.lab import Lab
 SETTLE = {"settle": True}
 
 
-def carried(lab: Lab, peer: str = "s2") -> list[tuple[int, int, int]]:
+def sent_requests(lab: Lab, peer: str = "s2") -> list[tuple[int, int, int]]:
     """Return (prevLogIndex, entry count, round) for each AppendEntries sent to a peer."""
     return [(m.prev_log_index, len(m.entries), m.round) for m in lab.sent(peer)]
 
 
-def refuse(lab: Lab, prev: int, round: int = 0) -> Lab:
+def reject(lab: Lab, prev: int, round: int = 0) -> Lab:
     reply = AppendEntriesReply(lab.term, False, 0, lab.term, prev, round, reason="prev_missing")
     return lab.receive("s2", reply)
 
 
-class TestALostDisk:
+class TestLostDisk:
     """Leaders 3: nextIndex moves back until the logs match, regardless of earlier acknowledgments."""
 
-    def led(self, **options) -> Lab:
+    def make_leader(self, **options) -> Lab:
         return Lab(term=1, log=[1, 1, 1], **options).elected().stored("s2", 3, prev=3)
 
     def test_rejection_of_acknowledged_index_is_retried_in_new_round(self):
-        lab = self.led()
-        assert carried(refuse(lab, 3)) == [(3, 0, 1)], "the same place, in a new round"
+        lab = self.make_leader()
+        assert sent_requests(reject(lab, 3)) == [(3, 0, 1)], "the same place, in a new round"
         assert lab.next_index("s2") == 4
 
     def test_second_rejection_decrements_next_index_until_logs_match(self):
-        lab = self.led()
-        refuse(lab, 3)
-        assert carried(refuse(lab, 3, round=1)) == [(2, 1, 1)]
-        assert carried(refuse(lab, 2, round=1)) == [(1, 2, 1)]
-        assert carried(refuse(lab, 1, round=1)) == [(0, 3, 1)]
+        lab = self.make_leader()
+        reject(lab, 3)
+        assert sent_requests(reject(lab, 3, round=1)) == [(2, 1, 1)]
+        assert sent_requests(reject(lab, 2, round=1)) == [(1, 2, 1)]
+        assert sent_requests(reject(lab, 1, round=1)) == [(0, 3, 1)]
         assert lab.match_index("s2") == 3, "matchIndex never falls (Fig. 2)"
         lab.stored("s2", 3, prev=0, round=1)
         assert lab.next_index("s2") == 4
         assert not lab.node.state.leader.suspicions
 
     def test_conflict_hint_rewinds_next_index_in_one_step(self):
-        lab = self.led(conflict_hints=True)
-        refuse(lab, 3)
+        lab = self.make_leader(conflict_hints=True)
+        reject(lab, 3)
         reply = AppendEntriesReply(2, False, 0, 2, 3, 1, conflict_index=1, reason="prev_missing")
-        assert carried(lab.receive("s2", reply)) == [(0, 3, 1)]
+        assert sent_requests(lab.receive("s2", reply)) == [(0, 3, 1)]
 
     @pytest.mark.parametrize("late", [0, 1, 2])
     def test_stale_rejections_do_not_rewind_next_index(self, late):
         """Any number of rejections may still be in flight when a follower has caught up."""
-        lab = self.led()
+        lab = self.make_leader()
         for _ in range(late + 1):
-            refuse(lab, 3)
+            reject(lab, 3)
         assert lab.next_index("s2") == 4
         lab.stored("s2", 3, prev=3, round=1)
-        assert refuse(lab, 3).next_index("s2") == 4
+        assert reject(lab, 3).next_index("s2") == 4
 
     def test_rejection_from_before_retry_round_is_ignored(self):
-        lab = self.led()
-        refuse(lab, 3)
-        assert carried(refuse(lab, 3, round=0)) == []
+        lab = self.make_leader()
+        reject(lab, 3)
+        assert sent_requests(reject(lab, 3, round=0)) == []
 
     def test_success_from_before_disk_loss_does_not_end_search(self):
-        lab = self.led()
-        refuse(lab, 3)
-        refuse(lab, 3, round=1)
+        lab = self.make_leader()
+        reject(lab, 3)
+        reject(lab, 3, round=1)
         lab.stored("s2", 3, prev=3, round=0)
         assert lab.next_index("s2") == 3
 
@@ -109,7 +109,7 @@ LIMITS = [
 ]
 
 
-class TestFewMessages:
+class TestMessageCount:
     """A write costs a bounded number of messages at any write rate."""
 
     @staticmethod
@@ -137,7 +137,7 @@ class TestFewMessages:
         assert self.messages(bugs=["resend-on-every-answer"]) > 5 * self.messages()
 
 
-class TestALostProbe:
+class TestLostProbe:
     """With pipelining, the next heartbeat detects a lost request regardless of earlier replies."""
 
     @pytest.mark.parametrize("window", [1, 2, 5])
@@ -163,7 +163,7 @@ class TestALostProbe:
             assert sim.state("node1")["commitIndex"] == reached
 
 
-class TestARefusalBeforeAVote:
+class TestDenialBeforeVote:
     @pytest.mark.parametrize(
         ("answers", "granted", "refused"),
         [

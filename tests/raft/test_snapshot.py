@@ -90,21 +90,21 @@ class TestTaking:
         assert lab.log.snapshot.state_machine == {"k1": 1, "k2": 1, "k3": 2, "k4": 2}
 
 
-class TestTheBoundary:
+class TestSnapshotBoundary:
     """The term of the last compacted entry is retained for the consistency check and for voting."""
 
     def test_append_at_snapshot_boundary_passes_consistency_check(self):
         lab = compacted(4).append("s2", 2, (4, 2), [2])
-        assert (lab.answer().success, lab.log.last_index) == (True, 5)
+        assert (lab.only_message().success, lab.log.last_index) == (True, 5)
 
     def test_append_at_snapshot_boundary_fails_on_term_mismatch(self):
         lab = Lab(3, term=3, snapshot=AT_3).append("s2", 3, (3, 1), [3])
-        assert (lab.answer().success, lab.answer().reason) == (False, "prev_conflict")
+        assert (lab.only_message().success, lab.only_message().reason) == (False, "prev_conflict")
 
     def test_conflict_hint_does_not_point_into_snapshot(self):
         lab = Lab(3, term=3, snapshot=AT_3, log=[2, 2], conflict_hints=True)
         lab.append("s2", 3, (5, 3))
-        assert (lab.answer().conflict_term, lab.answer().conflict_index) == (2, 4)
+        assert (lab.only_message().conflict_term, lab.only_message().conflict_index) == (2, 4)
 
     def test_candidate_with_fully_compacted_log_sends_snapshot_index_and_term(self):
         lab = Lab(3, term=2, snapshot=AT_3).timeout()
@@ -113,10 +113,10 @@ class TestTheBoundary:
     @pytest.mark.parametrize(("index", "term", "granted"), [(3, 2, True), (2, 2, False)])
     def test_voter_with_fully_compacted_log_compares_against_snapshot(self, index, term, granted):
         lab = Lab(3, term=2, snapshot=AT_3).request_vote("s2", 3, index, term)
-        assert lab.answer().vote_granted is granted
+        assert lab.only_message().vote_granted is granted
 
     def test_leader_sends_entries_directly_after_snapshot(self):
-        lab = Lab(3, term=2, snapshot=AT_3, log=[2]).elected().refused("s2", prev=4)
+        lab = Lab(3, term=2, snapshot=AT_3, log=[2]).elected().rejected("s2", prev=4)
         (message,) = lab.sent("s2")
         assert (message.prev_log_index, message.prev_log_term) == (3, 2)
         assert [entry.index for entry in message.entries] == [4]
@@ -128,29 +128,34 @@ class TestTheBoundary:
 
 
 class TestSending:
-    def behind(self, **options) -> Lab:
+    def leader_with_lagging_follower(self, **options) -> Lab:
         """Return a term 3 leader whose follower s2 needs entries that have been compacted."""
         lab = Lab(3, term=2, snapshot=AT_3, log=[2], **options).elected()
-        return lab.refused("s2", prev=4).refused("s2", prev=3)
+        return lab.rejected("s2", prev=4).rejected("s2", prev=3)
 
     def test_follower_needing_compacted_entries_gets_snapshot(self):
-        assert self.behind().sent("s2") == [InstallSnapshot(3, "s1", AT_3, 0)]
+        assert self.leader_with_lagging_follower().sent("s2") == [InstallSnapshot(3, "s1", AT_3, 0)]
 
     def test_snapshot_is_resent_with_each_heartbeat_until_acknowledged(self):
-        lab = self.behind().timeout("heartbeat")
+        lab = self.leader_with_lagging_follower().timeout("heartbeat")
         assert [type(m) for m in lab.sent("s2")] == [InstallSnapshot]
         assert [type(m) for m in lab.sent("s3")] == [AppendEntries]
 
     def test_snapshot_reply_updates_indexes_and_resumes_replication(self):
-        lab = self.behind().installed("s2", 3)
+        lab = self.leader_with_lagging_follower().installed("s2", 3)
         assert (lab.match_index("s2"), lab.next_index("s2")) == (3, 4)
         (message,) = lab.sent("s2")
         assert (message.prev_log_index, len(message.entries)) == (3, 1)
 
     def test_stale_snapshot_reply_is_ignored(self):
-        lab = self.behind().installed("s2", 3).stored("s2", 4).installed("s2", 3)
+        lab = (
+            self.leader_with_lagging_follower()
+            .installed("s2", 3)
+            .stored("s2", 4)
+            .installed("s2", 3)
+        )
         assert (lab.match_index("s2"), lab.next_index("s2")) == (4, 5)
-        lab = self.behind().receive("s2", InstallSnapshotReply(3, 3, 2))
+        lab = self.leader_with_lagging_follower().receive("s2", InstallSnapshotReply(3, 3, 2))
         assert lab.match_index("s2") == 0, "an answer to a request of another term"
 
     def test_installed_snapshot_counts_toward_commit(self):
@@ -163,23 +168,23 @@ class TestSending:
 
     def test_snapshot_reply_acknowledges_read_round(self):
         """§6.4: any reply in the current term confirms leadership."""
-        lab = self.behind().write().stored("s3", 5).read("x")
+        lab = self.leader_with_lagging_follower().write().stored("s3", 5).read("x")
         (message,) = lab.sent("s2")
         lab.receive("s2", InstallSnapshotReply(3, 3, 3, message.round))
         assert [(reply.outcome, reply.value) for reply in lab.replies()] == [("ok", 1)]
 
     def test_snapshot_reply_counts_for_check_quorum(self):
-        lab = self.behind(check_quorum=True).timeout("check_quorum")
+        lab = self.leader_with_lagging_follower(check_quorum=True).timeout("check_quorum")
         lab.installed("s2", 3).timeout("check_quorum")
         assert lab.role is Role.LEADER
 
     def test_higher_term_in_snapshot_reply_deposes_leader(self):
-        lab = self.behind().receive("s2", InstallSnapshotReply(9, 3, 3))
+        lab = self.leader_with_lagging_follower().receive("s2", InstallSnapshotReply(9, 3, 3))
         assert (lab.role, lab.term) == (Role.FOLLOWER, 9)
 
     def test_snapshot_without_configuration_is_sent_with_initial_members(self):
         plain = Snapshot(3, 2, None, {})
-        lab = Lab(3, term=2, snapshot=plain).elected().refused("s2", prev=3)
+        lab = Lab(3, term=2, snapshot=plain).elected().rejected("s2", prev=3)
         (message,) = lab.sent("s2")
         assert message.snapshot.configuration == THREE
 
@@ -189,7 +194,7 @@ class TestReceiving:
 
     def test_1_snapshot_with_stale_term_is_rejected(self):
         lab = Lab(3, term=4).install("s2", 3, AT_3)
-        assert lab.answer() == InstallSnapshotReply(4, 3, 3)
+        assert lab.only_message() == InstallSnapshotReply(4, 3, 3)
         assert (lab.log.last_index, lab.restarts_election_timer()) == (0, False)
 
     def test_install_snapshot_acts_as_heartbeat(self):
@@ -225,7 +230,7 @@ class TestReceiving:
     @pytest.mark.parametrize("commit", [3, 4])
     def test_redundant_snapshot_is_acknowledged_and_ignored(self, commit):
         lab = applied(commit).install("s2", 2, AT_3)
-        assert lab.answer() == InstallSnapshotReply(2, 3, 2)
+        assert lab.only_message() == InstallSnapshotReply(2, 3, 2)
         assert [entry.index for entry in lab.log] == [1, 2, 3, 4]
         assert lab.state_machine["k1"] == 1
 
@@ -268,13 +273,13 @@ class TestOverlaps:
 
     def test_append_overlapping_snapshot_succeeds(self):
         lab = compacted(3).append("s2", 2, (1, 1), [1, 2, 2, 2], commit=3)
-        assert (lab.answer().success, lab.answer().match_index) == (True, 5)
+        assert (lab.only_message().success, lab.only_message().match_index) == (True, 5)
         assert [entry.index for entry in lab.log] == [4, 5]
         assert lab.notes("log_truncated") == []
 
     def test_append_entirely_within_snapshot_changes_nothing(self):
         lab = compacted(3).append("s2", 2, (0, 0), [1, 1], commit=2)
-        assert (lab.answer().success, lab.answer().match_index) == (True, 2)
+        assert (lab.only_message().success, lab.only_message().match_index) == (True, 2)
         assert [entry.index for entry in lab.log] == [4]
         assert lab.commit_index == 3
 
@@ -284,7 +289,7 @@ class TestOverlaps:
         assert lab.notes("log_truncated")[0]["from"] == 5
 
 
-class TestAfterARestart:
+class TestAfterRestart:
     def test_compacted_entries_are_not_reapplied(self):
         lab = compacted(3).start()
         assert (lab.commit_index, lab.last_applied) == (3, 3)
@@ -329,7 +334,7 @@ class TestAfterARestart:
 
 def test_follower_ahead_of_snapshot_resumes_normal_replication():
     """The reply acknowledges only up to the snapshot's end. The next request matches the rest."""
-    lab = Lab(3, term=2, snapshot=AT_3, log=[2]).elected().refused("s2", prev=4)
-    lab.refused("s2", prev=3).installed("s2", 3)
+    lab = Lab(3, term=2, snapshot=AT_3, log=[2]).elected().rejected("s2", prev=4)
+    lab.rejected("s2", prev=3).installed("s2", 3)
     lab.receive("s2", AppendEntriesReply(3, True, 4, 3, 3))
     assert (lab.match_index("s2"), lab.next_index("s2")) == (4, 5)

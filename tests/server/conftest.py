@@ -16,8 +16,8 @@ def server() -> Iterator[Server]:
     running = Server()
     yield running
     running.stop()
-    told = "\n".join(running.lines())
-    assert "Traceback" not in told, told
+    output = "\n".join(running.lines())
+    assert "Traceback" not in output, output
 
 
 @pytest.fixture

@@ -111,7 +111,7 @@ class Client:
 
         def in_order(*arguments: Any, **options: Any) -> Any:
             if arguments == ("message", "1"):  # Server disconnect; `close` does the rest.
-                return self._left()
+                return self._on_disconnect()
             return trigger(*arguments, **{**options, "run_async": False})
 
         self._io.eio._trigger_event = in_order
@@ -119,16 +119,16 @@ class Client:
         self.messages: list[tuple[str, dict[str, Any]]] = []
         self.connected = True
         for name in ("frame", "branch", "playing", "notice", "gone", "class", "place", "role"):
-            self._io.on(name, lambda payload, name=name: self._take(name, payload))
-        self._io.on("disconnect", self._left)
+            self._io.on(name, lambda payload, name=name: self._on_message(name, payload))
+        self._io.on("disconnect", self._on_disconnect)
         self._io.connect(server.url, transports=[transport], headers=headers, wait_timeout=DEADLINE)
 
-    def _take(self, name: str, payload: dict[str, Any]) -> None:
+    def _on_message(self, name: str, payload: dict[str, Any]) -> None:
         with self._changed:
             self.messages.append((name, payload))
             self._changed.notify_all()
 
-    def _left(self, *_reason: object) -> None:
+    def _on_disconnect(self, *_reason: object) -> None:
         with self._changed:
             self.connected = False
             self._changed.notify_all()
@@ -140,9 +140,9 @@ class Client:
 
     def ask(self, name: str, payload: Any = None) -> dict[str, Any]:
         """Send a message and return the response."""
-        return self.begin(name, payload)()
+        return self.start_request(name, payload)()
 
-    def begin(self, name: str, payload: Any = None) -> Callable[[], dict[str, Any]]:
+    def start_request(self, name: str, payload: Any = None) -> Callable[[], dict[str, Any]]:
         """Send a message and return a function that waits for the response.
 
         Like a page, that function stops waiting when the connection ends.
@@ -166,7 +166,7 @@ class Client:
         """Send a message without waiting for the response."""
         self._io.emit(name, payload)
 
-    def must(self, name: str, payload: Any = None) -> dict[str, Any]:
+    def request_ok(self, name: str, payload: Any = None) -> dict[str, Any]:
         """Send a message, assert that it succeeds, and return the response."""
         answer = self.ask(name, payload)
         assert answer["ok"] is True, answer
@@ -180,14 +180,14 @@ class Client:
         assert error.keys() - {"kind", "facts", "said"} == {"message", "where", "remedy", "code"}
         return error
 
-    def open(self, **wish: Any) -> dict[str, Any]:
+    def open(self, **params: Any) -> dict[str, Any]:
         """Open a room."""
-        return self.must("open", {"protocol": 1, **wish})
+        return self.request_ok("open", {"protocol": 1, **params})
 
     def told(self, name: str) -> list[dict[str, Any]]:
         """Return the payloads of the messages named `name` received so far."""
         with self._changed:
-            return [payload for told, payload in self.messages if told == name]
+            return [payload for received_name, payload in self.messages if received_name == name]
 
     def wait_for(self, condition: Callable[[], Any], what: str = "it") -> None:
         """Wait until `condition` holds, checking it after each received message."""
@@ -231,7 +231,7 @@ class Client:
             below[1].close()
 
 
-class Raw:
+class RawSocket:
     """Raw WebSocket client that can send arbitrary frames, including invalid ones."""
 
     def __init__(self, server: Server, joined: bool = True) -> None:
@@ -246,7 +246,7 @@ class Raw:
         """Send one frame."""
         self.socket.send_frame(websocket.ABNF(fin, 0, 0, 0, opcode, 1, data))
 
-    def rest(self) -> tuple[list[str], int | None]:
+    def read_until_closed(self) -> tuple[list[str], int | None]:
         """Read until the connection ends, and return the text messages and the close code."""
         texts: list[str] = []
         deadline = time.monotonic() + DEADLINE

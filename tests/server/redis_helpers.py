@@ -26,7 +26,7 @@ class RedisServer(LocalRedis):
         self.client.close()
         super().stop()
 
-    def let_leases_run_out(self) -> None:
+    def expire_leases(self) -> None:
         """Delete all process leases, as after a long outage. The server must be stopped."""
         aside = LocalRedis(self._folder)
         client: Any = redis.Redis.from_url(aside.url)
@@ -49,7 +49,7 @@ class Page:
     """Client that acts like a page: it accumulates events and resumes from them on reconnect."""
 
     def __init__(self, server: Server, room: str, token: str | None = None) -> None:
-        self.wish = {"room": room, **({"token": token} if token else {})}
+        self.open_params = {"room": room, **({"token": token} if token else {})}
         self.held: list[dict[str, Any]] = []
         self.client: Client | None = None
         self.enter(server)
@@ -58,21 +58,21 @@ class Page:
         """Join the room through `server`, resuming from the events received so far."""
         if self.client is not None:
             # The client may have missed frames just before the disconnect.
-            self.look(whole=False)
+            self.collect_events(whole=False)
             self.client.close()
         self.client = Client(server)
         have = {"have": {"branch": self.branch, "seq": len(self.held)}} if self.held else {}
-        self.answer = self.client.open(**self.wish, **have)
-        self.branch = self.answer["branch"]
-        self.look()
-        return self.answer
+        self.response = self.client.open(**self.open_params, **have)
+        self.branch = self.response["branch"]
+        self.collect_events()
+        return self.response
 
-    def look(self, whole: bool = True) -> list[dict[str, Any]]:
+    def collect_events(self, whole: bool = True) -> list[dict[str, Any]]:
         """Append newly received events, which must be contiguous, and return all events."""
         assert self.client is not None
-        before = self.answer["from"] - 1
+        before = self.response["from"] - 1
         assert before <= len(self.held)
-        self.held[before:] = self.client.events(self.answer, whole=whole)
+        self.held[before:] = self.client.events(self.response, whole=whole)
         return self.held
 
     def wait_for_frames(self, more: int) -> None:

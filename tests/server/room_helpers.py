@@ -21,7 +21,7 @@ from raftviz.simulation import Simulation
 
 
 @dataclass
-class SteeredRoom:
+class RoomHarness:
     """Test harness that controls a room's clock and records its messages."""
 
     room: Room
@@ -49,15 +49,17 @@ class SteeredRoom:
         assert isinstance(result, dict), result
         return result
 
-    def refused(self, command: dict[str, Any], branch: str = "", seq: int = 0) -> Error:
+    def do_rejected(self, command: dict[str, Any], branch: str = "", seq: int = 0) -> Error:
         """Run a command, assert that it is rejected, and return the error."""
         result = self.ask(Do(command, HistoryPoint(branch, seq) if branch else None))
         assert isinstance(result, Error), result
         return result
 
-    def play_until(self, done: Callable[[], bool], tick: float = 0.04, most: int = 5_000) -> None:
+    def play_until(
+        self, done: Callable[[], bool], tick: float = 0.04, max_ticks: int = 5_000
+    ) -> None:
         """Update the room tick by tick until `done()`."""
-        for _ in range(most):
+        for _ in range(max_ticks):
             if done():
                 return
             self.update(after=tick)
@@ -68,33 +70,33 @@ class SteeredRoom:
         return [message.payload for message in self.messages if message.name == name]
 
 
-def sandbox(limits: Limits | None = None, spare: int = 10**9, **wish: Any) -> SteeredRoom:
+def sandbox(limits: Limits | None = None, spare: int = 10**9, **params: Any) -> RoomHarness:
     """Return a sandbox room with one presenter in it."""
     limits = limits or Limits()
-    start = start_sandbox({"nodes": 3, "seed": 7, **wish}, limits)
-    return steered(start.branch, start.session, limits, spare)
+    start = start_sandbox({"nodes": 3, "seed": 7, **params}, limits)
+    return make_harness(start.branch, start.session, limits, spare)
 
 
-def manual(limits: Limits | None = None) -> SteeredRoom:
+def manual(limits: Limits | None = None) -> RoomHarness:
     """Return a three-node room with manual timers."""
     simulation = Simulation(nodes=3, seed=7, timers="manual")
     session = describe_session("sandbox", "By hand", simulation)
-    return steered(Branch("main", "Main", simulation), session, limits or Limits())
+    return make_harness(Branch("main", "Main", simulation), session, limits or Limits())
 
 
-def lesson(served: LessonLibrary, lesson_id: str, limits: Limits | None = None) -> SteeredRoom:
+def lesson(served: LessonLibrary, lesson_id: str, limits: Limits | None = None) -> RoomHarness:
     """Return a room for a lesson."""
     start = served.start(lesson_id)
-    return steered(start.branch, start.session, limits or Limits())
+    return make_harness(start.branch, start.session, limits or Limits())
 
 
-def steered(
+def make_harness(
     branch: Branch,
     session: dict[str, Any],
     limits: Limits,
     spare: int = 10**9,
     stopwatch: Callable[[], float] = lambda: 0.0,
-) -> SteeredRoom:
+) -> RoomHarness:
     """Return a room for `branch` with one presenter in it."""
     room = Room(
         "room",
@@ -106,7 +108,7 @@ def steered(
         server_quota=ServerQuota(spare),
     )
     room.members["someone"] = ClientRole.PRESENTER
-    return SteeredRoom(room)
+    return RoomHarness(room)
 
 
 class Screen:
@@ -122,10 +124,12 @@ class Screen:
         for message in messages:
             payload = message.payload
             if message.name == "branch":
-                told = payload["branch"]
-                if told["id"] not in self.events:
-                    self.events[told["id"]] = self.events[told["parent"]][: told["at"]]
-                assert told["last"] == len(self.events[told["id"]])
+                branch_info = payload["branch"]
+                if branch_info["id"] not in self.events:
+                    self.events[branch_info["id"]] = self.events[branch_info["parent"]][
+                        : branch_info["at"]
+                    ]
+                assert branch_info["last"] == len(self.events[branch_info["id"]])
                 self.active = payload["active"]
             elif message.name == "frame":
                 held = self.events[payload["branch"]]
@@ -139,7 +143,7 @@ def _events(payload: dict[str, Any]) -> list[Any]:
     return events
 
 
-def screen_of(steered: SteeredRoom) -> Screen:
+def screen_of(steered: RoomHarness) -> Screen:
     return Screen(steered.room.welcome(ClientRole.PRESENTER, None))
 
 
@@ -148,5 +152,5 @@ def wire(simulation: Simulation) -> list[dict[str, Any]]:
     return [wire_event(event, lambda seq: events[seq - 1]) for event in events]
 
 
-def room_do(i: int) -> Do:
+def write_request(i: int) -> Do:
     return Do({"write": {"key": f"k{i}", "value": i, "to": "node1"}}, None)

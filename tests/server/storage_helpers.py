@@ -37,26 +37,26 @@ MEGABYTES = 1_000_000
 WRITE = {"write": {"key": "k", "value": 1}}
 
 
-class KeptRooms:
+class StoredRooms:
     """Room registry with SQLite storage and a fake clock."""
 
     def __init__(
-        self, folder: Path, served: LessonLibrary, most_bytes: int = 50 * MEGABYTES, **limits: Any
+        self, folder: Path, served: LessonLibrary, max_bytes: int = 50 * MEGABYTES, **limits: Any
     ) -> None:
         self.folder = folder
         self.served = served
         self.limits = Limits(**limits)
-        self.most_bytes = most_bytes
+        self.max_bytes = max_bytes
         self.date = 1_700_000_000.0
         self.disk = RoomStore(
-            Database(folder / "rooms.sqlite3", most_bytes), self.limits, lambda: self.date
+            Database(folder / "rooms.sqlite3", max_bytes), self.limits, lambda: self.date
         )
         self.rooms = RoomRegistry(self.limits, lambda: 0.0, self.disk)
         self.now = 100.0
 
-    def killed(
+    def restart_after_kill(
         self, folder: Path, change: Callable[[Path], None] = lambda _: None, **limits: Any
-    ) -> KeptRooms:
+    ) -> StoredRooms:
         """Simulate a kill and restart, and return the new server's rooms.
 
         The files are copied to `folder` as they are, and `change` can edit them before they are
@@ -64,9 +64,9 @@ class KeptRooms:
         """
         shutil.copytree(self.folder, folder)
         change(folder)
-        return KeptRooms(folder, self.served, self.most_bytes, **limits)
+        return StoredRooms(folder, self.served, self.max_bytes, **limits)
 
-    def take_up(self, room_id: str) -> Room:
+    def load(self, room_id: str) -> Room:
         """Load a persisted room."""
         work = self.disk.load(room_id, self.served)
         while True:
@@ -86,38 +86,38 @@ class KeptRooms:
         return result
 
 
-def a_request(chance: random.Random, room: Room) -> Any:
+def random_request(rng: random.Random, room: Room) -> Any:
     """Return a random teacher or student request."""
-    branch = chance.choice(list(room.branches))
-    point = HistoryPoint(branch.id, chance.randint(1, branch.last))
-    node, other = chance.sample(room.session["nodes"], 2)
+    branch = rng.choice(list(room.branches))
+    point = HistoryPoint(branch.id, rng.randint(1, branch.last))
+    node, other = rng.sample(room.session["nodes"], 2)
     question = room.classroom.questions.latest
-    return chance.choice(
+    return rng.choice(
         [
-            Do(chance.choice([{"crash": node}, {"restart": node}, WRITE, {"step": 3}]), None),
+            Do(rng.choice([{"crash": node}, {"restart": node}, WRITE, {"step": 3}]), None),
             Do({"cut": [node, other]}, point),
             Do({"advance": 40}, None),
             Play(1.0),
             Fork(point),
             SwitchBranch(branch.id, 0),
-            Rename(branch.id, f"named {chance.randint(1, 9)}"),
+            Rename(branch.id, f"named {rng.randint(1, 9)}"),
             Drop(branch.id),
-            Teach(True, str(chance.randint(10**6, 10**7 - 1))),
+            Teach(True, str(rng.randint(10**6, 10**7 - 1))),
             Show({"branch": room.active.id, "seq": point.seq}),
             Allow(("cut",)),
             Invite(),
             Ask({"text": "who leads?", "choices": [node, other]}),
             Reply(
                 question.id if question else 1,
-                chance.randint(0, 1),
-                f"voter {chance.randint(1, 9)}",
+                rng.randint(0, 1),
+                f"voter {rng.randint(1, 9)}",
             ),
             Close(question.id if question else 1),
         ]
     )
 
 
-def story(room: Room) -> dict[str, Any]:
+def observable_state(room: Room) -> dict[str, Any]:
     """Return all room state that a client can observe."""
     return {
         "session": room.session,
@@ -129,7 +129,7 @@ def story(room: Room) -> dict[str, Any]:
                 branch.at,
                 branch.simulation.now_us,
                 list(branch.encoded),
-                [_done(each) for each in branch.commands_after(0)],
+                [_normalize_entry(each) for each in branch.commands_after(0)],
                 branch.first_command,
             )
             for branch in room.branches
@@ -140,6 +140,6 @@ def story(room: Room) -> dict[str, Any]:
     }
 
 
-def _done(entry: dict[str, Any]) -> dict[str, Any]:
+def _normalize_entry(entry: dict[str, Any]) -> dict[str, Any]:
     """Normalize a log entry by dropping the target time of a run that stopped at an event."""
     return entry if "command" in entry or "stop" not in entry else {"stop": entry["stop"]}

@@ -12,12 +12,12 @@ import pytest
 import requests
 
 from raftviz.server.listener import MIN_IDLE_SECONDS, BoundedListener
-from tests.server.process import DEADLINE, Client, Raw, Server
+from tests.server.process import DEADLINE, Client, RawSocket, Server
 
-FEW = 64
+MAX_OPEN_FILES = 64
 WITH_FEW_HANDLES = f"""
 import resource
-resource.setrlimit(resource.RLIMIT_NOFILE, ({FEW}, {FEW}))
+resource.setrlimit(resource.RLIMIT_NOFILE, ({MAX_OPEN_FILES}, {MAX_OPEN_FILES}))
 import app, raftviz.server.listener
 raftviz.server.listener.MIN_IDLE_SECONDS = 0.3
 app.run(app.wsgi.server)
@@ -37,7 +37,7 @@ def test_connection_flood_does_not_close_rooms(join: Callable[..., Client], narr
     teacher = join(narrow)
     teacher.open(sandbox={"nodes": 3})
     with contextlib.ExitStack() as crowd:
-        for number in range(3 * FEW):
+        for number in range(3 * MAX_OPEN_FILES):
             one = crowd.enter_context(
                 socket.create_connection(("127.0.0.1", narrow.port), timeout=DEADLINE)
             )
@@ -45,7 +45,7 @@ def test_connection_flood_does_not_close_rooms(join: Callable[..., Client], narr
                 one.sendall(b"GET /healthz HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n")
                 assert one.recv(1000).startswith(b"HTTP/1.1 200 ")
         assert requests.get(f"{narrow.url}/healthz", timeout=DEADLINE).json()["ok"]
-        teacher.must("do", {"command": {"crash": "node1"}})
+        teacher.request_ok("do", {"command": {"crash": "node1"}})
     page = requests.get(f"{narrow.url}/lesson/election", timeout=DEADLINE)
     assert page.status_code == 200
 
@@ -53,8 +53,8 @@ def test_connection_flood_does_not_close_rooms(join: Callable[..., Client], narr
 def test_clients_over_the_connection_limit_get_an_error(
     join: Callable[..., Client], narrow: Server
 ) -> None:
-    inside = [join(narrow) for _ in range(FEW // 2)]
-    late = Raw(narrow, joined=False)
+    inside = [join(narrow) for _ in range(MAX_OPEN_FILES // 2)]
+    late = RawSocket(narrow, joined=False)
     late.send(b"40")
     assert "the server is full" in late.socket.recv()
     late.close()
@@ -117,7 +117,7 @@ def test_closed_listener_raises(open_listener: Callable[..., Any]) -> None:
         open_listener(errno.EBADF)[0].accept()
 
 
-def asked(bounded: BoundedListener, name: str) -> Callable[[], None]:
+def start_request(bounded: BoundedListener, name: str) -> Callable[[], None]:
     """Start a request on a connection, and return a function that finishes the response."""
     environ: dict[str, Any] = {"REMOTE_ADDR": name, "REMOTE_PORT": "1", "eventlet.posthooks": []}
     bounded.wrap_app(lambda _environ, _start: [])(environ, None)
@@ -129,13 +129,13 @@ def test_longest_idle_connection_is_evicted(open_listener: Callable[..., Any]) -
     bounded, listener, now = open_listener("a", "b", "c", "d")
     bounded.accept()
     bounded.accept()
-    answered = asked(bounded, "a")
+    answered = start_request(bounded, "a")
     bounded.accept()
     assert now[0] >= MIN_IDLE_SECONDS, "b may have been about to ask"
     assert listener.peers["b"].recv(1) == b""
     answered()
     now[0] += 1
-    asked(bounded, "c")
+    start_request(bounded, "c")
     bounded.accept()
     assert listener.peers["a"].recv(1) == b""
 
@@ -143,7 +143,7 @@ def test_longest_idle_connection_is_evicted(open_listener: Callable[..., Any]) -
 def test_new_connection_gets_503_when_all_are_busy(open_listener: Callable[..., Any]) -> None:
     bounded, listener, now = open_listener("a", "b", errno.EBADF, most=1)
     bounded.accept()
-    asked(bounded, "a")
+    start_request(bounded, "a")
     accept = listener.accept
 
     def accept_and_ask() -> Any:

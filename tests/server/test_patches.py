@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 # Maps each patch to the third-party definitions it relies on, with digests of their source.
-READ: dict[str, dict[str, str]] = {
+SOURCE_DIGESTS: dict[str, dict[str, str]] = {
     "packets.WirePacket": {
         "socketio.packet:Packet.__init__": "156b2e4ab52d",
         "socketio.packet:Packet.encode": "36e1c163ae5e",
@@ -93,12 +93,12 @@ def digest(part: str) -> str:
 
 
 @pytest.mark.parametrize(
-    ("patch", "part"), [(p, part) for p, read in READ.items() for part in read]
+    ("patch", "part"), [(p, part) for p, read in SOURCE_DIGESTS.items() for part in read]
 )
 def test_patched_source_is_unchanged(patch: str, part: str) -> None:
     package = part.partition(".")[0]
     name = package if package == "eventlet" else f"python-{package}"
-    assert digest(part) == READ[patch][part], (
+    assert digest(part) == SOURCE_DIGESTS[patch][part], (
         f"{part} is another one in {name} {version(name)}: see whether patches/{patch} still does what it says, "
         "then write the new digest here"
     )
@@ -108,8 +108,8 @@ def test_every_patch_is_listed() -> None:
     """A new patch must list its dependencies, and a removed patch must be removed from the list."""
     from raftviz.server import patches
 
-    named = {patch.partition(".")[2] for patch in READ}
+    named = {patch.partition(".")[2] for patch in SOURCE_DIGESTS}
     assert {name for name in patches.__all__ if name != "OVERSIZE"} <= named
-    for patch in READ:
+    for patch in SOURCE_DIGESTS:
         module, _, name = patch.partition(".")
         assert hasattr(importlib.import_module(f"raftviz.server.patches.{module}"), name), patch

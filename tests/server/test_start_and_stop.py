@@ -22,7 +22,7 @@ def test_server_prints_one_line_and_exits_cleanly(number: int) -> None:
     server = Server(port=5160)
     client = Client(server)
     client.open(sandbox={"nodes": 3})
-    client.must("play", {"rate": 1})
+    client.request_ok("play", {"rate": 1})
     assert server.lines() == [f"raftviz is at http://127.0.0.1:{server.port} (Ctrl-C ends it)"]
     assert server.stop(number) == 0
     (last,) = [line for line in server.lines()[1:] if line]
@@ -132,7 +132,7 @@ def test_listen_fails_when_all_ports_are_busy(monkeypatch: pytest.MonkeyPatch) -
 def test_invalid_lesson_is_rejected_before_the_server_starts(tmp_path) -> None:
     file = tmp_path / "mine.yaml"
     file.write_text("{id: mine, title: My lesson, summary: s, stops: []}", encoding="utf-8")
-    for name, said in ((str(file), "unknown key `stops`"), ("nowhere.yaml", "no such file")):
+    for name, expected in ((str(file), "unknown key `stops`"), ("nowhere.yaml", "no such file")):
         run = subprocess.run(
             [sys.executable, "-m", "raftviz", "serve", "--lesson", name],
             cwd=ROOT,
@@ -141,5 +141,5 @@ def test_invalid_lesson_is_rejected_before_the_server_starts(tmp_path) -> None:
             timeout=60,
             check=False,
         )
-        assert run.returncode == 2 and said in run.stderr
+        assert run.returncode == 2 and expected in run.stderr
         assert "Traceback" not in run.stderr

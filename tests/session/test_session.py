@@ -50,7 +50,7 @@ def test_every_lesson_round_trips(lesson: lessons.Lesson) -> None:
 
 def forked(seed: int) -> Session:
     """Return a session with branches forked at heads, mid-step, and from other forks."""
-    chance = random.Random(seed)
+    rng = random.Random(seed)
     sim = Simulation(nodes=5, seed=seed, timers="auto", options={"pre_vote": bool(seed % 2)})
     for _ in range(60):
         sim.run_to(sim.now_us + 7_000)
@@ -59,15 +59,15 @@ def forked(seed: int) -> Session:
         sim.run_to(sim.now_us + 5_000)
     lines = [SavedBranch("main", "Main", sim)]
     for number in range(1, 7):
-        parent = chance.choice(lines)
+        parent = rng.choice(lines)
         last = len(parent.simulation.events)
-        at = last if number == 1 else chance.randint(1, last)
+        at = last if number == 1 else rng.randint(1, last)
         fork = parent.simulation.fork(at=at)
         inherited = fork.command_log
-        for _ in range(chance.randint(0, 3)):
-            fork.run_to(fork.now_us + chance.randint(0, 60_000))
+        for _ in range(rng.randint(0, 3)):
+            fork.run_to(fork.now_us + rng.randint(0, 60_000))
         if number % 2:
-            fork.do(chance.choice([{"crash": "node1"}, {"step": 25}, {"settle": True}]))
+            fork.do(rng.choice([{"crash": "node1"}, {"step": 25}, {"settle": True}]))
         fork.run_to(fork.now_us + 20_000)
         lines.append(SavedBranch(f"b{number}", f"What if {number}", fork, parent.id, at, inherited))
     return Session(tuple(lines), "Forks", moment=Moment("b3", 5))
@@ -98,8 +98,8 @@ def test_loaded_session_continues_like_original() -> None:
 
 def test_stop_at_violation_round_trips() -> None:
     timing = {"election_timeout": [150, 155], "latency": [20, 30]}
-    mistake = {"bugs": ["majority-minus-one"]}
-    sim = Simulation(nodes=3, seed=1, timers="auto", timing=timing, options=mistake)
+    options = {"bugs": ["majority-minus-one"]}
+    sim = Simulation(nodes=3, seed=1, timers="auto", timing=timing, options=options)
     for _ in range(100):
         sim.run_to(sim.now_us + 5_000)
     assert sim.violations
@@ -135,7 +135,7 @@ def at(file: dict[str, Any], *path: Any, value: Any) -> None:
     place[path[-1]] = value
 
 
-WRONG: list[tuple[tuple[Any, ...], Any, str, str]] = [
+INVALID_FIELDS: list[tuple[tuple[Any, ...], Any, str, str]] = [
     (("format",), "x", "session.format", "raftviz-session"),
     (("version",), 3, "session.version", "reads versions 1 to 2"),
     (("version",), True, "session.version", "reads versions 1 to 2"),
@@ -173,7 +173,7 @@ WRONG: list[tuple[tuple[Any, ...], Any, str, str]] = [
 ]
 
 
-@pytest.mark.parametrize(("path", "value", "where", "remedy"), WRONG)
+@pytest.mark.parametrize(("path", "value", "where", "remedy"), INVALID_FIELDS)
 def test_invalid_file_error_has_location_and_hint(
     path: tuple[Any, ...], value: Any, where: str, remedy: str
 ) -> None:

@@ -17,7 +17,7 @@ from raftviz.session import digest
 from tests.engine.runs import dump, storm, two_leaders_of_one_term, upheaval
 
 
-def led(**options):
+def cluster_with_leader(**options):
     """Return a three-node cluster with node1 as the leader."""
     simulation = Simulation(3, **options)
     simulation.do({"timeout": "node1"})
@@ -29,7 +29,7 @@ def led(**options):
 
 
 def test_repr_shows_state_lines():
-    simulation = led()
+    simulation = cluster_with_leader()
     head, *lines = repr(simulation).splitlines()
     assert lines == simulation.document_lines()
     assert head == f"Simulation at {simulation.now_us / 1000:g} ms, event {len(simulation.events)}"
@@ -37,7 +37,7 @@ def test_repr_shows_state_lines():
 
 def test_leader_is_running_leader_with_highest_term():
     assert Simulation(3).leader is None
-    simulation = led()
+    simulation = cluster_with_leader()
     assert simulation.leader == "node1"
     simulation.do({"isolate": "node1"})
     simulation.do({"timeout": "node2"})
@@ -63,7 +63,7 @@ def test_records_are_flat_event_rows():
 
 
 def test_save_svg_renders_current_or_past_state(tmp_path):
-    simulation = led()
+    simulation = cluster_with_leader()
     simulation.save_svg(tmp_path / "now.svg")
     simulation.save_svg(str(tmp_path / "first.svg"), at=1)
     now, first = ((tmp_path / name).read_text("utf-8") for name in ("now.svg", "first.svg"))
@@ -114,7 +114,7 @@ def test_constructor_accepts_third_party_number_types(given, meant):
 
 
 def test_commands_accept_third_party_number_types():
-    one, other = led(), led()
+    one, other = cluster_with_leader(), cluster_with_leader()
     for each, number in ((one, NumpyLike), (other, lambda value: value)):
         each.do({"write": {"key": number("x"), "value": number(1.5)}})
         each.do({"partition": number([["node1"], ["node2", "node3"]])})
@@ -130,7 +130,7 @@ def test_commands_accept_third_party_number_types():
 def test_non_integer_step_is_rejected():
     for value in (NumpyLike(2.0), "2", 2.5, None, True):
         with pytest.raises(Error, match=r"does not fit|is missing"):
-            led().do({"step": value})
+            cluster_with_leader().do({"step": value})
 
 
 # Pickling and copying.
@@ -152,7 +152,7 @@ def test_pickled_simulation_continues_like_original(run):
 
 
 def test_simulation_round_trips_through_worker_process():
-    simulation = led()
+    simulation = cluster_with_leader()
     with ProcessPoolExecutor(1, mp_context=get_context("spawn")) as pool:
         events = pool.submit(Simulation.do, simulation, {"crash": "node1"}).result()
         refused = pool.submit(Simulation.do, simulation, {"crash": "node9"}).exception()
@@ -166,7 +166,7 @@ def test_simulation_round_trips_through_worker_process():
 
 @pytest.mark.parametrize("copied", [copy.copy, copy.deepcopy])
 def test_copy_is_independent_fork(copied):
-    simulation = led()
+    simulation = cluster_with_leader()
     before = dump(simulation)
     other = copied(simulation)
     other.do({"crash": "node1"})

@@ -16,9 +16,9 @@ from tests.trace.world import (
     Nil,
     Record,
     World,
+    clear_role_variables,
     follow,
     log_ok_for_vote,
-    lose_roles_variables,
     need,
     term_at,
 )
@@ -27,16 +27,20 @@ from tests.trace.world import (
 def ask_pre_vote(w: World, a: Record) -> None:
     s = w.of(a["i"])
     need(s["state"] != "Leader", "AskPreVote: the server does not lead", s["state"])
-    lose_roles_variables(s)
+    clear_role_variables(s)
     s["state"] = "Precandidate"
 
 
 def pre_vote(w: World, a: Record) -> None:
     s, m = w.of(a["i"]), a["m"]
     need(s["state"] == "Precandidate", "PreVote: the server asks", s["state"])
-    told = {**vote_request(w, a["i"], a["j"]), "mtype": "PreVoteRequest", "mcandidateId": a["i"]}
-    told["mterm"] += 1
-    need(m == told, "PreVote: the message tells the sender's state", m)
+    expected = {
+        **vote_request(w, a["i"], a["j"]),
+        "mtype": "PreVoteRequest",
+        "mcandidateId": a["i"],
+    }
+    expected["mterm"] += 1
+    need(m == expected, "PreVote: the message tells the sender's state", m)
     w.send(m)
 
 

@@ -6,13 +6,13 @@ from collections.abc import Iterable, Iterator
 
 from tests.trace.beyond import BEYOND
 from tests.trace.spec import SPECIFIED
-from tests.trace.world import Members, Record, Refusal, RejectedError, World, need
+from tests.trace.world import Members, Record, RejectedError, RuleViolationError, World, need
 
 ACTIONS = {**SPECIFIED, **BEYOND}
 AS_SETS = ("votesResponded", "votesGranted")
 
 
-def obey(lines: Iterable[Record]) -> Iterator[Record]:
+def check_steps(lines: Iterable[Record]) -> Iterator[Record]:
     """Yield each line that follows from the previous one. Raise RejectedError at the first that
     does not.
     """
@@ -22,17 +22,17 @@ def obey(lines: Iterable[Record]) -> Iterator[Record]:
     for line in lines:
         try:
             if before is None:
-                begins(line)
+                check_initial_line(line)
                 bases = first_members(line)
             else:
-                follows(before, line, bases, copies)
-        except Refusal as refusal:
-            raise RejectedError(refusal.law, line["step"], refusal.message) from None
+                check_step(before, line, bases, copies)
+        except RuleViolationError as violation:
+            raise RejectedError(violation.rule, line["step"], violation.message) from None
         yield line
         before = line
 
 
-def begins(line: Record) -> None:
+def check_initial_line(line: Record) -> None:
     need([a["name"] for a in line["actions"]] == ["Init"], "a behaviour begins with Init", line)
     need(line["step"] == line["first"] == 1, "steps are numbered without gaps", line["step"])
     need(line["messages"] == [], "at first nothing is in flight", line["messages"])
@@ -46,12 +46,12 @@ def first_members(line: Record) -> dict[str, Members]:
     everybody = list(line["state"])
     bases = {}
     for name, s in line["state"].items():
-        told = any("configuration" in entry["value"] for entry in s["log"])
-        bases[name] = (everybody, []) if told else (s["members"], s["oldMembers"])
+        has_configuration = any("configuration" in entry["value"] for entry in s["log"])
+        bases[name] = (everybody, []) if has_configuration else (s["members"], s["oldMembers"])
     return bases
 
 
-def follows(
+def check_step(
     before: Record,
     line: Record,
     bases: dict[str, Members],
@@ -74,7 +74,7 @@ def follows(
             if variable in AS_SETS:
                 value, must = sorted(value), sorted(must)
             need(value == must, f"{variable} changes only by an action", (name, must, value))
-    sent = world.aim - world.messages
+    sent = world.target_messages - world.messages
     need(not sent, "messages appear only by an action", list(sent))
-    gone = world.messages - world.aim
+    gone = world.messages - world.target_messages
     need(not gone, "messages vanish only by an action", list(gone))

@@ -10,7 +10,7 @@ import json
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
-from tests.trace.world import Record, Refusal, RejectedError, need
+from tests.trace.world import Record, RejectedError, RuleViolationError, need
 
 ELECTION_SAFETY = "Election Safety"
 LEADER_APPEND_ONLY = "Leader Append-Only"
@@ -25,7 +25,7 @@ TERMS_IN_LOG = "terms in a log never fall, and are not above currentTerm"
 MESSAGES = "no message has a term that its sender has not reached"
 MATCH = "matchIndex is what the follower holds"
 
-LAWS = (
+INVARIANTS = (
     ELECTION_SAFETY, LEADER_APPEND_ONLY, LOG_MATCHING, LEADER_COMPLETENESS, STATE_MACHINE_SAFETY,
     TERMS, VOTES, COMMIT, ORIGIN, TERMS_IN_LOG, MESSAGES, MATCH,
 )  # fmt: skip
@@ -52,7 +52,7 @@ def common(left: list[Record], right: list[Record]) -> int:
     if left == right:
         return len(left)
     pairs = enumerate(zip(left, right, strict=False))
-    return next((place for place, (a, b) in pairs if a != b), min(len(left), len(right)))
+    return next((position for position, (a, b) in pairs if a != b), min(len(left), len(right)))
 
 
 class History:
@@ -62,7 +62,7 @@ class History:
         self.before: dict[str, Record] = {}
         self.logs: dict[str, list[Key]] = {}
         """Each node's log from index 1, including compacted entries."""
-        self.kept: dict[str, int] = {}
+        self.unchanged: dict[str, int] = {}
         """Length of each node's log prefix that is unchanged since the previous line."""
         self.leaders: dict[int, str] = {}
         self.votes: dict[tuple[str, int], str] = {}
@@ -89,8 +89,8 @@ class History:
         order = sorted(line["state"], key=lambda name: line["state"][name]["state"] != "Leader")
         for name in order:
             s = line["state"][name]
-            for law in ONE_SERVER:
-                law(self, name, s, self.before.get(name))
+            for rule in ONE_SERVER:
+                rule(self, name, s, self.before.get(name))
             self._commits(name, s, name in restarted)
             self._entries(name, s, given)
         for name in order:
@@ -107,7 +107,7 @@ class History:
             same = 0
             if not agree(self.committed_keys(covered), known[:covered]):
                 known = self.committed_keys(covered)
-        self.kept[name] = covered + same
+        self.unchanged[name] = covered + same
         self.logs[name] = known[: covered + same] + [key(entry) for entry in s["log"][same:]]
 
     def committed_keys(self, count: int) -> list[Key]:
@@ -119,15 +119,15 @@ class History:
         old = self.before.get(name, s)["commitIndex"]
         need(index <= len(log), COMMIT, (name, index))
         need(restarted or index >= old, COMMIT, (name, old, index))
-        for place in range(min(self.kept[name], old), index):
-            if place < len(self.committed):
-                same = agree(log[place : place + 1], [self.committed[place][0]])
-                need(same, STATE_MACHINE_SAFETY, (name, place + 1))
+        for position in range(min(self.unchanged[name], old), index):
+            if position < len(self.committed):
+                same = agree(log[position : position + 1], [self.committed[position][0]])
+                need(same, STATE_MACHINE_SAFETY, (name, position + 1))
             else:
-                self.committed.append((log[place], s["currentTerm"]))
+                self.committed.append((log[position], s["currentTerm"]))
 
     def _entries(self, name: str, s: Record, given: bool) -> None:
-        log, covered, kept = self.logs[name], s["snapshotIndex"], self.kept[name]
+        log, covered, kept = self.logs[name], s["snapshotIndex"], self.unchanged[name]
         terms = [s["snapshotTerm"], *(entry["term"] for entry in s["log"])]
         need(terms == sorted(terms), TERMS_IN_LOG, (name, terms))
         need(terms[-1] <= s["currentTerm"], TERMS_IN_LOG, (name, terms))
@@ -195,7 +195,7 @@ ONE_SERVER: tuple[Callable[[History, str, Record, Record | None], None], ...] = 
 )
 
 
-def keep(lines: Iterable[Record]) -> Iterator[Record]:
+def check_invariants(lines: Iterable[Record]) -> Iterator[Record]:
     """Yield each line that satisfies the invariants. Raise RejectedError at the first that does
     not.
     """
@@ -203,6 +203,6 @@ def keep(lines: Iterable[Record]) -> Iterator[Record]:
     for line in lines:
         try:
             history.take(line)
-        except Refusal as refusal:
-            raise RejectedError(refusal.law, line["step"], refusal.message) from None
+        except RuleViolationError as violation:
+            raise RejectedError(violation.rule, line["step"], violation.message) from None
         yield line

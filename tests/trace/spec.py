@@ -12,12 +12,12 @@ from tests.trace.world import (
     Nil,
     Record,
     World,
+    clear_role_variables,
     follow,
     last_index,
     last_term,
     log_ok,
     log_ok_for_vote,
-    lose_roles_variables,
     need,
     term_at,
 )
@@ -32,7 +32,7 @@ def restart(w: World, a: Record) -> None:
 def timeout(w: World, a: Record) -> None:
     s = w.of(a["i"])
     need(s["state"] != "Leader", "Timeout: the server does not lead", s["state"])
-    lose_roles_variables(s)
+    clear_role_variables(s)
     s["state"] = "Candidate"
     s["currentTerm"] += 1
     s["votedFor"] = Nil
@@ -100,7 +100,7 @@ def become_leader(w: World, a: Record) -> None:
     s = w.of(a["i"])
     need(s["state"] == "Candidate", "BecomeLeader: the server is a candidate", s["state"])
     need(w.is_quorum(a["i"], s["votesGranted"]), "BecomeLeader: a quorum has voted for it", s)
-    lose_roles_variables(s)
+    clear_role_variables(s)
     s["state"] = "Leader"
     w.follow_others(a["i"])
 
@@ -141,7 +141,7 @@ def append_entries(w: World, a: Record) -> None:
     count = len(m["mentries"])
     due = prev < last_index(s) and a["name"] != "Heartbeat"
     need(due == (count > 0), "AppendEntries: what is there to be sent is sent", m)
-    told = {
+    expected = {
         "mtype": "AppendEntriesRequest",
         "mterm": s["currentTerm"],
         "mprevLogIndex": prev,
@@ -151,7 +151,7 @@ def append_entries(w: World, a: Record) -> None:
         "msource": a["i"],
         "mdest": a["j"],
     }
-    need(m == told, "AppendEntries: the message tells the sender's state", m)
+    need(m == expected, "AppendEntries: the message tells the sender's state", m)
     w.send(m)
     sent_ahead(s, a, prev + count)
 
@@ -262,8 +262,8 @@ def handle_append_entries_response(w: World, a: Record) -> None:
         news = m["mmatchIndex"] >= match or new > old
         need(news, "matchIndex never falls", m)
         # With pipelining, nextIndex may include a probe that is still in flight.
-        least, most = max(old, m["mmatchIndex"] + 1), last_index(s) + 1
-        need(least <= new <= max(least, most), "nextIndex follows from what is matched", new)
+        lowest, highest = max(old, m["mmatchIndex"] + 1), last_index(s) + 1
+        need(lowest <= new <= max(lowest, highest), "nextIndex follows from what is matched", new)
         s["matchIndex"][j] = max(match, m["mmatchIndex"])
     else:
         lower = match < new < old or new == old == 1

@@ -10,10 +10,10 @@ import pytest
 from raftviz import Simulation
 from raftviz.trace import trace
 from tests.trace import laws
-from tests.trace.laws import LAWS, keep
+from tests.trace.laws import INVARIANTS, check_invariants
 from tests.trace.world import Record, RejectedError
 
-Spoil = Callable[[Record], object]
+Corruption = Callable[[Record], object]
 """A function that corrupts a trace line."""
 
 
@@ -59,7 +59,7 @@ def node3(line: Record) -> Record:
 
 # How to corrupt the last line for each invariant. There, all logs are [1 2], and node2 is the
 # leader and has committed both entries.
-SPOILS: dict[str, Spoil] = {
+CORRUPTIONS: dict[str, Corruption] = {
     laws.ELECTION_SAFETY: lambda line: leads(line, "node3"),
     laws.LEADER_APPEND_ONLY: lambda line: node2(line)["log"].pop(),
     laws.LOG_MATCHING: lambda line: node3(line)["log"].__setitem__(1, other(2)),
@@ -84,33 +84,33 @@ SPOILS: dict[str, Spoil] = {
 
 def test_valid_trace_satisfies_all_invariants() -> None:
     lines = story()
-    assert list(keep(lines)) == lines
+    assert list(check_invariants(lines)) == lines
     assert [s["log"] for s in lines[-1]["state"].values()].count([]) == 0
 
 
 def rejected_by(lines: Iterable[Record]) -> str:
     with pytest.raises(RejectedError) as caught:
-        list(keep(lines))
-    return caught.value.law
+        list(check_invariants(lines))
+    return caught.value.rule
 
 
-@pytest.mark.parametrize("law", LAWS)
+@pytest.mark.parametrize("law", INVARIANTS)
 def test_state_violating_invariant_is_rejected(law: str) -> None:
     lines = story()
-    spoiled = {**deepcopy(lines[-1]), "step": lines[-1]["step"] + 1, "actions": []}
-    SPOILS[law](spoiled)
-    assert rejected_by([*lines, spoiled]) == law
+    corrupted = {**deepcopy(lines[-1]), "step": lines[-1]["step"] + 1, "actions": []}
+    CORRUPTIONS[law](corrupted)
+    assert rejected_by([*lines, corrupted]) == law
 
 
 def test_retracted_vote_is_rejected() -> None:
     lines = story()
-    spoiled = deepcopy(lines[-1])
-    spoiled["state"]["node3"]["votedFor"] = None
-    assert rejected_by([*lines, spoiled]) == laws.VOTES
+    corrupted = deepcopy(lines[-1])
+    corrupted["state"]["node3"]["votedFor"] = None
+    assert rejected_by([*lines, corrupted]) == laws.VOTES
 
 
 def test_commit_index_beyond_log_is_rejected() -> None:
     lines = story()
-    spoiled = deepcopy(lines[-1])
-    spoiled["state"]["node3"]["commitIndex"] = 9
-    assert rejected_by([*lines, spoiled]) == laws.COMMIT
+    corrupted = deepcopy(lines[-1])
+    corrupted["state"]["node3"]["commitIndex"] = 9
+    assert rejected_by([*lines, corrupted]) == laws.COMMIT

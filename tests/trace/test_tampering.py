@@ -17,8 +17,8 @@ from raftviz.trace import trace
 from tests.engine.runs import rollback, storm
 from tests.evidence.runs import busy_run
 from tests.trace import beyond, checker, spec, world
-from tests.trace.checker import first_members, follows, obey
-from tests.trace.world import Members, Record, Refusal, RejectedError
+from tests.trace.checker import check_step, check_steps, first_members
+from tests.trace.world import Members, Record, RejectedError, RuleViolationError
 
 Tampering = Callable[[Record, Record, Record], object]
 """A function that takes the previous line, the current line and its action, and corrupts one."""
@@ -70,7 +70,7 @@ def transitions_of(run: Simulation) -> Iterator[Transition]:
     for before, line in zip(lines, lines[1:], strict=False):
         for action in line["actions"]:
             yield Transition(before, line, action, deepcopy(bases))
-        follows(before, line, bases)
+        check_step(before, line, bases)
 
 
 def changing(membership: str) -> Simulation:
@@ -111,7 +111,7 @@ def alone() -> Simulation:
     return sim
 
 
-def spoiled(
+def tampered_transition(
     name: str, spoil: Tampering, fits: Callable[[Record, Record], bool]
 ) -> tuple[Record, Record, dict[str, Members]]:
     """Corrupt and return the first transition whose first action is `name` and satisfies `fits`."""
@@ -137,7 +137,7 @@ def state(**values: Any) -> Tampering:
     return lambda before, line, a: server(before, a).update(values)
 
 
-def acted(**values: Any) -> Tampering:
+def change_action(**values: Any) -> Tampering:
     """Return a tampering that changes fields of the action."""
     return lambda before, line, a: a.update(values)
 
@@ -147,12 +147,12 @@ def said(**values: Any) -> Tampering:
     return lambda before, line, a: a["m"].update(values)
 
 
-def came(**values: Any) -> Tampering:
+def change_received_message(**values: Any) -> Tampering:
     """Return a tampering that changes the received message, both in flight and in the action."""
 
     def spoil(before: Record, line: Record, a: Record) -> None:
-        place = before["messages"].index(a["m"])
-        before["messages"][place] = a["m"] = {**a["m"], **values}
+        position = before["messages"].index(a["m"])
+        before["messages"][position] = a["m"] = {**a["m"], **values}
 
     return spoil
 
@@ -289,13 +289,13 @@ TAMPERINGS: dict[str, tuple[str, Tampering, Callable[[Record, Record], bool]]] =
     ),
     "a newer term is taken first": ("UpdateTerm", lambda b, line, a: line["actions"].pop(0),
                                     lambda b, a: a["m"]["mtype"] == "AppendEntriesRequest"),
-    "a response of the current term is counted": (VOTE, came(mterm=0), always),
+    "a response of the current term is counted": (VOTE, change_received_message(mterm=0), always),
     "BecomeLeader: the server is a candidate": (
         VOTE, lambda b, line, a: line["actions"].insert(0, {"name": "BecomeLeader", "i": a["i"]}),
         leads,
     ),
     "BecomeLeader: a quorum has voted for it": (
-        VOTE, came(mvoteGranted=False),
+        VOTE, change_received_message(mvoteGranted=False),
         lambda b, a: server(b, a)["state"] == "Candidate"
         and len(server(b, a)["votesGranted"]) * 2 == len(b["state"]) - 1
         and a["m"]["mvoteGranted"],
@@ -329,23 +329,23 @@ TAMPERINGS: dict[str, tuple[str, Tampering, Callable[[Record, Record], bool]]] =
         HANDLE, state(state="Leader"), lambda b, a: a["branch"] == "become follower",
     ),
     "a request is rejected only if it is old or its previous entry is missing": (
-        HANDLE, acted(branch="reject"), branch("append"),
+        HANDLE, change_action(branch="reject"), branch("append"),
     ),
     "a request is accepted only by a follower that holds the previous entry": (
-        HANDLE, came(mprevLogTerm=99), branch("append"),
+        HANDLE, change_received_message(mprevLogTerm=99), branch("append"),
     ),
-    "all entries are there when it is done": (HANDLE, acted(branch="done"), branch("append")),
+    "all entries are there when it is done": (HANDLE, change_action(branch="done"), branch("append")),
     "entries are removed only where one conflicts": (
-        HANDLE, acted(branch="remove"), branch("append"),
+        HANDLE, change_action(branch="remove"), branch("append"),
     ),
-    "an entry is appended where the log ends": (HANDLE, acted(branch="append"), branch("done")),
+    "an entry is appended where the log ends": (HANDLE, change_action(branch="append"), branch("done")),
     "matchIndex never falls": (ANSWER, peers("matchIndex", 99), answered),
-    "nextIndex follows from what is matched": (ANSWER, acted(nextIndex=99), answered),
+    "nextIndex follows from what is matched": (ANSWER, change_action(nextIndex=99), answered),
     "nextIndex is taken back, one refusal after another": (
-        ANSWER, acted(nextIndex=99), refused,
+        ANSWER, change_action(nextIndex=99), refused,
     ),
     "only responses are dropped as stale": (
-        HANDLE, acted(name="DropStaleResponse"), always,
+        HANDLE, change_action(name="DropStaleResponse"), always,
     ),
     "a stale response is of an older term": ("DropStaleResponse", state(currentTerm=0), always),
     "only what is in flight is duplicated": ("DuplicateMessage", never_sent, always),
@@ -381,7 +381,7 @@ TAMPERINGS: dict[str, tuple[str, Tampering, Callable[[Record, Record], bool]]] =
     "nextIndex runs ahead by what was sent": (
         "ClientRequest", inner("AppendEntries", "nextIndex", nextIndex=99), always,
     ),
-    "a snapshot covers what is committed": ("TakeSnapshot", acted(index=99), always),
+    "a snapshot covers what is committed": ("TakeSnapshot", change_action(index=99), always),
     "InstallSnapshot: the server leads": ("InstallSnapshot", state(state="Follower"), always),
     "InstallSnapshot: the entries that are needed are gone": (
         "InstallSnapshot", lambda b, line, a: server(b, a)["nextIndex"].update({a["j"]: 99}), always,
@@ -389,7 +389,7 @@ TAMPERINGS: dict[str, tuple[str, Tampering, Callable[[Record, Record], bool]]] =
     "InstallSnapshot: the message tells the sender's state": (
         "InstallSnapshot", said(mlastIncludedTerm=99), always,
     ),
-    "a new server was not there before": ("AddServer", acted(i="node1"), always),
+    "a new server was not there before": ("AddServer", change_action(i="node1"), always),
     "ChangeLearners: the server leads": ("ChangeLearners", state(state="Follower"), always),
     "StepDown: the server leads": ("StepDown", state(state="Follower"), always),
     "TimeoutNow: the server leads": ("TimeoutNow", state(state="Follower"), always),
@@ -397,7 +397,7 @@ TAMPERINGS: dict[str, tuple[str, Tampering, Callable[[Record, Record], bool]]] =
 }  # fmt: skip
 
 # Corruptions of a trace's first line.
-AT_FIRST: dict[str, Record] = {
+INITIAL_TAMPERINGS: dict[str, Record] = {
     "a behaviour begins with Init": {"actions": []},
     "at first nothing is in flight": {"messages": [{"mtype": "x"}]},
     "at first a candidate has its own vote": {
@@ -408,35 +408,35 @@ AT_FIRST: dict[str, Record] = {
 A_VARIABLE_CHANGES = "changes only by an action"
 
 
-def laws_in(module: Any) -> set[str]:
+def rules_in(module: Any) -> set[str]:
     """Return the rule names that a module passes to `need`."""
     tree = ast.parse(Path(module.__file__).read_text("utf-8"))
     calls = [node for node in ast.walk(tree) if isinstance(node, ast.Call)]
     named = [call.args[1] for call in calls if ast.unparse(call.func) == "need"]
-    return {law.value for law in named if isinstance(law, ast.Constant)}
+    return {rule.value for rule in named if isinstance(rule, ast.Constant)}
 
 
 @pytest.mark.integration
 def test_every_step_rule_has_tampering() -> None:
     variables = set(transitions()[0].line["state"]["node1"])
-    laws = set().union(*map(laws_in, (spec, beyond, checker, world)))
-    assert laws | variables == TAMPERINGS.keys() | AT_FIRST.keys()
+    rules = set().union(*map(rules_in, (spec, beyond, checker, world)))
+    assert rules | variables == TAMPERINGS.keys() | INITIAL_TAMPERINGS.keys()
 
 
 @pytest.mark.parametrize("law", TAMPERINGS)
 def test_step_violating_rule_is_rejected(law: str) -> None:
     name, spoil, fits = TAMPERINGS[law]
-    with pytest.raises(Refusal) as caught:
-        follows(*spoiled(name, spoil, fits))
-    assert caught.value.law == (law if " " in law else f"{law} {A_VARIABLE_CHANGES}")
+    with pytest.raises(RuleViolationError) as caught:
+        check_step(*tampered_transition(name, spoil, fits))
+    assert caught.value.rule == (law if " " in law else f"{law} {A_VARIABLE_CHANGES}")
 
 
-@pytest.mark.parametrize("law", AT_FIRST)
+@pytest.mark.parametrize("law", INITIAL_TAMPERINGS)
 def test_initial_state_violating_rule_is_rejected(law: str) -> None:
     first = next(iter(trace(rollback().events)))
     with pytest.raises(RejectedError) as caught:
-        list(obey([{**first, **AT_FIRST[law]}]))
-    assert (caught.value.law, caught.value.step) == (law, 1)
+        list(check_steps([{**first, **INITIAL_TAMPERINGS[law]}]))
+    assert (caught.value.rule, caught.value.step) == (law, 1)
 
 
 @pytest.mark.parametrize("lost", [1, 5, 20])
@@ -444,5 +444,5 @@ def test_trace_with_missing_line_is_rejected(lost: int) -> None:
     lines = list(trace(rollback().events))
     del lines[lost]
     with pytest.raises(RejectedError) as caught:
-        list(obey(lines))
+        list(check_steps(lines))
     assert caught.value.step == lost + 2

@@ -15,8 +15,8 @@ from tests.campaigns import campaign, slow
 from tests.engine.runs import rollback, storm
 from tests.evidence.runs import busy_run
 from tests.lessons.played import played
-from tests.trace.checker import ACTIONS, obey
-from tests.trace.laws import keep
+from tests.trace.checker import ACTIONS, check_steps
+from tests.trace.laws import check_invariants
 from tests.trace.world import Record, RejectedError
 
 LESSONS = [lesson.id for lesson in lessons.library() if "protocol" not in lesson.cluster]
@@ -42,7 +42,7 @@ WILD: list[dict[str, Any]] = [
 
 def accepted(sim: Simulation) -> list[Record]:
     """Check a run's trace against the specification and the invariants, and return it."""
-    return list(keep(obey(trace(sim.events))))
+    return list(check_invariants(check_steps(trace(sim.events))))
 
 
 def told(line: Record) -> list[str]:
@@ -60,18 +60,18 @@ def test_spec_accepts_lessons_unless_they_inject_bugs(lesson: str) -> None:
     """Each trace is round-tripped through JSON, as an external tool would read it."""
     run = played(lesson)
     lines = [json.loads(json.dumps(line)) for line in trace(run.simulation.events)]
-    if makes_mistakes(run.simulation):
+    if has_injected_bug(run.simulation):
         with pytest.raises(RejectedError):
-            list(keep(obey(lines)))
+            list(check_invariants(check_steps(lines)))
     else:
-        assert list(keep(obey(lines)))[-1]["last"] == len(run.simulation.events)
+        assert list(check_invariants(check_steps(lines)))[-1]["last"] == len(run.simulation.events)
 
 
 #: Bugs in client interaction, which the specification does not model.
 OUTSIDE = {"retry-twice", "stale-local-read"}
 
 
-def makes_mistakes(simulation: Simulation) -> bool:
+def has_injected_bug(simulation: Simulation) -> bool:
     """Return whether a run injects a bug that raft.tla models, or has a wipe and a safety
     violation.
     """
@@ -202,7 +202,7 @@ def test_log_repair_maps_to_spec_actions() -> None:
     sim.do({"heartbeat": "node1"})
     sim.do({"settle": True})
     lines = list(trace(sim.events))
-    assert list(keep(obey(lines))) == lines
+    assert list(check_invariants(check_steps(lines))) == lines
     repair = [told(line) for line in lines if line["input"] == "message_delivered"]
     assert repair == [
         [
@@ -271,9 +271,9 @@ def test_step_blocked_by_stalled_disk_is_traced_on_resume() -> None:
     )  # fmt: skip
     assert [m["mdest"] for m in line["messages"]] == ["node2", "node3"], "and still in flight"
 
-    went_on = sim.fork()
-    went_on.do({"resume": {"disk": "node2"}})
-    line = accepted(went_on)[-1]
+    resumed = sim.fork()
+    resumed.do({"resume": {"disk": "node2"}})
+    line = accepted(resumed)[-1]
     handled = "HandleAppendEntriesRequest(node2, node1)"
     assert told(line) == [f"{handled} append", f"{handled} done"]
     assert len(line["state"]["node2"]["log"]) == 1
@@ -285,7 +285,7 @@ def test_step_blocked_by_stalled_disk_is_traced_on_resume() -> None:
 
 
 # For each injected bug, the rules that can detect it.
-WRONG = {
+DETECTING_RULES = {
     "commit-old-terms": ["AdvanceCommitIndex: the entry is of the current term"],
     "forget-vote": ["votedFor changes only by an action"],
     "forget-log-tail": ["log changes only by an action"],
@@ -305,16 +305,18 @@ WRONG = {
 }
 
 
-@pytest.mark.parametrize("bug", [bug if bug == "vote-twice" else slow(bug) for bug in WRONG])
+@pytest.mark.parametrize(
+    "bug", [bug if bug == "vote-twice" else slow(bug) for bug in DETECTING_RULES]
+)
 def test_spec_rejects_run_with_injected_bug(bug: str) -> None:
     found: dict[str, None] = {}
     for seed in range(12):
         run = busy_run(seed, rounds=30, wild=bug.startswith("overlapping"), bugs=[bug])
         try:
-            list(obey(trace(run.events)))
+            list(check_steps(trace(run.events)))
         except RejectedError as rejected:
-            found[rejected.law] = None
-        if any(law in found for law in WRONG[bug]):
+            found[rejected.rule] = None
+        if any(rule in found for rule in DETECTING_RULES[bug]):
             return
     raise AssertionError(f"rejected by {list(found)} only")
 

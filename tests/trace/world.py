@@ -16,21 +16,21 @@ Nil = None
 class RejectedError(Exception):
     """A trace violates the specification. Holds the violated rule and the step number."""
 
-    def __init__(self, law: str, step: int, message: str) -> None:
-        super().__init__(f"step {step}: {law}: {message}")
-        self.law = law
+    def __init__(self, rule: str, step: int, message: str) -> None:
+        super().__init__(f"step {step}: {rule}: {message}")
+        self.rule = rule
         self.step = step
 
 
-class Refusal(Exception):
-    def __init__(self, law: str, message: str) -> None:
-        super().__init__(law, message)
-        self.law, self.message = law, message
+class RuleViolationError(Exception):
+    def __init__(self, rule: str, message: str) -> None:
+        super().__init__(rule, message)
+        self.rule, self.message = rule, message
 
 
-def need(holds: bool, law: str, message: object) -> None:
+def need(holds: bool, rule: str, message: object) -> None:
     if not holds:
-        raise Refusal(law, str(message))
+        raise RuleViolationError(rule, str(message))
 
 
 def frozen(message: Record) -> str:
@@ -60,7 +60,7 @@ class World:
         self.names = list(self.before)
         self.touched: dict[str, Record] = {}
         self.messages = bag(before)
-        self.aim = bag(aim)
+        self.target_messages = bag(aim)
         self.bases = bases
         self.copies = {} if copies is None else copies
 
@@ -152,7 +152,7 @@ class World:
     def is_wanted(self, message: Record) -> bool:
         """Return whether the next line has more copies of a message in flight than there are now."""
         key = frozen(message)
-        return self.aim[key] > self.messages[key]
+        return self.target_messages[key] > self.messages[key]
 
 
 # A node's log holds only the entries after its snapshot.
@@ -177,10 +177,10 @@ def last_term(s: Record) -> int:
 
 def follow(s: Record) -> None:
     s["state"] = "Follower"
-    lose_roles_variables(s)
+    clear_role_variables(s)
 
 
-def lose_roles_variables(s: Record) -> None:
+def clear_role_variables(s: Record) -> None:
     s["votesResponded"], s["votesGranted"], s["learners"] = [], [], []
     s["nextIndex"], s["matchIndex"] = {}, {}
 

@@ -42,7 +42,7 @@ SAVED = {
 
 
 @pytest.fixture(autouse=True)
-def elsewhere(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def in_tmp_path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
@@ -61,8 +61,8 @@ def test_sessions_are_decoded_like_lessons(raw: bytes, capsys: Capture) -> None:
     Path("saved.json").write_bytes(session.replace("\n", "\r\n").encode(encoding))
     for name in ("plain", "saved"):
         assert main(["replay", f"{name}.json"]) == 0
-    told = capsys.readouterr().out
-    assert told[: len(told) // 2] == told[len(told) // 2 :]
+    output = capsys.readouterr().out
+    assert output[: len(output) // 2] == output[len(output) // 2 :]
 
 
 @pytest.mark.parametrize(
@@ -158,9 +158,9 @@ def test_existing_file_is_not_overwritten_without_force(
     for words, file in ((command, name), ([*command, "-o", "lesson.yaml"], "lesson.yaml")):
         Path(file).write_text(LESSON, "utf-8")
         assert main(words) == 2
-        said = capsys.readouterr()
-        assert f"{file}: there is such a file already; name another with -o" in said.err
-        assert not said.out, "it is said before any work is done"
+        captured = capsys.readouterr()
+        assert f"{file}: there is such a file already; name another with -o" in captured.err
+        assert not captured.out, "it is said before any work is done"
         assert Path(file).read_text("utf-8") == LESSON
         main([*words, "--force"])
         capsys.readouterr()

@@ -133,10 +133,10 @@ def test_commands_replay_under_another_protocol() -> None:
     assert [len(node["log"]) for node in back.simulation.view()["nodes"].values()] == [1, 1, 0]
 
 
-AWAY_AND_BACK = [("crash", "restart"), ("pause", "resume"), ("isolate", "heal")]
+FAULT_AND_RECOVERY = [("crash", "restart"), ("pause", "resume"), ("isolate", "heal")]
 
 
-def away(run: Simulation) -> list[str]:
+def unavailable_nodes(run: Simulation) -> list[str]:
     """Return the nodes that are crashed, paused, or connected to at most one other node."""
     view = run.view()
     cut = [link.split(">")[0] for link in view["links"]]
@@ -147,7 +147,7 @@ def away(run: Simulation) -> list[str]:
     ]
 
 
-def alone(run: Simulation) -> list[str]:
+def isolated_nodes(run: Simulation) -> list[str]:
     """Return the fully isolated nodes."""
     links = run.view()["links"]
     return [
@@ -157,7 +157,7 @@ def alone(run: Simulation) -> list[str]:
     ]
 
 
-@pytest.mark.parametrize(("go", "come_back"), AWAY_AND_BACK)
+@pytest.mark.parametrize(("go", "come_back"), FAULT_AND_RECOVERY)
 @pytest.mark.parametrize("protocol", ["multipaxos", "zab"])
 def test_fault_on_leader_maps_to_variant_leader(protocol: str, go: str, come_back: str) -> None:
     """Recovery follows the same mapping, and the other nodes keep their names."""
@@ -167,18 +167,20 @@ def test_fault_on_leader_maps_to_variant_leader(protocol: str, go: str, come_bac
     first, first_there = run.leader, there.leader
     assert None is not first != first_there is not None
     run.do({go: first})
-    assert away(run) == [first]
-    assert away(under(run, protocol=protocol).simulation) == [first_there]
+    assert unavailable_nodes(run) == [first]
+    assert unavailable_nodes(under(run, protocol=protocol).simulation) == [first_there]
     run.do({go: first_there})  # a follower here, and already out in the variant
-    assert sorted(away(under(run, protocol=protocol).simulation)) == sorted([first, first_there])
+    assert sorted(unavailable_nodes(under(run, protocol=protocol).simulation)) == sorted(
+        [first, first_there]
+    )
     run.do({come_back: first})
-    assert away(under(run, protocol=protocol).simulation) == [first]
+    assert unavailable_nodes(under(run, protocol=protocol).simulation) == [first]
     run.do({come_back: first_there})
-    assert away(under(run, protocol=protocol).simulation) == []
+    assert unavailable_nodes(under(run, protocol=protocol).simulation) == []
     follower = next(node for node in run.node_ids if node not in (run.leader, first_there))
     run.do({go: follower})
     other = under(run, protocol=protocol)
-    assert (away(other.simulation), other.skipped) == ([follower], ())
+    assert (unavailable_nodes(other.simulation), other.skipped) == ([follower], ())
 
 
 @pytest.mark.parametrize("led", [False, True], ids=["before there is a leader", "with a leader"])
@@ -219,7 +221,7 @@ def test_duel_without_new_clients_is_skipped_in_leader_based_protocol() -> None:
     assert "only the leader does" in skipped.reason
 
 
-LEADER_ELSEWHERE: dict[str, tuple[list[Any], str]] = {
+ROLE_MAPPED_COMMANDS: dict[str, tuple[list[Any], str]] = {
     "a write to the leader goes to the leader": (
         [{"write": {"key": "x", "value": 1, "to": "leader"}}, {"settle": True}],
         "applied",
@@ -247,11 +249,11 @@ LEADER_ELSEWHERE: dict[str, tuple[list[Any], str]] = {
 }
 
 
-@pytest.mark.parametrize("name", LEADER_ELSEWHERE)
+@pytest.mark.parametrize("name", ROLE_MAPPED_COMMANDS)
 @pytest.mark.parametrize("protocol", ["multipaxos", "zab"])
 def test_commands_map_to_node_with_same_role_in_variant(name: str, protocol: str) -> None:
     """This holds even if the variant has a different leader."""
-    commands, kind = LEADER_ELSEWHERE[name]
+    commands, kind = ROLE_MAPPED_COMMANDS[name]
     run = Simulation(nodes=3, timers="auto", seed=5)
     run.run_to(1_000_000)
     there = under(run, protocol=protocol).simulation.leader
@@ -265,8 +267,8 @@ def test_commands_map_to_node_with_same_role_in_variant(name: str, protocol: str
         "partition" in command
     )
     if "split" in command:
-        assert alone(run) == [run.leader]
-        assert alone(other.simulation) == [there]
+        assert isolated_nodes(run) == [run.leader]
+        assert isolated_nodes(other.simulation) == [there]
     for simulation in (run, other.simulation):
         last = max(event.seq for event in simulation.events if event.kind == "command")
         assert kind in [event.kind for event in simulation.events[last:]]
@@ -284,8 +286,8 @@ def test_follower_that_leads_in_variant_is_swapped_with_leader(protocol: str) ->
         seqs.append(len(run.events) + 1)
         run.do(command)
         other = under(run, protocol=protocol)
-        assert away(run) == ([there] if "crash" in command else [])
-        assert away(other.simulation) == ([leader] if "crash" in command else [])
+        assert unavailable_nodes(run) == ([there] if "crash" in command else [])
+        assert unavailable_nodes(other.simulation) == ([leader] if "crash" in command else [])
     assert [(each.seq, each.nodes) for each in other.parts] == [
         (seqs[0], {there: leader, leader: there}),
         (seqs[1], {there: leader}),

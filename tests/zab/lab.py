@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 from raftviz.zab import ZAB
-from tests.lab import Letter, Network
+from tests.lab import Envelope, Network
 
-__all__ = ["Lab", "Letter"]
+__all__ = ["Envelope", "Lab"]
 
 
 class Lab(Network):
@@ -16,16 +16,16 @@ class Lab(Network):
     def __init__(self, nodes: int, sessions: bool = False) -> None:
         super().__init__(ZAB, nodes, client_sessions=sessions)
 
-    def look(self, *numbers: int, among: tuple[int, ...] = ()) -> None:
+    def run_election(self, *numbers: int, among: tuple[int, ...] = ()) -> None:
         """Fire the election timers of the given nodes, then let the network settle."""
         for number in numbers:
             self.fire(number)
         self.settle(*among)
 
-    def until(self, kind: str, source: int, *among: int) -> list[Letter]:
+    def run_until_sent(self, kind: str, source: int, *among: int) -> list[Envelope]:
         """Run the network until `source` sends messages of a kind, and return them undelivered."""
         while not (found := self.take(kind, source=source)):
-            assert self.go_on(*among), f"node{source} sends no {kind}"
+            assert self.step(*among), f"node{source} sends no {kind}"
         return found
 
     def reboot(self, number: int) -> None:

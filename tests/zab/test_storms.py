@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 from tests.campaigns import campaign
-from tests.storm import blow, seeds
+from tests.storm import inject_faults, seeds
 from tests.zab.lab import Lab
 
 
-def work_again(lab: Lab) -> int:
+def recover(lab: Lab) -> int:
     """Fire timers until all nodes follow one leader, and return that leader.
 
     A node that accepted the epoch of a failed leader can join only at the next election.
@@ -34,12 +34,12 @@ def work_again(lab: Lab) -> int:
 @pytest.mark.parametrize("seed", campaign(seeds(50), fast=4))
 def test_zab_stays_safe_and_recovers(seed: int) -> None:
     lab = Lab(3 + seed % 5, sessions=seed % 2 == 0)
-    blow(lab, seed, steps=1500, calm=0.9)
-    assert not lab.broken
-    leader = work_again(lab)
+    inject_faults(lab, seed, steps=1500, calm=0.9)
+    assert not lab.violations
+    leader = recover(lab)
     lab.write(leader, "last")
     lab.settle()
     assert lab.outcome("last") == "ok"
     assert all(lab.machine(number) == {"key": "last"} for number in lab.numbers)
     assert len({lab.commit_index(number) for number in lab.numbers}) == 1
-    assert not lab.broken
+    assert not lab.violations

@@ -12,34 +12,34 @@ from raftviz.narrate import languages, wait_sources
 from tests.campaigns import campaign
 from tests.engine.waits import (
     SETTLE,
-    assert_helps,
-    assert_said,
+    assert_diagnosis,
+    assert_fix_works,
     carry_out,
     is_over,
-    never_told,
     run,
     told,
+    unused_phrases,
 )
 
 ZAB = {"protocol": "zab"}
 FIVE = {"protocol": "zab", "nodes": 5, "timing": {"latency": [12, 12]}}
-LED = [{"timeout": "node1"}, SETTLE]
+ELECT_NODE1 = [{"timeout": "node1"}, SETTLE]
 NEXT = [{"timeout": "node2"}, {"timeout": "node3"}, SETTLE]
 DELIVER = {"deliver": "all"}
 
 
-def wrote(**more):
+def write_and_settle(**more):
     return [{"write": {"key": "x", "value": 1, **more}}, SETTLE]
 
 
 #: node1 has an unreplicated transaction and does not know that node2 is the leader.
-OLD_LEADER = [*LED, {"isolate": "node1"}, *wrote(client="ann"), *NEXT]
+OLD_LEADER = [*ELECT_NODE1, {"isolate": "node1"}, *write_and_settle(client="ann"), *NEXT]
 #: node1 has a majority of votes, but no other node has heard of its epoch yet.
 ELECTED = [{"timeout": "node1"}, DELIVER, DELIVER, DELIVER]
 
 #: node4 and node5 accepted an epoch from node3, which crashed, so only node2 follows node1.
 LATER_EPOCH = [
-    *LED,
+    *ELECT_NODE1,
     {"partition": [["node1", "node2"], ["node3", "node4", "node5"]]},
     *({"timeout": node} for node in ("node3", "node4", "node5")),
     DELIVER, {"advance": 66}, DELIVER, DELIVER, {"drop": "all"}, {"crash": "node3"}, {"heal": True},
@@ -57,11 +57,11 @@ SITUATIONS = {
         [{"restart": "node1"}, {"timeout": "node1"}],
     ),
     "only one looks, and the other still follows the leader that is gone": (
-        ZAB, [*LED, {"crash": "node1"}, {"timeout": "node2"}, SETTLE], ("node", "node2"),
+        ZAB, [*ELECT_NODE1, {"crash": "node1"}, {"timeout": "node2"}, SETTLE], ("node", "node2"),
         "votes for itself. It knows of 1 of the 2 votes that this takes. node1 is down.", [{"timeout": "node3"}],
     ),
     "a follower of a leader that is gone": (
-        ZAB, [*LED, {"crash": "node1"}, {"timeout": "node2"}, SETTLE], ("node", "node3"),
+        ZAB, [*ELECT_NODE1, {"crash": "node1"}, {"timeout": "node2"}, SETTLE], ("node", "node3"),
         "node3 still follows node1, which does not lead any more.", [{"timeout": "node3"}],
     ),
     "an epoch is on its way": (
@@ -72,16 +72,16 @@ SITUATIONS = {
         [{"timeout": "node1"}],
     ),
     "a leader that nobody hears": (
-        ZAB, [*LED, {"isolate": "node1"}, *wrote(client="ann")], ("client", "ann"),
+        ZAB, [*ELECT_NODE1, {"isolate": "node1"}, *write_and_settle(client="ann")], ("client", "ann"),
         "at index 1, is committed. A transaction.*node1 knows of 1 of the 2 copies.*The links from node1 to",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "a proposal was lost": (
-        ZAB, [*LED, {"write": {"key": "x", "value": 1}}, {"drop": "all"}], ("entry", "node1", 1, 1),
+        ZAB, [*ELECT_NODE1, {"write": {"key": "x", "value": 1}}, {"drop": "all"}], ("entry", "node1", 1, 1),
         "1 of the 2 copies.*sends again with its next heartbeat", [{"heartbeat": "node1"}],
     ),
     "a read that waits for its transaction": (
-        ZAB, [*LED, {"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE], ("client", "ben"),
+        ZAB, [*ELECT_NODE1, {"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE], ("client", "ben"),
         "ben's read waits until the empty transaction at index 1",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
@@ -99,21 +99,21 @@ SITUATIONS = {
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "a follower behind a cut": (
-        ZAB, [*LED, {"isolate": "node3"}, *wrote()], ("node", "node3"),
+        ZAB, [*ELECT_NODE1, {"isolate": "node3"}, *write_and_settle()], ("node", "node3"),
         "does not know of anything committed yet, and node1 knows it up to index 1. The link from node1",
         [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
     ),
     "a request at a door": (
-        ZAB, [*LED, {"pause": "node1"}, *wrote(client="ann")], ("client", "ann"),
+        ZAB, [*ELECT_NODE1, {"pause": "node1"}, *write_and_settle(client="ann")], ("client", "ann"),
         "ann's request waits at node1, which stands still.", [{"resume": "node1"}],
     ),
     "a transaction without a leader": (
-        ZAB, [*LED, {"isolate": "node1"}, *wrote(), {"crash": "node1"}], ("entry", "node1", 1, 1),
+        ZAB, [*ELECT_NODE1, {"isolate": "node1"}, *write_and_settle(), {"crash": "node1"}], ("entry", "node1", 1, 1),
         "Only a leader commits. The next one commits its whole history",
         [{"restart": "node1"}, {"heal": True}, {"timeout": "node1"}],
     ),
     "a leader of an epoch that is closed": (
-        FIVE, [*LATER_EPOCH, *wrote(client="ann")], ("client", "ann"),
+        FIVE, [*LATER_EPOCH, *write_and_settle(client="ann")], ("client", "ann"),
         "2 of the 3 copies.*node4 and node5 have accepted later epochs, and do not follow node1.",
         [{"restart": "node3"}, {"timeout": "node2"}, {"timeout": "node3"}, {"heartbeat": "node1"}],
     ),
@@ -123,29 +123,29 @@ SITUATIONS = {
     ),
     "a copy that is lost with its disk": (
         {**ZAB, "nodes": 5},
-        [*LED, *({"cut": ["node1", f"node{n}"]} for n in (3, 4, 5)), *wrote(), {"wipe": "node2"}],
+        [*ELECT_NODE1, *({"cut": ["node1", f"node{n}"]} for n in (3, 4, 5)), *write_and_settle(), {"wipe": "node2"}],
         ("entry", "node1", 1, 1), "node1 still counts node2, where that copy is no more",
         [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
     ),
-    "a leader that is idle": (ZAB, LED, ("node", "node1"), "node1 leads, and pings the others", None),
+    "a leader that is idle": (ZAB, ELECT_NODE1, ("node", "node1"), "node1 leads, and pings the others", None),
 }  # fmt: skip
 
 
 @pytest.mark.parametrize("name", SITUATIONS)
 def test_diagnosis_gives_reason_and_fix(name):
-    assert_said(SITUATIONS[name])
+    assert_diagnosis(SITUATIONS[name])
 
 
 @pytest.mark.parametrize("name", [name for name, row in SITUATIONS.items() if row[4]])
 def test_suggested_fix_ends_stall(name):
-    assert_helps(SITUATIONS[name])
+    assert_fix_works(SITUATIONS[name])
 
 
-def by_chance(chance, sim):
+def random_command(rng, sim):
     """Return a random command, which may be invalid in the current state."""
-    one, other = chance.sample(sim.node_ids, 2)
-    asked = {"key": "x", "client": chance.choice(("ann", "ben"))}
-    return chance.choice((
+    one, other = rng.sample(sim.node_ids, 2)
+    asked = {"key": "x", "client": rng.choice(("ann", "ben"))}
+    return rng.choice((
         {"timeout": one}, {"timeout": one}, {"timeout": other}, SETTLE, SETTLE, SETTLE, {"heartbeat": one}, {"step": 2},
         DELIVER, {"write": {**asked, "value": 1}}, {"read": asked}, {"drop": "all"}, {"cut": [one, other]},
         {"isolate": one}, {"heal": True}, {"crash": one}, {"restart": one}, {"pause": one}, {"resume": one},
@@ -155,48 +155,48 @@ def by_chance(chance, sim):
 
 @pytest.mark.parametrize("seed", campaign(range(6)))
 def test_suggested_fix_works_in_random_runs(seed):
-    chance = random.Random(seed)
-    sim = Simulation(chance.choice((3, 4, 5)), seed=seed, **ZAB)
+    rng = random.Random(seed)
+    sim = Simulation(rng.choice((3, 4, 5)), seed=seed, **ZAB)
     helped = 0
     for _ in range(60):
         try:
-            sim.do(by_chance(chance, sim))
+            sim.do(random_command(rng, sim))
         except Error:
             continue
-        if chance.random() > 0.2:
+        if rng.random() > 0.2:
             continue
         for answer in sim.waiting():
-            words = told(answer)
+            wording = told(answer)
             assert all(told(answer, lang) for lang in languages())
             assert all(
                 source.startswith(("Zab paper, ", "ZooKeeper", "dissertation §6.2"))
                 for source in wait_sources(answer.reason.said)
-            ), words
+            ), wording
             if not answer.helps and not answer.passes:
-                assert ".idle" in answer.reason.said[0].key, words
+                assert ".idle" in answer.reason.said[0].key, wording
                 continue
             fork = sim.fork()
             known = max(state["commitIndex"] for state in fork.view()["nodes"].values())
             carry_out(fork, answer.helps)
             later = max(state["commitIndex"] for state in fork.view()["nodes"].values())
-            assert is_over(fork, answer.about, words) or (
+            assert is_over(fork, answer.about, wording) or (
                 answer.about == ("cluster",) and later > known
-            ), (answer.about, words, answer.helps)
+            ), (answer.about, wording, answer.helps)
             helped += 1
     assert helped
 
 
 #: Extra scenarios whose final states cover the remaining phrases.
-MOMENTS = [
-    (ZAB, [*LED, {"pause": {"disk": "node1"}}, *wrote(client="ann"), {"crash": "node1"}]),
-    (ZAB, [*LED, {"pause": {"disk": "node1"}}, *wrote(client="ann")]),
-    (ZAB, [*LED, {"heartbeat": "node1"}]),
-    (ZAB, [*LED, *wrote(), {"isolate": "node3"}, *wrote()]),
-    (ZAB, [*LED, {"write": {"key": "x", "value": 1}}, {"deliver": {"reply": False}}, {"deliver": {"to": "node1"}}]),
-    (ZAB, [*LED, *wrote(), {"crash": "node1"}, {"crash": "node2"}, {"restart": "node2"}]),
+EXTRA_SCENARIOS = [
+    (ZAB, [*ELECT_NODE1, {"pause": {"disk": "node1"}}, *write_and_settle(client="ann"), {"crash": "node1"}]),
+    (ZAB, [*ELECT_NODE1, {"pause": {"disk": "node1"}}, *write_and_settle(client="ann")]),
+    (ZAB, [*ELECT_NODE1, {"heartbeat": "node1"}]),
+    (ZAB, [*ELECT_NODE1, *write_and_settle(), {"isolate": "node3"}, *write_and_settle()]),
+    (ZAB, [*ELECT_NODE1, {"write": {"key": "x", "value": 1}}, {"deliver": {"reply": False}}, {"deliver": {"to": "node1"}}]),
+    (ZAB, [*ELECT_NODE1, *write_and_settle(), {"crash": "node1"}, {"crash": "node2"}, {"restart": "node2"}]),
     (ZAB, [{"timeout": "node1"}, DELIVER]),
     (ZAB, [*ELECTED, DELIVER, DELIVER]),
-    (FIVE, [*LATER_EPOCH, {"crash": "node5"}, *wrote()]),
+    (FIVE, [*LATER_EPOCH, {"crash": "node5"}, *write_and_settle()]),
     ({**ZAB, "timers": "auto", "options": {"bugs": ["store-after-gap"]}},
      [{"run_until": {"leader": True}}, {"advance": 100}, {"write": {"key": "x", "value": 1, "client": "ann"}},
       {"drop": {"type": "Proposal"}}, {"write": {"key": "x", "value": 2, "client": "bob"}}, {"advance": 40}]),
@@ -205,9 +205,10 @@ MOMENTS = [
 
 def test_every_diagnosis_phrase_is_used():
     moments = [
-        (run(made, commands), None) for made, commands, *_ in (*SITUATIONS.values(), *MOMENTS)
+        (run(made, commands), None)
+        for made, commands, *_ in (*SITUATIONS.values(), *EXTRA_SCENARIOS)
     ]
     moments += [(sim, max(1, len(sim.events) - 1)) for sim, _ in moments]
-    asked = run(ZAB, [*LED, {"write": {"key": "x", "value": 1}}])
+    asked = run(ZAB, [*ELECT_NODE1, {"write": {"key": "x", "value": 1}}])
     moments += [(asked, event.seq) for event in asked.events if event.kind == "client_request"]
-    assert never_told(moments, "zab.waits.", "peer.zab.") == []
+    assert unused_phrases(moments, "zab.waits.", "peer.zab.") == []

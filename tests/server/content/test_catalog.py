@@ -18,12 +18,12 @@ LIBRARY = lessons.library()
 
 def test_catalog_lists_every_lesson_once_by_chapter() -> None:
     chapters = build_catalog(LIBRARY, "en")
-    told = {each["name"]: [card["id"] for card in each["lessons"]] for each in chapters}
-    assert told == {name: list(names) for name, names in CHAPTERS.items()}
+    by_chapter = {each["name"]: [card["id"] for card in each["lessons"]] for each in chapters}
+    assert by_chapter == {name: list(names) for name, names in CHAPTERS.items()}
     cards = [card for each in chapters for card in each["lessons"]]
     assert [card["number"] for card in cards] == list(range(1, len(ORDER) + 1))
-    for words in ui_catalogs().values():
-        assert all(f"chapter.{name}" in words for name in (*told, CUSTOM_CHAPTER))
+    for catalog in ui_catalogs().values():
+        assert all(f"chapter.{name}" in catalog for name in (*by_chapter, CUSTOM_CHAPTER))
 
 
 def test_card_has_metadata_prerequisites_and_search_text() -> None:

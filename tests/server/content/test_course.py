@@ -123,12 +123,12 @@ def test_only_the_presenter_can_read_notes(join: Callable[..., Client]) -> None:
     opened = presenter.open(lesson="prevote")
     assert "hiccup" not in str(opened)
     viewer.open(room=opened["room"])
-    steps = presenter.must("notes", {"language": "en"})["steps"]
+    steps = presenter.request_ok("notes", {"language": "en"})["steps"]
     assert len(steps) == len(opened["session"]["lesson"]["steps"])
     assert "hiccup" in steps[0]["html"] and steps[0]["seconds"] == 20
     assert "watching this room" in str(viewer.ask("notes", {"language": "en"}))
-    chinese = presenter.must("notes", {"language": "zh"})["steps"]
+    chinese = presenter.request_ok("notes", {"language": "zh"})["steps"]
     assert [each["seconds"] for each in chinese] == [each["seconds"] for each in steps]
     own = join()
     own.open(sandbox={})
-    assert own.must("notes", {"language": "en"})["steps"] == []
+    assert own.request_ok("notes", {"language": "en"})["steps"] == []

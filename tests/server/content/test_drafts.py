@@ -36,30 +36,32 @@ BOMB = "a: &a [1,1,1,1,1,1,1,1,1]\n" + "".join(
 )
 
 
-def attempt(server: Server, text: str | bytes, kind: str = "application/yaml") -> requests.Response:
+def post_draft(
+    server: Server, text: str | bytes, kind: str = "application/yaml"
+) -> requests.Response:
     body = text.encode() if isinstance(text, str) else text
     headers = {"Content-Type": kind}
     return requests.post(f"{server.url}/api/draft", body, headers=headers, timeout=DEADLINE)
 
 
 def test_draft_runs_like_a_lesson(server: Server) -> None:
-    answer = attempt(server, LESSON)
+    answer = post_draft(server, LESSON)
     assert answer.status_code == 200
     assert answer.headers["Cache-Control"] == "no-store"
-    told = answer.json()
+    result = answer.json()
     run = lessons.run(lessons.loads(LESSON, "lesson.yaml"))
-    assert [event["seq"] for event in told["events"]] == [e.seq for e in run.simulation.events]
-    assert told["session"]["title"] == "<b>Mine</b>"
-    assert [step["lines"] for step in told["session"]["lesson"]["steps"]] == [
+    assert [event["seq"] for event in result["events"]] == [e.seq for e in run.simulation.events]
+    assert result["session"]["title"] == "<b>Mine</b>"
+    assert [step["lines"] for step in result["session"]["lesson"]["steps"]] == [
         list(step.lines) for step in run.steps
     ]
-    assert told["lines"] == [7, 10]
-    assert told["failures"] == []
+    assert result["lines"] == [7, 10]
+    assert result["failures"] == []
 
 
 def test_failed_expectation_is_reported_with_its_line(server: Server) -> None:
-    told = attempt(server, LESSON.replace("leader: node1", "leader: node2")).json()
-    (failure,) = told["failures"]
+    result = post_draft(server, LESSON.replace("leader: node1", "leader: node2")).json()
+    (failure,) = result["failures"]
     assert (failure["step"], failure["line"]) == (2, 12)
     assert "leader: expected node2, got node1" in failure["message"]
 
@@ -83,12 +85,12 @@ def test_failed_expectation_is_reported_with_its_line(server: Server) -> None:
 def test_invalid_draft_is_reported_with_its_line(
     server: Server, text: str, line: int, words: str
 ) -> None:
-    answer = attempt(server, text)
+    answer = post_draft(server, text)
     assert answer.status_code == 200, "the text is wrong, the request is not"
-    told = answer.json()
-    assert told["ok"] is False
-    assert told["error"]["line"] == line, told
-    assert words in told["error"]["message"]
+    result = answer.json()
+    assert result["ok"] is False
+    assert result["error"]["line"] == line, result
+    assert words in result["error"]["message"]
     assert "Traceback" not in answer.text
 
 
@@ -103,7 +105,7 @@ def test_invalid_draft_is_reported_with_its_line(
 def test_invalid_request_body_is_rejected(
     server: Server, body: str | bytes, kind: str, status: int, words: str
 ) -> None:
-    answer = attempt(server, body, kind)
+    answer = post_draft(server, body, kind)
     assert answer.status_code == status
     assert words in answer.text
 
@@ -135,31 +137,31 @@ def test_class_behind_one_address_is_not_rate_limited(known: bool) -> None:
     for _ in range(8 * 10):  # eight times a minute
         now[0] += 60 / 8
         for student in range(30):
-            told = runner.attempt("", Visitor("school", f"student{student}" if known else None))
-            assert "is empty" in told["error"]["message"]
+            result = runner.attempt("", Visitor("school", f"student{student}" if known else None))
+            assert "is empty" in result["error"]["message"]
 
 
 def test_concurrent_drafts_are_limited() -> None:
     times = itertools.count()
-    refused: list[str] = []
+    rejected: list[str] = []
 
     def others(_seconds: float) -> None:
-        if not refused:
-            refused.append("waiting")
-            refused[0] = runner.attempt(LESSON, Visitor("a"))["error"]["kind"]
+        if not rejected:
+            rejected.append("waiting")
+            rejected[0] = runner.attempt(LESSON, Visitor("a"))["error"]["kind"]
 
     limits = Limits(concurrent_drafts=1, draft_seconds=1e9)
     runner = DraftRunner(limits, lambda: float(next(times)), others)
     assert runner.attempt(LESSON, Visitor("a"))["ok"]
-    assert refused == ["drafts.busy"]
+    assert rejected == ["drafts.busy"]
     assert runner.attempt(LESSON, Visitor("a"))["ok"]
 
 
 def test_slow_draft_times_out() -> None:
     times = iter(range(1000))
     runner = DraftRunner(Limits(draft_seconds=3.0), lambda: float(next(times)), lambda _: None)
-    told = runner.attempt(LESSON, Visitor("a"))
-    assert not told["ok"] and "takes longer than 3 seconds" in told["error"]["message"]
+    result = runner.attempt(LESSON, Visitor("a"))
+    assert not result["ok"] and "takes longer than 3 seconds" in result["error"]["message"]
 
 
 def test_draft_can_be_opened_as_a_room(server: Server, join: Join) -> None:
@@ -173,20 +175,20 @@ def test_draft_can_be_opened_as_a_room(server: Server, join: Join) -> None:
     assert len(student.events(watched)) == len(author.events(opened))
     page = requests.get(f"{server.url}/room/{opened['room']}", timeout=DEADLINE)
     assert page.status_code == 200 and "&lt;b&gt;Mine&lt;/b&gt;" in page.text
-    assert author.must("do", {"command": {"crash": "node1"}})["branch"] == "b1"
-    refused = author.error("open", {"protocol": 1, "draft": LESSON.replace("node1", "node7")})
-    assert "node7" in refused["message"]
+    assert author.request_ok("do", {"command": {"crash": "node1"}})["branch"] == "b1"
+    rejected = author.error("open", {"protocol": 1, "draft": LESSON.replace("node1", "node7")})
+    assert "node7" in rejected["message"]
 
 
 def test_run_can_be_recorded_as_a_lesson(join: Join) -> None:
     author = join()
     author.open(sandbox={"nodes": 3, "seed": 4})
-    author.must("do", {"command": {"run_until": {"leader": True, "within": 2000}}})
-    author.must("do", {"command": {"write": {"key": "x", "value": 1}}})
-    told = author.must("record", {"branch": "main", "title": "What I did", "lang": "zh"})
-    assert told["id"] == "what-i-did"
-    assert yaml.safe_load(told["lesson"])["title"] == "What I did"
-    assert lessons.run(lessons.loads(told["lesson"], "x.yaml")).ok
+    author.request_ok("do", {"command": {"run_until": {"leader": True, "within": 2000}}})
+    author.request_ok("do", {"command": {"write": {"key": "x", "value": 1}}})
+    result = author.request_ok("record", {"branch": "main", "title": "What I did", "lang": "zh"})
+    assert result["id"] == "what-i-did"
+    assert yaml.safe_load(result["lesson"])["title"] == "What I did"
+    assert lessons.run(lessons.loads(result["lesson"], "x.yaml")).ok
     assert "there is no branch 'b9'" in author.error("record", {"branch": "b9"})["message"]
 
 

@@ -25,14 +25,14 @@ def test_page_links_to_every_planned_lesson_and_exercise(server: Server, languag
     for plan in lecture_plans(language):
         for stop in (stop for each in plan["lectures"] for stop in each["lessons"]):
             lesson = lessons.find(stop["lesson"])
-            told = lesson.texts.get(language, lesson)
-            assert f'<a href="/lesson/{lesson.id}">{told.title}</a>' in page
+            localized = lesson.texts.get(language, lesson)
+            assert f'<a href="/lesson/{lesson.id}">{localized.title}</a>' in page
             assert f'<a href="/lesson/{lesson.id}/sheet">' in page
             assert stop["ask"] in page and stop["first_answer"] in page
     for name, exercise in exercises().items():
-        told = exercise.texts.get(language, exercise)
-        assert f'<a href="/edit?exercise={name}">{told.title}</a>' in page
-        assert told.summary in page
+        localized = exercise.texts.get(language, exercise)
+        assert f'<a href="/edit?exercise={name}">{localized.title}</a>' in page
+        assert localized.summary in page
 
 
 @pytest.mark.parametrize("name", ["sheet", "lectures"])
@@ -71,6 +71,6 @@ def test_unknown_exercise_is_404_with_a_suggestion(server: Server, asked: str) -
     page = get(server, f"/edit?{asked}=two-leader")
     assert page.status_code == 404
     assert 'href="/edit?exercise=two-leaders"' in page.text
-    told = get(server, f"/api/{asked}s/two-leader.yaml")
-    assert told.status_code == 404
-    assert told.json()["error"]["facts"]["known"][0] == "two-leaders"
+    localized = get(server, f"/api/{asked}s/two-leader.yaml")
+    assert localized.status_code == 404
+    assert localized.json()["error"]["facts"]["known"][0] == "two-leaders"

@@ -37,20 +37,20 @@ def test_translation_endpoint_matches_the_translated_run(
     answer = requests.get(f"{server.url}/api/lessons/{lesson.id}.zh.json", timeout=DEADLINE)
     assert answer.status_code == 200
     assert "max-age=60" in answer.headers["Cache-Control"]
-    told = answer.json()
+    translation = answer.json()
     original = played(lesson.id)
     run = lessons.translate_run(original, "zh")
     ends = {"goal", "recap", "try", "leads", "builds"}
-    assert set(told) == {"title", "summary", "nextTitle", "steps"} | ends
-    assert (told["title"], told["goal"]) == (run.lesson.title, run.lesson.goal)
-    assert told["recap"].count("<li>") == lesson.recap.count("\n- ") + 1
-    assert told["try"].count("<li>") == lesson.try_it.count("\n- ") + 1
+    assert set(translation) == {"title", "summary", "nextTitle", "steps"} | ends
+    assert (translation["title"], translation["goal"]) == (run.lesson.title, run.lesson.goal)
+    assert translation["recap"].count("<li>") == lesson.recap.count("\n- ") + 1
+    assert translation["try"].count("<li>") == lesson.try_it.count("\n- ") + 1
     titles = {each.id: each.texts["zh"].title for each in LIBRARY}
-    assert told["leads"] == [{"id": each, "title": titles[each]} for each in lesson.follow]
-    assert [(step["title"], step["html"]) for step in told["steps"]] == [
+    assert translation["leads"] == [{"id": each, "title": titles[each]} for each in lesson.follow]
+    assert [(step["title"], step["html"]) for step in translation["steps"]] == [
         (step.title, step.say_html) for step in run.steps
     ]
-    for step, mine, there in zip(told["steps"], run.steps, original.steps, strict=True):
+    for step, mine, there in zip(translation["steps"], run.steps, original.steps, strict=True):
         assert set(step) == {"title", "html", "sources", "differs", "ask", "predict"}
         assert step["sources"] == list(mine.sources)
         assert not any("document" in source for source in step["sources"])
@@ -79,11 +79,11 @@ def test_unknown_translation_is_404(server: Server, path: str, status: int, word
 
 
 def test_pages_use_the_requested_language(server: Server) -> None:
-    told = {lesson.id: lesson.texts["zh"] for lesson in LIBRARY}
+    translation = {lesson.id: lesson.texts["zh"] for lesson in LIBRARY}
     home = page(server, "/?lang=zh")
-    assert all(texts.title in home and texts.summary in home for texts in told.values())
+    assert all(texts.title in home and texts.summary in home for texts in translation.values())
     chinese = page(server, "/lesson/partition?lang=zh")
-    assert title(chinese).startswith(told["partition"].title)
+    assert title(chinese).startswith(translation["partition"].title)
     assert 'data-texts="/api/lessons/partition.zh.json"' in chinese
     english = page(server, "/lesson/partition?lang=en")
     assert title(english).startswith("A network partition")
@@ -136,8 +136,8 @@ def test_custom_lesson_translation_is_served_and_validated(
     (tmp_path / "sound.zh.yaml").write_text(TEXTS, "utf-8")
     own = Server(port=5180, RAFTVIZ_LESSONS=str(file))
     try:
-        told = requests.get(f"{own.url}/api/lessons/sound.zh.json", timeout=DEADLINE).json()
-        assert told["steps"][0]["title"] == "node1 参加选举"
+        translation = requests.get(f"{own.url}/api/lessons/sound.zh.json", timeout=DEADLINE).json()
+        assert translation["steps"][0]["title"] == "node1 参加选举"
         assert "完好的一课" in page(own, "/?lang=zh")
     finally:
         own.stop()

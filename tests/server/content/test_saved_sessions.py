@@ -26,7 +26,7 @@ from raftviz.server.wire.requests import Fork, HistoryPoint, Pause, Play, Save
 from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation import PROTOCOLS, Simulation
 from tests.server.process import DEADLINE, Client, Server
-from tests.server.room_helpers import SteeredRoom, lesson, sandbox
+from tests.server.room_helpers import RoomHarness, lesson, sandbox
 
 Join = Callable[..., Client]
 
@@ -36,7 +36,7 @@ def served() -> LessonLibrary:
     return LessonLibrary()
 
 
-def begin(
+def replay_saved(
     file: dict[str, Any], served: LessonLibrary, limits: Limits | None = None, spare: int = 10**9
 ) -> Any:
     """Replay a saved session as the server does, without pausing between time slices."""
@@ -56,7 +56,7 @@ def test_saved_lesson_with_a_branch_reopens_as_that_lesson(
     first.do({"crash": "node1"}, "main", middle)
     first.do({"crash": "node2"})
     answer = first.room.save(None)
-    start = begin(json.loads(json.dumps(answer["session"])), served)
+    start = replay_saved(json.loads(json.dumps(answer["session"])), served)
     assert start.session["lesson"]["steps"] == first.room.session["lesson"]["steps"]
     assert start.session["replayed"] == {"differs": []}
     assert start.branch.lesson
@@ -74,7 +74,7 @@ def test_lesson_saved_by_an_earlier_version_reopens_as_that_lesson(
     text = (root / "tests/fixtures/sessions/format-1/lesson.json").read_text("utf-8")
     file, steps = json.loads(text), lesson(served, "partition").room.session["lesson"]["steps"]
     for last in (file["branches"][1]["events"], None):
-        start = begin(file, served)
+        start = replay_saved(file, served)
         assert start.session["lesson"]["steps"] == steps
         assert start.session["replayed"] == {"differs": []}
         assert [start.branch.id, *(branch.id for branch in start.others)] == ["main", "b1"]
@@ -93,7 +93,7 @@ def test_lesson_is_recognized_under_legacy_rules(served: LessonLibrary, name: st
     now = served.start(name).branch.simulation
     then = session.save(session.Session.of(now, lesson=name))
     del then["cluster"]["corrected"]
-    assert begin(then, served).session["lesson"]["id"] == name
+    assert replay_saved(then, served).session["lesson"]["id"] == name
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
@@ -101,7 +101,7 @@ def test_saved_run_reopens_with_its_protocol(served: LessonLibrary, protocol: st
     simulation = Simulation(protocol=protocol, timers="auto")
     for command in ({"advance": 1000}, {"write": {"key": "a", "value": 1}}, {"advance": 1000}):
         simulation.do(command)
-    start = begin(session.save(session.Session.of(simulation)), served)
+    start = replay_saved(session.save(session.Session.of(simulation)), served)
     assert start.session["cluster"]["protocol"] == protocol
     assert start.branch.simulation.events == simulation.events
     assert simulation.state("node1")["stateMachine"] == {"a": 1}
@@ -109,64 +109,64 @@ def test_saved_run_reopens_with_its_protocol(served: LessonLibrary, protocol: st
 
 def test_broadcasts_contain_everything_in_a_saved_session(served: LessonLibrary) -> None:
     """The page builds its own copy of the session from broadcasts, so they must stay complete."""
-    for steered in (lesson(served, "election"), sandbox()):
-        steered.do({"advance": 400})
-        _hold(steered, steered.room.active.id)
+    for harness in (lesson(served, "election"), sandbox()):
+        harness.do({"advance": 400})
+        _assert_broadcasts_match_saved(harness, harness.room.active.id)
 
 
-def _hold(steered: SteeredRoom, branch: str) -> None:
+def _assert_broadcasts_match_saved(harness: RoomHarness, branch: str) -> None:
     held = {
-        each["id"]: each for each in steered.room.welcome(ClientRole.PRESENTER, None)["branches"]
+        each["id"]: each for each in harness.room.welcome(ClientRole.PRESENTER, None)["branches"]
     }
-    steered.messages.clear()
+    harness.messages.clear()
 
     def told() -> None:
-        for message in steered.messages:
+        for message in harness.messages:
             part = message.payload.get("log")
             if message.name == "branch":
                 held[message.payload["branch"]["id"]] = message.payload["branch"]
                 held.pop(message.payload.get("gone"), None)
             elif part is not None:
                 held[message.payload["branch"]]["log"][part["at"] :] = part["done"]
-        steered.messages.clear()
+        harness.messages.clear()
 
     def check() -> None:
-        steered.update(after=1.0)
+        harness.update(after=1.0)
         told()
-        saved = steered.room.save(None)["session"]
-        assert saved["cluster"] == steered.room.session["cluster"]
+        saved = harness.room.save(None)["session"]
+        assert saved["cluster"] == harness.room.session["cluster"]
         for branch in saved["branches"]:
             assert held[branch["id"]]["log"] == branch["log"], branch["id"]
-            resynced = steered.room.resync(branch["id"], 0)["log"]
+            resynced = harness.room.resync(branch["id"], 0)["log"]
             assert resynced == {"at": 0, "done": branch["log"]}
 
     check()
-    steered.do({"crash": "node1"}, branch, steered.room.active.last // 2)
+    harness.do({"crash": "node1"}, branch, harness.room.active.last // 2)
     check()
-    steered.ask(Play(0.1))
+    harness.ask(Play(0.1))
     for _ in range(3):
-        steered.update(after=0.5)
+        harness.update(after=0.5)
         check()
-    steered.do({"restart": "node1"})
+    harness.do({"restart": "node1"})
     check()
-    steered.ask(Pause())
-    steered.ask(Fork(HistoryPoint(steered.room.active.id, steered.room.active.last - 3)))
+    harness.ask(Pause())
+    harness.ask(Fork(HistoryPoint(harness.room.active.id, harness.room.active.last - 3)))
     check()
-    steered.ask(Play(0.1))
-    steered.update(after=0.5)
+    harness.ask(Play(0.1))
+    harness.update(after=0.5)
     check()
-    steered.ask(Pause())
-    steered.ask(Fork(HistoryPoint(steered.room.active.id, steered.room.active.last)))
-    steered.ask(Play(0.1))
-    steered.update(after=0.5)
+    harness.ask(Pause())
+    harness.ask(Fork(HistoryPoint(harness.room.active.id, harness.room.active.last)))
+    harness.ask(Play(0.1))
+    harness.update(after=0.5)
     check()
-    assert len(held) == len(list(steered.room.branches)) >= 3
+    assert len(held) == len(list(harness.room.branches)) >= 3
 
 
 def test_commands_in_a_reopened_room_are_saved(served: LessonLibrary) -> None:
     first = lesson(served, "election")
     first.do({"crash": "node1"}, "main", 20)
-    start = begin(first.room.save(None)["session"], served)
+    start = replay_saved(first.room.save(None)["session"], served)
     room = Room(
         "room",
         "token",
@@ -178,7 +178,7 @@ def test_commands_in_a_reopened_room_are_saved(served: LessonLibrary) -> None:
         others=start.others,
         active=start.active,
     )
-    second = SteeredRoom(room)
+    second = RoomHarness(room)
     second.do({"restart": "node1"})
     second.do({"crash": "node2"}, "main", 10)
     assert room.active.id == "b2"
@@ -192,7 +192,7 @@ def test_commands_in_a_reopened_room_are_saved(served: LessonLibrary) -> None:
 
 def test_session_that_does_not_match_its_lesson_opens_as_a_sandbox(served: LessonLibrary) -> None:
     file = session.save(session.Session.of(lessons.run(lessons.find("election")).simulation))
-    start = begin({**file, "lesson": "partition", "title": "<b>"}, served)
+    start = replay_saved({**file, "lesson": "partition", "title": "<b>"}, served)
     assert (start.session["kind"], start.session["title"]) == ("sandbox", "<b>")
     assert not start.branch.lesson
 
@@ -201,18 +201,18 @@ def test_session_over_the_room_limits_is_rejected(served: LessonLibrary) -> None
     sim = Simulation(nodes=5, seed=1, timers="auto")
     sim.run_to(2_000_000)
     file = session.save(session.Session.of(sim))
-    for limits, spare, most in ((Limits(session_events=500), 10**9, 500), (Limits(), 0, 0)):
-        with pytest.raises(RequestError, match=f"more than {most} events") as refused:
-            begin(file, served, limits, spare)
-        assert refused.value.code is ErrorCode.LIMIT
+    for limits, spare, limit in ((Limits(session_events=500), 10**9, 500), (Limits(), 0, 0)):
+        with pytest.raises(RequestError, match=f"more than {limit} events") as rejected:
+            replay_saved(file, served, limits, spare)
+        assert rejected.value.code is ErrorCode.LIMIT
     branch = {**file["branches"][0], "parent": "main", "at": 1}
     many = [file["branches"][0], *({**branch, "id": f"b{n}"} for n in range(30))]
     with pytest.raises(RequestError, match="31 branches"):
-        begin({**file, "branches": many}, served)
+        replay_saved({**file, "branches": many}, served)
     long = {"command": {"write": {"key": "k", "value": "x" * 5_000}}}
     file["branches"][0]["log"] = [long]
     with pytest.raises(session.SessionError) as wrong:
-        begin(file, served)
+        replay_saved(file, served)
     assert "session.branches[0].log[0]" in str(wrong.value)
 
 
@@ -230,10 +230,10 @@ def test_saving_a_future_moment_is_rejected(served: LessonLibrary) -> None:
 def test_viewer_can_save_a_session_and_open_it_in_a_new_room(join: Join) -> None:
     presenter, viewer = join(), join()
     opened = presenter.open(sandbox={"nodes": 3, "seed": 5})
-    presenter.must("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
-    presenter.must("do", {"command": {"write": {"key": "k", "value": "<v>"}}})
+    presenter.request_ok("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
+    presenter.request_ok("do", {"command": {"write": {"key": "k", "value": "<v>"}}})
     viewer.open(room=opened["room"])
-    file = viewer.must("save", {"moment": {"branch": "main", "seq": 12}})["session"]
+    file = viewer.request_ok("save", {"moment": {"branch": "main", "seq": 12}})["session"]
     assert file["moment"] == {"branch": "main", "event": 12}
     fresh = join().open(session=file)
     assert fresh["role"] == "presenter"
@@ -258,7 +258,9 @@ def test_invalid_session_file_is_rejected(join: Join, file: Any, where: str, rem
     assert remedy in error["remedy"]
 
 
-def replaying(served: LessonLibrary, limits: Limits, tick: float) -> tuple[Handlers, list[float]]:
+def make_handlers(
+    served: LessonLibrary, limits: Limits, tick: float
+) -> tuple[Handlers, list[float]]:
     """Return socket handlers without a network, and the list that records their sleeps.
 
     The clock advances by `tick` seconds on each read.
@@ -288,22 +290,22 @@ def test_long_replay_yields_to_other_tasks_and_times_out(served: LessonLibrary) 
     sim = Simulation(nodes=5, seed=1, timers="auto")
     sim.run_to(3_000_000)
     file = session.save(session.Session.of(sim))
-    answers, turns = replaying(served, Limits(), SLICE_SECONDS * 0.6)
+    answers, turns = make_handlers(served, Limits(), SLICE_SECONDS * 0.6)
     start = answers.start_saved(file)
     assert len(start.branch.simulation.events) == len(sim.events)
     assert len(turns) >= 5
     assert set(turns) == {0}
-    answers, turns = replaying(served, Limits(replay_seconds=0.1), SLICE_SECONDS * 1.1)
-    with pytest.raises(RequestError, match=r"longer than 0\.1 seconds") as refused:
+    answers, turns = make_handlers(served, Limits(replay_seconds=0.1), SLICE_SECONDS * 1.1)
+    with pytest.raises(RequestError, match=r"longer than 0\.1 seconds") as rejected:
         answers.start_saved(file)
-    assert refused.value.code is ErrorCode.LIMIT
+    assert rejected.value.code is ErrorCode.LIMIT
     assert len(turns) >= 5
 
 
 # Embedding
 
 
-def head(server: Server, path: str) -> requests.Response:
+def get_page(server: Server, path: str) -> requests.Response:
     return requests.get(server.url + path, headers={"Accept": "text/html"}, timeout=DEADLINE)
 
 
@@ -320,7 +322,7 @@ def head(server: Server, path: str) -> requests.Response:
     ],
 )
 def test_embed_page_can_be_framed(server: Server, path: str, status: int) -> None:
-    answer = head(server, path)
+    answer = get_page(server, path)
     assert answer.status_code == status
     policy = answer.headers["Content-Security-Policy"]
     assert "frame-ancestors *" in policy
@@ -335,7 +337,7 @@ def test_embed_page_can_be_framed(server: Server, path: str, status: int) -> Non
     "path", ["/", "/lesson/partition", "/sandbox", "/run", "/embedded", "/embed/", "/healthz"]
 )
 def test_other_pages_cannot_be_framed_by_other_sites(server: Server, path: str) -> None:
-    headers = head(server, path).headers
+    headers = get_page(server, path).headers
     assert "frame-ancestors 'self'" in headers["Content-Security-Policy"]
     assert headers["X-Frame-Options"] == "SAMEORIGIN"
     assert headers["Cross-Origin-Resource-Policy"] == "same-origin"
@@ -343,18 +345,18 @@ def test_other_pages_cannot_be_framed_by_other_sites(server: Server, path: str) 
 
 def test_lesson_run_endpoint_is_complete_and_cacheable(server: Server, join: Join) -> None:
     address = "/api/lessons/partition/run.json"
-    told = head(server, address)
+    told = get_page(server, address)
     room = join().open(lesson="partition")
     assert told.json() == {"session": room["session"], "events": room["events"]}
     again = requests.get(
         server.url + address, headers={"If-None-Match": told.headers["ETag"]}, timeout=DEADLINE
     )
     assert again.status_code == 304
-    assert head(server, "/api/lessons/nowhere/run.json").status_code == 404
+    assert get_page(server, "/api/lessons/nowhere/run.json").status_code == 404
 
 
 def test_pages_pass_on_the_requested_event_and_branch(server: Server) -> None:
-    room = head(server, "/lesson/partition?step=3&event=40").text
+    room = get_page(server, "/lesson/partition?step=3&event=40").text
     assert 'data-event="40"' in room
-    assert head(server, "/lesson/partition?event=two").status_code == 400
-    assert 'data-branch="&lt;b&gt;"' in head(server, "/run?branch=<b>").text
+    assert get_page(server, "/lesson/partition?event=two").status_code == 400
+    assert 'data-branch="&lt;b&gt;"' in get_page(server, "/run?branch=<b>").text

@@ -10,7 +10,7 @@ from raftviz import Simulation
 from raftviz.server.content.worksheets import MAX_COLUMNS, Scene, scene
 
 
-def shown(simulation: Simulation, language: str = "en") -> Scene:
+def scene_of(simulation: Simulation, language: str = "en") -> Scene:
     return scene(simulation.view(), simulation.description, "Here", language)
 
 
@@ -34,7 +34,7 @@ def cluster(**logs: int) -> Simulation:
 def test_long_logs_are_reduced_to_their_last_entries(
     logs: dict[str, int], columns: list[int]
 ) -> None:
-    found = shown(cluster(**logs))
+    found = scene_of(cluster(**logs))
     assert found.indexes == tuple(columns)
     for row in found.rows:
         texts = [cell.text for cell in row.cells]
@@ -59,7 +59,7 @@ def test_membership_change_lists_the_members(language: str, said: str, role: str
     ]
     for command in commands:
         simulation.do(command)
-    found = shown(simulation, language)
+    found = scene_of(simulation, language)
     assert found.members == ((2, said),)
     assert (found.rows[0].role, found.rows[0].values) == (role, ("node1", "1"))
     assert found.sent == ("AppendEntries: node1 → node2",)
@@ -71,7 +71,7 @@ def test_snapshot_cell_spans_the_entries_it_covers() -> None:
         simulation.do(command)
     for command in ({"settle": True}, {"snapshot": "a"}):
         simulation.do(command)
-    snapshot, whole = (row.cells for row in shown(simulation).rows)
+    snapshot, whole = (row.cells for row in scene_of(simulation).rows)
     assert [(cell.kind, cell.text, cell.span) for cell in snapshot] == [
         ("snapshot", "1–4 snapshot", 4)
     ]
@@ -80,7 +80,7 @@ def test_snapshot_cell_spans_the_entries_it_covers() -> None:
 
 def test_scene_lists_enabled_options_and_bugs() -> None:
     options = {"pre_vote": True, "bugs": ["truncate-always"]}
-    assert shown(Simulation(options=options)).rules == (
+    assert scene_of(Simulation(options=options)).rules == (
         "PreVote: ask before an election whether it could be won (§9.6)",
         "Mistake on purpose: entries are deleted without a conflict",
     )

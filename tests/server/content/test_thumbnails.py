@@ -24,7 +24,7 @@ def frames(svg: str) -> dict[int, ET.Element]:
     }
 
 
-def shown(svg: str) -> list[int]:
+def visible_steps(svg: str) -> list[int]:
     return [step for step, frame in frames(svg).items() if "visibility" not in frame.attrib]
 
 
@@ -42,7 +42,7 @@ def test_every_lesson_has_a_nonempty_thumbnail(lesson: str) -> None:
     assert seen.count("picture-disc") >= min(3, len(run.simulation.node_ids))
     assert {"picture-request", "picture-reply", "picture-cross", "picture-crashed"} & set(seen)
     moving = draw(run, animated=True)
-    assert shown(moving) == shown(still)
+    assert visible_steps(moving) == visible_steps(still)
     assert 3 <= len(frames(moving)) <= MAX_FRAMES
     assert list(frames(moving)) == sorted(frames(moving))
     assert len(moving) < 40_000
@@ -61,7 +61,7 @@ def test_thumbnail_shows_the_state_at_the_step() -> None:
 def test_lesson_can_choose_its_thumbnail_step() -> None:
     text = lessons.find("election").tree.text + "\npicture: 2\n"
     run = lessons.run(lessons.loads(text, "election.yaml"))
-    assert shown(draw(run)) == [2] != shown(draw(played("election")))
+    assert visible_steps(draw(run)) == [2] != visible_steps(draw(played("election")))
 
 
 def get(server: Server, path: str, **headers: str) -> requests.Response:
@@ -76,7 +76,7 @@ def test_thumbnails_over_http(server: Server) -> None:
     again = get(server, "election/picture.svg?moves=1", **{"If-None-Match": answer.headers["ETag"]})
     assert (again.status_code, again.content) == (304, b"")
     other = get(server, "election/picture.svg?step=3")
-    assert shown(other.text) == [3]
+    assert visible_steps(other.text) == [3]
     assert other.headers["ETag"] != answer.headers["ETag"]
     assert "#121519" in get(server, "election/picture.svg?theme=dark").text
     light = get(server, "election/picture.svg")

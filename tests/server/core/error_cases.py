@@ -62,7 +62,7 @@ WRITE: Command = {"write": {"key": "x", "value": 1}}
 COMMIT: tuple[Command, ...] = (*ELECT, WRITE, {"settle": True})
 
 
-def caught(act: Callable[[], object]) -> Error:
+def catch_error(act: Callable[[], object]) -> Error:
     """Call `act` and return the error that it raises."""
     try:
         act()
@@ -71,29 +71,29 @@ def caught(act: Callable[[], object]) -> Error:
     raise AssertionError("it was not refused")
 
 
-def after(*commands: Command, **made: Any) -> Cause:
+def command_case(*commands: Command, **made: Any) -> Cause:
     """Return a case in which the last of `commands` fails."""
 
     def cause() -> Error:
         simulation = Simulation(**{"nodes": 3, **made})
         for command in commands[:-1]:
             simulation.do(command)
-        return caught(lambda: simulation.do(commands[-1]))
+        return catch_error(lambda: simulation.do(commands[-1]))
 
     return cause
 
 
-def made(**wish: Any) -> Cause:
+def cluster_case(**params: Any) -> Cause:
     """Return a case in which creating a cluster with these settings fails."""
-    return lambda: caught(lambda: Simulation(**{"nodes": 3, **wish}))
+    return lambda: catch_error(lambda: Simulation(**{"nodes": 3, **params}))
 
 
-def sandbox(**wish: Any) -> Cause:
+def sandbox_case(**params: Any) -> Cause:
     """Return a case in which opening a sandbox with these settings fails."""
-    return lambda: caught(lambda: start_sandbox(wish, Limits()))
+    return lambda: catch_error(lambda: start_sandbox(params, Limits()))
 
 
-def file(change: Callable[[dict[str, Any]], object]) -> Cause:
+def file_case(change: Callable[[dict[str, Any]], object]) -> Cause:
     """Return a case in which a saved session fails to load after `change` edits it."""
 
     def cause() -> Error:
@@ -102,37 +102,37 @@ def file(change: Callable[[dict[str, Any]], object]) -> Cause:
             simulation.do(command)
         saved = save(Session.of(simulation))
         change(saved)
-        return caught(lambda: load(saved))
+        return catch_error(lambda: load(saved))
 
     return cause
 
 
-def logged(done: dict[str, Any]) -> Cause:
+def log_entry_case(done: dict[str, Any]) -> Cause:
     """Return a case in which a saved session fails to load with `done` appended to its log."""
-    return file(lambda saved: saved["branches"][0]["log"].append(done))
+    return file_case(lambda saved: saved["branches"][0]["log"].append(done))
 
 
-def opened(limits: Limits) -> Cause:
+def session_limit_case(limits: Limits) -> Cause:
     """Return a case in which a saved session exceeds `limits`."""
 
     def cause() -> Error:
-        steered = room_helpers.sandbox()
-        steered.do({"crash": "node1"})
-        steered.do({"crash": "node2"}, branch="main", seq=1)
-        value = steered.room.save(None)["session"]
-        return caught(lambda: list(start_saved(value, LessonLibrary(), limits, 10**9)))
+        harness = room_helpers.sandbox()
+        harness.do({"crash": "node1"})
+        harness.do({"crash": "node2"}, branch="main", seq=1)
+        value = harness.room.save(None)["session"]
+        return catch_error(lambda: list(start_saved(value, LessonLibrary(), limits, 10**9)))
 
     return cause
 
 
-def asked(*requests: Any, limits: Limits | None = None, **wish: Any) -> Cause:
+def request_case(*requests: Any, limits: Limits | None = None, **params: Any) -> Cause:
     """Return a case in which a sandbox room rejects the last of `requests`."""
 
     def cause() -> Error:
-        steered = room_helpers.sandbox(limits, **wish)
+        harness = room_helpers.sandbox(limits, **params)
         for request in requests[:-1]:
-            steered.ask(request)
-        result = steered.ask(requests[-1])
+            harness.ask(request)
+        result = harness.ask(requests[-1])
         assert isinstance(result, Error), result
         return result
 
@@ -140,54 +140,54 @@ def asked(*requests: Any, limits: Limits | None = None, **wish: Any) -> Cause:
 
 
 def waiting() -> Error:
-    steered = room_helpers.sandbox(Limits(queued_commands=0))
-    return caught(lambda: steered.room.submit(Pause(), lambda _: None))
+    harness = room_helpers.sandbox(Limits(queued_commands=0))
+    return catch_error(lambda: harness.room.submit(Pause(), lambda _: None))
 
 
-def stopped(limits: Limits, spare: int = 10**9) -> Mapping[str, Any]:
+def playback_limit_notice(limits: Limits, spare: int = 10**9) -> Mapping[str, Any]:
     """Play a room until it hits a limit, and return the notice that it sends."""
-    steered = room_helpers.sandbox(limits, spare)
-    steered.ask(Play(10.0))
-    steered.play_until(lambda: bool(steered.told("notice")))
-    return steered.told("notice")[0]
+    harness = room_helpers.sandbox(limits, spare)
+    harness.ask(Play(10.0))
+    harness.play_until(lambda: bool(harness.told("notice")))
+    return harness.told("notice")[0]
 
 
 def with_rooms(limits: Limits, act: Callable[[RoomRegistry], object]) -> Cause:
-    return lambda: caught(lambda: act(RoomRegistry(limits, lambda: 0.0)))
+    return lambda: catch_error(lambda: act(RoomRegistry(limits, lambda: 0.0)))
 
 
-def crowd(all_rooms: RoomRegistry) -> None:
+def overfill_room(all_rooms: RoomRegistry) -> None:
     start = start_sandbox({"nodes": 3}, Limits())
     made = all_rooms.create(start, "here", 0.0)
     for each in ("one", "two"):
         all_rooms.enter(each, made, None, 0.0)
 
 
-def rooms_of(all_rooms: RoomRegistry) -> None:
+def create_two_rooms(all_rooms: RoomRegistry) -> None:
     for _ in range(2):
         all_rooms.create(start_sandbox({"nodes": 3}, Limits()), "here", 0.0, "mine")
 
 
-def variant(limits: Limits, rules: str = "paper") -> Cause:
+def variant_case(limits: Limits, rules: str = "paper") -> Cause:
     """Return a case in which comparing a room's run under `rules` fails."""
 
     def cause() -> Error:
         variants = VariantCache(limits, lambda: 0.0, lambda _: None, threading.Event)
         branch = room_helpers.sandbox().room.active
-        return caught(lambda: variants.compare(branch, Compare("main", rules)))
+        return catch_error(lambda: variants.compare(branch, Compare("main", rules)))
 
     return cause
 
 
-def too_long_a_variant() -> Error:
+def long_variant_error() -> Error:
     simulation = Simulation(nodes=3)
     for command in COMMIT:
         simulation.do(command)
     rules = rule_set("paper").options
-    return caught(lambda: list(replay_commands(simulation, rules, hold=True, max_events=8)))
+    return catch_error(lambda: list(replay_commands(simulation, rules, hold=True, max_events=8)))
 
 
-def the_whole_run_has_its_rules() -> Error:
+def fixed_rules_error() -> Error:
     simulation = Simulation(nodes=3)
     simulation.do({"option": {"pre_vote": True}})
     work = replay_commands(simulation, rule_set("paper").options, hold=True, max_events=1000)
@@ -198,15 +198,15 @@ def the_whole_run_has_its_rules() -> Error:
             return done.value.skipped[0].error
 
 
-def tries(limits: Limits, text: str = "") -> Mapping[str, Any]:
+def draft_error(limits: Limits, text: str = "") -> Mapping[str, Any]:
     """Return the error that the editor receives for a draft that cannot be run."""
     ticks = itertools.count()
     runner = DraftRunner(limits, lambda: float(next(ticks)), lambda _: None)
-    told: Mapping[str, Any] = runner.attempt(text, Visitor("here", "mine"))
-    return told["error"]
+    serialized: Mapping[str, Any] = runner.attempt(text, Visitor("here", "mine"))
+    return serialized["error"]
 
 
-class Wire:
+class OfflineDispatcher:
     """Socket dispatcher without a network, whose clock advances one second on each read."""
 
     def __init__(self, limits: Limits | None = None) -> None:
@@ -252,8 +252,8 @@ class Wire:
             try:
                 self.sockets._connect()
             except flask_socketio.ConnectionRefusedError as refused:
-                told: Mapping[str, Any] = refused.args[1]
-                return told
+                serialized: Mapping[str, Any] = refused.args[1]
+                return serialized
         raise AssertionError("it was let in")
 
 
@@ -263,8 +263,8 @@ def malformed_packet() -> Mapping[str, Any]:
     server.eio.handlers = {"message": MagicMock(side_effect=ValueError("7"))}
     guard_packets(server)
     server.eio.handlers["message"]("connection", "7")
-    told: Mapping[str, Any] = server.emit.call_args.args[1]
-    return told
+    serialized: Mapping[str, Any] = server.emit.call_args.args[1]
+    return serialized
 
 
 LESSON = """\
@@ -281,28 +281,32 @@ SAVED = save(Session.of(Simulation(nodes=3)))
 
 CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
     # Commands.
-    "a node that there is not": after({"crash": "node9"}),
-    "a node that is misspelt": after({"crash": "nod1"}),
-    "a node that is down": after({"crash": "node1"}, {"timeout": "node1"}),
-    "a node that is paused": after({"pause": "node1"}, {"timeout": "node1"}),
-    "a node that waits for its disk": after(
+    "a node that there is not": command_case({"crash": "node9"}),
+    "a node that is misspelt": command_case({"crash": "nod1"}),
+    "a node that is down": command_case({"crash": "node1"}, {"timeout": "node1"}),
+    "a node that is paused": command_case({"pause": "node1"}, {"timeout": "node1"}),
+    "a node that waits for its disk": command_case(
         {"pause": {"disk": "node1"}}, {"timeout": "node1"}, {"timeout": "node1"}
     ),
-    "a crash of one that is down": after({"crash": "node1"}, {"crash": "node1"}),
-    "a restart of one that runs": after({"restart": "node1"}),
-    "a disk that stands still": after({"pause": {"disk": "node1"}}, {"pause": {"disk": "node1"}}),
-    "a node that is not paused": after({"resume": "node1"}),
-    "a disk that is not paused": after({"resume": {"disk": "node1"}}),
-    "a clock as it is": after({"clock": {"node": "node1", "rate": 1}}),
-    "a follower's heartbeat": after({"heartbeat": "node1"}),
-    "a leader's election": after(*ELECT, {"timeout": "node1"}),
-    "a candidate's heartbeat": after({"timeout": "node1"}, {"heartbeat": "node1"}),
-    "a pre-candidate's heartbeat": after(
+    "a crash of one that is down": command_case({"crash": "node1"}, {"crash": "node1"}),
+    "a restart of one that runs": command_case({"restart": "node1"}),
+    "a disk that stands still": command_case(
+        {"pause": {"disk": "node1"}}, {"pause": {"disk": "node1"}}
+    ),
+    "a node that is not paused": command_case({"resume": "node1"}),
+    "a disk that is not paused": command_case({"resume": {"disk": "node1"}}),
+    "a clock as it is": command_case({"clock": {"node": "node1", "rate": 1}}),
+    "a follower's heartbeat": command_case({"heartbeat": "node1"}),
+    "a leader's election": command_case(*ELECT, {"timeout": "node1"}),
+    "a candidate's heartbeat": command_case({"timeout": "node1"}, {"heartbeat": "node1"}),
+    "a pre-candidate's heartbeat": command_case(
         {"timeout": "node1"}, {"heartbeat": "node1"}, options={"pre_vote": True}
     ),
-    "a timer of one with many": after(*ELECT, {"timeout": "node1"}, options=LEASE),
-    "a timer of one who hears a leader": after(*COMMIT, {"heartbeat": "node2"}, options=LEASE),
-    "a timer of one whose lease lasts": after(
+    "a timer of one with many": command_case(*ELECT, {"timeout": "node1"}, options=LEASE),
+    "a timer of one who hears a leader": command_case(
+        *COMMIT, {"heartbeat": "node2"}, options=LEASE
+    ),
+    "a timer of one whose lease lasts": command_case(
         *COMMIT,
         {"heartbeat": "node1"},
         {"settle": True},
@@ -310,210 +314,222 @@ CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
         {"timeout": "node1"},
         options=LEASE,
     ),
-    "a timer of one that hands over": after(
+    "a timer of one that hands over": command_case(
         *COMMIT, {"pause": "node2"}, {"transfer": {"to": "node2"}}, {"timeout": "node1"}
     ),
-    "a timer of one that waits for a learner": after(
+    "a timer of one that waits for a learner": command_case(
         *COMMIT, {"add_node": "node4"}, {"timeout": "node1"}
     ),
-    "a write without a leader": after(WRITE),
-    "a snapshot without a leader": after({"transfer": {"to": "node1"}}),
-    "a read by lease without leases": after(*ELECT, {"read": {"key": "x", "mode": "lease"}}),
-    "a client too many": after(
+    "a write without a leader": command_case(WRITE),
+    "a snapshot without a leader": command_case({"transfer": {"to": "node1"}}),
+    "a read by lease without leases": command_case(*ELECT, {"read": {"key": "x", "mode": "lease"}}),
+    "a client too many": command_case(
         *ELECT,
         *({"write": {"key": "x", "value": 1, "client": f"c{i}"}} for i in range(MAX_CLIENTS + 1)),
     ),
-    "a retry of nothing": after({"retry": {}}),
-    "a retry of another client": after(*ELECT, WRITE, {"retry": {"client": "clint"}}),
-    "a step where nothing happens": after({"step": 1}),
-    "a step where all are down": after(
+    "a retry of nothing": command_case({"retry": {}}),
+    "a retry of another client": command_case(*ELECT, WRITE, {"retry": {"client": "clint"}}),
+    "a step where nothing happens": command_case({"step": 1}),
+    "a step where all are down": command_case(
         *({"crash": f"node{i}"} for i in (1, 2, 3)), {"step": 1}, timers="auto"
     ),
-    "a leader that does not come": after({"run_until": {"leader": True}}),
-    "a leader of all that are down": after(
+    "a leader that does not come": command_case({"run_until": {"leader": True}}),
+    "a leader of all that are down": command_case(
         *({"crash": f"node{i}"} for i in (1, 2, 3)),
         {"run_until": {"leader": "node1"}},
         timers="auto",
     ),
-    "a commit in no time": after({"run_until": {"committed": 9, "within": 50}}, timers="auto"),
-    "a state in no time": after(
+    "a commit in no time": command_case(
+        {"run_until": {"committed": 9, "within": 50}}, timers="auto"
+    ),
+    "a state in no time": command_case(
         {"run_until": {"state": {"node1": "leader"}, "quiet": True, "within": 1}}, timers="auto"
     ),
-    "nothing to wait for": after({"run_until": {"within": 5}}),
-    "a role that there is not": after({"run_until": {"state": {"node1": "boss"}}}),
-    "no message": after({"drop": "all"}),
-    "another message": after({"timeout": "node1"}, {"drop": {"to": "node1"}}),
-    "another message than these": after(
+    "nothing to wait for": command_case({"run_until": {"within": 5}}),
+    "a role that there is not": command_case({"run_until": {"state": {"node1": "boss"}}}),
+    "no message": command_case({"drop": "all"}),
+    "another message": command_case({"timeout": "node1"}, {"drop": {"to": "node1"}}),
+    "another message than these": command_case(
         *ELECT, {"heartbeat": "node1"}, {"deliver": {"to": "node2"}}, {"drop": {"id": 99}}
     ),
-    "another message than many": after({"timeout": "node1"}, {"drop": {"id": 99}}, nodes=9),
-    "too many messages": after({"timeout": "node1"}, *[{"duplicate": "all"}] * 9),
-    "a message from nobody": after({"inject": {"type": "RequestVote"}}),
-    "a message to oneself": after({"inject": {"from": "node1", "to": "node1"}}),
-    "a link to itself": after({"cut": ["node1", "node1"]}),
-    "a link slower than slow": after(
+    "another message than many": command_case({"timeout": "node1"}, {"drop": {"id": 99}}, nodes=9),
+    "too many messages": command_case({"timeout": "node1"}, *[{"duplicate": "all"}] * 9),
+    "a message from nobody": command_case({"inject": {"type": "RequestVote"}}),
+    "a message to oneself": command_case({"inject": {"from": "node1", "to": "node1"}}),
+    "a link to itself": command_case({"cut": ["node1", "node1"]}),
+    "a link slower than slow": command_case(
         {"link": {"from": "node1", "to": "node2", "latency": [20, 10]}}
     ),
-    "a node on two sides": after({"partition": [["node1"], ["node1"]]}),
-    "too many events": after({"advance": 60_000}, timers="auto", max_events=500),
-    "an unknown command": after({"crush": "node1"}),
-    "two commands": after({"crash": "node1", "restart": "node1"}),
-    "a disk without a copy": after({"restore": "node1"}),
+    "a node on two sides": command_case({"partition": [["node1"], ["node1"]]}),
+    "too many events": command_case({"advance": 60_000}, timers="auto", max_events=500),
+    "an unknown command": command_case({"crush": "node1"}),
+    "two commands": command_case({"crash": "node1", "restart": "node1"}),
+    "a disk without a copy": command_case({"restore": "node1"}),
     **error_cases_members.CAUSES,
-    "leadership to the leader": after(*ELECT, {"transfer": {"to": "node1"}}),
-    "leadership alone": after(*ELECT, {"transfer": {"to": "node1"}}, nodes=1),
-    "leadership to nobody": after(*ELECT, {"transfer": {"to": "node9"}}),
-    "a snapshot of nothing": after({"snapshot": "node1"}),
-    "a snapshot of nothing new": after(*COMMIT, {"snapshot": "node1"}, {"snapshot": "node1"}),
+    "leadership to the leader": command_case(*ELECT, {"transfer": {"to": "node1"}}),
+    "leadership alone": command_case(*ELECT, {"transfer": {"to": "node1"}}, nodes=1),
+    "leadership to nobody": command_case(*ELECT, {"transfer": {"to": "node9"}}),
+    "a snapshot of nothing": command_case({"snapshot": "node1"}),
+    "a snapshot of nothing new": command_case(
+        *COMMIT, {"snapshot": "node1"}, {"snapshot": "node1"}
+    ),
     # Options and cluster creation.
     **error_cases_options.CAUSES,
-    "no nodes": made(nodes=0),
-    "nodes of no kind": made(nodes="all"),
-    "a node that is named twice": made(nodes=["a", "a"]),
-    "a strange seed": made(seed=-1),
-    "a strange protocol": made(protocol="gossip"),
-    "strange timers": made(timers="none"),
-    "strange times": made(timing=1),
-    "a time of nothing": made(timing={"latence": 1}),
-    "no heartbeat": made(timing={"heartbeat": 0}),
-    "a latency backwards": made(timing={"latency": [9, 1]}),
-    "a sandbox of one": sandbox(nodes=1),
-    "a sandbox of many": sandbox(nodes=12),
+    "no nodes": cluster_case(nodes=0),
+    "nodes of no kind": cluster_case(nodes="all"),
+    "a node that is named twice": cluster_case(nodes=["a", "a"]),
+    "a strange seed": cluster_case(seed=-1),
+    "a strange protocol": cluster_case(protocol="gossip"),
+    "strange timers": cluster_case(timers="none"),
+    "strange times": cluster_case(timing=1),
+    "a time of nothing": cluster_case(timing={"latence": 1}),
+    "no heartbeat": cluster_case(timing={"heartbeat": 0}),
+    "a latency backwards": cluster_case(timing={"latency": [9, 1]}),
+    "a sandbox of one": sandbox_case(nodes=1),
+    "a sandbox of many": sandbox_case(nodes=12),
     **error_cases_classes.CAUSES,
     # Rooms.
-    "an act in a room": asked(Do({"heartbeat": "node1"}, None)),
-    "a text too long": asked(Do({"write": {"key": "x", "value": "x" * 5000}}, None)),
-    "a number too large": asked(Do({"write": {"key": "x", "value": 2**60}}, None)),
-    "a command of many parts": asked(Do({"partition": [["node1"] * 500]}, None)),
-    "a command too deep": asked(Do({"write": json.loads("[" * 12 + "]" * 12)}, None)),
-    "too much time": asked(Do({"advance": 60_000}, None)),
-    "too many steps": asked(Do({"step": 9_000}, None)),
-    "a moment to come": asked(Do({"crash": "node1"}, HistoryPoint("main", 999))),
-    "a branch that there is not": asked(SwitchBranch("b9", 0)),
-    "a name of nothing": asked(Rename("main", "\u200b")),
-    "a branch too many": asked(
+    "an act in a room": request_case(Do({"heartbeat": "node1"}, None)),
+    "a text too long": request_case(Do({"write": {"key": "x", "value": "x" * 5000}}, None)),
+    "a number too large": request_case(Do({"write": {"key": "x", "value": 2**60}}, None)),
+    "a command of many parts": request_case(Do({"partition": [["node1"] * 500]}, None)),
+    "a command too deep": request_case(Do({"write": json.loads("[" * 12 + "]" * 12)}, None)),
+    "too much time": request_case(Do({"advance": 60_000}, None)),
+    "too many steps": request_case(Do({"step": 9_000}, None)),
+    "a moment to come": request_case(Do({"crash": "node1"}, HistoryPoint("main", 999))),
+    "a branch that there is not": request_case(SwitchBranch("b9", 0)),
+    "a name of nothing": request_case(Rename("main", "\u200b")),
+    "a branch too many": request_case(
         Do({"crash": "node1"}, HistoryPoint("main", 1)),
         Do({"crash": "node2"}, HistoryPoint("main", 1)),
         limits=Limits(branches=1),
     ),
-    "a server that is full of events": lambda: _refused(
+    "a server that is full of events": lambda: _assert_error(
         room_helpers.sandbox(spare=1).ask(Play(1.0))
     ),
     "a room where many wait": waiting,
-    "playing until it is full": lambda: stopped(Limits(), spare=60),
+    "playing until it is full": lambda: playback_limit_notice(Limits(), spare=60),
     "playing more than may be": patch.object(player, "EVENTS_PER_SLICE", 1)(
-        lambda: stopped(Limits())
+        lambda: playback_limit_notice(Limits())
     ),
     "a room that is no more": room_gone_error,
     "a fault of ours": errors.internal_error,
-    "a lesson that there is not": lambda: caught(lambda: LessonLibrary().find("partitio")),
-    "an exercise that there is not": lambda: caught(lambda: find_exercise("two-leader")),
-    "a lesson of no name": lambda: caught(lambda: LessonLibrary().find("")),
-    "a room full of people": with_rooms(Limits(viewers=1), crowd),
-    "an address with many rooms": with_rooms(Limits(rooms_per_address=1), rooms_of),
-    "a browser with many rooms": with_rooms(Limits(rooms_per_browser=1), rooms_of),
-    "a server with many rooms": with_rooms(Limits(rooms=1), rooms_of),
+    "a lesson that there is not": lambda: catch_error(lambda: LessonLibrary().find("partitio")),
+    "an exercise that there is not": lambda: catch_error(lambda: find_exercise("two-leader")),
+    "a lesson of no name": lambda: catch_error(lambda: LessonLibrary().find("")),
+    "a room full of people": with_rooms(Limits(viewers=1), overfill_room),
+    "an address with many rooms": with_rooms(Limits(rooms_per_address=1), create_two_rooms),
+    "a browser with many rooms": with_rooms(Limits(rooms_per_browser=1), create_two_rooms),
+    "a server with many rooms": with_rooms(Limits(rooms=1), create_two_rooms),
     # The socket.
-    "a viewer who acts": lambda: Wire().send("pause", role="viewer"),
-    "an act in no room": lambda: Wire().send("pause"),
-    "a page of another version": lambda: Wire().send("open", {"protocol": 2}),
-    "too many messages at once": lambda: Wire(Limits(messages_burst=0.0)).send("pause"),
-    "a message too long": lambda: Wire().sockets._oversize(600_000)["error"],
+    "a viewer who acts": lambda: OfflineDispatcher().send("pause", role="viewer"),
+    "an act in no room": lambda: OfflineDispatcher().send("pause"),
+    "a page of another version": lambda: OfflineDispatcher().send("open", {"protocol": 2}),
+    "too many messages at once": lambda: OfflineDispatcher(Limits(messages_burst=0.0)).send(
+        "pause"
+    ),
+    "a message too long": lambda: OfflineDispatcher().sockets._oversize(600_000)["error"],
     "a packet of no kind": malformed_packet,
-    "a server full of people": lambda: Wire(Limits(clients=0)).connect(),
-    "a file that takes too long": lambda: Wire(Limits(replay_seconds=0.0)).send(
+    "a server full of people": lambda: OfflineDispatcher(Limits(clients=0)).connect(),
+    "a file that takes too long": lambda: OfflineDispatcher(Limits(replay_seconds=0.0)).send(
         "open", {"protocol": 1, "session": SAVED}
     ),
-    "a recording of nothing": lambda: Wire().send("record", {"branch": "main"}, role="presenter"),
-    "a recording that takes too long": lambda: Wire(Limits(replay_seconds=0.0)).send(
+    "a recording of nothing": lambda: OfflineDispatcher().send(
+        "record", {"branch": "main"}, role="presenter"
+    ),
+    "a recording that takes too long": lambda: OfflineDispatcher(Limits(replay_seconds=0.0)).send(
         "record", {"branch": "main"}, role="presenter", done=[{"crash": "node1"}]
     ),
-    "a recording of many steps": lambda: Wire(Limits(replay_seconds=1e9)).send(
+    "a recording of many steps": lambda: OfflineDispatcher(Limits(replay_seconds=1e9)).send(
         "record",
         {"branch": "main"},
         role="presenter",
         done=[{way: "node1"} for _ in range(60) for way in ("crash", "restart")],
     ),
-    "an act in a lesson": lambda: tries(Limits(), LESSON.replace("timeout", "heartbeat")),
-    "a lesson that takes too long": lambda: tries(Limits(draft_seconds=0.0), LESSON),
-    "a lesson of many events": lambda: tries(Limits(draft_events=1), LESSON),
-    "a lesson while many are tried": lambda: tries(Limits(concurrent_drafts=0), LESSON),
-    "too many tries": lambda: tries(Limits(drafts_burst=0.0)),
+    "an act in a lesson": lambda: draft_error(Limits(), LESSON.replace("timeout", "heartbeat")),
+    "a lesson that takes too long": lambda: draft_error(Limits(draft_seconds=0.0), LESSON),
+    "a lesson of many events": lambda: draft_error(Limits(draft_events=1), LESSON),
+    "a lesson while many are tried": lambda: draft_error(Limits(concurrent_drafts=0), LESSON),
+    "too many tries": lambda: draft_error(Limits(drafts_burst=0.0)),
     # Comparing.
-    "rules that there are not": variant(Limits(), "papers"),
-    "a comparison too long": variant(Limits(variant_events=0)),
-    "a comparison while others do": variant(Limits(concurrent_variants=0)),
-    "a comparison that grows": too_long_a_variant,
-    "rules for the whole run": the_whole_run_has_its_rules,
+    "rules that there are not": variant_case(Limits(), "papers"),
+    "a comparison too long": variant_case(Limits(variant_events=0)),
+    "a comparison while others do": variant_case(Limits(concurrent_variants=0)),
+    "a comparison that grows": long_variant_error,
+    "rules for the whole run": fixed_rules_error,
     # Files.
-    "no JSON": lambda: caught(lambda: parse("{")),
-    "no session": lambda: caught(lambda: load([])),
-    "a version to come": file(lambda saved: saved.update(version=9)),
-    "a field that there is not": file(lambda saved: saved.update(extra=1)),
-    "a field that is missing": file(lambda saved: saved.pop("branches")),
-    "a seed that is no number": file(lambda saved: saved["cluster"].update(seed="x")),
-    "a time that is none": file(lambda saved: saved["cluster"]["timing"].update(heartbeat=True)),
-    "a protocol that there is not": file(lambda saved: saved["cluster"].update(protocol="gossip")),
-    "a title too long": file(lambda saved: saved.update(title="x" * 1201)),
-    "a title of two lines": file(lambda saved: saved.update(title="x\ny")),
-    "a title that is a number": file(lambda saved: saved.update(title=1)),
-    "a lesson that is a number": file(lambda saved: saved.update(lesson=1)),
-    "a branch of no name": file(lambda saved: saved["branches"][0].update(name=1)),
-    "a digest of no kind": file(lambda saved: saved["branches"][0].update(digest=1)),
-    "nodes that are none": file(lambda saved: saved["cluster"].update(nodes={})),
-    "no branches": file(lambda saved: saved.update(branches=[])),
-    "a branch twice": file(lambda saved: saved["branches"].append(saved["branches"][0])),
-    "a branch from nowhere": file(lambda saved: saved["branches"][0].update(parent="main")),
-    "a branch from another": file(
+    "no JSON": lambda: catch_error(lambda: parse("{")),
+    "no session": lambda: catch_error(lambda: load([])),
+    "a version to come": file_case(lambda saved: saved.update(version=9)),
+    "a field that there is not": file_case(lambda saved: saved.update(extra=1)),
+    "a field that is missing": file_case(lambda saved: saved.pop("branches")),
+    "a seed that is no number": file_case(lambda saved: saved["cluster"].update(seed="x")),
+    "a time that is none": file_case(
+        lambda saved: saved["cluster"]["timing"].update(heartbeat=True)
+    ),
+    "a protocol that there is not": file_case(
+        lambda saved: saved["cluster"].update(protocol="gossip")
+    ),
+    "a title too long": file_case(lambda saved: saved.update(title="x" * 1201)),
+    "a title of two lines": file_case(lambda saved: saved.update(title="x\ny")),
+    "a title that is a number": file_case(lambda saved: saved.update(title=1)),
+    "a lesson that is a number": file_case(lambda saved: saved.update(lesson=1)),
+    "a branch of no name": file_case(lambda saved: saved["branches"][0].update(name=1)),
+    "a digest of no kind": file_case(lambda saved: saved["branches"][0].update(digest=1)),
+    "nodes that are none": file_case(lambda saved: saved["cluster"].update(nodes={})),
+    "no branches": file_case(lambda saved: saved.update(branches=[])),
+    "a branch twice": file_case(lambda saved: saved["branches"].append(saved["branches"][0])),
+    "a branch from nowhere": file_case(lambda saved: saved["branches"][0].update(parent="main")),
+    "a branch from another": file_case(
         lambda saved: saved["branches"].append(
             {"id": "b1", "name": "b1", "parent": "b7", "at": 1, "log": [], "events": 1}
         )
     ),
-    "a branch from later": file(
+    "a branch from later": file_case(
         lambda saved: saved["branches"].append(
             {"id": "b1", "name": "b1", "parent": "main", "at": 999, "log": [], "events": 1}
         )
     ),
-    "a moment nowhere": file(lambda saved: saved.update(moment={"branch": "b7", "event": 1})),
-    "a moment that is to come": file(
+    "a moment nowhere": file_case(lambda saved: saved.update(moment={"branch": "b7", "event": 1})),
+    "a moment that is to come": file_case(
         lambda saved: saved.update(moment={"branch": "main", "event": 999})
     ),
-    "nothing done": logged({}),
-    "nothing done until": logged({"stop": 5}),
-    "a command that is none": logged({"command": 1}),
-    "a time that is past": logged({"run_to": 0}),
-    "an act in a file": logged({"command": {"restart": "node1"}}),
-    "a timer of no name": logged({"command": {"timer": {"node": "node1", "name": 1}}}),
-    "a node of no name": logged({"command": {"crash": 1}}),
-    "a client of no name": logged({"command": {"client": {"client": 1}}}),
-    "a key of no kind": logged({"command": {"read": {"key": 1}}}),
-    "a key of no length": logged({"command": {"read": {"key": ""}}}),
-    "a value of no kind": logged({"command": {"write": {"key": "x", "value": None}}}),
-    "a value too long": logged({"command": {"write": {"key": "x", "value": "x" * 1001}}}),
-    "a chance of no kind": logged(
+    "nothing done": log_entry_case({}),
+    "nothing done until": log_entry_case({"stop": 5}),
+    "a command that is none": log_entry_case({"command": 1}),
+    "a time that is past": log_entry_case({"run_to": 0}),
+    "an act in a file": log_entry_case({"command": {"restart": "node1"}}),
+    "a timer of no name": log_entry_case({"command": {"timer": {"node": "node1", "name": 1}}}),
+    "a node of no name": log_entry_case({"command": {"crash": 1}}),
+    "a client of no name": log_entry_case({"command": {"client": {"client": 1}}}),
+    "a key of no kind": log_entry_case({"command": {"read": {"key": 1}}}),
+    "a key of no length": log_entry_case({"command": {"read": {"key": ""}}}),
+    "a value of no kind": log_entry_case({"command": {"write": {"key": "x", "value": None}}}),
+    "a value too long": log_entry_case({"command": {"write": {"key": "x", "value": "x" * 1001}}}),
+    "a chance of no kind": log_entry_case(
         {"command": {"link": {"from": "node1", "to": "node2", "loss": 7}}}
     ),
-    "a link of one": logged({"command": {"cut": ["node1"]}}),
-    "a link of nothing": logged({"command": {"heal": None}}),
-    "an answer of no kind": logged({"command": {"drop": {"reply": 1}}}),
-    "messages of no kind": logged({"command": {"drop": 5}}),
-    "a message of no kind": logged({"command": {"inject": 1}}),
-    "a wish of no kind": logged({"command": {"check": "all"}}),
+    "a link of one": log_entry_case({"command": {"cut": ["node1"]}}),
+    "a link of nothing": log_entry_case({"command": {"heal": None}}),
+    "an answer of no kind": log_entry_case({"command": {"drop": {"reply": 1}}}),
+    "messages of no kind": log_entry_case({"command": {"drop": 5}}),
+    "a message of no kind": log_entry_case({"command": {"inject": 1}}),
+    "a wish of no kind": log_entry_case({"command": {"check": "all"}}),
     **error_cases_given.CAUSES,
     **error_cases_typed.CAUSES,
-    "a file of many branches": opened(Limits(branches=1)),
-    "a file of many events": opened(Limits(session_events=0, events_per_command=1)),
+    "a file of many branches": session_limit_case(Limits(branches=1)),
+    "a file of many events": session_limit_case(Limits(session_events=0, events_per_command=1)),
 }
 
 
-def _refused(result: object) -> Error:
+def _assert_error(result: object) -> Error:
     assert isinstance(result, Error), result
     return result
 
 
-def wire(name: str) -> Mapping[str, Any]:
+def serialized_error(name: str) -> Mapping[str, Any]:
     """Trigger the named error and return it as the browser receives it."""
     caused = CAUSES[name]()
-    told = errors.serialize_error(caused) if isinstance(caused, Error) else caused
-    plain: Mapping[str, Any] = json.loads(json.dumps(told))
+    serialized = errors.serialize_error(caused) if isinstance(caused, Error) else caused
+    plain: Mapping[str, Any] = json.loads(json.dumps(serialized))
     return plain

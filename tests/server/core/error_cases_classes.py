@@ -24,24 +24,24 @@ from raftviz.server.wire.requests import (
 )
 from tests.server import room_helpers
 
-WHO = {"text": "who leads?", "choices": ["node1", "node2"]}
+QUESTION = {"text": "who leads?", "choices": ["node1", "node2"]}
 
 
-def asked(*requests: ControlRequest, limits: Limits | None = None) -> Callable[[], Error]:
+def request_case(*requests: ControlRequest, limits: Limits | None = None) -> Callable[[], Error]:
     """Return a case in which a room rejects the last of `requests`."""
 
     def cause() -> Error:
-        steered = room_helpers.sandbox(limits)
+        harness = room_helpers.sandbox(limits)
         result: Any = None
         for request in requests:
-            result = steered.ask(request)
+            result = harness.ask(request)
         assert isinstance(result, Error), result
         return result
 
     return cause
 
 
-def in_class(request: Request, away: bool = False, often: int = 1) -> Callable[[], Error]:
+def student_case(request: Request, away: bool = False, often: int = 1) -> Callable[[], Error]:
     """Return a case in which a student who may only cut links has `request` rejected."""
 
     def cause() -> Error:
@@ -62,17 +62,17 @@ def in_class(request: Request, away: bool = False, often: int = 1) -> Callable[[
 CUT = Do({"cut": ["node1", "node2"]}, None)
 
 CAUSES: dict[str, Callable[[], Error]] = {
-    "an answer to no question": asked(Reply(1, 0, "me")),
-    "an answer too late": asked(Ask(WHO), Close(1), Reply(1, 0, "me")),
-    "an answer that is no choice": asked(Ask(WHO), Reply(1, 2, "me")),
-    "the end of no question": asked(Close(3)),
-    "a right answer that is no choice": asked(Ask({**WHO, "right": 2})),
-    "a question too many": asked(Ask(WHO), Ask(WHO), limits=Limits(questions=1)),
-    "a helper too many": asked(Invite(), limits=Limits(helpers=0)),
-    "a place that says too much": asked(Show({"tab": "x" * 3000})),
-    "the end of the first branch": asked(Drop("main")),
-    "an act that the class may not do": in_class(Do({"crash": "node1"}, None)),
-    "an act while the teacher is away": in_class(CUT, away=True),
-    "an act too soon after another": in_class(CUT, often=2),
-    "another request of a student": in_class(Allow(())),
+    "an answer to no question": request_case(Reply(1, 0, "me")),
+    "an answer too late": request_case(Ask(QUESTION), Close(1), Reply(1, 0, "me")),
+    "an answer that is no choice": request_case(Ask(QUESTION), Reply(1, 2, "me")),
+    "the end of no question": request_case(Close(3)),
+    "a right answer that is no choice": request_case(Ask({**QUESTION, "right": 2})),
+    "a question too many": request_case(Ask(QUESTION), Ask(QUESTION), limits=Limits(questions=1)),
+    "a helper too many": request_case(Invite(), limits=Limits(helpers=0)),
+    "a place that says too much": request_case(Show({"tab": "x" * 3000})),
+    "the end of the first branch": request_case(Drop("main")),
+    "an act that the class may not do": student_case(Do({"crash": "node1"}, None)),
+    "an act while the teacher is away": student_case(CUT, away=True),
+    "an act too soon after another": student_case(CUT, often=2),
+    "another request of a student": student_case(Allow(())),
 }

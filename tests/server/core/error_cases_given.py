@@ -13,32 +13,32 @@ LEADER = {"state": "leader", "term": 2}
 
 def given(**state: Any) -> Callable[[], Error]:
     """Return a case with an invalid initial state for node1."""
-    return begun(node1=state)
+    return cluster_state_case(node1=state)
 
 
-def begun(**states: Any) -> Callable[[], Error]:
+def cluster_state_case(**states: Any) -> Callable[[], Error]:
     """Return a case with invalid initial states in a three-node cluster."""
-    return lambda: _caught(lambda: Simulation(nodes=3, given=states))
+    return lambda: _catch_error(lambda: Simulation(nodes=3, given=states))
 
 
-def injected(**message: Any) -> Callable[[], Error]:
+def message_case(**message: Any) -> Callable[[], Error]:
     """Return a case that injects an invalid message."""
     ends = {"from": "node1", "to": "node2"}
-    return lambda: _caught(lambda: Simulation(nodes=3).do({"inject": {**ends, **message}}))
+    return lambda: _catch_error(lambda: Simulation(nodes=3).do({"inject": {**ends, **message}}))
 
 
-def appended(*entries: Any) -> Callable[[], Error]:
+def entries_case(*entries: Any) -> Callable[[], Error]:
     """Return a case that injects an AppendEntries with invalid entries."""
-    return injected(type="AppendEntries", term=1, entries=list(entries))
+    return message_case(type="AppendEntries", term=1, entries=list(entries))
 
 
-def installed(**fields: Any) -> Callable[[], Error]:
+def snapshot_case(**fields: Any) -> Callable[[], Error]:
     """Return a case that injects an InstallSnapshot with invalid fields."""
     last = {"lastIncludedIndex": 1, "lastIncludedTerm": 1}
-    return injected(type="InstallSnapshot", term=1, **last, **fields)
+    return message_case(type="InstallSnapshot", term=1, **last, **fields)
 
 
-def _caught(act: Callable[[], object]) -> Error:
+def _catch_error(act: Callable[[], object]) -> Error:
     try:
         act()
     except Error as error:
@@ -61,7 +61,7 @@ CAUSES: dict[str, Callable[[], Error]] = {
     "members of no kind": given(log=[{"term": 1, "configuration": {"members": 1}}]),
     "a member of no kind": given(log=[{"term": 1, "configuration": {"members": [1]}}]),
     "a term that falls": given(log=[2, 1]),
-    "a state that is none": begun(node1=1),
+    "a state that is none": cluster_state_case(node1=1),
     "a field of no state": given(terms=1),
     "a term that is none": given(term="x"),
     "a commit beyond the log": given(commitIndex=3),
@@ -85,23 +85,23 @@ CAUSES: dict[str, Callable[[], Error]] = {
     "a term before the log's": given(term=1, log=[2]),
     "a leader of no term": given(state="leader", term=0),
     "a leader who voted for another": given(**LEADER, votedFor="node2"),
-    "two leaders of a term": begun(node1=LEADER, node2=LEADER),
-    "two entries in one place": begun(
+    "two leaders of a term": cluster_state_case(node1=LEADER, node2=LEADER),
+    "two entries in one place": cluster_state_case(
         node1={"log": [{"term": 1, "set": {"x": 1}}]}, node2={"log": [{"term": 1, "set": {"x": 2}}]}
     ),
-    "equal entries after different ones": begun(
+    "equal entries after different ones": cluster_state_case(
         node1={"term": 2, "log": [1, 2, 2]}, node2={"term": 2, "log": [1, 1, 2]}
     ),
-    "two committed entries in one place": begun(
+    "two committed entries in one place": cluster_state_case(
         node1={"term": 2, "log": [1, 2], "commitIndex": 2},
         node2={"term": 2, "log": [1, 1], "commitIndex": 2},
     ),
-    "a message that there is not": injected(type="RequestVotes", term=1),
-    "a message of no type": injected(term=1),
-    "a reply that there is not": injected(type="TimeoutNow", reply=True, term=1),
-    "a field of no message": injected(type="RequestVote", term=1, candidate=1),
-    "entries with a gap": appended({"term": 1, "index": 5, "noop": True}),
-    "an entry of nothing": appended({"term": 1, "index": 1}),
-    "no entry in a message": appended(1),
-    "a session of no kind": installed(sessions={"c": 1}),
+    "a message that there is not": message_case(type="RequestVotes", term=1),
+    "a message of no type": message_case(term=1),
+    "a reply that there is not": message_case(type="TimeoutNow", reply=True, term=1),
+    "a field of no message": message_case(type="RequestVote", term=1, candidate=1),
+    "entries with a gap": entries_case({"term": 1, "index": 5, "noop": True}),
+    "an entry of nothing": entries_case({"term": 1, "index": 1}),
+    "no entry in a message": entries_case(1),
+    "a session of no kind": snapshot_case(sessions={"c": 1}),
 }

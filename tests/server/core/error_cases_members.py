@@ -21,7 +21,7 @@ INHERIT: tuple[Command, ...] = (
 )  # fmt: skip
 
 
-def after(*commands: Command, nodes: int = 3) -> Callable[[], Error]:
+def command_case(*commands: Command, nodes: int = 3) -> Callable[[], Error]:
     """Return a case in which the last of `commands` fails."""
 
     def cause() -> Error:
@@ -38,27 +38,35 @@ def after(*commands: Command, nodes: int = 3) -> Callable[[], Error]:
 
 
 CAUSES: dict[str, Callable[[], Error]] = {
-    "a strange name": after(*COMMIT, {"add_node": "4th"}),
-    "a tenth node": after(*COMMIT, {"add_node": "node10"}, nodes=9),
-    "a member twice": after(*COMMIT, {"add_node": "node2"}),
-    "a member that is none": after(*COMMIT, {"remove_node": "node9"}),
-    "the last member": after(*COMMIT, {"remove_node": "node1"}, nodes=1),
-    "a member named twice": after(*COMMIT, {"reconfigure": ["node1", "node1"]}),
-    "the members that they are": after(*COMMIT, {"reconfigure": ["node1", "node2", "node3"]}),
-    "many members at once": after(*COMMIT, {"reconfigure": ["node1"]}),
-    "a change before the last": after(*COMMIT, {"remove_node": "node3"}, {"remove_node": "node2"}),
-    "a change while one learns": after(*COMMIT, {"add_node": "node4"}, {"remove_node": "node2"}),
-    "a change in a new term": after(*ELECT, {"remove_node": "node3"}),
-    "a change that the last leader began": after(*INHERIT, {"add_node": "node4"}),
-    "another way while the last leader's change is there": after(
+    "a strange name": command_case(*COMMIT, {"add_node": "4th"}),
+    "a tenth node": command_case(*COMMIT, {"add_node": "node10"}, nodes=9),
+    "a member twice": command_case(*COMMIT, {"add_node": "node2"}),
+    "a member that is none": command_case(*COMMIT, {"remove_node": "node9"}),
+    "the last member": command_case(*COMMIT, {"remove_node": "node1"}, nodes=1),
+    "a member named twice": command_case(*COMMIT, {"reconfigure": ["node1", "node1"]}),
+    "the members that they are": command_case(
+        *COMMIT, {"reconfigure": ["node1", "node2", "node3"]}
+    ),
+    "many members at once": command_case(*COMMIT, {"reconfigure": ["node1"]}),
+    "a change before the last": command_case(
+        *COMMIT, {"remove_node": "node3"}, {"remove_node": "node2"}
+    ),
+    "a change while one learns": command_case(
+        *COMMIT, {"add_node": "node4"}, {"remove_node": "node2"}
+    ),
+    "a change in a new term": command_case(*ELECT, {"remove_node": "node3"}),
+    "a change that the last leader began": command_case(*INHERIT, {"add_node": "node4"}),
+    "another way while the last leader's change is there": command_case(
         *INHERIT, {"option": {"membership": "joint"}}
     ),
-    "a change before the term's first commitment": after(*ELECT, WRITE, {"remove_node": "node3"}),
-    "another way of changing": after(
+    "a change before the term's first commitment": command_case(
+        *ELECT, WRITE, {"remove_node": "node3"}
+    ),
+    "another way of changing": command_case(
         *COMMIT, {"remove_node": "node3"}, {"option": {"membership": "joint"}}
     ),
-    "a cluster of one that is one": after({"force_new_cluster": "node1"}, nodes=1),
-    "a cluster of one that joins": after(
+    "a cluster of one that is one": command_case({"force_new_cluster": "node1"}, nodes=1),
+    "a cluster of one that joins": command_case(
         *COMMIT, {"add_node": "node4"}, {"force_new_cluster": "node4"}
     ),
 }

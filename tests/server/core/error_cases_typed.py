@@ -23,19 +23,19 @@ steps:
 """
 
 
-def typed(right: str, wrong: str) -> Callable[[], Mapping[str, Any]]:
+def typo_case(right: str, wrong: str) -> Callable[[], Mapping[str, Any]]:
     """Return a case that yields the error or warning for typing `wrong` instead of `right`."""
 
     def cause() -> Mapping[str, Any]:
         runner = DraftRunner(Limits(), lambda: 0.0, lambda _: None)
-        told = runner.attempt(LESSON.replace(right, wrong), Visitor("here", "mine"))
-        said: Mapping[str, Any] = told["warnings"][0] if told["ok"] else told["error"]
-        return said
+        result = runner.attempt(LESSON.replace(right, wrong), Visitor("here", "mine"))
+        problem: Mapping[str, Any] = result["warnings"][0] if result["ok"] else result["error"]
+        return problem
 
     return cause
 
 
-def commanded(command: Mapping[str, Any]) -> Callable[[], Error]:
+def command_case(command: Mapping[str, Any]) -> Callable[[], Error]:
     """Return a case in which `command` fails in a cluster without a leader."""
 
     def cause() -> Error:
@@ -49,23 +49,25 @@ def commanded(command: Mapping[str, Any]) -> Callable[[], Error]:
 
 
 CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
-    "a leader where nobody leads": commanded({"crash": "leader"}),
+    "a leader where nobody leads": command_case({"crash": "leader"}),
     "a lesson whose file has changed": changed_notice,
-    "a colon of a Chinese keyboard": typed("title: One", "title：One"),
-    "a comma of a Chinese keyboard": typed("{nodes: 3}", "{nodes: 3，seed: 1}"),
-    "a list comma of a Chinese keyboard": typed(
+    "a colon of a Chinese keyboard": typo_case("title: One", "title：One"),
+    "a comma of a Chinese keyboard": typo_case("{nodes: 3}", "{nodes: 3，seed: 1}"),
+    "a list comma of a Chinese keyboard": typo_case(
         "[{timeout: node1}]", "{partition: [[node1、node2]]}"
     ),
-    "a bracket of a Chinese keyboard": typed("{nodes: 3}", "｛nodes: 3}"),
-    "a digit of a Chinese keyboard": typed("{nodes: 3}", "{nodes: ３}"),
-    "a quote of a word processor": typed("id: mine", "id: “mine”"),
-    "a dash of a word processor": typed("  - title", "  – title"),
-    "a colon without its space": typed("summary: Mine.", "summary:Mine."),
-    "a round bracket of a Chinese keyboard": typed("{nodes: 3}", "（nodes: 3）"),
-    "a bullet of a word processor": typed("  - title", "  • title"),
-    "a hyphen without its space": typed("  - title", "  -title"),
-    "a text that begins with a brace": typed("title: One", "title: {node1.term} is its term"),
-    "a text that goes on after its quotes": typed("summary: Mine.", "summary: 'It's mine.'"),
-    "a text that ends in a comment": typed("Mine.", "Mine #1"),
-    "a number that is a text": typed("timeout: node1", "write: {key: x, value: 007, to: node1}"),
+    "a bracket of a Chinese keyboard": typo_case("{nodes: 3}", "｛nodes: 3}"),
+    "a digit of a Chinese keyboard": typo_case("{nodes: 3}", "{nodes: ３}"),
+    "a quote of a word processor": typo_case("id: mine", "id: “mine”"),
+    "a dash of a word processor": typo_case("  - title", "  – title"),
+    "a colon without its space": typo_case("summary: Mine.", "summary:Mine."),
+    "a round bracket of a Chinese keyboard": typo_case("{nodes: 3}", "（nodes: 3）"),
+    "a bullet of a word processor": typo_case("  - title", "  • title"),
+    "a hyphen without its space": typo_case("  - title", "  -title"),
+    "a text that begins with a brace": typo_case("title: One", "title: {node1.term} is its term"),
+    "a text that goes on after its quotes": typo_case("summary: Mine.", "summary: 'It's mine.'"),
+    "a text that ends in a comment": typo_case("Mine.", "Mine #1"),
+    "a number that is a text": typo_case(
+        "timeout: node1", "write: {key: x, value: 007, to: node1}"
+    ),
 }

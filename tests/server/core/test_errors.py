@@ -11,7 +11,7 @@ from raftviz import Simulation
 from raftviz.errors import Error
 from raftviz.i18n.errors import error_catalog
 from raftviz.server.core import errors
-from tests.server.core.error_cases import CAUSES, wire
+from tests.server.core.error_cases import CAUSES, serialized_error
 
 #: Untranslated names of nodes, fields, options, messages and typed input.
 NAMES = set(
@@ -29,23 +29,23 @@ NAMES = set(
 HAN = re.compile("[\u4e00-\u9fff]")
 
 
-def held(fact: Any) -> str:
+def held(param: Any) -> str:
     """Flatten an error parameter into one string."""
-    if isinstance(fact, dict):
-        fact = list(fact.values())
-    return " ".join(map(held, fact)) if isinstance(fact, list) else str(fact)
+    if isinstance(param, dict):
+        param = list(param.values())
+    return " ".join(map(held, param)) if isinstance(param, list) else str(param)
 
 
 @pytest.fixture(scope="module", params=CAUSES)
 def told(request: pytest.FixtureRequest) -> dict[str, Any]:
-    return dict(wire(request.param))
+    return dict(serialized_error(request.param))
 
 
 def test_english_text_matches_the_python_message(told: dict[str, Any]) -> None:
     parts = [told["message"], told["remedy"]] if told["remedy"] else [told["message"]]
-    said, python = told["said"]["en"], "; ".join(parts)
+    message, python = told["said"]["en"], "; ".join(parts)
     alone = python[:1].upper() + python[1:]
-    assert said in (python, alone, f"{python}.", f"{alone}.") or said.endswith(f": {python}")
+    assert message in (python, alone, f"{python}.", f"{alone}.") or message.endswith(f": {python}")
 
 
 def test_message_is_capitalized_and_ends_with_a_period() -> None:
@@ -56,23 +56,23 @@ def test_message_is_capitalized_and_ends_with_a_period() -> None:
     ):
         with pytest.raises(Error) as caught:
             Simulation(nodes=3).do(command)
-        said = errors.serialize_error(caught.value)["said"]
-        assert said["en"].startswith(begins)
-        assert (said["en"][-1], said["zh"][-1]) == (".", "。")
+        message = errors.serialize_error(caught.value)["said"]
+        assert message["en"].startswith(begins)
+        assert (message["en"][-1], message["zh"][-1]) == (".", "。")
 
 
 def test_chinese_text_contains_no_untranslated_words(told: dict[str, Any]) -> None:
-    said, texts = told["said"]["zh"], error_catalog("zh")[told["kind"]]
-    assert HAN.search(said)
-    assert "; " not in said
+    message, texts = told["said"]["zh"], error_catalog("zh")[told["kind"]]
+    assert HAN.search(message)
+    assert "; " not in message
     known = held(told["facts"]) + str(texts.get("remedy")) + str(told["where"])
     assert [
         word
-        for word in re.findall(r"[A-Za-z][\w-]*", said)
+        for word in re.findall(r"[A-Za-z][\w-]*", message)
         if word not in NAMES and word not in known
     ] == []
 
 
 def test_every_placeholder_is_filled(told: dict[str, Any]) -> None:
-    for said in told["said"].values():
-        assert not any(f"{{{name}}}" in said for name in told["facts"])
+    for message in told["said"].values():
+        assert not any(f"{{{name}}}" in message for name in told["facts"])

@@ -95,8 +95,8 @@ def test_cross_origin_connections_are_rejected(
 ) -> None:
     environ = {"HTTP_HOST": host, "HTTP_X_FORWARDED_HOST": forwarded}
     assert is_same_origin(origin, environ) is ours
-    for said, accepted in (("same-origin", True), ("same-site", ours), ("cross-site", ours)):
-        assert is_same_origin(origin, {**environ, "HTTP_SEC_FETCH_SITE": said}) is accepted
+    for fetch_site, accepted in (("same-origin", True), ("same-site", ours), ("cross-site", ours)):
+        assert is_same_origin(origin, {**environ, "HTTP_SEC_FETCH_SITE": fetch_site}) is accepted
 
 
 def test_invalid_proxy_settings_are_rejected() -> None:

@@ -32,8 +32,12 @@ def test_visitor_cookie_is_set_once_and_never_by_embeds(server: Server) -> None:
     with requests.Session() as ann, requests.Session() as ben:
         assert given(ann, "/embed?lesson=election") is None
         assert given(ann, "/healthz") is None
-        told = given(ann, "/lesson/election") or ""
-        assert "HttpOnly" in told and "SameSite=Lax" in told and "Expires" not in told
+        set_cookie = given(ann, "/lesson/election") or ""
+        assert (
+            "HttpOnly" in set_cookie
+            and "SameSite=Lax" in set_cookie
+            and "Expires" not in set_cookie
+        )
         assert given(ann, "/") is None
         given(ben, "/")
         assert ann.cookies[COOKIE] != ben.cookies[COOKIE]

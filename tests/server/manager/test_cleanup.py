@@ -10,7 +10,7 @@ import pytest
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.manager.cleanup import DAY, PURGE_SECONDS, Cleanup
 from tests.server.storage.test_sqlite_rooms import sandbox
-from tests.server.storage_helpers import KeptRooms
+from tests.server.storage_helpers import StoredRooms
 
 
 @pytest.mark.parametrize(
@@ -19,15 +19,15 @@ from tests.server.storage_helpers import KeptRooms
     ids=["as it should", "a year ahead", "a year back"],
 )
 def test_clock_jump_deletes_no_rooms(tmp_path: Path, jump: float, stays: bool) -> None:
-    kept = KeptRooms(tmp_path, LessonLibrary([]))
-    old = sandbox(kept).id
-    kept.rooms._close(kept.rooms._entries[old])
-    kept.date += 31 * DAY
+    stored = StoredRooms(tmp_path, LessonLibrary([]))
+    old = sandbox(stored).id
+    stored.rooms._close(stored.rooms._entries[old])
+    stored.date += 31 * DAY
     now = 0.0
-    upkeep = Cleanup(MagicMock(), kept.rooms, LessonLibrary([]), lambda: now, 30)
-    upkeep.purge_expired()
-    assert old in kept.disk, "nothing is deleted before the clock was right for an hour"
+    cleanup = Cleanup(MagicMock(), stored.rooms, LessonLibrary([]), lambda: now, 30)
+    cleanup.purge_expired()
+    assert old in stored.disk, "nothing is deleted before the clock was right for an hour"
     now += PURGE_SECONDS
-    kept.date += PURGE_SECONDS + jump
-    upkeep.purge_expired()
-    assert (old in kept.disk) is stays
+    stored.date += PURGE_SECONDS + jump
+    cleanup.purge_expired()
+    assert (old in stored.disk) is stays

@@ -17,12 +17,12 @@ from raftviz.server.core.errors import RemoteRoomError
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.loader import RoomLoader
 from raftviz.server.wire.requests import Do
-from tests.server.storage_helpers import WRITE, KeptRooms, story
+from tests.server.storage_helpers import WRITE, StoredRooms, observable_state
 
-PEOPLE = 5
+CALLERS = 5
 
 
-class Turn:
+class GreenletEvent:
     """Event for cooperatively scheduled greenlets."""
 
     def __init__(self) -> None:
@@ -41,7 +41,7 @@ def pause(_seconds: float = 0) -> None:
     greenlet.getcurrent().parent.switch()
 
 
-def all_at_once(ask: Callable[[], Any]) -> list[Any]:
+def run_concurrently(ask: Callable[[], Any]) -> list[Any]:
     """Call `ask` concurrently from several greenlets, and return each result or exception."""
     got: list[Any] = []
 
@@ -51,7 +51,7 @@ def all_at_once(ask: Callable[[], Any]) -> list[Any]:
         except Exception as error:
             got.append(error)
 
-    tasks = [greenlet.greenlet(one) for _ in range(PEOPLE)]
+    tasks = [greenlet.greenlet(one) for _ in range(CALLERS)]
     while any(not task.dead for task in tasks):
         for task in tasks:
             if not task.dead:
@@ -59,32 +59,35 @@ def all_at_once(ask: Callable[[], Any]) -> list[Any]:
     return got
 
 
-def deleted(_room_id: str, _served: LessonLibrary) -> Generator[None, None, None]:
+def load_deleted_room(_room_id: str, _served: LessonLibrary) -> Generator[None, None, None]:
     yield
 
 
-def elsewhere(_room_id: str, _served: LessonLibrary) -> Generator[None, None, None]:
+def load_remote_room(_room_id: str, _served: LessonLibrary) -> Generator[None, None, None]:
     yield
     raise RemoteRoomError("another process")
 
 
 @pytest.mark.parametrize(
-    ("work", "refused"), [(None, None), (deleted, "gone"), (elsewhere, "room.moved")]
+    ("work", "refused"),
+    [(None, None), (load_deleted_room, "gone"), (load_remote_room, "room.moved")],
 )
 def test_concurrent_requests_share_one_load(work: Any, refused: str | None, tmp_path: Path) -> None:
-    before = KeptRooms(tmp_path / "before", LessonLibrary())
+    before = StoredRooms(tmp_path / "before", LessonLibrary())
     room = before.rooms.create(start_sandbox({"nodes": 3}, before.limits), "a", 0.0)
     before.ask(room, Do(WRITE, None))
-    kept = before.killed(tmp_path / "after")
-    load = Mock(side_effect=work or kept.disk.load)
+    stored = before.restart_after_kill(tmp_path / "after")
+    load = Mock(side_effect=work or stored.disk.load)
     seconds = itertools.count()  # Each step takes a second, so the loader yields.
     limits = Limits(load_seconds=1_000_000)
-    sleeping = RoomLoader(kept.rooms, kept.served, limits, lambda: next(seconds), pause, Turn)
-    with patch.object(kept.disk, "load", load):
-        got = all_at_once(lambda: sleeping.find(room.id))
-    assert got == [got[0]] * PEOPLE
+    loader = RoomLoader(
+        stored.rooms, stored.served, limits, lambda: next(seconds), pause, GreenletEvent
+    )
+    with patch.object(stored.disk, "load", load):
+        got = run_concurrently(lambda: loader.find(room.id))
+    assert got == [got[0]] * CALLERS
     assert load.call_count == 1
     if refused is None:
-        assert story(got[0]) == story(room)
+        assert observable_state(got[0]) == observable_state(room)
     else:
         assert got[0].kind == refused

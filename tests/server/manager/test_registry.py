@@ -16,7 +16,7 @@ from raftviz.server.room.room import Room
 from raftviz.server.wire.requests import Do, HistoryPoint
 
 
-def rooms_within(**limits: float) -> RoomRegistry:
+def registry_with_limits(**limits: float) -> RoomRegistry:
     return RoomRegistry(Limits(**limits), stopwatch=lambda: 0.0)  # type: ignore[arg-type]
 
 
@@ -24,26 +24,26 @@ def make(server_rooms: RoomRegistry, address: str = "a", now: float = 0.0) -> Ro
     return server_rooms.create(start_sandbox({"nodes": 3}, Limits()), address, now)
 
 
-def code_of_making(server_rooms: RoomRegistry, address: str, now: float) -> ErrorCode:
-    with pytest.raises(RequestError) as refused:
+def creation_error_code(server_rooms: RoomRegistry, address: str, now: float) -> ErrorCode:
+    with pytest.raises(RequestError) as rejected:
         make(server_rooms, address, now)
-    assert refused.value.hint
-    return refused.value.code
+    assert rejected.value.hint
+    return rejected.value.code
 
 
 def test_room_is_found_until_it_expires() -> None:
-    server_rooms = rooms_within(vacant_seconds=60.0)
+    server_rooms = registry_with_limits(vacant_seconds=60.0)
     room = make(server_rooms)
     assert server_rooms.find(room.id) is room
     assert server_rooms.sweep(60.0) == []
     assert server_rooms.sweep(61.0) == [room]
-    with pytest.raises(RequestError) as refused:
+    with pytest.raises(RequestError) as rejected:
         server_rooms.find(room.id)
-    assert refused.value.code is ErrorCode.GONE
+    assert rejected.value.code is ErrorCode.GONE
 
 
 def test_occupied_room_is_not_closed_as_vacant() -> None:
-    server_rooms = rooms_within(vacant_seconds=60.0, inactive_seconds=1000.0)
+    server_rooms = registry_with_limits(vacant_seconds=60.0, inactive_seconds=1000.0)
     room = make(server_rooms)
     server_rooms.enter("c", room, None, 10.0)
     assert server_rooms.sweep(500.0) == []
@@ -53,19 +53,19 @@ def test_occupied_room_is_not_closed_as_vacant() -> None:
 
 
 def test_inactive_room_expires_even_if_occupied() -> None:
-    server_rooms = rooms_within(inactive_seconds=1000.0)
+    server_rooms = registry_with_limits(inactive_seconds=1000.0)
     room = make(server_rooms)
     server_rooms.enter("c", room, room.token, 10.0)
     server_rooms.room_of("c", 900.0)
     assert server_rooms.sweep(1500.0) == []
     assert server_rooms.sweep(1901.0) == [room]
-    with pytest.raises(RequestError) as refused:
+    with pytest.raises(RequestError) as rejected:
         server_rooms.room_of("c", 1902.0)
-    assert refused.value.code is ErrorCode.GONE
+    assert rejected.value.code is ErrorCode.GONE
 
 
 def test_roles() -> None:
-    server_rooms = rooms_within()
+    server_rooms = registry_with_limits()
     room = make(server_rooms)
     assert server_rooms.enter("p", room, room.token, 0.0) is ClientRole.PRESENTER
     assert server_rooms.enter("v", room, None, 0.0) is ClientRole.VIEWER
@@ -76,7 +76,7 @@ def test_roles() -> None:
 
 
 def test_client_is_in_one_room_at_a_time() -> None:
-    server_rooms = rooms_within()
+    server_rooms = registry_with_limits()
     first, second = make(server_rooms), make(server_rooms)
     server_rooms.enter("c", first, None, 0.0)
     server_rooms.enter("c", second, None, 0.0)
@@ -85,26 +85,26 @@ def test_client_is_in_one_room_at_a_time() -> None:
 
 
 def test_viewers_per_room_are_limited() -> None:
-    server_rooms = rooms_within(viewers=1)
+    server_rooms = registry_with_limits(viewers=1)
     room = make(server_rooms)
     server_rooms.enter("c", room, None, 0.0)
     server_rooms.enter("c", room, None, 0.0)
-    with pytest.raises(RequestError) as refused:
+    with pytest.raises(RequestError) as rejected:
         server_rooms.enter("d", room, None, 0.0)
-    assert refused.value.code is ErrorCode.LIMIT
+    assert rejected.value.code is ErrorCode.LIMIT
     assert list(room.members) == ["c"]
 
 
 def test_rooms_per_address_are_limited() -> None:
-    server_rooms = rooms_within(rooms_per_address=2)
+    server_rooms = registry_with_limits(rooms_per_address=2)
     for client in ("c", "d"):
         server_rooms.enter(client, make(server_rooms, "a"), None, 0.0)
-    assert code_of_making(server_rooms, "a", 1000.0) is ErrorCode.LIMIT
+    assert creation_error_code(server_rooms, "a", 1000.0) is ErrorCode.LIMIT
     make(server_rooms, "b", 1000.0)
 
 
 def test_per_browser_limit_evicts_only_rooms_of_that_browser() -> None:
-    server_rooms = rooms_within(
+    server_rooms = registry_with_limits(
         rooms_per_browser=2, rooms_per_address=3, eviction_grace_seconds=30.0
     )
     start = start_sandbox({"nodes": 3}, Limits())
@@ -120,16 +120,16 @@ def test_per_browser_limit_evicts_only_rooms_of_that_browser() -> None:
 
 
 def test_total_rooms_are_limited() -> None:
-    server_rooms = rooms_within(rooms=2)
+    server_rooms = registry_with_limits(rooms=2)
     for address in ("a", "b"):
         server_rooms.enter(address, make(server_rooms, address), None, 0.0)
-    assert code_of_making(server_rooms, "c", 1000.0) is ErrorCode.LIMIT
+    assert creation_error_code(server_rooms, "c", 1000.0) is ErrorCode.LIMIT
 
 
 def test_longest_vacant_room_is_evicted() -> None:
-    server_rooms = rooms_within(rooms=2, eviction_grace_seconds=30.0)
+    server_rooms = registry_with_limits(rooms=2, eviction_grace_seconds=30.0)
     older, newer = make(server_rooms, "a", 0.0), make(server_rooms, "b", 20.0)
-    assert code_of_making(server_rooms, "c", 25.0) is ErrorCode.LIMIT
+    assert creation_error_code(server_rooms, "c", 25.0) is ErrorCode.LIMIT
     room = make(server_rooms, "c", 40.0)
     assert server_rooms.find(room.id) is room
     assert server_rooms.find(newer.id) is newer
@@ -138,7 +138,7 @@ def test_longest_vacant_room_is_evicted() -> None:
 
 
 def test_room_events_count_against_the_server_quota_until_closed() -> None:
-    server_rooms = rooms_within(total_events=100, vacant_seconds=60.0)
+    server_rooms = registry_with_limits(total_events=100, vacant_seconds=60.0)
     one, other = make(server_rooms), make(server_rooms)
     begun = one.quota.events
     assert server_rooms.server_quota.remaining == 100 - 2 * begun
@@ -153,23 +153,23 @@ def test_room_events_count_against_the_server_quota_until_closed() -> None:
 
 
 def test_closed_room_is_freed_without_garbage_collection() -> None:
-    server_rooms = rooms_within(vacant_seconds=60.0)
+    server_rooms = registry_with_limits(vacant_seconds=60.0)
     gc.collect()
-    before = clusters()
+    before = count_clusters()
     room = make(server_rooms)
     room.submit(Do({"crash": "node1"}, HistoryPoint("main", 1)), lambda _: None)
     room.update(0.0)
-    assert clusters() > before
+    assert count_clusters() > before
     gc.collect()
     gc.disable()
     try:
         assert len(server_rooms.sweep(61.0)) == 1
         del room
-        assert clusters() == before
+        assert count_clusters() == before
     finally:
         gc.enable()
 
 
-def clusters() -> int:
+def count_clusters() -> int:
     """Count the clusters in memory."""
     return sum(type(each) is Cluster for each in gc.get_objects())

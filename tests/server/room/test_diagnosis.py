@@ -15,7 +15,7 @@ from tests.server.process import Client
 Join = Callable[..., Client]
 
 
-def asked() -> Branch:
+def branch_with_pending_read() -> Branch:
     """Return a branch in which a client is waiting for a read."""
     branch = Branch("main", "Main", Simulation(nodes=3, seed=1))
     for command in (
@@ -29,7 +29,7 @@ def asked() -> Branch:
 
 
 def test_diagnosis_matches_the_simulation_and_is_cached() -> None:
-    branch, slept = asked(), []
+    branch, slept = branch_with_pending_read(), []
     waits = DiagnosisCache(lambda: 0.0, slept.append)
     last = len(branch.simulation.events)
     answer = waits.explain(branch, last)
@@ -53,7 +53,7 @@ def test_viewer_can_request_a_diagnosis_without_a_broadcast(join: Join) -> None:
     presenter, viewer = join(), join()
     room = presenter.open(lesson="partition")["room"]
     last = viewer.open(room=room)["branches"][0]["last"]
-    answer = viewer.must("why", {"branch": "main", "seq": last})
+    answer = viewer.request_ok("why", {"branch": "main", "seq": last})
     assert {"branch", "seq", "waits"} <= answer.keys()
     assert any(each["about"] == ["cluster"] and each["main"] for each in answer["waits"])
     assert [name for name, _ in presenter.messages if name != "class"] == viewer.messages == []

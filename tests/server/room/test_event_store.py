@@ -21,15 +21,15 @@ def texts(count: int) -> list[str]:
 @pytest.mark.parametrize("count", [0, 9, 24, 25, 26, 107])
 def test_store_behaves_like_a_list(count: int) -> None:
     all_of_them = texts(count)
-    kept = EventStore(all_of_them)
-    assert len(kept) == count
-    assert list(kept) == all_of_them
-    assert [kept[at] for at in range(-count, count)] == all_of_them * 2
+    store = EventStore(all_of_them)
+    assert len(store) == count
+    assert list(store) == all_of_them
+    assert [store[at] for at in range(-count, count)] == all_of_them * 2
     for first in range(0, count + 3, 4):
         for end in (first, first + 1, first + 13, count, count + 5):
-            assert kept[first:end] == all_of_them[first:end]
+            assert store[first:end] == all_of_them[first:end]
     with pytest.raises(IndexError):
-        kept[count]
+        store[count]
 
 
 @pytest.mark.parametrize("at", [0, 1, 10, 34, 90, 99, 107])
@@ -48,23 +48,23 @@ def test_fork_shares_the_prefix_and_grows_independently(at: int) -> None:
 @pytest.mark.parametrize("count", [3, 40, 99])
 def test_skipped_events_are_encoded_on_first_read(before: int, count: int) -> None:
     whole = texts(107)
-    kept = EventStore(whole[:before])
+    store = EventStore(whole[:before])
     written: list[int] = []
 
     def write(first: int, end: int) -> list[str]:
         written.append(first)
         return whole[first:end]
 
-    kept.write = write
-    kept.skip_to(count)
-    for text in whole[len(kept) :]:
-        kept.append(text)
-    assert kept[count:] == whole[count:]
+    store.write = write
+    store.skip_to(count)
+    for text in whole[len(store) :]:
+        store.append(text)
+    assert store[count:] == whole[count:]
     assert not written
-    fork = kept.until(55)
+    fork = store.until(55)
     fork.write = write
     assert list(fork) == whole[:55]
-    assert len([*kept.fill(0, 20)]) <= 2
-    assert not [*kept.fill(0, 20)]
-    assert list(kept) == whole
-    assert kept.complete
+    assert len([*store.fill(0, 20)]) <= 2
+    assert not [*store.fill(0, 20)]
+    assert list(store) == whole
+    assert store.complete

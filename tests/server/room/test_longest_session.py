@@ -18,7 +18,7 @@ from raftviz.server.wire.requests import Fork, HistoryPoint, Rename
 from raftviz.server.wire.serialize import encode_event
 from tests.conventions.files import ROOT
 from tests.server.process import Client
-from tests.server.room_helpers import SteeredRoom, sandbox
+from tests.server.room_helpers import RoomHarness, sandbox
 
 LIMITS = Limits()
 
@@ -31,18 +31,18 @@ def constant(script: str, name: str) -> int:
     return int(found[1])
 
 
-LONGEST_SESSION = constant("export/links.js", "MAX_SESSION_BYTES")
-LONGEST_REQUEST = constant("net/protocol.js", "MAX_REQUEST_BYTES")
+MAX_SESSION_BYTES = constant("export/links.js", "MAX_SESSION_BYTES")
+MAX_REQUEST_BYTES = constant("net/protocol.js", "MAX_REQUEST_BYTES")
 
 
-def written(value: Any) -> int:
+def json_size(value: Any) -> int:
     """Return the size in bytes of `value` as the browser serializes it."""
     return len(json.dumps(value, ensure_ascii=False, separators=(",", ":")).encode())
 
 
-def saved(steered: SteeredRoom) -> dict[str, Any]:
+def saved(harness: RoomHarness) -> dict[str, Any]:
     """Return the room's saved session as the browser receives it."""
-    file: dict[str, Any] = json.loads(json.dumps(steered.room.save(None)["session"]))
+    file: dict[str, Any] = json.loads(json.dumps(harness.room.save(None)["session"]))
     return file
 
 
@@ -53,8 +53,8 @@ def deflated(value: Any) -> str:
 
 
 def test_browser_size_limits_are_below_the_server_limits() -> None:
-    assert LIMITS.session_bytes > LONGEST_SESSION
-    assert LIMITS.message_bytes > LONGEST_REQUEST
+    assert LIMITS.session_bytes > MAX_SESSION_BYTES
+    assert LIMITS.message_bytes > MAX_REQUEST_BYTES
 
 
 def test_browser_and_server_agree_on_the_event_page_size() -> None:
@@ -62,17 +62,17 @@ def test_browser_and_server_agree_on_the_event_page_size() -> None:
 
 
 def test_long_session_can_be_reopened(join: Callable[..., Client]) -> None:
-    steered = sandbox()
+    harness = sandbox()
     for number in range(1, LIMITS.branches):
-        steered.ask(Fork(HistoryPoint("main", 1)))
-        steered.do({"crash": "node3"})
-        steered.ask(Rename(f"b{number}", "名" * 60))
+        harness.ask(Fork(HistoryPoint("main", 1)))
+        harness.do({"crash": "node3"})
+        harness.ask(Rename(f"b{number}", "名" * 60))
     for number in range(1_000):
-        steered.do({"write": {"key": f"k{number}", "value": "字" * 200, "to": "node1"}})
-    file = saved(steered)
-    assert written(file) > LIMITS.message_bytes, "it is too long for a message as it is"
+        harness.do({"write": {"key": f"k{number}", "value": "字" * 200, "to": "node1"}})
+    file = saved(harness)
+    assert json_size(file) > LIMITS.message_bytes, "it is too long for a message as it is"
     request = deflated(file)
-    assert len(request) < LONGEST_REQUEST
+    assert len(request) < MAX_REQUEST_BYTES
     opened = join().open(deflated=request)
     assert opened["session"]["replayed"] == {"differs": []}
     assert len(opened["branches"]) == LIMITS.branches
@@ -96,14 +96,14 @@ def test_session_that_cannot_be_decompressed_is_rejected(
 @pytest.mark.integration
 def test_room_can_run_past_its_in_memory_event_limit() -> None:
     """Old events are evicted, so memory use is bounded even though the history is not."""
-    steered = sandbox()
-    room = steered.room
+    harness = sandbox()
+    room = harness.room
     with (
         patch.object(event_store, "BLOCKS_IN_MEMORY", 2),
         patch.object(branches, "IN_MEMORY", 8_000),
     ):
         while room.active.last < 12_000:
-            steered.do({"advance": 9_000})
+            harness.do({"advance": 9_000})
         assert room.quota.events == 8_000
         first = room.active.encoded[0:3]
     assert [json.loads(each)["seq"] for each in first] == [1, 2, 3]
@@ -112,5 +112,5 @@ def test_room_can_run_past_its_in_memory_event_limit() -> None:
     )
     earlier = room.active.before(room.active.last, LIMITS)
     assert len(earlier["events"]) == room.active.last - 1
-    fork = steered.do({"crash": "node1"}, "main", 100)
+    fork = harness.do({"crash": "node1"}, "main", 100)
     assert fork["first"] >= 101

@@ -17,8 +17,8 @@ from raftviz.server.room import player
 from raftviz.server.room.room import Room
 from raftviz.server.wire.requests import HistoryPoint, Pause, Play
 from raftviz.simulation import Simulation
-from tests.server.room_helpers import Screen, manual, room_do, sandbox, screen_of, wire
-from tests.server.room_helpers import steered as around
+from tests.server.room_helpers import Screen, manual, sandbox, screen_of, wire, write_request
+from tests.server.room_helpers import make_harness as around
 
 
 @pytest.fixture(scope="module")
@@ -30,20 +30,20 @@ def served() -> LessonLibrary:
 
 
 def test_command_gets_a_response_and_one_frame() -> None:
-    steered = manual()
-    screen = screen_of(steered)
-    answer = steered.do({"timeout": "node1"})
-    frames = steered.told("frame")
+    harness = manual()
+    screen = screen_of(harness)
+    answer = harness.do({"timeout": "node1"})
+    frames = harness.told("frame")
     assert len(frames) == 1
     assert (answer["first"], answer["last"]) == (frames[0]["first"], frames[0]["last"])
     assert answer["branch"] == "main"
-    screen.take(steered.messages)
+    screen.take(harness.messages)
     assert screen.events["main"][answer["first"] - 1]["data"] == {"command": {"timeout": "node1"}}
 
 
 def test_room_events_match_a_standalone_simulation() -> None:
-    steered = manual()
-    screen = screen_of(steered)
+    harness = manual()
+    screen = screen_of(harness)
     simulation = Simulation(nodes=3, seed=7, timers="manual")
     for command in (
         {"timeout": "node1"},
@@ -53,9 +53,9 @@ def test_room_events_match_a_standalone_simulation() -> None:
         {"heartbeat": "node1"},
         {"advance": 30},
     ):
-        steered.do(command)
+        harness.do(command)
         simulation.do(command)
-    screen.take(steered.messages)
+    screen.take(harness.messages)
     assert screen.events["main"] == wire(simulation)
 
 
@@ -71,40 +71,40 @@ def test_persistence_failure_is_reported_to_every_queued_request() -> None:
     room._persist, room._stopwatch = keep, lambda: float(next(seconds))
     results: list[Any] = []
     for number in range(3):
-        room.submit(room_do(number), results.append)
+        room.submit(write_request(number), results.append)
     room.update(100.0)
     assert results == [away] * 3
 
 
 def test_rejected_command_changes_nothing() -> None:
-    steered = manual()
-    before = steered.room.active.last
-    error = steered.refused({"timeout": "node9"})
+    harness = manual()
+    before = harness.room.active.last
+    error = harness.do_rejected({"timeout": "node9"})
     assert isinstance(error, CommandError)
     assert "node9" in str(error)
-    assert steered.room.active.last == before
-    assert steered.messages == []
+    assert harness.room.active.last == before
+    assert harness.messages == []
 
 
 def test_full_queue_rejects_requests() -> None:
-    steered = manual(Limits(queued_commands=2))
-    steered.room.submit(Pause(), lambda _: None)
-    steered.room.submit(Pause(), lambda _: None)
-    with pytest.raises(RequestError) as refused:
-        steered.room.submit(Pause(), lambda _: None)
-    assert refused.value.code is ErrorCode.BUSY
+    harness = manual(Limits(queued_commands=2))
+    harness.room.submit(Pause(), lambda _: None)
+    harness.room.submit(Pause(), lambda _: None)
+    with pytest.raises(RequestError) as rejected:
+        harness.room.submit(Pause(), lambda _: None)
+    assert rejected.value.code is ErrorCode.BUSY
 
 
 def test_internal_error_is_reported_without_details(
     monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
-    steered = manual()
+    harness = manual()
 
     def broken(_command: object) -> None:
         raise ZeroDivisionError("secret")
 
-    monkeypatch.setattr(steered.room.active.simulation, "do", broken)
-    error = steered.refused({"timeout": "node1"})
+    monkeypatch.setattr(harness.room.active.simulation, "do", broken)
+    error = harness.do_rejected({"timeout": "node1"})
     assert isinstance(error, RequestError)
     assert error.code is ErrorCode.INTERNAL
     assert "secret" not in str(error)
@@ -125,8 +125,8 @@ def test_internal_error_is_reported_without_details(
     ],
 )
 def test_oversized_command_is_rejected(command: dict[str, Any], where: str) -> None:
-    steered = manual()
-    error = steered.refused(command)
+    harness = manual()
+    error = harness.do_rejected(command)
     assert isinstance(error, RequestError)
     assert (error.code, error.where) == (ErrorCode.LIMIT, where)
     assert error.hint
@@ -136,31 +136,31 @@ def test_oversized_command_is_rejected(command: dict[str, Any], where: str) -> N
 
 
 def test_playback_advances_virtual_time_at_its_rate() -> None:
-    steered = sandbox()
-    screen = screen_of(steered)
-    steered.ask(Play(0.5))
-    start = steered.now
-    steered.play_until(lambda: steered.now - start >= 2.0)
-    steered.ask(Pause())
-    simulation = steered.room.active.simulation
-    assert simulation.now_us == pytest.approx((steered.now - start) * 500_000, rel=0.15)
-    screen.take(steered.messages)
+    harness = sandbox()
+    screen = screen_of(harness)
+    harness.ask(Play(0.5))
+    start = harness.now
+    harness.play_until(lambda: harness.now - start >= 2.0)
+    harness.ask(Pause())
+    simulation = harness.room.active.simulation
+    assert simulation.now_us == pytest.approx((harness.now - start) * 500_000, rel=0.15)
+    screen.take(harness.messages)
     assert screen.events["main"] == wire(simulation)
     assert len(screen.events["main"]) > 50
-    seconds = steered.now - start
-    assert len(steered.told("frame")) <= seconds * 30
+    seconds = harness.now - start
+    assert len(harness.told("frame")) <= seconds * 30
     stopped = simulation.now_us
-    steered.update(after=1.0)
+    harness.update(after=1.0)
     assert simulation.now_us == stopped
 
 
 def test_playback_matches_a_standalone_simulation() -> None:
-    steered = sandbox()
-    steered.ask(Play(3))
-    steered.play_until(lambda: steered.room.active.simulation.now_us > 700_000)
-    steered.do({"crash": "node1"})
-    steered.play_until(lambda: steered.room.active.simulation.now_us > 1_500_000)
-    played = steered.room.active.simulation
+    harness = sandbox()
+    harness.ask(Play(3))
+    harness.play_until(lambda: harness.room.active.simulation.now_us > 700_000)
+    harness.do({"crash": "node1"})
+    harness.play_until(lambda: harness.room.active.simulation.now_us > 1_500_000)
+    played = harness.room.active.simulation
     crash = next(e for e in played.events if e.kind == "crashed")
 
     simulation = Simulation(nodes=3, seed=7, timers="auto")
@@ -171,80 +171,80 @@ def test_playback_matches_a_standalone_simulation() -> None:
 
 
 def test_rate_can_change_during_playback() -> None:
-    steered = sandbox()
-    steered.ask(Play(1))
-    steered.play_until(lambda: steered.room.active.simulation.now_us > 300_000)
-    steered.ask(Play(0.01))
-    at = steered.room.active.simulation.now_us
-    steered.update(after=1.0)
-    assert 9_000 <= steered.room.active.simulation.now_us - at <= 13_000
-    assert steered.told("playing")[-1] == {"on": True, "rate": 0.01}
+    harness = sandbox()
+    harness.ask(Play(1))
+    harness.play_until(lambda: harness.room.active.simulation.now_us > 300_000)
+    harness.ask(Play(0.01))
+    at = harness.room.active.simulation.now_us
+    harness.update(after=1.0)
+    assert 9_000 <= harness.room.active.simulation.now_us - at <= 13_000
+    assert harness.told("playing")[-1] == {"on": True, "rate": 0.01}
 
 
 def test_playback_does_not_catch_up_on_missed_time(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(player, "EVENTS_PER_TICK", 20)
-    steered = sandbox(nodes=9)
-    steered.ask(Play(10))
-    steered.update(after=60.0)
-    frame = steered.told("frame")[-1]
+    harness = sandbox(nodes=9)
+    harness.ask(Play(10))
+    harness.update(after=60.0)
+    frame = harness.told("frame")[-1]
     assert len(frame["events"]) < 400
-    assert steered.room.active.simulation.now_us < 5_000_000
-    wait = steered.room.wait(steered.now)
+    assert harness.room.active.simulation.now_us < 5_000_000
+    wait = harness.room.wait(harness.now)
     assert wait is not None
     assert 0 < wait <= 0.05
     monkeypatch.setattr(player, "EVENTS_PER_TICK", 10**6)
-    at = steered.room.active.simulation.now_us
-    steered.update(after=0.1)
-    assert steered.room.active.simulation.now_us - at == pytest.approx(1_000_000, abs=1_000)
+    at = harness.room.active.simulation.now_us
+    harness.update(after=0.1)
+    assert harness.room.active.simulation.now_us - at == pytest.approx(1_000_000, abs=1_000)
 
 
 def test_update_stops_at_the_end_of_its_time_slice() -> None:
     ticks = iter(range(10_000))
     start = start_sandbox({"nodes": 9, "seed": 7}, Limits())
-    steered = around(start.branch, start.session, Limits(), stopwatch=lambda: float(next(ticks)))
-    steered.ask(Play(10))
-    steered.update(after=10.0)
-    assert steered.room.active.simulation.now_us <= 2 * player.SLICE_US
+    harness = around(start.branch, start.session, Limits(), stopwatch=lambda: float(next(ticks)))
+    harness.ask(Play(10))
+    harness.update(after=10.0)
+    assert harness.room.active.simulation.now_us <= 2 * player.SLICE_US
     answered: list[Any] = []
     for _ in range(5):
-        steered.room.submit(Pause(), answered.append)
-    steered.update()
+        harness.room.submit(Pause(), answered.append)
+    harness.update()
     assert len(answered) == 1
-    assert steered.room.wait(steered.now) == 0.0
+    assert harness.room.wait(harness.now) == 0.0
 
 
 def test_playback_stops_when_the_cluster_is_idle() -> None:
-    steered = manual()
-    steered.ask(Play(1))
-    told = steered.told("playing")[-1]
-    assert told.pop("say")[0] == "help.sentences", "why nothing is left to happen"
-    assert told == {"on": False, "rate": 1.0, "why": "quiet"}
-    steered.do({"timeout": "node1"})
-    steered.ask(Play(1))
-    assert steered.room.playback.on
-    steered.play_until(lambda: not steered.room.playback.on)
-    assert steered.told("playing")[-1]["why"] == "quiet"
-    assert steered.room.active.simulation.state("node1")["state"] == "leader"
-    assert steered.messages[-1].name == "playing"
-    assert steered.messages[-2].name == "frame"
+    harness = manual()
+    harness.ask(Play(1))
+    payload = harness.told("playing")[-1]
+    assert payload.pop("say")[0] == "help.sentences", "why nothing is left to happen"
+    assert payload == {"on": False, "rate": 1.0, "why": "quiet"}
+    harness.do({"timeout": "node1"})
+    harness.ask(Play(1))
+    assert harness.room.playback.on
+    harness.play_until(lambda: not harness.room.playback.on)
+    assert harness.told("playing")[-1]["why"] == "quiet"
+    assert harness.room.active.simulation.state("node1")["state"] == "leader"
+    assert harness.messages[-1].name == "playing"
+    assert harness.messages[-2].name == "frame"
 
 
 def test_idle_cluster_keeps_playing_during_a_comparison() -> None:
-    steered = manual()
-    simulation = steered.room.active.simulation
-    steered.ask(Play(1, beside=True))
-    steered.play_until(lambda: simulation.now_us > 500_000)
-    assert steered.room.playback.on
-    assert steered.told("frame")[-1]["now"] > 400_000
-    steered.ask(Play(1))
-    assert steered.told("playing")[-1]["why"] == "quiet"
+    harness = manual()
+    simulation = harness.room.active.simulation
+    harness.ask(Play(1, beside=True))
+    harness.play_until(lambda: simulation.now_us > 500_000)
+    assert harness.room.playback.on
+    assert harness.told("frame")[-1]["now"] > 400_000
+    harness.ask(Play(1))
+    assert harness.told("playing")[-1]["why"] == "quiet"
 
 
 def test_playback_stops_at_a_violation(monkeypatch: pytest.MonkeyPatch) -> None:
-    steered = sandbox()
-    steered.ask(Play(1))
-    steered.play_until(lambda: steered.room.active.simulation.now_us > 100_000)
-    simulation = steered.room.active.simulation
+    harness = sandbox()
+    harness.ask(Play(1))
+    harness.play_until(lambda: harness.room.active.simulation.now_us > 100_000)
+    simulation = harness.room.active.simulation
     cluster = simulation._cluster
     cause = len(simulation.events)
 
@@ -261,72 +261,72 @@ def test_playback_stops_at_a_violation(monkeypatch: pytest.MonkeyPatch) -> None:
         return happened
 
     monkeypatch.setattr(simulation, "run_to", run_and_break)
-    steered.update(after=0.2)
-    assert steered.told("playing")[-1]["why"] == "violation"
-    assert steered.told("frame")[-1]["events"].decode()[-1]["kind"] == "invariant_violated"
-    assert not steered.room.playback.on
+    harness.update(after=0.2)
+    assert harness.told("playing")[-1]["why"] == "violation"
+    assert harness.told("frame")[-1]["events"].decode()[-1]["kind"] == "invariant_violated"
+    assert not harness.room.playback.on
 
 
 def test_playback_stops_at_the_server_event_quota() -> None:
-    steered = sandbox(spare=300)
-    steered.ask(Play(10))
-    steered.play_until(lambda: not steered.room.playback.on)
-    assert steered.told("playing")[-1]["why"] == "limit"
-    assert "as many events as it can" in steered.told("notice")[-1]["message"]
-    error = steered.refused({"crash": "node1"})
+    harness = sandbox(spare=300)
+    harness.ask(Play(10))
+    harness.play_until(lambda: not harness.room.playback.on)
+    assert harness.told("playing")[-1]["why"] == "limit"
+    assert "as many events as it can" in harness.told("notice")[-1]["message"]
+    error = harness.do_rejected({"crash": "node1"})
     assert isinstance(error, RequestError)
     assert error.code is ErrorCode.LIMIT
-    assert isinstance(steered.ask(Play(1)), Error)
+    assert isinstance(harness.ask(Play(1)), Error)
 
 
 def test_command_is_rejected_at_the_server_event_quota() -> None:
-    steered = sandbox(spare=0)
-    assert "as many events as it can" in str(steered.refused({"crash": "node1"}))
+    harness = sandbox(spare=0)
+    assert "as many events as it can" in str(harness.do_rejected({"crash": "node1"}))
 
 
 def test_empty_room_stops_playing() -> None:
-    steered = sandbox()
-    steered.ask(Play(1))
-    steered.room.members.clear()
-    steered.play_until(lambda: not steered.room.playback.on, most=400)
-    assert steered.room.active.simulation.now_us < 12_000_000
-    assert steered.room.wait(steered.now) is None
+    harness = sandbox()
+    harness.ask(Play(1))
+    harness.room.members.clear()
+    harness.play_until(lambda: not harness.room.playback.on, max_ticks=400)
+    assert harness.room.active.simulation.now_us < 12_000_000
+    assert harness.room.wait(harness.now) is None
 
 
 def test_idle_room_needs_no_update() -> None:
-    steered = manual()
-    assert steered.room.wait(steered.now) is None
-    steered.do({"timeout": "node1"})
-    assert steered.room.wait(steered.now) is None
+    harness = manual()
+    assert harness.room.wait(harness.now) is None
+    harness.do({"timeout": "node1"})
+    assert harness.room.wait(harness.now) is None
 
 
 def test_frames_are_limited_to_thirty_per_second() -> None:
-    steered = manual()
+    harness = manual()
     for i in range(100):
         done: list[Any] = []
-        steered.room.submit(room_do(i), done.append)
-        steered.update(after=0.005)
+        harness.room.submit(write_request(i), done.append)
+        harness.update(after=0.005)
     seconds = 100 * 0.005
-    assert len(steered.told("frame")) <= seconds * 30 + 3
-    steered.update(after=0.1)
+    assert len(harness.told("frame")) <= seconds * 30 + 3
+    harness.update(after=0.1)
     screen = Screen(manual().room.welcome(ClientRole.VIEWER, None))
-    screen.take(message for message in steered.messages if message.name == "frame")
-    assert screen.events["main"] == wire(steered.room.active.simulation)
+    screen.take(message for message in harness.messages if message.name == "frame")
+    assert screen.events["main"] == wire(harness.room.active.simulation)
 
 
 def test_playback_continues_on_the_fork_after_a_command_in_the_past() -> None:
-    steered = sandbox()
-    screen = screen_of(steered)
-    steered.ask(Play(5))
-    steered.play_until(lambda: steered.room.active.simulation.now_us > 2_000_000)
-    steered.do({"crash": "node2"}, "main", 40)
-    fork = steered.room.active.simulation
-    assert steered.room.playback.on
+    harness = sandbox()
+    screen = screen_of(harness)
+    harness.ask(Play(5))
+    harness.play_until(lambda: harness.room.active.simulation.now_us > 2_000_000)
+    harness.do({"crash": "node2"}, "main", 40)
+    fork = harness.room.active.simulation
+    assert harness.room.playback.on
     at = fork.now_us
     assert at < 1_900_000
-    steered.update(after=0.1)
+    harness.update(after=0.1)
     assert 0 < fork.now_us - at <= 600_000
-    screen.take(steered.messages)
+    screen.take(harness.messages)
     assert screen.events["b1"] == wire(fork)
 
 
@@ -334,69 +334,69 @@ def test_playback_continues_on_the_fork_after_a_command_in_the_past() -> None:
 
 
 def test_reconnect_sends_only_missing_events() -> None:
-    steered = manual()
-    steered.do({"timeout": "node1"})
-    held = steered.room.active.last
-    steered.do({"settle": True})
-    answer = steered.room.welcome(ClientRole.PRESENTER, HistoryPoint("main", held))
+    harness = manual()
+    harness.do({"timeout": "node1"})
+    held = harness.room.active.last
+    harness.do({"settle": True})
+    answer = harness.room.welcome(ClientRole.PRESENTER, HistoryPoint("main", held))
     assert answer["from"] == held + 1
     assert [event["seq"] for event in answer["events"].decode()] == list(
-        range(held + 1, steered.room.active.last + 1)
+        range(held + 1, harness.room.active.last + 1)
     )
-    assert steered.room.welcome(ClientRole.VIEWER, HistoryPoint("b7", held))["from"] == 1
-    assert steered.room.welcome(ClientRole.VIEWER, HistoryPoint("main", 10**6))["from"] == 1
-    assert steered.room.resync("main", held)["from"] == held + 1
+    assert harness.room.welcome(ClientRole.VIEWER, HistoryPoint("b7", held))["from"] == 1
+    assert harness.room.welcome(ClientRole.VIEWER, HistoryPoint("main", 10**6))["from"] == 1
+    assert harness.room.resync("main", held)["from"] == held + 1
 
 
 def test_long_history_is_sent_as_a_snapshot() -> None:
-    steered = sandbox(Limits(events_without_snapshot=200, events_after_snapshot=50))
-    steered.ask(Play(10))
-    steered.play_until(lambda: steered.room.active.last > 400)
-    steered.ask(Pause())
-    answer = steered.room.welcome(ClientRole.PRESENTER, None)
-    last = steered.room.active.last
+    harness = sandbox(Limits(events_without_snapshot=200, events_after_snapshot=50))
+    harness.ask(Play(10))
+    harness.play_until(lambda: harness.room.active.last > 400)
+    harness.ask(Pause())
+    answer = harness.room.welcome(ClientRole.PRESENTER, None)
+    last = harness.room.active.last
     assert answer["snapshot"]["seq"] == last - 50
-    assert answer["snapshot"]["view"] == steered.room.active.simulation.view_at(last - 50)
+    assert answer["snapshot"]["view"] == harness.room.active.simulation.view_at(last - 50)
     assert answer["from"] == last - 49
     assert len(answer["events"]) == 50
-    assert "snapshot" not in steered.room.welcome(
+    assert "snapshot" not in harness.room.welcome(
         ClientRole.PRESENTER, HistoryPoint("main", last - 150)
     )
 
 
 def test_welcome_ends_where_the_next_frame_begins() -> None:
-    steered = sandbox()
-    steered.ask(Play(10))
-    steered.play_until(lambda: steered.room.active.last > 100)
+    harness = sandbox()
+    harness.ask(Play(10))
+    harness.play_until(lambda: harness.room.active.last > 100)
     for _ in range(3):
-        steered.room.submit(room_do(1), lambda _: None)
-        steered.update(after=0.001)
-    screen = screen_of(steered)
-    steered.messages.clear()
-    steered.update(after=1.0)
-    screen.take(steered.messages)
-    assert screen.events["main"] == wire(steered.room.active.simulation)
+        harness.room.submit(write_request(1), lambda _: None)
+        harness.update(after=0.001)
+    screen = screen_of(harness)
+    harness.messages.clear()
+    harness.update(after=1.0)
+    screen.take(harness.messages)
+    assert screen.events["main"] == wire(harness.room.active.simulation)
 
 
 def test_only_the_presenter_receives_the_token() -> None:
-    steered = manual()
-    assert steered.room.welcome(ClientRole.PRESENTER, None)["token"] == "token"
-    assert "token" not in steered.room.welcome(ClientRole.VIEWER, None)
+    harness = manual()
+    assert harness.room.welcome(ClientRole.PRESENTER, None)["token"] == "token"
+    assert "token" not in harness.room.welcome(ClientRole.VIEWER, None)
 
 
 def test_session_includes_sandbox_options() -> None:
-    steered = sandbox(options={"leader_stickiness": True}, timing={"heartbeat": 40})
-    assert steered.room.session["options"]["leader_stickiness"] is True
-    assert steered.room.session["timing"]["heartbeat"] == 40_000
+    harness = sandbox(options={"leader_stickiness": True}, timing={"heartbeat": 40})
+    assert harness.room.session["options"]["leader_stickiness"] is True
+    assert harness.room.session["timing"]["heartbeat"] == 40_000
 
 
 def test_earlier_events_are_paginated() -> None:
     limits = Limits(events_without_snapshot=200, events_after_snapshot=50, events_per_page=150)
-    steered = sandbox(limits)
-    steered.ask(Play(10))
-    steered.play_until(lambda: steered.room.active.last > 400)
-    steered.ask(Pause())
-    branch = steered.room.active
+    harness = sandbox(limits)
+    harness.ask(Play(10))
+    harness.play_until(lambda: harness.room.active.last > 400)
+    harness.ask(Pause())
+    branch = harness.room.active
     first, held = branch.last - 49, []
     while first > 1:
         part = branch.before(first, limits)

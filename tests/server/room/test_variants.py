@@ -58,7 +58,7 @@ def branch_of(seconds: float = 0.8, **made: Any) -> Branch:
     return branch
 
 
-def ask(made: VariantCache, branch: Branch, rules: str, **held: int) -> dict[str, Any]:
+def request_variant(made: VariantCache, branch: Branch, rules: str, **held: int) -> dict[str, Any]:
     return made.compare(branch, Compare(branch.id, rules, **held))
 
 
@@ -67,7 +67,7 @@ def test_variant_matches_the_python_api() -> None:
     branch.simulation.do({"option": {"pre_vote": False}})
     branch.simulation.run_to(1_000_000)
     branch.collect()
-    answer = ask(variants()[0], branch, "prevote")
+    answer = request_variant(variants()[0], branch, "prevote")
     other = under(branch.simulation, rule_set("prevote").options, hold=True).simulation
     events = other.events
     assert answer["events"].decode() == json.loads(
@@ -81,16 +81,16 @@ def test_protocol_variant_includes_counts_for_both_runs() -> None:
     branch.simulation.do({"write": {"key": "x", "value": 1}})
     branch.simulation.do({"settle": True})
     branch.collect()
-    answer = ask(variants()[0], branch, "protocol:multipaxos")
+    answer = request_variant(variants()[0], branch, "protocol:multipaxos")
     other = under(branch.simulation, protocol="multipaxos").simulation
     assert len(answer["events"]) == len(other.events)
     for side, run in (("here", branch.simulation), ("there", other)):
         for at in (1, len(run.events) // 2, len(run.events)):
-            told = {
+            received = {
                 name: [value for seq, value in steps if seq <= at][-1]
                 for name, steps in answer["counts"][side].items()
             }
-            assert told == asdict(run.counts(at))
+            assert received == asdict(run.counts(at))
 
 
 def test_response_reports_whether_the_variant_is_idle() -> None:
@@ -99,66 +99,66 @@ def test_response_reports_whether_the_variant_is_idle() -> None:
     made, _ = variants()
     for time_us in (0, 400_000):
         idle.simulation.run_to(time_us)
-        answer = ask(made, idle, "protocol:raft")
+        answer = request_variant(made, idle, "protocol:raft")
         assert (answer["quiet"], answer["until"], answer["now"]) == (False, time_us, time_us)
     assert len(answer["events"]) > 10, "time has passed there too"
-    assert ask(made, branch_of(), "protocol:paxos")["quiet"] is True
+    assert request_variant(made, branch_of(), "protocol:paxos")["quiet"] is True
 
 
 def test_variant_is_cached_and_extended_incrementally() -> None:
     """A client that is following gets only new events, and a new client gets all of them."""
     made, _ = variants()
     branch = branch_of(0.3)
-    first = last = ask(made, branch, "protocol:zab")
+    first = last = request_variant(made, branch, "protocol:zab")
     kept = next(iter(made._cache.values()))
-    told = first["events"].decode()
+    received = first["events"].decode()
     counts: dict[str, dict[str, list[Any]]] = first["counts"]
     for command in ({"write": {"key": "x", "value": 1}}, {"crash": "node1"}, {"restart": "node1"}):
         branch.simulation.run_to(branch.simulation.now_us + 300_000)
         branch.simulation.do(command)
         branch.collect()
-        held = {"have": len(told), "upto": last["upto"]}
-        last = ask(made, branch, "protocol:zab", **held)
+        held = {"have": len(received), "upto": last["upto"]}
+        last = request_variant(made, branch, "protocol:zab", **held)
         assert last["upto"] == branch.last > held["upto"]
-        told += last["events"].decode()
+        received += last["events"].decode()
         for side, steps in last["counts"].items():
             for name, more in steps.items():
                 counts[side][name] = counts[side][name] + more
     assert list(made._cache.values()) == [kept]
-    whole = ask(variants()[0], branch, "protocol:zab")
-    assert whole["events"].decode() == told
+    whole = request_variant(variants()[0], branch, "protocol:zab")
+    assert whole["events"].decode() == received
     assert (whole["counts"], whole["skipped"]) == (counts, last["skipped"])
-    assert ask(made, branch, "protocol:zab")["events"].items == whole["events"].items
+    assert request_variant(made, branch, "protocol:zab")["events"].items == whole["events"].items
 
 
 def test_cache_is_bounded_and_drops_variants_of_deleted_branches() -> None:
     branch, other = branch_of(), branch_of(seed=4)
-    size = len(ask(variants()[0], branch, "paper")["events"])
+    size = len(request_variant(variants()[0], branch, "paper")["events"])
     made, _ = variants(Limits(cached_variant_events=int(size * 2.5)))
 
     def kept() -> list[str]:
         return [rules for _, rules in made._cache]
 
     for rules in ("paper", "document", "paper"):
-        ask(made, branch, rules)
+        request_variant(made, branch, rules)
     assert kept() == ["document", "paper"]
-    ask(made, branch, "prevote")  # Evicts "document", the least recently used.
+    request_variant(made, branch, "prevote")  # Evicts "document", the least recently used.
     assert kept() == ["paper", "prevote"]
     del branch
     gc.collect()
-    ask(made, other, "paper")
+    request_variant(made, other, "paper")
     assert len(made._cache) == 1
 
 
 def test_slow_client_still_gets_all_new_events() -> None:
     branch = branch_of(0.5)
     made, _ = variants(Limits(variant_events=branch.last + 50))
-    first = ask(made, branch, "prevote")
+    first = request_variant(made, branch, "prevote")
     branch.simulation.run_to(3_000_000)
     branch.collect()
     assert branch.last - first["upto"] > made._limits.variant_events
     held = {"have": len(first["events"]), "upto": first["upto"]}
-    assert ask(made, branch, "prevote", **held)["upto"] == branch.last
+    assert request_variant(made, branch, "prevote", **held)["upto"] == branch.last
 
 
 def test_followed_variant_has_a_higher_event_limit() -> None:
@@ -167,33 +167,33 @@ def test_followed_variant_has_a_higher_event_limit() -> None:
     held = {"have": 0, "upto": 0}
     with pytest.raises(RequestError, match="800 events"):
         while True:
-            answer = ask(made, branch, "prevote", **held)
+            answer = request_variant(made, branch, "prevote", **held)
             held = {"have": held["have"] + len(answer["events"]), "upto": answer["upto"]}
             branch.simulation.run_to(branch.simulation.now_us + 50_000)
             branch.collect()
     assert held["upto"] > made._limits.variant_events
     with pytest.raises(RequestError, match=f"{made._limits.variant_events} events"):
-        ask(made, branch, "prevote")
+        request_variant(made, branch, "prevote")
 
 
 def test_long_replay_yields_to_other_tasks_and_is_limited() -> None:
     branch = branch_of(3.0)
     made, slept = variants(tick=SLICE_SECONDS * 1.1)
-    ask(made, branch, "careful")
+    request_variant(made, branch, "careful")
     assert len(slept) >= 5
     assert set(slept) == {0}
     for limits in (Limits(variant_seconds=0.05), Limits(variant_events=100)):
         made, _ = variants(limits, tick=SLICE_SECONDS * 1.1)
         for _ in range(2):  # The first failure leaves no replay in progress.
-            with pytest.raises(RequestError, match="too long to be carried out") as refused:
-                ask(made, branch, "careful")
-            assert refused.value.code is ErrorCode.LIMIT
+            with pytest.raises(RequestError, match="too long to be carried out") as rejected:
+                request_variant(made, branch, "careful")
+            assert rejected.value.code is ErrorCode.LIMIT
     made, _ = variants(Limits(concurrent_variants=0))
-    with pytest.raises(RequestError) as refused:
-        ask(made, branch, "careful")
-    assert refused.value.code is ErrorCode.BUSY
+    with pytest.raises(RequestError) as rejected:
+        request_variant(made, branch, "careful")
+    assert rejected.value.code is ErrorCode.BUSY
     with pytest.raises(OptionError, match="there are no rules"):
-        ask(made, branch, "strict")
+        request_variant(made, branch, "strict")
 
 
 def test_viewer_can_request_a_variant_without_a_broadcast(
@@ -204,7 +204,7 @@ def test_viewer_can_request_a_variant_without_a_broadcast(
     opened = viewer.open(room=room, packed=True)
     original = json.loads(zlib.decompress(base64.b64decode(opened["packed"])))
     assert original["role"] == "viewer"
-    packed = viewer.must("variant", {"branch": "main", "rules": "paper"})["packed"]
+    packed = viewer.request_ok("variant", {"branch": "main", "rules": "paper"})["packed"]
     answer = json.loads(zlib.decompress(base64.b64decode(packed)))
     events = answer["events"]
     assert [event["seq"] for event in events] == list(range(1, len(events) + 1))
@@ -215,7 +215,7 @@ def test_viewer_can_request_a_variant_without_a_broadcast(
     assert first["command"] == {"heartbeat": "node1"}
     assert "node1" in first["reason"]
     assert first["error"]["said"]["en"] == "node1 is follower and has no heartbeat timer."
-    plain = presenter.must("variant", {"branch": "main", "rules": "paper"})
+    plain = presenter.request_ok("variant", {"branch": "main", "rules": "paper"})
     assert plain["events"] == events
     assert [name for name, _ in presenter.messages if name != "class"] == viewer.messages == []
 

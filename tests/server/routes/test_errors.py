@@ -19,7 +19,7 @@ from raftviz.simulation import PROTOCOLS
 from tests.server.process import DEADLINE, Server
 
 OPTIONS = list(Options().view())
-SAID = {
+EXPECTED_MESSAGES = {
     "/lesson/partition?step=abc": (
         "“step=abc” is not possible. Use the number of a step, from 1 on.",
         "“step=abc”行不通。请用步骤的编号，从 1 起。",
@@ -128,14 +128,14 @@ def get(server: Server, path: str, language: str = "en") -> str:
     return unescape(answer.text)
 
 
-@pytest.mark.parametrize("path", SAID)
+@pytest.mark.parametrize("path", EXPECTED_MESSAGES)
 @pytest.mark.parametrize(("language", "space"), [("en", " "), ("zh", "")])
 def test_error_page_is_translated(server: Server, path: str, language: str, space: str) -> None:
     page = get(server, path, language)
     assert f'<html lang="{language}">' in page
     body = page.split("<h1>")[1]
-    told = [words for words in re.findall(r"<p[^>]*>(.*?)</p>", body, re.S) if "<a" not in words]
-    assert space.join(told) == SAID[path][language == "zh"]
+    paragraphs = [text for text in re.findall(r"<p[^>]*>(.*?)</p>", body, re.S) if "<a" not in text]
+    assert space.join(paragraphs) == EXPECTED_MESSAGES[path][language == "zh"]
 
 
 @pytest.mark.parametrize(

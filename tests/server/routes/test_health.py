@@ -19,12 +19,12 @@ from raftviz.server.manager.readiness import Readiness
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.routes import errors, health
 from raftviz.server.storage import Database, RoomStore
-from tests.server.process import DEADLINE, Client, Raw, Server
+from tests.server.process import DEADLINE, Client, RawSocket, Server
 
-TYPED = "zanzibar"
+USER_INPUT = "zanzibar"
 
 
-def answer_of(
+def get_response(
     path: str, rooms: RoomRegistry, readiness: Readiness, readers: str = "", **request: object
 ) -> TestResponse:
     app = flask.Flask(__name__)
@@ -36,7 +36,7 @@ def answer_of(
     return app.test_client().get(path, **request)  # type: ignore[arg-type]
 
 
-def broken(disk: RoomStore) -> None:
+def make_read_only(disk: RoomStore) -> None:
     """Make the database read-only."""
     disk.database.read("PRAGMA query_only = ON")
 
@@ -48,23 +48,23 @@ def broken(disk: RoomStore) -> None:
         (lambda ready, _disk: ready.mark_started(), True, None),
         (lambda ready, _disk: ready.mark_started(), False, "ready.memory"),
         (lambda ready, _disk: (ready.mark_started(), ready.mark_stopping()), True, "ready.ending"),
-        (lambda ready, disk: (ready.mark_started(), broken(disk)), True, "rooms.full"),
+        (lambda ready, disk: (ready.mark_started(), make_read_only(disk)), True, "rooms.full"),
     ],
 )
 def test_readiness_reflects_startup_shutdown_and_storage(
     happens: Callable[[Readiness, RoomStore], object], disk: bool, why: str | None, tmp_path: Path
 ) -> None:
     limits = Limits()
-    kept = RoomStore(Database(tmp_path / "rooms.sqlite3", 10**7), limits)
-    rooms = RoomRegistry(limits, lambda: 0.0, kept if disk else None)
+    store = RoomStore(Database(tmp_path / "rooms.sqlite3", 10**7), limits)
+    rooms = RoomRegistry(limits, lambda: 0.0, store if disk else None)
     readiness = Readiness(rooms)
     readiness.requires_storage = True
-    happens(readiness, kept)
-    answer = answer_of("/readyz", rooms, readiness)
-    told = answer.get_json()
-    assert (answer.status_code, told.get("error", {}).get("kind")) == (503 if why else 200, why)
-    assert answer_of("/healthz", rooms, readiness).get_json() == {"ok": True, "rooms": 0}
-    kept.database.close()
+    happens(readiness, store)
+    answer = get_response("/readyz", rooms, readiness)
+    body = answer.get_json()
+    assert (answer.status_code, body.get("error", {}).get("kind")) == (503 if why else 200, why)
+    assert get_response("/healthz", rooms, readiness).get_json() == {"ok": True, "rooms": 0}
+    store.database.close()
 
 
 @pytest.mark.parametrize(
@@ -81,7 +81,7 @@ def test_metrics_are_restricted_to_allowed_networks(
     readers: str, address: str, through: str | None, status: int
 ) -> None:
     rooms = RoomRegistry(Limits(), lambda: 0.0)
-    answer = answer_of(
+    answer = get_response(
         "/metrics",
         rooms,
         Readiness(rooms),
@@ -100,7 +100,7 @@ def watched() -> Iterator[Server]:
     server.stop()
 
 
-def figures(server: Server) -> dict[str, float]:
+def read_metrics(server: Server) -> dict[str, float]:
     text = requests.get(f"{server.url}/metrics", timeout=DEADLINE).text
     return {name: float(value) for name, value in re.findall(r"^(raftviz\S+) (\S+)$", text, re.M)}
 
@@ -110,28 +110,30 @@ def test_metrics_and_logs_contain_no_user_data(
 ) -> None:
     teacher, student = join(watched), join(watched)
     room = teacher.open(sandbox={"nodes": 3, "seed": 1}, packed=True)
-    key = teacher.must("invite")["key"]
+    key = teacher.request_ok("invite")["key"]
     student.open(room=room["room"])
-    teacher.must("do", {"command": {"write": {"key": TYPED, "value": TYPED, "to": "node1"}}})
+    teacher.request_ok(
+        "do", {"command": {"write": {"key": USER_INPUT, "value": USER_INPUT, "to": "node1"}}}
+    )
     student.wait_for(lambda: student.told("frame"), "the frame")
-    teacher.error("do", {"command": {"crash": TYPED}})
-    teacher.error("do", {"command": {TYPED: 1}})
-    teacher.error(TYPED, {TYPED: key})
+    teacher.error("do", {"command": {"crash": USER_INPUT}})
+    teacher.error("do", {"command": {USER_INPUT: 1}})
+    teacher.error(USER_INPUT, {USER_INPUT: key})
     student.error("do", {"command": {"crash": "node1"}})
-    student.error("open", {"protocol": 1, "room": TYPED, "token": key})
-    for path in (f"/lesson/{TYPED}", f"/{TYPED}?{key}", f"/sandbox?nodes={TYPED}"):
+    student.error("open", {"protocol": 1, "room": USER_INPUT, "token": key})
+    for path in (f"/lesson/{USER_INPUT}", f"/{USER_INPUT}?{key}", f"/sandbox?nodes={USER_INPUT}"):
         assert requests.get(watched.url + path, timeout=DEADLINE).status_code >= 400
     polling = f"{watched.url}/socket.io/?EIO=4&transport=polling"
-    requests.get(f"{polling}&sid={TYPED}", timeout=DEADLINE)
-    requests.get(polling, headers={"Origin": f"http://{TYPED}"}, timeout=DEADLINE)
-    raw = Raw(watched)
-    raw.send(f'42{{"{TYPED}"'.encode())
-    raw.rest()
+    requests.get(f"{polling}&sid={USER_INPUT}", timeout=DEADLINE)
+    requests.get(polling, headers={"Origin": f"http://{USER_INPUT}"}, timeout=DEADLINE)
+    raw = RawSocket(watched)
+    raw.send(f'42{{"{USER_INPUT}"'.encode())
+    raw.read_until_closed()
 
-    found = figures(watched)
+    found = read_metrics(watched)
     text = requests.get(f"{watched.url}/metrics", timeout=DEADLINE).text
     lines = watched.lines()
-    for secret in (room["token"], key, "127.0.0.1", TYPED, student.engine_id):
+    for secret in (room["token"], key, "127.0.0.1", USER_INPUT, student.engine_id):
         assert secret not in text
         assert [line for line in lines if secret in line and watched.url not in line] == []
     assert room["room"] not in text

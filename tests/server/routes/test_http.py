@@ -140,10 +140,10 @@ def test_bad_request_gets_a_clear_html_or_json_error(
     assert word.lower() in page.text.replace("&#39;", "'").lower()
     assert "<script>alert" not in page.text
     assert "Traceback" not in page.text
-    told = get(server, path, accept="application/json")
-    assert told.status_code == status
-    assert told.json()["ok"] is False
-    assert told.json()["error"]["message"]
+    json_response = get(server, path, accept="application/json")
+    assert json_response.status_code == status
+    assert json_response.json()["ok"] is False
+    assert json_response.json()["error"]["message"]
 
 
 def test_unsupported_method_is_rejected(server: Server) -> None:

@@ -11,7 +11,7 @@ import pytest
 import requests
 import websocket
 
-from tests.server.process import DEADLINE, Client, Raw, Server
+from tests.server.process import DEADLINE, Client, RawSocket, Server
 
 Join = Callable[..., Client]
 
@@ -73,7 +73,7 @@ def test_bad_input_is_rejected_and_logged_once(
     lines = server.lines()[before:]
     assert len(lines) == 1, lines
     assert len(logged.string) < 400
-    after = client.must("resync", {"branch": "main", "have": 0})
+    after = client.request_ok("resync", {"branch": "main", "have": 0})
     assert after["events"] == room["events"]
     assert client.messages == []
 
@@ -82,7 +82,7 @@ def test_script_tag_in_a_key_is_plain_text(join: Join) -> None:
     client = join()
     client.open(sandbox={"nodes": 3, "seed": 1})
     command = {"write": {"key": "<script>", "value": "<img onerror=x>", "to": "node1"}}
-    client.must("do", {"command": command})
+    client.request_ok("do", {"command": command})
     client.wait_for(lambda: client.messages, "the frame")
     (frame,) = client.told("frame")
     assert frame["events"][0]["data"]["command"] == command
@@ -105,7 +105,7 @@ def test_oversized_message_is_rejected_without_disconnecting(
     assert "bytes" in error["message"]
     assert error["remedy"] == "send at most 524,288 bytes"
     server.wait_for_line("refused a message", after=before)
-    client.must("do", {"command": {"crash": "node1"}})
+    client.request_ok("do", {"command": {"crash": "node1"}})
     assert client.connected
 
 
@@ -136,7 +136,7 @@ def test_oversized_polling_request_is_rejected(join: Join, server: Server) -> No
         "code": "limit",
     }
     server.wait_for_line("refused a request body", after=before)
-    client.must("do", {"command": {"crash": "node1"}})
+    client.request_ok("do", {"command": {"crash": "node1"}})
 
 
 def test_too_many_polling_packets_are_logged_once(join: Join, server: Server) -> None:
@@ -156,7 +156,7 @@ def flood(client: Client) -> list[str | None]:
     """
     codes: list[str | None] = []
     while codes.count("limit") < 2 and len(codes) < 2_000:
-        pending = [client.begin("pause", {}) for _ in range(25)]
+        pending = [client.start_request("pause", {}) for _ in range(25)]
         codes += [wait().get("error", {}).get("code") for wait in pending]
     return codes
 
@@ -171,7 +171,7 @@ def test_message_flood_is_logged_once(join: Join, server: Server) -> None:
 
 
 def test_extremely_long_message_closes_the_connection(server: Server) -> None:
-    raw = Raw(server)
+    raw = RawSocket(server)
     before = len(server.lines())
     piece = b"x" * 1_000_000
     raw.send(b"42" + piece, fin=0)
@@ -211,13 +211,13 @@ def test_malformed_packet_closes_only_its_connection_and_is_logged_once(
     other = join()
     other.open(sandbox={"nodes": 3})
     before = len(server.lines())
-    raw = Raw(server)
+    raw = RawSocket(server)
     raw.send(data)
-    texts, _ = raw.rest()
+    texts, _ = raw.read_until_closed()
     server.wait_for_line("closed its connection", after=before)
     assert len(server.lines()) == before + 1, server.lines()[before:]
     assert not any("Traceback" in text for text in texts)
-    other.must("do", {"command": {"crash": "node1"}})
+    other.request_ok("do", {"command": {"crash": "node1"}})
 
 
 @pytest.mark.parametrize(
@@ -232,16 +232,16 @@ def test_invalid_websocket_frame_closes_the_connection(
     server: Server, data: bytes, opcode: int, code: int | None
 ) -> None:
     before = len(server.lines())
-    raw = Raw(server)
+    raw = RawSocket(server)
     raw.send(data, opcode=opcode)
-    _, closed = raw.rest()
+    _, closed = raw.read_until_closed()
     assert code is None or closed == code
     server.wait_for_line("closed its connection", after=before)
     assert len(server.lines()) == before + 1
 
 
 def test_connection_without_a_handshake_does_not_affect_others(join: Join, server: Server) -> None:
-    raw = Raw(server, joined=False)
+    raw = RawSocket(server, joined=False)
     raw.send(b'42["do",{"command":{"crash":"node1"}}]')
     client = join()
     client.open(lesson="election")
@@ -261,18 +261,18 @@ def test_messages_are_rate_limited(join: Join, server: Server) -> None:
 def test_client_that_does_not_read_does_not_block_others(join: Join, server: Server) -> None:
     presenter = join()
     room = presenter.open(sandbox={"nodes": 9, "seed": 1})
-    deaf = Raw(server)
+    deaf = RawSocket(server)
     deaf.send(f'420["open",{{"protocol":1,"room":"{room["room"]}"}}]'.encode())
     last = 0
     while last <= 3_000:  # One step at a time, so that the presenter itself never falls behind.
-        last = presenter.must("do", {"command": {"advance": 200}})["last"]
+        last = presenter.request_ok("do", {"command": {"advance": 200}})["last"]
         presenter.wait_for(
             lambda last=last: any(frame["last"] >= last for frame in presenter.told("frame")),
             "the command's events",
         )
     assert len(presenter.events(room)) > 3_000
     deaf.close()
-    presenter.must("do", {"command": {"crash": "node1"}})
+    presenter.request_ok("do", {"command": {"crash": "node1"}})
 
 
 def test_stalled_websocket_upgrade_falls_back_to_polling(join: Join, server: Server) -> None:

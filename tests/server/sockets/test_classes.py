@@ -11,11 +11,11 @@ from typing import Any
 import pytest
 import requests
 
-from tests.server.process import DEADLINE, Client, Raw, Server
+from tests.server.process import DEADLINE, Client, RawSocket, Server
 
 Join = Callable[..., Client]
-HEADS = ["Number", "Question", "Choice", "Answers", "Right"]
-WHO = {"text": "Who leads?", "choices": ["node1", "node2", "node3"], "right": 0}
+CSV_HEADERS = ["Number", "Question", "Choice", "Answers", "Right"]
+QUESTION = {"text": "Who leads?", "choices": ["node1", "node2", "node3"], "right": 0}
 
 
 def cookie(name: str) -> str:
@@ -27,8 +27,8 @@ def lecture(join: Join) -> tuple[Client, dict[str, Any]]:
     """Return a teacher and their room, which has a join code and an elected leader."""
     teacher = join()
     room = teacher.open(sandbox={"nodes": 3, "seed": 7})
-    teacher.must("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
-    room["code"] = teacher.must("teach", {"on": True})["code"]
+    teacher.request_ok("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
+    room["code"] = teacher.request_ok("teach", {"on": True})["code"]
     return teacher, room
 
 
@@ -80,11 +80,11 @@ def test_late_joiner_receives_the_teacher_position(
     teacher, room = lecture
     early = join()
     early.open(room=room["room"])
-    place = {"branch": "main", "seq": 3, "tab": "panel-logs"}
-    teacher.must("show", {"place": place})
-    place["by"] = room["self"]
-    early.wait_for(lambda: early.told("place") == [place], "the place")
-    assert join().open(room=room["room"])["place"] == place
+    position = {"branch": "main", "seq": 3, "tab": "panel-logs"}
+    teacher.request_ok("show", {"place": position})
+    position["by"] = room["self"]
+    early.wait_for(lambda: early.told("place") == [position], "the place")
+    assert join().open(room=room["room"])["place"] == position
     teacher.wait_for(lambda: any(each["people"] == 2 for each in teacher.told("class")), "two")
 
 
@@ -94,9 +94,9 @@ def test_late_joiner_receives_the_teacher_position(
         ("teach", {"on": True}),
         ("show", {"place": {}}),
         ("allow", {"acts": ["cut"]}),
-        ("ask", {"question": WHO}),
+        ("ask", {"question": QUESTION}),
         ("close", {"question": 1}),
-        ("results", {"heads": HEADS}),
+        ("results", {"heads": CSV_HEADERS}),
         ("drop", {"branch": "main"}),
         ("invite", {}),
         ("dismiss", {}),
@@ -118,13 +118,13 @@ def test_poll_counts_one_vote_per_student(
     join: Join, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
     teacher, room = lecture
-    question = teacher.must("ask", {"question": WHO})["question"]
+    question = teacher.request_ok("ask", {"question": QUESTION})["question"]
     students = [join(Cookie=cookie(name)) for name in ("ann", "ben", "ann")]
     for student, choice in zip(students, (0, 1, 2), strict=True):
-        told = student.open(room=room["room"])["class"]["question"]
-        assert "right" not in told and "counts" not in told
-        student.must("reply", {"question": question, "choice": choice})
-    closed = teacher.must("close", {"question": question})["question"]
+        question_state = student.open(room=room["room"])["class"]["question"]
+        assert "right" not in question_state and "counts" not in question_state
+        student.request_ok("reply", {"question": question, "choice": choice})
+    closed = teacher.request_ok("close", {"question": question})["question"]
     assert closed["counts"] == [0, 1, 1], "a second tab is the same person"
     students[0].wait_for(
         lambda: any(
@@ -139,11 +139,11 @@ def test_results_csv_escapes_formulas(lecture: tuple[Client, dict[str, Any]]) ->
     teacher, _ = lecture
     evil = '=HYPERLINK("http://evil")'
     choices = [evil, "+1", "-1", "@sum", "＝1", 'a "quoted", one', "<b>bold</b>", "好"]
-    teacher.must("ask", {"question": {"text": evil, "choices": choices}})
-    table = teacher.must("results", {"heads": HEADS})["table"]
+    teacher.request_ok("ask", {"question": {"text": evil, "choices": choices}})
+    table = teacher.request_ok("results", {"heads": CSV_HEADERS})["table"]
     assert table.startswith("\ufeff")
     rows = list(csv.reader(io.StringIO(table.removeprefix("\ufeff"))))
-    assert rows[0] == HEADS
+    assert rows[0] == CSV_HEADERS
     assert [row[1] for row in rows[1:]] == [f"'{evil}"] * len(choices)
     assert [row[2] for row in rows[1:]] == [
         f"'{evil}",
@@ -159,13 +159,13 @@ def test_students_can_run_only_allowed_commands(
     join: Join, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
     teacher, room = lecture
-    teacher.must("allow", {"acts": ["cut"]})
+    teacher.request_ok("allow", {"acts": ["cut"]})
     student = join()
     assert student.open(room=room["room"])["class"]["acts"] == ["cut"]
-    done = student.must("do", {"command": {"cut": ["node1", "node2"]}})
+    done = student.request_ok("do", {"command": {"cut": ["node1", "node2"]}})
     teacher.wait_for(lambda: teacher.told("frame")[-1]["last"] >= done["last"], "the cut")
     assert "do other things" in student.error("do", {"command": {"crash": "node1"}})["message"]
-    teacher.must("allow", {"acts": []})
+    teacher.request_ok("allow", {"acts": []})
     assert student.error("do", {"command": {"cut": ["node1", "node3"]}})["code"] == "forbidden"
 
 
@@ -173,14 +173,14 @@ def test_helper_has_control_until_dismissed(
     join: Join, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
     teacher, room = lecture
-    key = teacher.must("invite")["key"]
+    key = teacher.request_ok("invite")["key"]
     helper = join()
     opened = helper.open(room=room["room"], token=key)
     assert (opened["role"], opened["helper"], "token" in opened) == ("presenter", True, False)
-    helper.must("do", {"command": {"crash": "node3"}})
+    helper.request_ok("do", {"command": {"crash": "node3"}})
     for name, request in (("notes", {"language": "en"}), ("invite", {}), ("delete", {})):
         assert helper.error(name, request)["code"] == "forbidden"
-    teacher.must("dismiss")
+    teacher.request_ok("dismiss")
     helper.wait_for(lambda: helper.told("role") == [{"role": "viewer"}], "the end of it")
     assert helper.error("do", {"command": {"restart": "node3"}})["code"] == "forbidden"
     assert helper.open(room=room["room"], token=key)["role"] == "viewer"
@@ -190,7 +190,7 @@ def test_student_can_copy_the_room(join: Join, lecture: tuple[Client, dict[str, 
     teacher, room = lecture
     student = join()
     opened = student.open(room=room["room"])
-    own = student.must("copy", {"at": {"branch": "main", "seq": 9}})
+    own = student.request_ok("copy", {"at": {"branch": "main", "seq": 9}})
     there = join().open(room=own["room"], token=own["token"])
     assert there["role"] == "presenter"
     assert there["events"] == opened["events"][:9]
@@ -204,7 +204,7 @@ def test_deleted_room_is_gone_immediately(
     student = join()
     student.open(room=room["room"])
     assert get(server, f"/api/rooms/{room['room']}.json").json()["nodes"] == 3
-    teacher.must("delete")
+    teacher.request_ok("delete")
     student.wait_for(lambda: student.told("gone"), "the end")
     assert get(server, f"/api/rooms/{room['room']}.json").status_code == 404
     assert get(server, f"/room/{room['room']}").status_code == 404
@@ -215,7 +215,7 @@ def test_log_contains_no_tokens_or_join_codes(
     server: Server, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
     teacher, room = lecture
-    key = teacher.must("invite")["key"]
+    key = teacher.request_ok("invite")["key"]
     teacher.error("open", {"protocol": 1, "room": "nowhere", "token": key})
     teacher.error("do", {"command": {"crash": "nobody"}})
     log = "\n".join(server.lines())
@@ -227,26 +227,26 @@ def test_class_survives_many_abrupt_reconnects(
 ) -> None:
     """Simulate a flaky network on which clients connect and drop without a closing handshake."""
     teacher, room = lecture
-    question = teacher.must("ask", {"question": WHO})["question"]
-    teacher.must("play", {"rate": 1})
+    question = teacher.request_ok("ask", {"question": QUESTION})["question"]
+    teacher.request_ok("play", {"rate": 1})
     stays = join(Cookie=cookie("stays"))
     opened = stays.open(room=room["room"])
     for number in range(100):
-        gone = Raw(server)
+        gone = RawSocket(server)
         entering = {"protocol": 1, "room": room["room"], "frames": True}
         gone.send(f"420{json.dumps(['open', entering])}".encode())
         if number % 3 == 0:
             vote = {"question": question, "choice": 1}
             gone.send(f"421{json.dumps(['reply', vote])}".encode())
         gone.close()
-    stays.must("reply", {"question": question, "choice": 0})
+    stays.request_ok("reply", {"question": question, "choice": 0})
     teacher.wait_for(
         lambda: teacher.told("class") and teacher.told("class")[-1]["people"] == 1, "one is left"
     )
     frames = len(stays.told("frame"))
     stays.wait_for(lambda: len(stays.told("frame")) > frames, "it goes on")
     stays.events(opened)
-    assert teacher.must("close", {"question": question})["question"]["counts"][0] == 1
+    assert teacher.request_ok("close", {"question": question})["question"]["counts"][0] == 1
 
 
 def test_unresponsive_teacher_is_marked_away(join: Join) -> None:
@@ -258,17 +258,17 @@ def test_unresponsive_teacher_is_marked_away(join: Join) -> None:
     )
     server = Server(["-c", quick], port=5640)
     try:
-        sleeper = Raw(server)
+        silent_teacher = RawSocket(server)
         wish = {"protocol": 1, "sandbox": {"nodes": 3}}
-        sleeper.send(f"420{json.dumps(['open', wish])}".encode())
-        while not (answer := str(sleeper.socket.recv())).startswith("430"):
+        silent_teacher.send(f"420{json.dumps(['open', wish])}".encode())
+        while not (answer := str(silent_teacher.socket.recv())).startswith("430"):
             pass
         student = join(server)
         student.open(room=json.loads(answer[3:])[0]["room"])
         student.wait_for(
             lambda: any(each["away"] for each in student.told("class")), "the teacher is away"
         )
-        sleeper.close()
+        silent_teacher.close()
     finally:
         student.close()
         server.stop()

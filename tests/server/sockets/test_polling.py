@@ -9,7 +9,7 @@ from typing import Any
 
 import requests
 
-from tests.server.process import DEADLINE, Raw, Server
+from tests.server.process import DEADLINE, RawSocket, Server
 
 CLOSE, PING, PONG, CONNECT = "1", "2", "3", "40"
 SEPARATOR = "\x1e"
@@ -46,7 +46,7 @@ def request(name: str, **payload: Any) -> str:
     return "421" + json.dumps([name, payload])
 
 
-def receive(client: Raw, prefix: str | bytes) -> Any:
+def receive(client: RawSocket, prefix: str | bytes) -> Any:
     """Return the next WebSocket message that has the type of `prefix` and starts with it."""
     while True:
         message: Any = client.socket.recv()
@@ -57,7 +57,7 @@ def receive(client: Raw, prefix: str | bytes) -> Any:
 
 
 def test_polling_client_gets_a_frame_already_sent_over_a_websocket(server: Server) -> None:
-    with closing(Raw(server)) as presenter:
+    with closing(RawSocket(server)) as presenter:
         presenter.socket.send(request("open", protocol=1, sandbox={"nodes": 3}, frames=True))
         (opened,) = json.loads(receive(presenter, "431"))
         viewer = PollingClient(server)

@@ -45,11 +45,11 @@ def test_compressed_response_matches_the_plain_one(join: Join) -> None:
     answer = packed.open(room=whole["room"], packed=True)
     assert answer.keys() == {"ok", "packed"}
     unpacked = json.loads(zlib.decompress(base64.b64decode(answer["packed"])))
-    told = {k: v for k, v in whole.items() if k != "token"} | {"role": "viewer"}
-    assert unpacked.pop("self") != told.pop("self")
-    assert unpacked.pop("class").items() <= told.pop("class").items()
-    assert unpacked == told
-    again = packed.must("resync", {"branch": "main", "have": 0})
+    expected = {k: v for k, v in whole.items() if k != "token"} | {"role": "viewer"}
+    assert unpacked.pop("self") != expected.pop("self")
+    assert unpacked.pop("class").items() <= expected.pop("class").items()
+    assert unpacked == expected
+    again = packed.request_ok("resync", {"branch": "main", "have": 0})
     assert again.keys() == {"ok", "packed"}
 
 
@@ -67,7 +67,7 @@ def test_server_events_match_a_standalone_simulation(join: Join) -> None:
     ]
     last = 0
     for command in commands:
-        last = client.must("do", {"command": command})["last"]
+        last = client.request_ok("do", {"command": command})["last"]
     client.wait_for(lambda: client.messages[-1][1].get("last") == last, "the last frame")
     simulation = Simulation(nodes=5, seed=11, timers="auto", options={"leader_stickiness": True})
     for command in commands:
@@ -79,9 +79,9 @@ def test_rooms_are_isolated(join: Join) -> None:
     one, other = join(), join()
     one.open(sandbox={"nodes": 3, "seed": 1})
     other.open(sandbox={"nodes": 3, "seed": 1})
-    one.must("do", {"command": {"crash": "node1"}})
+    one.request_ok("do", {"command": {"crash": "node1"}})
     one.wait_for(lambda: one.messages, "the frame")
-    other.must("do", {"command": {"crash": "node2"}})
+    other.request_ok("do", {"command": {"crash": "node2"}})
     other.wait_for(lambda: other.messages, "the frame")
     frames = other.told("frame")
     assert len(frames) == 1
@@ -105,17 +105,19 @@ def test_viewer_receives_frames_but_cannot_control_the_room(join: Join) -> None:
         ("rename", {"branch": "main", "name": "x"}),
     ):
         assert viewer.error(name, request)["code"] == "forbidden"
-    last = presenter.must("do", {"command": {"crash": "node1"}})["last"]
+    last = presenter.request_ok("do", {"command": {"crash": "node1"}})["last"]
     viewer.wait_for(lambda: viewer.messages, "the frame")
     assert viewer.events(seen)[-1]["seq"] == last
-    assert viewer.must("resync", {"branch": "main", "have": 0})["events"] == viewer.events(seen)
+    assert viewer.request_ok("resync", {"branch": "main", "have": 0})["events"] == viewer.events(
+        seen
+    )
 
 
 def test_command_in_the_past_forks_for_all_clients(join: Join) -> None:
     presenter, viewer = join(), join()
     room = presenter.open(lesson="election")
     viewer.open(room=room["room"])
-    answer = presenter.must(
+    answer = presenter.request_ok(
         "do", {"command": {"timeout": "node3"}, "at": {"branch": "main", "seq": 4}}
     )
     assert answer["branch"] == "b1"
@@ -125,9 +127,9 @@ def test_command_in_the_past_forks_for_all_clients(join: Join) -> None:
     assert (announced["branch"]["parent"], announced["branch"]["at"]) == ("main", 4)
     events = viewer.events({"events": room["events"][:4], "branch": "b1", "from": 1})
     assert events[-1]["seq"] == answer["last"]
-    back = presenter.must("branch", {"id": "main"})
+    back = presenter.request_ok("branch", {"id": "main"})
     assert back["events"] == room["events"]
-    again = viewer.must("open", {"protocol": 1, "room": room["room"]})
+    again = viewer.request_ok("open", {"protocol": 1, "room": room["room"]})
     assert [branch["id"] for branch in again["branches"]] == ["main", "b1"]
     assert again["branch"] == "main"
 
@@ -135,15 +137,15 @@ def test_command_in_the_past_forks_for_all_clients(join: Join) -> None:
 def test_playing_pausing_and_speed(join: Join) -> None:
     client = join()
     answer = client.open(sandbox={"nodes": 3, "seed": 1})
-    assert client.must("play", {"rate": 2})["playing"] == {"on": True, "rate": 2.0}
+    assert client.request_ok("play", {"rate": 2})["playing"] == {"on": True, "rate": 2.0}
     client.wait_for(
         lambda: any(f["now"] > 500_000 for n, f in client.messages if n == "frame"), "half a second"
     )
-    client.must("play", {"rate": 10})
+    client.request_ok("play", {"rate": 10})
     client.wait_for(
         lambda: any(f["now"] > 2_500_000 for n, f in client.messages if n == "frame"), "more"
     )
-    assert client.must("pause")["playing"] == {"on": False, "rate": 10.0}
+    assert client.request_ok("pause")["playing"] == {"on": False, "rate": 10.0}
     client.wait_for(
         lambda: client.messages[-1][0] == "playing" and not client.messages[-1][1]["on"],
         "the pause",
@@ -154,14 +156,14 @@ def test_playing_pausing_and_speed(join: Join) -> None:
     simulation = Simulation(nodes=3, seed=1, timers="auto")
     simulation.run_to(now)
     assert events == wire(simulation)
-    client.must("resync", {"branch": "main", "have": 0})
+    client.request_ok("resync", {"branch": "main", "have": 0})
     assert len(client.told("frame")) == frames
 
 
 def test_reconnect_resumes_from_the_last_event(join: Join, server: Server) -> None:
     first = join()
     room = first.open(sandbox={"nodes": 3, "seed": 5})
-    last = first.must("do", {"command": {"advance": 400}})["last"]
+    last = first.request_ok("do", {"command": {"advance": 400}})["last"]
     first.wait_for(lambda: first.messages, "the frame")
     held = first.events(room)
     first.close()
@@ -170,14 +172,15 @@ def test_reconnect_resumes_from_the_last_event(join: Join, server: Server) -> No
         room=room["room"], token=room["token"], have={"branch": "main", "seq": len(held)}
     )
     assert (again["role"], again["from"], again["events"]) == ("presenter", last + 1, [])
-    second.must("do", {"command": {"crash": "node1"}})
+    second.request_ok("do", {"command": {"crash": "node1"}})
     second.wait_for(lambda: second.messages, "the frame")
     assert second.told("frame")[0]["first"] == last + 1
     third = join()
     part = third.open(room=room["room"], have={"branch": "main", "seq": 10})
     assert part["from"] == 11
     assert (
-        held[:10] + part["events"] == second.must("resync", {"branch": "main", "have": 0})["events"]
+        held[:10] + part["events"]
+        == second.request_ok("resync", {"branch": "main", "have": 0})["events"]
     )
 
 

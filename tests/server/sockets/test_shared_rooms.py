@@ -89,34 +89,34 @@ def test_clients_of_different_processes_share_a_room(
     assert (seen["role"], seen["session"]) == ("viewer", room["session"])
     assert student.error("do", WRITE)["kind"] == "watching"
 
-    code = teacher.must("teach", {"on": True})["code"]
+    code = teacher.request_ok("teach", {"on": True})["code"]
     found = requests.get(f"{there.url}/join?code={code}", allow_redirects=False, timeout=DEADLINE)
     assert found.headers["Location"].endswith(f"/room/{room['room']}")
-    question = teacher.must("ask", {"question": {"text": "who?", "choices": ["a", "b"]}})
-    student.must("reply", {"question": question["question"], "choice": 1})
-    counted = teacher.must("close", {"question": question["question"]})["question"]
+    question = teacher.request_ok("ask", {"question": {"text": "who?", "choices": ["a", "b"]}})
+    student.request_ok("reply", {"question": question["question"], "choice": 1})
+    counted = teacher.request_ok("close", {"question": question["question"]})["question"]
     assert counted["counts"] == [0, 1]
-    teacher.must("allow", {"acts": ["crash"]})
-    student.must("do", {"command": {"crash": "node1"}})
+    teacher.request_ok("allow", {"acts": ["crash"]})
+    student.request_ok("do", {"command": {"crash": "node1"}})
 
     colleague = join(there)
     key = colleague.open(room=room["room"], token=room["token"])
     assert (key["role"], key["helper"]) == ("presenter", False)
     helper = join(there)
-    assert helper.open(room=room["room"], token=colleague.must("invite")["key"])["helper"]
-    helper.must("do", {"command": {"restart": "node1"}})
-    teacher.must("dismiss")
+    assert helper.open(room=room["room"], token=colleague.request_ok("invite")["key"])["helper"]
+    helper.request_ok("do", {"command": {"restart": "node1"}})
+    teacher.request_ok("dismiss")
     helper.wait_for(lambda: helper.told("role"))
     assert helper.error("do", WRITE)["kind"] == "class.acts"
 
-    copy = colleague.must("copy", {"at": START})
+    copy = colleague.request_ok("copy", {"at": START})
     assert join(here).open(room=copy["room"], token=copy["token"])["role"] == "presenter"
-    fork = colleague.must("fork", {"at": START})
-    colleague.must("do", WRITE)
+    fork = colleague.request_ok("fork", {"at": START})
+    colleague.request_ok("do", WRITE)
     student.wait_for(lambda: student.told("branch"), "the branch")
     assert student.told("branch")[-1]["active"] == fork["branch"]
 
-    colleague.must("delete")
+    colleague.request_ok("delete")
     for each in (teacher, student):
         each.wait_for(lambda each=each: each.told("gone"), "the end")
     assert join(there).error("open", {"protocol": 1, "room": room["room"]})["code"] == "gone"
@@ -133,8 +133,8 @@ def test_tokens_never_reach_redis_or_the_log(
     other.open(room=room["room"], token=room["token"])
     secrets = [
         room["token"],
-        other.must("invite")["key"],
-        other.must("copy", {"at": START})["token"],
+        other.request_ok("invite")["key"],
+        other.request_ok("copy", {"at": START})["token"],
     ]
     store.client.publish("the", "end")
     heard = []
@@ -159,8 +159,8 @@ def test_room_rejects_commands_during_a_redis_outage_and_recovers(
     teacher, student = Page(here, room["room"], room["token"]), Page(there, room["room"])
     assert teacher.client and student.client
     maker.close()
-    teacher.client.must("play", {"rate": 1})
-    acknowledged = [teacher.client.must("do", WRITE)]
+    teacher.client.request_ok("play", {"rate": 1})
+    acknowledged = [teacher.client.request_ok("do", WRITE)]
     student.wait_for_frames(2)
     store.stop()
     for page in (teacher, student):
@@ -169,7 +169,7 @@ def test_room_rejects_commands_during_a_redis_outage_and_recovers(
         assert (notice["kind"], notice["lasts"]) == ("rooms.away", True)
         assert page.client.error("do", WRITE)["kind"] in ("rooms.away", "room.moved")
     if long:
-        store.let_leases_run_out()
+        store.expire_leases()
     store.start()
     student.client.wait_for(lambda: not student.client.connected, "the way back")
     student.enter(there)
@@ -178,8 +178,8 @@ def test_room_rejects_commands_during_a_redis_outage_and_recovers(
     else:
         teacher.client.wait_for(lambda: not teacher.client.told("notice")[-1]["lasts"], "the end")
     student.wait_for_frames(3)
-    acknowledged.append(teacher.client.must("do", WRITE))
-    teacher.client.must("pause")
+    acknowledged.append(teacher.client.request_ok("do", WRITE))
+    teacher.client.request_ok("pause")
     events = _settled(teacher, student)
     assert all(events[each["first"] - 1]["kind"] == "command" for each in acknowledged)
 
@@ -193,7 +193,7 @@ def test_pending_requests_get_an_error_when_redis_goes_down(
     room = owner.open(sandbox={"nodes": 3})
     other.open(room=room["room"], token=room["token"])
     store.process.send_signal(signal.SIGSTOP)
-    answers = [each.begin("do", WRITE) for each in (owner, other)]
+    answers = [each.start_request("do", WRITE) for each in (owner, other)]
     for server in both:
         requests.get(f"{server.url}/healthz", timeout=DEADLINE)  # Let the requests arrive.
     store.stop()
@@ -214,7 +214,7 @@ def test_pending_relayed_request_fails_when_redis_goes_down(
     overheard = store.client.pubsub()
     overheard.psubscribe(f"{CHANNEL}*")
     here.process.send_signal(signal.SIGSTOP)
-    answer = student.begin("resync", {"branch": "main", "have": 0})
+    answer = student.start_request("resync", {"branch": "main", "have": 0})
     assert next(each for each in overheard.listen() if "resync" in str(each["data"]))
     overheard.close()
     store.stop()
@@ -260,7 +260,7 @@ def test_frozen_former_owner_cannot_write(both: tuple[Server, Server], store: Re
     here, there = both
     old = Client(here)
     room = old.open(sandbox={"nodes": 3, "seed": 9})
-    old.must("play", {"rate": 1})
+    old.request_ok("play", {"rate": 1})
     teacher = Page(there, room["room"], room["token"])
     assert teacher.client
     teacher.wait_for_frames(2)
@@ -269,8 +269,8 @@ def test_frozen_former_owner_cannot_write(both: tuple[Server, Server], store: Re
         old.send("do", WRITE)  # Queued until the owner resumes.
         teacher.client.wait_for(lambda: not teacher.client.connected, "the change")
         teacher.enter(there)
-        teacher.client.must("pause")
-        teacher.client.must("do", WRITE)
+        teacher.client.request_ok("pause")
+        teacher.client.request_ok("do", WRITE)
         written = store.log(room["room"])
     finally:
         here.process.send_signal(signal.SIGCONT)
@@ -285,27 +285,27 @@ def test_frozen_former_owner_cannot_write(both: tuple[Server, Server], store: Re
 def test_another_process_takes_over_when_the_owner_is_killed(
     seed: int, both: tuple[Server, Server], join: Join
 ) -> None:
-    chance = random.Random(seed)
+    rng = random.Random(seed)
     here, there = both
     maker = join(here)
     room = maker.open(sandbox={"nodes": 5, "seed": 3})
     teacher, student = Page(there, room["room"], room["token"]), Page(there, room["room"])
     assert teacher.client and student.client
-    maker.must("play", {"rate": 1})
+    maker.request_ok("play", {"rate": 1})
     acknowledged = [
-        chance.choice([maker, teacher.client]).must("do", WRITE)
-        for _ in range(chance.randint(2, 9))
+        rng.choice([maker, teacher.client]).request_ok("do", WRITE)
+        for _ in range(rng.randint(2, 9))
     ]
-    student.wait_for_frames(chance.randint(0, 5))
+    student.wait_for_frames(rng.randint(0, 5))
     here.stop(signal.SIGKILL)
     for page in (teacher, student):
         page.client.wait_for(lambda page=page: not page.client.connected, "the change")
         page.enter(there)
-    assert teacher.answer["playing"]["rate"] == 1
+    assert teacher.response["playing"]["rate"] == 1
     assert there.wait_for_line(rf"has the room now.*\(room {room['room']}\)")
-    acknowledged.append(teacher.client.must("do", WRITE))
+    acknowledged.append(teacher.client.request_ok("do", WRITE))
     student.wait_for_frames(3)
-    teacher.client.must("pause")
+    teacher.client.request_ok("pause")
     events = _settled(teacher, student)
     assert all(events[each["first"] - 1]["kind"] == "command" for each in acknowledged)
 
@@ -331,7 +331,7 @@ def _settled(teacher: Page, student: Page) -> list[dict[str, Any]]:
     """Assert that both pages hold all events of a paused room, and return those events."""
     assert teacher.client and student.client
     branch = {"branch": teacher.branch, "have": 0}
-    whole = teacher.client.must("resync", branch)["events"]
-    student.client.wait_for(lambda: len(student.look()) == len(whole), "the last event")
+    whole = teacher.client.request_ok("resync", branch)["events"]
+    student.client.wait_for(lambda: len(student.collect_events()) == len(whole), "the last event")
     assert student.held == whole
     return whole

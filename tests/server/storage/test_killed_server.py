@@ -16,10 +16,10 @@ pytestmark = pytest.mark.integration
 
 Join = Callable[..., Client]
 
-PERSON = "visitor=abcdefgh12345678"
+VISITOR_COOKIE = "visitor=abcdefgh12345678"
 
 
-def same_port(server: Server, data: Path) -> Server:
+def restart_on_same_port(server: Server, data: Path) -> Server:
     """Start a replacement for a stopped server on the same port."""
     again = Server(port=server.port, RAFTVIZ_DATA=str(data))
     assert again.port == server.port
@@ -35,26 +35,28 @@ def wait_for_frames(client: Client, more: int) -> None:
 @pytest.mark.slow
 def test_acknowledged_requests_survive_a_kill(seed: int, join: Join, tmp_path: Path) -> None:
     """The server is killed at a random moment during playback and commands."""
-    chance = random.Random(seed)
+    rng = random.Random(seed)
     server = Server(port=5600, RAFTVIZ_DATA=str(tmp_path))
     try:
-        teacher, student = join(server), join(server, Cookie=PERSON)
+        teacher, student = join(server), join(server, Cookie=VISITOR_COOKIE)
         room = teacher.open(sandbox={"nodes": 5, "seed": seed})
         seen = student.open(room=room["room"])
-        teacher.must("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
-        code = teacher.must("teach", {"on": True})["code"]
-        question = teacher.must("ask", {"question": {"text": "who?", "choices": ["a", "b"]}})
+        teacher.request_ok("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
+        code = teacher.request_ok("teach", {"on": True})["code"]
+        question = teacher.request_ok("ask", {"question": {"text": "who?", "choices": ["a", "b"]}})
         for number in range(2):
-            acknowledged = [student.must("reply", {"question": question["question"], "choice": 1})]
-            teacher.must("play", {"rate": 1})
-            for key in range(chance.randint(1, 6)):
+            acknowledged = [
+                student.request_ok("reply", {"question": question["question"], "choice": 1})
+            ]
+            teacher.request_ok("play", {"rate": 1})
+            for key in range(rng.randint(1, 6)):
                 done = {"write": {"key": f"{number} {key}", "value": key}}
-                acknowledged.append(teacher.must("do", {"command": done}))
-            wait_for_frames(student, chance.randint(0, 12))
+                acknowledged.append(teacher.request_ok("do", {"command": done}))
+            wait_for_frames(student, rng.randint(0, 12))
             server.stop(signal.SIGKILL)
             held = student.events(seen)
-            server = same_port(server, tmp_path)
-            teacher, student = join(server), join(server, Cookie=PERSON)
+            server = restart_on_same_port(server, tmp_path)
+            teacher, student = join(server), join(server, Cookie=VISITOR_COOKIE)
             seen = student.open(room=room["room"])
             events = student.events(seen)
             assert events[: len(held)] == held, "what a page shows is still true"
@@ -75,9 +77,9 @@ def test_client_resumes_from_its_last_event_after_a_kill(join: Join, tmp_path: P
     try:
         client = join(server)
         room = client.open(lesson="partition")
-        done = client.must("do", {"command": {"crash": "node1"}})
+        done = client.request_ok("do", {"command": {"crash": "node1"}})
         server.stop(signal.SIGKILL)
-        server = same_port(server, tmp_path)
+        server = restart_on_same_port(server, tmp_path)
         client = join(server)
         have = {"branch": done["branch"], "seq": done["last"]}
         again = client.open(room=room["room"], token=room["token"], have=have)
@@ -87,7 +89,9 @@ def test_client_resumes_from_its_last_event_after_a_kill(join: Join, tmp_path: P
             [],
         )
         assert again["session"] == room["session"]
-        assert client.must("do", {"command": {"restart": "node1"}})["first"] == done["last"] + 1
+        assert (
+            client.request_ok("do", {"command": {"restart": "node1"}})["first"] == done["last"] + 1
+        )
     finally:
         server.stop()
 
@@ -96,11 +100,11 @@ def test_graceful_shutdown_saves_rooms_and_notifies_clients(join: Join, tmp_path
     server = Server(port=5620, RAFTVIZ_DATA=str(tmp_path))
     client = join(server)
     room = client.open(sandbox={"nodes": 3})
-    client.must("play", {"rate": 1})
+    client.request_ok("play", {"rate": 1})
     assert server.stop(signal.SIGTERM) == 0
     assert "goes on by itself" in client.told("notice")[-1]["remedy"]
     assert any("1 rooms are kept" in line for line in server.lines())
-    server = same_port(server, tmp_path)
+    server = restart_on_same_port(server, tmp_path)
     try:
         again: dict[str, Any] = join(server).open(room=room["room"])
         assert again["room"] == room["room"]

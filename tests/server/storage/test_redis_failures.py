@@ -55,16 +55,16 @@ def test_each_failure_has_one_message_and_is_logged_once(
     monkeypatch.setattr(redis.Redis, "execute_command", execute)
     monkeypatch.setattr(logging.getLogger("raftviz"), "propagate", True)
     rooms = RedisRoomStore(RedisClient("redis://somebody:secret@redis.example:7000/0", 3), Limits())
-    said = set()
+    messages = set()
     for _ in range(3):
         for ask in (rooms.check, lambda: rooms.owns("room")):
-            with pytest.raises(RequestError) as refused:
+            with pytest.raises(RequestError) as rejected:
                 ask()
-            assert refused.value.kind == kind
-            said.add(refused.value.message)
+            assert rejected.value.kind == kind
+            messages.add(rejected.value.message)
         with suppress(RequestError):
             rooms.by_code("abc")  # A successful read must not count as recovery.
-    (sentence,) = said
+    (sentence,) = messages
     assert caplog.messages == [f"Redis at redis.example:7000: {sentence}"]
     failing.clear()
     rooms.check()

@@ -19,7 +19,7 @@ from raftviz.server.storage.redis_rooms import RedisRoomStore
 from raftviz.server.wire.requests import Ask, Do, Play, Reply
 from tests.campaigns import campaign
 from tests.server.redis_helpers import RedisServer
-from tests.server.storage_helpers import KeptRooms, a_request, story
+from tests.server.storage_helpers import StoredRooms, observable_state, random_request
 
 pytestmark = pytest.mark.integration
 
@@ -31,7 +31,7 @@ def redis_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RedisServ
     running.stop()
 
 
-class Process(KeptRooms):
+class Process(StoredRooms):
     """The room registry of one of several server processes."""
 
     def __init__(self, url: str, served: LessonLibrary) -> None:
@@ -62,24 +62,24 @@ def test_next_owner_restores_everything_that_was_broadcast(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(redis_rooms, "MAX_LOG_ENTRIES", longest)
-    chance = random.Random(f"{begins} {seed}")
+    rng = random.Random(f"{begins} {seed}")
     owner = process()
     sandbox = start_sandbox({"nodes": 3, "seed": seed}, Limits())
     start = sandbox if begins == "sandbox" else owner.served.start("partition")
     room = owner.rooms.create(start, "a", 0.0)
     for _ in range(3):
-        for _ in range(chance.randint(1, 12)):
-            owner.ask(room, a_request(chance, room))
-            for _ in range(chance.randint(0, 5)):
+        for _ in range(rng.randint(1, 12)):
+            owner.ask(room, random_request(rng, room))
+            for _ in range(rng.randint(0, 5)):
                 owner.now += 0.05
                 room.update(owner.now)
         before = owner
         with pytest.raises(RemoteRoomError):
-            process().take_up(room.id)
+            process().load(room.id)
         before.disk.close()
         owner = process()
-        again = owner.take_up(room.id)
-        assert story(again) == story(room)
+        again = owner.load(room.id)
+        assert observable_state(again) == observable_state(room)
         result = before.ask(room, Do({"advance": 100}, None))
         assert isinstance(result, RemoteRoomError), "it is not the owner any more"
         room = again
@@ -96,7 +96,7 @@ def test_log_entries_lost_by_redis_are_rewritten(
     redis_server.client.xdel(f"raftviz:log:{room.id}", *[name for name, _ in entries[1:]])
     assert not isinstance(owner.ask(room, Do({"crash": "node1"}, None)), Error)
     owner.disk.close()
-    assert story(process().take_up(room.id)) == story(room)
+    assert observable_state(process().load(room.id)) == observable_state(room)
 
 
 def test_playback_does_not_grow_the_log(
@@ -112,7 +112,7 @@ def test_playback_does_not_grow_the_log(
     assert room.active.last > 20
     assert redis_server.client.xlen(f"raftviz:log:{room.id}") <= length + 1
     owner.disk.close()
-    assert story(process().take_up(room.id)) == story(room)
+    assert observable_state(process().load(room.id)) == observable_state(room)
 
 
 def test_least_recently_visited_rooms_are_evicted_when_redis_is_nearly_full(

@@ -24,7 +24,13 @@ from raftviz.server.wire.requests import Do, Fork, HistoryPoint
 from raftviz.server.wire.serialize import encode_event
 from tests.campaigns import campaign
 from tests.conventions.files import ROOT
-from tests.server.storage_helpers import MEGABYTES, WRITE, KeptRooms, a_request, story
+from tests.server.storage_helpers import (
+    MEGABYTES,
+    WRITE,
+    StoredRooms,
+    observable_state,
+    random_request,
+)
 
 
 @pytest.fixture(scope="module")
@@ -33,12 +39,12 @@ def served() -> LessonLibrary:
 
 
 @pytest.fixture
-def kept(tmp_path: Path, served: LessonLibrary) -> KeptRooms:
-    return KeptRooms(tmp_path / "first", served)
+def kept(tmp_path: Path, served: LessonLibrary) -> StoredRooms:
+    return StoredRooms(tmp_path / "first", served)
 
 
-def sandbox(kept: KeptRooms, address: str = "a", **wish: Any) -> Room:
-    start = start_sandbox({"nodes": 3, "seed": 7, **wish}, Limits())
+def sandbox(kept: StoredRooms, address: str = "a", **params: Any) -> Room:
+    start = start_sandbox({"nodes": 3, "seed": 7, **params}, Limits())
     return kept.rooms.create(start, address, kept.now)
 
 
@@ -49,27 +55,27 @@ SAMPLES = ROOT / "tests" / "fixtures" / "rooms"
 @pytest.mark.parametrize("seed", campaign(range(6)))
 @pytest.mark.parametrize("begins", ["sandbox", "lesson"])
 def test_restart_after_a_kill_restores_everything_that_was_broadcast(
-    begins: str, seed: int, kept: KeptRooms, tmp_path: Path
+    begins: str, seed: int, kept: StoredRooms, tmp_path: Path
 ) -> None:
-    chance = random.Random(f"{begins} {seed}")
+    rng = random.Random(f"{begins} {seed}")
     lesson = kept.served.start("partition")
     room = sandbox(kept, seed=seed) if begins == "sandbox" else kept.rooms.create(lesson, "a", 0.0)
     for number in range(4):
-        for _ in range(chance.randint(1, 12)):
-            kept.ask(room, a_request(chance, room))
-            for _ in range(chance.randint(0, 5)):
+        for _ in range(rng.randint(1, 12)):
+            kept.ask(room, random_request(rng, room))
+            for _ in range(rng.randint(0, 5)):
                 kept.now += 0.05
                 room.update(kept.now)
-        next_server = kept.killed(tmp_path / str(number))
-        assert story(next_server.take_up(room.id)) == story(room)
-    again = next_server.take_up(room.id)
+        next_server = kept.restart_after_kill(tmp_path / str(number))
+        assert observable_state(next_server.load(room.id)) == observable_state(room)
+    again = next_server.load(room.id)
     for request in (Do({"advance": 100}, None), Do(WRITE, None)):
         assert str(next_server.ask(again, request)) == str(kept.ask(room, request))
     assert list(again.active.encoded) == list(room.active.encoded)
 
 
 def test_old_events_of_a_restored_room_are_encoded_lazily(
-    kept: KeptRooms, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    kept: StoredRooms, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(event_store, "BLOCK", 10)
     monkeypatch.setattr(event_store, "PLAIN", 15)
@@ -87,11 +93,11 @@ def test_old_events_of_a_restored_room_are_encoded_lazily(
         return encode_event(event, lookup)
 
     monkeypatch.setattr(branches, "encode_event", encode)
-    again = kept.killed(tmp_path / "next", events_without_snapshot=30).take_up(room.id)
+    again = kept.restart_after_kill(tmp_path / "next", events_without_snapshot=30).load(room.id)
     main = room.branches.get("main")
     assert main.last > 150
     assert len(written) < main.last / 2
-    assert story(again) == story(room)
+    assert observable_state(again) == observable_state(room)
     for branch in room.branches:
         same = again.branches.get(branch.id)
         assert list(same.encoded) == list(branch.encoded)
@@ -101,14 +107,14 @@ def test_old_events_of_a_restored_room_are_encoded_lazily(
         )
 
 
-def test_torn_write_loses_only_the_last_record(kept: KeptRooms, tmp_path: Path) -> None:
+def test_torn_write_loses_only_the_last_record(kept: StoredRooms, tmp_path: Path) -> None:
     room = sandbox(kept)
-    stories = [story(room)]
+    stories = [observable_state(room)]
     log = kept.folder / "rooms.sqlite3-wal"
     lengths = [log.stat().st_size]
     for _ in range(3):
         assert isinstance(kept.ask(room, Do({"advance": 50}, None)), dict)
-        stories.append(story(room))
+        stories.append(observable_state(room))
         lengths.append(log.stat().st_size)
     for number, (length, before) in enumerate(itertools.pairwise(lengths)):
         for torn in (length + 1, (length + before) // 2, before - 1):
@@ -118,29 +124,32 @@ def test_torn_write_loses_only_the_last_record(kept: KeptRooms, tmp_path: Path) 
                 with open(folder / "rooms.sqlite3-wal", "r+b") as file:
                     file.truncate(torn)
 
-            assert story(kept.killed(folder, tear).take_up(room.id)) == stories[number]
+            assert (
+                observable_state(kept.restart_after_kill(folder, tear).load(room.id))
+                == stories[number]
+            )
 
 
-def test_command_is_rejected_when_the_disk_is_full(kept: KeptRooms) -> None:
+def test_command_is_rejected_when_the_disk_is_full(kept: StoredRooms) -> None:
     room = sandbox(kept)
-    before = story(room)
+    before = observable_state(room)
     kept.disk.database._connection.execute("PRAGMA max_page_count = 1")
     for number in range(400):  # Until the allocated pages are full.
         write = {"key": f"{number} {'x' * 190}", "value": 1, "to": "node1"}
         result = kept.ask(room, Do({"write": write}, None))
         if isinstance(result, Error):
             break
-        before = story(room)
+        before = observable_state(room)
     assert isinstance(result, Error) and result.kind == "rooms.full"
     assert room.save_error is result
     assert "free some space" in str(result)
-    again = kept.take_up(room.id)
-    assert story(again) == before
+    again = kept.load(room.id)
+    assert observable_state(again) == before
     kept.disk.database._connection.execute("PRAGMA max_page_count = 100000")
     assert isinstance(kept.ask(again, Do({"advance": 50}, None)), dict)
 
 
-def test_room_broadcasts_nothing_after_a_failed_write(kept: KeptRooms) -> None:
+def test_room_broadcasts_nothing_after_a_failed_write(kept: StoredRooms) -> None:
     room = sandbox(kept)
     room.submit(Do({"crash": "node1"}, None), lambda _: None)
     assert room.update(kept.now + 1), "a command that was saved is broadcast"
@@ -152,7 +161,7 @@ def test_room_broadcasts_nothing_after_a_failed_write(kept: KeptRooms) -> None:
     assert room.save_error is not None and results == [room.save_error]
 
 
-def test_unvisited_rooms_expire(kept: KeptRooms) -> None:
+def test_unvisited_rooms_expire(kept: StoredRooms) -> None:
     old = sandbox(kept)
     kept.date += 29 * 86_400
     new = sandbox(kept)
@@ -167,9 +176,9 @@ def test_unvisited_rooms_expire(kept: KeptRooms) -> None:
 
 @pytest.mark.integration
 def test_oldest_rooms_are_deleted_at_the_disk_limit(tmp_path: Path, served: LessonLibrary) -> None:
-    kept = KeptRooms(tmp_path, served, most_bytes=MEGABYTES // 4)
+    kept = StoredRooms(tmp_path, served, max_bytes=MEGABYTES // 4)
     made = []
-    while kept.disk.database.bytes < 0.95 * kept.most_bytes:
+    while kept.disk.database.bytes < 0.95 * kept.max_bytes:
         kept.date += 1
         made.append(sandbox(kept, f"address {len(made)}").id)
     gone: list[str] = []
@@ -177,13 +186,13 @@ def test_oldest_rooms_are_deleted_at_the_disk_limit(tmp_path: Path, served: Less
         kept.disk.delete(*found)
         gone += found
     assert gone == made[1 : 1 + len(gone)], "the room that is in memory stays"
-    assert kept.disk.database.bytes <= 0.9 * kept.most_bytes
+    assert kept.disk.database.bytes <= 0.9 * kept.max_bytes
 
 
-def test_database_cannot_be_opened_twice(kept: KeptRooms) -> None:
-    with pytest.raises(Error, match="cannot be kept in this file") as refused:
+def test_database_cannot_be_opened_twice(kept: StoredRooms) -> None:
+    with pytest.raises(Error, match="cannot be kept in this file") as rejected:
         Database(kept.disk.database.path, MEGABYTES)
-    assert "RAFTVIZ_DATA" in str(refused.value)
+    assert "RAFTVIZ_DATA" in str(rejected.value)
 
 
 def test_corrupt_database_is_renamed_not_overwritten(tmp_path: Path) -> None:
@@ -215,7 +224,7 @@ def test_older_database_is_migrated(tmp_path: Path) -> None:
     connection.close()
 
 
-def test_database_records_its_schema_version(kept: KeptRooms) -> None:
+def test_database_records_its_schema_version(kept: StoredRooms) -> None:
     assert kept.disk.database.read("PRAGMA user_version") == [(SCHEMA_VERSION,)]
 
 
@@ -226,10 +235,10 @@ def test_rooms_in_every_format_can_be_loaded(
     connection = sqlite3.connect(tmp_path / "rooms.sqlite3")
     connection.executescript(sample.read_text("utf-8"))
     connection.close()
-    kept = KeptRooms(tmp_path, served)
+    kept = StoredRooms(tmp_path, served)
     assert kept.disk.database.read("PRAGMA user_version") == [(SCHEMA_VERSION,)]
     ((room_id,),) = kept.disk.database.read("SELECT id FROM rooms")
-    room = kept.take_up(room_id)
+    room = kept.load(room_id)
     assert {branch.name: branch.last for branch in room.branches} == {"Main": 53, "a cut": 24}
     assert room.active.name == "a cut"
     assert (room.classroom.code, room.classroom.allowed_commands) == ("1234567", ("cut", "heal"))
@@ -239,11 +248,13 @@ def test_rooms_in_every_format_can_be_loaded(
     assert isinstance(kept.ask(room, Do({"heal": True}, None)), dict)
 
 
-def test_old_and_new_versions_of_a_lesson_are_both_stored(kept: KeptRooms, tmp_path: Path) -> None:
+def test_old_and_new_versions_of_a_lesson_are_both_stored(
+    kept: StoredRooms, tmp_path: Path
+) -> None:
     lesson = kept.served.start("partition")
     room = kept.rooms.create(lesson, "a", kept.now)
-    after = kept.killed(tmp_path / "second", _as_if_lessons_had_changed)
-    assert list(after.take_up(room.id).active.encoded) == list(room.active.encoded)
+    after = kept.restart_after_kill(tmp_path / "second", _as_if_lessons_had_changed)
+    assert list(after.load(room.id).active.encoded) == list(room.active.encoded)
     new = after.rooms.create(lesson, "b", after.now)
     assert new.persisted
     assert after.disk.session(new.id) == new.session
@@ -256,7 +267,7 @@ def _as_if_lessons_had_changed(folder: Path) -> None:
     file.close()
 
 
-def test_store_counts_the_events_needed_to_load_a_room(kept: KeptRooms) -> None:
+def test_store_counts_the_events_needed_to_load_a_room(kept: StoredRooms) -> None:
     room = sandbox(kept)
     for _ in range(3):
         kept.ask(room, Do({"advance": 9_000}, None))

@@ -92,9 +92,9 @@ WRONG: list[tuple[str, tuple[Any, ...], str, str]] = [
 def test_invalid_message_is_rejected_with_a_hint(
     name: str, arguments: tuple[Any, ...], where: str, remedy: str
 ) -> None:
-    with pytest.raises(RequestError) as refused:
+    with pytest.raises(RequestError) as rejected:
         parse(name, arguments)
-    error = refused.value
+    error = rejected.value
     assert error.code is ErrorCode.BAD_REQUEST
     assert str(error.where) == where
     assert remedy in (error.hint or "")
@@ -121,7 +121,7 @@ def test_serialized_error_params_are_truncated() -> None:
     deep: Any = "x"
     for _ in range(100):
         deep = [deep]
-    told = errors.serialize_error(
+    serialized = errors.serialize_error(
         CommandError(
             "no",
             kind="k",
@@ -134,19 +134,19 @@ def test_serialized_error_params_are_truncated() -> None:
             why=CommandError("so", where="w", kind="s", node="node1"),
         )
     )
-    facts = told["facts"]
-    assert told["kind"] == "k"
-    assert (facts["count"], facts["text"], facts["large"]) == (3, "x" * 200, str(2**99))
-    assert facts["part"] == {"message": "entries", "kind": "unit.entries", "facts": {"of": 1}}
-    assert facts["why"] == {
+    params = serialized["facts"]
+    assert serialized["kind"] == "k"
+    assert (params["count"], params["text"], params["large"]) == (3, "x" * 200, str(2**99))
+    assert params["part"] == {"message": "entries", "kind": "unit.entries", "facts": {"of": 1}}
+    assert params["why"] == {
         "message": "so",
         "where": "w",
         "remedy": None,
         "kind": "s",
         "facts": {"node": "node1"},
     }
-    assert len(facts["many"]) == 50
-    assert len(json.dumps(facts)) < 2_000
+    assert len(params["many"]) == 50
+    assert len(json.dumps(params)) < 2_000
 
 
 def test_ordinary_command_passes_the_size_check() -> None:

@@ -19,14 +19,14 @@ from raftviz.server.wire.serialize import Encoded, Json, encode_event, wire_even
 from raftviz.simulation import Simulation
 
 
-def assert_told(said: Any) -> None:
-    """Assert that `said` is [key, params] with text, number, list or nested {"say": …} values."""
-    key, params = said
+def assert_valid_narration(narration: Any) -> None:
+    """Assert that `narration` is [key, params] with text, number, list or nested {"say": …} values."""
+    key, params = narration
     assert isinstance(key, str)
     for value in params.values():
         if isinstance(value, dict):
             assert list(value) == ["say"]
-            assert_told(value["say"])
+            assert_valid_narration(value["say"])
         else:
             names = value if isinstance(value, list) else [value]
             assert all(isinstance(name, str | int | list) for name in names)
@@ -38,17 +38,17 @@ def test_wire_event_omits_only_old_values() -> None:
     simulation.do({"settle": True})
     events = simulation.events
     for event in events:
-        told = wire_event(event, lambda seq: events[seq - 1])
+        serialized = wire_event(event, lambda seq: events[seq - 1])
         whole = event.to_json()
-        assert told["changes"] == [[path, new] for path, _, new in whole["changes"]]
-        said = told.pop("say", None)
-        assert {**whole, "changes": told["changes"]} == told
-        if said is not None:
-            assert_told(said)
+        assert serialized["changes"] == [[path, new] for path, _, new in whole["changes"]]
+        narration = serialized.pop("say", None)
+        assert {**whole, "changes": serialized["changes"]} == serialized
+        if narration is not None:
+            assert_valid_narration(narration)
         encoded = encode_event(event, lambda seq: events[seq - 1])
         again = json.loads(encoded)
         again.pop("say", None)
-        assert again == json.loads(json.dumps(told))
+        assert again == json.loads(json.dumps(serialized))
     assert any("say" in wire_event(event, lambda seq: events[seq - 1]) for event in events)
 
 

@@ -117,13 +117,17 @@ def test_responses_and_broadcasts_have_their_declared_types(join: Callable[..., 
         response = teacher.ask(name, fields)
         check(response, expected, name)
         if name == "open":
-            check(student.must("open", {"protocol": 1, "room": response["room"]}), expected, name)
+            check(
+                student.request_ok("open", {"protocol": 1, "room": response["room"]}),
+                expected,
+                name,
+            )
 
     def received() -> set[str]:
         return {name for name, _ in student.messages}
 
     student.wait_for(lambda: received() >= BROADCASTS.keys() - {"gone"}, "the broadcasts")
-    teacher.must("delete")
+    teacher.request_ok("delete")
     student.wait_for(lambda: "gone" in received(), "the end of the room")
     for name, payload in [*teacher.messages, *student.messages]:
         check(payload, BROADCASTS[name], name)
