@@ -110,9 +110,11 @@ class Network:
 
     def write(self, number: int, value: Any, client: str | None = None, serial: int = 1) -> None:
         """Send a write request to a node. The client name defaults to the value."""
-        self.ask(number, {"op": "set", "key": "key", "value": value}, client or str(value), serial)
+        self.request(
+            number, {"op": "set", "key": "key", "value": value}, client or str(value), serial
+        )
 
-    def ask(self, number: int, operation: dict[str, Any], client: str, serial: int = 1) -> None:
+    def request(self, number: int, operation: dict[str, Any], client: str, serial: int = 1) -> None:
         self.emit("client_request", number, {"request": operation})
         request = ClientRequest(client, serial, operation)
         self.perform(number, self.nodes[number].request(request))

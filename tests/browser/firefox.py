@@ -126,7 +126,7 @@ class Firefox:
         """Navigate to a URL."""
         self.command("browsingContext.navigate", context=self._page, url=address, wait="complete")
 
-    def ask(self, script: str) -> Any:
+    def evaluate(self, script: str) -> Any:
         """Evaluate a JavaScript expression in the page, await it, and return its value."""
         answer = self.command(
             "script.evaluate",
@@ -140,14 +140,14 @@ class Firefox:
     def wait_for(self, script: str) -> Any:
         """Wait until an expression is truthy, and return its value."""
         deadline = time.monotonic() + DEADLINE
-        while not (found := self.ask(script)):
+        while not (found := self.evaluate(script)):
             assert time.monotonic() < deadline, f"never came true: {script}"
         return found
 
     def expect(self, script: str, value: Any) -> None:
         """Wait until an expression equals `value`."""
         deadline = time.monotonic() + DEADLINE
-        while (found := self.ask(script)) != value:
+        while (found := self.evaluate(script)) != value:
             assert time.monotonic() < deadline, f"{script} is {found!r}, not {value!r}"
 
     def press(self, name: str) -> None:

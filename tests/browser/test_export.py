@@ -380,7 +380,7 @@ def test_long_session_opens_from_its_file(
         value = "".join(
             rng.choices(string.digits + string.ascii_letters + string.punctuation, k=1000)
         )
-        harness.ask(Do({"write": {"key": "x", "value": value, "to": "node1"}}, None))
+        harness.request(Do({"write": {"key": "x", "value": value, "to": "node1"}}, None))
     file = tmp_path / "long.json"
     file.write_text(json.dumps(harness.room.save(None)["session"], indent=1))
     page = context().new_page()

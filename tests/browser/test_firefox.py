@@ -35,8 +35,8 @@ def test_lesson_plays_and_exports_video(window: Firefox, server: Server) -> None
     window.open(server.url)
     # Firefox reports requests that are pending on navigation as errors.
     window.expect("document.querySelector('.sandbox-form .mistakes') !== null", True)
-    window.ask("document.fonts.ready.then(() => true)")
-    window.ask("localStorage.setItem('raftviz:seen:tour', 'yes')")
+    window.evaluate("document.fonts.ready.then(() => true)")
+    window.evaluate("localStorage.setItem('raftviz:seen:tour', 'yes')")
     window.open(f"{server.url}/lesson/{LESSON.lesson.id}")
     for step in LESSON.steps:
         window.expect("document.querySelector('.lesson h2')?.textContent", step.title)
@@ -46,10 +46,10 @@ def test_lesson_plays_and_exports_video(window: Firefox, server: Server) -> None
 
     window.press("Take away")
     window.press("WebM")
-    window.ask(AT_FULL_SPEED)
+    window.evaluate(AT_FULL_SPEED)
     assert seconds(export_video(window)) == 1.65  # Two frames; the last one is held.
     # Older versions, and remote pages served without TLS, have only MediaRecorder.
-    window.ask("delete window.VideoEncoder")
+    window.evaluate("delete window.VideoEncoder")
     assert b"webm" in export_video(window)[:64]
     assert window.console_errors == []
 
@@ -60,9 +60,9 @@ def export_video(window: Firefox) -> bytes:
     status = "document.querySelector('.takeaway [role=status]').textContent"
     window.wait_for(f"{status}.includes('.webm')")
     # Firefox first writes to a file with another name.
-    saved = window.downloads / window.ask(f"{status}.match(/[\\w-]+\\.webm/)[0]")
+    saved = window.downloads / window.evaluate(f"{status}.match(/[\\w-]+\\.webm/)[0]")
     while not (saved.exists() and saved.stat().st_size):
-        window.ask("new Promise(requestAnimationFrame)")
+        window.evaluate("new Promise(requestAnimationFrame)")
     data = saved.read_bytes()
     saved.unlink()
     return data

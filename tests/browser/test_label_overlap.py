@@ -254,7 +254,7 @@ def test_short_chapters_fill_their_rows(watcher: Page, server: Server) -> None:
 
 
 # Returns each visible text on the stage with its rendered font size in px.
-TYPE = """() => [...document.querySelectorAll('#stage :is(text, span, p)')].flatMap(text => {
+FONT_SIZES = """() => [...document.querySelectorAll('#stage :is(text, span, p)')].flatMap(text => {
   const { visibility, display, fontSize } = getComputedStyle(text);
   const { width } = text.getBoundingClientRect();
   const said = text.textContent.trim();
@@ -289,13 +289,13 @@ def test_stage_text_is_large_enough_in_projector_mode(
     room.wait_for("model.events.some(({ data }) => data.command?.advance)")
     room.wait_for("model.flights.some(({ fraction }) => fraction > 0.2)")
     room.wait_until_idle()
-    seen = dict(room.page.evaluate(TYPE))
+    seen = dict(room.page.evaluate(FONT_SIZES))
     assert {"node-name", "node-role", "node-term", "client-name", "message-name"} <= seen.keys()
     sides = [["node1", "node2"], [f"node{n}" for n in range(3, nodes + 1)]]
     room.page.evaluate(act, {"partition": sides})
     expect(room.button("Mend the partition")).to_be_visible()
     room.wait_until_idle()
-    texts = room.page.evaluate(TYPE) + list(seen.items())
+    texts = room.page.evaluate(FONT_SIZES) + list(seen.items())
     assert "side-name" in dict(texts)
     assert [each for each in texts if each[1] < height * 0.025 - 0.1] == []
     assert room.page.evaluate(RADIUS) > radius

@@ -27,7 +27,7 @@ class ObjectCounts(NamedTuple):
     animations: int
 
 
-def held(room: Room) -> ObjectCounts:
+def count_objects(room: Room) -> ObjectCounts:
     """Run the garbage collector and count the remaining objects."""
     room.wait_until_drawn()
     cdp = room.page.context.new_cdp_session(room.page)
@@ -73,9 +73,9 @@ def test_page_does_not_leak_during_long_playback(open_room: Open) -> None:
     room.wait_for("model.last > 500")
     room.wait_until_idle()
     use(room)
-    first = held(room)
+    first = count_objects(room)
     use(room)
-    again = held(room)
+    again = count_objects(room)
     assert first.animations > 0
     assert again.nodes < first.nodes + 50
     assert again.listeners < first.listeners + 10

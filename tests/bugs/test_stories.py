@@ -79,7 +79,7 @@ def story(name: str) -> Lesson:
 
 
 @functools.cache
-def told(name: str) -> Run:
+def run_story(name: str) -> Run:
     return runner.run(story(name))
 
 
@@ -132,18 +132,18 @@ def test_stories_and_harmful_bugs_match_one_to_one():
 
 @pytest.mark.parametrize("name", STORIES)
 def test_story_meets_its_expectations(name):
-    assert [str(failure) for failure in told(name).failures] == []
+    assert [str(failure) for failure in run_story(name).failures] == []
 
 
 @pytest.mark.parametrize("name", STORIES)
 def test_first_major_violation_is_documented_property(name):
-    violated = [event.data["property"] for event in told(name).simulation.violations]
+    violated = [event.data["property"] for event in run_story(name).simulation.violations]
     assert next(each for each in violated if each in MAJOR_PROPERTIES) == BUGS[name][0]
 
 
 @pytest.mark.parametrize("name", STORIES)
 def test_story_expects_each_violation_and_its_two_events(name):
-    run = told(name)
+    run = run_story(name)
     seen: dict[str, None] = {}
     for event in run.simulation.violations:
         prop = event.data["property"]
@@ -156,7 +156,7 @@ def test_story_expects_each_violation_and_its_two_events(name):
 
 @pytest.mark.parametrize("name", STORIES)
 def test_cited_events_contradict_each_other(name):
-    sim = told(name).simulation
+    sim = run_story(name).simulation
     for event in sim.violations:
         prop = event.data["property"]
         if prop in MAJOR_PROPERTIES:

@@ -114,7 +114,7 @@ def history(text: str) -> ClientHistory:
 # Brute-force reference check that tries every order.
 
 
-def carry_out(asked: dict[str, Any], held: object) -> tuple[bool, object, object]:
+def apply_request(asked: dict[str, Any], held: object) -> tuple[bool, object, object]:
     """Apply a request to a register, and return (success, response, new value)."""
     if asked["op"] == "set":
         return True, asked["value"], asked["value"]
@@ -136,7 +136,7 @@ def is_explained(order: Sequence[Operation], initial: object = None) -> bool:
     held = initial
     for operation in order:
         asked = {"op": operation.op, "value": operation.value, "expected": operation.expected}
-        done, answer, held = carry_out(asked, held)
+        done, answer, held = apply_request(asked, held)
         if operation.returned is None:
             continue
         if operation.outcome != ("ok" if done else "mismatch"):

@@ -194,7 +194,7 @@ class Stream:
     def commit(self, node: str, to: int, why: str = "leader_commit") -> list[Violation]:
         return self.index(node, "commitIndex", to, why)
 
-    def count(self, node: str, to: int) -> list[Violation]:
+    def commit_by_majority(self, node: str, to: int) -> list[Violation]:
         """Advance a leader's commit index by counting replicas."""
         return self.commit(node, to, "majority")
 

@@ -97,7 +97,7 @@ STORIES: dict[str, tuple[dict[str, Any], list[dict[str, Any]], list[str]]] = {
 }
 
 
-def told(story: str, with_bug: bool) -> list[str]:
+def violated_properties(story: str, with_bug: bool) -> list[str]:
     """Run a scenario, and return the distinct violated properties in order of first violation."""
     setting, commands, _ = STORIES[story]
     options = {**setting.get("options", {}), "bugs": [story] if with_bug else []}
@@ -113,5 +113,5 @@ def told(story: str, with_bug: bool) -> list[str]:
 @pytest.mark.parametrize("story", STORIES)
 def test_bug_is_detected_early_and_correct_run_is_clean(story: str) -> None:
     expected = STORIES[story][2]
-    assert told(story, with_bug=True)[: len(expected)] == expected
-    assert told(story, with_bug=False) == []
+    assert violated_properties(story, with_bug=True)[: len(expected)] == expected
+    assert violated_properties(story, with_bug=False) == []

@@ -172,7 +172,7 @@ REPEATED = (
 )
 
 
-def told(run: Simulation, **how: Any) -> str:
+def violation_message(run: Simulation, **how: Any) -> str:
     """Assert that a run has a linearizability violation citing client events. Return its message."""
     verdict = check_linearizability(run.events, **how)
     assert verdict.violation is not None, verdict.message
@@ -186,7 +186,7 @@ STALE = "client c3 read x = 1 after c1's write of 2 had been answered"
 
 def test_local_read_on_deposed_leader_is_stale() -> None:
     run = cluster_with_leader(*DEPOSED, read("c3", to="node1", mode="local"))
-    assert told(run) == STALE
+    assert violation_message(run) == STALE
     assert check_linearizability(run.events, local_reads=False).ok
 
 
@@ -194,7 +194,7 @@ def test_stale_local_read_bug_is_detected() -> None:
     run = cluster_with_leader(
         *DEPOSED, read("c3", to="node1"), options={"bugs": ["stale-local-read"]}
     )
-    assert told(run, local_reads=False) == STALE
+    assert violation_message(run, local_reads=False) == STALE
     assert check_linearizability(cluster_with_leader(*DEPOSED, read("c3", to="node1")).events).ok
 
 
@@ -206,7 +206,7 @@ def test_write_executed_twice_is_detected(options: dict[str, Any]) -> None:
         "client c3 read x = 1 after c2's write of 2 had been answered; c1's write of 1 had been "
         "sent twice"
     )
-    assert told(cluster_with_leader(*REPEATED, options=options)) == message
+    assert violation_message(cluster_with_leader(*REPEATED, options=options)) == message
     assert check_linearizability(
         cluster_with_leader(*REPEATED, options={"client_sessions": True}).events
     ).ok
@@ -234,6 +234,6 @@ def test_given_entries_count_as_earlier_writes() -> None:
         run.do(command)
     assert [op.result for op in ClientHistory.of(run.events).operations] == [None, 1, 3, 3, 3]
     message = "client c1 read x = null, which nobody had deleted"
-    assert told(run) == message
+    assert violation_message(run) == message
     verdict: Verdict = check_linearizability(run.events, local_reads=False)
     assert verdict.ok and verdict.judged == 4

@@ -264,12 +264,12 @@ def test_commit_with_majority_on_disk_is_legal() -> None:
     for index in (1, 2):
         run.append("node2", index, 1)
     run.persist("node2")
-    assert run.count("node1", 2) == []
+    assert run.commit_by_majority("node1", 2) == []
 
 
 def test_commit_without_majority_is_violation() -> None:
     run = leader_of(3)
-    broken = assert_one_violation(run.count("node1", 2), QUORUM, ELECTED - 1, run.seq)
+    broken = assert_one_violation(run.commit_by_majority("node1", 2), QUORUM, ELECTED - 1, run.seq)
     assert broken.message == (
         "node1 committed the entry at index 2, which 1 of node1, node2, node3 has on disk"
     )
@@ -281,7 +281,7 @@ def test_unpersisted_entry_does_not_count_toward_quorum() -> None:
     run.persist("node2")
     on_disk = run.seq
     run.append("node2", 2, 1)
-    assert_one_violation(run.count("node1", 2), QUORUM, on_disk, run.seq)
+    assert_one_violation(run.commit_by_majority("node1", 2), QUORUM, on_disk, run.seq)
 
 
 def test_leader_entry_counts_only_once_persisted() -> None:
@@ -292,9 +292,9 @@ def test_leader_entry_counts_only_once_persisted() -> None:
     run.persist("node2")
     twin = run.monitor.copy()
     run.persist("node1")
-    assert run.count("node1", 1) == []
+    assert run.commit_by_majority("node1", 1) == []
     run.monitor = twin
-    assert [violation.property for violation in run.count("node1", 1)] == [QUORUM]
+    assert [violation.property for violation in run.commit_by_majority("node1", 1)] == [QUORUM]
 
 
 def test_conflicting_entries_do_not_count_toward_quorum() -> None:
@@ -303,7 +303,7 @@ def test_conflicting_entries_do_not_count_toward_quorum() -> None:
         run.append(node, 1, 1)
         run.append(node, 2, 1, "other")
         run.persist(node)
-    assert [violation.property for violation in run.count("node1", 2)] == [QUORUM]
+    assert [violation.property for violation in run.commit_by_majority("node1", 2)] == [QUORUM]
 
 
 def test_half_of_even_cluster_is_not_quorum() -> None:
@@ -311,7 +311,7 @@ def test_half_of_even_cluster_is_not_quorum() -> None:
     for index in (1, 2):
         run.append("node2", index, 1)
     run.persist("node2")
-    assert [violation.property for violation in run.count("node1", 2)] == [QUORUM]
+    assert [violation.property for violation in run.commit_by_majority("node1", 2)] == [QUORUM]
 
 
 def test_committing_older_term_entry_by_counting_is_violation() -> None:
@@ -322,7 +322,7 @@ def test_committing_older_term_entry_by_counting_is_violation() -> None:
     run.append("node2", 1, 1)
     run.persist("node2")
     run.elect("node1", 2, ["node2"])
-    broken = assert_one_violation(run.count("node1", 1), QUORUM, appended, run.seq)
+    broken = assert_one_violation(run.commit_by_majority("node1", 1), QUORUM, appended, run.seq)
     assert broken.message == (
         "node1 leads term 2 and committed by counting the entry of term 1 at index 1"
     )
@@ -338,7 +338,7 @@ def test_committing_older_term_entry_indirectly_is_legal() -> None:
     run.append("node2", 2, 2)
     run.persist("node1")
     run.persist("node2")
-    assert run.count("node1", 2) == []
+    assert run.commit_by_majority("node1", 2) == []
 
 
 def test_follower_commit_is_not_checked_for_quorum() -> None:
@@ -349,11 +349,11 @@ def test_follower_commit_is_not_checked_for_quorum() -> None:
 
 def test_quorum_violation_is_reported_once_per_term() -> None:
     run = leader_of(3)
-    assert len(run.count("node1", 1)) == 1
-    assert run.count("node1", 2) == []
+    assert len(run.commit_by_majority("node1", 1)) == 1
+    assert run.commit_by_majority("node1", 2) == []
     run.elect("node1", 2)
     run.append("node1", 3, 2)
-    assert len(run.count("node1", 3)) == 1
+    assert len(run.commit_by_majority("node1", 3)) == 1
 
 
 def test_wiped_disk_does_not_count_toward_quorum() -> None:
@@ -362,7 +362,7 @@ def test_wiped_disk_does_not_count_toward_quorum() -> None:
         run.append("node2", index, 1)
     run.persist("node2")
     run.emit("crashed", "node2", {"wiped": True})
-    assert_one_violation(run.count("node1", 2), QUORUM, run.seq - 1, run.seq)
+    assert_one_violation(run.commit_by_majority("node1", 2), QUORUM, run.seq - 1, run.seq)
 
 
 def test_compacted_entries_count_as_persisted() -> None:
@@ -370,11 +370,11 @@ def test_compacted_entries_count_as_persisted() -> None:
     for index in (1, 2):
         run.append("node2", index, 1)
     run.persist("node2")
-    assert run.count("node1", 1) == []
+    assert run.commit_by_majority("node1", 1) == []
     assert run.apply("node1", 1, 1) == []
     assert run.snapshot("node1", 1, 1) == []
     run.persist("node1")
-    assert run.count("node1", 2) == []
+    assert run.commit_by_majority("node1", 2) == []
 
 
 # Leader knows what it believes.
@@ -434,7 +434,7 @@ def test_match_index_within_leader_snapshot_is_checked() -> None:
     run.persist("node2")
     run.term("node3", 1)
     run.persist("node3")
-    run.count("node1", 2)
+    run.commit_by_majority("node1", 2)
     for index in (1, 2):
         run.apply("node1", index, 1)
     run.snapshot("node1", 2, 1)

@@ -57,12 +57,12 @@ def test_older_entry_goal_needs_commit_across_terms() -> None:
     for node in ("node1", "node2"):
         run.append(node, 1, 1)
         run.persist(node)
-    run.count("node1", 1)
+    run.commit_by_majority("node1", 1)
     for node in ("node1", "node2"):
         run.append(node, 2, 1)
         run.append(node, 3, 1)
         run.persist(node)
-    run.count("node1", 3)
+    run.commit_by_majority("node1", 3)
     assert "An older entry is committed" not in run.monitor.reached
     for node in ("node1", "node2"):
         run.append(node, 4, 1)
@@ -70,7 +70,7 @@ def test_older_entry_goal_needs_commit_across_terms() -> None:
     for node in ("node1", "node2"):
         run.append(node, 5, 2)
         run.persist(node)
-    run.count("node1", 5)
+    run.commit_by_majority("node1", 5)
     assert run.monitor.reached["An older entry is committed"] == run.seq
 
 

@@ -17,7 +17,7 @@ def leading(nodes: int = 3) -> Stream:
     run = Stream(nodes)
     run.elect("node1", 1, ["node2", "node3"])
     store(run, ["node1", "node2", "node3"], 1)
-    assert run.count("node1", 1) == []
+    assert run.commit_by_majority("node1", 1) == []
     assert run.apply("node1", 1, 1) == []
     return run
 
@@ -35,7 +35,7 @@ def test_sequential_add_and_remove_are_legal() -> None:
     assert run.configure("node1", 2, 1, FIVE[:4]) == []
     run.persist("node1")
     store(run, FIVE[1:3], 2, configuration=configuration(FIVE[:4]))
-    assert run.count("node1", 2) == []
+    assert run.commit_by_majority("node1", 2) == []
     assert run.configure("node1", 3, 1, FIVE[1:4]) == []
 
 
@@ -86,7 +86,7 @@ def test_change_through_joint_configuration_is_legal() -> None:
     for node in ("node4", "node5"):
         run.append(node, 1, 1)
         store(run, [node], 2, configuration=joint)
-    assert run.count("node1", 2) == []
+    assert run.commit_by_majority("node1", 2) == []
     assert run.configure("node1", 3, 1, ["node4", "node5"]) == []
 
 
@@ -105,7 +105,7 @@ def in_joint() -> Stream:
     store(run, ["node2"], 2, configuration=joint)
     run.append("node4", 1, 1)
     store(run, ["node4"], 2, configuration=joint)
-    assert run.count("node1", 2) == []
+    assert run.commit_by_majority("node1", 2) == []
     return run
 
 
@@ -138,7 +138,7 @@ def test_joint_commit_needs_new_majority() -> None:
     run.configure("node1", 2, 1, ["node4", "node5", "node6"], THREE)
     run.persist("node1")
     store(run, ["node2"], 2, configuration=configuration(["node4", "node5", "node6"], THREE))
-    (broken,) = run.count("node1", 2)
+    (broken,) = run.commit_by_majority("node1", 2)
     assert broken.property == QUORUM
     assert broken.message == (
         "node1 committed the entry at index 2, which 0 of node4, node5, node6 have on disk"
@@ -153,7 +153,7 @@ def test_joint_commit_needs_old_majority() -> None:
     for node in ("node4", "node5"):
         run.append(node, 1, 1)
         store(run, [node], 2, configuration=joint)
-    (broken,) = run.count("node1", 2)
+    (broken,) = run.commit_by_majority("node1", 2)
     assert broken.message.endswith("which 1 of node1, node2, node3 has on disk")
 
 
@@ -162,7 +162,7 @@ def test_configuration_takes_effect_when_appended() -> None:
     run.configure("node1", 2, 1, FIVE[:4])
     run.persist("node1")
     store(run, ["node2"], 2, configuration=configuration(FIVE[:4]))
-    (broken,) = run.count("node1", 2)
+    (broken,) = run.commit_by_majority("node1", 2)
     assert (
         broken.message.endswith("which 2 of node1, node2, node3, node4 have on disk")
         and broken.property == QUORUM
@@ -174,7 +174,7 @@ def test_removed_leader_does_not_count_itself() -> None:
     assert run.configure("node1", 2, 1, ["node2", "node3"]) == []
     run.persist("node1")
     store(run, ["node2"], 2, configuration=configuration(["node2", "node3"]))
-    (broken,) = run.count("node1", 2)
+    (broken,) = run.commit_by_majority("node1", 2)
     assert broken.property == QUORUM
 
 
@@ -191,7 +191,7 @@ def test_truncated_configuration_no_longer_applies() -> None:
     run.persist("node1")
     run.append("node2", 2, 3)
     run.persist("node2")
-    assert run.count("node1", 2) == []
+    assert run.commit_by_majority("node1", 2) == []
 
 
 def test_unpersisted_configuration_is_lost_in_crash() -> None:
@@ -205,7 +205,7 @@ def test_unpersisted_configuration_is_lost_in_crash() -> None:
     run.append("node2", 2, 2)
     run.persist("node1")
     run.persist("node2")
-    assert run.count("node1", 2) == []
+    assert run.commit_by_majority("node1", 2) == []
     assert run.configure("node1", 3, 2, FIVE[:4]) == []
 
 
@@ -238,7 +238,7 @@ def test_given_members_define_quorum() -> None:
     run.append("node2", 1, 1)
     run.persist("node1")
     run.persist("node2")
-    assert run.count("node1", 1) == []
+    assert run.commit_by_majority("node1", 1) == []
     assert run.configure("node1", 2, 1, FIVE[:4]) == []
 
 
@@ -252,7 +252,7 @@ def test_wiped_node_reverts_to_initial_members() -> None:
     run.append("node2", 1, 1)
     run.persist("node1")
     run.persist("node2")
-    (broken,) = run.count("node1", 1)
+    (broken,) = run.commit_by_majority("node1", 1)
     assert "2 of node1, node2, node3, node4, node5" in broken.message
 
 
@@ -267,7 +267,7 @@ def test_new_node_learns_members_from_snapshot() -> None:
     run.elect("new", 2, THREE)
     run.append("new", 2, 2)
     run.persist("new")
-    (broken,) = run.count("new", 2)
+    (broken,) = run.commit_by_majority("new", 2)
     assert broken.message.endswith("which 1 of node1, node2, node3, new has on disk")
 
 
@@ -277,6 +277,6 @@ def test_new_node_cannot_commit_alone() -> None:
     run.elect("new", 1)
     run.append("new", 1, 1)
     run.persist("new")
-    (broken,) = run.count("new", 1)
+    (broken,) = run.commit_by_majority("new", 1)
     assert broken.property == QUORUM
     assert "0 of no members" in broken.message

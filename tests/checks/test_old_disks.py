@@ -74,8 +74,8 @@ def test_counting_entries_lost_by_restore_is_violation() -> None:
     assert run.emit("disk_restored", "node2", held) == []
     restored = run.seq
     assert run.restart("node2") == []
-    assert run.count("node1", 1) == [], "the copy has the first entry"
-    assert_one_violation(run.count("node1", 2), "Commit by quorum", restored, run.seq)
+    assert run.commit_by_majority("node1", 1) == [], "the copy has the first entry"
+    assert_one_violation(run.commit_by_majority("node1", 2), "Commit by quorum", restored, run.seq)
 
 
 def test_writes_after_restore_are_checked_against_restored_disk() -> None:

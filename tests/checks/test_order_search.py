@@ -15,8 +15,8 @@ from raftviz.checks import ClientHistory, Operation, Verdict, check_linearizabil
 from raftviz.engine.core.events import Event
 from tests.checks.histories import (
     Script,
+    apply_request,
     assert_explains,
-    carry_out,
     is_explained,
     is_linearizable_brute_force,
     request,
@@ -159,10 +159,10 @@ def real_register(
             script.again(client, "n2")
             script.answer(client, "failed", node="n2")
         else:
-            done, answer, held = carry_out(asked[client], held)
+            done, answer, held = apply_request(asked[client], held)
             answers[client] = (done, answer)
         if late and what == 2:
-            held = carry_out(late.pop(choose(len(late))), held)[2]
+            held = apply_request(late.pop(choose(len(late))), held)[2]
     return script
 
 

@@ -15,14 +15,14 @@ def write(node: str, value: int) -> Command:
     return {"write": {"key": "x", "value": value, "to": node}}
 
 
-def passes(source: str, target: str) -> Command:
+def deliver(source: str, target: str) -> Command:
     return {"deliver": {"from": source, "to": target}}
 
 
 #: node3 promises the same ballot to two nodes.
 SHARED = [
-    write("node1", 1), write("node2", 2), passes("node1", "node3"), passes("node3", "node1"),
-    passes("node2", "node3"), passes("node3", "node2"),
+    write("node1", 1), write("node2", 2), deliver("node1", "node3"), deliver("node3", "node1"),
+    deliver("node2", "node3"), deliver("node3", "node2"),
 ]  # fmt: skip
 ONE_VALUE, DURABLE = "One value per ballot", "Durable before told"
 
@@ -31,18 +31,18 @@ ONE_VALUE, DURABLE = "One value per ballot", "Durable before told"
     ("mistake", "commands", "falls"),
     [
         # x=1 has two acceptances in the ballot, and x=2 one.
-        ("shared-ballots", [*SHARED, passes("node1", "node3"), passes("node3", "node1")], ONE_VALUE),
+        ("shared-ballots", [*SHARED, deliver("node1", "node3"), deliver("node3", "node1")], ONE_VALUE),
         # Each value has one acceptance.
         (
             "shared-ballots",
-            [*SHARED, {"drop": "all"}, {"timeout": "node1"}, passes("node1", "node3"), passes("node3", "node1")],
+            [*SHARED, {"drop": "all"}, {"timeout": "node1"}, deliver("node1", "node3"), deliver("node3", "node1")],
             ONE_VALUE,
         ),
         # The acceptor forgets its promise, but the proposer still receives it.
         (
             "forget-promise",
-            [write("node1", 1), passes("node1", "node2"), {"crash": "node2"}, {"restart": "node2"},
-             passes("node2", "node1")],
+            [write("node1", 1), deliver("node1", "node2"), {"crash": "node2"}, {"restart": "node2"},
+             deliver("node2", "node1")],
             DURABLE,
         ),
     ],

@@ -28,7 +28,7 @@ def test_log_can_grow_after_snapshot() -> None:
     assert run.persist("node1") == []
     assert run.append("node2", 4, 1) == []
     assert run.persist("node2") == []
-    assert run.count("node1", 4) == []
+    assert run.commit_by_majority("node1", 4) == []
     assert run.apply("node1", 4, 1) == []
     assert run.snapshot("node1", 4, 1, "threshold") == []
     assert run.append("node1", 5, 1) == []

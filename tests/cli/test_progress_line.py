@@ -17,7 +17,7 @@ from raftviz.session import Session, save
 Capture = pytest.CaptureFixture[str]
 
 
-def told(capsys: Capture, times: list[float]) -> str:
+def progress_output(capsys: Capture, times: list[float]) -> str:
     """Update a progress line at each of `times`, and return what it printed."""
     now = [0.0]
     progress = ProgressLine(lambda: now[0])
@@ -30,8 +30,11 @@ def told(capsys: Capture, times: list[float]) -> str:
 
 def test_non_terminal_gets_periodic_progress_lines(capsys: Capture) -> None:
     every = LOG_INTERVAL_SECONDS
-    assert told(capsys, [0, every / 2]) == ""
-    assert told(capsys, [0, every, every + 1, 2 * every]) == "raftviz: at 5\nraftviz: at 10\n"
+    assert progress_output(capsys, [0, every / 2]) == ""
+    assert (
+        progress_output(capsys, [0, every, every + 1, 2 * every])
+        == "raftviz: at 5\nraftviz: at 10\n"
+    )
 
 
 def test_terminal_gets_one_line_that_is_erased(
@@ -39,8 +42,8 @@ def test_terminal_gets_one_line_that_is_erased(
 ) -> None:
     monkeypatch.setattr(sys.stderr, "isatty", lambda: True)
     every = REDRAW_INTERVAL_SECONDS
-    assert told(capsys, [0, every / 2]) == ""
-    assert told(capsys, [1, 1 + every / 2, 10]) == "\rat 1\rat 10\r     \r"
+    assert progress_output(capsys, [0, every / 2]) == ""
+    assert progress_output(capsys, [1, 1 + every / 2, 10]) == "\rat 1\rat 10\r     \r"
 
 
 @pytest.fixture

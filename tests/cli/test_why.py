@@ -13,28 +13,28 @@ from raftviz.simulation import Simulation
 Capture = pytest.CaptureFixture[str]
 
 
-def told(capsys: Capture, *arguments: str) -> str:
+def why_output(capsys: Capture, *arguments: str) -> str:
     """Run `why` and return its output with whitespace collapsed."""
     assert main(["why", *arguments, "--lang", "en"]) == 0
     return " ".join(capsys.readouterr().out.split())
 
 
 def test_why_explains_each_step_of_a_lesson(capsys: Capture) -> None:
-    words = told(capsys, "partition")
+    words = why_output(capsys, "partition")
     assert words.startswith("1. ")
     assert "the cluster Nobody leads. node1 can win an election" in words
     assert "What helps: let node1's election timer run out. [Raft §5.2]" in words
 
 
 def test_why_lists_all_waits_at_a_step_or_event(capsys: Capture) -> None:
-    step = told(capsys, "partition", "--step", "9")
+    step = why_output(capsys, "partition", "--step", "9")
     assert step.startswith("9. ")
     assert (
         "node1, index 1 Not known to be committed yet. It needs copies on a majority: 1 of 2 so far."
         in step
     )
     assert "This ends by itself as time passes." in step
-    assert "Nobody leads." in told(capsys, "partition", "--event", "1")
+    assert "Nobody leads." in why_output(capsys, "partition", "--event", "1")
 
 
 def test_why_explains_the_end_of_a_saved_session(tmp_path: Path, capsys: Capture) -> None:
@@ -47,7 +47,7 @@ def test_why_explains_the_end_of_a_saved_session(tmp_path: Path, capsys: Capture
         simulation.do(command)
     file = tmp_path / "run.json"
     file.write_text(dumps(Session.of(simulation, "A run", None)), "utf-8")
-    assert "ben ben's read waits. node1 leads term 1, but no entry" in told(capsys, str(file))
+    assert "ben ben's read waits. node1 leads term 1, but no entry" in why_output(capsys, str(file))
 
 
 @pytest.mark.parametrize(

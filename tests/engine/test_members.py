@@ -31,7 +31,9 @@ def beat(sim: Simulation, leader: str = "node1") -> None:
     sim.do({"settle": True})
 
 
-def changed(sim: Simulation, command: dict[str, Any], leader: str = "node1") -> Simulation:
+def change_membership(
+    sim: Simulation, command: dict[str, Any], leader: str = "node1"
+) -> Simulation:
     """Run a membership change until all members know that it is committed."""
     sim.do(command)
     sim.do({"settle": True})
@@ -67,7 +69,7 @@ class TestJoining:
         assert state["timers"] == {}, "it waits to be spoken to"
 
     def test_new_node_catches_up_and_becomes_member(self):
-        sim = changed(cluster_with_leader(), {"add_node": "node4"})
+        sim = change_membership(cluster_with_leader(), {"add_node": "node4"})
         members = ["node1", "node2", "node3", "node4"]
         assert [sim.state(node)["members"] for node in sim.node_ids] == [members] * 4
         assert sim.state("node4")["log"] == sim.state("node1")["log"]
@@ -75,7 +77,7 @@ class TestJoining:
         assert sim.violations == []
 
     def test_new_node_can_become_leader(self):
-        sim = changed(cluster_with_leader(), {"add_node": "node4"})
+        sim = change_membership(cluster_with_leader(), {"add_node": "node4"})
         sim.do({"crash": "node1"})
         sim.do({"timeout": "node4"})
         sim.do({"settle": True})
@@ -87,7 +89,7 @@ class TestJoining:
             sim.do({"write": {"key": "x", "value": value}})
             sim.do({"settle": True})
         sim.do({"snapshot": "node1"})
-        changed(sim, {"add_node": "node4"})
+        change_membership(sim, {"add_node": "node4"})
         assert sim.state("node4")["snapshot"] == {"index": 4, "term": 1}
         assert sim.state("node4")["stateMachine"] == {"x": 2}
         assert sim.state("node4")["members"] == list(sim.node_ids)
@@ -101,7 +103,7 @@ class TestJoining:
         assert sim.state("node1")["learners"] == []
         assert sim.state("node1")["members"] == ["node1", "node2", "node3"]
         sim.do({"heal": True})
-        changed(sim, {"add_node": "node4"})
+        change_membership(sim, {"add_node": "node4"})
         assert sim.state("node1")["members"] == list(sim.node_ids), "it is there, and may try again"
 
     def test_new_node_can_be_partitioned(self):
@@ -111,18 +113,18 @@ class TestJoining:
         assert sim.view()["links"]["node1>node4"]["cut"]
 
     def test_removed_node_can_rejoin(self):
-        sim = changed(cluster_with_leader(), {"remove_node": "node3"})
-        changed(sim, {"add_node": "node3"})
+        sim = change_membership(cluster_with_leader(), {"remove_node": "node3"})
+        change_membership(sim, {"add_node": "node3"})
         assert sim.state("node3")["members"] == ["node1", "node2", "node3"]
 
     def test_fork_includes_new_node_only_after_it_was_added(self):
         sim = cluster_with_leader()
         before = len(sim.events)
-        changed(sim, {"add_node": "node4"})
+        change_membership(sim, {"add_node": "node4"})
         assert sim.fork(at=before).node_ids == ("node1", "node2", "node3")
         fork = sim.fork(at=len(sim.events) - 3)
         assert fork.node_ids == sim.node_ids
-        changed(fork, {"remove_node": "node4"})
+        change_membership(fork, {"remove_node": "node4"})
         assert fork.state("node1")["members"] == ["node1", "node2", "node3"]
         assert fork.violations == []
 
@@ -152,7 +154,7 @@ class TestJoining:
 class TestLeaving:
     def test_removed_node_keeps_running_unaware_of_removal(self):
         """§4.2.2: the leader stops sending to a removed node."""
-        sim = changed(cluster_with_leader(), {"remove_node": "node3"})
+        sim = change_membership(cluster_with_leader(), {"remove_node": "node3"})
         assert sim.state("node1")["members"] == ["node1", "node2"]
         assert sim.state("node3")["members"] == ["node1", "node2", "node3"]
         assert not sim.state("node3")["crashed"]
@@ -161,7 +163,9 @@ class TestLeaving:
     def test_removed_node_disrupts_cluster_without_stickiness(self):
         """§4.2.3."""
         for sticky, term in ((False, 2), (True, 1)):
-            sim = changed(cluster_with_leader(leader_stickiness=sticky), {"remove_node": "node3"})
+            sim = change_membership(
+                cluster_with_leader(leader_stickiness=sticky), {"remove_node": "node3"}
+            )
             sim.do({"timeout": "node3"})
             sim.do({"settle": True})
             assert sim.state("node1")["term"] == term
@@ -177,7 +181,7 @@ class TestLeaving:
 
     def test_joint_consensus_creates_missing_nodes(self):
         sim = cluster_with_leader(membership="joint")
-        changed(sim, {"reconfigure": ["node1", "node4", "node5"]})
+        change_membership(sim, {"reconfigure": ["node1", "node4", "node5"]})
         beat(sim)
         assert sim.node_ids == ("node1", "node2", "node3", "node4", "node5")
         assert sim.state("node4")["members"] == ["node1", "node4", "node5"]
@@ -189,7 +193,7 @@ class TestLeaving:
 
     def test_joint_consensus_replaces_majority_at_once(self):
         sim = cluster_with_leader(["node1", "node2", "node3", "node4", "node5"], membership="joint")
-        changed(sim, {"reconfigure": ["node1", "node4", "node5"]})
+        change_membership(sim, {"reconfigure": ["node1", "node4", "node5"]})
         beat(sim)
         configurations = [
             entry["configuration"]
@@ -293,7 +297,7 @@ class TestRejectedChanges:
         ],
     )  # fmt: skip
     def test_removed_and_unknown_nodes_are_not_members(self, command, error):
-        sim = changed(cluster_with_leader(), {"remove_node": "node3"})
+        sim = change_membership(cluster_with_leader(), {"remove_node": "node3"})
         assert rejection_message(sim, command) == error
 
     def test_last_member_cannot_be_removed(self):
@@ -380,9 +384,9 @@ class TestOptionConflicts:
         assert sim.options["pre_vote"]
 
     def test_membership_mode_can_change_after_commit(self):
-        sim = changed(cluster_with_leader(), {"remove_node": "node3"})
+        sim = change_membership(cluster_with_leader(), {"remove_node": "node3"})
         sim.do({"option": {"membership": "joint"}})
-        changed(sim, {"reconfigure": ["node1", "node3"]})
+        change_membership(sim, {"reconfigure": ["node1", "node3"]})
         beat(sim)
         assert sim.state("node1")["members"] == ["node1", "node3"]
 

@@ -13,12 +13,12 @@ from raftviz.narrate import languages, say_way_out
 from tests.campaigns import campaign
 from tests.engine.waits import (
     SETTLE,
+    apply_fix,
     assert_diagnosis,
     assert_fix_works,
-    carry_out,
+    diagnosis_text,
     is_over,
     run,
-    told,
     unused_phrases,
 )
 
@@ -311,7 +311,9 @@ def test_automatic_timers_need_no_suggested_fix():
     sim.do({"write": {"key": "x", "value": 1}})
     sim.do(SETTLE)
     news = next(each for each in sim.waiting() if each.about == ("entry", follower, 1, 1))
-    assert re.search(rf"{leader} sends again with its next heartbeat, at [\d.]+ ms\.", told(news))
+    assert re.search(
+        rf"{leader} sends again with its next heartbeat, at [\d.]+ ms\.", diagnosis_text(news)
+    )
     assert news.passes and not news.helps
 
 
@@ -335,7 +337,7 @@ def test_diagnosis_works_at_any_past_event_without_side_effects():
                 seq
             )
             if state["commitIndex"] == 0 and waiting and state["state"] == "leader":
-                seen[told(answers[open_[0]])] = seq
+                seen[diagnosis_text(answers[open_[0]])] = seq
     assert [event.to_json() for event in sim.events] == before
     assert any("1 of 2 so far" in wording for wording in seen)
     assert sim.waiting(len(sim.events)) == sim.waiting()
@@ -435,23 +437,23 @@ def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
                 "copies come with the terms that the rule compares, votes without"
             )
             for lang in languages():
-                assert told(answer, lang)
+                assert diagnosis_text(answer, lang)
                 say_way_out(answer.passes, answer.helps)
             nodes = sim.view()["nodes"]
-            assert all(roles_are_correct(phrase, nodes) for phrase in answer.reason.said), told(
-                answer
+            assert all(roles_are_correct(phrase, nodes) for phrase in answer.reason.said), (
+                diagnosis_text(answer)
             )
             if answer.about[0] == "entry":
                 assert all(is_true(phrase, answer.about, nodes) for phrase in answer.reason.said), (
-                    told(answer)
+                    diagnosis_text(answer)
                 )
             if answer.about[0] not in ("client", "entry") or not (answer.helps or answer.passes):
                 continue
             fork = sim.fork()
-            carry_out(fork, answer.helps)
-            assert is_over(fork, answer.about, told(answer)), (
+            apply_fix(fork, answer.helps)
+            assert is_over(fork, answer.about, diagnosis_text(answer)), (
                 answer.about,
-                told(answer),
+                diagnosis_text(answer),
                 answer.helps,
             )
             helped += 1

@@ -22,7 +22,7 @@ def run(cluster, commands):
     return sim
 
 
-def told(answer, lang="en"):
+def diagnosis_text(answer, lang="en"):
     return text(say_wait(answer.reason.said), lang)
 
 
@@ -32,7 +32,7 @@ def assert_diagnosis(situation):
     answers = {answer.about: answer for answer in reversed(run(cluster, commands).waiting())}
     assert about in answers, list(answers)
     answer = answers[about]
-    assert re.search(wording, told(answer)), told(answer)
+    assert re.search(wording, diagnosis_text(answer)), diagnosis_text(answer)
     assert answer.passes is (ends == "passes")
     assert list(answer.helps) == ([] if ends in (None, "passes") else ends)
 
@@ -43,10 +43,12 @@ def is_over(sim, about, wording):
         return sim.view()["clients"][about[1]]["outcome"] != "waiting"
     if about[0] == "entry" and "deletes" not in wording:
         return sim.state(about[1])["commitIndex"] >= about[3]
-    return (about, wording) not in [(answer.about, told(answer)) for answer in sim.waiting()]
+    return (about, wording) not in [
+        (answer.about, diagnosis_text(answer)) for answer in sim.waiting()
+    ]
 
 
-def carry_out(sim, helps):
+def apply_fix(sim, helps):
     """Run the suggested commands, letting the cluster settle before and after each."""
     sim.do(SETTLE)
     for command in helps:
@@ -58,8 +60,8 @@ def assert_fix_works(situation):
     """Assert that a situation's expected fix ends the wait."""
     cluster, commands, about, _, ends = situation
     sim = run(cluster, commands)
-    wording = next(told(answer) for answer in sim.waiting() if answer.about == about)
-    carry_out(sim, [] if ends == "passes" else ends)
+    wording = next(diagnosis_text(answer) for answer in sim.waiting() if answer.about == about)
+    apply_fix(sim, [] if ends == "passes" else ends)
     assert is_over(sim, about, wording)
 
 

@@ -260,7 +260,7 @@ class TestSafetyArgument:
         assert list(check_invariants(lines)) == lines
         history = History()
         for line in lines:
-            history.take(line)
+            history.observe(line)
         assert len(history.leaders) > 1 and len(history.committed) > 1
 
     def test_voter_accepts_committed_entry_only_before_voting(self):

@@ -64,7 +64,8 @@ STORIES: dict[str, list[Command]] = {
         {"crash": "node2"}, *lead(1), {"restart": "node2"}, *accepts(2, 3), deliver_to(1, type="LeaderInfo"),
         {"delay": {"messages": HISTORY, "by": 500}}, {"duplicate": HISTORY}, PASS,
         {"crash": "node3"}, write(1, 1), PASS, SETTLE,
-        {"crash": "node1"}, {"restart": "node3"}, *start_elections(2, 3), SETTLE, write(2, 2), SETTLE, write(2, 3), SETTLE,
+        {"crash": "node1"}, {"restart": "node3"}, *start_elections(2, 3), SETTLE, write(2, 2), SETTLE, write(2, 3),
+        SETTLE,
     ],
     "store-after-gap": [*lead(1), write(1, 1), {"drop": {"to": "node3"}}, write(1, 2), SETTLE],
     "store-too-early": [

@@ -20,7 +20,7 @@ def document_lines() -> list[str]:
     return STATE_LINE.findall(DOCUMENT)
 
 
-def told(*names: str) -> Iterator[str]:
+def lesson_lines(*names: str) -> Iterator[str]:
     for name in names:
         for step in played(name).steps:
             yield from step.lines
@@ -45,7 +45,7 @@ def test_document_has_seven_states_of_three_nodes() -> None:
 def test_every_state_line_appears_verbatim_and_in_order(
     names: tuple[str, ...],
 ) -> None:
-    assert missing(document_lines(), told(*names)) == []
+    assert missing(document_lines(), lesson_lines(*names)) == []
 
 
 def test_every_document_state_matches_one_step() -> None:
@@ -58,11 +58,11 @@ def test_every_document_state_matches_one_step() -> None:
 
 
 def test_election_lesson_reproduces_the_first_scenario() -> None:
-    assert missing(document_lines()[:9], told("election")) == []
+    assert missing(document_lines()[:9], lesson_lines("election")) == []
 
 
 def test_paper_rules_diverge_from_the_document() -> None:
-    assert missing(document_lines(), told("partition-paper"))[:1] == [document_lines()[12]]
+    assert missing(document_lines(), lesson_lines("partition-paper"))[:1] == [document_lines()[12]]
 
 
 def test_quotations_appear_in_the_document() -> None:
@@ -81,4 +81,4 @@ def test_quotations_appear_in_the_document() -> None:
 def test_changed_line_is_detected() -> None:
     wrong = document_lines()
     wrong[10] = wrong[10].replace("term: 1", "term: 2")
-    assert missing(wrong, told("partition"))[0] == wrong[10]
+    assert missing(wrong, lesson_lines("partition"))[0] == wrong[10]

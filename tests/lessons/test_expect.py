@@ -49,7 +49,7 @@ def step_state(**given: Any) -> StepState:
     return StepState(**{**fresh, **given})
 
 
-def told(expected: dict[str, Any], given: StepState | None = None) -> list[str]:
+def diff(expected: dict[str, Any], given: StepState | None = None) -> list[str]:
     found = differences(expected, given or step_state())
     return [f"{d.node or ''} {d.field}: {d.expected} / {d.got}".strip() for d in found]
 
@@ -145,13 +145,13 @@ def test_every_kind_of_entry_can_be_written_as_text() -> None:
 )
 def test_node_field_matching(field: str, value: Any, got: Any, fits: bool) -> None:
     nodes = {"node1": node(), "node2": node(**{field: got})}
-    assert (told({"node2": {field: value}}, step_state(nodes=nodes)) == []) is fits
+    assert (diff({"node2": {field: value}}, step_state(nodes=nodes)) == []) is fits
 
 
 def test_difference_shows_both_sides_in_state_line_notation() -> None:
     nodes = {"node1": node(votedFor=None, log=[ENTRY], stateMachine={"key": "value"})}
     expected = {"votedFor": 1, "log": [], "stateMachine": {}, "state": "leader"}
-    assert told({"node1": expected}, step_state(nodes=nodes)) == [
+    assert diff({"node1": expected}, step_state(nodes=nodes)) == [
         "node1 votedFor: 1 / null",
         "node1 log: [] / [(set, key=value)]",
         "node1 stateMachine: {} / {key: value}",
@@ -161,13 +161,13 @@ def test_difference_shows_both_sides_in_state_line_notation() -> None:
 
 def test_log_difference_uses_the_notation_of_the_expectation() -> None:
     nodes = {"node1": node(log=[ENTRY, SECOND])}
-    assert told({"node1": {"log": [1, 1]}}, step_state(nodes=nodes)) == [
+    assert diff({"node1": {"log": [1, 1]}}, step_state(nodes=nodes)) == [
         "node1 log: [1, 1] / [1, 4]"
     ]
-    assert told({"node1": {"log": ["(set, key=value)"]}}, step_state(nodes=nodes)) == [
+    assert diff({"node1": {"log": ["(set, key=value)"]}}, step_state(nodes=nodes)) == [
         "node1 log: [(set, key=value)] / [(set, key=value), (delete, key)]"
     ]
-    assert told({"node1": {"log": [{"term": 1}]}}, step_state(nodes=nodes))[0].startswith(
+    assert diff({"node1": {"log": [{"term": 1}]}}, step_state(nodes=nodes))[0].startswith(
         "node1 log: [{term: 1}] / [{index: 1, term: 1, set: {key: value}}, {index: 2"
     )
 
@@ -193,40 +193,40 @@ def test_crashed_leader_is_not_the_leader() -> None:
 
 
 def test_expected_leader() -> None:
-    assert told({"leader": "node1"}) == []
-    assert told({"leader": "node2"}) == ["leader: node2 / node1"]
-    assert told({"leader": "none"}) == ["leader: none / node1"]
+    assert diff({"leader": "node1"}) == []
+    assert diff({"leader": "node2"}) == ["leader: node2 / node1"]
+    assert diff({"leader": "none"}) == ["leader: none / node1"]
     leaderless = step_state(nodes={"node1": node()})
-    assert told({"leader": "none"}, leaderless) == []
-    assert told({"leader": None}, leaderless) == []
-    assert told({"leader": "node1"}, leaderless) == ["leader: node1 / none"]
+    assert diff({"leader": "none"}, leaderless) == []
+    assert diff({"leader": None}, leaderless) == []
+    assert diff({"leader": "node1"}, leaderless) == ["leader: node1 / none"]
 
 
 def test_messages_are_a_multiset_of_partial_matches() -> None:
     flying = step_state(messages=[vote("node2"), vote("node3")])
-    assert told({"messages": [{"to": "node3"}, {"to": "node2"}]}, flying) == []
-    assert told({"messages": [{"term": 1}, {"term": 1}]}, flying) == []
-    assert told({"messages": [{"to": "node2"}, {"to": "node2"}]}, flying) == [
+    assert diff({"messages": [{"to": "node3"}, {"to": "node2"}]}, flying) == []
+    assert diff({"messages": [{"term": 1}, {"term": 1}]}, flying) == []
+    assert diff({"messages": [{"to": "node2"}, {"to": "node2"}]}, flying) == [
         "messages, item 2: {to: node2} / RequestVote node1→node3 of term 1"
     ]
-    assert told({"messages": [{"to": "node2"}]}, flying) == [
+    assert diff({"messages": [{"to": "node2"}]}, flying) == [
         "messages: 1 in flight / also RequestVote node1→node3 of term 1"
     ]
-    assert told({"messages": []}, step_state(messages=[vote("node2", reply=True)])) == [
+    assert diff({"messages": []}, step_state(messages=[vote("node2", reply=True)])) == [
         "messages: none in flight / also RequestVote reply node1→node2 of term 1"
     ]
-    assert told({"messages": [{"to": "node2"}]}) == [
+    assert diff({"messages": [{"to": "node2"}]}) == [
         "messages, item 1: {to: node2} / no other message in flight"
     ]
 
 
 def test_loose_message_pattern_yields_to_a_specific_one() -> None:
     flying = step_state(messages=[vote("node2"), vote("node3")])
-    assert told({"messages": [{"term": 1}, {"to": "node2"}]}, flying) == []
-    assert told({"messages": [{"to": "node2"}, {"term": 1}]}, flying) == []
+    assert diff({"messages": [{"term": 1}, {"to": "node2"}]}, flying) == []
+    assert diff({"messages": [{"to": "node2"}, {"term": 1}]}, flying) == []
     three = step_state(messages=[vote("node2"), vote("node3"), vote("node2", term=2)])
     wanted = [{"from": "node1"}, {"term": 1}, {"to": "node2", "term": 1}]
-    assert told({"messages": wanted}, three) == []
+    assert diff({"messages": wanted}, three) == []
 
 
 def event(kind: str, name: str | None, **data: Any) -> dict[str, Any]:
@@ -237,18 +237,18 @@ def test_expected_event() -> None:
     happened = step_state(
         events=[event("voted", "node2", granted=True), event("term_changed", "node2", to=1)]
     )
-    assert told({"event": {"kind": "voted", "granted": True}}, happened) == []
-    assert told({"event": [{"kind": "voted"}, {"kind": "term_changed", "to": 1}]}, happened) == []
-    assert told({"event": {"kind": "voted", "granted": False}}, happened) == [
+    assert diff({"event": {"kind": "voted", "granted": True}}, happened) == []
+    assert diff({"event": [{"kind": "voted"}, {"kind": "term_changed", "to": 1}]}, happened) == []
+    assert diff({"event": {"kind": "voted", "granted": False}}, happened) == [
         "event: {kind: voted, granted: false} / voted node2 {granted: true}"
     ]
-    assert told({"event": {"kind": "applied"}}, happened) == [
+    assert diff({"event": {"kind": "applied"}}, happened) == [
         "event: {kind: applied} / only voted, term_changed"
     ]
-    assert told({"event": {"node": "node9"}}, happened)[0].endswith(
+    assert diff({"event": {"node": "node9"}}, happened)[0].endswith(
         "voted node2 {granted: true}; term_changed node2 {to: 1}"
     )
-    assert told({"event": [{"kind": "voted"}, {"kind": "x"}]}) == [
+    assert diff({"event": [{"kind": "voted"}, {"kind": "x"}]}) == [
         "event: {kind: voted} / no event in this step",
         "event: {kind: x} / no event in this step",
     ]
@@ -257,47 +257,47 @@ def test_expected_event() -> None:
 def test_expected_client_reply() -> None:
     answer = {"client": "c1", "serial": 1, "outcome": "ok", "value": 1, "why": None, "hint": None}
     answered = step_state(events=[event("client_reply", "node1", **answer)])
-    assert told({"reply": {"client": "c1", "ok": True, "value": 1}}, answered) == []
-    assert told({"reply": {"outcome": "ok"}}, answered) == []
-    assert len(told({"reply": {"ok": False}}, answered)) == 1
-    assert len(told({"reply": {"ok": True, "value": True}}, answered)) == 1
-    assert told({"reply": {"ok": True}}) == [
+    assert diff({"reply": {"client": "c1", "ok": True, "value": 1}}, answered) == []
+    assert diff({"reply": {"outcome": "ok"}}, answered) == []
+    assert len(diff({"reply": {"ok": False}}, answered)) == 1
+    assert len(diff({"reply": {"ok": True, "value": True}}, answered)) == 1
+    assert diff({"reply": {"ok": True}}) == [
         "reply: {ok: true} / no answer to a client in this step"
     ]
 
 
 def test_expected_violations() -> None:
     broken = step_state(violations=["Election Safety"], new_violations=["Election Safety"])
-    assert told({"violations": ["ElectionSafety"]}, broken) == []
-    assert told({"violations": ["Election Safety"]}, broken) == []
-    assert told({"violations": []}, broken) == ["violations: none / Election Safety"]
-    assert told({"violations": ["Log Matching"]}) == ["violations: Log Matching / none"]
+    assert diff({"violations": ["ElectionSafety"]}, broken) == []
+    assert diff({"violations": ["Election Safety"]}, broken) == []
+    assert diff({"violations": []}, broken) == ["violations: none / Election Safety"]
+    assert diff({"violations": ["Log Matching"]}) == ["violations: Log Matching / none"]
 
 
 def test_unexpected_violation_is_a_difference() -> None:
     broken = step_state(violations=["Log Matching"], new_violations=["Log Matching"])
-    assert told({}, broken) == ["violations: none / Log Matching"]
+    assert diff({}, broken) == ["violations: none / Log Matching"]
     earlier = step_state(violations=["Log Matching"])
-    assert told({}, earlier) == []
+    assert diff({}, earlier) == []
 
 
 def test_expectation_on_a_missing_node_is_a_difference() -> None:
-    assert told({"node4": {"term": 1}}) == ["node4 state: {term: 1} / no such node yet"]
+    assert diff({"node4": {"term": 1}}) == ["node4 state: {term: 1} / no such node yet"]
 
 
 @pytest.mark.parametrize("wanted", [True, {"holds": True}, {"holds": True, "local_reads": True}])
 def test_expected_linearizable(wanted: Any) -> None:
-    assert told({"linearizable": wanted}, step_state(linearizable=True, verdict="Fits.")) == []
-    assert told(
+    assert diff({"linearizable": wanted}, step_state(linearizable=True, verdict="Fits.")) == []
+    assert diff(
         {"linearizable": wanted}, step_state(linearizable=False, verdict="ann read 1.")
     ) == ["linearizable: true / false: ann read 1."]
 
 
 def test_expected_not_linearizable() -> None:
     assert (
-        told({"linearizable": False}, step_state(linearizable=False, verdict="ann read 1.")) == []
+        diff({"linearizable": False}, step_state(linearizable=False, verdict="ann read 1.")) == []
     )
-    assert told({"linearizable": {"holds": False}}, step_state(linearizable=True)) == [
+    assert diff({"linearizable": {"holds": False}}, step_state(linearizable=True)) == [
         "linearizable: false / true"
     ]
 
@@ -309,10 +309,10 @@ def test_expected_linearizability_violation_is_not_a_difference() -> None:
         linearizable=False,
         verdict="No.",
     )
-    assert told({"linearizable": False}, broken) == []
-    assert told({"violations": ["Linearizability"]}, broken) == []
-    assert told({}, broken) == ["violations: none / Linearizability"]
-    assert told({"linearizable": True}, broken) == [
+    assert diff({"linearizable": False}, broken) == []
+    assert diff({"violations": ["Linearizability"]}, broken) == []
+    assert diff({}, broken) == ["violations: none / Linearizability"]
+    assert diff({"linearizable": True}, broken) == [
         "linearizable: true / false: No.",
         "violations: none / Linearizability",
     ]

@@ -88,7 +88,7 @@ def _text(value: ast.AST | None) -> str:
     return str(value.value) if isinstance(value, ast.Constant) else ""
 
 
-def given(rule: Rule, call: ast.Call, target: Rule) -> ast.AST | None:
+def reason_argument(rule: Rule, call: ast.Call, target: Rule) -> ast.AST | None:
     """Return the expression that a call passes as `why`, or None."""
     names = [each.arg for each in target.node.args.args]
     position = names.index(WHY) - (names[0] == "self")
@@ -121,7 +121,7 @@ def reasons() -> Reasons:
         for rule in rules
         for call in ast.walk(rule.node)
         if isinstance(call, ast.Call) and (taker := takers.get(name_of(call))) is not None
-        if (why := given(rule, call, taker)) is not None
+        if (why := reason_argument(rule, call, taker)) is not None
     ]
     for _ in rules:  # propagate through callers that forward `why`
         before = sum(len(rule.kinds) for rule in rules)

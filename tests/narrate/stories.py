@@ -233,7 +233,9 @@ STORIES: dict[str, tuple[dict[str, Any], list[Command]]] = {
 }  # fmt: skip
 
 
-def told(simulation: Simulation, after_bug: bool = False) -> list[tuple[Event, Sentence]]:
+def narrated_events(
+    simulation: Simulation, after_bug: bool = False
+) -> list[tuple[Event, Sentence]]:
     """Return (event, sentence) for each narrated event of a run.
 
     With `after_bug`, narrate every event as if a bug had been injected earlier.
@@ -256,4 +258,4 @@ def run(name: str) -> Simulation:
 
 def texts(simulation: Simulation) -> list[str]:
     """Return a run's narration as English text."""
-    return [text(phrase) for _, phrase in told(simulation)]
+    return [text(phrase) for _, phrase in narrated_events(simulation)]

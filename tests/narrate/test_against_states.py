@@ -30,7 +30,7 @@ class Moment:
     """
 
     event: Event
-    said: Sentence
+    sentence: Sentence
     node: State
     heard: tuple[str, int] | None
     request: dict[str, Any]
@@ -44,14 +44,14 @@ class Moment:
         return str(self.node["state"])
 
     @property
-    def now(self) -> int:
+    def term_comparison(self) -> int:
         """-1, 0 or 1 if the message's term is lower than, equal to or higher than the node's."""
         term, own = self.data["term"], self.node["term"]
         return (term > own) - (term < own)
 
     def is_answer_to(self, role: str) -> bool:
         """Return whether the node has the given role and the message is from its current term."""
-        return (self.role, self.now) == (role, 0)
+        return (self.role, self.term_comparison) == (role, 0)
 
     def log_compares(self) -> int:
         """Return -1, 0 or 1 if the requester's log is behind, level with or ahead of the node's."""
@@ -75,7 +75,7 @@ def is_majority(node: State, servers: set[str]) -> bool:
 
 
 def votes_are_right(moment: Moment) -> bool:
-    node, data, params = moment.node, moment.data, moment.said.params
+    node, data, params = moment.node, moment.data, moment.sentence.params
     members = set().union(*halves(node))
     granted = {*node["votesGranted"], *([data["from"]] if data["granted"] else [])}
     needed = len(node["members"]) // 2 + 1
@@ -83,7 +83,7 @@ def votes_are_right(moment: Moment) -> bool:
 
 
 def follower_heard_leader_recently(moment: Moment) -> bool:
-    params, heard = moment.said.params, moment.heard
+    params, heard = moment.sentence.params, moment.heard
     if moment.role == "leader" or heard is None or heard[0] != params["leader"]:
         return False
     return moment.event.time - heard[1] < float(str(params["ms"])) * 1000
@@ -92,7 +92,7 @@ def follower_heard_leader_recently(moment: Moment) -> bool:
 def copies_commit(moment: Moment) -> bool:
     index, node = moment.data["to"], moment.node
     holders = {peer for peer, match in node["matchIndex"].items() if match >= index}
-    joint = moment.said.key.endswith(".joint")
+    joint = moment.sentence.key.endswith(".joint")
     return is_majority(node, {*holders, str(moment.event.node)}) and joint is bool(
         node["oldMembers"]
     )
@@ -101,18 +101,18 @@ def copies_commit(moment: Moment) -> bool:
 #: Condition that must hold whenever a phrase is used, by catalog key or key prefix.
 CONDITIONS: dict[str, Callable[[Moment], bool]] = {
     "message_delivered.RequestVoteReply.leads": lambda m: m.is_answer_to("leader"),
-    "message_delivered.RequestVoteReply.over": lambda m: m.role != "candidate" and m.now == 0,
-    "message_delivered.RequestVoteReply.stale": lambda m: m.now < 0,
-    "message_delivered.RequestVoteReply": lambda m: m.now > 0 or m.is_answer_to("candidate"),
-    "message_delivered.PreVoteReply.newer": lambda m: m.now > 0,
+    "message_delivered.RequestVoteReply.over": lambda m: m.role != "candidate" and m.term_comparison == 0,
+    "message_delivered.RequestVoteReply.stale": lambda m: m.term_comparison < 0,
+    "message_delivered.RequestVoteReply": lambda m: m.term_comparison > 0 or m.is_answer_to("candidate"),
+    "message_delivered.PreVoteReply.newer": lambda m: m.term_comparison > 0,
     "message_delivered.PreVoteReply.over": lambda m: m.role != "precandidate",
     "message_delivered.PreVoteReply.granted": lambda m: m.data["term"] == m.node["term"] + 1,
     "message_delivered.PreVoteReply.refused": lambda m: m.is_answer_to("precandidate"),
-    "message_delivered.PreVoteReply.stale": lambda m: m.data["voteGranted"] and m.now <= 0,
-    "message_delivered.PreVoteReply.behind": lambda m: not m.data["voteGranted"] and m.now < 0,
-    "message_delivered.AppendEntriesReply.deposed": lambda m: m.now > 0,
+    "message_delivered.PreVoteReply.stale": lambda m: m.data["voteGranted"] and m.term_comparison <= 0,
+    "message_delivered.PreVoteReply.behind": lambda m: not m.data["voteGranted"] and m.term_comparison < 0,
+    "message_delivered.AppendEntriesReply.deposed": lambda m: m.term_comparison > 0,
     "message_delivered.AppendEntriesReply.over": lambda m: m.role != "leader",
-    "message_delivered.AppendEntriesReply.stale": lambda m: m.said.params["requestTerm"] < m.node["term"],
+    "message_delivered.AppendEntriesReply.stale": lambda m: m.sentence.params["requestTerm"] < m.node["term"],
     "message_delivered.AppendEntriesReply.leads": lambda m: m.data["reason"] == "is_leader",
     "message_delivered.AppendEntriesReply.refused": lambda m: m.data["reason"].startswith("prev_"),
     "message_delivered.AppendEntriesReply.success": lambda m: m.is_answer_to("leader"),
@@ -132,7 +132,7 @@ CONDITIONS: dict[str, Callable[[Moment], bool]] = {
     "timer_fired.leader_contact.restarted": lambda m: m.heard is None,
     "timer_fired.leader_contact": lambda m: m.heard is not None,
     "index_changed.commitIndex.majority": copies_commit,
-    "client_reply.failed.not_leader": lambda m: m.node["leader"] == m.said.params.get("hint"),
+    "client_reply.failed.not_leader": lambda m: m.node["leader"] == m.sentence.params.get("hint"),
     "client_reply.ok.alone": lambda m: halves(m.node) == [{m.event.node}],
     "client_reply.ok.confirmed": lambda m: halves(m.node) != [{m.event.node}],
 }  # fmt: skip
@@ -182,5 +182,5 @@ def test_narration_matches_node_state(seed: int) -> None:
         with suppress(Error):
             simulation.do(random_command(rng, simulation))
     for moment in moments(simulation):
-        rule = rule_for(moment.said.key)
-        assert rule is None or rule(moment), (moment.event.seq, text(moment.said))
+        rule = rule_for(moment.sentence.key)
+        assert rule is None or rule(moment), (moment.event.seq, text(moment.sentence))

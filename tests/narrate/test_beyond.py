@@ -12,7 +12,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.narrate import text
 from tests.campaigns import campaign
-from tests.narrate.stories import STORIES, run, texts, told
+from tests.narrate.stories import STORIES, narrated_events, run, texts
 from tests.narrate.test_sentences import expect, narrate_single_event
 
 BUG_MARKER = "deliberate mistake"
@@ -50,13 +50,15 @@ def test_long_correct_run_mentions_no_bug(seed: int) -> None:
         simulation.do({"run_until": {"leader": True, "within": 9000}})
         simulation.do(command)
     assert len(simulation.events) > 500
-    assert [text(phrase) for _, phrase in told(simulation) if BUG_MARKER in text(phrase)] == []
+    assert [
+        text(phrase) for _, phrase in narrated_events(simulation) if BUG_MARKER in text(phrase)
+    ] == []
 
 
 @pytest.mark.parametrize("name", [name for name in BUGGY_STORIES if "ask" not in name and "forgotten" not in name
                                   and "know" not in name])  # fmt: skip
 def test_injected_bug_is_mentioned_with_bad_tone(name: str) -> None:
-    found = [phrase for _, phrase in told(run(name)) if BUG_MARKER in text(phrase)]
+    found = [phrase for _, phrase in narrated_events(run(name)) if BUG_MARKER in text(phrase)]
     assert found
     assert all(phrase.tone == "bad" for phrase in found)
 

@@ -14,7 +14,7 @@ from raftviz.i18n.catalogs import PLACEHOLDER
 from raftviz.narrate import Sentence, catalog, say, text
 from tests.lessons.played import played
 from tests.narrate.buggy_runs import all_buggy_runs
-from tests.narrate.stories import STORIES, run, texts, told
+from tests.narrate.stories import STORIES, narrated_events, run, texts
 
 LIBRARY = {lesson.id: lesson for lesson in lessons.library()}
 
@@ -202,7 +202,9 @@ def all_narrated_events() -> list[tuple[Event, Sentence]]:
     runs = [run(name) for name in STORIES]
     runs += [played(name).simulation for name in LIBRARY]
     runs += all_buggy_runs()
-    return [pair for one in runs for pair in told(one) + told(one, after_bug=True)]
+    return [
+        pair for one in runs for pair in narrated_events(one) + narrated_events(one, after_bug=True)
+    ]
 
 
 @pytest.mark.parametrize("key", RARE)

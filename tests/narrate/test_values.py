@@ -10,7 +10,7 @@ from raftviz import Simulation
 from raftviz.engine.state_lines import entry_text, value_text
 from raftviz.narrate import text
 from raftviz.narrate.formatting import format_entry, format_value
-from tests.narrate.stories import told
+from tests.narrate.stories import narrated_events
 
 VALUES: list[tuple[Any, str]] = [
     ("", '""'),
@@ -52,6 +52,6 @@ def test_empty_value_is_shown_in_quotes() -> None:
         },
         "zh": {'node1 把索引 1 应用到状态机：y = ""。'},
     }.items():
-        assert sentences <= {text(phrase, lang) for _, phrase in told(sim)}
+        assert sentences <= {text(phrase, lang) for _, phrase in narrated_events(sim)}
     assert 'log: [(set, y="")]' in sim.state_lines()[0]
     assert 'stateMachine: {y: ""}' in sim.state_lines()[0]

@@ -7,7 +7,7 @@ import pytest
 from raftviz import lessons
 from raftviz.engine.core.events import Event
 from raftviz.narrate import sources, text, why
-from tests.narrate.stories import STORIES, run, told
+from tests.narrate.stories import STORIES, narrated_events, run
 
 
 def chain_of(events: list[Event], kind: str, node: str) -> list[str]:
@@ -75,6 +75,6 @@ def test_chain_explains_reproposed_value() -> None:
 )
 def test_other_protocols_cite_their_own_sources(protocol: str, own: tuple[str, ...]) -> None:
     for name in (name for name in STORIES if protocol in name):
-        for _, phrase in told(run(name)):
+        for _, phrase in narrated_events(run(name)):
             for source in sources(phrase.key):
                 assert source.startswith((*own, "dissertation §")), phrase

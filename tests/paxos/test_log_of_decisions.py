@@ -167,14 +167,14 @@ def test_duplicate_command_is_executed_once() -> None:
     lab = Lab(3, sessions=True)
     elect(lab, 1)
     once = {"op": "cas", "key": "key", "expected": None, "value": "A"}
-    lab.ask(1, once, "client")
+    lab.request(1, once, "client")
     lab.settle()
     lab.replies.clear()
     lab.crash(1)
     lab.fire(2)
     lab.deliver("Prepare")
     lab.deliver("Promise")
-    lab.ask(2, once, "client")
+    lab.request(2, once, "client")
     assert lab.log(2) == [(12, "A"), (12, "A")]
     lab.settle(2, 3)
     assert (lab.commit_index(2), lab.outcome("client"), lab.machine(2)) == (2, "ok", {"key": "A"})
@@ -214,11 +214,11 @@ def test_acceptance_from_older_ballot_is_ignored(three: Lab) -> None:
 def test_read_takes_slot_and_sees_earlier_writes(three: Lab) -> None:
     elect(three, 1)
     three.write(1, "A")
-    three.ask(1, {"op": "read", "key": "key"}, "reader")
+    three.request(1, {"op": "read", "key": "key"}, "reader")
     assert three.outcome("reader") is None
     three.settle()
     assert three.replies["reader"].value == "A"
-    three.ask(2, {"op": "read", "key": "key", "mode": "local"}, "local")
+    three.request(2, {"op": "read", "key": "key", "mode": "local"}, "local")
     assert three.replies["local"].value is None
 
 

@@ -239,12 +239,12 @@ def test_dueling_proposers_can_livelock(three: Lab) -> None:
 
 def test_read_returns_chosen_value_or_none(three: Lab) -> None:
     read = {"op": "read", "key": "key"}
-    three.ask(2, read, "early")
+    three.request(2, read, "early")
     three.settle()
     assert (three.replies["early"].outcome, three.replies["early"].value) == ("ok", None)
     three.write(1, "X")
     three.settle(1, 2)
-    three.ask(3, read, "late")
+    three.request(3, read, "late")
     three.settle()
     three.fire(3)  # its first ballot was too low
     three.settle()
@@ -254,14 +254,14 @@ def test_read_returns_chosen_value_or_none(three: Lab) -> None:
 def test_read_does_not_use_promises_from_before_it_started(three: Lab) -> None:
     """A value may have been chosen between those promises and the read."""
     read = {"op": "read", "key": "key"}
-    three.ask(1, read, "first")
+    three.request(1, read, "first")
     three.deliver("Prepare", target=2)
     three.take("Prepare")
     old = three.take("Promise")
     three.write(2, "X")
     three.settle(2, 3)
     assert three.outcome("X") == "ok"
-    three.ask(1, read, "second")
+    three.request(1, read, "second")
     three.deliver_envelope(old[0])
     assert three.replies["first"].value is None
     assert "second" not in three.replies

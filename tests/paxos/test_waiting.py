@@ -14,12 +14,12 @@ from raftviz.simulation import PROTOCOLS
 from tests.campaigns import campaign
 from tests.engine.waits import (
     SETTLE,
+    apply_fix,
     assert_diagnosis,
     assert_fix_works,
-    carry_out,
+    diagnosis_text,
     is_over,
     run,
-    told,
     unused_phrases,
 )
 
@@ -110,7 +110,8 @@ SITUATIONS = {
         [{"heartbeat": "node1"}],
     ),
     "news that has not arrived": (
-        MULTI_PAXOS, [*ELECT_NODE1, *write_and_settle()], ("entry", "node2", 1, 1), "Its slot is chosen, and node1 knows that. node2 hears of it",
+        MULTI_PAXOS, [*ELECT_NODE1, *write_and_settle()], ("entry", "node2", 1, 1),
+        "Its slot is chosen, and node1 knows that. node2 hears of it",
         [{"heartbeat": "node1"}],
     ),
     "a value of an older ballot, while another is chosen": (
@@ -138,12 +139,14 @@ SITUATIONS = {
         [{"restart": "node1"}, {"heal": ["node2", "node1"]}, write("more"), {"heartbeat": "node2"}],
     ),
     "all have forgotten what is chosen": (
-        MULTI_PAXOS, [*ELECT_NODE1, *write_and_settle(), *beat(), *crash_all("node1", "node2", "node3")], ("entry", "node2", 1, 1),
+        MULTI_PAXOS, [*ELECT_NODE1, *write_and_settle(), *beat(), *crash_all("node1", "node2", "node3")],
+        ("entry", "node2", 1, 1),
         "a majority has accepted one value in ballot 11. But no running server knows that. The next leader finds",
         [{"timeout": "node1"}, {"heartbeat": "node1"}],
     ),
     "a read that waits for its slot": (
-        MULTI_PAXOS, [*ELECT_NODE1, {"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE], ("client", "ben"),
+        MULTI_PAXOS, [*ELECT_NODE1, {"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE],
+        ("client", "ben"),
         "ben's read waits until the blank value in slot 1 is chosen",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
@@ -193,7 +196,8 @@ SITUATIONS = {
         [{"read": {"key": "more", "to": "node2"}}],
     ),
     "all is decided": (
-        SINGLE_DECREE, write_and_settle(to="node1"), ("cluster",), "node1 got through in ballot 11: the value that all logs hold", None,
+        SINGLE_DECREE, write_and_settle(to="node1"), ("cluster",),
+        "node1 got through in ballot 11: the value that all logs hold", None,
     ),
     "an acceptance that is lost with its disk": (
         {**MULTI_PAXOS, "nodes": 5},
@@ -205,7 +209,8 @@ SITUATIONS = {
         SINGLE_DECREE, [{"duel": ["node1", "node2"]}, SETTLE], ("cluster",), "node2 got through in ballot 22", None,
     ),
     "a read before anything is chosen": (
-        SINGLE_DECREE, [{"isolate": "node1"}, {"read": {"key": "x", "to": "node1", "client": "ben"}}, SETTLE], ("client", "ben"),
+        SINGLE_DECREE, [{"isolate": "node1"}, {"read": {"key": "x", "to": "node1", "client": "ben"}}, SETTLE],
+        ("client", "ben"),
         "ben's read waits until a majority has told node1", [{"heal": ["node1", "node2"]}, {"timeout": "node1"}],
     ),
     "a crashed server": (
@@ -295,8 +300,8 @@ def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
         ]
         assert [each.about[1] for each in answers if each.about[0] == "client"] == waiting
         for answer in answers:
-            wording = told(answer)
-            assert all(told(answer, lang) for lang in languages())
+            wording = diagnosis_text(answer)
+            assert all(diagnosis_text(answer, lang) for lang in languages())
             assert all(
                 source.startswith(("Paxos Made Simple", "dissertation §6.2"))
                 for source in wait_sources(answer.reason.said)
@@ -309,7 +314,7 @@ def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
                 continue
             fork = sim.fork()
             known = max(state["commitIndex"] for state in fork.view()["nodes"].values())
-            carry_out(fork, answer.helps)
+            apply_fix(fork, answer.helps)
             later = max(state["commitIndex"] for state in fork.view()["nodes"].values())
             assert is_over(fork, answer.about, wording) or (
                 answer.about == ("cluster",) and later > known
@@ -327,10 +332,12 @@ EXTRA_SCENARIOS = [
     (MULTI_PAXOS, [*ELECT_NODE1, {"pause": {"disk": "node1"}}, write(client="ann")]),
     (MULTI_PAXOS, [*ELECT_NODE1, {"heartbeat": "node1"}]),
     (MULTI_PAXOS, [*ELECT_NODE1, *write_and_settle(), *beat(), {"isolate": "node3"}, *write_and_settle("y")]),
-    (MULTI_PAXOS, [*ELECT_NODE1, *write_and_settle(), {"heartbeat": "node1"}, {"drop": {"to": "node3"}}, SETTLE, {"crash": "node1"}]),
+    (MULTI_PAXOS, [*ELECT_NODE1, *write_and_settle(), {"heartbeat": "node1"}, {"drop": {"to": "node3"}},
+     SETTLE, {"crash": "node1"}]),
     (MULTI_PAXOS, [*ELECT_NODE1, write("a"), {"drop": {"to": "node3"}}, *write_and_settle("b")]),
     (MULTI_PAXOS, [*ELECT_NODE1, write(), {"deliver": {"reply": False}}]),
-    (MULTI_PAXOS, [*ELECT_NODE1, write(), {"deliver": {"to": "node2"}}, {"drop": "all"}, *crash_all("node1"), {"timeout": "node3"},
+    (MULTI_PAXOS, [*ELECT_NODE1, write(), {"deliver": {"to": "node2"}}, {"drop": "all"}, *crash_all("node1"),
+     {"timeout": "node3"},
            {"deliver": {"to": "node2"}}, {"deliver": {"to": "node3"}}]),
     ({**SINGLE_DECREE, "options": {"bugs": ["shared-ballots"]}}, [write(to="node1"), SETTLE]),
     ({**SINGLE_DECREE, "nodes": 2, "options": {"bugs": ["majority-minus-one"]}},

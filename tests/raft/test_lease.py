@@ -22,7 +22,7 @@ def lab_of(size: int = 3, **more) -> Lab:
     return Lab(size, **{**LEASES, **more})
 
 
-def held(lab: Lab) -> bool:
+def holds_lease(lab: Lab) -> bool:
     return lab.node.state.leader is not None and lab.node.state.leader.lease.held is not None
 
 
@@ -36,7 +36,7 @@ def leader(size: int = 3) -> Lab:
     lease_round = round_of(lab)
     for peer in lab.node.peers[: size // 2]:
         lab.stored(peer, 0, round=lease_round)
-    assert held(lab)
+    assert holds_lease(lab)
     lab.write("x", 5)
     for peer in lab.node.peers[: size // 2]:
         lab.stored(peer, 1)
@@ -48,16 +48,16 @@ class TestAcquiring:
         lab = lab_of(5).elected()
         lease_round = round_of(lab)
         lab.stored("s2", 0, round=lease_round)
-        assert not held(lab)
+        assert not holds_lease(lab)
         lab.stored("s3", 0, round=lease_round)
-        assert held(lab)
+        assert holds_lease(lab)
         assert lab.notes("lease_changed") == [{"held": True, "why": "acknowledged"}]
 
     def test_duplicate_acknowledgment_counts_once(self):
         lab = lab_of(5).elected()
         lease_round = round_of(lab)
         lab.stored("s2", 0, round=lease_round).stored("s2", 0, round=lease_round)
-        assert not held(lab)
+        assert not holds_lease(lab)
 
     def test_lease_is_timed_from_start_of_round(self):
         """Followers start their timers on receiving the round, before the leader sees their
@@ -66,7 +66,7 @@ class TestAcquiring:
         lab = lab_of().elected()
         assert A in lab.effects
         lab.stored("s2", 0, round=round_of(lab))
-        assert held(lab)
+        assert holds_lease(lab)
         assert [t.name for t in lab.all(SetTimer) if "lease" in t.name] == []
 
     def test_acknowledgment_of_earlier_round_does_not_grant_lease(self):
@@ -75,9 +75,9 @@ class TestAcquiring:
         lab.timeout("lease_a").timeout("heartbeat")
         assert round_of(lab) > first
         lab.stored("s2", 0, round=first)
-        assert not held(lab)
+        assert not holds_lease(lab)
         lab.stored("s2", 0, round=first + 1)
-        assert held(lab)
+        assert holds_lease(lab)
 
     def test_late_acknowledgment_does_not_override_newer_one(self):
         lab = lab_of(5).elected()
@@ -86,28 +86,28 @@ class TestAcquiring:
         second = round_of(lab)
         lab.stored("s2", 0, round=second).stored("s2", 0, round=first)
         lab.stored("s3", 0, round=second)
-        assert held(lab)
+        assert holds_lease(lab)
 
     def test_round_acknowledged_too_late_does_not_grant_lease(self):
         lab = lab_of().elected()
         lease_round = round_of(lab)
         lab.timeout("lease_a").stored("s2", 0, round=lease_round)
-        assert not held(lab)
+        assert not holds_lease(lab)
 
     def test_rejection_counts_as_acknowledgment(self):
         """A rejection in the current term still shows that the follower heard from the leader."""
         lab = lab_of(log=[1], term=1).elected()
         lease_round = round_of(lab)
         lab.receive("s2", AppendEntriesReply(2, False, 0, 2, 1, lease_round, reason="prev_missing"))
-        assert held(lab)
+        assert holds_lease(lab)
 
     def test_single_node_leader_acquires_lease_immediately(self):
-        assert held(lab_of(1).elected())
+        assert holds_lease(lab_of(1).elected())
 
     def test_no_lease_is_acquired_without_lease_read_mode(self):
         lab = Lab(3, check_quorum=True, leader_stickiness=True).elected()
         lab.stored("s2", 0, round=round_of(lab))
-        assert not held(lab) and lab.notes("lease_changed") == []
+        assert not holds_lease(lab) and lab.notes("lease_changed") == []
 
 
 class TestReading:
@@ -130,7 +130,7 @@ class TestReading:
         """§6.4, step 1: a lease rules out other leaders, but does not show what is committed."""
         lab = lab_of(term=1, log=[1]).elected()
         lab.stored("s2", 1, round=round_of(lab)).read("k1", mode="lease")
-        assert held(lab) and lab.replies() == []
+        assert holds_lease(lab) and lab.replies() == []
 
     def test_linearizable_read_uses_heartbeat_round_despite_lease(self):
         lab = leader().read(mode="linearizable")
@@ -140,23 +140,23 @@ class TestReading:
 class TestRenewing:
     def test_renewal_round_uses_second_timer_while_lease_is_held(self):
         lab = leader().timeout("heartbeat")
-        assert B in lab.effects and held(lab)
+        assert B in lab.effects and holds_lease(lab)
         lab.stored("s2", 1, round=round_of(lab))
         assert CancelTimer("lease_a") in lab.effects
-        assert held(lab) and lab.notes("lease_changed") == [], "it goes on"
+        assert holds_lease(lab) and lab.notes("lease_changed") == [], "it goes on"
         lab.timeout("heartbeat")
         assert A in lab.effects
 
     def test_old_lease_expires_on_its_own_timer_during_renewal(self):
         lab = leader().timeout("heartbeat").timeout("lease_a")
-        assert not held(lab)
+        assert not holds_lease(lab)
         assert lab.notes("lease_changed") == [{"held": False, "why": "expired"}]
 
     def test_renewal_can_succeed_after_old_lease_expires(self):
         lab = leader().timeout("heartbeat")
         lease_round = round_of(lab)
         lab.timeout("lease_a").stored("s2", 1, round=lease_round)
-        assert held(lab)
+        assert holds_lease(lab)
 
     def test_heartbeat_does_not_extend_pending_round(self):
         lab = lab_of().elected()
@@ -164,7 +164,7 @@ class TestRenewing:
         lab.timeout("heartbeat")
         assert [t for t in (A, B) if t in lab.effects] == []
         lab.stored("s2", 0, round=lease_round)
-        assert held(lab)
+        assert holds_lease(lab)
 
 
 class TestLosing:
@@ -189,16 +189,16 @@ class TestLosing:
         assert [t for t in (A, B) if t in lab.effects] == []
         lease_round = round_of(lab)
         lab.stored("s2", 1, round=lease_round).stored("s3", 1, round=lease_round)
-        assert not held(lab), "the target may have heard it, and campaign at any time"
+        assert not holds_lease(lab), "the target may have heard it, and campaign at any time"
         lab.read(mode="lease")
         assert lab.replies() == [] and len(lab.sent()) == 2
 
     def test_lease_is_held_until_transfer_target_catches_up(self):
         """No other leader can be elected until the target is sent TimeoutNow."""
         lab = leader().write("y", 1, serial=2).order("transfer", "s2")
-        assert held(lab)
+        assert holds_lease(lab)
         lab.stored("s2", 2)
-        assert not held(lab)
+        assert not holds_lease(lab)
 
 
 class TestFollowerStickiness:

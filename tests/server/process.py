@@ -138,7 +138,7 @@ class Client:
         """The Engine.IO session id."""
         return str(self._io.eio.sid)
 
-    def ask(self, name: str, payload: Any = None) -> dict[str, Any]:
+    def request(self, name: str, payload: Any = None) -> dict[str, Any]:
         """Send a message and return the response."""
         return self.start_request(name, payload)()
 
@@ -168,13 +168,13 @@ class Client:
 
     def request_ok(self, name: str, payload: Any = None) -> dict[str, Any]:
         """Send a message, assert that it succeeds, and return the response."""
-        answer = self.ask(name, payload)
+        answer = self.request(name, payload)
         assert answer["ok"] is True, answer
         return answer
 
     def error(self, name: str, payload: Any = None) -> dict[str, Any]:
         """Send a message, assert that it is rejected, and return the error."""
-        answer = self.ask(name, payload)
+        answer = self.request(name, payload)
         assert answer["ok"] is False, answer
         error: dict[str, Any] = answer["error"]
         assert error.keys() - {"kind", "facts", "said"} == {"message", "where", "remedy", "code"}
@@ -184,7 +184,7 @@ class Client:
         """Open a room."""
         return self.request_ok("open", {"protocol": 1, **params})
 
-    def told(self, name: str) -> list[dict[str, Any]]:
+    def received(self, name: str) -> list[dict[str, Any]]:
         """Return the payloads of the messages named `name` received so far."""
         with self._changed:
             return [payload for received_name, payload in self.messages if received_name == name]
@@ -204,7 +204,7 @@ class Client:
         """
         events = list(answer["events"])
         last = events[-1]["seq"] if events else answer["from"] - 1
-        for frame in self.told("frame"):
+        for frame in self.received("frame"):
             if frame["branch"] != (branch or answer["branch"]):
                 continue
             if frame["first"] > last + 1 and not whole:

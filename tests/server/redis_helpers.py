@@ -50,7 +50,7 @@ class Page:
 
     def __init__(self, server: Server, room: str, token: str | None = None) -> None:
         self.open_params = {"room": room, **({"token": token} if token else {})}
-        self.held: list[dict[str, Any]] = []
+        self.events: list[dict[str, Any]] = []
         self.client: Client | None = None
         self.enter(server)
 
@@ -61,7 +61,7 @@ class Page:
             self.collect_events(whole=False)
             self.client.close()
         self.client = Client(server)
-        have = {"have": {"branch": self.branch, "seq": len(self.held)}} if self.held else {}
+        have = {"have": {"branch": self.branch, "seq": len(self.events)}} if self.events else {}
         self.response = self.client.open(**self.open_params, **have)
         self.branch = self.response["branch"]
         self.collect_events()
@@ -71,12 +71,12 @@ class Page:
         """Append newly received events, which must be contiguous, and return all events."""
         assert self.client is not None
         before = self.response["from"] - 1
-        assert before <= len(self.held)
-        self.held[before:] = self.client.events(self.response, whole=whole)
-        return self.held
+        assert before <= len(self.events)
+        self.events[before:] = self.client.events(self.response, whole=whole)
+        return self.events
 
     def wait_for_frames(self, more: int) -> None:
         """Wait for `more` additional frames."""
         assert self.client is not None
-        client, wanted = self.client, len(self.client.told("frame")) + more
-        client.wait_for(lambda: len(client.told("frame")) >= wanted, "frames")
+        client, wanted = self.client, len(self.client.received("frame")) + more
+        client.wait_for(lambda: len(client.received("frame")) >= wanted, "frames")

@@ -35,7 +35,7 @@ class RoomHarness:
         self.messages += out
         return out
 
-    def ask(self, request: ControlRequest) -> RequestResult:
+    def request(self, request: ControlRequest) -> RequestResult:
         """Submit a request, update the room, and return its result."""
         results: list[RequestResult] = []
         self.room.submit(request, results.append)
@@ -45,13 +45,13 @@ class RoomHarness:
 
     def do(self, command: dict[str, Any], branch: str = "", seq: int = 0) -> dict[str, Any]:
         """Run a command, assert that it succeeds, and return the response."""
-        result = self.ask(Do(command, HistoryPoint(branch, seq) if branch else None))
+        result = self.request(Do(command, HistoryPoint(branch, seq) if branch else None))
         assert isinstance(result, dict), result
         return result
 
     def do_rejected(self, command: dict[str, Any], branch: str = "", seq: int = 0) -> Error:
         """Run a command, assert that it is rejected, and return the error."""
-        result = self.ask(Do(command, HistoryPoint(branch, seq) if branch else None))
+        result = self.request(Do(command, HistoryPoint(branch, seq) if branch else None))
         assert isinstance(result, Error), result
         return result
 
@@ -65,7 +65,7 @@ class RoomHarness:
             self.update(after=tick)
         raise AssertionError("it never came about")
 
-    def told(self, name: str) -> list[dict[str, Any]]:
+    def sent(self, name: str) -> list[dict[str, Any]]:
         """Return the payloads of the messages named `name` sent so far."""
         return [message.payload for message in self.messages if message.name == name]
 
@@ -119,7 +119,7 @@ class Screen:
         self.events: dict[str, list[Any]] = {self.branch: list(_events(answer))}
         self.active = self.branch
 
-    def take(self, messages: Iterable[RoomMessage]) -> None:
+    def apply(self, messages: Iterable[RoomMessage]) -> None:
         """Apply messages in order."""
         for message in messages:
             payload = message.payload

@@ -76,7 +76,7 @@ class StoredRooms:
                 assert done.value is not None, "there is no such room"
                 return self.rooms.restore(done.value, self.now)
 
-    def ask(self, room: Room, request: ControlRequest) -> dict[str, Any] | Error:
+    def request(self, room: Room, request: ControlRequest) -> dict[str, Any] | Error:
         """Submit a request, update the room, and return its result."""
         results: list[dict[str, Any] | Error] = []
         room.submit(request, results.append)

@@ -75,7 +75,7 @@ class History:
         self.lost: set[str] = set()
         """Nodes whose disk was wiped or restored in the current line."""
 
-    def take(self, line: Record) -> None:
+    def observe(self, line: Record) -> None:
         given = not self.before
         self.lost = {a["i"] for a in line["actions"] if a["name"] in ("Wipe", "Restore")}
         restarted = self.lost | {a["i"] for a in line["actions"] if a["name"] == "Restart"}
@@ -202,7 +202,7 @@ def check_invariants(lines: Iterable[Record]) -> Iterator[Record]:
     history: Any = History()
     for line in lines:
         try:
-            history.take(line)
+            history.observe(line)
         except RuleViolationError as violation:
             raise RejectedError(violation.rule, line["step"], violation.message) from None
         yield line

@@ -142,7 +142,7 @@ def change_action(**values: Any) -> Tampering:
     return lambda before, line, a: a.update(values)
 
 
-def said(**values: Any) -> Tampering:
+def change_sent_message(**values: Any) -> Tampering:
     """Return a tampering that changes the message that the action sends."""
     return lambda before, line, a: a["m"].update(values)
 
@@ -309,7 +309,7 @@ TAMPERINGS: dict[str, tuple[str, Tampering, Callable[[Record, Record], bool]]] =
         "ClientRequest", lambda b, line, a: line["actions"][1]["m"].update(mentries=[]), always,
     ),
     "AppendEntries: the message tells the sender's state": (
-        "AppendEntries", said(mprevLogTerm=99), always,
+        "AppendEntries", change_sent_message(mprevLogTerm=99), always,
     ),
     "AdvanceCommitIndex: the server leads": (
         ANSWER, lambda b, line, a: line["actions"].append({"name": "AdvanceCommitIndex", "i": a["j"]}),
@@ -387,13 +387,13 @@ TAMPERINGS: dict[str, tuple[str, Tampering, Callable[[Record, Record], bool]]] =
         "InstallSnapshot", lambda b, line, a: server(b, a)["nextIndex"].update({a["j"]: 99}), always,
     ),
     "InstallSnapshot: the message tells the sender's state": (
-        "InstallSnapshot", said(mlastIncludedTerm=99), always,
+        "InstallSnapshot", change_sent_message(mlastIncludedTerm=99), always,
     ),
     "a new server was not there before": ("AddServer", change_action(i="node1"), always),
     "ChangeLearners: the server leads": ("ChangeLearners", state(state="Follower"), always),
     "StepDown: the server leads": ("StepDown", state(state="Follower"), always),
     "TimeoutNow: the server leads": ("TimeoutNow", state(state="Follower"), always),
-    "TimeoutNow: the message tells the sender's state": ("TimeoutNow", said(mterm=99), always),
+    "TimeoutNow: the message tells the sender's state": ("TimeoutNow", change_sent_message(mterm=99), always),
 }  # fmt: skip
 
 # Corruptions of a trace's first line.

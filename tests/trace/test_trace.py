@@ -45,7 +45,7 @@ def accepted(sim: Simulation) -> list[Record]:
     return list(check_invariants(check_steps(trace(sim.events))))
 
 
-def told(line: Record) -> list[str]:
+def format_actions(line: Record) -> list[str]:
     """Format a trace line's actions in the notation of the specification."""
     return [
         f"{a['name']}({', '.join(a[end] for end in 'ij' if end in a)})"
@@ -143,7 +143,7 @@ def test_election_maps_to_spec_actions() -> None:
     sim.do({"timeout": "node1"})
     sim.do({"settle": True})
     lines = list(trace(sim.events))
-    assert [told(line) for line in lines[:6]] == [
+    assert [format_actions(line) for line in lines[:6]] == [
         ["Init()"],
         [
             "Timeout(node1)",
@@ -203,7 +203,7 @@ def test_log_repair_maps_to_spec_actions() -> None:
     sim.do({"settle": True})
     lines = list(trace(sim.events))
     assert list(check_invariants(check_steps(lines))) == lines
-    repair = [told(line) for line in lines if line["input"] == "message_delivered"]
+    repair = [format_actions(line) for line in lines if line["input"] == "message_delivered"]
     assert repair == [
         [
             "UpdateTerm(node2, node1)",
@@ -225,7 +225,7 @@ def test_duplicated_message_appears_twice() -> None:
     sim.do({"timeout": "node1"})
     sim.do({"duplicate": "all"})
     line = list(trace(sim.events))[-1]
-    assert told(line) == ["DuplicateMessage()"]
+    assert format_actions(line) == ["DuplicateMessage()"]
     assert len(line["messages"]) == 2 and line["messages"][0] == line["messages"][1]
 
 
@@ -275,12 +275,12 @@ def test_step_blocked_by_stalled_disk_is_traced_on_resume() -> None:
     resumed.do({"resume": {"disk": "node2"}})
     line = accepted(resumed)[-1]
     handled = "HandleAppendEntriesRequest(node2, node1)"
-    assert told(line) == [f"{handled} append", f"{handled} done"]
+    assert format_actions(line) == [f"{handled} append", f"{handled} done"]
     assert len(line["state"]["node2"]["log"]) == 1
 
     sim.do({"crash": "node2"})
     line = accepted(sim)[-1]
-    assert told(line) == ["DropMessage()", "Restart(node2)"]
+    assert format_actions(line) == ["DropMessage()", "Restart(node2)"]
     assert line["state"]["node2"]["log"] == []
 
 

@@ -257,12 +257,12 @@ def test_leader_without_quorum_steps_down() -> None:
     assert lab.role(1) == "leader"
     lab.write(1, "B")
     lab.take()
-    lab.ask(1, {"op": "read", "key": "key", "mode": "local"}, "old")
+    lab.request(1, {"op": "read", "key": "key", "mode": "local"}, "old")
     assert lab.replies["old"].value == "A"
     lab.fire(1, "check_quorum")
     assert (lab.role(1), lab.outcome("B")) == ("looking", "unknown")
     lab.write(1, "C")
-    lab.ask(1, {"op": "read", "key": "key", "mode": "local"}, "late")
+    lab.request(1, {"op": "read", "key": "key", "mode": "local"}, "late")
     assert [lab.replies[name].why for name in ("C", "late")] == ["not_leader", "looking"]
 
 

@@ -12,12 +12,12 @@ from raftviz.narrate import languages, wait_sources
 from tests.campaigns import campaign
 from tests.engine.waits import (
     SETTLE,
+    apply_fix,
     assert_diagnosis,
     assert_fix_works,
-    carry_out,
+    diagnosis_text,
     is_over,
     run,
-    told,
     unused_phrases,
 )
 
@@ -166,8 +166,8 @@ def test_suggested_fix_works_in_random_runs(seed):
         if rng.random() > 0.2:
             continue
         for answer in sim.waiting():
-            wording = told(answer)
-            assert all(told(answer, lang) for lang in languages())
+            wording = diagnosis_text(answer)
+            assert all(diagnosis_text(answer, lang) for lang in languages())
             assert all(
                 source.startswith(("Zab paper, ", "ZooKeeper", "dissertation §6.2"))
                 for source in wait_sources(answer.reason.said)
@@ -177,7 +177,7 @@ def test_suggested_fix_works_in_random_runs(seed):
                 continue
             fork = sim.fork()
             known = max(state["commitIndex"] for state in fork.view()["nodes"].values())
-            carry_out(fork, answer.helps)
+            apply_fix(fork, answer.helps)
             later = max(state["commitIndex"] for state in fork.view()["nodes"].values())
             assert is_over(fork, answer.about, wording) or (
                 answer.about == ("cluster",) and later > known
@@ -192,7 +192,8 @@ EXTRA_SCENARIOS = [
     (ZAB, [*ELECT_NODE1, {"pause": {"disk": "node1"}}, *write_and_settle(client="ann")]),
     (ZAB, [*ELECT_NODE1, {"heartbeat": "node1"}]),
     (ZAB, [*ELECT_NODE1, *write_and_settle(), {"isolate": "node3"}, *write_and_settle()]),
-    (ZAB, [*ELECT_NODE1, {"write": {"key": "x", "value": 1}}, {"deliver": {"reply": False}}, {"deliver": {"to": "node1"}}]),
+    (ZAB, [*ELECT_NODE1, {"write": {"key": "x", "value": 1}}, {"deliver": {"reply": False}},
+     {"deliver": {"to": "node1"}}]),
     (ZAB, [*ELECT_NODE1, *write_and_settle(), {"crash": "node1"}, {"crash": "node2"}, {"restart": "node2"}]),
     (ZAB, [{"timeout": "node1"}, DELIVER]),
     (ZAB, [*ELECTED, DELIVER, DELIVER]),

@@ -36,13 +36,13 @@ def served() -> LessonLibrary:
     return LessonLibrary()
 
 
-def told(served: LessonLibrary, name: str) -> dict[str, Any]:
+def lesson_data(served: LessonLibrary, name: str) -> dict[str, Any]:
     card: dict[str, Any] = served.start(name).session["lesson"]
     return card
 
 
 def test_session_includes_goal_recap_and_next_lessons(served: LessonLibrary) -> None:
-    card, own = told(served, "prevote"), lessons.find("prevote")
+    card, own = lesson_data(served, "prevote"), lessons.find("prevote")
     assert (card["goal"], card["minutes"]) == (own.goal, own.minutes)
     assert card["recap"].startswith("<ul>") and "<strong>PreVote</strong>" in card["recap"]
     assert "<code>pre_vote</code>" in card["try"]
@@ -53,12 +53,12 @@ def test_session_includes_goal_recap_and_next_lessons(served: LessonLibrary) -> 
 def test_next_lesson_defaults_to_the_following_one() -> None:
     first, second = lessons.loads(BROKEN, "broken.yaml"), lessons.find("election")
     served = LessonLibrary([first, second])
-    assert told(served, "broken")["leads"] == [{"id": "election", "title": second.title}]
-    assert told(served, "election")["leads"] == []
+    assert lesson_data(served, "broken")["leads"] == [{"id": "election", "title": second.title}]
+    assert lesson_data(served, "election")["leads"] == []
 
 
 def test_failed_expectation_is_reported_with_its_line() -> None:
-    (step,) = told(LessonLibrary([lessons.loads(BROKEN, "broken.yaml")]), "broken")["steps"]
+    (step,) = lesson_data(LessonLibrary([lessons.loads(BROKEN, "broken.yaml")]), "broken")["steps"]
     (failure,) = step["failures"]
     line = 1 + next(i for i, text in enumerate(BROKEN.splitlines()) if "expect:" in text)
     assert (failure["file"], failure["line"]) == ("broken.yaml", line)
@@ -88,7 +88,7 @@ def test_outcome_matches_a_fork_that_runs_the_prediction(served: LessonLibrary) 
 @pytest.mark.integration
 def test_every_library_prediction_has_an_outcome(served: LessonLibrary) -> None:
     for own in lessons.library():
-        for step in told(served, own.id)["steps"]:
+        for step in lesson_data(served, own.id)["steps"]:
             if step["predict"]:
                 found = served.outcome(own.id, step["index"] + 1)
                 assert found["events"].decode()[0]["seq"] == step["end"] + 1, own.id
@@ -126,7 +126,7 @@ def test_only_the_presenter_can_read_notes(join: Callable[..., Client]) -> None:
     steps = presenter.request_ok("notes", {"language": "en"})["steps"]
     assert len(steps) == len(opened["session"]["lesson"]["steps"])
     assert "hiccup" in steps[0]["html"] and steps[0]["seconds"] == 20
-    assert "watching this room" in str(viewer.ask("notes", {"language": "en"}))
+    assert "watching this room" in str(viewer.request("notes", {"language": "en"}))
     chinese = presenter.request_ok("notes", {"language": "zh"})["steps"]
     assert [each["seconds"] for each in chinese] == [each["seconds"] for each in steps]
     own = join()

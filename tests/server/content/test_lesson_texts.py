@@ -115,7 +115,7 @@ def test_lesson_template_is_translated_and_passes(server: Server, lang: str) -> 
 def test_room_data_is_english_while_its_page_is_translated(
     server: Server, join: Callable[..., Client]
 ) -> None:
-    opened = join().ask("open", {"protocol": 1, "lesson": "election"})
+    opened = join().request("open", {"protocol": 1, "lesson": "election"})
     assert opened["session"]["title"] == "Electing a leader"
     names = [lesson.id for lesson in LIBRARY]
     after = LIBRARY[names.index("election") + 1]

@@ -79,8 +79,8 @@ def test_server_reloads_a_changed_lesson_and_notifies_clients(file: Path) -> Non
         client = Client(server)
         client.open(lesson="mine")
         file.write_text(LESSON.replace("My lesson", "My better lesson"), "utf-8")
-        client.wait_for(lambda: client.told("notice"), "the news")
-        assert client.told("notice")[0]["kind"] == "lesson.changed"
+        client.wait_for(lambda: client.received("notice"), "the news")
+        assert client.received("notice")[0]["kind"] == "lesson.changed"
         assert (
             "My better lesson" in requests.get(f"{server.url}/lesson/mine", timeout=DEADLINE).text
         )

@@ -131,15 +131,15 @@ def request_case(*requests: Any, limits: Limits | None = None, **params: Any) ->
     def cause() -> Error:
         harness = room_helpers.sandbox(limits, **params)
         for request in requests[:-1]:
-            harness.ask(request)
-        result = harness.ask(requests[-1])
+            harness.request(request)
+        result = harness.request(requests[-1])
         assert isinstance(result, Error), result
         return result
 
     return cause
 
 
-def waiting() -> Error:
+def full_queue_error() -> Error:
     harness = room_helpers.sandbox(Limits(queued_commands=0))
     return catch_error(lambda: harness.room.submit(Pause(), lambda _: None))
 
@@ -147,9 +147,9 @@ def waiting() -> Error:
 def playback_limit_notice(limits: Limits, spare: int = 10**9) -> Mapping[str, Any]:
     """Play a room until it hits a limit, and return the notice that it sends."""
     harness = room_helpers.sandbox(limits, spare)
-    harness.ask(Play(10.0))
-    harness.play_until(lambda: bool(harness.told("notice")))
-    return harness.told("notice")[0]
+    harness.request(Play(10.0))
+    harness.play_until(lambda: bool(harness.sent("notice")))
+    return harness.sent("notice")[0]
 
 
 def with_rooms(limits: Limits, act: Callable[[RoomRegistry], object]) -> Cause:
@@ -405,9 +405,9 @@ CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
         limits=Limits(branches=1),
     ),
     "a server that is full of events": lambda: _assert_error(
-        room_helpers.sandbox(spare=1).ask(Play(1.0))
+        room_helpers.sandbox(spare=1).request(Play(1.0))
     ),
-    "a room where many wait": waiting,
+    "a room where many wait": full_queue_error,
     "playing until it is full": lambda: playback_limit_notice(Limits(), spare=60),
     "playing more than may be": patch.object(player, "EVENTS_PER_SLICE", 1)(
         lambda: playback_limit_notice(Limits())

@@ -34,7 +34,7 @@ def request_case(*requests: ControlRequest, limits: Limits | None = None) -> Cal
         harness = room_helpers.sandbox(limits)
         result: Any = None
         for request in requests:
-            result = harness.ask(request)
+            result = harness.request(request)
         assert isinstance(result, Error), result
         return result
 

@@ -11,7 +11,7 @@ from raftviz.simulation import Simulation
 LEADER = {"state": "leader", "term": 2}
 
 
-def given(**state: Any) -> Callable[[], Error]:
+def node_state_case(**state: Any) -> Callable[[], Error]:
     """Return a case with an invalid initial state for node1."""
     return cluster_state_case(node1=state)
 
@@ -47,44 +47,48 @@ def _catch_error(act: Callable[[], object]) -> Error:
 
 
 CAUSES: dict[str, Callable[[], Error]] = {
-    "a log that is none": given(log=1),
-    "an entry that is none": given(log=["x"]),
-    "an entry of no kind": given(log=[None]),
-    "an entry out of its place": given(log=[{"term": 1, "index": 5}]),
-    "an entry without a term": given(log=[{"set": {"x": 1}}]),
-    "an entry of a strange term": given(log=[{"term": "x"}]),
-    "an entry of a term below 0": given(log=[{"term": -1}]),
-    "an entry of two keys": given(log=[{"term": 1, "set": {"x": 1, "y": 2}}]),
-    "a deletion of no key": given(log=[{"term": 1, "delete": 1}]),
-    "a set of no kind": given(log=[{"term": 1, "set": 1}]),
-    "an exchange of no kind": given(log=[{"term": 1, "cas": {"key": "x", "value": None}}]),
-    "members of no kind": given(log=[{"term": 1, "configuration": {"members": 1}}]),
-    "a member of no kind": given(log=[{"term": 1, "configuration": {"members": [1]}}]),
-    "a term that falls": given(log=[2, 1]),
+    "a log that is none": node_state_case(log=1),
+    "an entry that is none": node_state_case(log=["x"]),
+    "an entry of no kind": node_state_case(log=[None]),
+    "an entry out of its place": node_state_case(log=[{"term": 1, "index": 5}]),
+    "an entry without a term": node_state_case(log=[{"set": {"x": 1}}]),
+    "an entry of a strange term": node_state_case(log=[{"term": "x"}]),
+    "an entry of a term below 0": node_state_case(log=[{"term": -1}]),
+    "an entry of two keys": node_state_case(log=[{"term": 1, "set": {"x": 1, "y": 2}}]),
+    "a deletion of no key": node_state_case(log=[{"term": 1, "delete": 1}]),
+    "a set of no kind": node_state_case(log=[{"term": 1, "set": 1}]),
+    "an exchange of no kind": node_state_case(
+        log=[{"term": 1, "cas": {"key": "x", "value": None}}]
+    ),
+    "members of no kind": node_state_case(log=[{"term": 1, "configuration": {"members": 1}}]),
+    "a member of no kind": node_state_case(log=[{"term": 1, "configuration": {"members": [1]}}]),
+    "a term that falls": node_state_case(log=[2, 1]),
     "a state that is none": cluster_state_case(node1=1),
-    "a field of no state": given(terms=1),
-    "a term that is none": given(term="x"),
-    "a commit beyond the log": given(commitIndex=3),
-    "a vote for nobody": given(votedFor="node9"),
-    "members that are none": given(members=1),
-    "members given twice": given(members=["node1", "node1"]),
-    "a member that is a stranger": given(members=["node9"]),
-    "a snapshot that is none": given(snapshot=1),
-    "a field of no snapshot": given(snapshot={"terms": 1}),
-    "a snapshot of no index": given(snapshot={"index": 0}),
-    "a store that is none": given(snapshot={"index": 1, "term": 1, "stateMachine": 1}),
-    "a value that is none": given(snapshot={"index": 1, "term": 1, "stateMachine": {"x": None}}),
-    "indexes that are none": given(**LEADER, matchIndex=1),
-    "an index of a stranger": given(**LEADER, matchIndex={"node9": 0}),
-    "an index beyond the log": given(**LEADER, matchIndex={"node2": 9}),
-    "an index not above another": given(
+    "a field of no state": node_state_case(terms=1),
+    "a term that is none": node_state_case(term="x"),
+    "a commit beyond the log": node_state_case(commitIndex=3),
+    "a vote for nobody": node_state_case(votedFor="node9"),
+    "members that are none": node_state_case(members=1),
+    "members given twice": node_state_case(members=["node1", "node1"]),
+    "a member that is a stranger": node_state_case(members=["node9"]),
+    "a snapshot that is none": node_state_case(snapshot=1),
+    "a field of no snapshot": node_state_case(snapshot={"terms": 1}),
+    "a snapshot of no index": node_state_case(snapshot={"index": 0}),
+    "a store that is none": node_state_case(snapshot={"index": 1, "term": 1, "stateMachine": 1}),
+    "a value that is none": node_state_case(
+        snapshot={"index": 1, "term": 1, "stateMachine": {"x": None}}
+    ),
+    "indexes that are none": node_state_case(**LEADER, matchIndex=1),
+    "an index of a stranger": node_state_case(**LEADER, matchIndex={"node9": 0}),
+    "an index beyond the log": node_state_case(**LEADER, matchIndex={"node2": 9}),
+    "an index not above another": node_state_case(
         **LEADER, log=[1, 2], matchIndex={"node2": 2}, nextIndex={"node2": 1}
     ),
-    "indexes of a follower": given(matchIndex={"node2": 0}),
-    "a strange role": given(state="boss"),
-    "a term before the log's": given(term=1, log=[2]),
-    "a leader of no term": given(state="leader", term=0),
-    "a leader who voted for another": given(**LEADER, votedFor="node2"),
+    "indexes of a follower": node_state_case(matchIndex={"node2": 0}),
+    "a strange role": node_state_case(state="boss"),
+    "a term before the log's": node_state_case(term=1, log=[2]),
+    "a leader of no term": node_state_case(state="leader", term=0),
+    "a leader who voted for another": node_state_case(**LEADER, votedFor="node2"),
     "two leaders of a term": cluster_state_case(node1=LEADER, node2=LEADER),
     "two entries in one place": cluster_state_case(
         node1={"log": [{"term": 1, "set": {"x": 1}}]}, node2={"log": [{"term": 1, "set": {"x": 2}}]}

@@ -9,7 +9,7 @@ from raftviz.errors import Error
 from raftviz.simulation import Simulation
 
 
-def changed(options: dict[str, Any]) -> Callable[[], Error]:
+def option_case(options: dict[str, Any]) -> Callable[[], Error]:
     """Return a case in which setting `options` on a three-node cluster fails."""
 
     def cause() -> Error:
@@ -23,16 +23,16 @@ def changed(options: dict[str, Any]) -> Callable[[], Error]:
 
 
 CAUSES: dict[str, Callable[[], Error]] = {
-    "an unknown option": changed({"pre_vot": True}),
-    "no option of a node": changed({"node": "node1"}),
-    "sessions on one node": changed({"node": "node1", "client_sessions": True}),
-    "leases on one node": changed({"node": "node1", "read_mode": "lease"}),
-    "members by one node": changed({"node": "node1", "membership": "joint"}),
-    "a lease alone": changed({"read_mode": "lease"}),
-    "an unknown mistake": changed({"bugs": ["zzz"]}),
-    "no list of mistakes": changed({"bugs": 1}),
-    "no number of entries": changed({"snapshot_threshold": 0}),
-    "no number of requests": changed({"max_inflight": "many"}),
-    "no way of reading": changed({"read_mode": "slow"}),
-    "neither on nor off": changed({"pre_vote": "perhaps"}),
+    "an unknown option": option_case({"pre_vot": True}),
+    "no option of a node": option_case({"node": "node1"}),
+    "sessions on one node": option_case({"node": "node1", "client_sessions": True}),
+    "leases on one node": option_case({"node": "node1", "read_mode": "lease"}),
+    "members by one node": option_case({"node": "node1", "membership": "joint"}),
+    "a lease alone": option_case({"read_mode": "lease"}),
+    "an unknown mistake": option_case({"bugs": ["zzz"]}),
+    "no list of mistakes": option_case({"bugs": 1}),
+    "no number of entries": option_case({"snapshot_threshold": 0}),
+    "no number of requests": option_case({"max_inflight": "many"}),
+    "no way of reading": option_case({"read_mode": "slow"}),
+    "neither on nor off": option_case({"pre_vote": "perhaps"}),
 }

@@ -29,11 +29,11 @@ NAMES = set(
 HAN = re.compile("[\u4e00-\u9fff]")
 
 
-def held(param: Any) -> str:
+def flatten(param: Any) -> str:
     """Flatten an error parameter into one string."""
     if isinstance(param, dict):
         param = list(param.values())
-    return " ".join(map(held, param)) if isinstance(param, list) else str(param)
+    return " ".join(map(flatten, param)) if isinstance(param, list) else str(param)
 
 
 @pytest.fixture(scope="module", params=CAUSES)
@@ -65,7 +65,7 @@ def test_chinese_text_contains_no_untranslated_words(told: dict[str, Any]) -> No
     message, texts = told["said"]["zh"], error_catalog("zh")[told["kind"]]
     assert HAN.search(message)
     assert "; " not in message
-    known = held(told["facts"]) + str(texts.get("remedy")) + str(told["where"])
+    known = flatten(told["facts"]) + str(texts.get("remedy")) + str(told["where"])
     assert [
         word
         for word in re.findall(r"[A-Za-z][\w-]*", message)

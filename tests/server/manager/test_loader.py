@@ -75,7 +75,7 @@ def load_remote_room(_room_id: str, _served: LessonLibrary) -> Generator[None, N
 def test_concurrent_requests_share_one_load(work: Any, refused: str | None, tmp_path: Path) -> None:
     before = StoredRooms(tmp_path / "before", LessonLibrary())
     room = before.rooms.create(start_sandbox({"nodes": 3}, before.limits), "a", 0.0)
-    before.ask(room, Do(WRITE, None))
+    before.request(room, Do(WRITE, None))
     stored = before.restart_after_kill(tmp_path / "after")
     load = Mock(side_effect=work or stored.disk.load)
     seconds = itertools.count()  # Each step takes a second, so the loader yields.

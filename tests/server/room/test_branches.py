@@ -26,7 +26,7 @@ def test_command_in_the_past_forks_and_keeps_the_old_branch() -> None:
     harness.do({"timeout": "node1"})
     old = harness.do({"settle": True})
     answer = harness.do({"timeout": "node2"}, "main", old["first"] - 1)
-    screen.take(harness.messages)
+    screen.apply(harness.messages)
     assert answer["branch"] == "b1"
     assert [message.name for message in harness.messages[-2:]] == ["branch", "frame"]
     assert harness.messages[-2].payload["branch"] == {
@@ -47,7 +47,7 @@ def test_command_in_the_past_forks_and_keeps_the_old_branch() -> None:
     assert screen.events["b1"] == wire(harness.room.active.simulation)
     main = harness.room.branches.get("main").simulation.events
     at = next(one.seq for one, after in zip(main, main[1:]) if after.time > one.time)
-    harness.ask(Fork(HistoryPoint("main", at)))
+    harness.request(Fork(HistoryPoint("main", at)))
     assert harness.room.active.to_json()["forked"] == main[at - 1].time
 
 
@@ -60,7 +60,7 @@ def test_pending_events_are_flushed_before_switching_branch() -> None:
     harness.room.submit(Do({"timeout": "node2"}, HistoryPoint("main", 2)), lambda _: None)
     harness.update()
     harness.update(after=1.0)
-    screen.take(harness.messages)
+    screen.apply(harness.messages)
     assert screen.active == "b1"
     assert screen.events["main"] == wire(harness.room.branches.get("main").simulation)
     assert screen.events["b1"] == wire(harness.room.active.simulation)
@@ -96,20 +96,20 @@ def test_unnamed_branches_are_evicted_at_the_limit() -> None:
     harness = manual(Limits(branches=3))
     harness.do({"timeout": "node1"})
     harness.do({"timeout": "node2"}, "main", 2)
-    harness.ask(Rename("b1", "to keep"))
+    harness.request(Rename("b1", "to keep"))
     for _ in range(30):
         harness.do({"timeout": "node2"}, "main", 3)
     left = {branch.id: branch.name for branch in harness.room.branches}
     assert left == {"main": "Main", "b1": "to keep", "b31": left["b31"]}
-    gone = [each["gone"] for each in harness.told("branch") if "gone" in each]
+    gone = [each["gone"] for each in harness.sent("branch") if "gone" in each]
     assert gone == [f"b{number}" for number in range(2, 31)]
 
-    harness.ask(Rename("b31", "also to keep"))
+    harness.request(Rename("b31", "also to keep"))
     error = harness.do_rejected({"timeout": "node2"}, "main", 4)
     assert isinstance(error, RequestError)
     assert error.code is ErrorCode.LIMIT
     assert "3 branches" in str(error)
-    harness.ask(Drop("b1"))
+    harness.request(Drop("b1"))
     harness.do({"timeout": "node2"}, "main", 4)
 
 
@@ -121,13 +121,13 @@ def test_branch_keeps_its_history_when_its_parent_is_dropped() -> None:
     second = harness.do({"timeout": "node1"}, first["branch"], first["last"])
     payload = list(harness.room.active.encoded)
     log = harness.room.active.simulation.command_log
-    harness.ask(Drop(first["branch"]))
+    harness.request(Drop(first["branch"]))
     (main, child) = harness.room.branches
     assert (child.id, child.parent, child.at) == (second["branch"], "main", 2)
     assert list(child.encoded) == payload
     assert child.commands_after(0) == log[len(main.simulation.command_log) - 1 :]
     assert child.first_command[0] == "command.timeout", "what was done first after they left"
-    assert isinstance(harness.ask(Drop("main")), Error)
+    assert isinstance(harness.request(Drop("main")), Error)
     saved = harness.room.save(None)["session"]
     (_, again) = session.load(saved).lines
     assert [wire(again.simulation)] == [[json.loads(each) for each in payload]]
@@ -137,42 +137,42 @@ def test_switching_and_renaming() -> None:
     harness = manual()
     harness.do({"timeout": "node1"})
     harness.do({"timeout": "node2"}, "main", 2)
-    answer = harness.ask(SwitchBranch("main", 0))
+    answer = harness.request(SwitchBranch("main", 0))
     assert isinstance(answer, dict)
     assert answer["events"].decode() == wire(harness.room.active.simulation)
     assert harness.room.active.id == "main"
     assert harness.messages[-1].payload["active"] == "main"
 
-    harness.ask(Rename("b1", "  a\nnew <b>name</b>  "))
+    harness.request(Rename("b1", "  a\nnew <b>name</b>  "))
     payload = harness.messages[-1].payload
     assert payload["branch"]["name"] == "a new <b>name</b>"
     assert payload["active"] == "main"
-    assert isinstance(harness.ask(Rename("b1", " \n ")), Error)
-    assert isinstance(harness.ask(SwitchBranch("b9", 0)), Error)
+    assert isinstance(harness.request(Rename("b1", " \n ")), Error)
+    assert isinstance(harness.request(SwitchBranch("b9", 0)), Error)
 
 
 def test_fork_without_a_command_restores_the_earlier_state() -> None:
     harness = manual()
     before = harness.room.active.last
     harness.do({"timeout": "node1"})
-    answer = harness.ask(Fork(HistoryPoint("main", before)))
+    answer = harness.request(Fork(HistoryPoint("main", before)))
     assert answer == {"ok": True, "branch": "b1", "last": before}
     assert harness.messages[-1].payload["active"] == "b1"
     assert harness.messages[-1].payload["branch"]["did"] is None
     assert harness.do({"crash": "node2"})["branch"] == "b1"
     payload = [each.payload["branch"] for each in harness.messages if each.name == "branch"][-1]
     assert payload["did"] == ["command.crash", {"node": "node2"}]
-    assert isinstance(harness.ask(Fork(HistoryPoint("main", 10_000))), Error)
+    assert isinstance(harness.request(Fork(HistoryPoint("main", 10_000))), Error)
 
 
 def test_unused_fork_is_dropped_on_leaving_it() -> None:
     harness = manual(Limits(branches=2))
     first = harness.do({"timeout": "node1"})["first"]
     for _ in range(3):
-        harness.ask(Fork(HistoryPoint("main", first - 1)))
+        harness.request(Fork(HistoryPoint("main", first - 1)))
     assert [branch.name for branch in harness.room.branches] == ["Main", "What if 1"]
     left = harness.room.active.id
-    harness.ask(SwitchBranch("main", 0))
+    harness.request(SwitchBranch("main", 0))
     assert harness.messages[-1].payload["gone"] == left
     assert [branch.id for branch in harness.room.branches] == ["main"]
 
@@ -181,10 +181,10 @@ def test_fork_parent_is_the_branch_that_owns_the_event() -> None:
     harness = manual()
     first = harness.do({"timeout": "node1"})["first"]
     harness.do({"crash": "node1"}, "main", first - 1)
-    harness.ask(Fork(HistoryPoint("b1", first - 2)))
+    harness.request(Fork(HistoryPoint("b1", first - 2)))
     payload = harness.room.active.to_json()
     assert (payload["parent"], payload["at"]) == ("main", first - 2)
-    harness.ask(Fork(HistoryPoint("b1", first - 1)))
+    harness.request(Fork(HistoryPoint("b1", first - 1)))
     payload = harness.room.active.to_json()
     assert (payload["parent"], payload["at"]) == ("main", first - 1), (
         "where it left is still its parent's"

@@ -17,7 +17,7 @@ def room_with_student() -> RoomHarness:
 
 def test_playback_pauses_while_the_teacher_is_away() -> None:
     harness = room_with_student()
-    harness.ask(Play(1.0))
+    harness.request(Play(1.0))
     harness.update(after=1)
     del harness.room.members["someone"]
     harness.update()
@@ -26,10 +26,10 @@ def test_playback_pauses_while_the_teacher_is_away() -> None:
     assert harness.room.wait(harness.now) is not None
     harness.update(after=AWAY_SECONDS * 0.2)
     assert not harness.room.playback.on
-    assert harness.told("class")[-1]["away"]
+    assert harness.sent("class")[-1]["away"]
     harness.room.members["someone"] = ClientRole.PRESENTER
     harness.update(after=1)
-    assert not harness.told("class")[-1]["away"]
+    assert not harness.sent("class")[-1]["away"]
 
 
 def test_playback_resumes_after_restart_once_a_presenter_joins() -> None:
@@ -45,22 +45,22 @@ def test_playback_resumes_after_restart_once_a_presenter_joins() -> None:
 
 def test_class_updates_are_filtered_by_role_and_throttled() -> None:
     harness = room_with_student()
-    harness.ask(Teach(True, "1234567"))
+    harness.request(Teach(True, "1234567"))
     harness.update(after=1)
-    teacher, students = harness.told("class")[-2:]
+    teacher, students = harness.sent("class")[-2:]
     assert (teacher["code"], teacher["people"]) == ("1234567", 1)
     assert "code" not in students and students["taught"]
-    before = len(harness.told("class"))
+    before = len(harness.sent("class"))
     for number in range(20):
         harness.room.members[f"student {number}"] = ClientRole.VIEWER
         harness.update(after=0.01)
-    assert len(harness.told("class")) <= before + 1
+    assert len(harness.sent("class")) <= before + 1
     harness.update(after=1)
-    assert harness.told("class")[-1]["people"] == 21
+    assert harness.sent("class")[-1]["people"] == 21
 
 
 def test_single_user_room_sends_no_class_updates() -> None:
     harness = sandbox()
-    harness.ask(Do({"crash": "node1"}, None))
+    harness.request(Do({"crash": "node1"}, None))
     harness.update(after=60)
-    assert harness.told("class") == []
+    assert harness.sent("class") == []

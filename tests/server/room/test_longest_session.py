@@ -64,9 +64,9 @@ def test_browser_and_server_agree_on_the_event_page_size() -> None:
 def test_long_session_can_be_reopened(join: Callable[..., Client]) -> None:
     harness = sandbox()
     for number in range(1, LIMITS.branches):
-        harness.ask(Fork(HistoryPoint("main", 1)))
+        harness.request(Fork(HistoryPoint("main", 1)))
         harness.do({"crash": "node3"})
-        harness.ask(Rename(f"b{number}", "名" * 60))
+        harness.request(Rename(f"b{number}", "名" * 60))
     for number in range(1_000):
         harness.do({"write": {"key": f"k{number}", "value": "字" * 200, "to": "node1"}})
     file = saved(harness)

@@ -33,11 +33,11 @@ def test_command_gets_a_response_and_one_frame() -> None:
     harness = manual()
     screen = screen_of(harness)
     answer = harness.do({"timeout": "node1"})
-    frames = harness.told("frame")
+    frames = harness.sent("frame")
     assert len(frames) == 1
     assert (answer["first"], answer["last"]) == (frames[0]["first"], frames[0]["last"])
     assert answer["branch"] == "main"
-    screen.take(harness.messages)
+    screen.apply(harness.messages)
     assert screen.events["main"][answer["first"] - 1]["data"] == {"command": {"timeout": "node1"}}
 
 
@@ -55,7 +55,7 @@ def test_room_events_match_a_standalone_simulation() -> None:
     ):
         harness.do(command)
         simulation.do(command)
-    screen.take(harness.messages)
+    screen.apply(harness.messages)
     assert screen.events["main"] == wire(simulation)
 
 
@@ -138,17 +138,17 @@ def test_oversized_command_is_rejected(command: dict[str, Any], where: str) -> N
 def test_playback_advances_virtual_time_at_its_rate() -> None:
     harness = sandbox()
     screen = screen_of(harness)
-    harness.ask(Play(0.5))
+    harness.request(Play(0.5))
     start = harness.now
     harness.play_until(lambda: harness.now - start >= 2.0)
-    harness.ask(Pause())
+    harness.request(Pause())
     simulation = harness.room.active.simulation
     assert simulation.now_us == pytest.approx((harness.now - start) * 500_000, rel=0.15)
-    screen.take(harness.messages)
+    screen.apply(harness.messages)
     assert screen.events["main"] == wire(simulation)
     assert len(screen.events["main"]) > 50
     seconds = harness.now - start
-    assert len(harness.told("frame")) <= seconds * 30
+    assert len(harness.sent("frame")) <= seconds * 30
     stopped = simulation.now_us
     harness.update(after=1.0)
     assert simulation.now_us == stopped
@@ -156,7 +156,7 @@ def test_playback_advances_virtual_time_at_its_rate() -> None:
 
 def test_playback_matches_a_standalone_simulation() -> None:
     harness = sandbox()
-    harness.ask(Play(3))
+    harness.request(Play(3))
     harness.play_until(lambda: harness.room.active.simulation.now_us > 700_000)
     harness.do({"crash": "node1"})
     harness.play_until(lambda: harness.room.active.simulation.now_us > 1_500_000)
@@ -172,21 +172,21 @@ def test_playback_matches_a_standalone_simulation() -> None:
 
 def test_rate_can_change_during_playback() -> None:
     harness = sandbox()
-    harness.ask(Play(1))
+    harness.request(Play(1))
     harness.play_until(lambda: harness.room.active.simulation.now_us > 300_000)
-    harness.ask(Play(0.01))
+    harness.request(Play(0.01))
     at = harness.room.active.simulation.now_us
     harness.update(after=1.0)
     assert 9_000 <= harness.room.active.simulation.now_us - at <= 13_000
-    assert harness.told("playing")[-1] == {"on": True, "rate": 0.01}
+    assert harness.sent("playing")[-1] == {"on": True, "rate": 0.01}
 
 
 def test_playback_does_not_catch_up_on_missed_time(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(player, "EVENTS_PER_TICK", 20)
     harness = sandbox(nodes=9)
-    harness.ask(Play(10))
+    harness.request(Play(10))
     harness.update(after=60.0)
-    frame = harness.told("frame")[-1]
+    frame = harness.sent("frame")[-1]
     assert len(frame["events"]) < 400
     assert harness.room.active.simulation.now_us < 5_000_000
     wait = harness.room.wait(harness.now)
@@ -202,7 +202,7 @@ def test_update_stops_at_the_end_of_its_time_slice() -> None:
     ticks = iter(range(10_000))
     start = start_sandbox({"nodes": 9, "seed": 7}, Limits())
     harness = around(start.branch, start.session, Limits(), stopwatch=lambda: float(next(ticks)))
-    harness.ask(Play(10))
+    harness.request(Play(10))
     harness.update(after=10.0)
     assert harness.room.active.simulation.now_us <= 2 * player.SLICE_US
     answered: list[Any] = []
@@ -215,15 +215,15 @@ def test_update_stops_at_the_end_of_its_time_slice() -> None:
 
 def test_playback_stops_when_the_cluster_is_idle() -> None:
     harness = manual()
-    harness.ask(Play(1))
-    payload = harness.told("playing")[-1]
+    harness.request(Play(1))
+    payload = harness.sent("playing")[-1]
     assert payload.pop("say")[0] == "help.sentences", "why nothing is left to happen"
     assert payload == {"on": False, "rate": 1.0, "why": "quiet"}
     harness.do({"timeout": "node1"})
-    harness.ask(Play(1))
+    harness.request(Play(1))
     assert harness.room.playback.on
     harness.play_until(lambda: not harness.room.playback.on)
-    assert harness.told("playing")[-1]["why"] == "quiet"
+    assert harness.sent("playing")[-1]["why"] == "quiet"
     assert harness.room.active.simulation.state("node1")["state"] == "leader"
     assert harness.messages[-1].name == "playing"
     assert harness.messages[-2].name == "frame"
@@ -232,17 +232,17 @@ def test_playback_stops_when_the_cluster_is_idle() -> None:
 def test_idle_cluster_keeps_playing_during_a_comparison() -> None:
     harness = manual()
     simulation = harness.room.active.simulation
-    harness.ask(Play(1, beside=True))
+    harness.request(Play(1, beside=True))
     harness.play_until(lambda: simulation.now_us > 500_000)
     assert harness.room.playback.on
-    assert harness.told("frame")[-1]["now"] > 400_000
-    harness.ask(Play(1))
-    assert harness.told("playing")[-1]["why"] == "quiet"
+    assert harness.sent("frame")[-1]["now"] > 400_000
+    harness.request(Play(1))
+    assert harness.sent("playing")[-1]["why"] == "quiet"
 
 
 def test_playback_stops_at_a_violation(monkeypatch: pytest.MonkeyPatch) -> None:
     harness = sandbox()
-    harness.ask(Play(1))
+    harness.request(Play(1))
     harness.play_until(lambda: harness.room.active.simulation.now_us > 100_000)
     simulation = harness.room.active.simulation
     cluster = simulation._cluster
@@ -262,21 +262,21 @@ def test_playback_stops_at_a_violation(monkeypatch: pytest.MonkeyPatch) -> None:
 
     monkeypatch.setattr(simulation, "run_to", run_and_break)
     harness.update(after=0.2)
-    assert harness.told("playing")[-1]["why"] == "violation"
-    assert harness.told("frame")[-1]["events"].decode()[-1]["kind"] == "invariant_violated"
+    assert harness.sent("playing")[-1]["why"] == "violation"
+    assert harness.sent("frame")[-1]["events"].decode()[-1]["kind"] == "invariant_violated"
     assert not harness.room.playback.on
 
 
 def test_playback_stops_at_the_server_event_quota() -> None:
     harness = sandbox(spare=300)
-    harness.ask(Play(10))
+    harness.request(Play(10))
     harness.play_until(lambda: not harness.room.playback.on)
-    assert harness.told("playing")[-1]["why"] == "limit"
-    assert "as many events as it can" in harness.told("notice")[-1]["message"]
+    assert harness.sent("playing")[-1]["why"] == "limit"
+    assert "as many events as it can" in harness.sent("notice")[-1]["message"]
     error = harness.do_rejected({"crash": "node1"})
     assert isinstance(error, RequestError)
     assert error.code is ErrorCode.LIMIT
-    assert isinstance(harness.ask(Play(1)), Error)
+    assert isinstance(harness.request(Play(1)), Error)
 
 
 def test_command_is_rejected_at_the_server_event_quota() -> None:
@@ -286,7 +286,7 @@ def test_command_is_rejected_at_the_server_event_quota() -> None:
 
 def test_empty_room_stops_playing() -> None:
     harness = sandbox()
-    harness.ask(Play(1))
+    harness.request(Play(1))
     harness.room.members.clear()
     harness.play_until(lambda: not harness.room.playback.on, max_ticks=400)
     assert harness.room.active.simulation.now_us < 12_000_000
@@ -307,17 +307,17 @@ def test_frames_are_limited_to_thirty_per_second() -> None:
         harness.room.submit(write_request(i), done.append)
         harness.update(after=0.005)
     seconds = 100 * 0.005
-    assert len(harness.told("frame")) <= seconds * 30 + 3
+    assert len(harness.sent("frame")) <= seconds * 30 + 3
     harness.update(after=0.1)
     screen = Screen(manual().room.welcome(ClientRole.VIEWER, None))
-    screen.take(message for message in harness.messages if message.name == "frame")
+    screen.apply(message for message in harness.messages if message.name == "frame")
     assert screen.events["main"] == wire(harness.room.active.simulation)
 
 
 def test_playback_continues_on_the_fork_after_a_command_in_the_past() -> None:
     harness = sandbox()
     screen = screen_of(harness)
-    harness.ask(Play(5))
+    harness.request(Play(5))
     harness.play_until(lambda: harness.room.active.simulation.now_us > 2_000_000)
     harness.do({"crash": "node2"}, "main", 40)
     fork = harness.room.active.simulation
@@ -326,7 +326,7 @@ def test_playback_continues_on_the_fork_after_a_command_in_the_past() -> None:
     assert at < 1_900_000
     harness.update(after=0.1)
     assert 0 < fork.now_us - at <= 600_000
-    screen.take(harness.messages)
+    screen.apply(harness.messages)
     assert screen.events["b1"] == wire(fork)
 
 
@@ -350,9 +350,9 @@ def test_reconnect_sends_only_missing_events() -> None:
 
 def test_long_history_is_sent_as_a_snapshot() -> None:
     harness = sandbox(Limits(events_without_snapshot=200, events_after_snapshot=50))
-    harness.ask(Play(10))
+    harness.request(Play(10))
     harness.play_until(lambda: harness.room.active.last > 400)
-    harness.ask(Pause())
+    harness.request(Pause())
     answer = harness.room.welcome(ClientRole.PRESENTER, None)
     last = harness.room.active.last
     assert answer["snapshot"]["seq"] == last - 50
@@ -366,7 +366,7 @@ def test_long_history_is_sent_as_a_snapshot() -> None:
 
 def test_welcome_ends_where_the_next_frame_begins() -> None:
     harness = sandbox()
-    harness.ask(Play(10))
+    harness.request(Play(10))
     harness.play_until(lambda: harness.room.active.last > 100)
     for _ in range(3):
         harness.room.submit(write_request(1), lambda _: None)
@@ -374,7 +374,7 @@ def test_welcome_ends_where_the_next_frame_begins() -> None:
     screen = screen_of(harness)
     harness.messages.clear()
     harness.update(after=1.0)
-    screen.take(harness.messages)
+    screen.apply(harness.messages)
     assert screen.events["main"] == wire(harness.room.active.simulation)
 
 
@@ -393,9 +393,9 @@ def test_session_includes_sandbox_options() -> None:
 def test_earlier_events_are_paginated() -> None:
     limits = Limits(events_without_snapshot=200, events_after_snapshot=50, events_per_page=150)
     harness = sandbox(limits)
-    harness.ask(Play(10))
+    harness.request(Play(10))
     harness.play_until(lambda: harness.room.active.last > 400)
-    harness.ask(Pause())
+    harness.request(Pause())
     branch = harness.room.active
     first, held = branch.last - 49, []
     while first > 1:

@@ -115,7 +115,7 @@ def test_metrics_and_logs_contain_no_user_data(
     teacher.request_ok(
         "do", {"command": {"write": {"key": USER_INPUT, "value": USER_INPUT, "to": "node1"}}}
     )
-    student.wait_for(lambda: student.told("frame"), "the frame")
+    student.wait_for(lambda: student.received("frame"), "the frame")
     teacher.error("do", {"command": {"crash": USER_INPUT}})
     teacher.error("do", {"command": {USER_INPUT: 1}})
     teacher.error(USER_INPUT, {USER_INPUT: key})

@@ -84,7 +84,7 @@ def test_script_tag_in_a_key_is_plain_text(join: Join) -> None:
     command = {"write": {"key": "<script>", "value": "<img onerror=x>", "to": "node1"}}
     client.request_ok("do", {"command": command})
     client.wait_for(lambda: client.messages, "the frame")
-    (frame,) = client.told("frame")
+    (frame,) = client.received("frame")
     assert frame["events"][0]["data"]["command"] == command
 
 
@@ -267,7 +267,7 @@ def test_client_that_does_not_read_does_not_block_others(join: Join, server: Ser
     while last <= 3_000:  # One step at a time, so that the presenter itself never falls behind.
         last = presenter.request_ok("do", {"command": {"advance": 200}})["last"]
         presenter.wait_for(
-            lambda last=last: any(frame["last"] >= last for frame in presenter.told("frame")),
+            lambda last=last: any(frame["last"] >= last for frame in presenter.received("frame")),
             "the command's events",
         )
     assert len(presenter.events(room)) > 3_000

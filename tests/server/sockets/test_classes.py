@@ -83,9 +83,9 @@ def test_late_joiner_receives_the_teacher_position(
     position = {"branch": "main", "seq": 3, "tab": "panel-logs"}
     teacher.request_ok("show", {"place": position})
     position["by"] = room["self"]
-    early.wait_for(lambda: early.told("place") == [position], "the place")
+    early.wait_for(lambda: early.received("place") == [position], "the place")
     assert join().open(room=room["room"])["place"] == position
-    teacher.wait_for(lambda: any(each["people"] == 2 for each in teacher.told("class")), "two")
+    teacher.wait_for(lambda: any(each["people"] == 2 for each in teacher.received("class")), "two")
 
 
 @pytest.mark.parametrize(
@@ -128,7 +128,7 @@ def test_poll_counts_one_vote_per_student(
     assert closed["counts"] == [0, 1, 1], "a second tab is the same person"
     students[0].wait_for(
         lambda: any(
-            each["question"].get("counts") == [0, 1, 1] for each in students[0].told("class")
+            each["question"].get("counts") == [0, 1, 1] for each in students[0].received("class")
         ),
         "the result",
     )
@@ -163,7 +163,7 @@ def test_students_can_run_only_allowed_commands(
     student = join()
     assert student.open(room=room["room"])["class"]["acts"] == ["cut"]
     done = student.request_ok("do", {"command": {"cut": ["node1", "node2"]}})
-    teacher.wait_for(lambda: teacher.told("frame")[-1]["last"] >= done["last"], "the cut")
+    teacher.wait_for(lambda: teacher.received("frame")[-1]["last"] >= done["last"], "the cut")
     assert "do other things" in student.error("do", {"command": {"crash": "node1"}})["message"]
     teacher.request_ok("allow", {"acts": []})
     assert student.error("do", {"command": {"cut": ["node1", "node3"]}})["code"] == "forbidden"
@@ -181,7 +181,7 @@ def test_helper_has_control_until_dismissed(
     for name, request in (("notes", {"language": "en"}), ("invite", {}), ("delete", {})):
         assert helper.error(name, request)["code"] == "forbidden"
     teacher.request_ok("dismiss")
-    helper.wait_for(lambda: helper.told("role") == [{"role": "viewer"}], "the end of it")
+    helper.wait_for(lambda: helper.received("role") == [{"role": "viewer"}], "the end of it")
     assert helper.error("do", {"command": {"restart": "node3"}})["code"] == "forbidden"
     assert helper.open(room=room["room"], token=key)["role"] == "viewer"
 
@@ -194,7 +194,7 @@ def test_student_can_copy_the_room(join: Join, lecture: tuple[Client, dict[str, 
     there = join().open(room=own["room"], token=own["token"])
     assert there["role"] == "presenter"
     assert there["events"] == opened["events"][:9]
-    assert len(teacher.told("branch")) == 0, "the class sees nothing of it"
+    assert len(teacher.received("branch")) == 0, "the class sees nothing of it"
 
 
 def test_deleted_room_is_gone_immediately(
@@ -205,7 +205,7 @@ def test_deleted_room_is_gone_immediately(
     student.open(room=room["room"])
     assert get(server, f"/api/rooms/{room['room']}.json").json()["nodes"] == 3
     teacher.request_ok("delete")
-    student.wait_for(lambda: student.told("gone"), "the end")
+    student.wait_for(lambda: student.received("gone"), "the end")
     assert get(server, f"/api/rooms/{room['room']}.json").status_code == 404
     assert get(server, f"/room/{room['room']}").status_code == 404
     assert join().error("open", {"protocol": 1, "room": room["room"]})["code"] == "gone"
@@ -241,10 +241,11 @@ def test_class_survives_many_abrupt_reconnects(
         gone.close()
     stays.request_ok("reply", {"question": question, "choice": 0})
     teacher.wait_for(
-        lambda: teacher.told("class") and teacher.told("class")[-1]["people"] == 1, "one is left"
+        lambda: teacher.received("class") and teacher.received("class")[-1]["people"] == 1,
+        "one is left",
     )
-    frames = len(stays.told("frame"))
-    stays.wait_for(lambda: len(stays.told("frame")) > frames, "it goes on")
+    frames = len(stays.received("frame"))
+    stays.wait_for(lambda: len(stays.received("frame")) > frames, "it goes on")
     stays.events(opened)
     assert teacher.request_ok("close", {"question": question})["question"]["counts"][0] == 1
 
@@ -266,7 +267,7 @@ def test_unresponsive_teacher_is_marked_away(join: Join) -> None:
         student = join(server)
         student.open(room=json.loads(answer[3:])[0]["room"])
         student.wait_for(
-            lambda: any(each["away"] for each in student.told("class")), "the teacher is away"
+            lambda: any(each["away"] for each in student.received("class")), "the teacher is away"
         )
         silent_teacher.close()
     finally:

@@ -83,7 +83,7 @@ def test_rooms_are_isolated(join: Join) -> None:
     one.wait_for(lambda: one.messages, "the frame")
     other.request_ok("do", {"command": {"crash": "node2"}})
     other.wait_for(lambda: other.messages, "the frame")
-    frames = other.told("frame")
+    frames = other.received("frame")
     assert len(frames) == 1
     assert {e["node"] for e in frames[0]["events"] if e["kind"] == "crashed"} == {"node2"}
 
@@ -94,9 +94,9 @@ def test_viewer_receives_frames_but_cannot_control_the_room(join: Join) -> None:
     seen = viewer.open(room=room["room"])
     assert seen["role"] == "viewer"
     assert "token" not in seen
-    assert viewer.ask("open", {"protocol": 1, "room": room["room"], "token": "guess"})["role"] == (
-        "viewer"
-    )
+    assert viewer.request("open", {"protocol": 1, "room": room["room"], "token": "guess"})[
+        "role"
+    ] == ("viewer")
     for name, request in (
         ("do", {"command": {"crash": "node1"}}),
         ("play", {"rate": 1}),
@@ -121,8 +121,8 @@ def test_command_in_the_past_forks_for_all_clients(join: Join) -> None:
         "do", {"command": {"timeout": "node3"}, "at": {"branch": "main", "seq": 4}}
     )
     assert answer["branch"] == "b1"
-    viewer.wait_for(lambda: viewer.told("frame"), "the frame")
-    (announced,) = viewer.told("branch")
+    viewer.wait_for(lambda: viewer.received("frame"), "the frame")
+    (announced,) = viewer.received("branch")
     assert announced["active"] == "b1"
     assert (announced["branch"]["parent"], announced["branch"]["at"]) == ("main", 4)
     events = viewer.events({"events": room["events"][:4], "branch": "b1", "from": 1})
@@ -150,14 +150,14 @@ def test_playing_pausing_and_speed(join: Join) -> None:
         lambda: client.messages[-1][0] == "playing" and not client.messages[-1][1]["on"],
         "the pause",
     )
-    frames = len(client.told("frame"))
+    frames = len(client.received("frame"))
     events = client.events(answer)
-    now = client.told("frame")[-1]["now"]
+    now = client.received("frame")[-1]["now"]
     simulation = Simulation(nodes=3, seed=1, timers="auto")
     simulation.run_to(now)
     assert events == wire(simulation)
     client.request_ok("resync", {"branch": "main", "have": 0})
-    assert len(client.told("frame")) == frames
+    assert len(client.received("frame")) == frames
 
 
 def test_reconnect_resumes_from_the_last_event(join: Join, server: Server) -> None:
@@ -174,7 +174,7 @@ def test_reconnect_resumes_from_the_last_event(join: Join, server: Server) -> No
     assert (again["role"], again["from"], again["events"]) == ("presenter", last + 1, [])
     second.request_ok("do", {"command": {"crash": "node1"}})
     second.wait_for(lambda: second.messages, "the frame")
-    assert second.told("frame")[0]["first"] == last + 1
+    assert second.received("frame")[0]["first"] == last + 1
     third = join()
     part = third.open(room=room["room"], have={"branch": "main", "seq": 10})
     assert part["from"] == 11

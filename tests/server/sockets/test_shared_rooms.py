@@ -106,19 +106,19 @@ def test_clients_of_different_processes_share_a_room(
     assert helper.open(room=room["room"], token=colleague.request_ok("invite")["key"])["helper"]
     helper.request_ok("do", {"command": {"restart": "node1"}})
     teacher.request_ok("dismiss")
-    helper.wait_for(lambda: helper.told("role"))
+    helper.wait_for(lambda: helper.received("role"))
     assert helper.error("do", WRITE)["kind"] == "class.acts"
 
     copy = colleague.request_ok("copy", {"at": START})
     assert join(here).open(room=copy["room"], token=copy["token"])["role"] == "presenter"
     fork = colleague.request_ok("fork", {"at": START})
     colleague.request_ok("do", WRITE)
-    student.wait_for(lambda: student.told("branch"), "the branch")
-    assert student.told("branch")[-1]["active"] == fork["branch"]
+    student.wait_for(lambda: student.received("branch"), "the branch")
+    assert student.received("branch")[-1]["active"] == fork["branch"]
 
     colleague.request_ok("delete")
     for each in (teacher, student):
-        each.wait_for(lambda each=each: each.told("gone"), "the end")
+        each.wait_for(lambda each=each: each.received("gone"), "the end")
     assert join(there).error("open", {"protocol": 1, "room": room["room"]})["code"] == "gone"
 
 
@@ -164,8 +164,8 @@ def test_room_rejects_commands_during_a_redis_outage_and_recovers(
     student.wait_for_frames(2)
     store.stop()
     for page in (teacher, student):
-        page.client.wait_for(lambda page=page: page.client.told("notice"), "a word")
-        notice = page.client.told("notice")[-1]
+        page.client.wait_for(lambda page=page: page.client.received("notice"), "a word")
+        notice = page.client.received("notice")[-1]
         assert (notice["kind"], notice["lasts"]) == ("rooms.away", True)
         assert page.client.error("do", WRITE)["kind"] in ("rooms.away", "room.moved")
     if long:
@@ -176,7 +176,9 @@ def test_room_rejects_commands_during_a_redis_outage_and_recovers(
     if not teacher.client.connected:
         teacher.enter(here)
     else:
-        teacher.client.wait_for(lambda: not teacher.client.told("notice")[-1]["lasts"], "the end")
+        teacher.client.wait_for(
+            lambda: not teacher.client.received("notice")[-1]["lasts"], "the end"
+        )
     student.wait_for_frames(3)
     acknowledged.append(teacher.client.request_ok("do", WRITE))
     teacher.client.request_ok("pause")
@@ -333,5 +335,5 @@ def _settled(teacher: Page, student: Page) -> list[dict[str, Any]]:
     branch = {"branch": teacher.branch, "have": 0}
     whole = teacher.client.request_ok("resync", branch)["events"]
     student.client.wait_for(lambda: len(student.collect_events()) == len(whole), "the last event")
-    assert student.held == whole
+    assert student.events == whole
     return whole

@@ -27,8 +27,8 @@ def restart_on_same_port(server: Server, data: Path) -> Server:
 
 
 def wait_for_frames(client: Client, more: int) -> None:
-    wanted = len(client.told("frame")) + more
-    client.wait_for(lambda: len(client.told("frame")) >= wanted, "frames")
+    wanted = len(client.received("frame")) + more
+    client.wait_for(lambda: len(client.received("frame")) >= wanted, "frames")
 
 
 @pytest.mark.parametrize("seed", range(3))
@@ -102,7 +102,7 @@ def test_graceful_shutdown_saves_rooms_and_notifies_clients(join: Join, tmp_path
     room = client.open(sandbox={"nodes": 3})
     client.request_ok("play", {"rate": 1})
     assert server.stop(signal.SIGTERM) == 0
-    assert "goes on by itself" in client.told("notice")[-1]["remedy"]
+    assert "goes on by itself" in client.received("notice")[-1]["remedy"]
     assert any("1 rooms are kept" in line for line in server.lines())
     server = restart_on_same_port(server, tmp_path)
     try:

@@ -69,7 +69,7 @@ def test_next_owner_restores_everything_that_was_broadcast(
     room = owner.rooms.create(start, "a", 0.0)
     for _ in range(3):
         for _ in range(rng.randint(1, 12)):
-            owner.ask(room, random_request(rng, room))
+            owner.request(room, random_request(rng, room))
             for _ in range(rng.randint(0, 5)):
                 owner.now += 0.05
                 room.update(owner.now)
@@ -80,7 +80,7 @@ def test_next_owner_restores_everything_that_was_broadcast(
         owner = process()
         again = owner.load(room.id)
         assert observable_state(again) == observable_state(room)
-        result = before.ask(room, Do({"advance": 100}, None))
+        result = before.request(room, Do({"advance": 100}, None))
         assert isinstance(result, RemoteRoomError), "it is not the owner any more"
         room = again
 
@@ -91,10 +91,10 @@ def test_log_entries_lost_by_redis_are_rewritten(
     owner = process()
     room = owner.rooms.create(start_sandbox({"nodes": 3}, Limits()), "a", 0.0)
     for request in (Ask({"text": "?", "choices": ["a", "b"]}), Reply(1, 1, "somebody")):
-        assert not isinstance(owner.ask(room, request), Error)
+        assert not isinstance(owner.request(room, request), Error)
     entries = redis_server.client.xrange(f"raftviz:log:{room.id}")
     redis_server.client.xdel(f"raftviz:log:{room.id}", *[name for name, _ in entries[1:]])
-    assert not isinstance(owner.ask(room, Do({"crash": "node1"}, None)), Error)
+    assert not isinstance(owner.request(room, Do({"crash": "node1"}, None)), Error)
     owner.disk.close()
     assert observable_state(process().load(room.id)) == observable_state(room)
 
@@ -104,7 +104,7 @@ def test_playback_does_not_grow_the_log(
 ) -> None:
     owner = process()
     room = owner.rooms.create(start_sandbox({"nodes": 3}, Limits()), "a", 0.0)
-    owner.ask(room, Play(1.0))
+    owner.request(room, Play(1.0))
     length = redis_server.client.xlen(f"raftviz:log:{room.id}")
     for _ in range(50):
         owner.now += 0.05

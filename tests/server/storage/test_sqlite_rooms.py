@@ -62,7 +62,7 @@ def test_restart_after_a_kill_restores_everything_that_was_broadcast(
     room = sandbox(kept, seed=seed) if begins == "sandbox" else kept.rooms.create(lesson, "a", 0.0)
     for number in range(4):
         for _ in range(rng.randint(1, 12)):
-            kept.ask(room, random_request(rng, room))
+            kept.request(room, random_request(rng, room))
             for _ in range(rng.randint(0, 5)):
                 kept.now += 0.05
                 room.update(kept.now)
@@ -70,7 +70,7 @@ def test_restart_after_a_kill_restores_everything_that_was_broadcast(
         assert observable_state(next_server.load(room.id)) == observable_state(room)
     again = next_server.load(room.id)
     for request in (Do({"advance": 100}, None), Do(WRITE, None)):
-        assert str(next_server.ask(again, request)) == str(kept.ask(room, request))
+        assert str(next_server.request(again, request)) == str(kept.request(room, request))
     assert list(again.active.encoded) == list(room.active.encoded)
 
 
@@ -81,11 +81,11 @@ def test_old_events_of_a_restored_room_are_encoded_lazily(
     monkeypatch.setattr(event_store, "PLAIN", 15)
     room = sandbox(kept)
     for _ in range(3):
-        kept.ask(room, Do({"elect": "node1"}, None))
-        kept.ask(room, Do(WRITE, None))
-        kept.ask(room, Do({"advance": 1000}, None))
-    assert not isinstance(kept.ask(room, Fork(HistoryPoint("main", 120))), Error)
-    kept.ask(room, Do(WRITE, None))
+        kept.request(room, Do({"elect": "node1"}, None))
+        kept.request(room, Do(WRITE, None))
+        kept.request(room, Do({"advance": 1000}, None))
+    assert not isinstance(kept.request(room, Fork(HistoryPoint("main", 120))), Error)
+    kept.request(room, Do(WRITE, None))
     written: list[int] = []
 
     def encode(event: Event, lookup: Callable[[int], Event]) -> str:
@@ -113,7 +113,7 @@ def test_torn_write_loses_only_the_last_record(kept: StoredRooms, tmp_path: Path
     log = kept.folder / "rooms.sqlite3-wal"
     lengths = [log.stat().st_size]
     for _ in range(3):
-        assert isinstance(kept.ask(room, Do({"advance": 50}, None)), dict)
+        assert isinstance(kept.request(room, Do({"advance": 50}, None)), dict)
         stories.append(observable_state(room))
         lengths.append(log.stat().st_size)
     for number, (length, before) in enumerate(itertools.pairwise(lengths)):
@@ -136,7 +136,7 @@ def test_command_is_rejected_when_the_disk_is_full(kept: StoredRooms) -> None:
     kept.disk.database._connection.execute("PRAGMA max_page_count = 1")
     for number in range(400):  # Until the allocated pages are full.
         write = {"key": f"{number} {'x' * 190}", "value": 1, "to": "node1"}
-        result = kept.ask(room, Do({"write": write}, None))
+        result = kept.request(room, Do({"write": write}, None))
         if isinstance(result, Error):
             break
         before = observable_state(room)
@@ -146,7 +146,7 @@ def test_command_is_rejected_when_the_disk_is_full(kept: StoredRooms) -> None:
     again = kept.load(room.id)
     assert observable_state(again) == before
     kept.disk.database._connection.execute("PRAGMA max_page_count = 100000")
-    assert isinstance(kept.ask(again, Do({"advance": 50}, None)), dict)
+    assert isinstance(kept.request(again, Do({"advance": 50}, None)), dict)
 
 
 def test_room_broadcasts_nothing_after_a_failed_write(kept: StoredRooms) -> None:
@@ -245,7 +245,7 @@ def test_rooms_in_every_format_can_be_loaded(
     (question,) = room.classroom.questions
     assert (question.open, question.counts) == (True, [0, 1])
     assert caplog.text == "", "nothing goes differently by now"
-    assert isinstance(kept.ask(room, Do({"heal": True}, None)), dict)
+    assert isinstance(kept.request(room, Do({"heal": True}, None)), dict)
 
 
 def test_old_and_new_versions_of_a_lesson_are_both_stored(
@@ -270,9 +270,9 @@ def _as_if_lessons_had_changed(folder: Path) -> None:
 def test_store_counts_the_events_needed_to_load_a_room(kept: StoredRooms) -> None:
     room = sandbox(kept)
     for _ in range(3):
-        kept.ask(room, Do({"advance": 9_000}, None))
-    kept.ask(room, Fork(HistoryPoint("main", 10)))
-    kept.ask(room, Do({"crash": "node1"}, None))
+        kept.request(room, Do({"advance": 9_000}, None))
+    kept.request(room, Fork(HistoryPoint("main", 10)))
+    kept.request(room, Do({"crash": "node1"}, None))
     assert kept.disk.events(room.id) == sum(each.last - (each.at or 0) for each in room.branches)
 
 

@@ -114,7 +114,7 @@ def test_open_fields_match_their_schema() -> None:
 def test_responses_and_broadcasts_have_their_declared_types(join: Callable[..., Client]) -> None:
     teacher, student = join(), join()
     for name, fields, expected in CONVERSATION:
-        response = teacher.ask(name, fields)
+        response = teacher.request(name, fields)
         check(response, expected, name)
         if name == "open":
             check(
