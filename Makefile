@@ -17,9 +17,11 @@ unexport PYTHONDONTWRITEBYTECODE
 
 PYTEST = $(BIN)/python -m pytest -n $(JOBS) --dist loadfile --no-loadscope-reorder
 
-# $(call run_tests,JS ARGS,PYTEST ARGS) runs both suites, and fails if either does.
-run_tests = scripts/test_js.sh $(1); js=$$?; $(PYTEST) $(2) $(ARGS) || exit; \
-	[ $$js -eq 0 ] || { echo "The JavaScript tests failed; see the top of the output." >&2; exit 1; }
+# $(call run_tests,JS ARGS,PYTEST ARGS) runs both suites at once, and fails if either does.
+run_tests = log=$$(mktemp); scripts/test_js.sh $(1) >"$$log" 2>&1 & js=$$!; \
+	$(PYTEST) $(2) $(ARGS); status=$$?; \
+	if wait $$js; then echo "The JavaScript tests passed."; else cat "$$log"; status=1; fi; \
+	rm -f "$$log"; exit $$status
 
 help: ## List the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/make \1#\2/p' $(firstword $(MAKEFILE_LIST)) | awk -F'#' '{printf "  %-15s %s\n", $$1, $$2}'
@@ -40,7 +42,7 @@ quick: ## Run the Python and JavaScript unit tests, without a browser, a server 
 test: test-tools ## Run all tests except the slow ones (ARGS="-k name" for pytest, JOBS=4 workers)
 	@$(call run_tests,,-m "not slow")
 
-test-slow: test-tools firefox ## Run only the slow tests: long random campaigns, fault series and Firefox
+test-slow: test-tools firefox ## Run only the slow tests: campaigns, fault series, sweeps and long browser scenarios
 	@$(PYTEST) -m slow $(ARGS)
 
 test-all: test-tools firefox ## Run all tests, including the slow ones

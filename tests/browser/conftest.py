@@ -40,6 +40,9 @@ REUSABLE = {"reduced_motion", "has_touch", "is_mobile"}
 ONE_PROCESS = "--renderer-process-limit=1"
 """Runs a context's pages in one renderer process, which reuses its compiled scripts."""
 
+NO_OPTIMIZER = "--js-flags=--max-optimized-bytecode-size=0 --no-maglev"
+"""Pages in tests are too short-lived to repay the cost of V8's optimizing compilers."""
+
 expect.set_options(timeout=TIMEOUT_MS)
 
 
@@ -54,7 +57,7 @@ def server() -> Iterator[Server]:
 def browser(chrome: str, chrome_flags: list[str]) -> Iterator[Browser]:
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(
-            executable_path=chrome, args=[*chrome_flags, ONE_PROCESS]
+            executable_path=chrome, args=[*chrome_flags, ONE_PROCESS, NO_OPTIMIZER]
         )
         yield browser
         browser.close()

@@ -141,6 +141,7 @@ class Room:
     def branches(self) -> Locator:
         """Open the tree of branches and return it; each branch is a treeitem."""
         tree = self.page.get_by_role("tree", name="Branches")
+        self.wait_until_drawn()
         if not tree.is_visible():
             self.page.get_by_role("button", name=re.compile("^Branch: ")).click()
         return tree
@@ -152,6 +153,7 @@ class Room:
     def act(self, what: str) -> Locator:
         """Open the action form, select the action labeled `what`, and return the form."""
         sheet = self.page.get_by_role("dialog", name="Act on the cluster")
+        self.wait_until_drawn()  # After a command, the form closes with the next frame.
         if not sheet.is_visible():
             self.press("Act…")
         sheet.get_by_role("combobox", name="What").select_option(label=what)

@@ -84,6 +84,7 @@ def _without_its_status(route: Route) -> None:
         ("/embed?lesson=nothing", "h1"),
     ),
 )
+@pytest.mark.slow
 def test_pages_outside_the_room_are_accessible(
     context: Callable[..., BrowserContext], server: Server, path: str, ready: str
 ) -> None:
@@ -186,6 +187,7 @@ def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
     assert axe_violations(page, "#lesson") == []
 
 
+@pytest.mark.slow
 def test_diagram_can_be_read_as_a_table(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
     page = room.page
@@ -243,6 +245,7 @@ CONTROL_BOXES = """(controls) => {
     ),
     ids=["sandbox", "lesson"],
 )
+@pytest.mark.slow
 def test_controls_do_not_move_during_playback(open_room: Open, path: str, far: str) -> None:
     room = open_room(path, reduced_motion="no-preference")
     page = room.page

@@ -14,6 +14,7 @@ pytestmark = pytest.mark.usefixtures("regulars")
 Open = Callable[..., Room]
 
 
+@pytest.mark.slow
 def test_admin_actions_work_from_the_node_menu(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     room.do_to_node("node2", "Rules of its own…")

@@ -33,6 +33,7 @@ def count(page: Page, text: str) -> None:
     expect(page.get_by_role("status").filter(has_text=re.compile(f"^{text}$"))).to_be_attached()
 
 
+@pytest.mark.slow
 def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server) -> None:
     page = context().new_page()
     asked: list[str] = []

@@ -32,6 +32,7 @@ def chinese(page: Page, address: str) -> Room:
     return room
 
 
+@pytest.mark.slow
 def test_answer_given_in_chinese_is_kept_after_switching_to_english(
     context: Contexts, server: Server
 ) -> None:
@@ -67,6 +68,7 @@ def test_narration_and_differences_in_chinese(context: Contexts, server: Server)
     expect(page.locator(".differs dd").last).to_have_text(paper)
 
 
+@pytest.mark.slow
 def test_each_client_sees_a_shared_room_in_its_own_language(
     open_room: Open, context: Contexts, server: Server
 ) -> None:

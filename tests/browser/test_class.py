@@ -112,6 +112,7 @@ def test_lecture_from_join_code_to_summary(
         student.wait_for("model.ended")
 
 
+@pytest.mark.slow
 def test_student_and_teacher_can_leave_and_rejoin_the_class(
     context: Context, server: Server
 ) -> None:

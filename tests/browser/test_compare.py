@@ -38,6 +38,7 @@ def bar(room: Room) -> Locator:
     return room.page.get_by_role("region", name="Differences")
 
 
+@pytest.mark.slow
 def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=5&compare=paper")
     expect(other(room, "Figure 2 alone")).to_be_visible()

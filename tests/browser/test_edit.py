@@ -21,6 +21,7 @@ def text_of(page: Page) -> str:
     return page.evaluate("localStorage.getItem('raftviz:draft')")
 
 
+@pytest.mark.slow
 def test_draft_is_edited_validated_saved_and_opened(
     context: Callable[..., BrowserContext], server: Server, tmp_path: Path
 ) -> None:

@@ -224,6 +224,7 @@ def test_gif_export_has_every_frame_and_can_be_canceled(open_room: Open, tmp_pat
     assert (set(delays[:-1]), delays[-1]) == ({5}, 160)
 
 
+@pytest.mark.slow
 def test_gif_duration_is_shown_and_follows_the_chosen_speed(
     open_room: Open, tmp_path: Path
 ) -> None:
@@ -416,6 +417,7 @@ def open_link(guest: BrowserContext, link: str) -> Room:
     return room
 
 
+@pytest.mark.slow
 def test_links_open_the_same_moment(
     open_room: Open, context: Callable[..., BrowserContext]
 ) -> None:

@@ -44,6 +44,7 @@ def home(built: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     return home
 
 
+@pytest.mark.slow
 def test_wheel_and_sdist_install_the_same_files(built: Path, home: Path) -> None:
     (wheel,) = map(ZipFile, built.glob("*.whl"))
     (packages,) = home.glob("lib/python*/site-packages")
@@ -56,6 +57,7 @@ def test_wheel_and_sdist_install_the_same_files(built: Path, home: Path) -> None
     assert "raftviz/web/static/dist/LICENSES.txt" in installed
 
 
+@pytest.mark.slow
 def test_installed_copy_serves_lessons_and_opens_the_page(
     home: Path, context: Callable[..., BrowserContext], tmp_path: Path
 ) -> None:
@@ -74,6 +76,7 @@ def test_installed_copy_serves_lessons_and_opens_the_page(
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.slow
 def test_installed_copy_exports_a_lesson(
     home: Path, context: Callable[..., BrowserContext], tmp_path: Path
 ) -> None:

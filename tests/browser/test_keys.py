@@ -53,6 +53,7 @@ AT = """window.at = (kinds) => {
 DIALOGS = (("D", "d", "Compare with"), ("S", "s", "Take away"), ("?", "?", "Keyboard"))
 
 
+@pytest.mark.slow
 def test_every_listed_shortcut_works(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=3")
     page = room.page

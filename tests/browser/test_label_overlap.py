@@ -182,6 +182,7 @@ CROWDED = """() => ['.header', '.transport'].flatMap((line) => {
 })"""
 
 
+@pytest.mark.slow
 def test_controls_fit_in_projector_mode(watcher: Page, server: Server) -> None:
     watcher.goto(f"{server.url}/sandbox?nodes=5&seed=3")
     room = Room(watcher)
@@ -211,6 +212,7 @@ def test_nothing_is_clipped_in_small_windows(open_room: Open, path: str) -> None
     assert wrong == []
 
 
+@pytest.mark.slow
 def test_notice_help_and_log_names_fit_a_small_window(open_room: Open) -> None:
     room = open_room(NINE_NODES, viewport={"width": 1366, "height": 650})
     room.page.evaluate("document.fonts.ready.then(() => true)")
@@ -266,7 +268,8 @@ FONT_SIZES = """() => [...document.querySelectorAll('#stage :is(text, span, p)')
 RADIUS = "Number(document.querySelector('#stage .node-disc').getAttribute('r'))"
 
 
-@pytest.mark.parametrize("nodes", sweep(9, 3, 5))
+@pytest.mark.parametrize("nodes", [9, 3, 5])
+@pytest.mark.slow
 def test_stage_text_is_large_enough_in_projector_mode(
     open_room: Callable[..., Room], nodes: int
 ) -> None:

@@ -112,6 +112,7 @@ def test_last_lesson_links_to_a_sandbox(open_room: Open) -> None:
     expect(room.button("Next step")).to_be_hidden()
 
 
+@pytest.mark.slow
 def test_differences_from_the_paper_are_shown_and_reachable(open_room: Open) -> None:
     step = max(STEPS, key=lambda each: len(each.say_html) if each.differs else 0)
     room = open_room(f"/lesson/partition?step={step.index + 1}")
@@ -186,6 +187,7 @@ def test_answering_a_question_shows_the_explanation(open_room: Open) -> None:
         expect(shown).to_be_in_viewport(ratio=0.9)
 
 
+@pytest.mark.slow
 def test_reload_restores_the_room_and_position_but_a_new_tab_does_not(
     open_room: Open,
 ) -> None:

@@ -13,7 +13,6 @@ from playwright.sync_api import Page, expect
 
 from raftviz import lessons
 from tests.browser.room import Room
-from tests.browser.sweep import sweep
 from tests.server.process import Server
 
 pytestmark = pytest.mark.usefixtures("regulars")
@@ -60,9 +59,10 @@ def narration(room: Room) -> Any:
 
 @pytest.mark.parametrize(
     ("name", "size"),
-    sweep(("prevote", PHONE), ("partition", PHONE), ("election", {}), ("figure-8", {})),
+    [("prevote", PHONE), ("partition", PHONE), ("election", {}), ("figure-8", {})],
     ids=["prevote-phone", "partition-phone", "election-desk", "figure-8-desk"],
 )
+@pytest.mark.slow
 def test_lesson_from_first_click_to_summary(open_room: Open, name: str, size: Any) -> None:
     room = open_room(f"/lesson/{name}", **size)
     run = lessons.run(lessons.find(name))
@@ -102,6 +102,7 @@ def test_lesson_from_first_click_to_summary(open_room: Open, name: str, size: An
     assert progress == {"step": steps, "of": steps, "done": True, "seen": [*range(steps)], **score}
 
 
+@pytest.mark.slow
 def test_summary_is_accessible_and_links_to_the_sandbox_and_back(open_room: Open) -> None:
     own = lessons.find("election")
     steps = lessons.run(own).steps
@@ -235,6 +236,7 @@ def test_predict_mode_works_in_lessons_and_sandboxes(open_room: Open) -> None:
     assert room.model("last") > before
 
 
+@pytest.mark.slow
 def test_presenter_mode_has_slides_and_private_notes(open_room: Open) -> None:
     own = lessons.find("prevote")
     room = open_room("/lesson/prevote")

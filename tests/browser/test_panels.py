@@ -63,6 +63,7 @@ HIDDEN_CHANGES = """
 """Script that lists the nodes whose log markers moved in this step but are out of view."""
 
 
+@pytest.mark.slow
 def test_logs_scroll_to_what_a_step_changed(open_room: Open) -> None:
     room = open_room("/lesson/log-repair?step=7")
     hidden = {}

@@ -136,6 +136,7 @@ HELD = """
 """
 
 
+@pytest.mark.slow
 def test_log_cells_are_reused_and_updated_after_a_seek(open_room: Open) -> None:
     room = elected(open_room)
     page = room.page

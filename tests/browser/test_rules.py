@@ -127,6 +127,7 @@ def open_from_home(page: Page, server: Server) -> Room:
     return room
 
 
+@pytest.mark.slow
 def test_options_and_bugs_can_be_set_on_the_home_page(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:

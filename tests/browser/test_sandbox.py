@@ -141,6 +141,7 @@ def test_rejected_command_shows_an_error_and_changes_nothing(open_room: Open) ->
     assert room.model("connection") == "open"
 
 
+@pytest.mark.slow
 def test_reload_during_playback_restores_the_room_and_theme(
     open_room: Open,
 ) -> None:

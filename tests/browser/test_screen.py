@@ -16,6 +16,7 @@ LAPTOP = {"width": 1366, "height": 768}
 PHONE = {"width": 390, "height": 844}
 
 
+@pytest.mark.slow
 def test_first_lesson_reveals_controls_gradually(open_room: Open) -> None:
     room = open_room("/lesson/what-is-consensus")
     page = room.page

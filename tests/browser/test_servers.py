@@ -84,6 +84,7 @@ def test_joint_consensus_is_labeled_while_it_lasts(open_room: Open) -> None:
         expect(room.node(name, "not a member")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_disk_stalls_and_compacted_log_shows_one_snapshot_cell(open_room: Open) -> None:
     room = committed(open_room)
     name = follower_of(room)
@@ -144,6 +145,7 @@ def test_leader_shows_its_lease_and_serves_lease_reads(open_room: Open) -> None:
     room.wait_for("model.view.clients.client.outcome === 'ok'")
 
 
+@pytest.mark.slow
 def test_automatic_client_retries_until_it_finds_the_leader(open_room: Open) -> None:
     room = committed(open_room)
     form = room.act("Let a client act by itself")

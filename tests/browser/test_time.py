@@ -51,6 +51,7 @@ def length(room: Room) -> float:
     return float(room.model("timeWindow.p1 - raftviz.model().timeWindow.p0"))
 
 
+@pytest.mark.slow
 def test_navigation_between_timeline_marks(open_room: Open) -> None:
     room = open_room("/lesson/partition")
     page, keys = room.page, room.page.keyboard
@@ -257,6 +258,7 @@ def box_of(found: Locator) -> FloatRect:
     return box
 
 
+@pytest.mark.slow
 def test_timeline_and_diagram_share_one_time_axis(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     page, keys = room.page, room.page.keyboard
@@ -298,6 +300,7 @@ def test_timeline_and_diagram_share_one_time_axis(open_room: Open) -> None:
     expect_one_axis()
 
 
+@pytest.mark.slow
 def test_dragging_past_the_end_of_the_timeline_scrolls_it(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     page = room.page
@@ -388,6 +391,7 @@ def test_layout_does_not_shift_when_the_overview_appears(
     assert places() == before
 
 
+@pytest.mark.slow
 def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=9&seed=1")
     page, keys = room.page, room.page.keyboard

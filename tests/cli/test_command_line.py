@@ -351,6 +351,7 @@ def test_keyboard_interrupt_exits_quietly(monkeypatch: pytest.MonkeyPatch, capsy
 
 
 @pytest.mark.integration
+@pytest.mark.slow
 def test_output_is_independent_of_the_hash_seed() -> None:
     printed = [
         ["run", "partition"],

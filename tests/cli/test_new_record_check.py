@@ -93,6 +93,7 @@ def test_recorded_expectations_match_the_run() -> None:
 
 @pytest.mark.integration
 @pytest.mark.parametrize("lesson", LIBRARY, ids=lambda lesson: lesson.id)
+@pytest.mark.slow
 def test_every_library_run_can_be_recorded(lesson: lessons.Lesson) -> None:
     before = played_lesson(lesson.id).simulation
     again = lessons.run(lessons.loads(lessons.recorded(before, "again", lang="zh"), "again.yaml"))

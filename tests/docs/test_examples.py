@@ -23,6 +23,7 @@ import yaml
 from raftviz import Simulation, lessons
 from raftviz.cli import main
 from raftviz.variants import RULE_SETS
+from tests.campaigns import slow
 from tests.conventions.files import ROOT
 from tests.docs.pages import MANUAL, Example, examples
 from tests.server.process import Server
@@ -47,7 +48,15 @@ SETUP_COMMANDS = ("raftviz new my-lesson", "raftviz run partition --format sessi
 HEAD = {"id": "example", "title": "An example", "summary": "A part of a lesson, made whole."}
 
 
-@pytest.mark.parametrize("page", MANUAL, ids=lambda page: page.name)
+LONG_PAGES = {"command-line.md", "deploying.md", "lessons.md", "teaching.md"}
+"""Pages whose examples run searches or start servers."""
+
+
+@pytest.mark.parametrize(
+    "page",
+    [slow(page) if page.name in LONG_PAGES else page for page in MANUAL],
+    ids=lambda page: page.name,
+)
 def test_page_examples_run_as_documented(
     page: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

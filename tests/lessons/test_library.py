@@ -179,6 +179,7 @@ def _cached_strict_parser() -> Iterator[None]:
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.name)
 @pytest.mark.integration
 @pytest.mark.usefixtures("_cached_strict_parser")
+@pytest.mark.slow
 def test_library_files_parse_identically_with_the_strict_parser(file: Path) -> None:
     """The library is loaded with the fast parser, which accepts some invalid YAML."""
     text = file.read_text("utf-8")
@@ -188,6 +189,7 @@ def test_library_files_parse_identically_with_the_strict_parser(file: Path) -> N
 
 @pytest.mark.integration
 @pytest.mark.usefixtures("_cached_strict_parser")
+@pytest.mark.slow
 def test_library_passes_check(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["check", str(FOLDER)]) == 0
     out = capsys.readouterr().out.splitlines()

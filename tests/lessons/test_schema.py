@@ -29,6 +29,7 @@ def test_published_schema_defines_every_command() -> None:
 
 @pytest.mark.integration
 @pytest.mark.parametrize("lesson", lessons.library(), ids=lambda lesson: lesson.id)
+@pytest.mark.slow
 def test_library_matches_the_schema(lesson: lessons.Lesson) -> None:
     errors = list(Draft202012Validator(PUBLISHED).iter_errors(lesson.tree.value))
     assert [error.message for error in errors] == []

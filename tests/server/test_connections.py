@@ -33,6 +33,7 @@ def narrow() -> Iterator[Server]:
     assert "Traceback" not in "\n".join(server.lines())
 
 
+@pytest.mark.slow
 def test_connection_flood_does_not_close_rooms(join: Callable[..., Client], narrow: Server) -> None:
     teacher = join(narrow)
     teacher.open(sandbox={"nodes": 3})

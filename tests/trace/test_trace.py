@@ -56,6 +56,7 @@ def format_actions(line: Record) -> list[str]:
 
 @pytest.mark.integration
 @pytest.mark.parametrize("lesson", LESSONS)
+@pytest.mark.slow
 def test_spec_accepts_lessons_unless_they_inject_bugs(lesson: str) -> None:
     """Each trace is round-tripped through JSON, as an external tool would read it."""
     run = played(lesson)
@@ -93,7 +94,8 @@ def test_spec_accepts_busy_runs(seed: int, options: dict[str, Any]) -> None:
 
 @pytest.mark.integration
 @pytest.mark.parametrize("options", WILD, ids="+".join)
-@pytest.mark.parametrize("seed", campaign(range(2)))
+@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.slow
 def test_spec_accepts_wild_runs(seed: int, options: dict[str, Any]) -> None:
     """These runs include snapshots, pipelining, membership changes, transfers and disk stalls."""
     lines = accepted(busy_run(seed, rounds=30, wild=True, **options))

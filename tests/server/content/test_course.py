@@ -86,6 +86,7 @@ def test_outcome_matches_a_fork_that_runs_the_prediction(served: LessonLibrary) 
 
 
 @pytest.mark.integration
+@pytest.mark.slow
 def test_every_library_prediction_has_an_outcome(served: LessonLibrary) -> None:
     for own in lessons.library():
         for step in lesson_data(served, own.id)["steps"]:

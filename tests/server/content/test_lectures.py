@@ -19,6 +19,7 @@ def get(server: Server, path: str) -> requests.Response:
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])
+@pytest.mark.slow
 def test_page_links_to_every_planned_lesson_and_exercise(server: Server, language: str) -> None:
     assert 'href="/lectures"' in get(server, "/").text
     page = unescape(get(server, f"/lectures?lang={language}").text)

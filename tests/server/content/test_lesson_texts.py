@@ -31,6 +31,7 @@ def title(text: str) -> str:
 
 
 @pytest.mark.parametrize("lesson", LIBRARY, ids=lambda lesson: lesson.id)
+@pytest.mark.slow
 def test_translation_endpoint_matches_the_translated_run(
     server: Server, lesson: lessons.Lesson
 ) -> None:

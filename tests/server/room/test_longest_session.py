@@ -61,6 +61,7 @@ def test_browser_and_server_agree_on_the_event_page_size() -> None:
     assert constant("compare/other_run.js", "EARLIER_EVENTS") == LIMITS.events_per_page
 
 
+@pytest.mark.slow
 def test_long_session_can_be_reopened(join: Callable[..., Client]) -> None:
     harness = sandbox()
     for number in range(1, LIMITS.branches):

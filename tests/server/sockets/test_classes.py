@@ -250,6 +250,7 @@ def test_class_survives_many_abrupt_reconnects(
     assert teacher.request_ok("close", {"question": question})["question"]["counts"][0] == 1
 
 
+@pytest.mark.slow
 def test_unresponsive_teacher_is_marked_away(join: Join) -> None:
     """The connection is half-open, as when a laptop sleeps: it is silent but never closed."""
     quick = (

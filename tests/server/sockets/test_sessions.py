@@ -184,6 +184,7 @@ def test_reconnect_resumes_from_the_last_event(join: Join, server: Server) -> No
     )
 
 
+@pytest.mark.slow
 def test_room_is_gone_after_a_restart_without_storage(
     join: Join,
 ) -> None:

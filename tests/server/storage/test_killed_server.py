@@ -72,6 +72,7 @@ def test_acknowledged_requests_survive_a_kill(seed: int, join: Join, tmp_path: P
         server.stop()
 
 
+@pytest.mark.slow
 def test_client_resumes_from_its_last_event_after_a_kill(join: Join, tmp_path: Path) -> None:
     server = Server(port=5610, RAFTVIZ_DATA=str(tmp_path))
     try:
