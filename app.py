@@ -1,5 +1,6 @@
-"""Start the raftviz server: `python app.py`. Configure it with RAFTVIZ_HOST, RAFTVIZ_PORT and
-RAFTVIZ_OPEN.
+"""Start the raftviz server: `python app.py`.
+
+Configure it with RAFTVIZ_HOST, RAFTVIZ_PORT and RAFTVIZ_OPEN.
 """
 
 import os

@@ -106,20 +106,20 @@ class Error(Exception):
         super().__init__(join_error(where, self.message, self.hint))
 
     @classmethod
-    def of(cls, error: Error, where: str | None = None, **place: Any) -> Self:
+    def of(cls, error: Error, where: str | None = None, **location: Any) -> Self:
         """Convert `error` to this class, replacing its location with `where`."""
         if error.kind:
-            return cls(kind=error.kind, where=where, **place, **error.params)
-        return cls(message=error.message, where=where, remedy=error.hint, **place)
+            return cls(kind=error.kind, where=where, **location, **error.params)
+        return cls(message=error.message, where=where, remedy=error.hint, **location)
 
     def localize(self, lang: str, with_place: bool = True, with_remedy: bool = True) -> str:
         """Return the message in `lang`. Errors that have no catalog entry are not translated."""
-        message, remedy = self.message, self.hint
+        message, hint = self.message, self.hint
         if self.kind in error_catalog():
             message = format_error(self.kind, self.params, lang)
-            remedy = format_hint(self.kind, self.params, lang)
+            hint = format_hint(self.kind, self.params, lang)
         where = self.where if with_place else None
-        return join_error(where, message, remedy if with_remedy else None, lang)
+        return join_error(where, message, hint if with_remedy else None, lang)
 
     # Backward-compatible aliases.
     said = localize

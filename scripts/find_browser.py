@@ -1,11 +1,15 @@
 """Find or install a browser for the tests: Chrome, Chromium, Edge or Firefox.
 
-``python scripts/find_browser.py`` prints the browser's path, or prints a one-line hint and exits
-with 1 if there is none. ``--install`` first tries to install one: the Debian package when run as
-root, otherwise Playwright's build (Chromium only). ``find_browser.py firefox`` does the same for
-Firefox. The ``CHROME`` and ``FIREFOX`` environment variables override the search.
+    python scripts/find_browser.py [chrome|firefox] [--install] [--print]
 
-The tests import ``find_browser`` and ``FLAGS``, so they use the same browser as this script.
+Without options, print the browser's path. If no browser is found, print an error and exit with 1.
+
+`--install` installs the browser if it is missing, and prints the path only with `--print`. It uses
+apt-get when run as root, and falls back to Playwright's download for Chromium. With apt-get, it
+also adds the preferred package if only another browser of the same kind is installed.
+
+Set `CHROME` or `FIREFOX` to an executable to skip both the search and the installation. The tests
+and benchmarks import `find_browser` and `FLAGS`, so they use the same browser as this script.
 """
 
 from __future__ import annotations
@@ -36,19 +40,22 @@ FLAGS = (
 
 @dataclass(frozen=True, slots=True)
 class Kind:
-    """A family of browsers that are interchangeable for the tests."""
+    """A test dependency, such as Chrome or Redis, and where to find or install it."""
 
     names: str
+    """Product names, for messages."""
     variable: str
     """Environment variable that overrides the search."""
     packages: tuple[str, ...]
     """Debian packages, in order of preference."""
     commands: tuple[str, ...]
+    """Executable names to look up on PATH, in order of preference."""
     paths: tuple[str, ...]
+    """Standard install locations, which may contain `~` and environment variables."""
 
     @property
     def install_hint(self) -> str:
-        """The one-line error message that explains how to provide a missing browser."""
+        """The error message that explains how to provide the missing executable."""
         example = f"{self.variable}=/path/to/{self.variable.lower()} make test"
         return f"No {self.names} was found: install one, or name it with {example}"
 
@@ -58,7 +65,7 @@ CHROME = Kind(
     variable="CHROME",
     packages=("chromium-headless-shell", "chromium"),
     commands=(
-        # The headless shell has no windowing, which takes half of the tests' time.
+        # Prefer the headless shell: without windowing, the tests take half the time.
         "chromium-headless-shell",
         "chromium",
         "chromium-browser",
@@ -98,10 +105,10 @@ KINDS = {"chrome": CHROME, "firefox": FIREFOX}
 
 
 class NoBrowserError(Exception):
-    """No usable browser was found. The message is a one-line hint."""
+    """No usable executable was found. The message explains how to provide one."""
 
 
-def _playwright_build() -> Iterator[str]:
+def _playwright_chromium() -> Iterator[str]:
     """Yield the path of Playwright's own Chromium, if Playwright is installed."""
     try:
         from playwright.sync_api import sync_playwright
@@ -119,21 +126,24 @@ def _candidates(kind: Kind) -> Iterator[str]:
     for path in kind.paths:
         yield os.path.expanduser(os.path.expandvars(path))
     if kind is CHROME:
-        yield from _playwright_build()
+        yield from _playwright_chromium()
 
 
 def find_browser(kind: Kind = CHROME) -> str:
-    """Return the path of an installed browser.
+    """Return the path of an executable of the given kind.
+
+    The kind's environment variable takes precedence. Otherwise, search PATH, the standard install
+    locations and, for Chrome, Playwright's download.
 
     Raises:
-        NoBrowserError: If there is none, or the override variable does not name an executable.
+        NoBrowserError: If none is installed, or the environment variable names no executable.
     """
-    named = os.environ.get(kind.variable)
-    if named:
-        found = shutil.which(named)
+    override = os.environ.get(kind.variable)
+    if override:
+        found = shutil.which(override)
         if found is None:
             raise NoBrowserError(
-                f"{kind.variable}={named} cannot be run: name the browser's executable file"
+                f"{kind.variable}={override} cannot be run: name the browser's executable file"
             )
         return found
     for path in _candidates(kind):
@@ -147,9 +157,9 @@ def _has_apt() -> bool:
 
 
 def _can_install_preferred(kind: Kind) -> bool:
-    """Return whether the preferred test browser is missing and can be installed with apt-get."""
-    best = kind.commands[0]
-    return best == kind.packages[0] and _has_apt() and shutil.which(best) is None
+    """Return whether the kind's preferred executable is missing and apt-get can install it."""
+    preferred = kind.commands[0]
+    return preferred == kind.packages[0] and _has_apt() and shutil.which(preferred) is None
 
 
 def _install_methods(kind: Kind) -> Iterator[list[list[str]]]:
@@ -163,12 +173,12 @@ def _install_methods(kind: Kind) -> Iterator[list[list[str]]]:
 
 
 def install_browser(kind: Kind = CHROME) -> None:
-    """Try each browser installation method until one succeeds, printing its commands to stderr."""
+    """Install a browser, trying each method until one succeeds. Log the commands to stderr."""
     environment = dict(os.environ, DEBIAN_FRONTEND="noninteractive")
     for commands in _install_methods(kind):
         for command in commands:
             print(f"Getting {kind.names} for the tests:", " ".join(command), file=sys.stderr)
-            done = subprocess.run(
+            result = subprocess.run(
                 command,
                 env=environment,
                 stdin=subprocess.DEVNULL,
@@ -177,14 +187,14 @@ def install_browser(kind: Kind = CHROME) -> None:
                 timeout=900,
                 check=False,
             )
-            if done.returncode != 0:
+            if result.returncode != 0:
                 break
         else:
             return
 
 
 def main() -> int:
-    """Print a test browser's path, or install one with `--install`, and return the exit code."""
+    """Run the command-line interface and return the exit code."""
     parser = argparse.ArgumentParser(description="Find a browser to test with.")
     parser.add_argument("kind", nargs="?", choices=KINDS, default="chrome", help="which browser")
     parser.add_argument("--install", action="store_true", help="install one when there is none")

@@ -1,7 +1,7 @@
 """Find a redis-server for tests, or install Debian's package when run as root.
 
-`python scripts/find_redis.py` prints its path. If there is none, it prints a one-line hint and
-exits with 1. With `--install`, it first tries to install one. The `REDIS_SERVER` environment
+`python scripts/find_redis.py` prints the executable's path. If there is none, it prints an error
+and exits with 1. With `--install`, it first tries to install one. The `REDIS_SERVER` environment
 variable overrides the search.
 """
 

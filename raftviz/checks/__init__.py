@@ -1,8 +1,8 @@
 """Correctness checks for a run, based only on its events.
 
 A `Monitor` checks safety properties after every event and records which coverage goals are reached.
-`eventually` checks liveness once all faults are healed. `check_linearizability` runs the slower linearizability
-check on the client history.
+`eventually` checks liveness once all faults are healed. `check_linearizability` runs the slower
+linearizability check on the client history.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from raftviz.checks.raft.suite import PROPERTIES, RAFT
 from raftviz.checks.zab.suite import ZAB
 
 CHECK_SUITES: Mapping[str, CheckSuite[Any]] = {"raft": RAFT, "paxos": PAXOS, "zab": ZAB}
-"""Check suites, keyed by the `judged_by` name in a protocol's description."""
+"""Check suites, keyed by the `check_suite` name in a protocol's description."""
 
 # Backward-compatible aliases.
 RULE_BOOKS = CHECK_SUITES

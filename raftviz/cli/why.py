@@ -1,4 +1,4 @@
-"""The `why` command, which explains what is waiting in a lesson or saved session, and why."""
+"""The `why` command, which explains what is blocked in a lesson or saved session, and why."""
 
 from __future__ import annotations
 

@@ -86,8 +86,9 @@ def _line(start: tuple[int, int], end: tuple[int, int]) -> Iterator[tuple[int, i
 
 
 def _arrow(start: tuple[int, int], end: tuple[int, int]) -> str:
-    """Return the arrow character that points from `start` to `end`. Cells are twice as tall as
-    wide.
+    """Return the arrow character that points from `start` to `end`.
+
+    Cells are twice as tall as wide.
     """
     dx, dy = (end[0] - start[0]) / 2, end[1] - start[1]
     direction = (dx > 0) - (dx < 0), (dy > 0) - (dy < 0)

@@ -1,8 +1,8 @@
 """Applying and undoing event changes on a view, the visible state of a cluster.
 
 A view consists of nested dicts, with lists for logs. A path ("nodes", name, field) addresses a node
-field, for which None is an ordinary value unless the field is in `OPTIONAL_FIELDS`. For any other path, None
-removes the item. Logs grow and shrink only at the end.
+field, for which None is an ordinary value unless the field is in `OPTIONAL_FIELDS`. For any other
+path, None removes the item. Logs grow and shrink only at the end.
 """
 
 from __future__ import annotations

@@ -125,10 +125,10 @@ AUTOMATIC_COMMANDS = ("heartbeat", "timeout", "timer", "advance")
 
 @dataclass(frozen=True, slots=True)
 class WaitAnswer:
-    """A diagnosis of one thing that is blocked: the topic, the reason and the fix.
+    """The diagnosis of one blocked operation: its topic, its cause and a fix.
 
-    `passes` means that it resolves without intervention. Otherwise, `helps` lists commands that
-    resolve it when run in order, letting messages settle after each; it is empty if no fix is
+    `passes` means that the wait resolves without intervention. Otherwise, `helps` lists commands
+    that resolve it when run in order, letting messages settle after each; it is empty if no fix is
     known. `main` means that it also explains why the cluster as a whole makes no progress.
     """
 

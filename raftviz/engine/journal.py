@@ -53,7 +53,7 @@ class CommandLogItem(TypedDict, total=False):
 class CommandLogEntry:
     """A command log entry: either a command or an advance of time to `run_to_us`.
 
-    The `end_` fields hold the event count, time and step count at its completion. If it was cut
+    The `end_*` fields hold the event count, time and step count at its completion. If it was cut
     short by a fork or a property violation, `stop` is the event after which it ended.
     """
 

@@ -25,7 +25,7 @@ Cost = tuple[int, float]
 
 
 class _Slot(ev.Entry):
-    """A position in a node's visible log, which in Paxos can be a gap."""
+    """A slot in a node's visible log. In Paxos, it may be empty."""
 
     gap: NotRequired[bool]
 
@@ -96,9 +96,7 @@ class Counter:
     old_until: int = 0
     """The last log index that predates the latest leader's election."""
     gathered: dict[NodeId, dict[int, bool]] = field(default_factory=dict)
-    """Log indices that each node wrote while it was a candidate, and whether each replaced an
-    entry.
-    """
+    """Log indices that each node wrote while it was a candidate, and whether each replaced an entry."""
     last: dict[NodeId, int] = field(default_factory=dict)
     """The last index of each node's log."""
     causes: dict[int, tuple[int | None, bool]] = field(default_factory=dict)

@@ -27,4 +27,4 @@ def weighted(rng: Stream, items: Sequence[tuple[T, int]]) -> T:
         remaining -= weight
         if remaining <= 0:
             return item
-    raise AssertionError("a place lies beyond the sum of the weights")
+    raise AssertionError("the random draw exceeds the sum of the weights")

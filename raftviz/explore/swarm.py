@@ -134,8 +134,9 @@ class ScheduleCluster(BaseConfig, total=False):
 class Swarm:
     """The configuration from which one schedule is generated.
 
-    `cluster` holds the `Simulation` keyword arguments, and `length` is the number of moves. `settle_percent`
-    is the percent chance that all messages are delivered after a move that sends any.
+    `cluster` holds the `Simulation` keyword arguments, and `length` is the number of moves.
+    `settle_percent` is the probability, in percent, that all messages are delivered after a move
+    that sends any.
     """
 
     cluster: ScheduleCluster

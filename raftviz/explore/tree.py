@@ -69,7 +69,7 @@ class TreeConfig:
 
 @dataclass(frozen=True, slots=True)
 class Action:
-    """An action to try: commands, and optionally a message kind to fault after `steps` steps."""
+    """Commands to try, and optionally a message kind to drop or duplicate after `steps` steps."""
 
     commands: tuple[Command, ...]
     steps: int = 0

@@ -16,7 +16,7 @@ from raftviz.validation import hint_with_suggestion
 
 
 class Checker:
-    """Checks that a schema cannot express, for a lesson file or one of its translations.
+    """Validator for a lesson or translation file, covering rules that a schema cannot express.
 
     `tree` is the file being checked, and `lesson` is the parsed YAML of the lesson itself.
     """

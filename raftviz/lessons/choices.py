@@ -1,4 +1,4 @@
-"""Readable labels for prediction choices, such as node3 for a vote of "3" and nobody for null.
+"""Readable labels for prediction choices, such as "node3" for a vote of 3 and "nobody" for null.
 
 The lesson file keeps the state notation, which is what the answer is compared with. Terms, roles
 and indexes need no conversion.

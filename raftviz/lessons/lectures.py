@@ -10,7 +10,7 @@ import yaml
 
 
 class PlannedLesson(TypedDict):
-    """A lesson id, a question for the class, and the answer that students often give first."""
+    """A lesson id, a question for the class, and a common first answer."""
 
     lesson: str
     ask: str

@@ -15,7 +15,7 @@ from raftviz.simulation.inputs import ClusterConfig
 
 @dataclass(frozen=True, slots=True)
 class Differs:
-    """A claim from the course document and the paper's version, in Markdown, shown side by side."""
+    """A claim from the lessons' source document and the paper's version of it, in Markdown."""
 
     document: str
     paper: str

@@ -67,8 +67,7 @@ def recording(
     lang: str = "en",
     script: Lesson | None = None,
 ) -> Generator[None, None, str]:
-    """Convert a simulation run to lesson YAML in `lang`, yielding periodically and returning the
-    text.
+    """Return a run as lesson YAML in `lang`, yielding periodically while working.
 
     The result is a draft for an author: each step has a title, narration and expectations. Running
     it reproduces the run, except that a command interrupted by a branch is executed in full. If the
@@ -114,8 +113,8 @@ def recording(
 
 def id_of(title: str) -> str:
     """Derive a lesson id from a title, using only lowercase ASCII letters, digits and hyphens."""
-    words = re.sub(r"[^a-z0-9]+", "-", title.lower()).strip("-")
-    return words[:60].rstrip("-") or "my-lesson"
+    slug = re.sub(r"[^a-z0-9]+", "-", title.lower()).strip("-")
+    return slug[:60].rstrip("-") or "my-lesson"
 
 
 class _Recorder:

@@ -103,13 +103,13 @@ def plain(text: str) -> str:
 
 
 def _inline(token: Token) -> str:
-    words = []
+    parts = []
     for child in token.children or ():
         if child.type in ("softbreak", "hardbreak"):
-            words.append(" ")
+            parts.append(" ")
         elif child.type in ("text", "code_inline"):
-            words.append(child.content)
-    return "".join(words)
+            parts.append(child.content)
+    return "".join(parts)
 
 
 def format_value(value: object) -> str:

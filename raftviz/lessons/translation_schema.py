@@ -56,7 +56,7 @@ def translation_file_schema() -> Schema:
 
 def _only(schema: Schema, *keys: str) -> Schema:
     """Return a copy of an object schema that allows only `keys` and requires none of them."""
-    kept = {key: schema["properties"][key] for key in keys}
+    properties = {key: schema["properties"][key] for key in keys}
     hint = Part("give", wanted=", ".join(keys))
     rest = {key: value for key, value in schema.items() if key != "required"}
-    return {**rest, "properties": kept, "description": hint}
+    return {**rest, "properties": properties, "description": hint}

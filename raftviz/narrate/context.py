@@ -136,8 +136,7 @@ _MAX_CLOCK_SLOWDOWN = 10
 
 
 def stickiness_reason(event: Event, lookup: Lookup) -> tuple[str, str | None, str]:
-    """Return (reason, leader, milliseconds) to explain why `event.node` denied a vote in favor of a
-    leader.
+    """Return (reason, leader, milliseconds) for a vote denied because of leader stickiness.
 
     The reason is "follower" if it heard from a leader, "leader" if it is one, "restarted" if it
     cannot know, or "other" if the cause is too far back. The milliseconds bound the time since that
@@ -202,8 +201,7 @@ _EMPTY_DISK: ev.Disk = {
 
 
 def log_end(event: Event, lookup: Lookup) -> tuple[int, int] | None:
-    """Return the term and index of the last log entry of `event.node`, or None if it is too far
-    back.
+    """Return the term and index of `event.node`'s last entry, or None if it is too far back.
 
     A node persists log changes before it sends messages, so the answer comes from the last disk
     write or from a later append that no crash has erased.

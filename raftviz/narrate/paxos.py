@@ -1,4 +1,4 @@
-"""Narration of Paxos events, and of shared events that Paxos words differently from Raft."""
+"""Narration of Paxos events, and Paxos-specific wording for events shared with Raft."""
 
 from __future__ import annotations
 

@@ -70,8 +70,7 @@ def voted(event: Event, data: ev.Voted, lookup: Lookup) -> Sentence:
 
 
 def _vote_key(event: Event, data: ev.Voted, request: ev.Message, lookup: Lookup) -> tuple[str, str]:
-    """Return the catalog key for a vote decided by comparing logs, and any candidate voted for
-    earlier.
+    """Return the catalog key for a vote decided by comparing logs, and any earlier candidate.
 
     An injected bug shows up as an earlier vote in the same term, or as a log comparison that
     contradicts the vote.

@@ -14,7 +14,7 @@ from raftviz.protocols.waits import CommandSequence, Topic, WaitPhrase
 
 def say_wait(told: Sequence[WaitPhrase]) -> Sentence:
     """Combine the reasons why something in the cluster is blocked into a single Sentence."""
-    return reduce(lambda a, b: sentence("help.sentences", a=a, b=b), map(_say, told))
+    return reduce(lambda a, b: sentence("help.sentences", a=a, b=b), map(_to_sentence, told))
 
 
 def wait_sources(told: Sequence[WaitPhrase]) -> list[str]:
@@ -22,7 +22,7 @@ def wait_sources(told: Sequence[WaitPhrase]) -> list[str]:
     return list(dict.fromkeys(source for each in told for source in sources(each.key)))
 
 
-def _say(reason: WaitPhrase) -> Sentence:
+def _to_sentence(reason: WaitPhrase) -> Sentence:
     return sentence(reason.key, **{name: _value(value) for name, value in reason.params.items()})
 
 

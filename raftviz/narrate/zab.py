@@ -1,4 +1,4 @@
-"""Narration of ZAB events, and of shared events that ZAB words differently from Raft."""
+"""Narration of ZAB events, and ZAB-specific wording for events shared with Raft."""
 
 from __future__ import annotations
 

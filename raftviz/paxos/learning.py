@@ -64,9 +64,9 @@ def learn(
         slots = node.state.persistent.slots
         if entry.index > slots.snapshot.last_index:
             held = slots.entry(entry.index)
-            kept = higher_ballot(held, entry)
-            if kept is not held:
-                node.store_learned(kept, source)
+            latest = higher_ballot(held, entry)
+            if latest is not held:
+                node.store_learned(latest, source)
         if entry.index == known + 1:
             known += 1
     if known > node.state.volatile.commit_index:

@@ -1,6 +1,6 @@
 """Paxos phase 1: collecting promises ("Paxos Made Simple" §2.2).
 
-This phase chooses no value. It shuts out lower ballots and reveals what they may have chosen.
+This phase chooses no value. It blocks lower ballots and reveals what they may have chosen.
 """
 
 from __future__ import annotations

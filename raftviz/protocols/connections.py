@@ -176,7 +176,8 @@ class Connections:
         """Return the commands that revive `sender_id` and connect it to a quorum of each member set.
 
         Members whose status is `wanted` already count. Of the others, those that need the fewest
-        commands are chosen. Ties go to members whose status is `preferred`, then to members that are up.
+        commands are chosen. Ties go to members whose status is `preferred`, then to members that
+        are up.
         """
         commands = list(self.revive_commands(sender_id))
         for tally in tallies:

@@ -32,8 +32,9 @@ class RoleKind(Enum):
 class Role:
     """A node role, identified by its wire name.
 
-    `required_option` is the option that enables the role. A `tentative` role only tests whether a real
-    request would succeed. `tally_field` is the node field that lists who has granted the node's request.
+    `required_option` is the option that enables the role. A `tentative` role only tests whether a
+    real request would succeed. `tally_field` is the node field that lists who has granted the
+    node's request.
     """
 
     name: str

@@ -35,7 +35,7 @@ class Kind(str, Generic[D]):
 
 
 class _InferLast(Mapping[str, object], Generic[_T]):
-    """A placeholder that has no instances. See `Fields`."""
+    """A typing-only placeholder, never instantiated. See `Fields`."""
 
 
 Fields: TypeAlias = _InferLast[Callable[[D], None]] | D

@@ -1,4 +1,4 @@
-"""Run options for Paxos and ZAB, which have only a few."""
+"""Protocol options shared by Paxos and ZAB."""
 
 from __future__ import annotations
 

@@ -73,7 +73,7 @@ class Reason:
 
 @dataclass(frozen=True, slots=True)
 class Wait:
-    """Something that is blocked, and why.
+    """A blocked operation and the reason why it is blocked.
 
     `over` tests whether the wait has ended in a later situation. A `main` wait also explains why
     the cluster as a whole makes no progress.
@@ -140,7 +140,7 @@ class CommittedEntry:
 
 @dataclass(frozen=True, slots=True)
 class Situation:
-    """The state of a whole cluster: every node's state, plus global facts that no node can know.
+    """The state of a whole cluster: every node's state, plus global information that no node has.
 
     - `node_rules`: the rules of nodes that have per-node options.
     - `stalled`: why each stalled node is stalled, most important first: "down", "paused" or "disk".

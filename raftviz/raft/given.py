@@ -1,7 +1,7 @@
 """Parser for the initial node states in a lesson's `given` section.
 
-Each node's state must be one that Raft can reach, judged on that node alone. An inconsistent state
-is rejected with an error that names the field.
+Each node's state, considered in isolation, must be reachable in Raft. An inconsistent state is
+rejected with an error that names the field.
 """
 
 from __future__ import annotations

@@ -33,12 +33,14 @@ from raftviz.server.storage import RoomStore
 from raftviz.server.wire.frames import FramePacker
 
 PING_SECONDS = 3
-"""Socket.IO ping interval. Pings let a proxy detect a frozen process: deploy/nginx.conf times out a
-little later.
+"""Socket.IO ping interval.
+
+Pings let a proxy detect a frozen process: deploy/nginx.conf times out a little later.
 """
 PING_TIMEOUT_SECONDS = 8
-"""Socket.IO ping timeout. It is short so that a class learns quickly when the presenter's laptop
-goes to sleep.
+"""Socket.IO ping timeout.
+
+It is short so that a class learns quickly when the presenter's laptop goes to sleep.
 """
 
 

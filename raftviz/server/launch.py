@@ -50,8 +50,7 @@ _log = logging.getLogger("raftviz.rooms")
 def serve(
     host: str | None = None, port: int | None = None, lesson_files: Sequence[str] = ()
 ) -> NoReturn:
-    """Run app.py in a fresh interpreter, so that eventlet can patch the standard library before any
-    import.
+    """Run app.py in a fresh interpreter, so that eventlet can monkey-patch before any import.
 
     `host`, `port` and `lesson_files` override the environment. This process exits with the server's
     exit code.
@@ -74,9 +73,7 @@ def serve(
 
 
 def run(server: Callable[..., object]) -> None:
-    """Serve with eventlet's `wsgi.server` until interrupted, configured by the environment (see
-    `Settings`).
-    """
+    """Serve with eventlet's `wsgi.server` until interrupted. See `Settings` for configuration."""
     # First, so that invalid settings are logged too.
     configure_logging(os.environ.get("RAFTVIZ_LOG") == "json")
     try:
@@ -132,8 +129,9 @@ def run(server: Callable[..., object]) -> None:
 
 
 def _open_sqlite_store(port: int, settings: Settings, limits: Limits) -> RoomStore | None:
-    """Open the room database for `port`. Return None if persistence is off or, with a warning, if
-    opening fails.
+    """Open the room database for `port`.
+
+    Return None if persistence is off or, with a warning, if opening fails.
     """
     if settings.data is None:
         return None
@@ -146,9 +144,7 @@ def _open_sqlite_store(port: int, settings: Settings, limits: Limits) -> RoomSto
 
 
 def _open_redis_store(settings: Settings, limits: Limits) -> tuple[RoomStore, SharedFrames]:
-    """Return the Redis room store and the Socket.IO manager that relays between processes. Raises
-    Error.
-    """
+    """Return the Redis room store and the Socket.IO manager that relays between processes. Raises Error."""
     try:
         from raftviz.server.storage.redis import RedisClient, subscriber_options
         from raftviz.server.storage.redis_rooms import RedisRoomStore

@@ -32,8 +32,9 @@ BACKLOG = 128
 
 
 def listen(host: str, wanted: int) -> socket.socket:
-    """Return a socket listening on port `wanted` or the next free port after it. Port 0 picks any
-    free port.
+    """Return a socket listening on port `wanted` or the next free port after it.
+
+    Port 0 picks any free port.
 
     The port is bound immediately: checking first and binding later would race with another server
     starting up. Raises Error if `host` is not an address of this machine or no port is free.
@@ -82,16 +83,13 @@ _VIRTUAL = re.compile(
     r"|\butun|\btun|\btap|\bwg|\bzt|tailscale|podman|cni|flannel",
     re.IGNORECASE,
 )
-"""Names of virtual machine, container and tunnel interfaces, which a class on the local network
-cannot reach.
-"""
+"""Names of virtual machine, container and tunnel interfaces, which a class on the local network cannot reach."""
 
 
 def addresses(
     host: str, adapters: Iterable[ifaddr.Adapter] | None = None, in_container: bool | None = None
 ) -> list[str]:
-    """Return the IP addresses at which a server listening on `host` is reachable, most likely
-    first.
+    """Return the IP addresses that reach a server listening on `host`, most likely first.
 
     A specific `host` is returned as is. For a wildcard, the addresses come from `adapters`, by
     default this machine's. The loopback address is returned if there is no network, or if
@@ -129,8 +127,9 @@ TARGET_FILE_LIMIT = 8192
 """Target file descriptor limit: enough for all clients, and within what macOS allows."""
 
 CONNECTION_SHARE = 3 / 4
-"""Fraction of file descriptors for connections. The rest are for serving files and rejecting
-connections.
+"""Fraction of file descriptors for connections.
+
+The rest are for serving files and rejecting connections.
 """
 
 CLIENT_SHARE = 2 / 3
@@ -178,11 +177,10 @@ class _Connection:
 
 
 class BoundedListener:
-    """Listening socket wrapper whose `accept` limits open connections and survives transient
-    errors.
+    """Listening socket whose `accept` limits open connections and survives transient errors.
 
-    `max_connections` is the connection limit, and `busy_text` is the text of the 503 response when all connections
-    are busy. `start` spawns a background task.
+    `max_connections` is the connection limit, and `busy_text` is the text of the 503 response when
+    all connections are busy. `start` spawns a background task.
     """
 
     def __init__(
@@ -247,8 +245,9 @@ class BoundedListener:
         connection.idle_since = self._clock()
 
     def _wait_for_slot(self) -> bool:
-        """Wait until the connection count is below the limit. Return False if every connection is
-        busy.
+        """Wait until the connection count is below the limit.
+
+        Return False if every connection is busy.
         """
         while len(self._connections) >= self._max_connections:
             self._prune_closed()
@@ -265,6 +264,7 @@ class BoundedListener:
 
     def _close_idle(self, seconds: float) -> bool:
         """Close a few of the connections that have been idle longest, for at least `seconds`.
+
         Return whether any were.
         """
         before = self._clock() - seconds
@@ -286,8 +286,9 @@ class BoundedListener:
         self._start(self._send_busy, client)
 
     def _send_busy(self, client: socket.socket) -> None:
-        """Send a 503 response and close the connection. Read the request first, or the browser
-        ignores the response.
+        """Send a 503 response and close the connection.
+
+        Read the request first, or the browser ignores the response.
         """
         try:
             client.settimeout(MIN_IDLE_SECONDS)

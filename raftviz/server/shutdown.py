@@ -29,8 +29,9 @@ def shut_down_on_signal(socketio: SocketServer, rooms: RoomRegistry, readiness: 
     signals: list[int] = []
 
     def on_signal(number: int, _frame: FrameType | None) -> None:
-        """Wake the shutdown task. A signal handler can interrupt any code, so it must do no more
-        than that.
+        """Wake the shutdown task.
+
+        A signal handler can interrupt any code, so it must do no more than that.
         """
         if signals:
             os._exit(1)

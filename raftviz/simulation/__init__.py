@@ -85,7 +85,7 @@ class Simulation(SimulationQueries):
     - `seed`: the seed for all randomness.
     - `protocol`: "raft", "multipaxos", "paxos" or "zab".
     - `options`: protocol options, such as `{"pre_vote": True}`.
-    - `timers`: "manual" to fire timers only by command, or "auto" to fire them as time passes.
+    - `timers`: "manual" if only commands fire timers, or "auto" if they expire as time passes.
     - `timing`: `election_timeout`, `heartbeat` and `latency`, in milliseconds.
     - `given`: the initial state of each node, by node name.
     - `max_events`: the maximum number of events that one command may cause.

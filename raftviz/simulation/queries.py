@@ -182,7 +182,7 @@ class SimulationQueries:
     def waiting(self, at: int | None = None) -> tuple[WaitAnswer, ...]:
         """Explain what the cluster is waiting for after event `at` (default: the latest).
 
-        Each answer says what is blocked, why, and what would unblock it. Raise CommandError if
+        Each diagnosis states what is blocked, why, and what would unblock it. Raise CommandError if
         there is no such event.
         """
         return tuple(self.iter_waiting(at))

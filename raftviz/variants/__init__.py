@@ -225,12 +225,14 @@ class Rerun:
         self.added: list[int] = []
         """Event numbers of the extra commands, where one original command became several."""
         self._wait_failed = False
-        """Whether the last command waited for a condition that was never met. Time must still
-        advance.
+        """Whether the last command waited for a condition that was never met.
+
+        Time must still advance.
         """
         self._replayed = 0
-        """Number of command log entries replayed. Excludes a final `run_to`, which may still be
-        extended.
+        """Number of command log entries replayed.
+
+        Excludes a final `run_to`, which may still be extended.
         """
         self._seen = 1
         """The last event of the original run that was scanned for commands."""

@@ -33,9 +33,7 @@ class ClientTranslator:
         self._variant = variant
         self._nodes = nodes
         self._autonomous: dict[str, bool] = {}
-        """Clients that are autonomous in the variant, mapped to whether they also are in the
-        original.
-        """
+        """Clients that are autonomous in the variant, mapped to whether they also are in the original."""
 
     def translate(self, command: Command, seq: int) -> list[Timed]:
         """Convert the command at event `seq` to (delay, command) pairs for another protocol.

@@ -1,7 +1,7 @@
 """Mapping of nodes from the original run to a variant with a different protocol.
 
-If the variant elects a different leader, the two leaders swap: a command aimed at the leader still
-hits the leader, and one aimed at a follower still hits a follower. A recovery command targets the
+If the variant elects a different leader, the two leaders swap: a command for the leader still
+targets the leader, and one for a follower still targets a follower. A recovery command targets the
 same node as the fault that it ends.
 """
 

@@ -127,8 +127,8 @@ class Core(Replica[NodeState, Transaction]):
         """Return the state to write to disk, minus the last transaction if a bug drops it."""
         history = persistent.history
         if bugs.FORGET_LOG_TAIL in self.bugs and history.last_index > history.snapshot.last_index:
-            kept = history.truncated_after(history.last_index - 1)
-            return replace(persistent, history=kept, omitted_by_bug=bugs.FORGET_LOG_TAIL)
+            truncated = history.truncated_after(history.last_index - 1)
+            return replace(persistent, history=truncated, omitted_by_bug=bugs.FORGET_LOG_TAIL)
         return persistent
 
     def become(self, role: Role, why: str, leadership: Leadership | None) -> None:

@@ -46,8 +46,8 @@ def send_history(node: Core, peer: NodeId) -> None:
     if keep is None:
         broadcasting.send_snapshot(node, peer)
         return
-    kept = history.entry(keep)
-    zxid = kept.zxid if kept else history.snapshot.last_zxid
+    last_common = history.entry(keep)
+    zxid = last_common.zxid if last_common else history.snapshot.last_zxid
     mode: SyncMode = "diff" if zxid == last else "trunc"
     node.send(peer, NewLeader(epoch, mode, keep, history.since(keep + 1)))
 

@@ -39,7 +39,7 @@ class Instant(NamedTuple):
 
 
 class Held(NamedTuple):
-    """The value of a key, or None if it is absent. Do not compare with `==`, where True equals 1."""
+    """The value of a key, or None if it is absent. Avoid `==`, which treats True as 1."""
 
     value: Value | None
 
@@ -114,8 +114,8 @@ class _Sent:
     """The outstanding attempts of a client request.
 
     `position` is the operation's position in the history. `waiting` holds (node, time) for each
-    attempt without a definite reply. The node is None once the client has been told that the
-    outcome is unknown, because that attempt can never be resolved.
+    attempt without a definite reply. The node is None once a reply has reported an unknown outcome,
+    because that attempt can never be resolved.
     """
 
     position: int

@@ -1,4 +1,4 @@
-"""Explanations of linearizability violations, as two conflicting events and a message.
+"""Explanation of a linearizability violation as two conflicting events and a message.
 
 The search identifies an operation that cannot be linearized. This module finds the other operation
 that best demonstrates the conflict. If no single operation is to blame, the message describes where
@@ -20,7 +20,7 @@ from raftviz.checks.linearizability.client_history import (
 from raftviz.checks.linearizability.order_search import ANY, SearchStep
 from raftviz.checks.linearizability.register import Register
 from raftviz.i18n.narration import Sentence, sentence
-from raftviz.i18n.narration import Value as Words
+from raftviz.i18n.narration import Value as ParamValue
 
 MAX_VALUE_LENGTH = 60
 NEVER = 2**63
@@ -187,7 +187,7 @@ class _Case:
             ends += [step.end for _, step in self._others() if step.need == self.value and step.end]
         return min(ends)
 
-    def _explain(self, way: str, other: int, /, **params: Words) -> Contradiction:
+    def _explain(self, way: str, other: int, /, **params: ParamValue) -> Contradiction:
         """Describe a linearizability violation between an operation's reply and the event `other`.
 
         The text comes from the catalog entry `found.<way>`, filled in with `params`.
@@ -204,7 +204,7 @@ class _Case:
         phrase = sentence(f"found.{way}", does=does, **params)
         return Contradiction(phrase, operation, (earlier, later), operation.node)
 
-    def _explain_with_retry(self, way: str, other: int, /, **params: Words) -> Contradiction:
+    def _explain_with_retry(self, way: str, other: int, /, **params: ParamValue) -> Contradiction:
         """Describe a linearizability violation, noting any client retry that may be its cause.
 
         The arguments are those of `_explain`.
@@ -232,7 +232,7 @@ def _found(operation: Operation) -> Value | None:
     return None if operation.found is None else operation.found.value
 
 
-def _name(operation: Operation) -> Words:
+def _name(operation: Operation) -> ParamValue:
     """Return the name of an operation's client for use in the middle of a sentence."""
     if operation.client == GIVEN_CLIENT:
         return sentence("another.start")
@@ -261,7 +261,7 @@ def _describe_operation(operation: Operation) -> Sentence:
     return sentence(f"deed.{_kind(operation)}", value=_format_value(operation.value))
 
 
-def _operation_params(operation: Operation) -> dict[str, Words]:
+def _operation_params(operation: Operation) -> dict[str, ParamValue]:
     """Return the message parameters that name an operation and its client."""
     return {"another": _name(operation), "deed": _describe_operation(operation)}
 

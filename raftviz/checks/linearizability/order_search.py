@@ -3,9 +3,9 @@
 This is the depth-first search of Wing & Gong (1993) with the memoization of Lowe (2017). A search
 state consists of the operations that have taken effect and the register's value.
 
-States are compact. Every operation that returned before the first unexplained reply has taken
-effect, and none that started after it has, so only the operations concurrent with that reply need a
-bit each. If few operations overlap, the search takes linear time.
+States are compact. Every operation that returned before the first reply not yet linearized has
+taken effect, and none that started after it has, so only the operations concurrent with that reply
+need a bit each. If few operations overlap, the search takes linear time.
 """
 
 from __future__ import annotations
@@ -103,7 +103,7 @@ class _OpenEnded(NamedTuple):
 class _State(NamedTuple):
     """A search state.
 
-    `window` is the index of the first step end that is not yet explained. `done` has the bits of
+    `window` is the index of the first step end that is not yet linearized. `done` has the bits of
     that window's steps that have taken effect. `held` is the register's value. `used` packs the
     number of open-ended steps used from each group.
     """

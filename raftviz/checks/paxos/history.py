@@ -1,4 +1,4 @@
-"""The state that the Paxos checks keep, so that they never have to rescan past events.
+"""Incremental state for the Paxos checks, which never rescan past events.
 
 An acceptance counts only once it is persisted, because no other node can learn of it earlier.
 """

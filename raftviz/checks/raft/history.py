@@ -1,4 +1,4 @@
-"""The state that the Raft checks keep, so that they never have to rescan past events.
+"""Incremental state for the Raft checks, which never rescan past events.
 
 A node's log is its snapshot plus the entries after it. It is tracked both in memory and, from
 `persisted` events, on disk. Logs are represented by prefix ids (see
@@ -159,8 +159,8 @@ class NodeHistory(NodeRecord):
     def truncate(self, index: int, seq: int) -> None:
         """Discard the node's log entries after `index`."""
         self.log_seq = seq
-        kept = index - self.base
-        self.prefixes, self.appended = self.prefixes[:kept], self.appended[:kept]
+        length = index - self.base
+        self.prefixes, self.appended = self.prefixes[:length], self.appended[:length]
         self.safe = min(self.safe, index)
 
     def compact(self, index: int, prefix: int, seq: int) -> None:
@@ -273,8 +273,9 @@ class History:
         self.conflicting: dict[int, None] = {}
         """Prefixes that conflict with `stored`. Their extensions are not reported again."""
         self.committed: dict[int, Committed] = {}
-        """Index → the first entry committed there. Omits indices that only an initial snapshot
-        covers.
+        """Index → the first entry committed there.
+
+        Omits indices that only an initial snapshot covers.
         """
         self.last_committed = 0
         """The highest index that any node has committed."""

@@ -1,4 +1,4 @@
-"""The state that the ZAB checks keep, so that they never have to rescan past events.
+"""Incremental state for the ZAB checks, which never rescan past events.
 
 A node's transaction log is represented by a single prefix id (see
 `raftviz.checks.common.prefixes`), so two logs can be compared in one step.

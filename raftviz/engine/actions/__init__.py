@@ -48,7 +48,7 @@ def step(cluster: Cluster, count: int, cause: int) -> None:
 
 
 def _idle_reason(cluster: Cluster) -> str:
-    """Return why the cluster is idle: "manual" if a timer must be fired by command, else "quiet"."""
+    """Return why the cluster is idle: "manual" if a timer must be fired manually, else "quiet"."""
     manual = [key for key, timer in cluster.timers.items() if timer.due_us is None]
     armed = any(isinstance(key, tuple) and not cluster.is_suspended(key[0]) for key in manual)
     return "manual" if armed else "quiet"

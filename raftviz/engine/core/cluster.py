@@ -51,7 +51,7 @@ class Blocked:
 
 @dataclass(slots=True, eq=False, repr=False)
 class Cluster:
-    """All the state that determines how a run continues. Its history is in the journal.
+    """The complete current state of a run. Past events are in the journal.
 
     `copy` duplicates every constructor field, so each must be immutable or of a type in `_MUTABLE`.
     A copy starts with the defaults of the other fields.

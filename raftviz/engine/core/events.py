@@ -90,7 +90,7 @@ class Dropped:
 class Timer:
     """A running timer, with the range that its duration was drawn from.
 
-    `due_us` is None if the timer fires only by command.
+    `due_us` is None if the timer must be fired manually.
     """
 
     name: str
@@ -198,7 +198,7 @@ Changes = tuple[Change, ...] | Callable[[], tuple[Change, ...]]
 
 
 class Event:
-    """A record of one thing that happened in a simulation.
+    """An immutable record of something that happened in a simulation.
 
     `seq` is the event number, consecutive from 1. `time` is virtual time in microseconds. `kind` is
     one of `KINDS`, and `node` is the node involved, if any. `cause` is the `seq` of the event that

@@ -1,6 +1,6 @@
 """Setting and canceling node timers, whose durations are drawn from a range.
 
-In manual mode, a timer fires only by command. A *passive* timer only marks the passage of time,
+In manual mode, only a command can fire a timer. A *passive* timer only marks the passage of time,
 such as the time since the leader was last heard from, and expires on its own even in manual mode.
 """
 

@@ -1,4 +1,4 @@
-"""Serialization of a cluster's visible state. The result equals the sum of all event changes."""
+"""Serialization of a cluster's visible state, which equals the result of applying all events."""
 
 from __future__ import annotations
 

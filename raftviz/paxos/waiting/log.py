@@ -1,4 +1,4 @@
-"""Explanations of why a Multi-Paxos slot is not chosen, or why its node does not know that it is."""
+"""Explanations of why a Multi-Paxos slot is not chosen, or is not yet known to be chosen."""
 
 from __future__ import annotations
 

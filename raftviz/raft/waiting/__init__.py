@@ -1,7 +1,7 @@
 """Diagnosis of what is blocked in a Raft cluster, and why. This is not part of the algorithm.
 
-It runs only on demand, with every node's state and the global facts that no node can know: which
-nodes are up, which links are cut, what is in flight and what was ever committed. It reuses the real
+It runs only on demand, with every node's state and global information that no node has: which nodes
+are up, which links are cut, what is in flight and what was ever committed. It reuses the real
 handlers: to predict a vote, it sends the request to a copy of the voter.
 """
 

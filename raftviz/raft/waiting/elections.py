@@ -1,4 +1,4 @@
-"""Explanations of who could become leader and which votes a candidate lacks.
+"""Explanations of which node could become leader and which votes a candidate lacks.
 
 Votes are predicted by sending requests to copies of the voters.
 """
@@ -54,8 +54,7 @@ DENIAL_PHRASES = {
 class ElectionResult:
     """The result of a simulated election.
 
-    It records whether the node `wins`, the number of `timeouts` needed, and each voter's last
-    reply.
+    It records whether the node `wins`, how many `timeouts` it needs, and each voter's last reply.
     """
 
     node: Core

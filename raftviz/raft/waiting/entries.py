@@ -1,4 +1,4 @@
-"""Explanations of why a log entry is not committed, or why its node does not know that it is."""
+"""Explanations of why a log entry is not committed, or is not yet known to be committed."""
 
 from __future__ import annotations
 

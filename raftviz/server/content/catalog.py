@@ -13,8 +13,7 @@ CUSTOM_CHAPTER = "own"
 
 
 def build_catalog(lessons: Sequence[Lesson], language: str) -> list[dict[str, object]]:
-    """Return the non-empty chapters with their lesson cards, translated into `language` where
-    possible.
+    """Return the non-empty chapters with their lesson cards, in `language` where available.
 
     A card's `search` field holds the lesson's searchable text in every language.
     """

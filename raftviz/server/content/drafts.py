@@ -127,9 +127,7 @@ def draft_room_start(run: Run) -> RoomStart:
 
 
 class DraftRunner:
-    """Runner for draft lessons, with a rate limit per browser and IP address and a time limit per
-    draft.
-    """
+    """Runner for draft lessons, rate limited per visitor and time limited per draft."""
 
     def __init__(
         self, limits: Limits, clock: Callable[[], float], sleep: Callable[[float], None]
@@ -214,8 +212,9 @@ class DraftRunner:
             self._queue.remove(ticket)
 
     def _check_rate_limit(self, visitor: Visitor) -> None:
-        """Count one attempt against the visitor's rate limit. Raises RequestError if the limit is
-        exceeded.
+        """Count one attempt against the visitor's rate limit.
+
+        Raises RequestError if the limit is exceeded.
         """
         wait, rate = self._rate_limiter.take(visitor, self._clock())
         if wait > 0:

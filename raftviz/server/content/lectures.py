@@ -10,9 +10,7 @@ from raftviz.server.core.errors import UnknownLessonError
 
 
 def translated_plans(lesson_library: LessonLibrary, language: str) -> list[dict[str, object]]:
-    """Return the lecture plans in `language`, with each lesson's card and each lecture's total
-    minutes filled in.
-    """
+    """Return the lecture plans in `language`, with each lesson's card and each lecture's total minutes filled in."""
     cards = {card["id"]: card for card in lesson_library.cards(language)}
 
     def lecture(planned: Lecture) -> dict[str, object]:
@@ -35,8 +33,9 @@ def find_exercise(exercise_id: str) -> Lesson:
 
 
 def exercise_cards(language: str) -> list[dict[str, object]]:
-    """Return a card for each exercise, in order. A card's `lessons` are the ids of the related
-    lessons.
+    """Return a card for each exercise, in order.
+
+    A card's `lessons` are the ids of the related lessons.
     """
     return [
         {

@@ -52,8 +52,9 @@ class LessonLibrary:
 
     @cached_property
     def _lessons(self) -> dict[str, Lesson]:
-        """All lessons by id. They are loaded lazily because loading takes a third of the startup
-        time.
+        """All lessons by id.
+
+        They are loaded lazily because loading takes a third of the startup time.
         """
         library = lessons.library() if self._library is None else self._library
         return {lesson.id: lesson for lesson in library} | self._custom
@@ -87,9 +88,7 @@ class LessonLibrary:
         return self._editions.get(lesson_id)
 
     def cards(self, language: str = "en") -> list[LessonCard]:
-        """Return a summary card for each lesson, in order, translated into `language` where
-        possible.
-        """
+        """Return a summary card for each lesson, in order, translated into `language` where possible."""
         return [self._card(lesson, language) for lesson in self._lessons.values()]
 
     def lessons(self) -> list[Lesson]:
@@ -104,8 +103,7 @@ class LessonLibrary:
         return lesson
 
     def texts(self, lesson_id: str, language: str) -> LessonTexts:
-        """Return the translation of a lesson and its steps, which the browser overlays on the
-        room's session.
+        """Return a lesson's translation, which the browser overlays on the room's session.
 
         Raises RequestError if the lesson or translation does not exist, or LessonError.
         """
@@ -133,8 +131,9 @@ class LessonLibrary:
         }
 
     def notes(self, lesson_id: str, language: str) -> list[StepNotes]:
-        """Return the presenter notes for each step, translated where possible. Raises RequestError
-        or LessonError.
+        """Return the presenter notes for each step, translated where possible.
+
+        Raises RequestError or LessonError.
         """
         return notes(lessons.translate_run(self._run(self.find(lesson_id)), language))
 
@@ -185,8 +184,7 @@ class LessonLibrary:
         return RoomStart(cached.session, branch)
 
     def start_as_saved(self, lesson_id: str, saved: Simulation) -> RoomStart | None:
-        """Return the initial room state for a lesson if it reproduces the `saved` run, and None
-        otherwise.
+        """Return a lesson's initial room state if it reproduces the `saved` run, else None.
 
         Raises RequestError or LessonError.
         """
@@ -246,9 +244,7 @@ class LessonLibrary:
         }
 
     def _next_lessons(self, lesson: Lesson, after: Lesson | None) -> list[Lesson]:
-        """Return the suggested next lessons: those that `lesson` names or, by default, the one
-        after it.
-        """
+        """Return the suggested next lessons: those that `lesson` names or, by default, the one after it."""
         named = [self._lessons[each] for each in lesson.follow if each in self._lessons]
         return named or ([after] if after else [])
 
@@ -264,8 +260,7 @@ def _texts(lesson: Lesson, language: str) -> Lesson | Translation:
 
 
 def run_with_legacy_bugs(lesson: Lesson, saved: Simulation) -> Run | None:
-    """Rerun a lesson with the since-fixed bugs that were enabled in a run saved by an earlier
-    version.
+    """Rerun a lesson with the protocol bugs of the earlier version that saved a run.
 
     Return None if the saved run has no such bugs or the rerun differs from it. Raises LessonError.
     """

@@ -44,8 +44,9 @@ _SANDBOX = fields(
 
 
 def sandbox_title(nodes: int, protocol: str, language: str) -> str:
-    """Return a sandbox's title in `language`. The title names the protocol unless it is the
-    default.
+    """Return a sandbox's title in `language`.
+
+    The title names the protocol unless it is the default.
     """
     if protocol == DEFAULT_PROTOCOL:
         return translate("sandbox.title", language, count=nodes)

@@ -18,8 +18,8 @@ def start_saved(
 ) -> Generator[None, None, RoomStart]:
     """Replay a saved session, yielding regularly, and return the initial room state.
 
-    `free_events` is the number of events that the server still has memory for. Raises RequestError if the
-    session exceeds the room limits, and raftviz.Error if it cannot be replayed.
+    `free_events` is the number of events that the server still has memory for. Raises RequestError
+    if the session exceeds the room limits, and raftviz.Error if it cannot be replayed.
     """
 
     def check(command: Mapping[str, object], where: str) -> None:

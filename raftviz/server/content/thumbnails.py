@@ -33,8 +33,7 @@ class Thumbnails:
         self._cache: dict[tuple[str, str | None, int | None, bool, str], str] = {}
 
     def render(self, lesson_id: str, step: int | None, animated: bool, theme: str) -> str:
-        """Return the SVG thumbnail for a lesson step (1-based), or for the most representative step
-        if `step` is None.
+        """Return the SVG thumbnail of a 1-based lesson step, by default the most representative.
 
         If `animated` is true, the SVG also has frames of other steps for animation. Raises
         RequestError or LessonError.
@@ -76,8 +75,9 @@ def draw(run: Run, step: int | None = None, animated: bool = False, theme: str =
 
 
 def score_view(view: Mapping[str, Any], protocol: Description) -> int:
-    """Score how interesting a cluster view looks, counting messages, cut links, leaders, candidates
-    and failed nodes.
+    """Score how interesting a cluster view looks.
+
+    Messages, cut links, leaders, candidates and failed nodes all count.
     """
     names = list(view["nodes"])
     roles = [node_status(node) for node in view["nodes"].values()]

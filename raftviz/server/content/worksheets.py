@@ -30,8 +30,9 @@ _TERM_COLORS = 8
 
 @dataclass(frozen=True, slots=True)
 class Cell:
-    """A log cell spanning one or more columns. `kind` is "committed", "open", "snapshot", or empty
-    for no entry.
+    """A log cell spanning one or more columns.
+
+    `kind` is "committed", "open", "snapshot", or empty for no entry.
     """
 
     kind: str = ""
@@ -43,9 +44,7 @@ class Cell:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One node's table row: its role, its field values in the order of the scene's headings, and
-    its log.
-    """
+    """One node's table row: its role, one value per heading of the scene, and its log."""
 
     name: str
     role: str
@@ -102,9 +101,7 @@ def _last_index(node: Mapping[str, Any]) -> int:
 
 
 def _columns(nodes: Collection[Mapping[str, Any]]) -> tuple[int, ...]:
-    """Return the log indexes to show: all if they fit, otherwise the end of each log and the latest
-    indexes.
-    """
+    """Return the log indexes to show: all if they fit, otherwise the end of each log and the latest indexes."""
     first = max(1, min(map(_snapshot_index, nodes)))
     last = max(map(_last_index, nodes))
     ends = sorted({each for node in nodes if (each := _last_index(node)) >= first}, reverse=True)
@@ -201,9 +198,7 @@ def _rules(options: Mapping[str, Any], language: str) -> Iterator[str]:
 
 
 def _in_flight(view: Mapping[str, Any], language: str) -> Iterator[str]:
-    """Yield descriptions of the in-flight messages, grouping requests by sender and replies by
-    recipient.
-    """
+    """Yield descriptions of the in-flight messages, grouping requests by sender and replies by recipient."""
     groups: dict[tuple[str, bool, str], list[str]] = {}
     for each in in_flight_messages(view):
         one, other = (each.end, each.start) if each.reply else (each.start, each.end)
@@ -248,8 +243,9 @@ class Item:
 
 @dataclass(frozen=True, slots=True)
 class Worksheet:
-    """The content of a worksheet. `latency` is the typical message latency in ms; `recap` and
-    `suggestions` are HTML.
+    """The content of a worksheet.
+
+    `latency` is the typical message latency in ms; `recap` and `suggestions` are HTML.
     """
 
     lesson: Lesson

@@ -8,7 +8,7 @@ import secrets
 from collections.abc import Iterable
 from enum import StrEnum
 
-_LETTERS = "abcdefghjkmnpqrstuvwxyz23456789"
+_ROOM_ID_ALPHABET = "abcdefghjkmnpqrstuvwxyz23456789"
 """Alphabet for ids that are read aloud. It omits the ambiguous i, l, o, 0 and 1."""
 
 
@@ -37,10 +37,8 @@ def token_hash(token: str) -> str:
 
 
 def new_room_id() -> str:
-    """Generate a room id that is short enough to read aloud but infeasible to guess (about 49
-    bits).
-    """
-    return "".join(secrets.choice(_LETTERS) for _ in range(10))
+    """Generate a room id that is short enough to read aloud but infeasible to guess (about 49 bits)."""
+    return "".join(secrets.choice(_ROOM_ID_ALPHABET) for _ in range(10))
 
 
 def role_of(key: str, helpers: Iterable[str], token: str | None) -> ClientRole:

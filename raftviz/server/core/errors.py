@@ -53,8 +53,9 @@ class RequestError(Error):
 
 
 class UnknownLessonError(RequestError):
-    """Error for an unknown lesson or exercise id. `known` lists the existing ones, closest matches
-    first.
+    """Error for an unknown lesson or exercise id.
+
+    `known` lists the existing ones, closest matches first.
     """
 
     MAX_LISTED = 20
@@ -78,8 +79,9 @@ class UnknownLessonError(RequestError):
 
 
 def invalid_parameter(name: str, value: str, use: str, **params: Any) -> RequestError:
-    """Return the error for an invalid query parameter. `use` selects the hint that describes the
-    valid values.
+    """Return the error for an invalid query parameter.
+
+    `use` selects the hint that describes the valid values.
     """
     return RequestError(
         ErrorCode.BAD_REQUEST,
@@ -139,8 +141,9 @@ def serialize_error(
     """Serialize an error for a client: its message, location, hint, kind and parameters.
 
     The result also has the full text in every language, because clients in one room may use
-    different ones. Pass `with_location` as false to omit the location from the text, when the page marks
-    the line itself, and `with_hint` as false to omit the hint, when it is too late to act on it.
+    different ones. Pass `with_location` as false to omit the location from the text, when the page
+    marks the line itself, and `with_hint` as false to omit the hint, when it is too late to act on
+    it.
     """
     field = _location(error) if with_location else None
     return {
@@ -212,8 +215,9 @@ def code_of(error: Error) -> ErrorCode:
 
 
 def internal_error() -> RequestError:
-    """Return the generic error that clients receive after an internal failure. Details go only to
-    the log.
+    """Return the generic error that clients receive after an internal failure.
+
+    Details go only to the log.
     """
     return RequestError(
         ErrorCode.INTERNAL,
@@ -231,9 +235,7 @@ class RemoteRoomError(RequestError):
 
 
 class NoResponseError(RequestError):
-    """Another process or the room storage did not respond, so the request may or may not have taken
-    effect.
-    """
+    """A peer process or the room storage did not respond, so the request's outcome is unknown."""
 
     def __init__(self) -> None:
         super().__init__(ErrorCode.BUSY, kind="room.unsure")

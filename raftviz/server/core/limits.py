@@ -1,6 +1,4 @@
-"""Resource limits per command, client, room, browser, IP address and server, and the checks for
-commands.
-"""
+"""Resource limits per command, client, room, browser, IP address and server."""
 
 from __future__ import annotations
 
@@ -102,8 +100,7 @@ class ServerQuota:
 
 
 def check_command_size(command: object, limits: Limits) -> None:
-    """Raise RequestError if a command has overlong strings, huge numbers, too much nesting or too
-    many parts.
+    """Raise RequestError if a command's strings, numbers, nesting or part count exceed the limits.
 
     This only bounds what is stored and broadcast. The simulation validates the command's meaning.
     """
@@ -149,9 +146,7 @@ def check_command_size(command: object, limits: Limits) -> None:
 
 
 def check_command_span(command: Mapping[str, object], limits: Limits) -> None:
-    """Raise RequestError if a command would advance the simulation by too much virtual time or too
-    many steps.
-    """
+    """Raise RequestError if a command would advance the simulation by too much virtual time or too many steps."""
     name, argument = next(iter(command.items()))
     if name == "advance":
         _check_maximum(argument, limits.virtual_ms_per_command, "advance", _MILLISECONDS)

@@ -26,9 +26,7 @@ _REQUEST_DATA = re.compile(
 
 
 def one_line(text: object, limit: int = 300) -> str:
-    """Return untrusted text as one log line, with control characters replaced and truncated to
-    `limit`.
-    """
+    """Return untrusted text as one log line, with control characters replaced and truncated to `limit`."""
     clean = "".join(c if c.isprintable() else "·" for c in str(text)[: limit + 1])
     return clean if len(clean) <= limit else clean[: limit - 1] + "…"
 
@@ -46,9 +44,7 @@ def redact(text: object) -> str:
 
 
 def room_extra(room_id: str | None) -> dict[str, object]:
-    """Return the logging `extra` that attaches a room id to a record: `_log.info("…",
-    extra=about(room.id))`.
-    """
+    """Return the `extra` argument for a logging call that attaches a room id to the record."""
     return {"room": room_id}
 
 
@@ -67,8 +63,9 @@ class OneLineFilter(logging.Filter):
 
 
 def library_logger(name: str) -> logging.Logger:
-    """Return a logger for a library that handles untrusted input. It logs warnings and above, one
-    line each.
+    """Return a logger for a library that handles untrusted input.
+
+    It logs warnings and above, one line each.
     """
     logger = logging.getLogger(name)
     logger.setLevel(logging.WARNING)
@@ -112,8 +109,9 @@ class JsonFormatter(logging.Formatter):
 
 
 def _format_traceback(error: BaseException | None) -> str:
-    """Format the traceback and type of an exception chain. Messages are omitted because they may
-    quote a request.
+    """Format the traceback and type of an exception chain.
+
+    Messages are omitted because they may quote a request.
     """
     parts: list[str] = []
     while error is not None:
@@ -131,9 +129,7 @@ class NullLogger:
 
 
 class _LogWriter(io.TextIOBase):
-    """Replacement for stdout and stderr that forwards text to the log, so that every output line is
-    JSON.
-    """
+    """Replacement for stdout and stderr that logs their text, so that all output is JSON."""
 
     def __init__(self) -> None:
         self._buffer = ""

@@ -26,7 +26,7 @@ _WITH_PORT = re.compile(r"\[([^\]]+)\](?::\d+)?|([^:]+):\d+")
 
 @dataclass(frozen=True, slots=True)
 class Deployment:
-    """How the server is reached from outside.
+    """The server's external URLs and trusted proxies.
 
     `prefix` is its URL path prefix, such as "/raft", which X-Forwarded-Prefix overrides. `proxies`
     are the networks whose X-Forwarded-For is trusted. `shared` is this machine's URL on the local
@@ -52,9 +52,7 @@ class Deployment:
             )
 
     def _client_address(self, peer: str, forwarded: str) -> str:
-        """Return the client's IP address: the last one in the forwarding chain that is not a
-        trusted proxy.
-        """
+        """Return the client's IP address: the last one in the forwarding chain that is not a trusted proxy."""
         hops = [each.strip() for each in forwarded.split(",") if each.strip()]
         sender = peer
         while hops and self._is_trusted(sender):
@@ -124,9 +122,7 @@ def parse_prefix(text: str) -> str:
 
 
 def parse_networks(text: str, setting: str) -> tuple[IpNetwork, ...]:
-    """Parse a setting that lists IP addresses or networks, separated by commas or spaces. Raises
-    Error.
-    """
+    """Parse a setting that lists IP addresses or networks, separated by commas or spaces. Raises Error."""
     found = []
     for each in text.replace(",", " ").split():
         try:

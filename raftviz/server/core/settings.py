@@ -59,9 +59,7 @@ class Settings:
 
     @classmethod
     def from_environment(cls, environment: Mapping[str, str]) -> Settings:
-        """Parse the settings from `environment`, using defaults for missing or empty variables.
-        Raises Error.
-        """
+        """Parse the settings from `environment`, using defaults for missing or empty variables. Raises Error."""
         log = environment.get("RAFTVIZ_LOG") or "text"
         if log not in ("text", "json"):
             raise Error(kind="setting.log", where="RAFTVIZ_LOG", text=format_user_value(log))
@@ -117,8 +115,9 @@ def _port(text: str) -> int:
 
 
 def _files(text: str) -> list[str]:
-    """Parse RAFTVIZ_LESSONS into file names. The name of an existing file is not split, even if it
-    has a separator.
+    """Parse RAFTVIZ_LESSONS into file names.
+
+    The name of an existing file is not split, even if it has a separator.
     """
     if text.startswith("["):
         with suppress(ValueError):

@@ -20,8 +20,7 @@ def run_sliced(
     sleep: Callable[[float], None],
     timeout_error: Callable[[], Error],
 ) -> Result:
-    """Run the generator `work` to completion, yielding to other tasks between time slices, and
-    return its result.
+    """Run the generator `work` and return its result, yielding to other tasks between slices.
 
     Raises `timeout_error()` if the work takes more than `seconds`, not counting time spent in other
     tasks.

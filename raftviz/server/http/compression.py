@@ -10,9 +10,7 @@ import flask
 MIN_BYTES = 1024
 
 LARGE_BYTES = 80 * 1024
-"""From this size in bytes, Brotli runs below its top quality, which would take seconds to save
-about 8%.
-"""
+"""From this size in bytes, Brotli runs below its top quality, which would take seconds to save about 8%."""
 
 ENCODINGS = ("br", "gzip")
 """Supported content encodings, in order of preference."""
@@ -21,17 +19,16 @@ _TEXT = ("text/", "application/json", "application/javascript", "image/svg+xml")
 
 
 class Compression:
-    """Response compressor. Responses with an ETag are static, so their compressed bodies are
-    cached.
+    """Response compressor.
+
+    Responses with an ETag are static, so their compressed bodies are cached.
     """
 
     def __init__(self) -> None:
         self._cache: dict[tuple[str, str, str], bytes] = {}
 
     def apply(self, response: flask.Response, path: str) -> None:
-        """Compress the body of the response for `path` in place, if the client supports it and it
-        is worthwhile.
-        """
+        """Compress the body of the response for `path` in place, if the client supports it and it is worthwhile."""
         if not _should_compress(response):
             return
         response.vary.add("Accept-Encoding")
@@ -55,9 +52,7 @@ class Compression:
 
 
 def compress_body(body: bytes, encoding: str, *, cached: bool) -> bytes:
-    """Compress `body` with the given content encoding, at a higher level if `cached` says the result
-    will be cached.
-    """
+    """Compress `body` with the given content encoding, at a higher level if `cached` says the result will be cached."""
     if encoding == "br":
         compressed: bytes = brotli.compress(
             body, quality=4 if not cached else 11 if len(body) < LARGE_BYTES else 9

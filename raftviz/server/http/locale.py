@@ -1,5 +1,6 @@
-"""Language negotiation and UI translations, from the `static/words/<language>.json` catalogs that
-the browser also uses.
+"""Language negotiation and UI translations.
+
+The catalogs, `static/words/<language>.json`, are shared with the browser.
 
 The language comes from the URL (`?lang=zh`, which is remembered in a cookie), then the cookie, then
 Accept-Language, and defaults to English.
@@ -55,9 +56,7 @@ def url_in_language(language: str) -> str:
 
 
 def install(app: flask.Flask) -> None:
-    """Register the template globals `t`, `lang` and `languages`, and remember a `?lang=` choice in
-    a cookie.
-    """
+    """Register the template globals `t`, `lang` and `languages`, and remember a `?lang=` choice in a cookie."""
 
     @app.context_processor
     def template_globals() -> dict[str, object]:

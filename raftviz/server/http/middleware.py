@@ -1,6 +1,4 @@
-"""WSGI middleware for every request: security headers, a body size limit, and error responses
-without stack traces.
-"""
+"""WSGI middleware that adds security headers, limits body size and hides stack traces."""
 
 from __future__ import annotations
 
@@ -24,16 +22,18 @@ EMBED = "/embed"
 """The only page that other sites may frame. It cannot control a room and holds no secrets."""
 
 SUBRESOURCE_TYPES = ("text/javascript", "application/javascript", "text/css", "font/")
-"""Content types of subresources. The page's security headers cover them, so they get none of their
-own.
+"""Content types of subresources.
+
+The page's security headers cover them, so they get none of their own.
 """
 
 _log = logging.getLogger("raftviz.http")
 
 
 def content_security_policy(host: str | None, frames: str = "'self'") -> str:
-    """Return a Content-Security-Policy that allows only this server's scripts, styles and
-    connections, none inline.
+    """Return the Content-Security-Policy header value.
+
+    It allows only this server's scripts, styles and connections, and no inline scripts or styles.
 
     `host` is listed for WebSockets, which older browsers do not count as 'self'. `frames` is the
     value of frame-ancestors.
@@ -107,9 +107,7 @@ def _resource_policy(embedded: bool) -> str:
 
 
 def _document_headers(environ: WSGIEnvironment, embedded: bool) -> list[tuple[str, str]]:
-    """Return the security headers for a response that a browser can display directly, such as HTML,
-    SVG or JSON.
-    """
+    """Return the security headers for a response that a browser can display directly, such as HTML, SVG or JSON."""
     host = environ.get("HTTP_HOST")
     framing = (
         [("Content-Security-Policy", content_security_policy(host, frames="*"))]

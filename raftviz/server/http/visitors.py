@@ -43,9 +43,7 @@ def visitor() -> Visitor:
 
 
 def subnet(address: str) -> str:
-    """Return the rate-limit key for an IP address: the address itself for IPv4, or its /64 network
-    for IPv6.
-    """
+    """Return the rate-limit key for an IP address: the address itself for IPv4, or its /64 network for IPv6."""
     try:
         found = ip_address(address.partition("%")[0])
     except ValueError:

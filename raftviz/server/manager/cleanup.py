@@ -1,6 +1,4 @@
-"""Background maintenance: closing idle rooms, deleting expired ones from storage, and reloading
-lesson files.
-"""
+"""Background tasks that close idle rooms, delete expired ones and reload lesson files."""
 
 from __future__ import annotations
 
@@ -17,15 +15,13 @@ from raftviz.server.wire.broadcasts import SocketServer, notice
 SWEEP_SECONDS = 30.0
 PURGE_SECONDS = 3600.0
 MAX_CLOCK_DRIFT_SECONDS = 60.0
-"""If the wall clock and the monotonic clock drift apart by this much, the system clock has been
-changed.
-"""
+"""If the wall clock and the monotonic clock drift apart by this much, the system clock has been changed."""
 DAY = 86_400.0
 RELOAD_SECONDS = 1.0
 
 
 class Cleanup:
-    """Owner of the room cleanup and lesson reload tasks, which run while any room is open."""
+    """The room cleanup and lesson reload tasks, which run while any room is open."""
 
     def __init__(
         self,

@@ -26,8 +26,9 @@ class _PendingLoad:
 
 
 class RoomLoader:
-    """Loader for persisted rooms. `make_event` creates a waitable event, and `sleep` yields to
-    other tasks.
+    """Loader for persisted rooms.
+
+    `make_event` creates a waitable event, and `sleep` yields to other tasks.
     """
 
     def __init__(
@@ -48,8 +49,9 @@ class RoomLoader:
         self._loading: dict[str, _PendingLoad] = {}
 
     def find(self, room_id: str) -> Room:
-        """Return a room by id, loading it from storage if needed. Raises RequestError ("gone") if
-        it does not exist.
+        """Return a room by id, loading it from storage if needed.
+
+        Raises RequestError ("gone") if it does not exist.
         """
         disk = self._rooms.disk
         if disk is None:
@@ -65,9 +67,7 @@ class RoomLoader:
         return self._rooms.disk.events(room_id) // EVENTS_PER_SECOND
 
     def load(self, room_id: str) -> Room:
-        """Load a room from storage by replaying it, replacing any copy in memory. Raises
-        RequestError.
-        """
+        """Load a room from storage by replaying it, replacing any copy in memory. Raises RequestError."""
         assert self._rooms.disk is not None
         in_progress = self._loading.get(room_id)
         if in_progress is not None:

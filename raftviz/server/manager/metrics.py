@@ -24,8 +24,9 @@ from raftviz.server.core.errors import ErrorCode, code_of
 from raftviz.server.manager.registry import RoomRegistry
 
 DELAY_BUCKETS = (0.001, 0.005, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 5.0)
-"""Histogram buckets in seconds. At 12 frames per second, most of an event's delay is the wait for
-the next frame.
+"""Histogram buckets in seconds.
+
+At 12 frames per second, most of an event's delay is the wait for the next frame.
 """
 
 CONTENT_TYPE = CONTENT_TYPE_LATEST
@@ -35,8 +36,9 @@ disable_created_metrics()  # type: ignore[no-untyped-call]
 
 
 class Metrics:
-    """The metrics of one server process. `unread` returns the number of queued packets for each
-    connected client.
+    """The metrics of one server process.
+
+    `unread` returns the number of queued packets for each connected client.
     """
 
     def __init__(self, rooms: RoomRegistry) -> None:

@@ -1,6 +1,4 @@
-"""Readiness check: the server is not ready while starting, shutting down, or unable to persist
-rooms.
-"""
+"""Readiness check, which fails during startup, shutdown and storage outages."""
 
 from __future__ import annotations
 
@@ -9,8 +7,9 @@ from raftviz.server.manager.registry import RoomRegistry
 
 
 class Readiness:
-    """The server's readiness state, initially not ready. If `requires_storage` is set, room storage is
-    required.
+    """The server's readiness state, initially not ready.
+
+    With `requires_storage`, the server is not ready without room storage.
     """
 
     def __init__(self, rooms: RoomRegistry) -> None:

@@ -1,5 +1,4 @@
-"""Registry of the rooms in memory: creation, lookup, membership and eviction, within the server's
-limits.
+"""Registry of in-memory rooms: creation, lookup, membership, limits and eviction.
 
 Callers pass in the current time as `now`, in seconds of a monotonic clock.
 """
@@ -106,8 +105,9 @@ class RoomRegistry:
         return room
 
     def restore(self, stored: StoredRoom, now: float) -> Room:
-        """Register a room that was loaded from storage. Raises RequestError if the room limit is
-        reached.
+        """Register a room that was loaded from storage.
+
+        Raises RequestError if the room limit is reached.
         """
         if len(self._entries) >= self._limits.rooms:
             self._evict_one(list(self._entries.values()), now, "rooms.server")
@@ -151,9 +151,7 @@ class RoomRegistry:
         return entry.room
 
     def session(self, room_id: str) -> SessionInfo | None:
-        """Return the session description of a room, loaded or not, or None if the room does not
-        exist.
-        """
+        """Return the session description of a room, loaded or not, or None if the room does not exist."""
         entry = self._entries.get(room_id)
         if entry is not None:
             return entry.room.session
@@ -202,8 +200,8 @@ class RoomRegistry:
     ) -> ClientRole:
         """Move a client into a room and return its role. Raises RequestError if the room is full.
 
-        `hashed_token` is the hash of the client's token, passed instead of `token` for a client of another
-        process.
+        `hashed_token` is the hash of the client's token, passed instead of `token` for a client of
+        another process.
         """
         if client not in room.members and len(room.members) >= self._limits.viewers:
             raise RequestError(
@@ -301,8 +299,9 @@ class RoomRegistry:
         return clients
 
     def _evict_one(self, entries: list[_Entry], now: float, kind: str) -> None:
-        """Evict the longest-vacant room among `entries`. Raises RequestError if none has been
-        vacant long enough.
+        """Evict the longest-vacant room among `entries`.
+
+        Raises RequestError if none has been vacant long enough.
         """
         grace_seconds = self._limits.eviction_grace_seconds
         vacant = [

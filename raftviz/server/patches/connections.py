@@ -60,8 +60,9 @@ def guard_closed_sessions(server: Server) -> None:
 
 
 def end_connection(server: Server, connection: str) -> None:
-    """Close a client's connection immediately. Socket.IO's `disconnect` would wait for the queue to
-    drain.
+    """Close a client's connection immediately.
+
+    Socket.IO's `disconnect` would wait for the queue to drain.
     """
     sock = server.eio.sockets.get(connection)
     if sock is not None:
@@ -71,8 +72,7 @@ def end_connection(server: Server, connection: str) -> None:
 def call_after_response(
     environ: WSGIEnvironment, callback: Callable[..., object], argument: object
 ) -> None:
-    """Register `callback` to be called with `environ` and `argument` once the response has been fully
-    sent.
+    """Arrange to call `callback(environ, argument)` once the response has been fully sent.
 
     A WSGI application returns before its response is sent, so it cannot detect this itself.
     """

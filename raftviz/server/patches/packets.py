@@ -30,11 +30,11 @@ class WirePacket(Packet):  # type: ignore[misc]
         """Decode a packet. Raises ValueError for a binary packet or an event without a name."""
         count: int = super().decode(encoded_packet)
         if count or self.packet_type in (BINARY_EVENT, BINARY_ACK):
-            raise ValueError("binary packets are not spoken here")
+            raise ValueError("binary packets are not supported")
         if self.packet_type == EVENT and not (
             isinstance(self.data, list) and self.data and isinstance(self.data[0], str)
         ):
-            raise ValueError("an event is a list that begins with its name")
+            raise ValueError("an event must be a list that starts with its name")
         return count
 
 

@@ -17,8 +17,9 @@ ECHO = "raftviz:echo"
 
 
 class SharedFrames(socketio.RedisManager):  # type: ignore[misc]
-    """Socket.IO manager for a multi-process server. It passes each incoming frame and its room id
-    to `on_frame`.
+    """Socket.IO manager for a multi-process server.
+
+    It passes each incoming frame and its room id to `on_frame`.
     """
 
     on_frame: Callable[[str, bytes], None]

@@ -30,8 +30,9 @@ _log = logging.getLogger("raftviz.wire")
 
 
 def guard_websockets(server: Server, limits: Limits) -> None:
-    """Install the hardened WebSocket class on a Socket.IO server. Do nothing if the server does not
-    use eventlet.
+    """Install the hardened WebSocket class on a Socket.IO server.
+
+    Do nothing if the server does not use eventlet.
     """
     engine = server.eio
     transport = engine._async.get("websocket")
@@ -74,8 +75,9 @@ def guarded_websocket(base: Any, limits: Limits) -> type:
             super().__init__(guarded, server)
 
         def _negotiate_permessage_deflate(self, extensions: object) -> None:
-            """Decline compression. Compressing per client costs more than it saves, and permits
-            decompression bombs.
+            """Decline compression.
+
+            Compressing per client costs more than it saves, and permits decompression bombs.
             """
             return
 

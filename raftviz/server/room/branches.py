@@ -28,14 +28,13 @@ _AUTO_NAME = re.compile(r"What if (\d+)")
 """Pattern of automatically generated branch names."""
 
 MAX_SENT_LOG_ENTRIES = 2_000
-"""Longer command logs are omitted from branch descriptions. Browsers store only shorter runs
-locally.
+"""Longer command logs are omitted from branch descriptions.
+
+Browsers store only shorter runs locally.
 """
 
 RETAINED_EVENTS = 5_000
-"""Number of recent events per branch that stay in memory as objects, for the narrator to look up
-causes.
-"""
+"""Number of recent events per branch that stay in memory as objects, for the narrator to look up causes."""
 
 
 def _encode_range(simulation: Simulation, first: int, end: int) -> list[str]:
@@ -50,11 +49,11 @@ def _encode_range(simulation: Simulation, first: int, end: int) -> list[str]:
 
 @dataclass(slots=True, eq=False)
 class Branch:
-    """One line of a room's history.
+    """One timeline in a room's history.
 
     `encoded[i]` is event i+1 as JSON, and events up to `sent` have been broadcast. `inherited` is
-    the command log at the fork point, and `log` is the part after it that has been broadcast. `first_command`
-    is the serialized narration of the branch's first command, once there is one.
+    the command log at the fork point, and `log` is the part after it that has been broadcast.
+    `first_command` is the serialized narration of the branch's first command, once there is one.
     """
 
     id: str
@@ -98,15 +97,11 @@ class Branch:
 
     @property
     def own_events(self) -> int:
-        """The number of in-memory events that belong to this branch, excluding its parent's and a
-        shared lesson's.
-        """
+        """The number of in-memory events that belong to this branch, excluding its parent's and a shared lesson's."""
         return 0 if self.lesson and self.shared else min(self.last - (self.at or 0), IN_MEMORY)
 
     def reparent(self, parent: Branch) -> None:
-        """Attach this branch to its grandparent after `parent` is removed, taking over the history
-        in between.
-        """
+        """Attach this branch to its grandparent after `parent` is removed, taking over the history in between."""
         if parent.first_command is not None and parent.first_command_seq <= (self.at or 0):
             self.first_command, self.first_command_seq = (
                 parent.first_command,
@@ -123,8 +118,9 @@ class Branch:
             self.simulation.release()
 
     def collect(self, lazy_count: int = 0) -> None:
-        """Serialize the events since the last call. The first `lazy_count` events are serialized only on
-        demand.
+        """Serialize the events since the last call.
+
+        The first `lazy_count` events are serialized only on demand.
         """
         events = self.simulation.events
         have = len(self.encoded)
@@ -190,9 +186,7 @@ class Branch:
         return max(0, last - limits.events_per_page), last
 
     def before(self, seq: int, limits: Limits) -> EventPage:
-        """Return one page of the events before event `seq`, with a snapshot of the state before
-        them.
-        """
+        """Return one page of the events before event `seq`, with a snapshot of the state before them."""
         first, last = self.range_before(seq, limits)
         snapshot = Snapshot(view=self.simulation.view_at(first), seq=first) if first else None
         return {"snapshot": snapshot, "events": Encoded(self.encoded[first:last])}
@@ -287,9 +281,7 @@ class Branches:
         return max((int(name[1]) for name in given if name), default=0) + 1
 
     def eviction_candidate(self) -> Branch | None:
-        """Return the branch to evict if there are too many: the oldest inactive, unnamed one.
-        Otherwise return None.
-        """
+        """Return the branch to evict if there are too many: the oldest inactive, unnamed one. Otherwise return None."""
         if sum(not each.untouched for each in self) <= self._limits.branches:
             return None
         return next((each for each in self if not each.named and each is not self.active), None)
@@ -308,8 +300,9 @@ class Branches:
         self._all[branch.id] = branch
 
     def activate(self, branch: Branch) -> Branch | None:
-        """Make `branch` active. If the previously active branch is an empty fork, remove and return
-        it.
+        """Make `branch` active.
+
+        If the previously active branch is an empty fork, remove and return it.
         """
         previous, self.active = self.active, branch
         if previous is branch or not previous.untouched:
@@ -317,16 +310,18 @@ class Branches:
         return self._all.pop(previous.id)
 
     def to_saved_session(self, description: SessionInfo, moment: Moment) -> Mapping[str, object]:
-        """Return all branches in the saved-session file format. `description` is the room's session
-        description.
+        """Return all branches in the saved-session file format.
+
+        `description` is the room's session description.
         """
         lesson = description.get("lesson")
         lines = tuple(branch.line() for branch in self)
         return save(Session(lines, description["title"], lesson["id"] if lesson else None, moment))
 
     def rename(self, branch_id: str, name: str) -> Branch:
-        """Rename a branch, sanitizing the name. Raises RequestError if the branch is unknown or the
-        name is empty.
+        """Rename a branch, sanitizing the name.
+
+        Raises RequestError if the branch is unknown or the name is empty.
         """
         branch = self.get(branch_id)
         sanitized = sanitize_name(name, self._limits)
@@ -342,8 +337,9 @@ class Branches:
 
 
 def sanitize_name(name: str, limits: Limits) -> str:
-    """Sanitize a name to one line of printable text within the length limit. The result may be
-    empty.
+    """Sanitize a name to one line of printable text within the length limit.
+
+    The result may be empty.
     """
     line = " ".join("".join(c if c.isprintable() else " " for c in name).split())
     return line[: limits.name_characters]

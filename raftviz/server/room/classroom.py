@@ -56,8 +56,9 @@ class SavedClassroom(TypedDict, total=False):
 
 
 class Classroom:
-    """The classroom state of one room. `version` increases with every change to persist, except
-    changes to `position`.
+    """The classroom state of one room.
+
+    `version` increases with every change to persist, except changes to `position`.
     """
 
     def __init__(
@@ -131,8 +132,9 @@ class Classroom:
         return self.questions.ask(definition)
 
     def vote(self, question: int, voter: str, choice: int) -> None:
-        """Record a student's vote. Raises RequestError if the question is closed or the choice is
-        invalid.
+        """Record a student's vote.
+
+        Raises RequestError if the question is closed or the choice is invalid.
         """
         self.questions.vote(question, voter, choice)
         self.version += 1
@@ -179,9 +181,7 @@ class Classroom:
         return state
 
     def take_updates(self, now: float, viewers: int) -> list[RoomMessage]:
-        """Return update messages for presenters and for viewers, if their state changed and the
-        rate limit allows.
-        """
+        """Return update messages for presenters and for viewers, if their state changed and the rate limit allows."""
         if now < self._next_update:
             return []
         found = []
@@ -195,9 +195,7 @@ class Classroom:
         return found
 
     def wait(self, now: float, viewers: int) -> float | None:
-        """Return the seconds until the next presence check or update is due, or None if nothing is
-        pending.
-        """
+        """Return the seconds until the next presence check or update is due, or None if nothing is pending."""
         times = []
         if self._alone_since is not None and not self.away:
             times.append(self._alone_since + AWAY_SECONDS - now)
@@ -213,8 +211,9 @@ class Classroom:
 def apply_class_request(
     request: ClassRequest, classroom: Classroom, messages: Outbox, limits: Limits, active: str
 ) -> ClassResponse:
-    """Apply a classroom request and return its response. `active` is the active branch's id. Raises
-    RequestError.
+    """Apply a classroom request and return its response.
+
+    `active` is the active branch's id. Raises RequestError.
     """
     response: ClassResponse = {"ok": True}
     if isinstance(request, Teach):

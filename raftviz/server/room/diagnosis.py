@@ -19,8 +19,9 @@ from raftviz.server.wire.serialize import Encoded, Say
 from raftviz.simulation import Simulation
 
 MAX_PRECOMPUTED_EVENTS = 5_000
-"""Offline pages include explanations up to this event. Computing them takes up to about ten
-seconds.
+"""Offline pages include explanations up to this event.
+
+Computing them takes up to about ten seconds.
 """
 
 CACHE_SIZE = 200
@@ -58,8 +59,9 @@ def explain_idle(simulation: Simulation) -> Say:
 
 
 class DiagnosisCache:
-    """Cache of wait explanations for all rooms. Rooms that share a lesson's run also share its
-    entries.
+    """Cache of wait explanations for all rooms.
+
+    Rooms that share a lesson's run also share its entries.
     """
 
     def __init__(self, clock: Callable[[], float], sleep: Callable[[float], None]) -> None:

@@ -22,9 +22,7 @@ IN_MEMORY = 55_000
 """Maximum number of a branch's events in memory."""
 
 PLAIN = 4_000
-"""Number of recent events that are never compressed, because clients that are catching up ask for
-them.
-"""
+"""Number of recent events that are never compressed, because clients that are catching up ask for them."""
 
 
 class _SpillFile:

@@ -21,8 +21,9 @@ from raftviz.server.wire.requests import Position
 from raftviz.server.wire.serialize import Encoded, Say
 
 FRAMES_PER_SECOND = 12.0
-"""Maximum frame rate. Browsers interpolate between frames, so a higher rate would only use more
-bandwidth.
+"""Maximum frame rate.
+
+Browsers interpolate between frames, so a higher rate would only use more bandwidth.
 """
 
 
@@ -57,9 +58,7 @@ class Outbox:
         """Whether virtual time has advanced since the last frame, even without events."""
 
     def take(self, now: float) -> list[RoomMessage]:
-        """Remove and return the pending messages, adding a frame if there are updates and the frame
-        rate allows.
-        """
+        """Remove and return the pending messages, adding a frame if there are updates and the frame rate allows."""
         since = now if self._unsent_since is None else self._unsent_since
         if self._has_updates and self._frames.take(now):
             self._add_frame()
@@ -74,9 +73,7 @@ class Outbox:
         return self._frames.wait(now) if self._has_updates else None
 
     def flush(self) -> None:
-        """Queue a frame of any unsent events, ignoring the frame rate, so that they precede later
-        messages.
-        """
+        """Queue a frame of any unsent events, ignoring the frame rate, so that they precede later messages."""
         if self._has_updates:
             self._add_frame()
 
@@ -90,9 +87,7 @@ class Outbox:
         self._pending.append(RoomMessage("playing", payload))
 
     def queue_branch(self, branch: Branch, removed: Branch | None = None) -> None:
-        """Queue a branch update, with the id of the active branch and, optionally, of a removed
-        one.
-        """
+        """Queue a branch update, with the id of the active branch and, optionally, of a removed one."""
         payload: BranchUpdate = {"branch": branch.to_json(), "active": self._branches.active.id}
         if removed is not None:
             payload["gone"] = removed.id

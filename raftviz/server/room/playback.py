@@ -67,8 +67,9 @@ class Playback:
         return self.on and now >= self.next_tick - 1e-6
 
     def schedule_tick(self, now: float) -> None:
-        """Schedule the next tick. A late tick delays the following ones; missed ticks are not made
-        up.
+        """Schedule the next tick.
+
+        A late tick delays the following ones; missed ticks are not made up.
         """
         self.next_tick = max(self.next_tick + TICK, now + TICK / 2)
 

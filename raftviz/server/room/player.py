@@ -27,8 +27,9 @@ _log = logging.getLogger("raftviz.room")
 
 
 class RoomPlayer:
-    """Player for a room's active branch. `members` are the room's clients, and `stopwatch()`
-    returns seconds.
+    """Player for a room's active branch.
+
+    `members` are the room's clients, and `stopwatch()` returns seconds.
     """
 
     def __init__(
@@ -49,7 +50,7 @@ class RoomPlayer:
         self._members = members
         self._stopwatch = stopwatch
         self._unwatched_since: float | None = None
-        self._beside = False
+        self._variant_pending = False
         """Whether the run shown side by side with this one still has pending work."""
 
     def start(self, rate: float | None, now: float, beside: bool = False) -> PlaybackResponse:
@@ -59,7 +60,7 @@ class RoomPlayer:
         still has work. Raises RequestError if the event quota is exhausted.
         """
         self._quota.check_available()
-        self._beside = beside
+        self._variant_pending = beside
         active = self._branches.active
         if self._is_idle(active):
             self._playback.rate = self._playback.rate if rate is None else rate
@@ -80,9 +81,7 @@ class RoomPlayer:
         return {"ok": True, "playing": self._playback.to_json()}
 
     def switch_to(self, branch: Branch, now: float) -> None:
-        """Activate a branch and announce the change, after flushing the previous branch's unsent
-        events.
-        """
+        """Activate a branch and announce the change, after flushing the previous branch's unsent events."""
         if branch is self._branches.active:
             return
         self._outbox.flush()
@@ -156,7 +155,7 @@ class RoomPlayer:
 
     def _is_idle(self, branch: Branch) -> bool:
         """Return whether nothing is pending, either on `branch` or in the side-by-side run."""
-        return branch.simulation.nothing_pending and not self._beside
+        return branch.simulation.nothing_pending and not self._variant_pending
 
     def _is_unwatched(self, now: float) -> bool:
         """Return whether the room has been empty for longer than `SECONDS_UNWATCHED`."""

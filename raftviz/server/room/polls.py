@@ -37,8 +37,9 @@ class Question:
         return counts
 
     def to_json(self, results: bool) -> Poll:
-        """Serialize the question for the browser. Include vote counts and the correct choice only
-        if `results` is true.
+        """Serialize the question for the browser.
+
+        Include vote counts and the correct choice only if `results` is true.
         """
         payload: Poll = {"id": self.id, "open": self.open, **self.definition}
         if not results:
@@ -90,8 +91,9 @@ class Questions:
         return question
 
     def close(self, number: int) -> Question:
-        """Close a question to further votes, which reveals its results. Raises RequestError unless
-        it is the latest.
+        """Close a question to further votes, which reveals its results.
+
+        Raises RequestError unless it is the latest.
         """
         question = self.latest
         if question is None or question.id != number:

@@ -1,5 +1,6 @@
-"""Accounting for a room's in-memory events. A single room never fills up, because old events spill
-to disk.
+"""Accounting for a room's in-memory events.
+
+A single room never fills up, because old events spill to disk.
 """
 
 from __future__ import annotations

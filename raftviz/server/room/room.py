@@ -60,8 +60,8 @@ class Room:
     slice. For a restored session, `others` are the additional branches and `active` is the id of
     the initial one. `key` is the token's hash, for when the token itself is unknown.
 
-    `persist` persists changes before they are broadcast. If it raises, the error is stored in `save_error`,
-    and the room must be reloaded from its last saved state.
+    `persist` persists changes before they are broadcast. If it raises, the error is stored in
+    `save_error`, and the room must be reloaded from its last saved state.
     """
 
     def __init__(
@@ -122,9 +122,7 @@ class Room:
         return self.branches.active
 
     def welcome(self, role: ClientRole, have: HistoryPoint | None) -> Welcome:
-        """Return the response for a client that joins, or that reconnects with the events up to
-        `have`.
-        """
+        """Return the response for a client that joins, or that reconnects with the events up to `have`."""
         known = have.seq if have is not None and have.branch == self.active.id else 0
         owns = role is ClientRole.PRESENTER
         identity = Identity(token=self.token) if owns and self.token else Identity()
@@ -162,8 +160,9 @@ class Room:
         }
 
     def save(self, at: HistoryPoint | None) -> SaveResponse:
-        """Return a response with the whole session in the saved-file format. Raises RequestError if
-        `at` is invalid.
+        """Return a response with the whole session in the saved-file format.
+
+        Raises RequestError if `at` is invalid.
         """
         branch, seq = self.resolve_point(at)
         return {
@@ -215,9 +214,7 @@ class Room:
         return messages
 
     def wait(self, now: float) -> float | None:
-        """Return the seconds until `update` has work to do, or None if it has none until the next
-        `submit`.
-        """
+        """Return the seconds until `update` has work to do, or None if it has none until the next `submit`."""
         if self._queue:
             return 0.0
         waits = (self._outbox.wait(now), self.classroom.wait(now, self.viewers))
@@ -242,9 +239,7 @@ class Room:
         return sum(role is not ClientRole.VIEWER for role in self.members.values())
 
     def _check_presence(self, now: float) -> None:
-        """Pause playback when the teacher is away, and resume a reloaded room's playback when a
-        teacher returns.
-        """
+        """Pause playback when the teacher is away, and resume a reloaded room's playback when a teacher returns."""
         teachers = self.teachers
         away = self.classroom.update_presence(now, teachers, len(self.members) - teachers)
         if away and self.playback.on:
@@ -256,8 +251,9 @@ class Room:
     def _process_queue(
         self, now: float, started: float
     ) -> list[tuple[Callable[[RequestResult], None], RequestResult]]:
-        """Execute queued requests until the time slice ends, at least one. Return each callback
-        with its result.
+        """Execute queued requests until the time slice ends, at least one.
+
+        Return each callback with its result.
         """
         results = []
         while self._queue:
@@ -356,8 +352,7 @@ class Room:
         return {"ok": True, "branch": branch.id, "last": branch.last}
 
     def resolve_point(self, at: HistoryPoint | None) -> tuple[Branch, int]:
-        """Resolve a history point to a branch and event number, by default the end of the active
-        branch.
+        """Resolve a history point to (branch, event number), by default the active branch's end.
 
         The event number is at least 1, the start of the cluster. Raises RequestError if the point
         does not exist.

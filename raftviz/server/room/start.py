@@ -34,9 +34,7 @@ def library_lesson_id(session: SessionInfo) -> str | None:
 
 
 def copy_of(session: SessionInfo, branch: Branch, seq: int, limits: Limits) -> RoomStart:
-    """Return the initial state for a new room that continues from event `seq` of another room's
-    branch.
-    """
+    """Return the initial state for a new room that continues from event `seq` of another room's branch."""
     simulation = branch.simulation.fork(at=seq)
     simulation.max_events = limits.events_per_command
     own = Branch("main", "Main", simulation, encoded=branch.encoded.until(seq))

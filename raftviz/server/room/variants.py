@@ -77,8 +77,9 @@ class _StatsHistory:
 
 
 class _CachedVariant:
-    """A cached, serialized variant. `reached` is the original's event count and time in µs at the
-    last update.
+    """A cached, serialized variant.
+
+    `reached` is the original's event count and time in µs at the last update.
     """
 
     def __init__(self, original: Simulation, rerun_options: _RerunOptions) -> None:

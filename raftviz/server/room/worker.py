@@ -13,9 +13,9 @@ MAX_WAIT_SECONDS = 1.0
 
 
 class RoomTasks:
-    """Runner of one background task per busy room. An idle room has no task.
+    """Task manager that runs one background task per busy room, and none for an idle room.
 
-    `background` spawns a task, `event` creates a waitable event, and `broadcast` broadcasts a message to
+    `background` spawns a task, `event` creates a waitable event, and `broadcast` sends a message to
     a room. `on_save_error` is called with a room whose changes could not be persisted.
     """
 

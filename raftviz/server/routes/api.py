@@ -1,5 +1,6 @@
-"""The public HTTP API. Responses do not change while the server runs, except for drafts and watched
-lesson files.
+"""The public HTTP API.
+
+Responses do not change while the server runs, except for drafts and watched lesson files.
 """
 
 from __future__ import annotations
@@ -55,8 +56,9 @@ def blueprint(
     thumbnails = Thumbnails(lesson_library)
 
     def cacheable(response: flask.Response, lesson_id: str) -> flask.Response:
-        """Add an ETag and a cache lifetime to a lesson response. The lifetime is 0 if the lesson
-        file is watched.
+        """Add an ETag and a cache lifetime to a lesson response.
+
+        The lifetime is 0 if the lesson file is watched.
         """
         response.add_etag()
         response.cache_control.max_age = (

@@ -70,9 +70,7 @@ def install(app: flask.Flask, metrics: Metrics) -> None:
 
 
 def _route_pattern() -> str:
-    """Return the current request's route pattern, which is safe to log because it contains no user
-    input.
-    """
+    """Return the current request's route pattern, which is safe to log because it contains no user input."""
     rule = flask.request.url_rule
     return rule.rule if rule else "an unknown address"
 
@@ -126,9 +124,7 @@ def _message_and_hint(error: Error) -> tuple[str, str]:
 
 
 def _sentence(text: str | None, lang: str) -> str:
-    """Format catalog text as a sentence, with capitalization, typographic quotes and a final
-    period.
-    """
+    """Format catalog text as a sentence, with capitalization, typographic quotes and a final period."""
     if not text:
         return ""
     quoted = _QUOTED.sub(r"“\1”", _NEXT.sub(lambda match: match[0].upper(), text))

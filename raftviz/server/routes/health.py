@@ -17,8 +17,9 @@ from raftviz.server.manager.registry import RoomRegistry
 def blueprint(
     rooms: RoomRegistry, readiness: Readiness, metrics: Metrics, readers: Sequence[IpNetwork]
 ) -> flask.Blueprint:
-    """Return the blueprint for /healthz, /readyz and /metrics. Only the networks in `readers` may
-    read the metrics.
+    """Return the blueprint for /healthz, /readyz and /metrics.
+
+    Only the networks in `readers` may read the metrics.
     """
     health = flask.Blueprint("health", __name__)
 

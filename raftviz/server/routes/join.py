@@ -79,9 +79,7 @@ def blueprint(
 
 
 def digits(typed: str) -> str:
-    """Extract the digits from a typed join code as ASCII, ignoring separators and accepting digits
-    of any script.
-    """
+    """Extract the digits from a typed join code as ASCII, ignoring separators and accepting digits of any script."""
     return "".join(
         str(unicodedata.decimal(each))
         for each in typed

@@ -1,6 +1,4 @@
-"""HTML page routes: home, lessons, worksheets, lectures, sandbox, rooms, saved runs, the editor and
-embeds.
-"""
+"""HTML pages: home, lessons, worksheets, lectures, sandbox, rooms, saved runs, editor, embeds."""
 
 from __future__ import annotations
 
@@ -54,9 +52,7 @@ def blueprint(
         )
 
     def texts(lesson: Lesson | None) -> str:
-        """Return the URL of the lesson's translation into the page's language, or "" if there is
-        none.
-        """
+        """Return the URL of the lesson's translation into the page's language, or "" if there is none."""
         language = locale.request_language()
         if lesson is None or language not in lesson.texts:
             return ""
@@ -165,8 +161,9 @@ def blueprint(
 
 
 def parse_sandbox_query(query: Mapping[str, str]) -> SandboxConfig:
-    """Parse a sandbox configuration from a query string such as
-    ?nodes=5&seed=7&latency=10-20&pre_vote=1.
+    """Parse a sandbox configuration from a query string.
+
+    For example: `?nodes=5&seed=7&latency=10-20&pre_vote=1`.
 
     `nodes` and `seed` are integers, `protocol` is a name, and timing values are milliseconds or
     ranges. `lang`, `compare` and `play` are page settings and are ignored. Every other parameter is
@@ -193,8 +190,9 @@ def parse_sandbox_query(query: Mapping[str, str]) -> SandboxConfig:
 
 
 def _flag(name: str) -> bool:
-    """Return the value of a boolean query parameter, False if it is absent. Raises RequestError if
-    it is invalid.
+    """Return the value of a boolean query parameter, False if it is absent.
+
+    Raises RequestError if it is invalid.
     """
     raw = flask.request.args.get(name, "0")
     value = _BOOLEANS.get(raw.lower())

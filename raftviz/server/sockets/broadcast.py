@@ -1,6 +1,4 @@
-"""Broadcasting room messages, with backpressure: slow clients skip frames and are eventually
-disconnected.
-"""
+"""Room broadcasts with backpressure: slow clients skip frames and are eventually disconnected."""
 
 from __future__ import annotations
 
@@ -21,8 +19,9 @@ from raftviz.server.wire.serialize import Encoded, json_size
 
 
 class SlowClients:
-    """Tracker of how long each client has had too many unread packets. Times are seconds of a
-    monotonic clock.
+    """Tracker of how long each client has had too many unread packets.
+
+    Times are seconds of a monotonic clock.
     """
 
     def __init__(self, limits: Limits) -> None:
@@ -30,8 +29,7 @@ class SlowClients:
         self._since: dict[str, float] = {}
 
     def check(self, unread: Mapping[str, int], now: float) -> tuple[list[str], list[str]]:
-        """Return the clients that should skip this frame, and those among them that have been
-        behind for too long.
+        """Return the clients that should skip this frame, and those that have lagged too long.
 
         `unread` maps each client to its number of queued packets. A skipped client notices the gap
         when it reads again, and requests a resync.
@@ -115,8 +113,9 @@ class Broadcaster:
         packed_frame: Callable[[], bytes],
         frame: Callable[[], Frame],
     ) -> None:
-        """Send a room's frame to the clients in `recipients`, compressed for those that support it,
-        skipping slow clients.
+        """Send a room's frame to `recipients`, skipping slow clients.
+
+        The frame is compressed for clients that support it.
         """
         behind = self._find_slow_clients(room_id, recipients)
         packed = [
@@ -147,9 +146,7 @@ class Broadcaster:
     def _find_slow_clients(
         self, room_id: str, recipients: Mapping[str, ConnectedClient]
     ) -> set[str]:
-        """Return the clients that have too many unread packets, and disconnect those that never
-        catch up.
-        """
+        """Return the clients that have too many unread packets, and disconnect those that never catch up."""
         connections = {sid: client.connection for sid, client in recipients.items()}
         unread = unread_packets(self._io.server, connections)
         now = self._clock()

@@ -42,9 +42,7 @@ class ConnectedClient:
     """Hash of a new token that the client's own process generated, for requests that issue one."""
 
     def join(self, server: Server, room_id: str) -> None:
-        """Subscribe the client to a room's Socket.IO broadcasts, and unsubscribe it from any other
-        room's.
-        """
+        """Subscribe the client to a room's Socket.IO broadcasts, and unsubscribe it from any other room's."""
         for old in server.rooms(self.sid):
             if old not in (self.sid, room_id):
                 server.leave_room(self.sid, old)

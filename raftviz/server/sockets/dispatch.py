@@ -46,7 +46,7 @@ _log = logging.getLogger("raftviz.socket")
 
 
 class Dispatcher:
-    """Dispatcher that registers and runs the handlers for all Socket.IO messages."""
+    """Entry point for all Socket.IO messages, which registers and runs their handlers."""
 
     def __init__(
         self,
@@ -98,8 +98,9 @@ class Dispatcher:
         socketio.on("*")(lambda name, *arguments: self._handle(str(name), arguments))
 
     def _create_relay(self, frame_packer: FramePacker) -> Peers:
-        """Create the relay to the other server processes. It is imported here so that Redis stays
-        optional.
+        """Create the relay to the other server processes.
+
+        It is imported here so that Redis stays optional.
         """
         from raftviz.server.sockets.relay import Relay
 
@@ -151,8 +152,9 @@ class Dispatcher:
             self._room_tasks.wake(room)
 
     def _reload_room(self, room: Room) -> None:
-        """Reload the room from its last saved state. Later changes were neither saved nor
-        broadcast.
+        """Reload the room from its last saved state.
+
+        Later changes were neither saved nor broadcast.
         """
         save_error = room.save_error
         assert save_error is not None
@@ -229,8 +231,9 @@ class Dispatcher:
     def _dispatch(
         self, client: ConnectedClient, name: str, arguments: tuple[object, ...]
     ) -> Response:
-        """Parse, authorize and handle a message. Raises Error if it is malformed, forbidden or
-        fails.
+        """Parse, authorize and handle a message.
+
+        Raises Error if it is malformed, forbidden or fails.
         """
         request = messages.parse(name, arguments)
         if isinstance(request, Open):
@@ -258,8 +261,9 @@ class Dispatcher:
         return self._reject(error)
 
     def _check_rate_limit(self, client: ConnectedClient, name: str) -> RequestError | None:
-        """Charge a message to the client's rate limit. If the limit is exceeded, delay and then
-        return the error.
+        """Charge a message to the client's rate limit.
+
+        If the limit is exceeded, delay and then return the error.
 
         A flood is logged only once, until it has stopped for a while.
         """

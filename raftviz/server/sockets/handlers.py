@@ -92,9 +92,7 @@ class Handlers:
         self._waits = DiagnosisCache(clock, socketio.sleep)
 
     def open(self, client: ConnectedClient, request: Open) -> Welcome:
-        """Add a client to the room that it names, or to a newly created one, and return the welcome
-        response.
-        """
+        """Add a client to the room that it names, or to a newly created one, and return the welcome response."""
         sid = client.sid
         now = self._clock()
         if request.room is not None:
@@ -177,9 +175,7 @@ class Handlers:
         self._room_tasks.wake(room)
 
     def _start(self, request: Open) -> RoomStart:
-        """Build a new room's initial state from the lesson, saved session, draft or sandbox in the
-        request.
-        """
+        """Build a new room's initial state from the lesson, saved session, draft or sandbox in the request."""
         if request.lesson is not None:
             return self._lesson_library.start(request.lesson)
         if request.deflated is not None:
@@ -237,9 +233,7 @@ class Handlers:
             raise NoResponseError from None
 
     def _submit(self, room: Room, request: ControlRequest) -> Response:
-        """Queue a request in the room, wait for it to run, and return its response or raise its
-        error.
-        """
+        """Queue a request in the room, wait for it to run, and return its response or raise its error."""
         done = self._make_event()
         results: list[RequestResult] = []
 

@@ -38,9 +38,7 @@ def authorize_student_command(
 
 
 def _teacher_position(room: Room) -> HistoryPoint | None:
-    """Return the teacher's position in the lesson, or None (the end of the branch) outside a
-    lesson.
-    """
+    """Return the teacher's position in the lesson, or None (the end of the branch) outside a lesson."""
     position = room.classroom.position or {}
     seq = position.get("seq")
     if not room.active.lesson or position.get("branch") != room.active.id or type(seq) is not int:

@@ -1,5 +1,4 @@
-"""Relay for clients whose room lives in another process: requests go to the owner, and frames come
-back.
+"""Relay of requests and frames between a client and the process that owns its room.
 
 A client that may have missed a message, because the owner died or Redis was unavailable, is
 disconnected. The browser then rejoins with the events it has, as it does after a server restart.
@@ -50,8 +49,9 @@ ENTER_SECONDS = 12.0
 """How long a joining client waits for a room to get a new owner. This is longer than a lease."""
 RETRY_SECONDS = 0.2
 SILENT_SECONDS = 0.5
-"""A process that has been unsubscribed this long is dead. A frozen one stays subscribed, so its
-lease must expire.
+"""A process that has been unsubscribed this long is dead.
+
+A frozen one stays subscribed, so its lease must expire.
 """
 
 Handler = Callable[[ConnectedClient, str, tuple[object, ...]], Response]
@@ -83,9 +83,7 @@ class _RemoteClient(ConnectedClient):
 
 @dataclass(frozen=True, slots=True)
 class _RemoteMembership:
-    """The remote room that a local client is in, with the owning process and the client's token
-    hash.
-    """
+    """A local client's membership of a remote room: the room, its owner and the token hash."""
 
     room: str
     process: str
@@ -95,7 +93,7 @@ class _RemoteMembership:
 class Relay:
     """Relay between this process and its peers.
 
-    `handle_locally` handles a message locally, and raises `RemoteRoomError` if another process owns the
+    `handle_locally` processes a message, or raises `RemoteRoomError` if another process owns the
     room. `on_leave` is called with the id of a client that has left its room.
     """
 
@@ -165,8 +163,9 @@ class Relay:
             raise
 
     def _enter(self, client: ConnectedClient, arguments: tuple[object, ...]) -> Response:
-        """Join a client to a local or remote room. If the owner has died, retry until some process
-        takes the room over.
+        """Join a client to a local or remote room.
+
+        If the owner has died, retry until some process takes the room over.
         """
         for _ in range(round(ENTER_SECONDS / RETRY_SECONDS)):
             try:
@@ -213,8 +212,9 @@ class Relay:
         name: str,
         arguments: tuple[object, ...],
     ) -> Response:
-        """Forward a request to the owner of the client's room and return the response. Only token
-        hashes are sent.
+        """Forward a request to the owner of the client's room and return the response.
+
+        Only token hashes are sent.
         """
         token = new_token()
         visitor = client.visitor
@@ -339,8 +339,9 @@ class Relay:
             self._io.sleep(min(wait, self._store.lease / CHECKS_PER_LEASE))
 
     def _announce_outage(self, stalled: bool) -> None:
-        """Notify local clients that a Redis outage has started or ended. Browsers show the warning
-        until it ends.
+        """Notify local clients that a Redis outage has started or ended.
+
+        Browsers show the warning until it ends.
         """
         error = self._store.outage_error() if stalled else Error(kind="rooms.again")
         notice: OutageNotice = {

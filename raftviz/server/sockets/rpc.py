@@ -95,9 +95,7 @@ class RpcEndpoint:
                 self._pending.pop(payload["number"]).resolve(payload["answer"])
 
     def _subscribed(self) -> None:
-        """Fail all pending calls after subscribing, because even a brief disconnection may have
-        lost their messages.
-        """
+        """Fail all pending calls after subscribing, because even a brief disconnection may have lost their messages."""
         self._last_error = ""
         self.fail_pending(self.pending_processes())
         self._on_subscribe()
@@ -130,9 +128,7 @@ class RpcEndpoint:
         return pending.response
 
     def unsubscribed(self, processes: Collection[str]) -> set[str]:
-        """Return those of `processes` that are not subscribed to their channel, as happens when a
-        process dies.
-        """
+        """Return those of `processes` that are not subscribed to their channel, as happens when a process dies."""
         subscribers = (
             self._store.subscriber_counts(*(CHANNEL + each for each in processes))
             if processes

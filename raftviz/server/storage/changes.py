@@ -94,9 +94,7 @@ class Changes:
             self._diff_log(branch)
 
     def _diff_log(self, branch: Branch) -> None:
-        """Collect a branch's new command log entries, plus the last saved one, whose duration may
-        have grown.
-        """
+        """Collect a branch's new command log entries, plus the last saved one, whose duration may have grown."""
         if branch.lesson:
             return
         before = self._saved.branches.get(branch.id)

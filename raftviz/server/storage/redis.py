@@ -1,6 +1,4 @@
-"""The Redis connection and this process's lease. While the lease is valid, no other process takes
-its rooms.
-"""
+"""The Redis connection, and the lease that keeps other processes from claiming this one's rooms."""
 
 from __future__ import annotations
 
@@ -47,8 +45,9 @@ _log = logging.getLogger("raftviz.shared")
 
 
 class RedisClient:
-    """Client for the Redis server at `url`. Failures raise RequestError and are logged once per
-    outage.
+    """Client for the Redis server at `url`.
+
+    Failures raise RequestError and are logged once per outage.
     """
 
     def __init__(self, url: str, lease: float) -> None:
@@ -59,9 +58,7 @@ class RedisClient:
         """The error kind that currently prevents writes, or "" if Redis is healthy."""
         self._error = ""
         self.lapsed = False
-        """Whether the lease has expired and the rooms lost as a result have not been identified
-        yet.
-        """
+        """Whether the lease has expired and the rooms lost as a result have not been identified yet."""
         self._lease_expiry = 0.0
         try:
             parts = urlsplit(url)
@@ -119,9 +116,7 @@ class RedisClient:
         self.failure_kind = ""
 
     def _try_writing(self) -> None:
-        """Test Redis with a write that allocates memory, because a full Redis still accepts many
-        other commands.
-        """
+        """Test Redis with a write that allocates memory, because a full Redis still accepts many other commands."""
         self.execute("SET", PROCESS + self.process, 1, "PX", round(self.lease * 1000))
         self._recover()
 
@@ -150,16 +145,12 @@ class RedisClient:
         return [number for _, number in self._call(self._redis.pubsub_numsub, *channels)]
 
     def revoke_lease(self, process: str) -> None:
-        """Revoke the lease of a dead or stopping process, so that peers need not wait for it to
-        expire.
-        """
+        """Revoke the lease of a dead or stopping process, so that peers need not wait for it to expire."""
         self.execute("DEL", PROCESS + process)
 
 
 def subscriber_options() -> dict[str, Any]:
-    """Return the connection options for a subscriber that blocks indefinitely and always
-    reconnects.
-    """
+    """Return the connection options for a subscriber that blocks indefinitely and always reconnects."""
     return {
         "socket_timeout": None,
         "socket_connect_timeout": TIMEOUT_SECONDS,

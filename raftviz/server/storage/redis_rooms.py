@@ -1,5 +1,6 @@
-"""Room persistence in Redis. Each room has a stream of the same rows as in SQLite, written only by
-its owner.
+"""Room persistence in Redis.
+
+Each room has a stream of the same rows as in SQLite, written only by its owner.
 """
 
 from __future__ import annotations
@@ -72,8 +73,9 @@ class RedisRoomStore(RoomStore):
     # Writing
 
     def add(self, room: Room) -> bool:
-        """Save a new room. Raises RequestError on failure, because other processes could not find
-        an unsaved room.
+        """Save a new room.
+
+        Raises RequestError on failure, because other processes could not find an unsaved room.
         """
         self._ensure_lease()
         first = next(iter(room.branches))
@@ -96,8 +98,9 @@ class RedisRoomStore(RoomStore):
             self.store.renew()
 
     def save(self, room: Room) -> None:
-        """Save a room's changes. Block while Redis is unavailable, so that nothing unsaved is
-        broadcast.
+        """Save a room's changes.
+
+        Block while Redis is unavailable, so that nothing unsaved is broadcast.
 
         Raises `RemoteRoomError` if another process has taken over the room.
         """
@@ -128,9 +131,7 @@ class RedisRoomStore(RoomStore):
         return True
 
     def _restart_log(self, room: Room, owned: _Owned) -> None:
-        """Mark the whole room as unsaved, so that the next write replaces an overlong or incomplete
-        log.
-        """
+        """Mark the whole room as unsaved, so that the next write replaces an overlong or incomplete log."""
         self._saved[room.id] = SavedState()
         owned.progress_rows, owned.entries = "", 0
         for question in room.classroom.questions:
@@ -198,9 +199,7 @@ class RedisRoomStore(RoomStore):
         return [room_id for _, room_id in sorted(rooms)[:excess]]
 
     def _unowned_rooms(self) -> list[tuple[int, str]]:
-        """Return the remaining time to live, in seconds, and the id of each room without a live
-        owner.
-        """
+        """Return the remaining time to live, in seconds, and the id of each room without a live owner."""
         found: list[tuple[int, str]] = []
         cursor = b"0"
         while True:
@@ -268,8 +267,9 @@ class RedisRoomStore(RoomStore):
     def load(
         self, room_id: str, lesson_library: LessonLibrary
     ) -> Generator[None, None, StoredRoom | None]:
-        """Claim a room and replay it, yielding regularly. Return its state, or None if it does not
-        exist.
+        """Claim a room and replay it, yielding regularly.
+
+        Return its state, or None if it does not exist.
 
         Raises `RemoteRoomError` if a live process owns the room.
         """
@@ -296,9 +296,7 @@ class RedisRoomStore(RoomStore):
         return stored
 
     def _read(self, room_id: str) -> int:
-        """Copy a room's log from Redis into the in-memory database, and return the number of
-        entries.
-        """
+        """Copy a room's log from Redis into the in-memory database, and return the number of entries."""
         digest, new = self.store.execute("HMGET", ROOM + room_id, "begins", "new")
         session, log = self.store.execute(
             "HMGET", INITIAL_STATE + digest.decode(), "session", "log"

@@ -39,8 +39,9 @@ if passing then
 end
 return {{'ours', tostring(redis.call('HINCRBY', KEYS[1], 'fence', 1))}}
 """
-"""Claim a room. Playback progress since the last log entry becomes an entry, from which the new
-owner continues.
+"""Claim a room.
+
+Playback progress since the last log entry becomes an entry, from which the new owner continues.
 """
 
 SAVE = f"""
@@ -65,8 +66,9 @@ if code ~= ARGV[5] then
 end
 return 'written'
 """
-"""Save a room's changes. Playback progress overwrites the previous progress; only user actions
-extend the log.
+"""Save a room's changes.
+
+Playback progress overwrites the previous progress; only user actions extend the log.
 
 The owner passes the expected log length, or 0 to restart the log. One extra entry means that the
 owner missed the acknowledgment of its last write. Missing entries mean that Redis has lost data, as
@@ -89,7 +91,7 @@ if redis.call('HGET', KEYS[1], 'fence') ~= ARGV[1] then return 0 end
 """
 
 _IS_UNOWNED = f"""
-local function asleep(key)
+local function is_unowned(key)
   local owner = redis.call('HGET', key, 'owner')
   return not owner or redis.call('EXISTS', '{PROCESS}' .. owner) == 0
 end
@@ -97,18 +99,19 @@ end
 
 DELETE_UNOWNED = f"""
 {_IS_UNOWNED}
-if not asleep(KEYS[1]) then return 0 end
+if not is_unowned(KEYS[1]) then return 0 end
 {_DELETE}
 """
 """Delete a room unless a live process owns it."""
 
 MEMORY = """
-local told = redis.pcall('INFO', 'memory')
-if type(told) ~= 'string' then return {0, 0} end
-return {tonumber(told:match('used_memory:(%d+)')), tonumber(told:match('maxmemory:(%d+)'))}
+local info = redis.pcall('INFO', 'memory')
+if type(info) ~= 'string' then return {0, 0} end
+return {tonumber(info:match('used_memory:(%d+)')), tonumber(info:match('maxmemory:(%d+)'))}
 """
-"""Return the used and maximum memory in bytes. The maximum is 0 if it is unlimited or INFO is not
-permitted.
+"""Return the used and maximum memory in bytes.
+
+The maximum is 0 if it is unlimited or INFO is not permitted.
 """
 
 SCAN_UNOWNED = f"""
@@ -116,7 +119,7 @@ SCAN_UNOWNED = f"""
 local found = redis.call('SCAN', ARGV[1], 'MATCH', '{ROOM}*', 'COUNT', 1000)
 local rooms = {{}}
 for _, key in ipairs(found[2]) do
-  if asleep(key) then rooms[#rooms + 1] = {{redis.call('TTL', key), key}} end
+  if is_unowned(key) then rooms[#rooms + 1] = {{redis.call('TTL', key), key}} end
 end
 return {{found[1], rooms}}
 """

@@ -1,5 +1,6 @@
-"""The SQLite database for rooms: schema, migrations and transactions. One server holds an exclusive
-lock on it.
+"""The SQLite database for rooms: schema, migrations and transactions.
+
+One server holds an exclusive lock on it.
 """
 
 from __future__ import annotations
@@ -79,8 +80,9 @@ CREATE TABLE answers (
 """
 
 MIGRATIONS = {1: _SCHEMA_1}
-"""Migration script for each schema version, applied to the previous version. An empty file has
-version 0.
+"""Migration script for each schema version, applied to the previous version.
+
+An empty file has version 0.
 """
 
 ROWS = {
@@ -181,8 +183,9 @@ class Database:
         self._connection = self._open()
 
     def _migrate(self, migrations: Mapping[int, str], newest: int) -> None:
-        """Migrate the file to schema version `newest`, one transaction per step. Raises Error if
-        the file is newer.
+        """Migrate the file to schema version `newest`, one transaction per step.
+
+        Raises Error if the file is newer.
         """
         known = self._connection.execute("PRAGMA user_version").fetchone()[0]
         if known > newest:
@@ -215,8 +218,9 @@ class Database:
             raise
 
     def try_writing(self) -> None:
-        """Test that the database is writable with a write that changes nothing. Raises RequestError
-        if it is not.
+        """Test that the database is writable with a write that changes nothing.
+
+        Raises RequestError if it is not.
         """
         ((known,),) = self.read("PRAGMA user_version")
         with self.write(durable=False) as connection:
@@ -244,8 +248,9 @@ class Database:
 
 
 def _statements(script: str) -> Iterator[str]:
-    """Split a SQL script into statements. `executescript` would run them outside the current
-    transaction.
+    """Split a SQL script into statements.
+
+    `executescript` would run them outside the current transaction.
     """
     statement = ""
     for part in script.split(";"):

@@ -1,5 +1,6 @@
-"""Room persistence in SQLite. Changes are saved as they happen, and a room is loaded by replaying
-its commands.
+"""Room persistence in SQLite.
+
+Changes are saved as they happen, and a room is loaded by replaying its commands.
 """
 
 from __future__ import annotations
@@ -35,9 +36,7 @@ DIGEST_CACHE_SIZE = 200
 """Number of initial-state digests to cache."""
 
 HIGH_WATERMARK, LOW_WATERMARK = 0.9, 0.75
-"""Old rooms are deleted once storage use exceeds the first fraction of the limit, until it is down
-to the second.
-"""
+"""Old rooms are deleted once storage use exceeds the first fraction of the limit, until it is down to the second."""
 
 _log = logging.getLogger("raftviz.rooms")
 
@@ -73,8 +72,9 @@ class RoomStore:
     # Writing
 
     def add(self, room: Room) -> bool:
-        """Save a new room, and return whether that succeeded. On failure, the room lives only in
-        memory.
+        """Save a new room, and return whether that succeeded.
+
+        On failure, the room lives only in memory.
         """
         self._saved[room.id] = SavedState()
         try:
@@ -165,8 +165,9 @@ class RoomStore:
         return found
 
     def owns(self, _room_id: str) -> bool:
-        """Return whether this process still owns a room. This is always true, because the file is
-        not shared.
+        """Return whether this process still owns a room.
+
+        This is always true, because the file is not shared.
         """
         return True
 
@@ -201,8 +202,9 @@ class RoomStore:
     def load(
         self, room_id: str, lesson_library: LessonLibrary
     ) -> Generator[None, None, StoredRoom | None]:
-        """Replay a room's saved commands, yielding regularly. Return its state, or None if it does
-        not exist.
+        """Replay a room's saved commands, yielding regularly.
+
+        Return its state, or None if it does not exist.
         """
         rows = self.database.read("SELECT * FROM rooms WHERE id = ?", room_id)
         if not rows:
@@ -268,9 +270,7 @@ class RoomStore:
         return StoredRoom(room_id, key, start, classroom, fork_count, json.loads(playing))
 
     def mark_loaded(self, room: Room) -> None:
-        """Start tracking changes for a room that has just been loaded, treating its current state
-        as saved.
-        """
+        """Start tracking changes for a room that has just been loaded, treating its current state as saved."""
         saved_state = self._saved[room.id] = SavedState()
         changes = Changes(room, saved_state)
         changes.mark_saved()
@@ -309,18 +309,14 @@ class RoomStore:
 
 
 def _serialize_initial_state(session: SessionInfo, first: Branch) -> tuple[bytes, bytes | None]:
-    """Serialize a room's initial state as JSON: the session description and, for a lesson, its
-    command log.
-    """
+    """Serialize a room's initial state as JSON: the session description and, for a lesson, its command log."""
     session_json = json.dumps(session, separators=(",", ":")).encode()
     log = json.dumps(first.simulation.command_log).encode() if first.lesson else None
     return session_json, log
 
 
 def compress_initial_state(session: SessionInfo, first: Branch) -> tuple[bytes, bytes | None]:
-    """Return a room's session description and lesson command log as compressed JSON, ready to
-    store.
-    """
+    """Return a room's session description and lesson command log as compressed JSON, ready to store."""
     session_json, log = _serialize_initial_state(session, first)
     return zlib.compress(session_json, 6), log and zlib.compress(log, 6)
 

@@ -1,5 +1,6 @@
-"""Frame compression with a preset deflate dictionary. Each frame is compressed once for all
-recipients.
+"""Frame compression with a preset deflate dictionary.
+
+Each frame is compressed once for all recipients.
 
 Events are repetitive, so a dictionary of typical events takes the place of a shared compression
 history. The browser fetches the dictionary once, and each frame can still be decoded on its own.
@@ -31,9 +32,7 @@ class FramePacker:
 
     @cached_property
     def dictionary(self) -> bytes:
-        """The deflate dictionary: typical events, with the most common last, where references are
-        cheapest.
-        """
+        """The deflate dictionary: typical events, with the most common last, where references are cheapest."""
         simulation = Simulation(nodes=5, seed=2, timers="auto")
         simulation.run_to(400_000)
         simulation.do({"write": {"key": "x", "value": 1}})

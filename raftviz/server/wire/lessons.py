@@ -44,7 +44,7 @@ ClosingTexts = TypedDict("ClosingTexts", {"recap": str, "try": str})
 
 
 class Difference(TypedDict):
-    """A point on which the lessons' source document differs from the paper, as HTML."""
+    """A claim from the lessons' source document and the paper's version of it, as HTML."""
 
     document: str
     paper: str
@@ -231,8 +231,7 @@ def _screen(screen: Screen) -> _ScreenSettings:
 
 
 def outcome(run: Run, step: int) -> Outcome | None:
-    """Return the events that resolve the prediction in a step (0-based), or None if the step has no
-    prediction.
+    """Return the events that resolve a 0-based step's prediction, or None if it has none.
 
     The prediction's commands run on a fork, so `run` is unchanged.
     """

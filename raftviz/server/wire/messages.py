@@ -94,9 +94,7 @@ def _anything(description: str) -> Schema:
 
 @dataclass(frozen=True, slots=True)
 class MessageKind:
-    """Definition of a client message: its schema, request constructor, required role and rate-limit
-    cost.
-    """
+    """A client message type: its schema, request constructor, required role and rate-limit cost."""
 
     schema: Schema
     request: Callable[..., Request]
@@ -249,9 +247,7 @@ MESSAGE_KINDS: dict[str, MessageKind] = {
 
 
 def parse(name: str, arguments: tuple[object, ...]) -> Request:
-    """Validate the message `name` and its arguments, and return the request object. Raises
-    RequestError.
-    """
+    """Validate the message `name` and its arguments, and return the request object. Raises RequestError."""
     kind = MESSAGE_KINDS.get(name)
     if kind is None:
         raise RequestError(

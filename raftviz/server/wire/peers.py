@@ -16,7 +16,7 @@ class VisitorInfo(TypedDict):
 
 
 class ClientInfo(TypedDict):
-    """A client of `process`, as the owner of its room needs to know it."""
+    """Details of a client of `process`, sent to the process that owns the client's room."""
 
     sid: str
     called: str

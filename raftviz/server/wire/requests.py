@@ -89,8 +89,9 @@ class Fork:
 
 @dataclass(frozen=True, slots=True)
 class SwitchBranch:
-    """Request to activate another branch. `have` is the last event of that branch that the client
-    has.
+    """Request to activate another branch.
+
+    `have` is the last event of that branch that the client has.
     """
 
     id: str
@@ -115,8 +116,9 @@ class Earlier:
 
 @dataclass(frozen=True, slots=True)
 class Save:
-    """Request for the whole session in the saved-file format. `moment` is the position at which it
-    will open.
+    """Request for the whole session in the saved-file format.
+
+    `moment` is the position at which it will open.
     """
 
     moment: HistoryPoint | None
@@ -155,7 +157,7 @@ class Compare:
 
 @dataclass(frozen=True, slots=True)
 class Why:
-    """Request to explain everything that is waiting on a branch after event `seq`."""
+    """Request for a diagnosis of everything that is blocked on a branch after event `seq`."""
 
     branch: str
     seq: int
@@ -236,8 +238,9 @@ class Results:
 
 @dataclass(frozen=True, slots=True)
 class Invite:
-    """Request for a helper key, which lets another device control the room. The server fills in the
-    key and its hash.
+    """Request for a helper key, which lets another device control the room.
+
+    The server fills in the key and its hash.
     """
 
     key: str | None = None

@@ -65,8 +65,7 @@ def json_size(value: object) -> int:
 
 
 def wire_event(event: Event, lookup: Callable[[int], Event]) -> WireEvent:
-    """Convert an event to its wire form, dropping old values from its changes and adding its
-    narration.
+    """Convert an event to wire format, with its narration and without its changes' old values.
 
     `lookup` returns an event by sequence number, so that the narrator can inspect causes.
     """
@@ -91,8 +90,9 @@ def encode_event(event: Event, lookup: Callable[[int], Event]) -> str:
 
 
 class Json:
-    """JSON codec for Socket.IO packets. It supports `Encoded` arrays and rejects NaN and
-    infinities.
+    """JSON codec for Socket.IO packets.
+
+    It supports `Encoded` arrays and rejects NaN and infinities.
     """
 
     @staticmethod
@@ -104,7 +104,7 @@ class Json:
             if isinstance(part, Encoded):
                 encoded.append(part)
                 return f"{_PLACEHOLDER}{len(encoded)}"
-            raise TypeError(f"{type(part).__name__} does not go over the wire")
+            raise TypeError(f"{type(part).__name__} is not JSON serializable")
 
         text = json.dumps(value, default=placeholder, allow_nan=False, **options)
         for number, part in enumerate(encoded, start=1):
