@@ -95,7 +95,7 @@ class PooledContext:
 
 
 @pytest.fixture(scope="session")
-def regulars() -> defaultdict[frozenset[Any], list[PooledContext]]:
+def context_pool() -> defaultdict[frozenset[Any], list[PooledContext]]:
     """Return the pool of idle reusable contexts, keyed by their options.
 
     Tests that use this fixture get pooled contexts. All others get new ones.
@@ -129,8 +129,8 @@ def context(
     """
     made: list[BrowserContext] = []
     here: list[tuple[frozenset[Any], PooledContext]] = []
-    known = "regulars" in request.fixturenames
-    regulars = request.getfixturevalue("regulars") if known else {}
+    known = "context_pool" in request.fixturenames
+    context_pool = request.getfixturevalue("context_pool") if known else {}
     console_errors: list[str] = []
 
     def record(message: ConsoleMessage) -> None:
@@ -145,10 +145,10 @@ def context(
     def make(**options: Any) -> BrowserContext:
         if known and options.keys() <= REUSABLE:
             pool_key = frozenset(options.items())
-            free = regulars[pool_key]
-            regular = free.pop() if free else PooledContext(browser, **options)
-            here.append((pool_key, regular))
-            new = regular.context
+            free = context_pool[pool_key]
+            pooled = free.pop() if free else PooledContext(browser, **options)
+            here.append((pool_key, pooled))
+            new = pooled.context
         else:
             new = create_context(browser, **options)
             made.append(new)
@@ -158,10 +158,10 @@ def context(
     yield make
     for each in made:
         each.close()
-    for pool_key, regular in here:
-        regular.reset()
-        regular.context.remove_listener("page", watch)
-        regulars[pool_key].append(regular)
+    for pool_key, pooled in here:
+        pooled.reset()
+        pooled.context.remove_listener("page", watch)
+        context_pool[pool_key].append(pooled)
     assert console_errors == []
 
 

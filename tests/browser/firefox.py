@@ -141,7 +141,7 @@ class Firefox:
         """Wait until an expression is truthy, and return its value."""
         deadline = time.monotonic() + DEADLINE
         while not (found := self.evaluate(script)):
-            assert time.monotonic() < deadline, f"never came true: {script}"
+            assert time.monotonic() < deadline, f"timed out waiting for {script}"
         return found
 
     def expect(self, script: str, value: Any) -> None:

@@ -13,7 +13,7 @@ from raftviz.lessons import library
 from raftviz.lessons.loader import CHAPTERS, ORDER
 from tests.server.process import Server
 
-pytestmark = pytest.mark.usefixtures("regulars")
+pytestmark = pytest.mark.usefixtures("context_pool")
 
 Contexts = Callable[..., BrowserContext]
 PROGRESS = {
@@ -42,7 +42,9 @@ def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server)
     count(page, f"{len(ORDER)} lessons")
     expect(card(page, "What is consensus?").get_by_text("Start here")).to_be_visible()
 
-    assert not any("minisearch" in url for url in asked), "loaded when something is looked for"
+    assert not any("minisearch" in url for url in asked), (
+        "the search library loads on the first search"
+    )
     page.keyboard.press("/")
     field = page.get_by_role("searchbox", name="Search the lessons")
     expect(field).to_be_focused()

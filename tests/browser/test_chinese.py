@@ -14,7 +14,7 @@ from raftviz.simulation import Simulation
 from tests.browser.room import Room
 from tests.server.process import Server
 
-pytestmark = pytest.mark.usefixtures("regulars")
+pytestmark = pytest.mark.usefixtures("context_pool")
 
 Open = Callable[..., Room]
 Contexts = Callable[..., BrowserContext]

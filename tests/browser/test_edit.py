@@ -12,7 +12,7 @@ from raftviz import lessons
 from tests.browser.room import Room
 from tests.server.process import Server
 
-pytestmark = pytest.mark.usefixtures("regulars")
+pytestmark = pytest.mark.usefixtures("context_pool")
 
 GOOD = "Everything that it expects holds: 3 steps."
 

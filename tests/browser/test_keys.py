@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 
 from tests.browser.room import Room
 
-pytestmark = pytest.mark.usefixtures("regulars")
+pytestmark = pytest.mark.usefixtures("context_pool")
 
 Open = Callable[..., Room]
 

@@ -15,7 +15,7 @@ from tests.browser.room import Room
 from tests.browser.sweep import sweep
 from tests.server.process import Client, Server
 
-pytestmark = pytest.mark.usefixtures("regulars")
+pytestmark = pytest.mark.usefixtures("context_pool")
 
 Open = Callable[..., Room]
 

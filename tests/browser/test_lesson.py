@@ -14,7 +14,7 @@ from tests.browser.sweep import sweep
 from tests.lessons.test_document import document_lines, missing
 
 Open = Callable[..., Room]
-pytestmark = pytest.mark.usefixtures("regulars")
+pytestmark = pytest.mark.usefixtures("context_pool")
 STEPS = lessons.run(lessons.find("partition")).steps
 
 

@@ -14,7 +14,7 @@ from tests.browser.room import Room, elected, follower_of
 from tests.browser.sweep import sweep
 from tests.server.process import Server
 
-pytestmark = pytest.mark.usefixtures("regulars")
+pytestmark = pytest.mark.usefixtures("context_pool")
 
 Open = Callable[..., Room]
 
@@ -145,7 +145,7 @@ def test_viewer_sees_how_far_behind_it_is_and_can_jump_to_live(open_room: Open) 
         pill.evaluate("pill => Promise.all(pill.getAnimations().map(each => each.finished))")
         held = pill.bounding_box()
         assert before is not None and held is not None
-        assert abs(held["y"] - before["y"]) < 2, "it stays under the finger"
+        assert abs(held["y"] - before["y"]) < 2, "the button must not move while pressed"
         mouse.move(5, 5)
         mouse.up()
     pill.click()
@@ -323,8 +323,8 @@ def test_phone_shows_all_panels_in_a_bottom_sheet(open_room: Open) -> None:
     expect(stage).to_be_visible()
     row = [page.locator(".transport").get_by_role("button"), page.get_by_label("More controls")]
     boxes = [each.bounding_box() for found in row for each in found.all() if each.is_visible()]
-    assert len(boxes) == 5, "back, play, forward, the next moment, and the rest"
-    assert len({each and each["y"] for each in boxes}) == 1, "in one row"
+    assert len(boxes) == 5, "back, play, forward, next event and more controls"
+    assert len({each and each["y"] for each in boxes}) == 1, "the controls share one row"
     assert all(each and min(each["width"], each["height"]) >= 44 for each in boxes)
     expect(page.get_by_role("slider", name="Speed")).to_be_in_viewport()
     assert room.page.evaluate(MISPLACED) == []

@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 from tests.browser.room import Room
 from tests.browser.sweep import sweep
 
-pytestmark = pytest.mark.usefixtures("regulars")
+pytestmark = pytest.mark.usefixtures("context_pool")
 
 Open = Callable[..., Room]
 

@@ -10,7 +10,7 @@ from playwright.sync_api import Locator, expect
 
 from tests.browser.room import Room, elected
 
-pytestmark = pytest.mark.usefixtures("regulars")
+pytestmark = pytest.mark.usefixtures("context_pool")
 
 Open = Callable[..., Room]
 
@@ -155,4 +155,4 @@ def test_log_cells_are_reused_and_updated_after_a_seek(open_room: Open) -> None:
         shown = page.evaluate(CELLS)
         assert shown
         assert all(written[node, index] == (label, asks) for node, index, label, asks in shown)
-    assert page.evaluate("kept.every(cell => cell.isConnected)"), "nothing was made anew for a leap"
+    assert page.evaluate("kept.every(cell => cell.isConnected)"), "seeking must reuse the cells"

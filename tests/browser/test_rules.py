@@ -13,7 +13,7 @@ from raftviz.raft.options import Options
 from tests.browser.room import Room, elected
 from tests.server.process import Server
 
-pytestmark = pytest.mark.usefixtures("regulars")
+pytestmark = pytest.mark.usefixtures("context_pool")
 
 Open = Callable[..., Room]
 BUG_BADGE = re.compile("^Mistakes? on purpose:")

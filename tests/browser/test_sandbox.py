@@ -17,7 +17,7 @@ from tests.browser.room import Room, elected, follower_of, leader_of
 from tests.server.process import Server
 
 Open = Callable[..., Room]
-pytestmark = pytest.mark.usefixtures("regulars")
+pytestmark = pytest.mark.usefixtures("context_pool")
 
 
 def test_five_nodes_play_and_elect(open_room: Open) -> None:

@@ -12,7 +12,7 @@ from playwright.sync_api import FloatRect, Locator, expect
 from tests.browser.room import Room
 from tests.browser.sweep import sweep
 
-pytestmark = pytest.mark.usefixtures("regulars")
+pytestmark = pytest.mark.usefixtures("context_pool")
 
 Open = Callable[..., Room]
 
@@ -84,7 +84,7 @@ def test_navigation_between_timeline_marks(open_room: Open) -> None:
     for _ in range(2):
         keys.press("ArrowRight")
     keys.press("Enter")
-    assert room.model("seq") == leads, "the arrow keys go from mark to mark, Enter goes there"
+    assert room.model("seq") == leads, "arrow keys select a mark and Enter seeks to it"
 
 
 def test_diagram_zooms_pans_and_highlights_messages(open_room: Open) -> None:
@@ -104,14 +104,14 @@ def test_diagram_zooms_pans_and_highlights_messages(open_room: Open) -> None:
     room.wait_for(f"model.timeWindow.p1 - model.timeWindow.p0 < {whole * 0.8}")
     shown = room.model("timeWindow")
     share = (about - shown["p0"]) / (shown["p1"] - shown["p0"])
-    assert abs(share - 0.25) < 0.01, "what is under the pointer stays there"
+    assert abs(share - 0.25) < 0.01, "zooming is anchored at the pointer"
 
     page.mouse.down()
     page.mouse.move(box["x"] + box["width"] * 0.15, box["y"] + box["height"] / 2, steps=3)
     page.mouse.up()
     moved = room.model("timeWindow")
     step = (moved["p0"] - shown["p0"]) / (shown["p1"] - shown["p0"])
-    assert abs(step - 0.1) < 0.02, "it is dragged with the pointer"
+    assert abs(step - 0.1) < 0.02, "the window follows the pointer"
     assert room.model("seq") == room.model("lesson.steps[8].end"), "dragging does not seek"
 
     diagram.focus()
@@ -136,17 +136,17 @@ def test_diagram_zooms_pans_and_highlights_messages(open_room: Open) -> None:
     press = "new KeyboardEvent('keydown', { key: 'ArrowUp', bubbles: true })"
     diagram.evaluate(f"one => {{ one.dispatchEvent({press}); one.dispatchEvent({press}); }}")
     keys.press("ArrowDown")
-    assert room.model("pointed") == pointed, "two keys within a frame are two"
+    assert room.model("pointed") == pointed, "both key presses in one frame count"
     keys.press("ArrowDown")
     assert room.model("pointed") == stood
     expect(diagram).to_have_attribute("data-ask", re.compile("message"))
     keys.press("Enter")
     fraction = room.model("flights.find(one => one.id === raftviz.model().pointed).fraction")
-    assert 0 < fraction < 1, "Enter goes to where the message is under way"
+    assert 0 < fraction < 1, "Enter seeks to a time when the message is in flight"
     expect(room.menu()).to_be_visible()
     keys.press("Escape")
     expect(room.menu()).to_be_hidden()
-    assert room.model("pointed") is not None, "what lies on top is closed first"
+    assert room.model("pointed") is not None, "Escape closes the menu first"
     keys.press("Escape")
     assert room.model("pointed") is None
 
@@ -189,8 +189,8 @@ def test_messages_follow_the_timeline_while_scrubbing(open_room: Open) -> None:
         ((b[0] - a[0]) ** 2 + (b[1] - a[1]) ** 2) ** 0.5
         for a, b in zip(places, places[1:], strict=False)
     ]
-    assert min(steps) > 5, "each frame shows it further on its way"
-    assert max(steps) < 3 * min(steps), "and by as much as time went on"
+    assert min(steps) > 5, "the message advances in every frame"
+    assert max(steps) < 3 * min(steps), "the message moves at a steady speed"
 
 
 def test_lost_message_is_restored_when_seeking_back(open_room: Open) -> None:
@@ -239,7 +239,7 @@ def test_late_joiner_can_load_earlier_events(open_room: Open) -> None:
     earlier.click()
     room.wait_for("model.first === 1")
     expect(earlier).to_be_hidden()
-    assert room.model("seq") == first - 1, "the time before ends here"
+    assert room.model("seq") == first - 1, "the playhead is at the last earlier event"
     room.page.keyboard.press("Home")
     room.wait_for("model.time === 0")
     room.page.evaluate("raftviz.seekSeq(500)")
@@ -274,7 +274,7 @@ def test_timeline_and_diagram_share_one_time_axis(open_room: Open) -> None:
             box_of(page.locator(".scrub-knob")),
         )
         apart = cursor["x"] + cursor["width"] / 2 - knob["x"] - knob["width"] / 2
-        assert abs(apart) < 1, "the cursor stands above the knob"
+        assert abs(apart) < 1, "the cursor is aligned with the knob"
 
     expect_one_axis()
     room.do("run_until: {leader: true, within: 5000}", "advance: 3000")
@@ -314,7 +314,7 @@ def test_dragging_past_the_end_of_the_timeline_scrolls_it(open_room: Open) -> No
     page.mouse.down()
     page.mouse.move(track["x"] + track["width"] + 9, y, steps=3)
     room.wait_for(f"model.timeWindow.p0 > {first['p1']}")
-    assert abs(length(room) - (first["p1"] - first["p0"])) < 1, "at the same scale"
+    assert abs(length(room) - (first["p1"] - first["p0"])) < 1, "scrolling must not zoom"
     room.wait_for("model.p > model.timeWindow.p1 - 5000")
     room.wait_for("model.timeWindow.p1 > model.span[1]")
     page.mouse.move(track["x"] - 9, y, steps=3)
@@ -326,7 +326,7 @@ def test_dragging_past_the_end_of_the_timeline_scrolls_it(open_room: Open) -> No
     shown = room.model("timeWindow")
     page.mouse.click(track["x"] + track["width"] - 1, y)
     room.wait_until_drawn()
-    assert room.model("timeWindow") == shown, "a press at the end is no drag"
+    assert room.model("timeWindow") == shown, "a click at the end must not scroll"
 
 
 def test_heartbeats_are_small_and_messages_do_not_overlap(open_room: Open) -> None:
@@ -356,7 +356,7 @@ def test_heartbeats_are_small_and_messages_do_not_overlap(open_room: Open) -> No
         near = page.evaluate(CLOSEST)
         together += len(near)
         assert all(gap > 0 for gap in near), f"at {share}"
-    assert together > 20, "there are messages that share a link"
+    assert together > 20, "some messages must share a link"
 
 
 @pytest.mark.parametrize(
@@ -409,8 +409,8 @@ def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
     begin.focus()
     keys.press("ArrowRight")
     shown = room.model("timeWindow")
-    assert shown["p0"] > keys_before["p0"], "an end is moved"
-    assert abs(shown["p1"] - keys_before["p1"]) < 1, "and the other stays"
+    assert shown["p0"] > keys_before["p0"], "the left edge moves"
+    assert abs(shown["p1"] - keys_before["p1"]) < 1, "the right edge is unchanged"
 
     held, whole = window.bounding_box(), page.get_by_role("group", name="The whole session")
     everything = whole.bounding_box()
@@ -427,7 +427,7 @@ def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
     room.wait_for("model.timeWindow.p0 < model.p && model.p < model.timeWindow.p1 && model.p > 5e6")
     room.seek(0.5)
     middle = room.model("timeWindow.p0 / 2 + raftviz.model().timeWindow.p1 / 2")
-    assert abs(room.model("p") - middle) < length(room) * 0.02, "the bar shows the same stretch"
+    assert abs(room.model("p") - middle) < length(room) * 0.02, "the timeline shows the same window"
     marks = page.get_by_role("list", name="Marks on the time line").get_by_role("listitem")
     assert marks.count() <= 150
 
@@ -438,5 +438,5 @@ def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
         page.evaluate(f"raftviz.seek({p})")
         reported = page.evaluate(MARKS_MATCH_MODEL)
         assert reported
-        assert all(reported), "a mark that stays where the bar leaps tells of another moment"
-        assert page.evaluate("kept[0].isConnected"), "nothing was made anew for a leap"
+        assert all(reported), "every mark must match its event after a jump"
+        assert page.evaluate("kept[0].isConnected"), "a jump must reuse the marks"

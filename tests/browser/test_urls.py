@@ -12,7 +12,7 @@ from tests.browser.room import Room
 from tests.browser.sweep import sweep
 from tests.server.process import Server
 
-pytestmark = pytest.mark.usefixtures("regulars")
+pytestmark = pytest.mark.usefixtures("context_pool")
 
 Contexts = Callable[..., BrowserContext]
 LAST = len(lessons.run(lessons.find("partition")).simulation.events)

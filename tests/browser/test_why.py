@@ -10,7 +10,7 @@ from playwright.sync_api import Locator, expect
 
 from tests.browser.room import Room
 
-pytestmark = pytest.mark.usefixtures("regulars")
+pytestmark = pytest.mark.usefixtures("context_pool")
 
 Open = Callable[..., Room]
 
@@ -43,7 +43,7 @@ def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> N
     seq = room.model("seq")
     chain(room).last.get_by_role("button").click()
     assert room.model("seq") < seq
-    assert room.model("view.nodes.node3.term") == 2, "a link leads to its moment"
+    assert room.model("view.nodes.node3.term") == 2, "a link seeks to its event"
     expect(chain(room).last).to_have_attribute("aria-current", "true")
     expect(room.page.get_by_role("heading", name="Why is node3's term 3?")).to_be_visible()
 

@@ -181,6 +181,6 @@ def test_story_has_no_violations_without_bug(name):
     sim, left_out = run_without_bug(lesson)
     assert [event.data for event in sim.violations] == []
     commands = sum(len(step.do) for step in lesson.steps)
-    assert left_out <= commands // 4, "the story is about the same run"
+    assert left_out <= commands // 4, "most commands must still apply"
     again, _ = run_without_bug(lesson)
     assert [e.to_json() for e in again.events] == [e.to_json() for e in sim.events]

@@ -74,7 +74,7 @@ def test_counting_entries_lost_by_restore_is_violation() -> None:
     assert run.emit("disk_restored", "node2", held) == []
     restored = run.seq
     assert run.restart("node2") == []
-    assert run.commit_by_majority("node1", 1) == [], "the copy has the first entry"
+    assert run.commit_by_majority("node1", 1) == [], "the backup has the first entry"
     assert_one_violation(run.commit_by_majority("node1", 2), "Commit by quorum", restored, run.seq)
 
 

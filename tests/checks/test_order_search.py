@@ -109,7 +109,7 @@ def check_blame(verdict: Verdict, operations: list[Operation]) -> None:
         core = [op for op in operations if touches(op, value) and op is not other]
         shown = other if touches(other, value) else as_write(other)
         assert not is_linearizable_brute_force([*core, shown], by=at), (
-            "the words blame the wrong one"
+            "the explanation blames the wrong operation"
         )
 
 

@@ -28,7 +28,7 @@ ONE_VALUE, DURABLE = "One value per ballot", "Durable before told"
 
 
 @pytest.mark.parametrize(
-    ("mistake", "commands", "falls"),
+    ("bug", "commands", "violated"),
     [
         # x=1 has two acceptances in the ballot, and x=2 one.
         ("shared-ballots", [*SHARED, deliver("node1", "node3"), deliver("node3", "node1")], ONE_VALUE),
@@ -48,9 +48,9 @@ ONE_VALUE, DURABLE = "One value per ballot", "Durable before told"
     ],
 )  # fmt: skip
 def test_only_expected_property_is_violated(
-    mistake: str, commands: list[Command], falls: str
+    bug: str, commands: list[Command], violated: str
 ) -> None:
-    simulation = Simulation(nodes=3, seed=1, protocol="paxos", options={"bugs": [mistake]})
+    simulation = Simulation(nodes=3, seed=1, protocol="paxos", options={"bugs": [bug]})
     for command in commands:
         simulation.do(command)
-    assert {violation.data["property"] for violation in simulation.violations} == {falls}
+    assert {violation.data["property"] for violation in simulation.violations} == {violated}

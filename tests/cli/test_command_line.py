@@ -192,7 +192,7 @@ CORRECTED = (
 
 
 @pytest.mark.parametrize(
-    ("options", "messages", "kept"),
+    ("options", "messages", "recorded_bug"),
     [
         ("", REPEATED, CORRECTED),
         ("\n  options: {bugs: [retry-twice]}", REPEATED, f"retry-twice, {CORRECTED}"),
@@ -201,15 +201,15 @@ CORRECTED = (
     ],
 )
 def test_check_suggests_options_that_restore_legacy_rules(
-    options: str, messages: str, kept: str | None, tmp_path: Path, capsys: Capture
+    options: str, messages: str, recorded_bug: str | None, tmp_path: Path, capsys: Capture
 ) -> None:
     file = tmp_path / "quick.yaml"
     file.write_text(QUICK_WRITES % (options, messages), "utf-8")
     assert main(["check", str(file)]) == 1
     last = capsys.readouterr().out.splitlines()[-1]
-    assert last.startswith(f"warn {file}: ") is (kept is not None)
-    if kept is not None:
-        option = f"options: {{bugs: [{kept}]}}"
+    assert last.startswith(f"warn {file}: ") is (recorded_bug is not None)
+    if recorded_bug is not None:
+        option = f"options: {{bugs: [{recorded_bug}]}}"
         assert last.endswith(option)
         file.write_text(QUICK_WRITES % (f"\n  {option}", messages), "utf-8")
         assert main(["check", str(file)]) == 0
@@ -238,7 +238,7 @@ def test_check_reports_an_invalid_command(tmp_path: Path, capsys: Capture) -> No
 
 
 @pytest.mark.parametrize(
-    ("arguments", "words"),
+    ("arguments", "expected"),
     [
         (["run", "elektion"], "there is no lesson 'elektion'; did you mean `election`?"),
         (["run", "none.yaml"], "none.yaml: there is no such file; check the path"),
@@ -253,13 +253,13 @@ def test_check_reports_an_invalid_command(tmp_path: Path, capsys: Capture) -> No
     ],
 )
 def test_missing_or_wrong_input_is_a_one_line_error(
-    arguments: list[str], words: str, capsys: Capture
+    arguments: list[str], expected: str, capsys: Capture
 ) -> None:
     assert main(arguments) == 2
     out, err = capsys.readouterr()
     assert (out, err.count("\n")) == ("", 1)
     assert err.startswith("raftviz: ")
-    assert words in err
+    assert expected in err
 
 
 def test_check_rejects_a_folder_without_lessons(tmp_path: Path, capsys: Capture) -> None:
@@ -447,7 +447,7 @@ def test_run_prints_the_steps_up_to_a_failing_command(tmp_path: Path, capsys: Ca
     out, err = capsys.readouterr()
     assert err == wrong
     assert [out.index(each) for each in ("1. It stands", "2. It wins", "3. It ends")]
-    assert "node1 crashes: what was only in memory is lost" in out, "what it did is told"
+    assert "node1 crashes: what was only in memory is lost" in out, "the crash is narrated"
     assert "never told" not in out and "Never" not in out
     assert main(["run", str(file), "--lang", "zh", "--color", "always"]) == 2
     out, err = capsys.readouterr()
@@ -457,7 +457,7 @@ def test_run_prints_the_steps_up_to_a_failing_command(tmp_path: Path, capsys: Ca
     steps = [json.loads(line) for line in capsys.readouterr().out.splitlines()]
     assert [step["step"] for step in steps] == [1, 2, 3]
     assert main(["run", str(file), "--format", "session"]) == 2
-    assert capsys.readouterr().out == "", "half a session would pass for a whole one"
+    assert capsys.readouterr().out == "", "a partial session must not be printed"
 
 
 def test_session_file_given_as_a_lesson_gets_a_hint(tmp_path: Path, capsys: Capture) -> None:

@@ -78,7 +78,7 @@ def test_exported_page_includes_a_diagnosis_for_every_event(capsys: Capture) -> 
         live = [serialize_wait(answer) for answer in simulation.waiting(seq)]
         assert [why["waits"][index] for index in waiting] == live, seq
     assert why["last"] == len(simulation.events)
-    assert len(why["waits"]) < len(changes) * 4, "each is there once"
+    assert len(why["waits"]) < len(changes) * 4, "diagnoses are deduplicated"
 
 
 def test_exported_script_has_no_imports() -> None:
@@ -120,13 +120,13 @@ def test_lesson_text_is_escaped(capsys: Capture) -> None:
     Path("sly.zh.yaml").write_text(CHINESE, "utf-8")
     assert main(["run", "sly.yaml", "--format", "html", "--lang", "zh"]) == 0
     page = capsys.readouterr().out
-    assert "alert(2)" in page, "its texts lie in the page"
+    assert "alert(2)" in page, "the lesson text is embedded in the page"
     assert "<script>alert" not in page
     assert page.count("<script") == page.count("</script>")
 
 
 @pytest.mark.parametrize(
-    ("arguments", "words"),
+    ("arguments", "expected"),
     [
         (["electoin"], "did you mean"),
         (["nowhere.json"], "nowhere.json: there is no such file"),
@@ -138,10 +138,10 @@ def test_lesson_text_is_escaped(capsys: Capture) -> None:
     ],
 )
 def test_invalid_export_is_rejected_without_writing_a_file(
-    arguments: list[str], words: str, capsys: Capture
+    arguments: list[str], expected: str, capsys: Capture
 ) -> None:
     Path("bad.json").write_text("{", "utf-8")
     assert main(["export", *arguments]) == 2
     error = capsys.readouterr().err
-    assert words in error and error.count("\n") == 1
+    assert expected in error and error.count("\n") == 1
     assert not list(Path().glob("*.html"))

@@ -78,7 +78,7 @@ def test_recorded_commands_become_steps() -> None:
 def test_recorded_expectations_match_the_run() -> None:
     text = lessons.recorded(played(), "mine")
     run = lessons.run(lessons.loads(text.replace("value: 1", "value: 2"), "mine.yaml"))
-    assert run.ok, "a value is not what a step expects"
+    assert run.ok, "written values are not recorded as expectations"
     run = lessons.run(lessons.loads(text.replace("crash: ", "pause: "), "mine.yaml"))
     assert not run.ok
     simulation = played()

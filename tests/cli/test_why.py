@@ -20,10 +20,10 @@ def why_output(capsys: Capture, *arguments: str) -> str:
 
 
 def test_why_explains_each_step_of_a_lesson(capsys: Capture) -> None:
-    words = why_output(capsys, "partition")
-    assert words.startswith("1. ")
-    assert "the cluster Nobody leads. node1 can win an election" in words
-    assert "What helps: let node1's election timer run out. [Raft §5.2]" in words
+    output = why_output(capsys, "partition")
+    assert output.startswith("1. ")
+    assert "the cluster Nobody leads. node1 can win an election" in output
+    assert "What helps: let node1's election timer run out. [Raft §5.2]" in output
 
 
 def test_why_lists_all_waits_at_a_step_or_event(capsys: Capture) -> None:
@@ -51,7 +51,7 @@ def test_why_explains_the_end_of_a_saved_session(tmp_path: Path, capsys: Capture
 
 
 @pytest.mark.parametrize(
-    ("arguments", "words"),
+    ("arguments", "expected"),
     [
         (
             ["partition", "--step", "99"],
@@ -65,7 +65,7 @@ def test_why_explains_the_end_of_a_saved_session(tmp_path: Path, capsys: Capture
     ],
 )
 def test_unknown_step_or_event_is_rejected(
-    arguments: list[str], words: str, capsys: Capture
+    arguments: list[str], expected: str, capsys: Capture
 ) -> None:
     assert main(["why", *arguments]) != 0
-    assert words in capsys.readouterr().err
+    assert expected in capsys.readouterr().err

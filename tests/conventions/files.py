@@ -57,8 +57,8 @@ def nodes_of(path: Path) -> tuple[ast.AST, ...]:
     return tuple(ast.walk(tree_of(path)))
 
 
-def assert_no_violations(broken: list[str]) -> None:
-    assert not broken, "\n" + "\n".join(broken)
+def assert_no_violations(violations: list[str]) -> None:
+    assert not violations, "\n" + "\n".join(violations)
 
 
 def format_violation(path: Path, line: int, rule: str) -> str:

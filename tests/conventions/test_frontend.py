@@ -104,29 +104,31 @@ def entry_points() -> list[Path]:
 
 def test_every_package_has_an_import_rule() -> None:
     unknown = {package_of(path) for path in scripts()} - MAY_IMPORT.keys() - {"types"}
-    assert unknown == set(), "a new room: say in MAY_IMPORT what it may import"
+    assert unknown == set(), "new package: add its allowed imports to MAY_IMPORT"
 
 
 def test_scripts_follow_the_import_rules() -> None:
-    broken = []
+    violations = []
     for path in in_packages(*MAY_IMPORT):
         package = package_of(path)
         for line, target in imports_of(path):
             if target.is_relative_to(NODE_MODULES):
                 if "npm" not in MAY_IMPORT[package]:
-                    broken.append(
+                    violations.append(
                         format_violation(path, line, f"{package} may not import npm packages")
                     )
             elif not target.is_file():
-                broken.append(format_violation(path, line, f"there is no {target.name}"))
+                violations.append(
+                    format_violation(path, line, f"imported file {target.name} does not exist")
+                )
             elif target != SCRIPTS / "types.js" and package_of(target) not in (
                 package,
                 *MAY_IMPORT[package],
             ):
-                broken.append(
+                violations.append(
                     format_violation(path, line, f"{package} may not import {package_of(target)}")
                 )
-    assert_no_violations(broken)
+    assert_no_violations(violations)
 
 
 def test_scripts_have_no_import_cycles() -> None:
@@ -145,12 +147,12 @@ def view_of(path: Path) -> str:
 
 def is_view(path: Path) -> bool:
     """Return whether a file is outside `parts` and exports a view factory."""
-    makes = re.search(r"^export (const|function) create[A-Z]", code_of(path), re.MULTILINE)
-    return view_of(path) != "parts" and makes is not None
+    factory = re.search(r"^export (const|function) create[A-Z]", code_of(path), re.MULTILINE)
+    return view_of(path) != "parts" and factory is not None
 
 
 def test_no_view_imports_another() -> None:
-    broken = []
+    violations = []
     for path in in_packages("views"):
         if view_of(path) == "index.js":
             continue
@@ -161,33 +163,33 @@ def test_no_view_imports_another() -> None:
                 and view_of(target) != view_of(path)
                 and is_view(target)
             ):
-                broken.append(
+                violations.append(
                     format_violation(path, line, f"a view may not import {view_of(target)}")
                 )
-    assert_no_violations(broken)
+    assert_no_violations(violations)
 
 
 BROWSER_GLOBALS = ("document", "window", "localStorage", "sessionStorage", "navigator", "location")
 
 
 def test_store_and_geometry_use_no_browser_globals() -> None:
-    broken = []
+    violations = []
     for path in in_packages("store", "geometry"):
         for name in BROWSER_GLOBALS:
-            its_own = rf"(\b(const|let)\s+|[(,{{]\s*){name}\b\s*[,)=:]"
-            if not re.search(its_own, code_of(path)):
-                broken += uses(
-                    rf"(?<![.\w]){name}\b\s*[.\[]", [path], f"{name} is for views and ui"
+            shadowed = rf"(\b(const|let)\s+|[(,{{]\s*){name}\b\s*[,)=:]"
+            if not re.search(shadowed, code_of(path)):
+                violations += uses(
+                    rf"(?<![.\w]){name}\b\s*[.\[]", [path], f"use {name} only in views and ui"
                 )
-    assert_no_violations(broken)
+    assert_no_violations(violations)
 
 
 def test_scripts_use_no_randomness_and_one_clock() -> None:
-    assert_no_violations(uses(r"\bMath\.random\b", scripts(), "no chance in the page"))
+    assert_no_violations(uses(r"\bMath\.random\b", scripts(), "Math.random is not allowed"))
     clock = SCRIPTS / "store" / "clock.js"
     timed = [path for path in scripts() if path != clock]
     assert_no_violations(
-        uses(r"\bDate\.now\b|\bnew Date\b", timed, "wall time is read in store/clock.js alone")
+        uses(r"\bDate\.now\b|\bnew Date\b", timed, "read the wall clock only in store/clock.js")
     )
 
 
@@ -197,7 +199,7 @@ def test_browser_storage_is_accessed_only_in_storage_js() -> None:
         uses(
             r"\b(local|session)Storage\b",
             others,
-            "storage, which may be forbidden, is lib/storage.js's",
+            "use lib/storage.js, which handles blocked storage",
         )
     )
 
@@ -206,32 +208,32 @@ def test_animation_frames_are_requested_only_in_frame_loop_js() -> None:
     loop = SCRIPTS / "lib" / "frame_loop.js"
     others = [path for path in scripts() if path != loop]
     assert_no_violations(
-        uses(r"\brequestAnimationFrame\b", others, "frames come from lib/frame_loop.js alone")
+        uses(r"\brequestAnimationFrame\b", others, "request frames through lib/frame_loop.js")
     )
 
 
 def test_user_input_never_becomes_markup() -> None:
     pattern = r"\b(insertAdjacentHTML|outerHTML|document\.write|eval|new Function)\b"
-    assert_no_violations(uses(pattern, scripts(), "text is set as text"))
+    assert_no_violations(uses(pattern, scripts(), "do not parse strings as markup or code"))
     lesson = SCRIPTS / "views" / "lesson.js"
     others = [path for path in scripts() if path != lesson]
     assert_no_violations(
-        uses(r"\binnerHTML\b", others, "only a lesson's narration, made by the server, is markup")
+        uses(r"\binnerHTML\b", others, "innerHTML is only for server-rendered lesson text")
     )
 
 
 def test_no_script_is_unused() -> None:
     """Every script is reachable from an entry point."""
     reached = set()
-    ahead = entry_points()
-    assert ahead, "no page loads a script"
-    while ahead:
-        path = ahead.pop()
+    pending = entry_points()
+    assert pending, "no page loads a script"
+    while pending:
+        path = pending.pop()
         if path not in reached and path.is_relative_to(SCRIPTS):
             reached.add(path)
-            ahead.extend(target for _, target in imports_of(path))
+            pending.extend(target for _, target in imports_of(path))
     dead = [path for path in scripts() if path not in reached and path.name != "types.js"]
-    assert_no_violations([f"{path.relative_to(ROOT)}: nothing loads it" for path in dead])
+    assert_no_violations([f"{path.relative_to(ROOT)}: never loaded" for path in dead])
 
 
 def page_files() -> list[Path]:
@@ -259,7 +261,7 @@ def test_script_lines_are_within_the_length_limit() -> None:
             format_violation(
                 path,
                 number,
-                f"{len(line)} characters, over {MAX_LINE_LENGTH}: `make format` breaks code",
+                f"{len(line)} characters, over {MAX_LINE_LENGTH}: run `make format`",
             )
             for path in written
             for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
@@ -274,13 +276,13 @@ def test_pages_load_nothing_from_other_hosts() -> None:
         r"""(src|href|srcset|action)\s*=\s*["'](https?:)?//|url\(\s*["']?(https?:)?//|@import\s+["']?http"""
         r"""|(fetch|import|WebSocket)\(\s*["'`](https?|wss?):"""
     )
-    assert_no_violations(matches(loading, page_files(), "the page loads from its own server alone"))
+    assert_no_violations(matches(loading, page_files(), "resource loaded from another host"))
 
 
 def test_templates_have_no_inline_scripts_or_styles() -> None:
     inline = re.compile(r"<style|\sstyle=|<script(?![^>]*\bsrc=)|\son[a-z]+=|javascript:", re.I)
     pages = [path for path in page_files() if path.suffix == ".html"]
-    assert_no_violations(matches(inline, pages, "the content security policy forbids it"))
+    assert_no_violations(matches(inline, pages, "blocked by the content security policy"))
 
 
 def test_every_stylesheet_is_loaded() -> None:
@@ -290,7 +292,7 @@ def test_every_stylesheet_is_loaded() -> None:
         for path in page_files()
         if path.suffix == ".css" and not any(path.name in text for text in texts)
     ]
-    assert_no_violations([f"{path.relative_to(ROOT)}: nothing loads it" for path in dead])
+    assert_no_violations([f"{path.relative_to(ROOT)}: never loaded" for path in dead])
 
 
 SHEETS = STATIC / "css"
@@ -329,7 +331,7 @@ def test_media_queries_use_only_the_listed_breakpoints() -> None:
     assert [len(known[kind]) for kind in ("width", "height")] == [3, 2]
     assert_no_violations(
         [
-            format_violation(path, number, f"({size}) is none of the sizes that tokens.css names")
+            format_violation(path, number, f"({size}) is not a breakpoint listed in tokens.css")
             for path in [*sheets(), *scripts()]
             for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
             for query in QUERY.findall(line)
@@ -353,7 +355,7 @@ def test_spacing_font_sizes_and_radii_use_design_tokens() -> None:
     """An exception needs a comment on the same line that gives the reason."""
     assert_no_violations(
         [
-            format_violation(path, number, "take a size of tokens.css, or say why not on this line")
+            format_violation(path, number, "use a token from tokens.css, or comment on the reason")
             for path in sheets()
             if path.name != "tokens.css"
             for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
@@ -366,17 +368,17 @@ def test_spacing_font_sizes_and_radii_use_design_tokens() -> None:
 
 def test_no_css_class_is_unused() -> None:
     """Scripts may build a class name from a fixed prefix, as in `layer-${name}`."""
-    makers = [*page_files(), *(ROOT / "raftviz" / "drawing").glob("*.py")]
-    text = "\n".join(path.read_text(encoding="utf-8") for path in makers if path.suffix != ".css")
+    sources = [*page_files(), *(ROOT / "raftviz" / "drawing").glob("*.py")]
+    text = "\n".join(path.read_text(encoding="utf-8") for path in sources if path.suffix != ".css")
     words = set(re.findall(r"[\w-]+", text))
-    beginnings = tuple(re.findall(r"\b([a-z]+-)\$?\{", text))
+    prefixes = tuple(re.findall(r"\b([a-z]+-)\$?\{", text))
     assert_no_violations(
         [
-            format_violation(path, number, f"nothing has the class {name}")
+            format_violation(path, number, f"unused class {name}")
             for path in sheets()
             for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
             if line.endswith(("{", ",", "}"))
             for name in re.findall(r"\.([a-z][\w-]*)", line.partition(" { ")[0])
-            if name not in words and not name.startswith(beginnings)
+            if name not in words and not name.startswith(prefixes)
         ]
     )

@@ -30,7 +30,7 @@ def imports_of(path: Path) -> Iterator[tuple[int, str]]:
             for alias in node.names:
                 yield node.lineno, alias.name
         elif isinstance(node, ast.ImportFrom):
-            assert node.level == 0, format_violation(path, node.lineno, "imports are absolute")
+            assert node.level == 0, format_violation(path, node.lineno, "use absolute imports")
             for alias in node.names:
                 yield node.lineno, f"{node.module}.{alias.name}"
 
@@ -69,16 +69,14 @@ def names_defined(path: Path) -> Iterator[str]:
 
 
 def test_private_names_of_other_modules_are_used_only_in_patches() -> None:
-    broken = [
-        format_violation(
-            path, line, f"{name} is private: what relies on it belongs to server/patches"
-        )
+    violations = [
+        format_violation(path, line, f"{name} is private: use it only in server/patches")
         for path in (*python_files(PACKAGE), ROOT / "app.py")
         if not path.is_relative_to(PATCHES)
         for line, name in private_names_used(path)
         if name not in PUBLIC | set(names_defined(path))
     ]
-    assert_no_violations(broken)
+    assert_no_violations(violations)
 
 
 def test_app_monkey_patches_before_other_imports() -> None:
@@ -93,7 +91,7 @@ def test_app_monkey_patches_before_other_imports() -> None:
         "from __future__ import annotations",
     )
     assert_no_violations(
-        [f"app.py: {line} comes before the patch" for line in before if line not in harmless]
+        [f"app.py: {line} precedes monkey_patch()" for line in before if line not in harmless]
     )
 
 
@@ -142,7 +140,7 @@ def set_iterations(path: Path) -> Iterator[str]:
         for walk in walked:
             if is_set(walk) or ast.unparse(walk) in sets:
                 yield format_violation(
-                    path, walk.lineno, "the order of a set is not determined: sort it"
+                    path, walk.lineno, "set order is nondeterministic: use sorted()"
                 )
 
 
@@ -152,7 +150,7 @@ def test_nothing_depends_on_the_order_of_a_set() -> None:
 
 
 def test_nothing_depends_on_hash_or_id() -> None:
-    broken = [
+    violations = [
         format_violation(path, node.lineno, f"{node.func.id}() differs from run to run")
         for path in files_in(*DETERMINISTIC)
         for node in nodes_of(path)
@@ -160,7 +158,7 @@ def test_nothing_depends_on_hash_or_id() -> None:
         and isinstance(node.func, ast.Name)
         and node.func.id in ("hash", "id")
     ]
-    assert_no_violations(broken)
+    assert_no_violations(violations)
 
 
 MUTATORS = {
@@ -186,7 +184,7 @@ def changes_to_module_state(path: Path) -> Iterator[str]:
     }
     for node in ast.walk(tree):
         if isinstance(node, ast.Global):
-            yield format_violation(path, node.lineno, "no state outside of objects")
+            yield format_violation(path, node.lineno, "`global` is not allowed")
         holder = None
         if isinstance(node, ast.Subscript) and isinstance(node.ctx, (ast.Store, ast.Del)):
             holder = node.value
@@ -211,7 +209,7 @@ def hardcoded_messages(path: Path, declared: tuple[str, ...]) -> Iterator[str]:
     Docstrings, `raise` statements and calls to the functions in `declared` are exempt.
     """
     tree = tree_of(path)
-    apart = {
+    exempt = {
         id(part)
         for node in ast.walk(tree)
         if isinstance(node, ast.Raise)
@@ -220,10 +218,10 @@ def hardcoded_messages(path: Path, declared: tuple[str, ...]) -> Iterator[str]:
         for part in ast.walk(node)
     }
     for node in ast.walk(tree):
-        if isinstance(node, ast.Constant) and id(node) not in apart:
-            words = node.value if isinstance(node.value, str) else ""
-            if words.count(" ") > 1:
-                yield format_violation(path, node.lineno, f"belongs into i18n/narration: {words!r}")
+        if isinstance(node, ast.Constant) and id(node) not in exempt:
+            literal = node.value if isinstance(node.value, str) else ""
+            if literal.count(" ") > 1:
+                yield format_violation(path, node.lineno, f"move to i18n/narration: {literal!r}")
 
 
 def test_checks_and_explore_have_no_hardcoded_messages() -> None:
@@ -240,17 +238,22 @@ def test_checks_and_explore_have_no_hardcoded_messages() -> None:
 
 @pytest.mark.parametrize("folder", ["raftviz", "scripts", "bench"])
 def test_every_module_has_a_docstring(folder: str) -> None:
-    silent = [
+    violations = [
         format_violation(path, 1, "no docstring")
         for path in python_files(ROOT / folder)
         if not ast.get_docstring(tree_of(path))
     ]
-    assert_no_violations(silent)
+    assert_no_violations(violations)
 
 
 def test_no_python_module_is_unused() -> None:
     """Every raftviz module is imported by another one or is an entry point."""
-    entrances = {"raftviz", "raftviz.__main__", "raftviz.command_line", "raftviz.command_line.main"}
+    entry_points = {
+        "raftviz",
+        "raftviz.__main__",
+        "raftviz.command_line",
+        "raftviz.command_line.main",
+    }
     used = set()
     for path in tracked():
         if path.suffix == ".py" and not path.is_relative_to(ROOT / "tests"):
@@ -260,7 +263,7 @@ def test_no_python_module_is_unused() -> None:
     dead = [
         path.relative_to(ROOT).as_posix()
         for path in python_files(PACKAGE)
-        if module_name(path) not in used | entrances
+        if module_name(path) not in used | entry_points
     ]
     assert_no_violations(dead)
 

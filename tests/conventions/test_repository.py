@@ -20,7 +20,7 @@ from tests.conventions.files import (
 )
 
 # The patterns are split so that this file does not match them.
-LEFT_BEHIND = re.compile(
+WORK_MARKER = re.compile(
     "|".join(["TO" + "DO", "FIX" + "ME", r"\bXX" + r"X\b", r"\bHA" + r"CK\b"])
     + "|"
     + "|".join(["/wo" + "rk/", "/ro" + r"ot/\b", "Cla" + "ude", "Anthro" + "pic"])
@@ -29,27 +29,27 @@ UNMERGED = re.compile(r"^(<{7}|>{7}|\|{7}) |^={7}$")
 SKIPPED = re.compile(
     r"pytest\.(mark\.)?(skip|xfail|importorskip)|\b(test|it|describe)\.(skip|only|todo)\b"
 )
-LEFT_IN_CODE = re.compile(r"\bbreakpoint\(|\bdebugger\b|console\.log\(")
+DEBUGGING_CODE = re.compile(r"\bbreakpoint\(|\bdebugger\b|console\.log\(")
 
 
 def test_no_work_markers_or_local_paths() -> None:
-    assert_no_violations(matches(LEFT_BEHIND, source_files(), "left behind"))
+    assert_no_violations(matches(WORK_MARKER, source_files(), "work marker or local path"))
 
 
 def test_no_merge_conflict_markers() -> None:
-    assert_no_violations(matches(UNMERGED, source_files(), "a merge was left half done"))
+    assert_no_violations(matches(UNMERGED, source_files(), "merge conflict marker"))
 
 
 def test_no_test_is_skipped() -> None:
     tests = [path for path in source_files() if path.is_relative_to(ROOT / "tests")]
     others = [path for path in tests if path != Path(__file__)]
-    assert_no_violations(matches(SKIPPED, others, "every test runs"))
+    assert_no_violations(matches(SKIPPED, others, "tests may not be skipped"))
 
 
 def test_no_debugging_code() -> None:
     code = [path for path in source_files() if path.suffix in (".py", ".js")]
     others = [path for path in code if path != Path(__file__)]
-    assert_no_violations(matches(LEFT_IN_CODE, others, "left in code"))
+    assert_no_violations(matches(DEBUGGING_CODE, others, "debugging code"))
 
 
 def test_every_requirement_is_pinned() -> None:
@@ -79,7 +79,7 @@ def test_project_dependencies_allow_the_pinned_versions() -> None:
     assert {each.name for each in wanted} == pinned.keys()
     assert_no_violations(
         [
-            f"{each} leaves out {pinned[each.name]}"
+            f"{each} excludes {pinned[each.name]}"
             for each in wanted
             if pinned[each.name] not in each.specifier
         ]
@@ -115,7 +115,7 @@ def test_files_named_in_docs_exist() -> None:
             folders += [ROOT / "raftviz" / name for name in ("checks", "narrate", "server")]
             for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
                 missing += [
-                    format_violation(path, number, f"there is no {name}")
+                    format_violation(path, number, f"{name} does not exist")
                     for name in named_file.findall(line)
                     if not any((folder / name).is_file() for folder in folders)
                 ]

@@ -112,7 +112,7 @@ def run(line: str) -> tuple[int, str]:
         if line.startswith(begin) or argv[0] == begin:
             assert (ROOT / file).is_file()
             return dry_run(argv, settings) if begin == "make" else (0, "")
-    assert argv[0] == "raftviz", f"nobody has said how to try {line}"
+    assert argv[0] == "raftviz", f"no runner for the example {line}"
     if argv[1:2] in ([], ["serve"]) or "--watch" in argv:
         return start_and_interrupt(argv[1:], settings)
     output = Path(target or "printed.txt")

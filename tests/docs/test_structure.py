@@ -52,13 +52,13 @@ def test_every_bug_is_in_its_table(heading: str, made: BugTable) -> None:
         [f"docs/python.md lacks this row:\n{row}" for row in wanted if row not in bug_rows]
     )
     assert_no_violations(
-        [f"docs/python.md has too much: {row}" for row in bug_rows if row not in wanted]
+        [f"docs/python.md has an extra row: {row}" for row in bug_rows if row not in wanted]
     )
 
 
 def test_command_reference_is_up_to_date() -> None:
     written = (DOCS / "commands.md").read_text("utf-8")
-    assert written == reference(), "write it anew: python -m raftviz commands > docs/commands.md"
+    assert written == reference(), "regenerate: python -m raftviz commands > docs/commands.md"
 
 
 def row_of(action: argparse.Action) -> str:
@@ -95,7 +95,7 @@ def test_every_link_resolves(page: Path) -> None:
         name, _, anchor = link.partition("#")
         target = (page.parent / name).resolve() if name else page
         if not target.exists() or (anchor and anchor not in anchors(target)):
-            broken.append(f"{page.relative_to(ROOT)}: {link} leads nowhere")
+            broken.append(f"{page.relative_to(ROOT)}: broken link {link}")
     assert_no_violations(broken)
 
 
@@ -137,7 +137,7 @@ def test_every_setting_is_in_its_table() -> None:
     text = section(DOCS / "deploying.md", "Settings")
     assert_no_violations(
         [
-            f"docs/deploying.md says nothing of {name}"
+            f"docs/deploying.md does not mention {name}"
             for name in read
             if f"| `{name}` |" not in text
         ]

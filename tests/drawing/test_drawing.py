@@ -119,7 +119,7 @@ def test_svg_shows_roles_logs_and_messages() -> None:
     flying = [each.findtext(f"{SVG}title") for each in root.iter(f"{SVG}circle")]
     assert "AppendEntries to node2" in flying
     cells = [each for each in root.iter(f"{SVG}rect") if each.get("stroke-dasharray")]
-    assert len(cells) == 1, "an entry that is not committed has a broken edge"
+    assert len(cells) == 1, "an uncommitted entry has a dashed border"
     for command in ({"settle": True}, {"heartbeat": "node1"}, {"settle": True}):
         simulation.do(command)
     root = ET.fromstring(svg(simulation.view()))
@@ -135,7 +135,7 @@ def test_message_label_points_away_from_its_sender() -> None:
         for each, x in texts.items()
         if each.text == "RequestVote"
     }
-    assert sides == {(True, "end"), (False, "start")}, "the node would cover it"
+    assert sides == {(True, "end"), (False, "start")}, "the sender must not cover the label"
 
 
 @pytest.mark.integration

@@ -56,7 +56,7 @@ class TestRedirects:
         sim = cluster_with_leader(leader="node3")
         sim.do(WRITE)
         assert attempts(sim) == [("node1", 1)]
-        assert ann(sim)["outcome"] == "waiting", "a refusal is no answer for it"
+        assert ann(sim)["outcome"] == "waiting", "a redirect does not complete the request"
         sim.do({"settle": True})
         assert attempts(sim) == [("node1", 1), ("node3", 2)]
         assert (ann(sim)["outcome"], ann(sim)["attempt"]) == ("ok", 2)
@@ -90,7 +90,7 @@ class TestRedirects:
         assert attempts(sim) == [("node2", 1)]
         sim.do({"settle": True})
         sim.do(WRITE)
-        assert attempts(sim)[-1] == ("node2", 1), "and goes back to who has answered"
+        assert attempts(sim)[-1] == ("node2", 1), "the client returns to the node that replied"
 
     def test_client_resumes_at_last_node_after_giving_up(self):
         sim = Simulation(3)
@@ -139,7 +139,7 @@ class TestRedirects:
         sim.do({"drop": "all"})
         sim.do({"advance": BACKOFF_US / 1000})
         assert attempts(sim)[2:] == [("node1", 3), ("node2", 4)], (
-            "one hint is followed at once again"
+            "one redirect is followed without backoff"
         )
 
 
@@ -154,7 +154,7 @@ class TestTimeouts:
         assert kinds(sim)[-1] == "client_timed_out"
         sim.do({"advance": BACKOFF_US / 1000})
         assert attempts(sim)[:2] == [("node1", 1), ("node2", 2)]
-        assert attempts(sim)[2] == ("node1", 3), "which sends it to the leader that it knows of"
+        assert attempts(sim)[2] == ("node1", 3), "node2 redirects to its last known leader"
 
     def test_timeout_restarts_with_each_attempt(self):
         sim = cluster_with_leader(timeout_ms=100, tries=2)
@@ -189,7 +189,7 @@ class TestTimeouts:
         sim.do({"advance": 10})
         assert ann(sim)["outcome"] == "ok"
         sim.do({"advance": 1000})
-        assert attempts(sim) == [("node1", 1)], "and there is nothing to ask again"
+        assert attempts(sim) == [("node1", 1)], "a completed request is not retried"
 
     def test_request_to_paused_node_is_not_lost(self):
         sim = cluster_with_leader(timeout_ms=1000)
@@ -227,7 +227,7 @@ class TestThreeOutcomes:
         sim.do(WRITE)
         sim.do({"advance": 1000})
         assert (ann(sim)["outcome"], ann(sim)["why"]) == ("unknown", "gave_up")
-        assert len(sim.state("node1")["log"]) == 1, "it may be committed yet"
+        assert len(sim.state("node1")["log"]) == 1, "the entry may still be committed"
 
     def test_outcome_is_unknown_if_accepting_leader_steps_down(self):
         sim = cluster_with_leader(timeout_ms=1000, tries=1)

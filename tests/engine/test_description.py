@@ -70,5 +70,5 @@ def test_unsupported_features_are_rejected_by_name(monkeypatch: pytest.MonkeyPat
         with pytest.raises(CommandError, match=re.escape(wrong)) as caught:
             simulation.do({command: argument})
         assert "little 没有 " in caught.value.localize("zh")
-        assert "snapshot" not in str(caught.value), "no other order does instead"
+        assert "snapshot" not in str(caught.value), "no alternative command is suggested"
     assert simulation.state_lines()[0].startswith("node1: {state: leader, ballot: 1, votedFor")

@@ -44,7 +44,7 @@ class TestStalledDisk:
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"deliver": {"to": "node2"}})
-        assert sim.state("node2")["log"] != [], "it has the entry, in memory"
+        assert sim.state("node2")["log"] != [], "the entry is in memory"
         assert sim.state("node2")["disk"]["lastIndex"] == 0
         assert in_flight(sim, **{"from": "node2"}) == []
         events = sim.do({"resume": {"disk": "node2"}})
@@ -84,7 +84,7 @@ class TestStalledDisk:
         for value in (1, 2, 3):
             sim.do({"write": {"key": "x", "value": value, "client": f"c{value}"}})
         sim.do({"advance": 20})
-        assert len(sim.state("node2")["log"]) == 1, "the first is being written"
+        assert len(sim.state("node2")["log"]) == 1, "the first entry is still being written"
         sim.do({"resume": {"disk": "node2"}})
         sim.do({"settle": True})
         assert [entry["set"]["x"] for entry in sim.state("node2")["log"]] == [1, 2, 3]
@@ -123,7 +123,9 @@ class TestStalledDisk:
         sim.do({"restart": "node2"})
         assert (sim.state("node2")["log"], sim.state("node2")["term"]) == ([], 1)
         events = sim.do({"resume": {"disk": "node2"}})
-        assert kinds(events) == ["command", "resumed"], "nor does anything come of it later"
+        assert kinds(events) == ["command", "resumed"], (
+            "the lost write has no effect after resuming"
+        )
         sim.do({"heartbeat": "node1"})
         sim.do({"settle": True})
         assert len(sim.state("node2")["log"]) == 1
@@ -142,7 +144,7 @@ class TestStalledDisk:
         sim.do({"timeout": "node3"})
         sim.do({"deliver": {"to": "node2", "from": "node3"}})
         assert sim.state("node2")["votedFor"] == 3
-        assert sim.violations == [], "nobody ever heard of the first vote"
+        assert sim.violations == [], "the first vote was never sent"
 
     def test_disk_stays_stalled_after_restart(self):
         sim = cluster_with_leader()
@@ -180,7 +182,7 @@ class TestStalledDisk:
         sim.do({"isolate": "node1"})
         sim.do({"advance": 400})  # the election timer expires during the stall
         sim.do({"resume": {"disk": "node1"}})
-        assert sim.state("node1")["state"] == "leader", "its own vote is enough, by mistake"
+        assert sim.state("node1")["state"] == "leader", "with the bug, its own vote is enough"
         sim.do({"advance": 1})
         assert "election" not in sim.state("node1")["timers"]
 
@@ -291,7 +293,7 @@ class TestClocks:
         sim.do({"clock": {"node": "node1", "rate": rate}})
         assert sim.state("node1")["clock"] == rate
         assert self.timer_duration(sim, "node1", "heartbeat") == 50_000, (
-            "what it had set before stays"
+            "a running timer is not rescaled"
         )
         sim.do({"heartbeat": "node1"})
         assert self.timer_duration(sim, "node1", "heartbeat") == wait

@@ -31,7 +31,7 @@ def test_restore_discards_writes_since_backup():
     assert persistent(sim) == (1, 1, 1)
     state = sim.state("node2")
     assert (state["state"], state["crashed"], state["commitIndex"]) == ("follower", False, 0)
-    assert state["timers"].keys() == {"election"}, "it runs"
+    assert state["timers"].keys() == {"election"}, "the node is running"
     assert state["disk"] == state["backup"]
     sim.do({"crash": "node2"})
     assert persistent(sim) == (1, 1, 1)

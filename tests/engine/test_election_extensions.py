@@ -66,7 +66,7 @@ class TestRejoiningNode:
         sim.do({"heal": True})
         sim.do({"timeout": "node3"})
         sim.do({"settle": True})
-        assert sim.state("node3")["state"] == "precandidate", "both others say no"
+        assert sim.state("node3")["state"] == "precandidate", "both peers deny the pre-vote"
         assert sim.state("node3")["votesGranted"] == ["node3"]
         assert sim.state("node3")["votesRefused"] == ["node1", "node2"]
         sim.do({"heartbeat": "node1"})
@@ -93,7 +93,7 @@ class TestRejoiningNode:
         sim.do({"heal": True})
         sim.do({"heartbeat": "node1"})
         sim.do({"settle": True})
-        assert leaders(sim) == [], "the answer to a heartbeat carries the newer term"
+        assert leaders(sim) == [], "the heartbeat reply carries the newer term"
 
 
 class TestPreVote:
@@ -130,7 +130,7 @@ class TestPreVote:
         sim.do({"deliver": {"type": "PreVote", "reply": True, "from": "node2"}})
         state = sim.state("node1")
         assert (state["state"], state["term"]) == ("candidate", 1)
-        assert state["votesGranted"] == ["node1"], "the votes themselves are still to be had"
+        assert state["votesGranted"] == ["node1"], "pre-votes do not count as votes"
         sim.do({"settle": True})
         assert leaders(sim) == ["node1"] and sim.violations == []
 
@@ -223,7 +223,7 @@ class TestTransfer:
         since = len(sim.events)
         sim.do({"transfer": {"to": "node3"}})
         sent = [e.data["type"] for e in sim.events[since:] if e.kind == "message_sent"]
-        assert sent == ["AppendEntries"], "not yet told to campaign"
+        assert sent == ["AppendEntries"], "TimeoutNow is not sent yet"
         sim.do({"settle": True})
         assert leaders(sim) == ["node3"]
         assert len(sim.state("node3")["log"]) == 3 and sim.violations == []
@@ -311,7 +311,7 @@ class TestQuorumLossBehindOneLink:
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"advance": 3000})
         assert leaders(sim) == old and hub not in old
-        assert client(sim)["outcome"] == "waiting", "it leads, and no majority hears it"
+        assert client(sim)["outcome"] == "waiting", "the leader cannot reach a majority"
 
     def test_hub_node_takes_over_with_check_quorum(self):
         sim, hub = self.star(pre_vote=True, check_quorum=True)

@@ -104,13 +104,11 @@ def test_run_to_stops_at_violation():
         again.do(order["command"])
     events = again.run_to(1_000_000)
     (violation,) = (event for event in events if event.kind == "invariant_violated")
-    assert violation.time == again.now_us < 1_000_000, (
-        "what befell the node then is told to its end"
-    )
+    assert violation.time == again.now_us < 1_000_000, "the run stops at the time of the violation"
     again.run_to(1_000_000)
     while again.now_us < 1_000_000:
         again.run_to(1_000_000)
-    assert again.command_log[-1]["run_to"] == 1_000_000, "it goes on when asked to"
+    assert again.command_log[-1]["run_to"] == 1_000_000, "the run can be resumed"
 
 
 class TestForget:
@@ -293,7 +291,7 @@ class TestAtomicity:
         assert (dump(sim), sim.view(), sim.command_log) == (before, view, log)
         sim.do({"advance": 300})
         twin.do({"advance": 300})
-        assert dump(sim) == dump(twin), "and what follows is as if it had never been tried"
+        assert dump(sim) == dump(twin), "the failed command has no later effect"
 
     def test_failed_command_rolls_back_time_on_paused_node(self):
         """Inputs queue at a paused node without emitting events, and must still be rolled back."""

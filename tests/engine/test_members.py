@@ -66,7 +66,7 @@ class TestJoining:
             [],
             [],
         )
-        assert state["timers"] == {}, "it waits to be spoken to"
+        assert state["timers"] == {}, "a new node waits for the leader to contact it"
 
     def test_new_node_catches_up_and_becomes_member(self):
         sim = change_membership(cluster_with_leader(), {"add_node": "node4"})
@@ -104,7 +104,7 @@ class TestJoining:
         assert sim.state("node1")["members"] == ["node1", "node2", "node3"]
         sim.do({"heal": True})
         change_membership(sim, {"add_node": "node4"})
-        assert sim.state("node1")["members"] == list(sim.node_ids), "it is there, and may try again"
+        assert sim.state("node1")["members"] == list(sim.node_ids), "the node can be added again"
 
     def test_new_node_can_be_partitioned(self):
         sim = cluster_with_leader()
@@ -176,7 +176,7 @@ class TestLeaving:
         assert sim.state("node1")["state"] == "leader"
         sim.do({"settle": True})
         assert sim.state("node1")["state"] == "follower"
-        assert sim.state("node2")["commitIndex"] == 2, "it had told them"
+        assert sim.state("node2")["commitIndex"] == 2, "the old leader sent its commit index"
         assert sim.state("node2")["members"] == ["node2", "node3"]
 
     def test_joint_consensus_creates_missing_nodes(self):
@@ -313,7 +313,7 @@ class TestRejectedChanges:
             "add_node: no entry of term 1 is committed yet; "
             "write something first, or set the option noop_on_election"
         )
-        assert "node4" not in sim.node_ids, "nor is there a new server"
+        assert "node4" not in sim.node_ids, "no node is created"
 
     def test_one_change_at_a_time(self):
         sim = cluster_with_leader()

@@ -41,7 +41,7 @@ def test_forced_node_leads_alone_and_commits_its_whole_log():
     assert (state["state"], state["term"], state["members"]) == ("leader", 2, ["node3"])
     assert (state["commitIndex"], state["stateMachine"]) == (3, {"x": 2})
     assert forced(sim) == {"from": 1, "to": 2, "others": 0, "ahead": None}
-    assert violated_properties(sim) == [], "it lacked nothing that was committed"
+    assert violated_properties(sim) == [], "the node had every committed entry"
     sim.do({"write": {"key": "y", "value": 1}})
     assert sim.view()["clients"]["client"]["outcome"] == "ok"
 

@@ -56,7 +56,7 @@ def test_cluster_option_replaces_node_override():
     sim.do({"option": {"pre_vote": False}})
     assert overrides(sim) == [{"max_inflight": 2}, None, None]
     sim.do({"option": {"node": "node1", "max_inflight": None}})
-    assert overrides(sim) == [None] * 3, "as the others have it"
+    assert overrides(sim) == [None] * 3, "the cluster's value is not an override"
 
 
 @pytest.mark.parametrize(

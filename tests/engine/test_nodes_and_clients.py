@@ -102,7 +102,7 @@ class TestPause:
         sim.do({"pause": leader})
         sim.do({"advance": 1000})
         others = [n for n in sim.node_ids if sim.state(n)["state"] == "leader"]
-        assert len(others) == 2, "the frozen one still believes that it leads"
+        assert len(others) == 2, "the paused node still thinks it is the leader"
         sim.do({"resume": leader})
         sim.do({"advance": 100})
         assert sim.state(leader)["state"] == "follower"
@@ -118,7 +118,7 @@ class TestPause:
         sim.do({"drop": "all"})
         sim.do({"resume": "node1"})
         sim.do({"settle": True})
-        assert client(sim)["outcome"] == "unknown", "taken, but then a higher term deposed node1"
+        assert client(sim)["outcome"] == "unknown", "node1 accepted the request, then was deposed"
 
 
 class TestClients:
@@ -181,7 +181,7 @@ class TestClients:
         sim.do({"heartbeat": "node2"})
         sim.do({"settle": True})
         assert client(sim)["outcome"] == "unknown"
-        assert len(sim.state("node1")["log"]) == 1, "stepping down is not rolling back"
+        assert len(sim.state("node1")["log"]) == 1, "stepping down does not truncate the log"
 
 
 class TestOptionsAndInjection:

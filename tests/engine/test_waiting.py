@@ -434,7 +434,7 @@ def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
         for answer in sim.waiting():
             dots = {dot for count in answer.reason.counts for dot in count.members.values()}
             assert bool(answer.reason.terms) is bool(dots & {"counted", "there", "none"}), (
-                "copies come with the terms that the rule compares, votes without"
+                "replica counts include terms and vote counts do not"
             )
             for lang in languages():
                 assert diagnosis_text(answer, lang)

@@ -17,7 +17,7 @@ Make = Callable[..., Cluster]
 def test_basic_agreement(made: Make, seed: int) -> None:
     cluster = made(3, seed=seed)
     for index in (1, 2, 3):
-        assert cluster.committed(index) == 0, "before anybody asked for it"
+        assert cluster.committed(index) == 0, "committed before it was requested"
         assert cluster.agree(3, retry=index == 1) == index
 
 
@@ -185,7 +185,7 @@ def _agree_on_many(cluster: Cluster) -> None:
 def test_rpc_counts_are_not_too_high(made: Make, seed: int) -> None:
     cluster = made(3, seed=seed, max_inflight=10)
     leader = cluster.one_leader()
-    assert 1 <= cluster.requests() <= 30, "to elect the first leader, and to keep it"
+    assert 1 <= cluster.requests() <= 30, "too many or too few RPCs for the first election"
     cluster.agree(3)
     before = len(cluster.sim.events)
     for _ in range(10):
@@ -194,4 +194,4 @@ def test_rpc_counts_are_not_too_high(made: Make, seed: int) -> None:
     assert cluster.requests(before) <= 3 * (11 + 3)
     before = len(cluster.sim.events)
     cluster.wait(1000)
-    assert cluster.requests(before) <= 3 * 20, "in a second of idleness"
+    assert cluster.requests(before) <= 3 * 20, "too many RPCs in one idle second"

@@ -84,7 +84,7 @@ def test_e_current_term_entry_commits_older_entry() -> None:
     scene = until_c().do({"drop": "all"}).write("four", to="S1")
     for peer in ("S2", "S3"):
         replicate(scene, peer)
-    assert scene.committed() == [3, 0, 0, 0, 0], "with it all that is below"
+    assert scene.committed() == [3, 0, 0, 0, 0], "earlier entries are committed too"
     scene.do({"drop": "all"}, {"crash": "S1"}, {"restart": "S5"})
     for _ in range(3):  # S5 cannot win: a majority has a later last term
         scene.do({"timeout": "S5"}).settle()

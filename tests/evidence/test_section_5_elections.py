@@ -61,7 +61,7 @@ class TestBasics:
         firsts = list(dict.fromkeys(e.data["to"] for e in begun))
         assert firsts == list(range(1, len(firsts) + 1))
         others = [e for e in sim.events if e.kind == "term_changed" and e not in begun]
-        assert all(e.data["to"] in firsts for e in others), "nobody else makes a term"
+        assert all(e.data["to"] in firsts for e in others), "only an election starts a term"
 
     def test_split_vote_ends_term_without_leader(self):
         scene = Scene(4).do({"timeout": "node1"}, {"timeout": "node2"})
@@ -120,7 +120,7 @@ class TestBasics:
 
     def test_rpcs_are_issued_in_parallel(self):
         lab = Lab(size=5).timeout()
-        assert len(lab.all(Send)) == 4, "all leave before any answer has come"
+        assert len(lab.all(Send)) == 4, "all requests are sent before any reply"
         lab.elected().write()
         assert [s.target for s in lab.all(Send)] == ["s2", "s3", "s4", "s5"]
 

@@ -33,7 +33,7 @@ class TestReplication:
         assert scene.client()[0] == "waiting"
         scene.do({"deliver": {"to": "node2"}})
         assert scene.client()[0] == "waiting", (
-            "stored by a majority, which the leader does not know"
+            "the leader does not know yet that a majority has the entry"
         )
         scene.do({"deliver": {"from": "node2"}})
         assert scene.client()[:2] == ("ok", 7)
@@ -124,7 +124,7 @@ class TestReplication:
 
     def test_success_confirms_log_only_through_new_entries(self):
         lab = Lab(term=2, log=[1, 1, 1, 2, 2]).append("s2", term=2, prev=(1, 1), entries=[1])
-        assert lab.only_message().match_index == 2, "of the rest the request said nothing"
+        assert lab.only_message().match_index == 2, "the request did not cover later entries"
 
     def test_conflicting_entries_are_overwritten_by_leader(self):
         scene = Scene(
@@ -323,7 +323,7 @@ class TestCrashesOfFollowersAndCandidates:
         state = scene.sim.state("node1")
         assert (state["state"], state["term"], state["votedFor"]) == ("follower", 1, 1)
         scene.settle()
-        assert scene.leaders() == [], "votes for a campaign that it has forgotten do not count"
+        assert scene.leaders() == [], "votes for a campaign from before the crash do not count"
 
 
 class TestTiming:

@@ -68,7 +68,7 @@ def test_every_section_is_in_the_table() -> None:
 
 def test_every_rule_has_existing_tests() -> None:
     missing = [
-        f"{rule}: there is no {test}"
+        f"{rule}: {test} does not exist"
         for rule, tests in named().items()
         for test in tests or ["test"]
         if test not in find_tests(test.partition("::")[0])

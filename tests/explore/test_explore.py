@@ -59,7 +59,7 @@ def test_bug_is_found_and_exported_as_passing_lesson(bug: str) -> None:
 def test_liveness_bug_is_found_and_named(bug: str) -> None:
     finding = hunt(bug, events=100_000).finding
     assert finding is not None and finding.ending is not None
-    assert finding.mistakes == (bug,), "without it the same cluster goes on"
+    assert finding.mistakes == (bug,), "the cluster makes progress without this bug"
     text = lesson_text(finding, seed=1)
     assert lessons.run(lessons.loads(text, "found.yaml")).ok
     assert bug in yaml.safe_load(text)["summary"]
@@ -99,7 +99,7 @@ def test_search_without_bugs_finds_nothing_and_reaches_goals() -> None:
     # A tree search that might exceed the remaining budget is not started.
     assert report.finding is None and 60_000 - tree.MAX_EVENTS < report.events <= 60_000
     for goal in ("A leader", "A commit", "An entry is truncated", "A server restarts"):
-        assert report.reached[goal] > 0, "a search that never comes to this proves nothing"
+        assert report.reached[goal] > 0, "the search must reach every goal"
 
 
 @pytest.mark.slow
@@ -140,7 +140,7 @@ def test_shrinking_keeps_violation_and_is_minimal() -> None:
     best = shrink(trial, "Leader Completeness", ("bugs",))
     assert best.found is not None and best.found.property == "Leader Completeness"
     assert size(best.schedule) <= size(trial.schedule)
-    assert best.found.commands == len(best.schedule.commands), "nothing comes after it"
+    assert best.found.commands == len(best.schedule.commands), "no command follows the violation"
     commands = best.schedule.commands
     for position in range(len(commands)):
         less = type(best.schedule)(
@@ -266,7 +266,7 @@ class TestCommand:
         assert main(["explore", *args]) == 1
         out = capsys.readouterr().out
         assert "Election Safety falls in schedule" in out and str(file) in out
-        assert "A leader" in out, "it says what its schedules came to"
+        assert "A leader" in out, "the output lists the goals reached"
         assert main(["check", str(file)]) == 0
 
     def test_command_reports_no_violation(self, tmp_path, capsys) -> None:
@@ -276,7 +276,7 @@ class TestCommand:
         assert not file.exists()
 
     @pytest.mark.parametrize(
-        ("words", "said"),
+        ("arguments", "expected"),
         [
             (["--bugs", "vote-twise"], "did you mean 'vote-twice'?"),
             (["--budget", "0"], "give a whole number from 1"),
@@ -290,10 +290,10 @@ class TestCommand:
             (["--output", "/nowhere/found.yaml"], "there is no folder"),
         ],
     )
-    def test_invalid_arguments_are_rejected(self, words, said, capsys) -> None:
+    def test_invalid_arguments_are_rejected(self, arguments, expected, capsys) -> None:
         try:
-            code = main(["explore", *words])
+            code = main(["explore", *arguments])
         except SystemExit as end:
             code = end.code
         assert code == 2
-        assert said in capsys.readouterr().err
+        assert expected in capsys.readouterr().err

@@ -138,7 +138,7 @@ def test_properties_and_faults_are_specific_to_protocol() -> None:
 
 
 @pytest.mark.parametrize(
-    ("words", "said"),
+    ("arguments", "expected"),
     [
         (["--bugs", "vote-twice"], "there is no bug 'vote-twice'"),
         (["--property", "Election Safety"], "Election Safety"),
@@ -146,9 +146,9 @@ def test_properties_and_faults_are_specific_to_protocol() -> None:
         (["--options", "pre_vote=true"], "pre_vote"),
     ],
 )
-def test_raft_only_arguments_are_rejected(words, said, capsys) -> None:
-    assert main(["explore", "--protocol", "multipaxos", *words]) == 2
-    assert said in capsys.readouterr().err
+def test_raft_only_arguments_are_rejected(arguments, expected, capsys) -> None:
+    assert main(["explore", "--protocol", "multipaxos", *arguments]) == 2
+    assert expected in capsys.readouterr().err
 
 
 def test_command_searches_multi_paxos(tmp_path, capsys) -> None:

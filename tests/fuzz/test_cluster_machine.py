@@ -262,7 +262,7 @@ class ClusterMachine(RuleBasedStateMachine):
             sim.do({"settle": True})
             if leader is not None and leader == leader_of(sim):
                 return
-        raise AssertionError(f"no leader by hand: {self.lesson()}")
+        raise AssertionError(f"manual election failed: {self.lesson()}")
 
 
 def leader_of(sim: Simulation) -> str | None:

@@ -66,21 +66,21 @@ def sources() -> dict[Path, str]:
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
 def test_every_language_has_the_same_keys(file: Path) -> None:
-    words = browser_ui_catalog(file.stem)
-    assert words.keys() == ENGLISH.keys()
-    assert list(words) == list(ENGLISH), "keep the languages in the same order"
+    entries = browser_ui_catalog(file.stem)
+    assert entries.keys() == ENGLISH.keys()
+    assert list(entries) == list(ENGLISH), "keep the languages in the same order"
     assert_no_violations(
-        [f"{file.name}: {key} is empty" for key, text in words.items() if not all(texts(text))]
+        [f"{file.name}: {key} is empty" for key, text in entries.items() if not all(texts(text))]
     )
 
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
 def test_every_language_has_the_same_placeholders(file: Path) -> None:
-    words = browser_ui_catalog(file.stem)
+    entries = browser_ui_catalog(file.stem)
     assert_no_violations(
         [
-            f"{file.name}: {key} fills in {sorted(names(text))}, English {sorted(names(ENGLISH[key]))}"
-            for key, text in words.items()
+            f"{file.name}: {key} has placeholders {sorted(names(text))}, English {sorted(names(ENGLISH[key]))}"
+            for key, text in entries.items()
             if names(text) != names(ENGLISH[key])
         ]
     )
@@ -89,7 +89,7 @@ def test_every_language_has_the_same_placeholders(file: Path) -> None:
 def test_every_referenced_key_exists() -> None:
     assert_no_violations(
         [
-            f"{path.relative_to(ROOT)}: there is no text {key}"
+            f"{path.relative_to(ROOT)}: missing key {key}"
             for path, source in sources().items()
             for key in CALL.findall(source)
             if key not in ENGLISH and not key.endswith(".")
@@ -102,9 +102,7 @@ def test_every_key_is_used() -> None:
     named = {key for source in all_of_it for key in KEY.findall(source)}
     built = tuple({"".join(each) for source in all_of_it for each in BUILT.findall(source)})
     unused = [key for key in ENGLISH if key not in named and not (built and key.startswith(built))]
-    assert_no_violations(
-        [f"en.json: nothing uses {key}" for key in unused if key != "language.name"]
-    )
+    assert_no_violations([f"en.json: unused key {key}" for key in unused if key != "language.name"])
 
 
 def test_ui_property_texts_match_the_checks() -> None:
@@ -119,9 +117,7 @@ def test_ui_catalog_covers_every_option_and_bug() -> None:
     wanted += [f"rule.read_mode.{mode}" for mode in READ_MODES]
     wanted += [f"rule.membership.{way}" for way in MEMBERSHIPS]
     wanted += [f"mistake.{name}" for protocol in PROTOCOLS.values() for name in protocol.bugs]
-    assert_no_violations(
-        [f"en.json: there is no text {key}" for key in wanted if key not in ENGLISH]
-    )
+    assert_no_violations([f"en.json: missing key {key}" for key in wanted if key not in ENGLISH])
 
 
 def test_ui_offers_every_rule_set_for_comparison() -> None:
@@ -136,9 +132,7 @@ def test_ui_offers_every_rule_set_for_comparison() -> None:
         ]
     )
     wanted = [f"compare.rules.{name}{part}" for name in RULE_SETS for part in ("", ".hint")]
-    assert_no_violations(
-        [f"en.json: there is no text {key}" for key in wanted if key not in ENGLISH]
-    )
+    assert_no_violations([f"en.json: missing key {key}" for key in wanted if key not in ENGLISH])
 
 
 # Python catalogs: errors and console output.
@@ -162,15 +156,15 @@ def test_python_catalogs_have_the_same_keys_and_placeholders(folder: str) -> Non
     english = json.loads((I18N_DIR / folder / "en.json").read_text("utf-8"))
     broken = []
     for file in sorted((I18N_DIR / folder).glob("*.json")):
-        words = json.loads(file.read_text("utf-8"))
-        assert list(words) == sorted(english), f"{file}: the same keys, from a to z"
-        for key, entry in words.items():
+        entries = json.loads(file.read_text("utf-8"))
+        assert list(entries) == sorted(english), f"{file}: keys must match English and be sorted"
+        for key, entry in entries.items():
             filled, wanted = (
                 {*re.findall(r"\{(\w+)\}", " ".join(parts(e)))} for e in (entry, english[key])
             )
             if filled != wanted or not all(parts(entry)):
                 broken.append(
-                    f"{folder}/{file.name}: {key} fills in {sorted(filled)}, not {sorted(wanted)}"
+                    f"{folder}/{file.name}: {key} has placeholders {sorted(filled)}, not {sorted(wanted)}"
                 )
     assert_no_violations(broken)
 
@@ -211,7 +205,7 @@ def test_no_error_message_is_hardcoded() -> None:
             format_violation(
                 path,
                 call.lineno,
-                f"{name} brings its own words: name a `kind` of raftviz/i18n/errors",
+                f"{name} has a hardcoded message: use a `kind` from raftviz/i18n/errors",
             )
             for path in python_files(PACKAGE)
             for call, name in calls(path)
@@ -233,7 +227,7 @@ def test_no_error_message_is_hardcoded() -> None:
 def test_every_error_kind_is_in_the_catalog() -> None:
     assert_no_violations(
         [
-            format_violation(path, call.lineno, f"there are no words for {value.value}")
+            format_violation(path, call.lineno, f"no catalog entry for {value.value}")
             for path in python_files(PACKAGE)
             for call, name in calls(path)
             for value in (
@@ -245,9 +239,9 @@ def test_every_error_kind_is_in_the_catalog() -> None:
     )
 
 
-@pytest.mark.parametrize("words", [ERRORS, PRINTED], ids=["errors", "console"])
+@pytest.mark.parametrize("entries", [ERRORS, PRINTED], ids=["errors", "console"])
 @pytest.mark.integration
-def test_python_uses_every_key(words: dict[str, Any]) -> None:
+def test_python_uses_every_key(entries: dict[str, Any]) -> None:
     """A key may be a literal, an f-string with a literal prefix, or a `translatable_name` call."""
     keys: set[Any] = set()
     for path in python_files(PACKAGE):
@@ -261,9 +255,9 @@ def test_python_uses_every_key(words: dict[str, Any]) -> None:
             for call, name in calls(path)
             if name == "translatable_name"
         }
-    begun = tuple(key[:-1] for key in keys if re.fullmatch(r"[a-z][\w.]*\.\*", str(key)))
+    prefixes = tuple(key[:-1] for key in keys if re.fullmatch(r"[a-z][\w.]*\.\*", str(key)))
     assert_no_violations(
-        [f"nothing says {key}" for key in words if key not in keys and not key.startswith(begun)]
+        [f"unused key {key}" for key in entries if key not in keys and not key.startswith(prefixes)]
     )
 
 

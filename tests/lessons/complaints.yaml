@@ -1,7 +1,7 @@
-# One sound lesson, changed in one place; what is then said about it.
-# name: [line that is replaced, its new text, line of the complaint, words of it, words of the remedy]
+# Each case changes one line of a valid lesson and gives the expected error.
+# name: [line to replace, new text, line of the error, part of the message, part of the hint]
 
-# Shape
+# Schema
 misspelt key: [2, "titel: A", 2, "unknown key `titel` in a lesson", "did you mean `title`?"]
 missing key: [3, "", 1, "missing key `summary` in a lesson", "add `summary:` and write one"]
 bad id: [1, "id: Not Sound", 1, "`id` cannot be the text 'Not Sound'", "use a-z, 0-9"]

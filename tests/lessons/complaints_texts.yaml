@@ -1,5 +1,5 @@
-# The texts of one sound lesson, changed in one line; what is then said about them.
-# name: [line that is replaced, its new text, line of the complaint, words of it, words of the remedy]
+# Each case changes one line of a valid translation and gives the expected error.
+# name: [line to replace, new text, line of the error, part of the message, part of the hint]
 
 no title: [1, "#", 2, "missing key `title` in a lesson's texts", "write a short title"]
 unknown key: [2, "sumary: x", 2, "unknown key `sumary` in a lesson's texts", "did you mean `summary`?"]

@@ -73,7 +73,7 @@ def test_lesson_has_a_goal_recap_and_next_lessons(lesson: Lesson) -> None:
     assert lesson.try_it.count("\n- ") + 1 >= 3
     assert 1 <= len(lesson.follow) <= 3 or lesson.id == ORDER[-1]
     later = ORDER[ORDER.index(lesson.id) + 1 :]
-    assert set(lesson.follow) <= set(later), "a lesson leads on, never back"
+    assert set(lesson.follow) <= set(later), "next lessons must come later in the course"
 
 
 @EACH

@@ -45,9 +45,11 @@ def test_retried_command_runs_twice_without_sessions_and_once_with() -> None:
     assert len(openings(once, "node3")) == 3
     assert len(data(once, "client_request", client="ann", serial=4)) == 2
     assert once.state("node3")["stateMachine"] == {"door": "closed"}
-    assert len(once.state("node3")["log"]) == 10, "what is known is not appended again"
+    assert len(once.state("node3")["log"]) == 10, "a duplicate is not appended again"
     again = at("the-client")
-    assert len(openings(again, "node3")) == 2 * 3 + 1, "all again after its restart, and one new"
+    assert len(openings(again, "node3")) == 2 * 3 + 1, (
+        "all are replayed after the restart, plus one new"
+    )
     assert len(again.state("node3")["log"]) == 13
 
 
@@ -156,7 +158,7 @@ def test_late_append_truncates_the_log_only_with_the_bug() -> None:
     right = without_bugs("reordered-appends")
     replies = data(right, "message_sent", type="AppendEntries", reply=True, **{"from": "node2"})
     matched = [event["matchIndex"] for event in replies if event["success"]]
-    assert matched[1:3] == [2, 1], "the older message is the later one"
+    assert matched[1:3] == [2, 1], "the older message arrives last"
     assert data(right, "log_truncated") == []
     assert [e["set"] for e in right.state("node2")["log"]][3] == {"pears": 8}
     assert right.violations == [] and right.linearizability().ok
@@ -185,7 +187,7 @@ def test_fully_compacted_log_is_compared_by_its_snapshot() -> None:
     simulation.do({"settle": True})
     simulation.do({"snapshot": "node3"})
     assert simulation.state("node3")["log"] == []
-    assert simulation.state("node2")["log"] != [], "an entry is compared with a snapshot's end"
+    assert simulation.state("node2")["log"] != [], "node2 must still have entries to compare"
     simulation.do({"crash": "node1"})
     simulation.do({"timeout": "node3"})
     simulation.do({"settle": True})

@@ -66,7 +66,7 @@ def test_paper_rules_diverge_from_the_document() -> None:
 
 
 def test_quotations_appear_in_the_document() -> None:
-    words = " ".join(DOCUMENT.split())
+    normalized = " ".join(DOCUMENT.split())
     quoted = [
         " ".join(quote.split())
         for lesson in lessons.library()
@@ -75,7 +75,7 @@ def test_quotations_appear_in_the_document() -> None:
         for quote in re.findall(r"“([^”]*)”", step.differs.document)
     ]
     assert len(quoted) >= 10
-    assert [quote for quote in quoted if quote not in words] == []
+    assert [quote for quote in quoted if quote not in normalized] == []
 
 
 def test_changed_line_is_detected() -> None:

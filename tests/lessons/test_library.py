@@ -33,7 +33,7 @@ def test_every_lesson_is_in_one_chapter() -> None:
     assert sorted(listed) == sorted(set(listed))
     folder = importlib.resources.files("raftviz.lessons") / "library"
     files = {file.name.split(".")[0] for file in folder.iterdir() if file.name.endswith(".yaml")}
-    assert files == set(listed), "name a new lesson in CHAPTERS, in lessons/loader.py"
+    assert files == set(listed), "add new lessons to CHAPTERS in lessons/loader.py"
     assert all(CHAPTERS.values())
 
 

@@ -90,7 +90,7 @@ def test_runtime_error_reports_its_line() -> None:
 
 
 @pytest.mark.parametrize(
-    ("steps", "words"),
+    ("steps", "expected"),
     [
         ("[]", "`steps` has 0 items, fewer than 1; give a list of steps"),
         ("{a: b}", "`steps` must be a list, not a mapping; give a list of steps"),
@@ -102,10 +102,10 @@ def test_runtime_error_reports_its_line() -> None:
         ("[{do: 7}]", "`do` cannot be 7; give a command"),
     ],
 )
-def test_malformed_steps_are_rejected(steps: str, words: str) -> None:
+def test_malformed_steps_are_rejected(steps: str, expected: str) -> None:
     error = lesson_error(VALID_LESSON[: VALID_LESSON.index("steps:")] + f"steps: {steps}\n")
     assert error.line == 14
-    assert words in str(error)
+    assert expected in str(error)
 
 
 def test_single_command_error_reports_its_line() -> None:
@@ -134,7 +134,7 @@ def test_prediction_answer_must_be_among_the_choices() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "words"),
+    ("text", "expected"),
     [
         ("", "this file is empty"),
         ("# nothing\n", "this file is empty"),
@@ -146,10 +146,10 @@ def test_prediction_answer_must_be_among_the_choices() -> None:
         ("a: &a [*a]", "an alias here holds itself"),
     ],
 )
-def test_non_lesson_file_is_rejected(text: str, words: str) -> None:
+def test_non_lesson_file_is_rejected(text: str, expected: str) -> None:
     error = lesson_error(text)
     assert error.line == 1
-    assert words in error.message
+    assert expected in error.message
 
 
 def test_alias_bomb_is_rejected_before_expansion() -> None:
@@ -176,7 +176,7 @@ def test_missing_file_is_reported(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "told"),
+    ("name", "expected"),
     [
         ("left-too-early", "left-too-early"),
         (Path("left-too-early"), "left-too-early"),
@@ -188,7 +188,7 @@ def test_missing_file_is_reported(tmp_path: Path) -> None:
     ],
 )
 def test_library_id_is_used_unless_a_file_has_that_name(
-    name: str | Path, told: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    name: str | Path, expected: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
     own = "id: my-own\ntitle: T\nsummary: S\nsteps: [{title: A, say: B}]\n"
@@ -197,7 +197,7 @@ def test_library_id_is_used_unless_a_file_has_that_name(
         found = lessons.load(name).id
     except LessonError as error:
         found = str(error)
-    assert found == told
+    assert found == expected
 
 
 def test_folder_is_rejected(tmp_path: Path) -> None:
@@ -222,14 +222,14 @@ def test_oversized_file_is_rejected(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "words"),
+    ("name", "expected"),
     [
         ("elektion", "did you mean `election`?"),
         ("zzz", f"use one of {', '.join(ORDER)}, or the path of a file"),
         ("none.yaml", "there is no such file"),
     ],
 )
-def test_unknown_lesson_gets_a_hint(name: str, words: str) -> None:
+def test_unknown_lesson_gets_a_hint(name: str, expected: str) -> None:
     with pytest.raises(LessonError) as caught:
         lessons.find(name)
-    assert words in str(caught.value)
+    assert expected in str(caught.value)

@@ -69,13 +69,15 @@ def test_expectations_use_protocol_fields(
     assert [difference in failure for failure in failures] == [True] * bool(difference), failures
 
 
-@pytest.mark.parametrize(("parts", "words"), REJECTED, ids=[words for _, words in REJECTED])
+@pytest.mark.parametrize(
+    ("parts", "expected"), REJECTED, ids=[expected for _, expected in REJECTED]
+)
 def test_features_that_the_protocol_lacks_are_rejected(
-    parts: dict[str, object], words: str
+    parts: dict[str, object], expected: str
 ) -> None:
     with pytest.raises(LessonError, match=r"x\.yaml:") as rejected:
         lessons.run(lessons.loads(lesson_yaml(**parts), "x.yaml"))
-    assert words in str(rejected.value)
+    assert expected in str(rejected.value)
 
 
 def test_live_values_and_predictions_support_ballots() -> None:

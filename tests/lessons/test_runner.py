@@ -51,7 +51,7 @@ def test_user_value_is_never_markup() -> None:
 
 
 @pytest.mark.parametrize(
-    ("said", "value", "words"),
+    ("source", "value", "expected"),
     [
         ("{n.term}. It goes on.", "1", "<p>1. It goes on.</p>"),
         ("It is\n{n.term}) so.", "12", "<p>It is\n12) so.</p>"),
@@ -62,9 +62,9 @@ def test_user_value_is_never_markup() -> None:
         ("{n.log}", "    a", "<p>a</p>"),
     ],
 )
-def test_value_cannot_start_a_list_or_heading(said: str, value: str, words: str) -> None:
-    filled = template.fill(said, lambda _: value)
-    assert template.html(filled) == words
+def test_value_cannot_start_a_list_or_heading(source: str, value: str, expected: str) -> None:
+    filled = template.fill(source, lambda _: value)
+    assert template.html(filled) == expected
 
 
 def test_title_shows_a_value_unescaped() -> None:

@@ -83,7 +83,7 @@ def test_translation_next_to_the_lesson_is_loaded(folder: Path) -> None:
     assert (first.title, first.say) == ("node1 参加选举", "它在任期 1。")
     assert first.say_html == "<p>它在任期 1。</p>"
     assert first.differs_html is not None and first.differs_html.paper == "<p>乙</p>"
-    assert first.lines == run.steps[0].lines, "comments stay as the lesson has them"
+    assert first.lines == run.steps[0].lines, "comments are not translated"
     assert ask.ask is not None and (ask.ask.choices, ask.ask.answer) == (("一", "二"), "二")
     assert which.predict is not None and (which.predict.question, which.predict.answer) == (
         "哪一个",
@@ -144,14 +144,14 @@ def test_run_prints_the_translation(folder: Path, capsys: Capture) -> None:
     assert main(["run", "sound.yaml", "--lang", "zh"]) == 0
     out = capsys.readouterr().out
     assert out.startswith("完好的一课\n==========\n应有尽有。\n")
-    for words in (
+    for expected in (
         "按命令，node1 的选举定时器到期。",
         "文档：甲",
         "问题：多少票",
         "选项：一 | 二",
         "答案：二：因为。",
     ):
-        assert words in out
+        assert expected in out
     assert "By command" not in out
     assert main(["run", "sound.yaml", "--lang", "zh", "--format", "events"]) == 0
     narration = [json.loads(line)["text"] for line in capsys.readouterr().out.splitlines()]
@@ -182,7 +182,7 @@ def test_translation_schema_is_published(capsys: Capture) -> None:
 @EACH
 def test_every_lesson_is_translated_into_every_language(lesson: Lesson) -> None:
     pages = {file.stem for file in (ROOT / "static" / "words").glob("*.json")}
-    assert pages == set(narrate.languages()), "the page and the sentences speak the same languages"
+    assert pages == set(narrate.languages()), "the UI and narration must have the same languages"
     assert_no_violations(
         [
             f"raftviz/lessons/library/{lesson.id}.{language}.yaml is missing"
@@ -224,6 +224,8 @@ def test_line_break_between_chinese_characters_adds_no_space() -> None:
     assert (
         template.html("一行，\n又*一*\n行 two\nlines") == "<p>一行，又<em>一</em>行 two\nlines</p>"
     )
-    assert template.html("一行\ntwo\n行") == "<p>一行\ntwo\n行</p>", "one there is beside a word"
+    assert template.html("一行\ntwo\n行") == "<p>一行\ntwo\n行</p>", (
+        "a line break next to a Latin word is kept"
+    )
     assert template.plain("一行，\n又一行 two\nlines") == "一行，又一行 two lines"
     assert template.unwrap("一行，\n  又一行 two\nlines") == "一行，又一行 two lines"

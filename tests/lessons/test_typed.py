@@ -168,12 +168,12 @@ ERRORS = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize(("line", "text", "words"), ERRORS.values(), ids=list(ERRORS))
-def test_typo_is_explained_on_its_line(line: int, text: str, words: str) -> None:
+@pytest.mark.parametrize(("line", "text", "expected"), ERRORS.values(), ids=list(ERRORS))
+def test_typo_is_explained_on_its_line(line: int, text: str, expected: str) -> None:
     with pytest.raises(LessonError) as caught:
         read(changed(line, text))
     assert str(caught.value).startswith(f"typed.yaml:{line}: "), caught.value
-    assert words in str(caught.value)
+    assert expected in str(caught.value)
 
 
 #: The same for input that loads with a warning.
@@ -193,11 +193,11 @@ WARNINGS = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize(("line", "text", "words"), WARNINGS.values(), ids=list(WARNINGS))
-def test_likely_typo_warns_with_its_line(line: int, text: str, words: str) -> None:
+@pytest.mark.parametrize(("line", "text", "expected"), WARNINGS.values(), ids=list(WARNINGS))
+def test_likely_typo_warns_with_its_line(line: int, text: str, expected: str) -> None:
     first = lessons.loads(changed(line, text), "typed.yaml").warnings[0]
     assert str(first).startswith(f"typed.yaml:{line}: ")
-    assert words in str(first)
+    assert expected in str(first)
 
 
 @pytest.mark.parametrize(

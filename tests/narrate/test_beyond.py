@@ -226,7 +226,7 @@ def test_rule_breaking_votes() -> None:
 
 
 @pytest.mark.parametrize(
-    ("argument", "words"),
+    ("argument", "expected"),
     [
         ({"pause": {"disk": "b"}}, "By command, the disk of b stands still."),
         ({"pause": "b"}, "By command, b stands still."),
@@ -237,7 +237,7 @@ def test_rule_breaking_votes() -> None:
          " linearizability."),
     ],
 )  # fmt: skip
-def test_commands_are_narrated(argument: dict[str, Any], words: str) -> None:
+def test_commands_are_narrated(argument: dict[str, Any], expected: str) -> None:
     phrase = narrate_single_event("command", {"command": argument})
     assert phrase is not None
-    assert text(phrase) == words
+    assert text(phrase) == expected

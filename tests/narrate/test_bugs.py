@@ -176,7 +176,7 @@ def test_value_reported_by_others_is_not_described_as_lost() -> None:
 
 
 @pytest.mark.parametrize(
-    ("more", "said", "unsaid"),
+    ("more", "present", "absent"),
     [
         (6, "node3 takes itself for up to date, though", "node3 included, now has the leader's"),
         (7, "node1 answers client: ok, no value.", "Its empty transaction is committed"),
@@ -184,10 +184,10 @@ def test_value_reported_by_others_is_not_described_as_lost() -> None:
         (7, "node3 votes for node1, as node1 leads already", "has its majority already"),
     ],
 )
-def test_majority_is_not_claimed_without_one(more: int, said: str, unsaid: str) -> None:
+def test_majority_is_not_claimed_without_one(more: int, present: str, absent: str) -> None:
     narration = "\n".join(texts(buggy_run("zab", EXTRA_RUNS[more][1], more)))
-    assert said in narration
-    assert unsaid not in narration
+    assert present in narration
+    assert absent not in narration
 
 
 def test_value_from_shared_ballot_is_not_described_as_chosen() -> None:

@@ -79,7 +79,7 @@ def test_chinese_catalog_has_no_stray_english() -> None:
         wording = set(re.findall(r"[A-Za-z]+", PLACEHOLDER.sub("", phrase["text"])))
         assert wording <= names, key
         assert not re.search(r"[,;:?!.]", PLACEHOLDER.sub("", phrase["text"])), (
-            f"{key}: Chinese stops"
+            f"{key}: use Chinese punctuation"
         )
 
 

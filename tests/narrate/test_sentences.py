@@ -307,7 +307,7 @@ def test_stickiness_denial_by_recent_follower_uses_leader_role() -> None:
 
 
 @pytest.mark.parametrize(
-    ("kind", "why", "words"),
+    ("kind", "why", "expected"),
     [
         (
             "voted",
@@ -321,7 +321,7 @@ def test_stickiness_denial_by_recent_follower_uses_leader_role() -> None:
         ),
     ],
 )
-def test_stickiness_denial_beyond_lookback_limit(kind: str, why: str, words: str) -> None:
+def test_stickiness_denial_beyond_lookback_limit(kind: str, why: str, expected: str) -> None:
     start = Event(1, 0, "command", None, None, {"command": {"start": {"nodes": ["a", "b"]}}})
     filler = Event(2, 90_000, "timer_set", "a", 1, {"name": "election", "due": None})
     data = {"for": "a", "granted": False, "term": 2, "why": why}
@@ -329,7 +329,7 @@ def test_stickiness_denial_beyond_lookback_limit(kind: str, why: str, words: str
     phrase = say(event, lambda seq: start if seq == 1 else filler)
     assert phrase is not None
     assert phrase.key == OUT_OF_REACH[kind]
-    assert text(phrase).startswith(words)
+    assert text(phrase).startswith(expected)
 
 
 def test_vote_after_bug_omits_reason_beyond_lookback_limit() -> None:
@@ -482,7 +482,7 @@ def test_control_characters_are_replaced() -> None:
 
 
 @pytest.mark.parametrize(
-    ("selector", "words"),
+    ("selector", "expected"),
     [
         ("all", "all messages in flight"),
         ({"type": "RequestVote"}, "RequestVote"),
@@ -493,7 +493,7 @@ def test_control_characters_are_replaced() -> None:
         ({"reply": False}, "messages requests"),
     ],
 )
-def test_selectors_are_narrated(selector: Any, words: str) -> None:
+def test_selectors_are_narrated(selector: Any, expected: str) -> None:
     phrase = narrate_single_event("command", {"command": {"deliver": selector}})
     assert phrase is not None
-    assert text(phrase) == f"By command, these arrive now: {words}."
+    assert text(phrase) == f"By command, these arrive now: {expected}."

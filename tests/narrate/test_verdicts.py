@@ -99,7 +99,7 @@ def test_contradiction_is_assembled_from_translated_parts() -> None:
 
 
 @pytest.mark.parametrize(
-    ("said", "english", "chinese"),
+    ("phrase", "english", "chinese"),
     [
         (
             sentence(
@@ -136,9 +136,9 @@ def test_contradiction_is_assembled_from_translated_parts() -> None:
     ],
 )  # fmt: skip
 def test_nested_contradiction_fragments_fit_together(
-    said: Sentence, english: str, chinese: str
+    phrase: Sentence, english: str, chinese: str
 ) -> None:
-    assert (text(said), text(said, "zh")) == (english, chinese)
+    assert (text(phrase), text(phrase, "zh")) == (english, chinese)
 
 
 TWO_VOTES: list[dict[str, Any]] = [

@@ -21,7 +21,7 @@ def elect_leader(lab: Lab) -> int:
                 lab.settle()
                 if lab.role(number) == "leader":
                     return number
-    raise AssertionError("nobody leads")
+    raise AssertionError("no leader was elected")
 
 
 @pytest.mark.parametrize("seed", campaign(SEEDS, fast=8))

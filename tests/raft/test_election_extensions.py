@@ -21,7 +21,7 @@ class TestPreVote:
     def test_majority_of_pre_votes_starts_election(self):
         lab = Lab(size=5, pre_vote=True).timeout()
         lab.receive("s2", PreVoteReply(1, True)).receive("s2", PreVoteReply(1, True))
-        assert lab.role is Role.PRECANDIDATE, "the same yes twice is one"
+        assert lab.role is Role.PRECANDIDATE, "a duplicate pre-vote counts once"
         lab.receive("s3", PreVoteReply(1, True))
         assert (lab.role, lab.term, lab.voted_for) == (Role.CANDIDATE, 1, "s1")
         assert lab.sent("s4") == [RequestVote(1, "s1", 0, 0)]

@@ -143,7 +143,7 @@ class TestRenewing:
         assert B in lab.effects and holds_lease(lab)
         lab.stored("s2", 1, round=round_of(lab))
         assert CancelTimer("lease_a") in lab.effects
-        assert holds_lease(lab) and lab.notes("lease_changed") == [], "it goes on"
+        assert holds_lease(lab) and lab.notes("lease_changed") == [], "the lease is not interrupted"
         lab.timeout("heartbeat")
         assert A in lab.effects
 
@@ -189,7 +189,7 @@ class TestLosing:
         assert [t for t in (A, B) if t in lab.effects] == []
         lease_round = round_of(lab)
         lab.stored("s2", 1, round=lease_round).stored("s3", 1, round=lease_round)
-        assert not holds_lease(lab), "the target may have heard it, and campaign at any time"
+        assert not holds_lease(lab), "the transfer target may campaign at any time"
         lab.read(mode="lease")
         assert lab.replies() == [] and len(lab.sent()) == 2
 

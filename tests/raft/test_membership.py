@@ -61,7 +61,7 @@ class TestLatestConfiguration:
         lab.timeout()
         assert len(lab.sent("s4")) == 1
         lab.vote("s4")
-        assert lab.role is Role.CANDIDATE, "two of three would do, two of four do not"
+        assert lab.role is Role.CANDIDATE, "two of four is not a majority"
         lab.vote("s2")
         assert lab.role is Role.LEADER
 
@@ -235,7 +235,7 @@ class TestCatchingUp:
 
     def test_learner_replicas_do_not_count_toward_commit(self):
         lab = adding().write(serial=2).timeout("catch_up").write(serial=3)
-        assert len(lab.sent("s4")) == 1, "it follows as the others do"
+        assert len(lab.sent("s4")) == 1, "a learner receives entries too"
         lab.stored("s4", 2)
         assert (lab.match_index("s4"), lab.commit_index) == (2, 1)
         lab.stored("s2", 2)
@@ -271,7 +271,7 @@ class TestCatchingUp:
 
     def test_catch_up_round_targets_last_index_at_its_start(self):
         lab = adding().write(serial=2).stored("s4", 1)
-        assert lab.voters == FOUR, "though there is a newer entry by now"
+        assert lab.voters == FOUR, "newer entries do not extend the round"
 
     def test_catch_up_round_is_timed_by_election_timeout(self):
         assert SetTimer("catch_up", 150_000, 150_000) in adding().effects
@@ -284,7 +284,7 @@ class TestCatchingUp:
         ]
         assert SetTimer("catch_up", 150_000, 150_000) in lab.effects
         lab.stored("s4", 2)
-        assert lab.voters == FOUR, "the second round was a quick one"
+        assert lab.voters == FOUR, "the second round was fast enough"
 
     def test_learner_is_promoted_after_slow_round_if_nothing_is_missing(self):
         lab = adding().timeout("catch_up").stored("s4", 1)
@@ -315,7 +315,7 @@ class TestCatchingUp:
         lab.timeout("heartbeat")
         assert lab.sent("s4") == []
         lab.order("remove_node", "s3")
-        assert lab.voters == "s1 s2", "another change may begin"
+        assert lab.voters == "s1 s2", "another change may start"
 
     def test_leader_drops_learners_on_stepping_down(self):
         lab = adding().receive("s2", RequestVote(2, "s2", 9, 9))
@@ -338,7 +338,9 @@ class TestRemovedLeader:
         lab = leader().order("remove_node", "s1")
         assert (lab.voters, lab.role) == ("s2 s3", Role.LEADER)
         lab.stored("s2", 2)
-        assert (lab.commit_index, lab.role) == (1, Role.LEADER), "itself and s2 are one of two"
+        assert (lab.commit_index, lab.role) == (1, Role.LEADER), (
+            "the removed leader does not count itself"
+        )
         lab.stored("s3", 2)
         assert (lab.commit_index, lab.role) == (2, Role.FOLLOWER)
         assert lab.notes("role_changed")[0]["why"] == "removed"
@@ -431,7 +433,7 @@ class TestJointConsensus:
         lab = self.joint()
         for peer in short:
             lab.stored(peer, 2)
-        assert lab.commit_index == 1, "four of five, but one majority alone"
+        assert lab.commit_index == 1, "four of five, but only one of the two majorities"
         lab.stored("s4" if "s2" in short else "s2", 2)
         assert lab.commit_index == 2
 

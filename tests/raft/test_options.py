@@ -88,7 +88,7 @@ class TestReads:
         round_ = lab.sent("s2")[0].round
         assert lab.replies() == [] and early == []
         lab.stored("s2", 1)
-        assert lab.replies() == [], "an answer to an earlier round proves nothing"
+        assert lab.replies() == [], "a reply to an earlier round does not count"
         lab.receive("s2", AppendEntriesReply(1, True, 1, 1, 1, round_))
         assert [(r.outcome, r.value) for r in lab.replies()] == [("ok", 5)]
 

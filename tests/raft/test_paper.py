@@ -71,7 +71,7 @@ class TestPersistence:
     def test_state_is_persisted_before_message_is_sent(self, act):
         lab = Lab(term=1)
         act(lab)
-        assert lab.all(Persist), "something durable changed"
+        assert lab.all(Persist), "the changed state must be persisted"
         assert lab.persists_before_sending()
         first_send = next(i for i, e in enumerate(lab.effects) if isinstance(e, Send))
         assert any(isinstance(e, Persist) for e in lab.effects[:first_send])
@@ -246,7 +246,7 @@ class TestLeader:
         lab.stored("s2", 2).stored("s3", 2)
         assert lab.commit_index == 0
         lab.write().stored("s2", 3)
-        assert lab.commit_index == 3, "what lies below commits with it"
+        assert lab.commit_index == 3, "earlier entries are committed too"
 
     def test_leader_never_overwrites_its_log(self):
         """Leader Append-Only, §5.3: even a forged AppendEntries from its own term is rejected."""

@@ -40,13 +40,13 @@ class TestProbing:
     def test_probing_sends_one_request_at_a_time(self):
         lab = probing_leader()
         assert write(lab, 1, 2, 3) == [(0, 1)], "the first write is the probe, the others wait"
-        assert lab.next_index("s2") == 1, "nextIndex counts on nothing yet"
+        assert lab.next_index("s2") == 1, "nextIndex does not advance while probing"
 
     def test_heartbeat_resends_probe(self):
         lab = probing_leader()
         write(lab, 1, 2)
         assert sent_requests(lab.timeout("heartbeat")) == [(0, 2)]
-        assert write(lab, 3) == [], "and again one at a time"
+        assert write(lab, 3) == [], "only one probe is in flight"
 
     def test_rejection_moves_probe_back_by_one(self):
         lab = probing_leader(term=1, log=[1, 1, 1])
@@ -64,7 +64,7 @@ class TestProbing:
         lab = probing_leader(term=1, log=[1])
         assert sent_requests(lab) == [(1, 0)]
         lab.stored("s2", 1)
-        assert write(lab, 1, 2) == [(1, 1), (2, 1)], "so even that ends the probing"
+        assert write(lab, 1, 2) == [(1, 1), (2, 1)], "an acknowledged heartbeat ends probing"
 
 
 class TestPipelining:
@@ -87,8 +87,10 @@ class TestPipelining:
     def test_reply_frees_one_window_slot(self):
         lab = pipelining_leader(2)
         write(lab, 1, 2, 3, 4)
-        assert sent_requests(lab.stored("s2", 1)) == [(2, 2)], "what has gathered goes in one"
-        assert write(lab, 5) == [], "and the window is full again"
+        assert sent_requests(lab.stored("s2", 1)) == [(2, 2)], (
+            "queued entries are sent in one batch"
+        )
+        assert write(lab, 5) == [], "the window is full again"
 
     def test_reply_to_later_request_acknowledges_earlier_ones(self):
         lab = pipelining_leader(2)
@@ -136,9 +138,9 @@ class TestLoss:
         """Request 1 is lost, so requests 2 and 3 fail the consistency check."""
         lab = pipelining_leader()
         write(lab, 1, 2, 3)
-        assert sent_requests(reject(lab, 1)) == [(0, 3)], "one probe, with all that is lacking"
+        assert sent_requests(reject(lab, 1)) == [(0, 3)], "one probe carries all missing entries"
         assert lab.next_index("s2") == 1
-        assert sent_requests(reject(lab, 2)) == [], "the refusal of request 3 tells nothing new"
+        assert sent_requests(reject(lab, 2)) == [], "the rejection of request 3 is redundant"
         assert write(lab, 4) == []
 
     def test_pipelining_resumes_after_successful_probe(self):
@@ -157,7 +159,7 @@ class TestLoss:
         lab = pipelining_leader()
         write(lab, 1, 2, 3)
         lab.stored("s2", 2)
-        assert sent_requests(reject(lab, 1)) == [], "a late refusal, of before it agreed up to 2"
+        assert sent_requests(reject(lab, 1)) == [], "a stale rejection below matchIndex is ignored"
         assert sent_requests(reject(lab, 3)) == [(2, 1)]
 
 

@@ -35,7 +35,9 @@ class TestLostDisk:
 
     def test_rejection_of_acknowledged_index_is_retried_in_new_round(self):
         lab = self.make_leader()
-        assert sent_requests(reject(lab, 3)) == [(3, 0, 1)], "the same place, in a new round"
+        assert sent_requests(reject(lab, 3)) == [(3, 0, 1)], (
+            "the same index is retried in a new round"
+        )
         assert lab.next_index("s2") == 4
 
     def test_second_rejection_decrements_next_index_until_logs_match(self):
@@ -44,7 +46,7 @@ class TestLostDisk:
         assert sent_requests(reject(lab, 3, round=1)) == [(2, 1, 1)]
         assert sent_requests(reject(lab, 2, round=1)) == [(1, 2, 1)]
         assert sent_requests(reject(lab, 1, round=1)) == [(0, 3, 1)]
-        assert lab.match_index("s2") == 3, "matchIndex never falls (Fig. 2)"
+        assert lab.match_index("s2") == 3, "matchIndex never decreases (Fig. 2)"
         lab.stored("s2", 3, prev=0, round=1)
         assert lab.next_index("s2") == 4
         assert not lab.node.state.leader.suspicions

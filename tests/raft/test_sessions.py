@@ -81,7 +81,7 @@ class TestDuplicates:
         assert reply_results(lab)[1] == ("failed", 9)
         lab.request({"op": "delete", "key": "x"}, 2, "other").stored("s2", 3)
         lab.request(CAS, 1)
-        assert reply_results(lab) == [("failed", 9)], "though it would succeed by now"
+        assert reply_results(lab) == [("failed", 9)], "the duplicate is not executed again"
         assert lab.state_machine == {}
 
     def test_each_client_has_its_own_session(self):

@@ -156,7 +156,7 @@ class TestSending:
         )
         assert (lab.match_index("s2"), lab.next_index("s2")) == (4, 5)
         lab = self.leader_with_lagging_follower().receive("s2", InstallSnapshotReply(3, 3, 2))
-        assert lab.match_index("s2") == 0, "an answer to a request of another term"
+        assert lab.match_index("s2") == 0, "a reply to a request from another term is ignored"
 
     def test_installed_snapshot_counts_toward_commit(self):
         lab = Lab(5, snapshot_threshold=1).elected().write().stored("s2", 1).stored("s3", 1)
@@ -309,7 +309,7 @@ class TestAfterRestart:
         lab = applied(1, log=[1, configuration(2, 2, "s1 s2")]).order("snapshot")
         assert lab.log.snapshot.configuration is None and lab.voters == "s1 s2"
         lab.append("s3", 3, (1, 1), [3])
-        assert lab.voters == "s1 s2 s3", "and so it can still be rolled back"
+        assert lab.voters == "s1 s2 s3", "the configuration can still be rolled back"
 
     def test_truncation_rolls_back_to_snapshot_configuration(self):
         two = Snapshot(3, 2, Configuration(("s1", "s2")))

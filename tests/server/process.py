@@ -82,7 +82,7 @@ class Server:
         with self._changed:
             self._changed.wait_for(lambda: search() or self._ended, DEADLINE)
             found = search()
-        assert found, f"no line like {pattern!r} in:\n" + "\n".join(self._lines)
+        assert found, f"no line matches {pattern!r} in:\n" + "\n".join(self._lines)
         return found
 
     def stop(self, number: int = signal.SIGTERM) -> int:
@@ -155,7 +155,7 @@ class Client:
                 self._changed.notify_all()
 
         def wait() -> dict[str, Any]:
-            self.wait_for(lambda: answers or not self.connected, f"the answer to {name!r}")
+            self.wait_for(lambda: answers or not self.connected, f"the response to {name!r}")
             assert answers, f"the connection ended before {name!r} was answered"
             return answers[0]
 
@@ -193,7 +193,7 @@ class Client:
         """Wait until `condition` holds, checking it after each received message."""
         with self._changed:
             held = self._changed.wait_for(condition, DEADLINE)
-        assert held, f"{what} never came; last: {str(self.messages[-3:])[:500]}"
+        assert held, f"timed out waiting for {what}; last: {str(self.messages[-3:])[:500]}"
 
     def events(
         self, answer: dict[str, Any], branch: str | None = None, whole: bool = True

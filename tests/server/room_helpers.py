@@ -63,7 +63,7 @@ class RoomHarness:
             if done():
                 return
             self.update(after=tick)
-        raise AssertionError("it never came about")
+        raise AssertionError("the condition was never met")
 
     def sent(self, name: str) -> list[dict[str, Any]]:
         """Return the payloads of the messages named `name` sent so far."""
@@ -143,8 +143,8 @@ def _events(payload: dict[str, Any]) -> list[Any]:
     return events
 
 
-def screen_of(steered: RoomHarness) -> Screen:
-    return Screen(steered.room.welcome(ClientRole.PRESENTER, None))
+def screen_of(harness: RoomHarness) -> Screen:
+    return Screen(harness.room.welcome(ClientRole.PRESENTER, None))
 
 
 def wire(simulation: Simulation) -> list[dict[str, Any]]:

@@ -132,7 +132,7 @@ def test_longest_idle_connection_is_evicted(open_listener: Callable[..., Any]) -
     bounded.accept()
     answered = start_request(bounded, "a")
     bounded.accept()
-    assert now[0] >= MIN_IDLE_SECONDS, "b may have been about to ask"
+    assert now[0] >= MIN_IDLE_SECONDS, "b is not evicted before the minimum idle time"
     assert listener.peers["b"].recv(1) == b""
     answered()
     now[0] += 1

@@ -99,7 +99,7 @@ def test_patched_source_is_unchanged(patch: str, part: str) -> None:
     package = part.partition(".")[0]
     name = package if package == "eventlet" else f"python-{package}"
     assert digest(part) == SOURCE_DIGESTS[patch][part], (
-        f"{part} is another one in {name} {version(name)}: see whether patches/{patch} still does what it says, "
+        f"{part} has changed in {name} {version(name)}: check that patches/{patch} still works, "
         "then write the new digest here"
     )
 

@@ -97,13 +97,15 @@ def test_serve_command_starts_the_server() -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "value", "words"),
+    ("name", "value", "expected_words"),
     [
         ("RAFTVIZ_PORT", "high", ["RAFTVIZ_PORT", "'high'", "0 to 65535"]),
         ("RAFTVIZ_HOST", "192.0.2.1", ["RAFTVIZ_HOST", "192.0.2.1", "127.0.0.1"]),
     ],
 )
-def test_invalid_setting_exits_with_one_error_line(name: str, value: str, words: list[str]) -> None:
+def test_invalid_setting_exits_with_one_error_line(
+    name: str, value: str, expected_words: list[str]
+) -> None:
     ended = subprocess.run(
         [sys.executable, "app.py"],
         cwd=ROOT,
@@ -116,7 +118,7 @@ def test_invalid_setting_exits_with_one_error_line(name: str, value: str, words:
     assert ended.returncode == 1
     assert ended.stdout == ""
     (line,) = ended.stderr.splitlines()
-    assert all(word in line for word in words)
+    assert all(word in line for word in expected_words)
 
 
 def test_listen_fails_when_all_ports_are_busy(monkeypatch: pytest.MonkeyPatch) -> None:

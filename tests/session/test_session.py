@@ -173,16 +173,16 @@ INVALID_FIELDS: list[tuple[tuple[Any, ...], Any, str, str]] = [
 ]
 
 
-@pytest.mark.parametrize(("path", "value", "where", "remedy"), INVALID_FIELDS)
+@pytest.mark.parametrize(("path", "value", "where", "hint"), INVALID_FIELDS)
 def test_invalid_file_error_has_location_and_hint(
-    path: tuple[Any, ...], value: Any, where: str, remedy: str
+    path: tuple[Any, ...], value: Any, where: str, hint: str
 ) -> None:
     file = copy.deepcopy(saved())
     at(file, *path, value=value)
     with pytest.raises(SessionError) as error:
         load(file)
     assert where in (error.value.where or "")
-    assert remedy in (error.value.hint or "")
+    assert hint in (error.value.hint or "")
 
 
 @pytest.mark.parametrize(
@@ -248,7 +248,7 @@ def test_file_reformatted_by_other_tools_loads() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "words"),
+    ("text", "expected"),
     [
         ("", "it is empty"),
         ('{"a": 1,\n}', "there is a comma after the last item, before line 2"),
@@ -256,6 +256,6 @@ def test_file_reformatted_by_other_tools_loads() -> None:
         ('{\n// mine\n"a": 1}', "there is a comment in line 2"),
     ],
 )
-def test_common_json_editing_errors_are_named(text: str, words: str) -> None:
-    with pytest.raises(SessionError, match=f"this is no JSON: {words}"):
+def test_common_json_editing_errors_are_named(text: str, expected: str) -> None:
+    with pytest.raises(SessionError, match=f"this is no JSON: {expected}"):
         loads(text)

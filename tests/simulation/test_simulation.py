@@ -55,7 +55,7 @@ def test_records_are_flat_event_rows():
     for row, event in zip(rows, simulation.events, strict=True):
         own = {name: getattr(event, name) for name in ("seq", "time", "kind", "node", "cause")}
         assert row == own | event.data
-        assert len(row) == len(own) + len(event.data), "no fact has the name of another"
+        assert len(row) == len(own) + len(event.data), "field names must not collide"
     kinds = ("crashed", "restarted")
     assert simulation.records(*kinds) == [row for row in rows if row["kind"] in kinds] != []
     with pytest.raises(Error, match="no kind of event 'crash'; did you mean 'crashed'"):
@@ -93,7 +93,7 @@ class Count(IntEnum):
 
 
 @pytest.mark.parametrize(
-    ("given", "meant"),
+    ("given", "expected"),
     [
         ({"nodes": NumpyLike(5), "seed": NumpyLike(7)}, {"nodes": 5, "seed": 7}),
         ({"nodes": NumpyLike(["a", "b"])}, {"nodes": ["a", "b"]}),
@@ -109,8 +109,8 @@ class Count(IntEnum):
         ),
     ],
 )
-def test_constructor_accepts_third_party_number_types(given, meant):
-    assert dump(Simulation(**given)) == dump(Simulation(**meant))
+def test_constructor_accepts_third_party_number_types(given, expected):
+    assert dump(Simulation(**given)) == dump(Simulation(**expected))
 
 
 def test_commands_accept_third_party_number_types():

@@ -127,11 +127,11 @@ class History:
                 self.committed.append((log[position], s["currentTerm"]))
 
     def _entries(self, name: str, s: Record, given: bool) -> None:
-        log, covered, kept = self.logs[name], s["snapshotIndex"], self.unchanged[name]
+        log, covered, unchanged = self.logs[name], s["snapshotIndex"], self.unchanged[name]
         terms = [s["snapshotTerm"], *(entry["term"] for entry in s["log"])]
         need(terms == sorted(terms), TERMS_IN_LOG, (name, terms))
         need(terms[-1] <= s["currentTerm"], TERMS_IN_LOG, (name, terms))
-        for index in range(kept + 1, covered + len(s["log"]) + 1):
+        for index in range(unchanged + 1, covered + len(s["log"]) + 1):
             term = terms[index - covered]
             first = self.prefixes.get((index, term))
             if first is not None:
@@ -172,8 +172,8 @@ def one_vote(history: History, name: str, s: Record, old: Record | None) -> None
     voted = s["votedFor"]
     if voted is None:
         same = old is not None and old["currentTerm"] == s["currentTerm"]
-        kept = not (same and old and old["votedFor"] is not None) or name in history.lost
-        need(kept, VOTES, (name, s["currentTerm"]))
+        vote_ok = not (same and old and old["votedFor"] is not None) or name in history.lost
+        need(vote_ok, VOTES, (name, s["currentTerm"]))
         return
     first = history.votes.setdefault((name, s["currentTerm"]), voted)
     need(first == voted, VOTES, (name, s["currentTerm"], first, voted))

@@ -94,12 +94,12 @@ def rejected_by(lines: Iterable[Record]) -> str:
     return caught.value.rule
 
 
-@pytest.mark.parametrize("law", INVARIANTS)
-def test_state_violating_invariant_is_rejected(law: str) -> None:
+@pytest.mark.parametrize("invariant", INVARIANTS)
+def test_state_violating_invariant_is_rejected(invariant: str) -> None:
     lines = story()
     corrupted = {**deepcopy(lines[-1]), "step": lines[-1]["step"] + 1, "actions": []}
-    CORRUPTIONS[law](corrupted)
-    assert rejected_by([*lines, corrupted]) == law
+    CORRUPTIONS[invariant](corrupted)
+    assert rejected_by([*lines, corrupted]) == invariant
 
 
 def test_retracted_vote_is_rejected() -> None:

@@ -112,7 +112,7 @@ def alone() -> Simulation:
 
 
 def tampered_transition(
-    name: str, spoil: Tampering, fits: Callable[[Record, Record], bool]
+    name: str, tamper: Tampering, fits: Callable[[Record, Record], bool]
 ) -> tuple[Record, Record, dict[str, Members]]:
     """Corrupt and return the first transition whose first action is `name` and satisfies `fits`."""
     for found in transitions():
@@ -120,7 +120,7 @@ def tampered_transition(
         if first and found.action["name"] == name and fits(found.before, found.action):
             before, line = deepcopy(found.before), deepcopy(found.line)
             try:
-                spoil(before, line, line["actions"][0])
+                tamper(before, line, line["actions"][0])
             except LookupError:  # the field to corrupt is absent
                 continue
             return before, line, deepcopy(found.bases)
@@ -150,11 +150,11 @@ def change_sent_message(**values: Any) -> Tampering:
 def change_received_message(**values: Any) -> Tampering:
     """Return a tampering that changes the received message, both in flight and in the action."""
 
-    def spoil(before: Record, line: Record, a: Record) -> None:
+    def tamper(before: Record, line: Record, a: Record) -> None:
         position = before["messages"].index(a["m"])
         before["messages"][position] = a["m"] = {**a["m"], **values}
 
-    return spoil
+    return tamper
 
 
 def never_sent(before: Record, line: Record, a: Record) -> None:
@@ -167,10 +167,10 @@ def after(**values: Any) -> Tampering:
 
 
 def shift(field: str, by: int) -> Tampering:
-    def spoil(before: Record, line: Record, a: Record) -> None:
+    def tamper(before: Record, line: Record, a: Record) -> None:
         line[field] += by
 
-    return spoil
+    return tamper
 
 
 def renamed(before: Record, line: Record, a: Record) -> None:
@@ -184,10 +184,10 @@ def one_gone(before: Record, line: Record, a: Record) -> None:
 def peers(field: str, by: int) -> Tampering:
     """Return a tampering that shifts the leader's index `field` for the replying follower."""
 
-    def spoil(before: Record, line: Record, a: Record) -> None:
+    def tamper(before: Record, line: Record, a: Record) -> None:
         server(before, a)[field][a["j"]] += by
 
-    return spoil
+    return tamper
 
 
 def older_entry(before: Record, line: Record, a: Record) -> None:
@@ -209,11 +209,11 @@ def configured(**values: Any) -> Tampering:
 def inner(name: str, has: str, **values: Any) -> Tampering:
     """Return a tampering that changes a later action called `name` that has the field `has`."""
 
-    def spoil(before: Record, line: Record, a: Record) -> None:
+    def tamper(before: Record, line: Record, a: Record) -> None:
         found = [one for one in line["actions"][1:] if one["name"] == name and has in one]
         found[0].update(values)
 
-    return spoil
+    return tamper
 
 
 def changes_members(before: Record, a: Record) -> bool:
@@ -423,20 +423,20 @@ def test_every_step_rule_has_tampering() -> None:
     assert rules | variables == TAMPERINGS.keys() | INITIAL_TAMPERINGS.keys()
 
 
-@pytest.mark.parametrize("law", TAMPERINGS)
-def test_step_violating_rule_is_rejected(law: str) -> None:
-    name, spoil, fits = TAMPERINGS[law]
+@pytest.mark.parametrize("rule", TAMPERINGS)
+def test_step_violating_rule_is_rejected(rule: str) -> None:
+    name, tamper, fits = TAMPERINGS[rule]
     with pytest.raises(RuleViolationError) as caught:
-        check_step(*tampered_transition(name, spoil, fits))
-    assert caught.value.rule == (law if " " in law else f"{law} {A_VARIABLE_CHANGES}")
+        check_step(*tampered_transition(name, tamper, fits))
+    assert caught.value.rule == (rule if " " in rule else f"{rule} {A_VARIABLE_CHANGES}")
 
 
-@pytest.mark.parametrize("law", INITIAL_TAMPERINGS)
-def test_initial_state_violating_rule_is_rejected(law: str) -> None:
+@pytest.mark.parametrize("rule", INITIAL_TAMPERINGS)
+def test_initial_state_violating_rule_is_rejected(rule: str) -> None:
     first = next(iter(trace(rollback().events)))
     with pytest.raises(RejectedError) as caught:
-        list(check_steps([{**first, **INITIAL_TAMPERINGS[law]}]))
-    assert (caught.value.rule, caught.value.step) == (law, 1)
+        list(check_steps([{**first, **INITIAL_TAMPERINGS[rule]}]))
+    assert (caught.value.rule, caught.value.step) == (rule, 1)
 
 
 @pytest.mark.parametrize("lost", [1, 5, 20])

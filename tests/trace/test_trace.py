@@ -266,12 +266,14 @@ def test_step_blocked_by_stalled_disk_is_traced_on_resume() -> None:
         {"deliver": {"to": "node2"}},
     ):
         sim.do(command)
-    assert [e["set"] for e in sim.state("node2")["log"]] == [{"x": 1}], "in its memory"
+    assert [e["set"] for e in sim.state("node2")["log"]] == [{"x": 1}], "the entry is in memory"
     line = accepted(sim)[-1]
     assert (line["input"], line["actions"], line["state"]["node2"]["log"]) == (
         "message_delivered", [], [],
     )  # fmt: skip
-    assert [m["mdest"] for m in line["messages"]] == ["node2", "node3"], "and still in flight"
+    assert [m["mdest"] for m in line["messages"]] == ["node2", "node3"], (
+        "the messages are still in flight"
+    )
 
     resumed = sim.fork()
     resumed.do({"resume": {"disk": "node2"}})

@@ -66,7 +66,7 @@ def test_sessions_are_decoded_like_lessons(raw: bytes, capsys: Capture) -> None:
 
 
 @pytest.mark.parametrize(
-    ("raw", "line", "words"),
+    ("raw", "line", "expected"),
     [
         (b"id: x\ntitle: caf\xe9 noir\n", 2, "UTF-8 text; save it as UTF-8: the letter after 'title: caf'"),
         (b"id: x\r\ntitle: \xb7\xd6\xc7\xf8\r\n", 2, "UTF-8 text; save it as UTF-8: the letter after 'title:'"),
@@ -75,12 +75,12 @@ def test_sessions_are_decoded_like_lessons(raw: bytes, capsys: Capture) -> None:
     ids=["Windows of the west", "Windows in Chinese", "cut short"],
 )  # fmt: skip
 def test_unsupported_encoding_is_reported_with_its_line(
-    raw: bytes, line: int, words: str, capsys: Capture
+    raw: bytes, line: int, expected: str, capsys: Capture
 ) -> None:
     Path("odd").write_bytes(raw)
     for command in (["check"], ["replay"], ["run"]):
         assert main([*command, "odd"]) == 2
-        assert f"raftviz: odd:{line}: this is not {words}" in capsys.readouterr().err
+        assert f"raftviz: odd:{line}: this is not {expected}" in capsys.readouterr().err
 
 
 def test_data_output_is_utf8_regardless_of_the_system_encoding(
@@ -155,14 +155,14 @@ def test_existing_file_is_not_overwritten_without_force(
     assert main(["run", "election", "--format", "session"]) == 0
     saved = json.loads(capsys.readouterr().out) | {"title": "A small one"}
     Path("saved.json").write_text(json.dumps(saved), "utf-8")
-    for words, file in ((command, name), ([*command, "-o", "lesson.yaml"], "lesson.yaml")):
+    for arguments, file in ((command, name), ([*command, "-o", "lesson.yaml"], "lesson.yaml")):
         Path(file).write_text(LESSON, "utf-8")
-        assert main(words) == 2
+        assert main(arguments) == 2
         captured = capsys.readouterr()
         assert f"{file}: there is such a file already; name another with -o" in captured.err
-        assert not captured.out, "it is said before any work is done"
+        assert not captured.out, "the error is reported before any work is done"
         assert Path(file).read_text("utf-8") == LESSON
-        main([*words, "--force"])
+        main([*arguments, "--force"])
         capsys.readouterr()
         assert Path(file).read_text("utf-8") != LESSON
     assert len(list(Path().iterdir())) == 3

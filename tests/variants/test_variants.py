@@ -209,7 +209,7 @@ def test_leader_serves_both_clients_of_duel(protocol: str, led: bool) -> None:
     ]
     assert again.skipped == []
     commands = [e for e in other.events if e.kind == "command" and e.seq not in again.added]
-    assert len(commands) == 2, "the start and the duel"
+    assert len(commands) == 2, "expected the start and duel commands"
     assert under(run, {"bugs": []}, protocol="paxos").skipped == ()
 
 

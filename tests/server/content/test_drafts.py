@@ -67,7 +67,7 @@ def test_failed_expectation_is_reported_with_its_line(server: Server) -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "line", "words"),
+    ("text", "line", "expected"),
     [
         ("", 1, "empty"),
         (LESSON.replace("summary:", "sumary:"), 3, "unknown key `sumary`"),
@@ -83,19 +83,19 @@ def test_failed_expectation_is_reported_with_its_line(server: Server) -> None:
     ids=["empty", "key", "type", "node", "span", "code", "bomb", "events"],
 )  # fmt: skip
 def test_invalid_draft_is_reported_with_its_line(
-    server: Server, text: str, line: int, words: str
+    server: Server, text: str, line: int, expected: str
 ) -> None:
     answer = post_draft(server, text)
-    assert answer.status_code == 200, "the text is wrong, the request is not"
+    assert answer.status_code == 200, "an invalid draft is still a valid request"
     result = answer.json()
     assert result["ok"] is False
     assert result["error"]["line"] == line, result
-    assert words in result["error"]["message"]
+    assert expected in result["error"]["message"]
     assert "Traceback" not in answer.text
 
 
 @pytest.mark.parametrize(
-    ("body", "kind", "status", "words"),
+    ("body", "kind", "status", "expected"),
     [
         (LESSON, "text/plain", 400, "send a lesson as application/yaml"),
         (b"\xff\xfe", "application/yaml", 400, "this is not UTF-8 text"),
@@ -103,11 +103,11 @@ def test_invalid_draft_is_reported_with_its_line(
     ],
 )
 def test_invalid_request_body_is_rejected(
-    server: Server, body: str | bytes, kind: str, status: int, words: str
+    server: Server, body: str | bytes, kind: str, status: int, expected: str
 ) -> None:
     answer = post_draft(server, body, kind)
     assert answer.status_code == status
-    assert words in answer.text
+    assert expected in answer.text
 
 
 def test_drafts_are_rate_limited_per_browser_and_per_address() -> None:
@@ -124,8 +124,10 @@ def test_drafts_are_rate_limited_per_browser_and_per_address() -> None:
         return [runner.attempt(LESSON, Visitor(address, each))["ok"] for each in browsers]
 
     assert tries("ann", "ann", "ann") == [True, True, False]
-    assert tries("ben", "made-up", "made-up-again") == [True, True, False], "the address is bounded"
-    assert tries("ann", None, address="b") == [True, True], "another address has its own"
+    assert tries("ben", "made-up", "made-up-again") == [True, True, False], (
+        "the address is rate limited"
+    )
+    assert tries("ann", None, address="b") == [True, True], "each address has its own limit"
     now[0] = 1.0
     assert tries("ann", "ann", None, None) == [True, False, True, False]
 

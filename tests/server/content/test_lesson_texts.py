@@ -66,17 +66,17 @@ def test_translation_endpoint_matches_the_translated_run(
 
 
 @pytest.mark.parametrize(
-    ("path", "status", "words"),
+    ("path", "status", "expected"),
     [
         ("election.tlh.json", 404, "the lesson election is not told in 'tlh'"),
         ("electoin.zh.json", 404, "did you mean 'election'?"),
         ("election.zh", 404, ""),
     ],
 )
-def test_unknown_translation_is_404(server: Server, path: str, status: int, words: str) -> None:
+def test_unknown_translation_is_404(server: Server, path: str, status: int, expected: str) -> None:
     answer = requests.get(f"{server.url}/api/lessons/{path}", timeout=DEADLINE)
     assert answer.status_code == status
-    assert words in answer.text
+    assert expected in answer.text
 
 
 def test_pages_use_the_requested_language(server: Server) -> None:

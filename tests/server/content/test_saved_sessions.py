@@ -120,7 +120,7 @@ def _assert_broadcasts_match_saved(harness: RoomHarness, branch: str) -> None:
     }
     harness.messages.clear()
 
-    def told() -> None:
+    def apply_messages() -> None:
         for message in harness.messages:
             part = message.payload.get("log")
             if message.name == "branch":
@@ -132,7 +132,7 @@ def _assert_broadcasts_match_saved(harness: RoomHarness, branch: str) -> None:
 
     def check() -> None:
         harness.update(after=1.0)
-        told()
+        apply_messages()
         saved = harness.room.save(None)["session"]
         assert saved["cluster"] == harness.room.session["cluster"]
         for branch in saved["branches"]:
@@ -245,17 +245,17 @@ def test_viewer_can_save_a_session_and_open_it_in_a_new_room(join: Join) -> None
 
 
 @pytest.mark.parametrize(
-    ("file", "where", "remedy"),
+    ("file", "where", "hint"),
     [
         ({}, "session.format", "raftviz-session"),
         ({"format": "raftviz-session", "version": 9}, "session.version", "versions 1 to 2"),
         ({"format": "raftviz-session", "version": 1}, "session", "give"),
     ],
 )
-def test_invalid_session_file_is_rejected(join: Join, file: Any, where: str, remedy: str) -> None:
+def test_invalid_session_file_is_rejected(join: Join, file: Any, where: str, hint: str) -> None:
     error = join().error("open", {"protocol": 1, "session": file})
     assert error["where"] == where
-    assert remedy in error["remedy"]
+    assert hint in error["remedy"]
 
 
 def make_handlers(
@@ -345,11 +345,11 @@ def test_other_pages_cannot_be_framed_by_other_sites(server: Server, path: str) 
 
 def test_lesson_run_endpoint_is_complete_and_cacheable(server: Server, join: Join) -> None:
     address = "/api/lessons/partition/run.json"
-    told = get_page(server, address)
+    response = get_page(server, address)
     room = join().open(lesson="partition")
-    assert told.json() == {"session": room["session"], "events": room["events"]}
+    assert response.json() == {"session": room["session"], "events": room["events"]}
     again = requests.get(
-        server.url + address, headers={"If-None-Match": told.headers["ETag"]}, timeout=DEADLINE
+        server.url + address, headers={"If-None-Match": response.headers["ETag"]}, timeout=DEADLINE
     )
     assert again.status_code == 304
     assert get_page(server, "/api/lessons/nowhere/run.json").status_code == 404

@@ -42,13 +42,13 @@ def test_long_logs_are_reduced_to_their_last_entries(
 
 
 @pytest.mark.parametrize(
-    ("language", "said", "role"),
+    ("language", "expected", "role"),
     [
         ("en", "members node1, node2", "leader, term 1"),
         ("zh", "成员 node1、node2", "领导者，任期 1"),
     ],
 )
-def test_membership_change_lists_the_members(language: str, said: str, role: str) -> None:
+def test_membership_change_lists_the_members(language: str, expected: str, role: str) -> None:
     simulation = Simulation(nodes=3, timers="manual", timing={"latency": [10, 10]})
     commands: list[dict[str, Any]] = [
         {"timeout": "node1"},
@@ -60,7 +60,7 @@ def test_membership_change_lists_the_members(language: str, said: str, role: str
     for command in commands:
         simulation.do(command)
     found = scene_of(simulation, language)
-    assert found.members == ((2, said),)
+    assert found.members == ((2, expected),)
     assert (found.rows[0].role, found.rows[0].values) == (role, ("node1", "1"))
     assert found.sent == ("AppendEntries: node1 → node2",)
 

@@ -84,7 +84,7 @@ def test_thumbnails_over_http(server: Server) -> None:
 
 
 @pytest.mark.parametrize(
-    ("path", "status", "words"),
+    ("path", "status", "expected"),
     [
         ("electoin/picture.svg", 404, "did you mean 'election'"),
         ("election/picture.svg?step=0", 404, "from 1 to 8"),
@@ -94,9 +94,9 @@ def test_thumbnails_over_http(server: Server) -> None:
     ],
 )
 def test_invalid_thumbnail_request_is_rejected(
-    server: Server, path: str, status: int, words: str
+    server: Server, path: str, status: int, expected: str
 ) -> None:
     answer = get(server, path, Accept="application/json")
     assert answer.status_code == status
     error = answer.json()["error"]
-    assert words in f"{error['message']}; {error['remedy']}"
+    assert expected in f"{error['message']}; {error['remedy']}"

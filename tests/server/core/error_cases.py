@@ -68,7 +68,7 @@ def catch_error(act: Callable[[], object]) -> Error:
         act()
     except Error as error:
         return error
-    raise AssertionError("it was not refused")
+    raise AssertionError("expected an error")
 
 
 def command_case(*commands: Command, **made: Any) -> Cause:
@@ -254,7 +254,7 @@ class OfflineDispatcher:
             except flask_socketio.ConnectionRefusedError as refused:
                 serialized: Mapping[str, Any] = refused.args[1]
                 return serialized
-        raise AssertionError("it was let in")
+        raise AssertionError("expected the connection to be rejected")
 
 
 def malformed_packet() -> Mapping[str, Any]:

@@ -54,7 +54,7 @@ def student_case(request: Request, away: bool = False, often: int = 1) -> Callab
                 authorize_student_command(request, "do", room, client, 0.0)
         except Error as error:
             return error
-        raise AssertionError("it was allowed")
+        raise AssertionError("expected an error")
 
     return cause
 

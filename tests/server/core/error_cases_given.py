@@ -43,7 +43,7 @@ def _catch_error(act: Callable[[], object]) -> Error:
         act()
     except Error as error:
         return error
-    raise AssertionError("it was not refused")
+    raise AssertionError("expected an error")
 
 
 CAUSES: dict[str, Callable[[], Error]] = {

@@ -32,7 +32,7 @@ def command_case(*commands: Command, nodes: int = 3) -> Callable[[], Error]:
             simulation.do(commands[-1])
         except Error as error:
             return error
-        raise AssertionError("it was not refused")
+        raise AssertionError("expected an error")
 
     return cause
 

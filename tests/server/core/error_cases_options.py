@@ -17,7 +17,7 @@ def option_case(options: dict[str, Any]) -> Callable[[], Error]:
             Simulation(3).do({"option": options})
         except Error as error:
             return error
-        raise AssertionError("it was not refused")
+        raise AssertionError("expected an error")
 
     return cause
 

@@ -43,7 +43,7 @@ def command_case(command: Mapping[str, Any]) -> Callable[[], Error]:
             Simulation(nodes=3).do(command)
         except Error as error:
             return error
-        raise AssertionError("it can")
+        raise AssertionError("expected an error")
 
     return cause
 

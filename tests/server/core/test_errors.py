@@ -37,13 +37,17 @@ def flatten(param: Any) -> str:
 
 
 @pytest.fixture(scope="module", params=CAUSES)
-def told(request: pytest.FixtureRequest) -> dict[str, Any]:
+def serialized(request: pytest.FixtureRequest) -> dict[str, Any]:
     return dict(serialized_error(request.param))
 
 
-def test_english_text_matches_the_python_message(told: dict[str, Any]) -> None:
-    parts = [told["message"], told["remedy"]] if told["remedy"] else [told["message"]]
-    message, python = told["said"]["en"], "; ".join(parts)
+def test_english_text_matches_the_python_message(serialized: dict[str, Any]) -> None:
+    parts = (
+        [serialized["message"], serialized["remedy"]]
+        if serialized["remedy"]
+        else [serialized["message"]]
+    )
+    message, python = serialized["said"]["en"], "; ".join(parts)
     alone = python[:1].upper() + python[1:]
     assert message in (python, alone, f"{python}.", f"{alone}.") or message.endswith(f": {python}")
 
@@ -61,11 +65,11 @@ def test_message_is_capitalized_and_ends_with_a_period() -> None:
         assert (message["en"][-1], message["zh"][-1]) == (".", "。")
 
 
-def test_chinese_text_contains_no_untranslated_words(told: dict[str, Any]) -> None:
-    message, texts = told["said"]["zh"], error_catalog("zh")[told["kind"]]
+def test_chinese_text_contains_no_untranslated_words(serialized: dict[str, Any]) -> None:
+    message, texts = serialized["said"]["zh"], error_catalog("zh")[serialized["kind"]]
     assert HAN.search(message)
     assert "; " not in message
-    known = flatten(told["facts"]) + str(texts.get("remedy")) + str(told["where"])
+    known = flatten(serialized["facts"]) + str(texts.get("remedy")) + str(serialized["where"])
     assert [
         word
         for word in re.findall(r"[A-Za-z][\w-]*", message)
@@ -73,6 +77,6 @@ def test_chinese_text_contains_no_untranslated_words(told: dict[str, Any]) -> No
     ] == []
 
 
-def test_every_placeholder_is_filled(told: dict[str, Any]) -> None:
-    for message in told["said"].values():
-        assert not any(f"{{{name}}}" in message for name in told["facts"])
+def test_every_placeholder_is_filled(serialized: dict[str, Any]) -> None:
+    for message in serialized["said"].values():
+        assert not any(f"{{{name}}}" in message for name in serialized["facts"])

@@ -57,7 +57,7 @@ def test_lesson_files_accept_a_path_list_or_a_json_list(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "value", "said", "in_chinese"),
+    ("name", "value", "in_english", "in_chinese"),
     [
         ("PORT", "70000", "'70000' is no port; use a number from 0 to 65535", "不是端口"),
         ("OPEN", "maybe", "'maybe' is not known; use yes, no or auto", "不认识"),
@@ -70,8 +70,10 @@ def test_lesson_files_accept_a_path_list_or_a_json_list(tmp_path: Path) -> None:
         ),
     ],
 )
-def test_invalid_setting_is_reported(name: str, value: str, said: str, in_chinese: str) -> None:
+def test_invalid_setting_is_reported(
+    name: str, value: str, in_english: str, in_chinese: str
+) -> None:
     with pytest.raises(Error) as wrong:
         Settings.from_environment({f"RAFTVIZ_{name}": value})
-    assert str(wrong.value) == f"RAFTVIZ_{name}: {said}"
+    assert str(wrong.value) == f"RAFTVIZ_{name}: {in_english}"
     assert in_chinese in wrong.value.localize("zh")

@@ -42,4 +42,4 @@ def test_visitor_cookie_is_set_once_and_never_by_embeds(server: Server) -> None:
         given(ben, "/")
         assert ann.cookies[COOKIE] != ben.cookies[COOKIE]
         ben.cookies.set(COOKIE, "made up", domain="127.0.0.1", path="/")
-        assert given(ben, "/"), "what is no such number is replaced"
+        assert given(ben, "/"), "an invalid cookie is replaced"

@@ -26,7 +26,7 @@ def test_clock_jump_deletes_no_rooms(tmp_path: Path, jump: float, stays: bool) -
     now = 0.0
     cleanup = Cleanup(MagicMock(), stored.rooms, LessonLibrary([]), lambda: now, 30)
     cleanup.purge_expired()
-    assert old in stored.disk, "nothing is deleted before the clock was right for an hour"
+    assert old in stored.disk, "nothing is deleted until the clock is stable for an hour"
     now += PURGE_SECONDS
     stored.date += PURGE_SECONDS + jump
     cleanup.purge_expired()

@@ -126,7 +126,7 @@ def test_branch_keeps_its_history_when_its_parent_is_dropped() -> None:
     assert (child.id, child.parent, child.at) == (second["branch"], "main", 2)
     assert list(child.encoded) == payload
     assert child.commands_after(0) == log[len(main.simulation.command_log) - 1 :]
-    assert child.first_command[0] == "command.timeout", "what was done first after they left"
+    assert child.first_command[0] == "command.timeout", "the first command after the fork"
     assert isinstance(harness.request(Drop("main")), Error)
     saved = harness.room.save(None)["session"]
     (_, again) = session.load(saved).lines
@@ -187,7 +187,7 @@ def test_fork_parent_is_the_branch_that_owns_the_event() -> None:
     harness.request(Fork(HistoryPoint("b1", first - 1)))
     payload = harness.room.active.to_json()
     assert (payload["parent"], payload["at"]) == ("main", first - 1), (
-        "where it left is still its parent's"
+        "the fork point belongs to the parent"
     )
 
 

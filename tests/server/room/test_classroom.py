@@ -22,7 +22,7 @@ def test_playback_pauses_while_the_teacher_is_away() -> None:
     del harness.room.members["someone"]
     harness.update()
     harness.update(after=AWAY_SECONDS * 0.9)
-    assert harness.room.playback.on, "a page that is loaded again is back by then"
+    assert harness.room.playback.on, "a page reload must not pause playback"
     assert harness.room.wait(harness.now) is not None
     harness.update(after=AWAY_SECONDS * 0.2)
     assert not harness.room.playback.on

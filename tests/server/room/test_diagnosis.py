@@ -41,7 +41,9 @@ def test_diagnosis_matches_the_simulation_and_is_cached() -> None:
     assert waits.explain(branch, last)["waits"] is answer["waits"]
     branch.simulation.do({"write": {"key": "x", "value": 1}})
     branch.simulation.do({"settle": True})
-    assert waits.explain(branch, last)["waits"] == answer["waits"], "the past stays as it was"
+    assert waits.explain(branch, last)["waits"] == answer["waits"], (
+        "later commands must not change it"
+    )
     now = waits.explain(branch, len(branch.simulation.events))["waits"]
     assert ["client", "ben"] not in [each["about"] for each in now]
     for seq in range(1, last):

@@ -71,7 +71,7 @@ def test_long_session_can_be_reopened(join: Callable[..., Client]) -> None:
     for number in range(1_000):
         harness.do({"write": {"key": f"k{number}", "value": "字" * 200, "to": "node1"}})
     file = saved(harness)
-    assert json_size(file) > LIMITS.message_bytes, "it is too long for a message as it is"
+    assert json_size(file) > LIMITS.message_bytes, "the file must exceed the message limit"
     request = deflated(file)
     assert len(request) < MAX_REQUEST_BYTES
     opened = join().open(deflated=request)
@@ -80,7 +80,7 @@ def test_long_session_can_be_reopened(join: Callable[..., Client]) -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "words"),
+    ("text", "expected"),
     [
         ("no base64!", "damaged"),
         (base64.b64encode(b"never deflated").decode(), "damaged"),
@@ -89,9 +89,9 @@ def test_long_session_can_be_reopened(join: Callable[..., Client]) -> None:
     ],
 )
 def test_session_that_cannot_be_decompressed_is_rejected(
-    text: str, words: str, join: Callable[..., Client]
+    text: str, expected: str, join: Callable[..., Client]
 ) -> None:
-    assert words in join().error("open", {"protocol": 1, "deflated": text})["message"]
+    assert expected in join().error("open", {"protocol": 1, "deflated": text})["message"]
 
 
 @pytest.mark.integration

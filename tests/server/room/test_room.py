@@ -217,7 +217,7 @@ def test_playback_stops_when_the_cluster_is_idle() -> None:
     harness = manual()
     harness.request(Play(1))
     payload = harness.sent("playing")[-1]
-    assert payload.pop("say")[0] == "help.sentences", "why nothing is left to happen"
+    assert payload.pop("say")[0] == "help.sentences", "the reason for stopping is sent"
     assert payload == {"on": False, "rate": 1.0, "why": "quiet"}
     harness.do({"timeout": "node1"})
     harness.request(Play(1))

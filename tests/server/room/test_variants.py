@@ -31,7 +31,7 @@ class Event:
     """Event stub that fails the test if it is waited on."""
 
     def wait(self, _seconds: float) -> None:
-        raise AssertionError("nobody should wait here")
+        raise AssertionError("unexpected wait")
 
     def set(self) -> None:
         """Do nothing, because there are no waiters."""
@@ -101,7 +101,7 @@ def test_response_reports_whether_the_variant_is_idle() -> None:
         idle.simulation.run_to(time_us)
         answer = request_variant(made, idle, "protocol:raft")
         assert (answer["quiet"], answer["until"], answer["now"]) == (False, time_us, time_us)
-    assert len(answer["events"]) > 10, "time has passed there too"
+    assert len(answer["events"]) > 10, "time advances in the variant too"
     assert request_variant(made, branch_of(), "protocol:paxos")["quiet"] is True
 
 
@@ -110,7 +110,7 @@ def test_variant_is_cached_and_extended_incrementally() -> None:
     made, _ = variants()
     branch = branch_of(0.3)
     first = last = request_variant(made, branch, "protocol:zab")
-    kept = next(iter(made._cache.values()))
+    cached = next(iter(made._cache.values()))
     received = first["events"].decode()
     counts: dict[str, dict[str, list[Any]]] = first["counts"]
     for command in ({"write": {"key": "x", "value": 1}}, {"crash": "node1"}, {"restart": "node1"}):
@@ -124,7 +124,7 @@ def test_variant_is_cached_and_extended_incrementally() -> None:
         for side, steps in last["counts"].items():
             for name, more in steps.items():
                 counts[side][name] = counts[side][name] + more
-    assert list(made._cache.values()) == [kept]
+    assert list(made._cache.values()) == [cached]
     whole = request_variant(variants()[0], branch, "protocol:zab")
     assert whole["events"].decode() == received
     assert (whole["counts"], whole["skipped"]) == (counts, last["skipped"])
@@ -136,14 +136,14 @@ def test_cache_is_bounded_and_drops_variants_of_deleted_branches() -> None:
     size = len(request_variant(variants()[0], branch, "paper")["events"])
     made, _ = variants(Limits(cached_variant_events=int(size * 2.5)))
 
-    def kept() -> list[str]:
+    def cached_names() -> list[str]:
         return [rules for _, rules in made._cache]
 
     for rules in ("paper", "document", "paper"):
         request_variant(made, branch, rules)
-    assert kept() == ["document", "paper"]
+    assert cached_names() == ["document", "paper"]
     request_variant(made, branch, "prevote")  # Evicts "document", the least recently used.
-    assert kept() == ["paper", "prevote"]
+    assert cached_names() == ["paper", "prevote"]
     del branch
     gc.collect()
     request_variant(made, other, "paper")

@@ -285,6 +285,6 @@ def test_stalled_websocket_upgrade_falls_back_to_polling(join: Join, server: Ser
         )
         polling = f"{server.url}{address}polling&sid={sid}"
         browser.post(polling, data="40", timeout=DEADLINE)
-        assert silent.recv_data()[0] == websocket.ABNF.OPCODE_CLOSE, "the change is called off"
+        assert silent.recv_data()[0] == websocket.ABNF.OPCODE_CLOSE, "the upgrade is aborted"
         assert browser.get(polling, timeout=DEADLINE).text.startswith("40{")
         silent.shutdown()

@@ -89,7 +89,7 @@ def test_late_joiner_receives_the_teacher_position(
 
 
 @pytest.mark.parametrize(
-    ("name", "wish"),
+    ("name", "payload"),
     [
         ("teach", {"on": True}),
         ("show", {"place": {}}),
@@ -106,12 +106,12 @@ def test_late_joiner_receives_the_teacher_position(
     ],
 )
 def test_students_cannot_send_teacher_requests(
-    name: str, wish: dict[str, Any], join: Join, lecture: tuple[Client, dict[str, Any]]
+    name: str, payload: dict[str, Any], join: Join, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
     _, room = lecture
     student = join()
     student.open(room=room["room"], token="guessed")
-    assert student.error(name, wish)["code"] == "forbidden"
+    assert student.error(name, payload)["code"] == "forbidden"
 
 
 def test_poll_counts_one_vote_per_student(
@@ -125,7 +125,7 @@ def test_poll_counts_one_vote_per_student(
         assert "right" not in question_state and "counts" not in question_state
         student.request_ok("reply", {"question": question, "choice": choice})
     closed = teacher.request_ok("close", {"question": question})["question"]
-    assert closed["counts"] == [0, 1, 1], "a second tab is the same person"
+    assert closed["counts"] == [0, 1, 1], "a second tab does not add a vote"
     students[0].wait_for(
         lambda: any(
             each["question"].get("counts") == [0, 1, 1] for each in students[0].received("class")
@@ -194,7 +194,7 @@ def test_student_can_copy_the_room(join: Join, lecture: tuple[Client, dict[str, 
     there = join().open(room=own["room"], token=own["token"])
     assert there["role"] == "presenter"
     assert there["events"] == opened["events"][:9]
-    assert len(teacher.received("branch")) == 0, "the class sees nothing of it"
+    assert len(teacher.received("branch")) == 0, "the copy is not broadcast to the class"
 
 
 def test_deleted_room_is_gone_immediately(
@@ -261,8 +261,8 @@ def test_unresponsive_teacher_is_marked_away(join: Join) -> None:
     server = Server(["-c", quick], port=5640)
     try:
         silent_teacher = RawSocket(server)
-        wish = {"protocol": 1, "sandbox": {"nodes": 3}}
-        silent_teacher.send(f"420{json.dumps(['open', wish])}".encode())
+        payload = {"protocol": 1, "sandbox": {"nodes": 3}}
+        silent_teacher.send(f"420{json.dumps(['open', payload])}".encode())
         while not (answer := str(silent_teacher.socket.recv())).startswith("430"):
             pass
         student = join(server)

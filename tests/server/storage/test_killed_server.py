@@ -59,7 +59,7 @@ def test_acknowledged_requests_survive_a_kill(seed: int, join: Join, tmp_path: P
             teacher, student = join(server), join(server, Cookie=VISITOR_COOKIE)
             seen = student.open(room=room["room"])
             events = student.events(seen)
-            assert events[: len(held)] == held, "what a page shows is still true"
+            assert events[: len(held)] == held, "events already sent must be unchanged"
             kinds = {event["seq"]: event["kind"] for event in events}
             assert all(kinds[each["first"]] == "command" for each in acknowledged[1:])
             assert seen["class"]["question"]["id"] == question["question"]

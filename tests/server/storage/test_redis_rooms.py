@@ -81,7 +81,7 @@ def test_next_owner_restores_everything_that_was_broadcast(
         again = owner.load(room.id)
         assert observable_state(again) == observable_state(room)
         result = before.request(room, Do({"advance": 100}, None))
-        assert isinstance(result, RemoteRoomError), "it is not the owner any more"
+        assert isinstance(result, RemoteRoomError), "the previous owner rejects requests"
         room = again
 
 
@@ -135,13 +135,15 @@ def test_least_recently_visited_rooms_are_evicted_when_redis_is_nearly_full(
         redis.config_set("maxmemory", round(redis.info("memory")["used_memory"] / 0.95))
         old = here.disk.rooms_to_delete(0, set())
         assert old == rooms[: len(old)]
-        assert 3 <= len(old) <= 5, "a quarter of the limit is to be free"
+        assert 3 <= len(old) <= 5, "eviction frees a quarter of the limit"
         here.disk.delete(*old)
         assert [room in here.disk for room in (old[0], rooms[len(old)], ours)] == [
             False,
             True,
             True,
         ]
-        assert here.disk.rooms_to_delete(0, set()) == [], "what else is there may not be ours"
+        assert here.disk.rooms_to_delete(0, set()) == [], (
+            "the remaining data may belong to another application"
+        )
     finally:
         redis.config_set("maxmemory", 0)

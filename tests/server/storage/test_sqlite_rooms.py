@@ -39,13 +39,13 @@ def served() -> LessonLibrary:
 
 
 @pytest.fixture
-def kept(tmp_path: Path, served: LessonLibrary) -> StoredRooms:
+def stored(tmp_path: Path, served: LessonLibrary) -> StoredRooms:
     return StoredRooms(tmp_path / "first", served)
 
 
-def sandbox(kept: StoredRooms, address: str = "a", **params: Any) -> Room:
+def sandbox(stored: StoredRooms, address: str = "a", **params: Any) -> Room:
     start = start_sandbox({"nodes": 3, "seed": 7, **params}, Limits())
-    return kept.rooms.create(start, address, kept.now)
+    return stored.rooms.create(start, address, stored.now)
 
 
 SAMPLES = ROOT / "tests" / "fixtures" / "rooms"
@@ -55,37 +55,39 @@ SAMPLES = ROOT / "tests" / "fixtures" / "rooms"
 @pytest.mark.parametrize("seed", campaign(range(6)))
 @pytest.mark.parametrize("begins", ["sandbox", "lesson"])
 def test_restart_after_a_kill_restores_everything_that_was_broadcast(
-    begins: str, seed: int, kept: StoredRooms, tmp_path: Path
+    begins: str, seed: int, stored: StoredRooms, tmp_path: Path
 ) -> None:
     rng = random.Random(f"{begins} {seed}")
-    lesson = kept.served.start("partition")
-    room = sandbox(kept, seed=seed) if begins == "sandbox" else kept.rooms.create(lesson, "a", 0.0)
+    lesson = stored.served.start("partition")
+    room = (
+        sandbox(stored, seed=seed) if begins == "sandbox" else stored.rooms.create(lesson, "a", 0.0)
+    )
     for number in range(4):
         for _ in range(rng.randint(1, 12)):
-            kept.request(room, random_request(rng, room))
+            stored.request(room, random_request(rng, room))
             for _ in range(rng.randint(0, 5)):
-                kept.now += 0.05
-                room.update(kept.now)
-        next_server = kept.restart_after_kill(tmp_path / str(number))
+                stored.now += 0.05
+                room.update(stored.now)
+        next_server = stored.restart_after_kill(tmp_path / str(number))
         assert observable_state(next_server.load(room.id)) == observable_state(room)
     again = next_server.load(room.id)
     for request in (Do({"advance": 100}, None), Do(WRITE, None)):
-        assert str(next_server.request(again, request)) == str(kept.request(room, request))
+        assert str(next_server.request(again, request)) == str(stored.request(room, request))
     assert list(again.active.encoded) == list(room.active.encoded)
 
 
 def test_old_events_of_a_restored_room_are_encoded_lazily(
-    kept: StoredRooms, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    stored: StoredRooms, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(event_store, "BLOCK", 10)
     monkeypatch.setattr(event_store, "PLAIN", 15)
-    room = sandbox(kept)
+    room = sandbox(stored)
     for _ in range(3):
-        kept.request(room, Do({"elect": "node1"}, None))
-        kept.request(room, Do(WRITE, None))
-        kept.request(room, Do({"advance": 1000}, None))
-    assert not isinstance(kept.request(room, Fork(HistoryPoint("main", 120))), Error)
-    kept.request(room, Do(WRITE, None))
+        stored.request(room, Do({"elect": "node1"}, None))
+        stored.request(room, Do(WRITE, None))
+        stored.request(room, Do({"advance": 1000}, None))
+    assert not isinstance(stored.request(room, Fork(HistoryPoint("main", 120))), Error)
+    stored.request(room, Do(WRITE, None))
     written: list[int] = []
 
     def encode(event: Event, lookup: Callable[[int], Event]) -> str:
@@ -93,7 +95,7 @@ def test_old_events_of_a_restored_room_are_encoded_lazily(
         return encode_event(event, lookup)
 
     monkeypatch.setattr(branches, "encode_event", encode)
-    again = kept.restart_after_kill(tmp_path / "next", events_without_snapshot=30).load(room.id)
+    again = stored.restart_after_kill(tmp_path / "next", events_without_snapshot=30).load(room.id)
     main = room.branches.get("main")
     assert main.last > 150
     assert len(written) < main.last / 2
@@ -107,13 +109,13 @@ def test_old_events_of_a_restored_room_are_encoded_lazily(
         )
 
 
-def test_torn_write_loses_only_the_last_record(kept: StoredRooms, tmp_path: Path) -> None:
-    room = sandbox(kept)
+def test_torn_write_loses_only_the_last_record(stored: StoredRooms, tmp_path: Path) -> None:
+    room = sandbox(stored)
     stories = [observable_state(room)]
-    log = kept.folder / "rooms.sqlite3-wal"
+    log = stored.folder / "rooms.sqlite3-wal"
     lengths = [log.stat().st_size]
     for _ in range(3):
-        assert isinstance(kept.request(room, Do({"advance": 50}, None)), dict)
+        assert isinstance(stored.request(room, Do({"advance": 50}, None)), dict)
         stories.append(observable_state(room))
         lengths.append(log.stat().st_size)
     for number, (length, before) in enumerate(itertools.pairwise(lengths)):
@@ -125,73 +127,73 @@ def test_torn_write_loses_only_the_last_record(kept: StoredRooms, tmp_path: Path
                     file.truncate(torn)
 
             assert (
-                observable_state(kept.restart_after_kill(folder, tear).load(room.id))
+                observable_state(stored.restart_after_kill(folder, tear).load(room.id))
                 == stories[number]
             )
 
 
-def test_command_is_rejected_when_the_disk_is_full(kept: StoredRooms) -> None:
-    room = sandbox(kept)
+def test_command_is_rejected_when_the_disk_is_full(stored: StoredRooms) -> None:
+    room = sandbox(stored)
     before = observable_state(room)
-    kept.disk.database._connection.execute("PRAGMA max_page_count = 1")
+    stored.disk.database._connection.execute("PRAGMA max_page_count = 1")
     for number in range(400):  # Until the allocated pages are full.
         write = {"key": f"{number} {'x' * 190}", "value": 1, "to": "node1"}
-        result = kept.request(room, Do({"write": write}, None))
+        result = stored.request(room, Do({"write": write}, None))
         if isinstance(result, Error):
             break
         before = observable_state(room)
     assert isinstance(result, Error) and result.kind == "rooms.full"
     assert room.save_error is result
     assert "free some space" in str(result)
-    again = kept.load(room.id)
+    again = stored.load(room.id)
     assert observable_state(again) == before
-    kept.disk.database._connection.execute("PRAGMA max_page_count = 100000")
-    assert isinstance(kept.request(again, Do({"advance": 50}, None)), dict)
+    stored.disk.database._connection.execute("PRAGMA max_page_count = 100000")
+    assert isinstance(stored.request(again, Do({"advance": 50}, None)), dict)
 
 
-def test_room_broadcasts_nothing_after_a_failed_write(kept: StoredRooms) -> None:
-    room = sandbox(kept)
+def test_room_broadcasts_nothing_after_a_failed_write(stored: StoredRooms) -> None:
+    room = sandbox(stored)
     room.submit(Do({"crash": "node1"}, None), lambda _: None)
-    assert room.update(kept.now + 1), "a command that was saved is broadcast"
+    assert room.update(stored.now + 1), "a command that was saved is broadcast"
 
-    kept.disk.database._connection.execute("PRAGMA query_only = ON")
+    stored.disk.database._connection.execute("PRAGMA query_only = ON")
     results: list[Any] = []
     room.submit(Do({"restart": "node1"}, None), results.append)
-    assert room.update(kept.now + 2) == []
+    assert room.update(stored.now + 2) == []
     assert room.save_error is not None and results == [room.save_error]
 
 
-def test_unvisited_rooms_expire(kept: StoredRooms) -> None:
-    old = sandbox(kept)
-    kept.date += 29 * 86_400
-    new = sandbox(kept)
-    assert kept.disk.rooms_to_delete(kept.date - 30 * 86_400, set()) == []
-    kept.date += 2 * 86_400
-    assert kept.disk.rooms_to_delete(kept.date - 30 * 86_400, set()) == [old.id]
-    assert kept.disk.rooms_to_delete(kept.date - 30 * 86_400, {old.id}) == []
-    kept.disk.delete(old.id)
-    assert old.id not in kept.disk and new.id in kept.disk
-    assert kept.disk.database.read("SELECT count(*) FROM beginnings") == [(1,)]
+def test_unvisited_rooms_expire(stored: StoredRooms) -> None:
+    old = sandbox(stored)
+    stored.date += 29 * 86_400
+    new = sandbox(stored)
+    assert stored.disk.rooms_to_delete(stored.date - 30 * 86_400, set()) == []
+    stored.date += 2 * 86_400
+    assert stored.disk.rooms_to_delete(stored.date - 30 * 86_400, set()) == [old.id]
+    assert stored.disk.rooms_to_delete(stored.date - 30 * 86_400, {old.id}) == []
+    stored.disk.delete(old.id)
+    assert old.id not in stored.disk and new.id in stored.disk
+    assert stored.disk.database.read("SELECT count(*) FROM beginnings") == [(1,)]
 
 
 @pytest.mark.integration
 def test_oldest_rooms_are_deleted_at_the_disk_limit(tmp_path: Path, served: LessonLibrary) -> None:
-    kept = StoredRooms(tmp_path, served, max_bytes=MEGABYTES // 4)
+    stored = StoredRooms(tmp_path, served, max_bytes=MEGABYTES // 4)
     made = []
-    while kept.disk.database.bytes < 0.95 * kept.max_bytes:
-        kept.date += 1
-        made.append(sandbox(kept, f"address {len(made)}").id)
+    while stored.disk.database.bytes < 0.95 * stored.max_bytes:
+        stored.date += 1
+        made.append(sandbox(stored, f"address {len(made)}").id)
     gone: list[str] = []
-    while found := kept.disk.rooms_to_delete(0, {made[0]}):
-        kept.disk.delete(*found)
+    while found := stored.disk.rooms_to_delete(0, {made[0]}):
+        stored.disk.delete(*found)
         gone += found
-    assert gone == made[1 : 1 + len(gone)], "the room that is in memory stays"
-    assert kept.disk.database.bytes <= 0.9 * kept.max_bytes
+    assert gone == made[1 : 1 + len(gone)], "the loaded room is not deleted"
+    assert stored.disk.database.bytes <= 0.9 * stored.max_bytes
 
 
-def test_database_cannot_be_opened_twice(kept: StoredRooms) -> None:
+def test_database_cannot_be_opened_twice(stored: StoredRooms) -> None:
     with pytest.raises(Error, match="cannot be kept in this file") as rejected:
-        Database(kept.disk.database.path, MEGABYTES)
+        Database(stored.disk.database.path, MEGABYTES)
     assert "RAFTVIZ_DATA" in str(rejected.value)
 
 
@@ -224,8 +226,8 @@ def test_older_database_is_migrated(tmp_path: Path) -> None:
     connection.close()
 
 
-def test_database_records_its_schema_version(kept: StoredRooms) -> None:
-    assert kept.disk.database.read("PRAGMA user_version") == [(SCHEMA_VERSION,)]
+def test_database_records_its_schema_version(stored: StoredRooms) -> None:
+    assert stored.disk.database.read("PRAGMA user_version") == [(SCHEMA_VERSION,)]
 
 
 @pytest.mark.parametrize("sample", sorted(SAMPLES.glob("format-*.sql")), ids=lambda path: path.stem)
@@ -235,25 +237,25 @@ def test_rooms_in_every_format_can_be_loaded(
     connection = sqlite3.connect(tmp_path / "rooms.sqlite3")
     connection.executescript(sample.read_text("utf-8"))
     connection.close()
-    kept = StoredRooms(tmp_path, served)
-    assert kept.disk.database.read("PRAGMA user_version") == [(SCHEMA_VERSION,)]
-    ((room_id,),) = kept.disk.database.read("SELECT id FROM rooms")
-    room = kept.load(room_id)
+    stored = StoredRooms(tmp_path, served)
+    assert stored.disk.database.read("PRAGMA user_version") == [(SCHEMA_VERSION,)]
+    ((room_id,),) = stored.disk.database.read("SELECT id FROM rooms")
+    room = stored.load(room_id)
     assert {branch.name: branch.last for branch in room.branches} == {"Main": 53, "a cut": 24}
     assert room.active.name == "a cut"
     assert (room.classroom.code, room.classroom.allowed_commands) == ("1234567", ("cut", "heal"))
     (question,) = room.classroom.questions
     assert (question.open, question.counts) == (True, [0, 1])
-    assert caplog.text == "", "nothing goes differently by now"
-    assert isinstance(kept.request(room, Do({"heal": True}, None)), dict)
+    assert caplog.text == "", "the replay must not diverge"
+    assert isinstance(stored.request(room, Do({"heal": True}, None)), dict)
 
 
 def test_old_and_new_versions_of_a_lesson_are_both_stored(
-    kept: StoredRooms, tmp_path: Path
+    stored: StoredRooms, tmp_path: Path
 ) -> None:
-    lesson = kept.served.start("partition")
-    room = kept.rooms.create(lesson, "a", kept.now)
-    after = kept.restart_after_kill(tmp_path / "second", _as_if_lessons_had_changed)
+    lesson = stored.served.start("partition")
+    room = stored.rooms.create(lesson, "a", stored.now)
+    after = stored.restart_after_kill(tmp_path / "second", _as_if_lessons_had_changed)
     assert list(after.load(room.id).active.encoded) == list(room.active.encoded)
     new = after.rooms.create(lesson, "b", after.now)
     assert new.persisted
@@ -267,13 +269,13 @@ def _as_if_lessons_had_changed(folder: Path) -> None:
     file.close()
 
 
-def test_store_counts_the_events_needed_to_load_a_room(kept: StoredRooms) -> None:
-    room = sandbox(kept)
+def test_store_counts_the_events_needed_to_load_a_room(stored: StoredRooms) -> None:
+    room = sandbox(stored)
     for _ in range(3):
-        kept.request(room, Do({"advance": 9_000}, None))
-    kept.request(room, Fork(HistoryPoint("main", 10)))
-    kept.request(room, Do({"crash": "node1"}, None))
-    assert kept.disk.events(room.id) == sum(each.last - (each.at or 0) for each in room.branches)
+        stored.request(room, Do({"advance": 9_000}, None))
+    stored.request(room, Fork(HistoryPoint("main", 10)))
+    stored.request(room, Do({"crash": "node1"}, None))
+    assert stored.disk.events(room.id) == sum(each.last - (each.at or 0) for each in room.branches)
 
 
 def test_every_format_has_a_sample() -> None:

@@ -88,16 +88,16 @@ WRONG: list[tuple[str, tuple[Any, ...], str, str]] = [
 ]
 
 
-@pytest.mark.parametrize(("name", "arguments", "where", "remedy"), WRONG)
+@pytest.mark.parametrize(("name", "arguments", "where", "hint"), WRONG)
 def test_invalid_message_is_rejected_with_a_hint(
-    name: str, arguments: tuple[Any, ...], where: str, remedy: str
+    name: str, arguments: tuple[Any, ...], where: str, hint: str
 ) -> None:
     with pytest.raises(RequestError) as rejected:
         parse(name, arguments)
     error = rejected.value
     assert error.code is ErrorCode.BAD_REQUEST
     assert str(error.where) == where
-    assert remedy in (error.hint or "")
+    assert hint in (error.hint or "")
     assert len(str(error)) < 400
 
 
