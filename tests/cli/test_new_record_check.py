@@ -16,7 +16,7 @@ from raftviz import Simulation, lessons, narrate
 from raftviz.cli import main
 from raftviz.errors import LessonError
 from raftviz.session import Moment, SavedBranch, Session, dumps
-from tests.lessons.played import played as played_lesson
+from tests.lessons.cached_runs import played as played_lesson
 
 ROOT = Path(__file__).resolve().parents[2]
 LIBRARY = lessons.library()

@@ -14,7 +14,7 @@ from raftviz import Simulation, lessons
 from raftviz.cli import color_output, main
 from raftviz.drawing import svg, text_art
 from raftviz.drawing.terminal import HEIGHT, WIDTH
-from tests.lessons.played import played
+from tests.lessons.cached_runs import played
 
 SVG = "{http://www.w3.org/2000/svg}"
 

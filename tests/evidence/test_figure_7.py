@@ -7,7 +7,7 @@ import pytest
 from raftviz.trace import trace
 from tests.evidence.scene import Scene
 from tests.trace.checker import check_steps
-from tests.trace.laws import check_invariants
+from tests.trace.invariants import check_invariants
 
 LEADER = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
 FOLLOWERS = {

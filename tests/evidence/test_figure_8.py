@@ -7,7 +7,7 @@ import pytest
 from raftviz.trace import trace
 from tests.evidence.scene import Scene
 from tests.trace.checker import check_steps
-from tests.trace.laws import check_invariants
+from tests.trace.invariants import check_invariants
 from tests.trace.world import RejectedError
 
 SERVERS = ["S1", "S2", "S3", "S4", "S5"]

@@ -14,7 +14,7 @@ from tests.campaigns import campaign
 from tests.evidence.runs import busy_run
 from tests.evidence.scene import Scene
 from tests.raft.lab import Lab
-from tests.trace.laws import History, check_invariants
+from tests.trace.invariants import History, check_invariants
 
 SEEDS = campaign(range(3))
 

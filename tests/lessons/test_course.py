@@ -7,7 +7,7 @@ import pytest
 from raftviz import Simulation, lessons
 from raftviz.lessons import Lesson
 from raftviz.lessons.loader import ORDER
-from tests.lessons.played import played
+from tests.lessons.cached_runs import played
 
 LIBRARY = {lesson.id: lesson for lesson in lessons.library()}
 EACH = pytest.mark.parametrize("lesson", LIBRARY.values(), ids=list(LIBRARY))

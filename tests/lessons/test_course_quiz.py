@@ -8,7 +8,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.errors import ClusterError
-from tests.lessons.played import played
+from tests.lessons.cached_runs import played
 from tests.lessons.test_course import LIBRARY, at, leaders, step
 from tests.lessons.test_course_properties import data
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from raftviz import lessons
-from tests.lessons.played import played
+from tests.lessons.cached_runs import played
 
 DOCUMENT = (Path(__file__).parent / "document.txt").read_text("utf-8")
 STATE_LINE = re.compile(r"^node\d: \{.*\}(?: // .*)?$", re.MULTILINE)

@@ -15,7 +15,7 @@ from raftviz.cli import main
 from raftviz.lessons import Lesson, yaml_tree
 from raftviz.lessons.loader import CHAPTERS, ORDER
 from raftviz.lessons.yaml_tree import parse
-from tests.lessons.played import played
+from tests.lessons.cached_runs import played
 
 LIBRARY = {lesson.id: lesson for lesson in lessons.library()}
 EACH = pytest.mark.parametrize("lesson", LIBRARY.values(), ids=list(LIBRARY))

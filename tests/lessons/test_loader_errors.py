@@ -48,7 +48,7 @@ steps:
 #: name: (line to replace, new text, line of the error, part of the message, part of the hint)
 Case = tuple[int, str, int, str, str]
 CASES: dict[str, Case] = yaml.safe_load(
-    (Path(__file__).parent / "complaints.yaml").read_text("utf-8")
+    (Path(__file__).parent / "lesson_errors.yaml").read_text("utf-8")
 )
 
 

@@ -18,7 +18,7 @@ from raftviz.lessons import Lesson, template
 from raftviz.lessons.translation_schema import translation_file_schema
 from raftviz.lessons.yaml_tree import parse
 from tests.conventions.files import ROOT, assert_no_violations
-from tests.lessons.played import played
+from tests.lessons.cached_runs import played
 from tests.lessons.test_loader_errors import VALID_LESSON
 
 LIBRARY = lessons.library()
@@ -56,7 +56,7 @@ steps:
 #: name: (line to replace, new text, line of the error, part of the message, part of the hint)
 Case = tuple[int, str, int, str, str]
 CASES: dict[str, Case] = yaml.safe_load(
-    (Path(__file__).parent / "complaints_texts.yaml").read_text("utf-8")
+    (Path(__file__).parent / "translation_errors.yaml").read_text("utf-8")
 )
 
 

@@ -8,8 +8,8 @@ from typing import Any
 from raftviz import Simulation
 from raftviz.engine.core.events import Event
 from raftviz.narrate import Sentence, say, text
-from tests.narrate import stories_beyond, stories_paxos, stories_zab
-from tests.narrate.stories_beyond import ELECT, WRITE, Command
+from tests.narrate import stories_extensions, stories_paxos, stories_zab
+from tests.narrate.stories_extensions import ELECT, WRITE, Command
 
 VOTE = {"type": "RequestVote", "reply": True, "from": "node3", "term": 1, "voteGranted": True}
 
@@ -227,7 +227,7 @@ STORIES: dict[str, tuple[dict[str, Any], list[Command]]] = {
          {"inject": {"type": "RequestVote", "reply": True, "from": "node2", "to": "node3", "term": 0,
                      "voteGranted": True}}],
     ),
-    **stories_beyond.STORIES,
+    **stories_extensions.STORIES,
     **stories_paxos.STORIES,
     **stories_zab.STORIES,
 }  # fmt: skip

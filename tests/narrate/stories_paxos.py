@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.narrate.stories_beyond import BEAT, ELECT, WRITE, Story
+from tests.narrate.stories_extensions import BEAT, ELECT, WRITE, Story
 
 ONE: dict[str, Any] = {"protocol": "paxos"}
 LOG: dict[str, Any] = {"protocol": "multipaxos"}

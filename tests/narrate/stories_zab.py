@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.narrate.stories_beyond import BEAT, ELECT, WRITE, Command, Story
+from tests.narrate.stories_extensions import BEAT, ELECT, WRITE, Command, Story
 
 ZAB: dict[str, Any] = {"protocol": "zab"}
 FIVE: dict[str, Any] = {**ZAB, "nodes": 5}

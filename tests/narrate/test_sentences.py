@@ -12,7 +12,7 @@ from raftviz import Simulation, lessons
 from raftviz.engine.core.events import KINDS, Event, Payload
 from raftviz.i18n.catalogs import PLACEHOLDER
 from raftviz.narrate import Sentence, catalog, say, text
-from tests.lessons.played import played
+from tests.lessons.cached_runs import played
 from tests.narrate.buggy_runs import all_buggy_runs
 from tests.narrate.stories import STORIES, narrated_events, run, texts
 

@@ -27,7 +27,7 @@ from raftviz.session import (
 )
 from raftviz.session.schema import session_schema
 from tests.campaigns import campaign
-from tests.lessons.played import played
+from tests.lessons.cached_runs import played
 
 LESSONS = lessons.library()
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from tests.trace.beyond import BEYOND
+from tests.trace.extensions import EXTENSIONS
 from tests.trace.spec import SPECIFIED
 from tests.trace.world import Members, Record, RejectedError, RuleViolationError, World, need
 
-ACTIONS = {**SPECIFIED, **BEYOND}
+ACTIONS = {**SPECIFIED, **EXTENSIONS}
 AS_SETS = ("votesResponded", "votesGranted")
 
 

@@ -16,7 +16,7 @@ from raftviz import Simulation
 from raftviz.trace import trace
 from tests.engine.runs import rollback, storm
 from tests.evidence.runs import busy_run
-from tests.trace import beyond, checker, spec, world
+from tests.trace import checker, extensions, spec, world
 from tests.trace.checker import check_step, check_steps, first_members
 from tests.trace.world import Members, Record, RejectedError, RuleViolationError
 
@@ -419,7 +419,7 @@ def rules_in(module: Any) -> set[str]:
 @pytest.mark.integration
 def test_every_step_rule_has_tampering() -> None:
     variables = set(transitions()[0].line["state"]["node1"])
-    rules = set().union(*map(rules_in, (spec, beyond, checker, world)))
+    rules = set().union(*map(rules_in, (spec, extensions, checker, world)))
     assert rules | variables == TAMPERINGS.keys() | INITIAL_TAMPERINGS.keys()
 
 

@@ -14,9 +14,9 @@ from raftviz.trace import OWN, SPECIFIED, trace
 from tests.campaigns import campaign, slow
 from tests.engine.runs import rollback, storm
 from tests.evidence.runs import busy_run
-from tests.lessons.played import played
+from tests.lessons.cached_runs import played
 from tests.trace.checker import ACTIONS, check_steps
-from tests.trace.laws import check_invariants
+from tests.trace.invariants import check_invariants
 from tests.trace.world import Record, RejectedError
 
 LESSONS = [lesson.id for lesson in lessons.library() if "protocol" not in lesson.cluster]

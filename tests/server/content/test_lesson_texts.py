@@ -12,7 +12,7 @@ import requests
 
 from raftviz import lessons
 from raftviz.cli import main
-from tests.lessons.played import played
+from tests.lessons.cached_runs import played
 from tests.lessons.test_texts import LESSON, TEXTS
 from tests.server.process import DEADLINE, Client, Server
 

@@ -9,7 +9,7 @@ import requests
 
 from raftviz import lessons
 from raftviz.server.content.thumbnails import MAX_FRAMES, draw
-from tests.lessons.played import played
+from tests.lessons.cached_runs import played
 from tests.server.process import DEADLINE, Server
 
 SVG = "{http://www.w3.org/2000/svg}"

@@ -11,7 +11,7 @@ import requests
 from raftviz import lessons
 from raftviz.lessons.translations import translate_run
 from raftviz.server.content.worksheets import build_worksheet
-from tests.lessons.played import played
+from tests.lessons.cached_runs import played
 from tests.server.process import DEADLINE, Server
 
 

@@ -47,10 +47,10 @@ from raftviz.variants import replay_commands, rule_set
 from tests.server import room_helpers
 from tests.server.core import (
     error_cases_classes,
-    error_cases_given,
+    error_cases_initial_state,
     error_cases_members,
     error_cases_options,
-    error_cases_typed,
+    error_cases_typos,
 )
 
 Command = dict[str, Any]
@@ -515,8 +515,8 @@ CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
     "messages of no kind": log_entry_case({"command": {"drop": 5}}),
     "a message of no kind": log_entry_case({"command": {"inject": 1}}),
     "a wish of no kind": log_entry_case({"command": {"check": "all"}}),
-    **error_cases_given.CAUSES,
-    **error_cases_typed.CAUSES,
+    **error_cases_initial_state.CAUSES,
+    **error_cases_typos.CAUSES,
     "a file of many branches": session_limit_case(Limits(branches=1)),
     "a file of many events": session_limit_case(Limits(session_events=0, events_per_command=1)),
 }

@@ -9,8 +9,8 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.trace import trace
-from tests.trace import laws
-from tests.trace.laws import INVARIANTS, check_invariants
+from tests.trace import invariants
+from tests.trace.invariants import INVARIANTS, check_invariants
 from tests.trace.world import Record, RejectedError
 
 Corruption = Callable[[Record], object]
@@ -60,25 +60,25 @@ def node3(line: Record) -> Record:
 # How to corrupt the last line for each invariant. There, all logs are [1 2], and node2 is the
 # leader and has committed both entries.
 CORRUPTIONS: dict[str, Corruption] = {
-    laws.ELECTION_SAFETY: lambda line: leads(line, "node3"),
-    laws.LEADER_APPEND_ONLY: lambda line: node2(line)["log"].pop(),
-    laws.LOG_MATCHING: lambda line: node3(line)["log"].__setitem__(1, other(2)),
-    laws.LEADER_COMPLETENESS: lambda line: leads(
+    invariants.ELECTION_SAFETY: lambda line: leads(line, "node3"),
+    invariants.LEADER_APPEND_ONLY: lambda line: node2(line)["log"].pop(),
+    invariants.LOG_MATCHING: lambda line: node3(line)["log"].__setitem__(1, other(2)),
+    invariants.LEADER_COMPLETENESS: lambda line: leads(
         line, "node3", currentTerm=3, votedFor=None, log=[], commitIndex=0
     ),
-    laws.STATE_MACHINE_SAFETY: lambda line: node3(line)["log"].__setitem__(0, other(1)),
-    laws.TERMS: lambda line: node3(line).update(currentTerm=1),
-    laws.VOTES: lambda line: node3(line).update(votedFor="node3"),
-    laws.COMMIT: lambda line: node3(line).update(commitIndex=0),
-    laws.ORIGIN: lambda line: (
+    invariants.STATE_MACHINE_SAFETY: lambda line: node3(line)["log"].__setitem__(0, other(1)),
+    invariants.TERMS: lambda line: node3(line).update(currentTerm=1),
+    invariants.VOTES: lambda line: node3(line).update(votedFor="node3"),
+    invariants.COMMIT: lambda line: node3(line).update(commitIndex=0),
+    invariants.ORIGIN: lambda line: (
         node3(line).update(currentTerm=3, votedFor=None),
         node3(line)["log"].append(other(3)),
     ),
-    laws.TERMS_IN_LOG: lambda line: node3(line)["log"].append(other(9)),
-    laws.MESSAGES: lambda line: line["messages"].append(
+    invariants.TERMS_IN_LOG: lambda line: node3(line)["log"].append(other(9)),
+    invariants.MESSAGES: lambda line: line["messages"].append(
         {"mtype": "RequestVoteRequest", "mterm": 9, "msource": "node1", "mdest": "node2"}
     ),
-    laws.MATCH: lambda line: node3(line)["log"].pop(),
+    invariants.MATCH: lambda line: node3(line)["log"].pop(),
 }
 
 
@@ -106,11 +106,11 @@ def test_retracted_vote_is_rejected() -> None:
     lines = story()
     corrupted = deepcopy(lines[-1])
     corrupted["state"]["node3"]["votedFor"] = None
-    assert rejected_by([*lines, corrupted]) == laws.VOTES
+    assert rejected_by([*lines, corrupted]) == invariants.VOTES
 
 
 def test_commit_index_beyond_log_is_rejected() -> None:
     lines = story()
     corrupted = deepcopy(lines[-1])
     corrupted["state"]["node3"]["commitIndex"] = 9
-    assert rejected_by([*lines, corrupted]) == laws.COMMIT
+    assert rejected_by([*lines, corrupted]) == invariants.COMMIT

@@ -197,7 +197,7 @@ def inject(w: World, a: Record) -> None:
     w.send(a["m"])
 
 
-BEYOND: dict[str, Callable[[World, Record], None]] = {
+EXTENSIONS: dict[str, Callable[[World, Record], None]] = {
     "AskPreVote": ask_pre_vote,
     "PreVote": pre_vote,
     "HandlePreVoteRequest": handle_pre_vote_request,
