@@ -160,15 +160,15 @@ def test_readme_counts_are_up_to_date() -> None:
 
 
 def test_performance_targets_match_the_benchmarks() -> None:
-    aims = re.findall(r"at (?:least|most) ([\d,.]+)", prose(DOCS / "performance.md"))
+    targets = re.findall(r"at (?:least|most) ([\d,.]+)", prose(DOCS / "performance.md"))
     measured = "".join(path.read_text("utf-8") for path in (ROOT / "bench").glob("*.py"))
-    assert len(aims) > 8
+    assert len(targets) > 8
     known = re.findall(r"[\d_.]+", measured)
     assert_no_violations(
         [
-            f"bench aims at no {aim}"
-            for aim in aims
-            if aim.replace(",", "_") not in known and aim.replace(",", "") not in known
+            f"no benchmark has the target {target}"
+            for target in targets
+            if target.replace(",", "_") not in known and target.replace(",", "") not in known
         ]
     )
 

@@ -46,7 +46,7 @@ def test_every_cluster_size_fits_and_labels_every_node(nodes: int) -> None:
 
 
 @pytest.mark.parametrize(
-    ("commands", "sign"),
+    ("commands", "style"),
     [
         ([{"timeout": "node1"}], ("◌ node1 t1", "candidate")),
         ([{"timeout": "node1"}, {"settle": True}], ("◉ node1 t1", "leader")),
@@ -57,10 +57,10 @@ def test_every_cluster_size_fits_and_labels_every_node(nodes: int) -> None:
     ],
 )
 def test_text_art_shows_each_state_change(
-    commands: list[dict[str, Any]], sign: tuple[str, str]
+    commands: list[dict[str, Any]], style: tuple[str, str]
 ) -> None:
-    assert sign not in inks(cluster(3))
-    assert sign in inks(cluster(3, *commands))
+    assert style not in inks(cluster(3))
+    assert style in inks(cluster(3, *commands))
 
 
 def test_svg_shows_votes_as_the_page_does() -> None:

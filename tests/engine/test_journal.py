@@ -116,13 +116,13 @@ class TestForget:
 
     @pytest.mark.integration
     @pytest.mark.parametrize("run", [storm, upheaval, two_leaders_of_one_term])
-    @pytest.mark.parametrize("keeping", [0, 12])
-    def test_evicted_events_remain_accessible(self, monkeypatch, run, keeping):
+    @pytest.mark.parametrize("retained", [0, 12])
+    def test_evicted_events_remain_accessible(self, monkeypatch, run, retained):
         monkeypatch.setattr(journal, "EXTRA_KEYFRAME_EVENTS", 10)
         monkeypatch.setattr(journal, "MAX_CACHED_BLOCKS", 2)
         sim, other = run(), run()
         whole, violation_seqs = dump(sim), [event.seq for event in sim.violations]
-        sim.forget(keeping)
+        sim.forget(retained)
         assert any(keyframe.events is None for keyframe in sim._journal.keyframes)
         assert dump(sim) == whole
         assert [event.seq for event in sim.violations] == violation_seqs

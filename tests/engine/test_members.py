@@ -369,10 +369,10 @@ class TestOptionConflicts:
             "set the options read_mode: lease, check_quorum and leader_stickiness"
         )
 
-    @pytest.mark.parametrize("under_way", ["catching up", "not committed"])
-    def test_membership_mode_cannot_change_during_reconfiguration(self, under_way):
+    @pytest.mark.parametrize("phase", ["catching up", "not committed"])
+    def test_membership_mode_cannot_change_during_reconfiguration(self, phase):
         sim = cluster_with_leader()
-        if under_way == "catching up":
+        if phase == "catching up":
             sim.do({"add_node": "node4"})
         else:
             sim.do({"isolate": "node1"})

@@ -161,7 +161,7 @@ LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
 
 
 @pytest.mark.parametrize(
-    "aim",
+    "config",
     [
         SearchConfig(options=LEASE),
         SearchConfig(faults=("wipe",)),
@@ -169,8 +169,8 @@ LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
         SearchConfig(properties=properties_violated_by("never-refill")),
     ],
 )
-def test_tree_search_is_skipped_where_it_cannot_find_target(aim: SearchConfig) -> None:
-    assert explore(TREE_INTERVAL, aim).schedule.cluster == cluster_of(TREE_INTERVAL, aim)
+def test_tree_search_is_skipped_where_it_cannot_find_target(config: SearchConfig) -> None:
+    assert explore(TREE_INTERVAL, config).schedule.cluster == cluster_of(TREE_INTERVAL, config)
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)

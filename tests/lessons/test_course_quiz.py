@@ -108,7 +108,7 @@ def test_second_quiz_has_only_questions_and_the_expected_answers() -> None:
 
 
 @pytest.mark.parametrize(
-    ("log", "beside", "why"),
+    ("log", "peer_log", "why"),
     [
         ([2, 2, 5, 5, 9], None, None),
         ([1, 1, 3, 2, 3], None, "never fall"),
@@ -117,11 +117,11 @@ def test_second_quiz_has_only_questions_and_the_expected_answers() -> None:
     ],
 )
 def test_quiz_logs_are_possible_or_impossible_as_stated(
-    log: list[int], beside: list[int] | None, why: str | None
+    log: list[int], peer_log: list[int] | None, why: str | None
 ) -> None:
     given: dict[str, Any] = {"node1": {"term": 9, "log": log}}
-    if beside:
-        given["node2"] = {"term": 9, "log": beside}
+    if peer_log:
+        given["node2"] = {"term": 9, "log": peer_log}
     if why is None:
         assert Simulation(5, given=given).violations == []
     else:

@@ -217,13 +217,13 @@ def test_intentional_text_does_not_warn(text: str) -> None:
 def test_translations_get_the_same_typo_handling(tmp_path) -> None:
     file = tmp_path / "typed.yaml"
     file.write_text(CLEAN, "utf-8")
-    beside = tmp_path / "typed.zh.yaml"
-    beside.write_text(TEXTS.replace("领导者", "领导者 #1"), "utf-8")
+    translation = tmp_path / "typed.zh.yaml"
+    translation.write_text(TEXTS.replace("领导者", "领导者 #1"), "utf-8")
     (warning,) = lessons.load(file).warnings
-    assert str(warning).startswith(f"{beside}:1: `#1` is a comment here")
-    beside.write_text(TEXTS.replace("title: 领导者", "Title: 领导者"), "utf-8")
+    assert str(warning).startswith(f"{translation}:1: `#1` is a comment here")
+    translation.write_text(TEXTS.replace("title: 领导者", "Title: 领导者"), "utf-8")
     assert lessons.load(file).texts["zh"].title == "领导者"
-    beside.write_text(TEXTS.replace("title: 领导者", "title：领导者"), "utf-8")
+    translation.write_text(TEXTS.replace("title: 领导者", "title：领导者"), "utf-8")
     with pytest.raises(LessonError, match=r"typed\.zh\.yaml:1: `：` is a full-width colon"):
         lessons.load(file)
 

@@ -86,13 +86,13 @@ def open_listener() -> Iterator[Callable[..., Any]]:
     now = [0.0]
     listeners: list[Listener] = []
 
-    def make(*given: int | str, most: int = 2) -> tuple[BoundedListener, Listener, list[float]]:
+    def make(*given: int | str, limit: int = 2) -> tuple[BoundedListener, Listener, list[float]]:
         def sleep(seconds: float) -> None:
             now[0] += seconds
 
         listener = Listener(*given)
         bounded = BoundedListener(
-            listener, most, "Full.", lambda: now[0], sleep, lambda task, *given: task(*given)
+            listener, limit, "Full.", lambda: now[0], sleep, lambda task, *given: task(*given)
         )
         listeners.append(listener)
         return bounded, listener, now
@@ -142,7 +142,7 @@ def test_longest_idle_connection_is_evicted(open_listener: Callable[..., Any]) -
 
 
 def test_new_connection_gets_503_when_all_are_busy(open_listener: Callable[..., Any]) -> None:
-    bounded, listener, now = open_listener("a", "b", errno.EBADF, most=1)
+    bounded, listener, now = open_listener("a", "b", errno.EBADF, limit=1)
     bounded.accept()
     start_request(bounded, "a")
     accept = listener.accept

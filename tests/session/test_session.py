@@ -129,10 +129,10 @@ def test_mismatch_with_saved_run_is_reported(change: Callable[[Any], object]) ->
 
 
 def at(file: dict[str, Any], *path: Any, value: Any) -> None:
-    place: Any = file
+    parent: Any = file
     for part in path[:-1]:
-        place = place[part]
-    place[path[-1]] = value
+        parent = parent[part]
+    parent[path[-1]] = value
 
 
 INVALID_FIELDS: list[tuple[tuple[Any, ...], Any, str, str]] = [

@@ -69,10 +69,12 @@ def load_remote_room(_room_id: str, _served: LessonLibrary) -> Generator[None, N
 
 
 @pytest.mark.parametrize(
-    ("work", "refused"),
+    ("work", "error_kind"),
     [(None, None), (load_deleted_room, "gone"), (load_remote_room, "room.moved")],
 )
-def test_concurrent_requests_share_one_load(work: Any, refused: str | None, tmp_path: Path) -> None:
+def test_concurrent_requests_share_one_load(
+    work: Any, error_kind: str | None, tmp_path: Path
+) -> None:
     before = StoredRooms(tmp_path / "before", LessonLibrary())
     room = before.rooms.create(start_sandbox({"nodes": 3}, before.limits), "a", 0.0)
     before.request(room, Do(WRITE, None))
@@ -87,7 +89,7 @@ def test_concurrent_requests_share_one_load(work: Any, refused: str | None, tmp_
         got = run_concurrently(lambda: loader.find(room.id))
     assert got == [got[0]] * CALLERS
     assert load.call_count == 1
-    if refused is None:
+    if error_kind is None:
         assert observable_state(got[0]) == observable_state(room)
     else:
-        assert got[0].kind == refused
+        assert got[0].kind == error_kind

@@ -39,7 +39,6 @@ class Pair:
     def __init__(self, store: RedisServer) -> None:
         self._store = store
         self._servers: list[Server | None] = [None, None]
-        self.said: list[str] = []
 
     def both(self) -> tuple[Server, Server]:
         for number, server in enumerate(self._servers):

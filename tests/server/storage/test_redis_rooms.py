@@ -52,20 +52,20 @@ def process(redis_server: RedisServer, served: LessonLibrary) -> Callable[[], Pr
 
 
 @pytest.mark.parametrize("seed", campaign(range(4)))
-@pytest.mark.parametrize("begins", ["sandbox", "lesson"])
-@pytest.mark.parametrize("longest", [1_000, 3])
+@pytest.mark.parametrize("room_kind", ["sandbox", "lesson"])
+@pytest.mark.parametrize("max_entries", [1_000, 3])
 def test_next_owner_restores_everything_that_was_broadcast(
-    begins: str,
+    room_kind: str,
     seed: int,
-    longest: int,
+    max_entries: int,
     process: Callable[[], Process],
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(redis_rooms, "MAX_LOG_ENTRIES", longest)
-    rng = random.Random(f"{begins} {seed}")
+    monkeypatch.setattr(redis_rooms, "MAX_LOG_ENTRIES", max_entries)
+    rng = random.Random(f"{room_kind} {seed}")
     owner = process()
     sandbox = start_sandbox({"nodes": 3, "seed": seed}, Limits())
-    start = sandbox if begins == "sandbox" else owner.served.start("partition")
+    start = sandbox if room_kind == "sandbox" else owner.served.start("partition")
     room = owner.rooms.create(start, "a", 0.0)
     for _ in range(3):
         for _ in range(rng.randint(1, 12)):

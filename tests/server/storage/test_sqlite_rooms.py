@@ -53,14 +53,16 @@ SAMPLES = ROOT / "tests" / "fixtures" / "rooms"
 
 
 @pytest.mark.parametrize("seed", campaign(range(6)))
-@pytest.mark.parametrize("begins", ["sandbox", "lesson"])
+@pytest.mark.parametrize("room_kind", ["sandbox", "lesson"])
 def test_restart_after_a_kill_restores_everything_that_was_broadcast(
-    begins: str, seed: int, stored: StoredRooms, tmp_path: Path
+    room_kind: str, seed: int, stored: StoredRooms, tmp_path: Path
 ) -> None:
-    rng = random.Random(f"{begins} {seed}")
+    rng = random.Random(f"{room_kind} {seed}")
     lesson = stored.served.start("partition")
     room = (
-        sandbox(stored, seed=seed) if begins == "sandbox" else stored.rooms.create(lesson, "a", 0.0)
+        sandbox(stored, seed=seed)
+        if room_kind == "sandbox"
+        else stored.rooms.create(lesson, "a", 0.0)
     )
     for number in range(4):
         for _ in range(rng.randint(1, 12)):
