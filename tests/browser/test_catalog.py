@@ -112,6 +112,7 @@ def test_progress_is_shown_and_can_be_cleared(context: Contexts, server: Server)
     expect(page).to_have_url(address)
 
 
+@pytest.mark.slow
 def test_thumbnails_load_lazily_and_animate_on_focus(context: Contexts, server: Server) -> None:
     page = context().new_page()
     page.emulate_media(reduced_motion="no-preference")

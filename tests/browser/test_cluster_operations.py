@@ -65,6 +65,7 @@ def test_member_is_removed_and_added_again_from_its_menu(open_room: Open) -> Non
     expect(room.node(name, "not a member")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_joint_consensus_is_labeled_while_it_lasts(open_room: Open) -> None:
     room = committed(
         open_room, "/sandbox?nodes=5&seed=3&noop_on_election=1&membership=joint&leader_stickiness=1"

@@ -173,6 +173,7 @@ def test_wrong_prediction_plays_the_outcome_on_the_stage(open_room: Open) -> Non
     expect(narration(room).get_by_text(re.compile("^Not quite"))).to_be_visible()
 
 
+@pytest.mark.slow
 def test_viewer_sees_the_summary_and_can_open_a_private_sandbox(
     open_room: Open,
 ) -> None:

@@ -298,6 +298,7 @@ def test_idle_page_draws_nothing(open_room: Open) -> None:
     assert room.page.evaluate(COUNT_FRAME_REQUESTS, 30) == 0
 
 
+@pytest.mark.slow
 def test_leadership_transfer_from_the_menu_and_the_form(open_room: Open) -> None:
     room = elected(open_room)
     first = leader_of(room)
@@ -337,6 +338,7 @@ def test_sandbox_with_prevote_from_the_home_page(
     expect(room.node("node1", "term 0")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_dropped_message_fades_in_place_and_disappears(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=5", reduced_motion="no-preference")
     room.page.evaluate("raftviz.dispatch({type: 'rate', value: 1 / 50})")

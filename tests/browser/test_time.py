@@ -329,6 +329,7 @@ def test_dragging_past_the_end_of_the_timeline_scrolls_it(open_room: Open) -> No
     assert room.model("timeWindow") == shown, "a click at the end must not scroll"
 
 
+@pytest.mark.slow
 def test_heartbeats_are_small_and_messages_do_not_overlap(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     page = room.page

@@ -68,6 +68,7 @@ def small_history(
 @pytest.mark.integration
 @settings(max_examples=400)
 @given(STEPS)
+@pytest.mark.slow
 def test_verdict_agrees_with_brute_force(
     steps: list[tuple[str, str, str, object, object]],
 ) -> None:

@@ -112,6 +112,7 @@ def test_result_is_independent_of_worker_count() -> None:
 
 
 @pytest.mark.integration
+@pytest.mark.slow
 def test_budget_is_never_exceeded() -> None:
     whole = search(SearchConfig(seed=3), 20_000)
     assert whole.events <= 20_000 < whole.events + 20_000

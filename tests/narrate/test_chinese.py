@@ -92,6 +92,7 @@ def words_of(value: Any) -> set[str]:
 
 
 @pytest.mark.integration
+@pytest.mark.slow
 def test_every_story_is_narrated_in_chinese() -> None:
     """No placeholder is left unfilled, and only names, fields and values remain in English."""
     known = re.compile(

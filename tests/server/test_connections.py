@@ -51,6 +51,7 @@ def test_connection_flood_does_not_close_rooms(join: Callable[..., Client], narr
     assert page.status_code == 200
 
 
+@pytest.mark.slow
 def test_clients_over_the_connection_limit_get_an_error(
     join: Callable[..., Client], narrow: Server
 ) -> None:

@@ -76,6 +76,7 @@ def test_busy_port_is_reported_and_the_next_one_used() -> None:
         assert server.lines()[1].startswith("raftviz is at ")
 
 
+@pytest.mark.slow
 def test_two_servers_do_not_share_a_port() -> None:
     first = Server(port=5170)
     try:
@@ -86,6 +87,7 @@ def test_two_servers_do_not_share_a_port() -> None:
         first.stop()
 
 
+@pytest.mark.slow
 def test_serve_command_starts_the_server() -> None:
     port = free_port(5175)
     server = Server(["-m", "raftviz", "serve", "--port", str(port)], port=1)
@@ -131,6 +133,7 @@ def test_listen_fails_when_all_ports_are_busy(monkeypatch: pytest.MonkeyPatch) -
             listening.listen("127.0.0.1", port)
 
 
+@pytest.mark.slow
 def test_invalid_lesson_is_rejected_before_the_server_starts(tmp_path) -> None:
     file = tmp_path / "mine.yaml"
     file.write_text("{id: mine, title: My lesson, summary: s, stops: []}", encoding="utf-8")
