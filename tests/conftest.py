@@ -56,10 +56,10 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--quick", action="store_true", help="run only unit tests")
 
 
-def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
-    """Use one worker per core, plus one if tests may wait for other processes."""
+def pytest_xdist_auto_num_workers() -> int:
+    """Use one worker per core. More are slower, because each starts its own browser and server."""
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
-    return min((cores or 1) + (0 if config.getoption("quick") else 1), MAX_WORKERS)
+    return min(cores or 1, MAX_WORKERS)
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
