@@ -46,6 +46,7 @@ def test_released_names_and_arguments_still_work():
         (explore, "PROMISES", "PROPERTIES"),
         (lessons, "told_in", "translate_run"),
         (narrate, "catalogue", "catalog"),
+        (narrate, "say", "describe_event"),
         (session, "Line", "SavedBranch"),
         (variants, "carry_out", "replay_commands"),
     ],
@@ -63,3 +64,9 @@ def test_error_attributes_can_be_read_and_set_by_their_aliases():
     assert error.said("zh") == error.localize("zh") != str(error)
     error.remedy = "try again"
     assert error.hint == "try again"
+
+
+def test_violation_fields_have_standard_names():
+    sentence = narrate.sentence("setting.none")
+    violation = checks.Violation.of(checks.PROPERTIES[0], sentence, "node1", (3, 7))
+    assert (violation.sentence, violation.events) == (sentence, (3, 7))

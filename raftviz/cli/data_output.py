@@ -13,7 +13,7 @@ def print_events(simulation: Simulation, lang: str) -> None:
     """Print one JSON line per event, with its narration in `text` (null if it has none)."""
     events = simulation.events
     for event in events:
-        sentence = narrate.say(event, lambda seq: events[seq - 1])
+        sentence = narrate.describe_event(event, lambda seq: events[seq - 1])
         text = narrate.text(sentence, lang) if sentence is not None else None
         print(json.dumps({**event.to_json(), "text": text}, ensure_ascii=False))
 

@@ -81,7 +81,7 @@ def narrated_events(
     """Yield the formatted time and the sentence of each narrated event from `start` to `end`."""
     events = simulation.events
     for event in events[start:end]:
-        sentence = narrate.say(event, lambda seq: events[seq - 1])
+        sentence = narrate.describe_event(event, lambda seq: events[seq - 1])
         if sentence is not None:
             yield f"{event.time / 1000:>9.1f} ms  ", sentence
 
@@ -106,8 +106,8 @@ def _blocked_reasons(simulation: Simulation, seq: int, lang: str) -> Iterator[st
 
 def explain_wait(answer: WaitAnswer, lang: str) -> str:
     """Return text that explains why something is waiting and what would end the wait."""
-    ends = narrate.say_way_out(answer.passes, answer.helps)
-    why = narrate.say_wait(answer.reason.said)
+    ends = narrate.describe_resolution(answer.passes, answer.helps)
+    why = narrate.describe_wait(answer.reason.said)
     both = narrate.sentence("help.sentences", a=why, b=ends) if ends else why
     return narrate.text(both, lang)
 

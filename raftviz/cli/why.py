@@ -84,5 +84,5 @@ def _moments(arguments: argparse.Namespace) -> Iterator[tuple[str, Simulation, i
 
 
 def _heading(answer: WaitAnswer, lang: str) -> str:
-    topic = narrate.say_topic(answer.about)
+    topic = narrate.describe_topic(answer.about)
     return str(answer.about[1]) if topic is None else narrate.text(topic, lang)

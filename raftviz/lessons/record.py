@@ -283,7 +283,7 @@ class _Recorder:
 
 def title_of(command: Mapping[str, object], lang: str = "en") -> str:
     """Return a step title in `lang` that describes `command`."""
-    title = narrate.text(narrate.say_command(command), lang)
+    title = narrate.text(narrate.describe_command(command), lang)
     for prefix in ("By command, ", "按命令，"):
         title = title.removeprefix(prefix)
     first = title.partition(" ")[0]
@@ -344,7 +344,7 @@ def _notable_indexes(events: Sequence[Event], start: int) -> list[int]:
 
 
 def _narrate_event(events: Sequence[Event], index: int) -> narrate.Sentence:
-    sentence = narrate.say(events[index], lambda seq: events[seq - 1])
+    sentence = narrate.describe_event(events[index], lambda seq: events[seq - 1])
     assert sentence is not None, events[index].kind
     return sentence
 

@@ -12,20 +12,38 @@ from raftviz.i18n.narration import (
     text,
     wire,
 )
-from raftviz.narrate.commands import say_command
-from raftviz.narrate.dispatch import say
+from raftviz.narrate.commands import describe_command
+from raftviz.narrate.dispatch import describe_event
 from raftviz.narrate.spoken import require_language
-from raftviz.narrate.waits import say_help, say_topic, say_wait, say_way_out, wait_sources
+from raftviz.narrate.waits import (
+    describe_fix,
+    describe_resolution,
+    describe_topic,
+    describe_wait,
+    wait_sources,
+)
 from raftviz.narrate.why import why
 
 # Backward-compatible aliases.
 catalogue = catalog
+say = describe_event
+say_command = describe_command
+say_help = describe_fix
+say_topic = describe_topic
+say_wait = describe_wait
+say_way_out = describe_resolution
 spoken = require_language
 
 __all__ = [
     "Sentence",
     "catalog",
     "catalogue",
+    "describe_command",
+    "describe_event",
+    "describe_fix",
+    "describe_resolution",
+    "describe_topic",
+    "describe_wait",
     "language",
     "languages",
     "require_language",

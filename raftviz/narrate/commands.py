@@ -22,7 +22,7 @@ from raftviz.narrate.formatting import (
 from raftviz.protocols import command_types as ct
 
 
-def say_command(command: Mapping[str, Any]) -> Sentence:
+def describe_command(command: Mapping[str, Any]) -> Sentence:
     """Return a sentence that describes `command`, a mapping from one command name to its argument."""
     ((name, argument),) = command.items()
     narrator = _NARRATORS.get(name)

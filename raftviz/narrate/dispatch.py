@@ -10,13 +10,13 @@ from collections.abc import Mapping
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, catalog, first_known_key, sentence
 from raftviz.narrate import clients, context, logs, messages, paxos, verdicts, votes, zab
-from raftviz.narrate.commands import say_command
+from raftviz.narrate.commands import describe_command
 from raftviz.narrate.context import Lookup, Narrators, narrator_for
 from raftviz.narrate.formatting import clip, format_option, latency, percent, settings
 from raftviz.protocols import event_data as ev
 
 
-def say(event: Event, lookup: Lookup) -> Sentence | None:
+def describe_event(event: Event, lookup: Lookup) -> Sentence | None:
     """Return the sentence for `event`, or None for an invisible event such as setting a timer.
 
     `lookup` returns an earlier event by sequence number, and is called a bounded number of times.
@@ -35,7 +35,7 @@ def say(event: Event, lookup: Lookup) -> Sentence | None:
 
 
 def _command(event: Event, data: ev.Command, lookup: Lookup) -> Sentence:
-    return say_command(data["command"])
+    return describe_command(data["command"])
 
 
 def _timer_fired(event: Event, data: ev.Timer, lookup: Lookup) -> Sentence:

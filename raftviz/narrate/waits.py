@@ -12,7 +12,7 @@ from raftviz.protocols import command_types as ct
 from raftviz.protocols.waits import CommandSequence, Topic, WaitPhrase
 
 
-def say_wait(told: Sequence[WaitPhrase]) -> Sentence:
+def describe_wait(told: Sequence[WaitPhrase]) -> Sentence:
     """Combine the reasons why something in the cluster is blocked into a single Sentence."""
     return reduce(lambda a, b: sentence("help.sentences", a=a, b=b), map(_to_sentence, told))
 
@@ -32,13 +32,13 @@ def _value(param: str | int | Sequence[str]) -> Value:
     return clip(param) if isinstance(param, str) else format_names(param)
 
 
-def say_help(command: ct.Command) -> Sentence:
+def describe_fix(command: ct.Command) -> Sentence:
     """Describe a command that would end a wait, phrased as advice to the user."""
     ((name, argument),) = command.items()
     return _ADVICE[name](argument)
 
 
-def say_way_out(passes: bool, helps: CommandSequence) -> Sentence | None:
+def describe_resolution(passes: bool, helps: CommandSequence) -> Sentence | None:
     """Return a sentence that explains how to unblock a stalled operation, or None if unknown.
 
     `passes` means that it unblocks by itself. Otherwise, `helps` lists the commands that unblock
@@ -48,10 +48,12 @@ def say_way_out(passes: bool, helps: CommandSequence) -> Sentence | None:
         return sentence("help.passes")
     if not helps:
         return None
-    return sentence("help.these", steps=chained("help.then", [say_help(each) for each in helps]))
+    return sentence(
+        "help.these", steps=chained("help.then", [describe_fix(each) for each in helps])
+    )
 
 
-def say_topic(about: Topic) -> Sentence | None:
+def describe_topic(about: Topic) -> Sentence | None:
     """Return a heading that names what is blocked, such as a log entry, in a stall diagnosis.
 
     Return None for a client or a node.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence
 from raftviz.narrate.context import Lookup
-from raftviz.narrate.dispatch import say
+from raftviz.narrate.dispatch import describe_event
 
 #: Maximum length of a chain, far above that of any run that a user could follow.
 MAX_CHAIN_LENGTH = 500
@@ -19,7 +19,7 @@ def why(event: Event, lookup: Lookup) -> list[tuple[Event, Sentence]]:
     chain: list[tuple[Event, Sentence]] = []
     link: Event | None = event
     while link is not None and len(chain) < MAX_CHAIN_LENGTH:
-        sentence = say(link, lookup)
+        sentence = describe_event(link, lookup)
         if sentence is not None:
             chain.append((link, sentence))
         link = lookup(link.cause) if link.cause is not None else None

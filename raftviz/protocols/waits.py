@@ -66,6 +66,11 @@ class Reason:
     counts: tuple[Tally, ...] = ()
     terms: tuple[int, int] | None = None
 
+    @property
+    def phrases(self) -> tuple[WaitPhrase, ...]:
+        """The phrases that explain the wait. This is the standard name of the field `said`."""
+        return self.said
+
     def with_summary(self, *phrases: WaitPhrase) -> Reason:
         """Return a copy of this explanation with `phrases` inserted before its own phrases."""
         return replace(self, said=(*phrases, *self.said))

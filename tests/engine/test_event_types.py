@@ -134,3 +134,15 @@ def test_consumers_do_not_read_fields_from_untyped_data():
     untyped = (".data[", ".data.get(", ".payload[", ".payload.get(")
     sources = {path: path.read_text(encoding="utf-8") for path in CONSUMERS}
     assert [path for path, text in sources.items() if any(use in text for use in untyped)] == []
+
+
+def test_keys_looked_up_in_a_command_are_command_names():
+    """Check every variable named `command`, in all packages."""
+    known = {*field_types(command_types.Command), "start"}
+    unknown = [
+        f"{path.relative_to(PACKAGE)}: {key}"
+        for path in PACKAGE.rglob("*.py")
+        for receiver, key in unchecked_keys(ast.parse(path.read_text(encoding="utf-8")))
+        if receiver.rpartition(".")[2] == "command" and key not in known
+    ]
+    assert unknown == []

@@ -9,7 +9,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.errors import CommandError, Error
-from raftviz.narrate import languages, say_way_out
+from raftviz.narrate import describe_resolution, languages
 from tests.campaigns import campaign
 from tests.engine.waits import (
     SETTLE,
@@ -438,7 +438,7 @@ def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
             )
             for lang in languages():
                 assert diagnosis_text(answer, lang)
-                say_way_out(answer.passes, answer.helps)
+                describe_resolution(answer.passes, answer.helps)
             nodes = sim.view()["nodes"]
             assert all(roles_are_correct(phrase, nodes) for phrase in answer.reason.said), (
                 diagnosis_text(answer)

@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 
 from raftviz import Simulation
-from raftviz.narrate import Sentence, catalog, say_wait, say_way_out, text
+from raftviz.narrate import Sentence, catalog, describe_resolution, describe_wait, text
 
 SETTLE = {"settle": True}
 
@@ -23,7 +23,7 @@ def run(cluster, commands):
 
 
 def diagnosis_text(answer, lang="en"):
-    return text(say_wait(answer.reason.said), lang)
+    return text(describe_wait(answer.reason.said), lang)
 
 
 def assert_diagnosis(situation):
@@ -81,6 +81,9 @@ def unused_phrases(moments, *prefixes):
     used_keys = set()
     for sim, seq in moments:
         for answer in sim.waiting(seq):
-            for each in (say_wait(answer.reason.said), say_way_out(answer.passes, answer.helps)):
+            for each in (
+                describe_wait(answer.reason.said),
+                describe_resolution(answer.passes, answer.helps),
+            ):
                 used_keys.update(keys_of(each))
     return [key for key in catalog() if key.startswith(prefixes) and key not in used_keys]

@@ -7,7 +7,7 @@ from typing import Any
 
 from raftviz import Simulation
 from raftviz.engine.core.events import Event
-from raftviz.narrate import Sentence, say, text
+from raftviz.narrate import Sentence, describe_event, text
 from tests.narrate import stories_extensions, stories_paxos, stories_zab
 from tests.narrate.stories_extensions import ELECT, WRITE, Command
 
@@ -243,7 +243,7 @@ def narrated_events(
     events = [copy(event) for event in simulation.events]
     for event in events:
         event.mistaken = event.mistaken or after_bug
-    pairs = [(event, say(event, lambda seq: events[seq - 1])) for event in events]
+    pairs = [(event, describe_event(event, lambda seq: events[seq - 1])) for event in events]
     return [(event, phrase) for event, phrase in pairs if phrase is not None]
 
 

@@ -14,7 +14,7 @@ from raftviz import Simulation
 from raftviz.engine.changes import copy_view, empty_view, put
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error
-from raftviz.narrate import Sentence, say, text
+from raftviz.narrate import Sentence, describe_event, text
 from tests.campaigns import campaign
 from tests.engine.runs import random_command, random_options
 
@@ -151,7 +151,7 @@ def moments(simulation: Simulation) -> Iterator[Moment]:
     heard: dict[str, tuple[str, int]] = {}
     for event in events:
         data, node = event.data, view["nodes"].get(event.node)
-        phrase = say(event, lambda seq: events[seq - 1])
+        phrase = describe_event(event, lambda seq: events[seq - 1])
         if node is not None and phrase is not None:
             request = events[event.cause - 1].data if event.cause else {}
             yield Moment(event, phrase, node, heard.get(str(event.node)), request)

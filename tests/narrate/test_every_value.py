@@ -14,7 +14,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.engine.core.commands import COMMANDS, SELECTOR
 from raftviz.engine.core.events import KINDS, DropReason
-from raftviz.narrate import catalog, say, say_command
+from raftviz.narrate import catalog, describe_command, describe_event
 from raftviz.narrate.dispatch import NARRATORS
 from raftviz.raft import RaftRules, core
 from raftviz.raft import messages as rpcs
@@ -44,7 +44,7 @@ def properties(schema: dict[str, Any]) -> dict[str, Any]:
 
 @pytest.mark.parametrize("name", COMMANDS)
 def test_every_command_has_phrase(name: str) -> None:
-    phrase = say_command({name: COMMANDS[name].example})
+    phrase = describe_command({name: COMMANDS[name].example})
     assert phrase.key.startswith(f"command.{name}"), f"i18n/narration lacks command.{name}"
 
 
@@ -121,7 +121,7 @@ def test_every_client_request_has_phrase(name: str) -> None:
     for command in ({"timeout": "node1"}, {"settle": True}, {name: COMMANDS[name].example}):
         simulation.do(command)
     asked = next(event for event in simulation.events if event.kind == "client_request")
-    phrase = say(asked, lambda seq: simulation.events[seq - 1])
+    phrase = describe_event(asked, lambda seq: simulation.events[seq - 1])
     assert phrase is not None and phrase.key != "client_request.other", asked.data["request"]
 
 

@@ -19,7 +19,7 @@ def test_reply_without_value_is_not_narrated_as_null(protocol: str) -> None:
     simulation.do({"settle": True})
     events = simulation.events
     answer = [event for event in events if event.kind == "client_reply"][-1]
-    phrase = narrate.say(answer, lambda seq: events[seq - 1])
+    phrase = narrate.describe_event(answer, lambda seq: events[seq - 1])
     assert phrase is not None
     assert "null" not in narrate.text(phrase, "en")
     assert "null" not in narrate.text(phrase, "zh")

@@ -11,7 +11,7 @@ import pytest
 from raftviz import Simulation, lessons
 from raftviz.engine.core.events import KINDS, Event, Payload
 from raftviz.i18n.catalogs import PLACEHOLDER
-from raftviz.narrate import Sentence, catalog, say, text
+from raftviz.narrate import Sentence, catalog, describe_event, text
 from tests.lessons.cached_runs import played
 from tests.narrate.buggy_runs import all_buggy_runs
 from tests.narrate.stories import STORIES, narrated_events, run, texts
@@ -194,7 +194,7 @@ def keys_of(value: Any) -> Iterator[str]:
 def narrate_single_event(kind: str, data: Payload) -> Sentence | None:
     """Narrate a single event that has no history."""
     event = Event(1, 0, kind, "b", None, data)
-    return say(event, lambda seq: event)
+    return describe_event(event, lambda seq: event)
 
 
 @cache
@@ -326,7 +326,7 @@ def test_stickiness_denial_beyond_lookback_limit(kind: str, why: str, expected: 
     filler = Event(2, 90_000, "timer_set", "a", 1, {"name": "election", "due": None})
     data = {"for": "a", "granted": False, "term": 2, "why": why}
     event = Event(9000, 100_000, kind, "b", 8999, data)
-    phrase = say(event, lambda seq: start if seq == 1 else filler)
+    phrase = describe_event(event, lambda seq: start if seq == 1 else filler)
     assert phrase is not None
     assert phrase.key == OUT_OF_REACH[kind]
     assert text(phrase).startswith(expected)
@@ -337,7 +337,7 @@ def test_vote_after_bug_omits_reason_beyond_lookback_limit() -> None:
     asked = Event(2, 90_000, "message_delivered", "a", 1, {"lastLogIndex": 1, "lastLogTerm": 1})
     data = {"for": "a", "granted": True, "term": 2, "why": "granted"}
     event = Event(9000, 100_000, "voted", "b", 8999, data, mistaken=True)
-    phrase = say(event, lambda seq: start if seq == 1 else asked)
+    phrase = describe_event(event, lambda seq: start if seq == 1 else asked)
     assert phrase is not None
     assert text(phrase) == "b votes for a in term 2."
 

@@ -13,7 +13,7 @@ from raftviz import Simulation, session
 from raftviz.checks import LINEARIZABILITY, PROPERTIES, check_linearizability
 from raftviz.engine.core.events import CheckResult
 from raftviz.i18n.narration import Value, placeholders
-from raftviz.narrate import Sentence, catalog, say, sentence, text
+from raftviz.narrate import Sentence, catalog, describe_event, sentence, text
 from raftviz.narrate.formatting import property_name
 from raftviz.session import Session
 from tests.checks.histories import parse_script
@@ -45,7 +45,8 @@ def english_words(wording: str) -> set[str]:
 def violation_texts(simulation: Simulation, lang: str) -> list[str]:
     """Return the narration of each violation of a run in the given language."""
     narrated = [
-        say(event, lambda seq: simulation.events[seq - 1]) for event in simulation.violations
+        describe_event(event, lambda seq: simulation.events[seq - 1])
+        for event in simulation.violations
     ]
     return [text(phrase, lang) for phrase in narrated if phrase is not None]
 
@@ -67,7 +68,7 @@ def test_checks_and_catalog_use_same_keys() -> None:
 
 def checked(simulation: Simulation) -> Sentence | None:
     """Return the sentence for a run's last event, which holds its verdict."""
-    return say(simulation.events[-1], lambda seq: simulation.events[seq - 1])
+    return describe_event(simulation.events[-1], lambda seq: simulation.events[seq - 1])
 
 
 @pytest.mark.parametrize("key", WHOLE)

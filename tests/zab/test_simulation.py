@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from raftviz import Simulation
-from raftviz.narrate import say
+from raftviz.narrate import describe_event
 from tests.engine.runs import lines
 
 SETTLE = {"settle": True}
@@ -114,4 +114,4 @@ def test_events_of_long_paused_node_are_narrated() -> None:
     events = simulation.events
     woken = [event for event in events[-2000:] if event.kind == "phase_changed"]
     assert woken
-    assert all(say(event, lambda seq: events[seq - 1]) for event in woken)
+    assert all(describe_event(event, lambda seq: events[seq - 1]) for event in woken)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import builtins
 from dataclasses import dataclass, field
 from enum import Enum
 
@@ -46,6 +47,17 @@ class Violation:
     node: str | None
     facts: tuple[int, int]
     said: Sentence | None = field(default=None, compare=False)
+
+    # The field named `property` shadows the built-in decorator in this class.
+    @builtins.property
+    def sentence(self) -> Sentence | None:
+        """The translatable description. This is the standard name of the field `said`."""
+        return self.said
+
+    @builtins.property
+    def events(self) -> tuple[int, int]:
+        """The numbers of the two conflicting events. This is the standard name of the field `facts`."""
+        return self.facts
 
     @classmethod
     def of(

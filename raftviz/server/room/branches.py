@@ -142,8 +142,8 @@ class Branch:
         for event in events:
             if event.kind == "command" and event.seq > (self.at or 1):
                 (text,) = _encode_range(self.simulation, event.seq - 1, event.seq)
-                command: WireEvent = json.loads(text)
-                self.first_command, self.first_command_seq = command.get("say"), event.seq
+                encoded: WireEvent = json.loads(text)
+                self.first_command, self.first_command_seq = encoded.get("say"), event.seq
                 return
 
     def take_log_update(self) -> LogUpdate:

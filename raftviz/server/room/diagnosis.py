@@ -10,7 +10,7 @@ from collections.abc import Callable, Generator
 from typing import TypedDict
 
 from raftviz.engine.diagnosis import WaitAnswer
-from raftviz.narrate import say_wait, say_way_out, wait_sources, wire
+from raftviz.narrate import describe_resolution, describe_wait, wait_sources, wire
 from raftviz.server.core.errors import internal_error
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.room.branches import Branch
@@ -34,10 +34,10 @@ def serialize_wait(answer: WaitAnswer) -> Wait:
     Empty and false fields are omitted.
     """
     reason = answer.reason
-    wait: Wait = {"about": list(answer.about), "say": wire(say_wait(reason.said))}
+    wait: Wait = {"about": list(answer.about), "say": wire(describe_wait(reason.said))}
     if sources := wait_sources(reason.said):
         wait["sources"] = sources
-    if ends := say_way_out(answer.passes, answer.helps):
+    if ends := describe_resolution(answer.passes, answer.helps):
         wait["ends"] = wire(ends)
     if answer.helps:
         wait["helps"] = [dict(command) for command in answer.helps]
@@ -55,7 +55,7 @@ def serialize_wait(answer: WaitAnswer) -> Wait:
 def explain_idle(simulation: Simulation) -> Say:
     """Return the serialized sentence that explains why the cluster is idle."""
     (cluster,) = (each for each in simulation.waiting() if each.about == ("cluster",))
-    return wire(say_wait(cluster.reason.said))
+    return wire(describe_wait(cluster.reason.said))
 
 
 class DiagnosisCache:

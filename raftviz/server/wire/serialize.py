@@ -14,7 +14,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NoReturn, NotRequired, TypedDict
 
 from raftviz.engine.core.events import Event
-from raftviz.narrate import say, wire
+from raftviz.narrate import describe_event, wire
 from raftviz.server.core.errors import ErrorCode, RequestError
 
 _PLACEHOLDER = secrets.token_hex(16)
@@ -78,7 +78,7 @@ def wire_event(event: Event, lookup: Callable[[int], Event]) -> WireEvent:
         "data": event.data,
         "changes": [[list(path), new] for path, _, new in event.changes],
     }
-    sentence = say(event, lookup)
+    sentence = describe_event(event, lookup)
     if sentence is not None:
         payload["say"] = wire(sentence)
     return payload

@@ -14,7 +14,7 @@ import { bothRuns } from './compared_run.js';
 import { createFigureRenderer, describeFigure, drawSideBySide } from './figure.js';
 import { FRAMES_PER_SECOND, LAST_FRAME_DURATION, MAX_FRAMES, encodeGif, frameCount, frameTime } from './video.js';
 import { videoRate } from './video_speed.js';
-import { videoWindow, modelAt, pOfTime, stepSpan, trimEmptyEnd } from './model_at.js';
+import { videoWindow, modelAt, toPresentationTime, stepSpan, trimEmptyEnd } from './model_at.js';
 import { CLIP_SECONDS, chosen, isFigure, isVideo } from './options.js';
 import { pngOf } from './raster.js';
 import { sessionFile } from './session_file.js';
@@ -58,7 +58,7 @@ export function createExportContent(source, model, typedRange) {
   /** @returns {Range|string} The entered range, or an error message. */
   function rangeBetween() {
     const typed = typedRange();
-    const [p0, p1] = typed ? typed.map((ms) => pOfTime(journal, ms * 1000)) : [0, 0];
+    const [p0, p1] = typed ? typed.map((ms) => toPresentationTime(journal, ms * 1000)) : [0, 0];
     if (p1 > p0) return until({ p0, p1 });
     const [min, max] = [journal.timeAt(model.span[0]), journal.now()].map((time) => Math.floor(time / 1000));
     return t('takeaway.wrong.between', { least: min, most: max });

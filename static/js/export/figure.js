@@ -14,7 +14,7 @@ import { nodesWithLines } from '../views/parts/reveal_limit.js';
 import { describeNode } from '../views/stage/node_description.js';
 import { readColors } from './colors.js';
 import { legend, symbolsInDiagram, symbolsOnStage } from './legend.js';
-import { pOfTime } from './model_at.js';
+import { toPresentationTime } from './model_at.js';
 import { createOffscreenStage } from './offscreen_stage.js';
 import { withFixedWidths } from './portable_text.js';
 import { copyStage } from './stage_copy.js';
@@ -118,7 +118,7 @@ export function axisTicks(journal, span, width) {
   for (const step of roundNumbers(Math.max(1000, (last - first) / (width / MIN_TICK_SPACING)))) {
     found = [];
     for (let time = Math.ceil(first / step) * step; time <= last; time += step) {
-      const x = toX(span, Math.max(span.p0, pOfTime(journal, time)), width);
+      const x = toX(span, Math.max(span.p0, toPresentationTime(journal, time)), width);
       if (x <= width) found.push(tick(x, time, width));
     }
     if (found.every((each, i) => i === 0 || each.from - found[i - 1].to >= MIN_LABEL_GAP)) break;

@@ -42,7 +42,7 @@ export function modelAt(model, journal, p, seq = journal.seqAt(p)) {
  * @param {number} time Virtual time, µs.
  * @returns {number} The first presentation time at this virtual time; the end of the branch if there is none.
  */
-export function pOfTime(journal, time) {
+export function toPresentationTime(journal, time) {
   let low = 0;
   let high = journal.end();
   if (journal.timeAt(high) < time) return high;

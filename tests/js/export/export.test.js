@@ -25,7 +25,7 @@ import {
   widthOf,
   toXml,
 } from '../../../static/js/export/svg_markup.js';
-import { modelAt, pOfTime, stepSpan } from '../../../static/js/export/model_at.js';
+import { modelAt, toPresentationTime, stepSpan } from '../../../static/js/export/model_at.js';
 import { createSvgCanvas } from '../../../static/js/export/svg_canvas.js';
 import { legend, symbolsInDiagram, symbolsOnStage } from '../../../static/js/export/legend.js';
 import { arcPath } from '../../../static/js/export/stage_copy.js';
@@ -189,11 +189,11 @@ test('the exported model depends only on presentation time', () => {
 test('maps a virtual time to the first presentation time that reaches it', () => {
   const journal = journalOf(recorded('partition'));
   for (const time of [0, 10_000, 77_000, journal.now()]) {
-    const p = pOfTime(journal, time);
+    const p = toPresentationTime(journal, time);
     assert.ok(journal.timeAt(p) >= time);
     assert.ok(p === 0 || journal.timeAt(p - 2) < time);
   }
-  assert.equal(pOfTime(journal, journal.now() + 1), journal.end());
+  assert.equal(toPresentationTime(journal, journal.now() + 1), journal.end());
 });
 
 test('axis ticks cover the range at a round interval without overlapping labels', () => {
