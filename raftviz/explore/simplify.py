@@ -11,7 +11,8 @@ from raftviz.engine.actions.clients import CLIENT_COMMANDS
 from raftviz.explore.initial_states import NodeState
 from raftviz.explore.schedule import Schedule
 from raftviz.explore.swarm import ScheduleCluster
-from raftviz.protocols.command_types import Command, MessageFilter, Scalar, Selector
+from raftviz.protocols.base import Value
+from raftviz.protocols.command_types import Command, MessageFilter, Selector
 
 SETTLE: Command = {"settle": True}
 
@@ -150,7 +151,7 @@ def _renumber_values(schedule: Schedule) -> Schedule:
     """Return `schedule` with the values that clients write renumbered from 1."""
     numbers: dict[str, int] = {}
 
-    def renumber(value: Scalar) -> int:
+    def renumber(value: Value) -> int:
         return numbers.setdefault(json.dumps(value), len(numbers) + 1)
 
     commands = copy.deepcopy(schedule.commands)

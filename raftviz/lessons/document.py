@@ -10,7 +10,8 @@ from collections.abc import Mapping
 from typing import NotRequired, TypedDict, cast
 
 from raftviz.lessons.yaml_tree import Tree
-from raftviz.protocols.command_types import Command, Scalar
+from raftviz.protocols.base import Value
+from raftviz.protocols.command_types import Command
 from raftviz.simulation.inputs import ClusterConfig
 
 Fields = Mapping[str, object]
@@ -60,8 +61,8 @@ class QuestionDocument(TypedDict, total=False):
     """A step's `ask` block, which has `answer`, or `predict` block, which has `field` and `after`."""
 
     question: str
-    choices: list[Scalar | None]
-    answer: Scalar | None
+    choices: list[Value | None]
+    answer: Value | None
     field: str
     after: Command | list[Command]
     why: str

@@ -13,7 +13,7 @@ from raftviz.protocols import event_data as ev
 from raftviz.utils.immutable import immutable
 
 NodeId = str
-Value = str | int | float | bool
+Value = ev.Value
 AdminArgument = NodeId | list[NodeId] | None
 """The argument of an admin command: one node, the new members, or nothing."""
 Change = tuple[tuple[str | int, ...], Any, Any]

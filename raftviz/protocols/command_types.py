@@ -8,9 +8,8 @@ They live in this package because protocols suggest commands and cannot import t
 
 from typing import Any, Literal, NotRequired, TypedDict
 
-from raftviz.protocols.base import NodeId
+from raftviz.protocols.base import NodeId, Value
 
-Scalar = str | int | float | bool
 ReadMode = Literal["linearizable", "lease", "local"]
 
 # `from` is a Python keyword, so types with that field use the functional syntax.
@@ -97,13 +96,13 @@ class KeyArgs(RequestArgs):
 class WriteArgs(KeyArgs):
     """Argument of `write`."""
 
-    value: Scalar
+    value: Value
 
 
 class CasArgs(WriteArgs, total=False):
     """Argument of `cas`."""
 
-    expected: Scalar
+    expected: Value
 
 
 class ReadArgs(KeyArgs, total=False):
