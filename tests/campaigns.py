@@ -16,3 +16,9 @@ def slow(*values: object, id: str | None = None) -> Any:
 def campaign(cases: Iterable[object], fast: int = 1) -> list[Any]:
     """Return `cases`, usually seeds, with all but the first `fast` marked as slow."""
     return [case if index < fast else slow(case) for index, case in enumerate(cases)]
+
+
+def sweep(representative: Any, *others: Any) -> list[Any]:
+    """Return cases with all but the first marked as slow. A tuple holds several arguments."""
+    cases = [case if isinstance(case, tuple) else (case,) for case in others]
+    return [representative, *(slow(*case) for case in cases)]

@@ -12,7 +12,7 @@ from playwright.sync_api import BrowserContext, Page, Route, expect
 from raftviz import lessons
 from tests.browser.conftest import DESKTOP
 from tests.browser.room import Room, elected
-from tests.browser.sweep import sweep
+from tests.campaigns import sweep
 from tests.server.process import Server
 
 pytestmark = pytest.mark.usefixtures("context_pool")

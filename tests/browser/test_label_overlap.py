@@ -12,7 +12,7 @@ from playwright.sync_api import BrowserContext, Page, expect
 from raftviz import session
 from raftviz.simulation import Simulation
 from tests.browser.room import Room
-from tests.browser.sweep import sweep
+from tests.campaigns import sweep
 from tests.server.process import Client, Server
 
 pytestmark = pytest.mark.usefixtures("context_pool")

@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 
 from raftviz import lessons
 from tests.browser.room import Room
-from tests.browser.sweep import sweep
+from tests.campaigns import sweep
 from tests.lessons.test_document import document_lines, missing
 
 Open = Callable[..., Room]

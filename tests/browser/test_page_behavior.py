@@ -11,7 +11,7 @@ from playwright.sync_api import BrowserContext, WebSocketRoute, expect
 
 from tests.browser.proxy import Proxy
 from tests.browser.room import Room, elected, follower_of
-from tests.browser.sweep import sweep
+from tests.campaigns import sweep
 from tests.server.process import Server
 
 pytestmark = pytest.mark.usefixtures("context_pool")

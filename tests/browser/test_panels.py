@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.room import Room
-from tests.browser.sweep import sweep
+from tests.campaigns import sweep
 
 pytestmark = pytest.mark.usefixtures("context_pool")
 

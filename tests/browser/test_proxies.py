@@ -10,7 +10,7 @@ from playwright.sync_api import BrowserContext, expect
 
 from tests.browser.proxy import Proxy
 from tests.browser.room import Room
-from tests.browser.sweep import sweep
+from tests.campaigns import sweep
 from tests.server.process import Server
 
 SHORT_TIMEOUT = """

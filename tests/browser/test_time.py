@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import FloatRect, Locator, expect
 
 from tests.browser.room import Room
-from tests.browser.sweep import sweep
+from tests.campaigns import sweep
 
 pytestmark = pytest.mark.usefixtures("context_pool")
 

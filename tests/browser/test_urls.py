@@ -9,7 +9,7 @@ from playwright.sync_api import BrowserContext, expect
 
 from raftviz import lessons
 from tests.browser.room import Room
-from tests.browser.sweep import sweep
+from tests.campaigns import sweep
 from tests.server.process import Server
 
 pytestmark = pytest.mark.usefixtures("context_pool")

@@ -4,12 +4,10 @@ from __future__ import annotations
 
 import ast
 import random
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import suppress
-from functools import cache
 from pathlib import Path
-from types import UnionType
-from typing import Any, get_args, get_origin, get_type_hints, is_typeddict
+from typing import get_args, is_typeddict
 
 import pytest
 
@@ -21,6 +19,7 @@ from raftviz.protocols import command_types
 from raftviz.protocols import event_data as ev
 from tests.engine import runs
 from tests.narrate import stories
+from tests.typed_data import conforms, field_types
 
 PACKAGE = Path(raftviz.__file__).parent
 CONSUMERS = [
@@ -32,28 +31,8 @@ OTHER_KEYS = {
 }  # fmt: skip
 """Optional keys of dicts that are not event data, such as raft.tla records."""
 
-field_types = cache(get_type_hints)
 
 DATA_TYPES = {kind: get_args(field_types(ev)[kind.upper()])[0] for kind in KINDS}
-
-
-def conforms(value: object, hint: Any) -> bool:
-    """Return whether `value` has the type `hint`, with no missing or undeclared fields."""
-    origin, arguments = get_origin(hint), get_args(hint)
-    if is_typeddict(hint):
-        fields = field_types(hint)
-        return (
-            isinstance(value, dict)
-            and hint.__required_keys__ <= value.keys() <= fields.keys()
-            and all(conforms(item, fields[name]) for name, item in value.items())
-        )
-    if origin is UnionType:
-        return any(conforms(value, option) for option in arguments)
-    if origin is list:
-        return isinstance(value, list) and all(conforms(item, arguments[0]) for item in value)
-    if origin in (dict, Mapping):
-        return isinstance(value, dict) and all(conforms(v, arguments[1]) for v in value.values())
-    return hint is Any or type(value) is hint or (hint is float and type(value) is int)
 
 
 def mismatches(simulation: Simulation) -> list[object]:

@@ -7,17 +7,10 @@ values that come from untyped code.
 from __future__ import annotations
 
 import inspect
-from collections.abc import Callable, Mapping
-from types import UnionType
+from collections.abc import Callable
+from functools import partial
 from typing import (
-    Any,
-    Literal,
-    NotRequired,
-    Union,
-    get_args,
-    get_origin,
     get_type_hints,
-    is_typeddict,
 )
 
 import pytest
@@ -27,6 +20,7 @@ from raftviz.server.wire import broadcasts, responses
 from raftviz.server.wire.messages import MESSAGE_KINDS, OpenFields
 from raftviz.server.wire.requests import Position
 from raftviz.server.wire.serialize import Encoded, WireEvent
+from tests import typed_data
 from tests.server.process import Client
 
 BROADCASTS = {
@@ -61,42 +55,7 @@ CONVERSATION = [
 ]
 
 
-def check(value: Any, expected: Any, path: str) -> None:
-    """Assert that decoded JSON has the type `expected`, with no missing or undeclared field."""
-    expected = list[WireEvent] if expected is Encoded else expected
-    origin, args = get_origin(expected), get_args(expected)
-    if is_typeddict(expected):
-        hints = get_type_hints(expected, include_extras=True)
-        # `__required_keys__` misses `NotRequired` in postponed annotations.
-        required = {
-            k for k in expected.__required_keys__ if get_origin(hints[k]) is not NotRequired
-        }
-        assert isinstance(value, dict), path
-        assert required <= value.keys() <= hints.keys(), path
-        for key, item in value.items():
-            check(item, hints[key], f"{path}.{key}")
-    elif origin is NotRequired:
-        check(value, args[0], path)
-    elif origin in (Union, UnionType):
-        problems = []
-        for option in args:
-            try:
-                check(value, option, path)
-            except AssertionError as problem:
-                problems.append(str(problem))
-        assert len(problems) < len(args), problems
-    elif origin is Literal:
-        assert value in args, path
-    elif origin in (list, tuple):
-        assert isinstance(value, list), path
-        for item, arg in zip(value, args * len(value) if origin is list else args, strict=True):
-            check(item, arg, f"{path}[]")
-    elif origin in (dict, Mapping):
-        assert isinstance(value, dict), path
-        for key, item in value.items():
-            check(item, args[1], f"{path}.{key}")
-    elif expected is not Any:
-        assert isinstance(value, int | float if expected is float else expected), path
+check = partial(typed_data.check, decoded={Encoded: list[WireEvent]})
 
 
 @pytest.mark.parametrize("name", sorted(MESSAGE_KINDS.keys() - {"open"}))
