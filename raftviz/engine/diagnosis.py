@@ -29,6 +29,7 @@ from raftviz.protocols.waits import (
     Reason,
     Situation,
     Topic,
+    Verdict,
     Wait,
     phrase,
 )
@@ -83,6 +84,7 @@ def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None
         clients={name: _last_request(seen, name) for name in seen.clients},
         committed=committed,
         last_committed=known.last,
+        voided=seen.voided,
     )
 
 
@@ -130,6 +132,7 @@ class WaitAnswer:
     `passes` means that the wait resolves without intervention. Otherwise, `helps` lists commands
     that resolve it when run in order, letting messages settle after each; it is empty if no fix is
     known. `main` means that it also explains why the cluster as a whole makes no progress.
+    `verdict` is the fate of every entry in the topic's range, or None for other topics.
     """
 
     about: Topic
@@ -137,6 +140,7 @@ class WaitAnswer:
     passes: bool
     helps: CommandSequence
     main: bool
+    verdict: Verdict | None = None
 
 
 def diagnose(
@@ -156,10 +160,23 @@ def _diagnose(cluster: Cluster, now: Situation, trials: _Trials) -> Iterator[Wai
         passes = fix == () or (fix is not None and not now.manual_timers and _is_automatic(fix))
         helps = () if fix is None or passes else fix
         reason = wait.reason
-        if cluster.has_bugs:
-            reason = replace(reason, said=(*reason.said, phrase("waits.mistaken")))
-        yield WaitAnswer(wait.about, reason, passes, helps, wait.main)
+        if caveat := _caveat(wait.about, now.voided, cluster.has_bugs):
+            reason = replace(reason, said=(*reason.said, phrase(caveat)))
+        yield WaitAnswer(wait.about, reason, passes, helps, wait.main, _verdict(wait, now))
     yield from _diagnose_faults(now, f"{cluster.protocol.phrase_prefix}waits")
+
+
+def _caveat(about: Topic, voided: tuple[str, ...], has_bugs: bool) -> str | None:
+    """Return the key of the phrase that says why the usual guarantees do not cover a topic."""
+    if has_bugs and about[0] != "entry":
+        return "waits.mistaken"
+    return f"waits.voided.{voided[0]}" if voided and about[0] in ("entry", "client") else None
+
+
+def _verdict(wait: Wait, now: Situation) -> Verdict | None:
+    if wait.about[0] != "entry":
+        return None
+    return "open" if now.voided or wait.verdict is None else wait.verdict
 
 
 def _is_automatic(fix: CommandSequence) -> bool:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any, Protocol
+from typing import Any, Literal, Protocol
 
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Message, NodeId
@@ -21,6 +21,12 @@ It is ("entry", node, first, last), ("client", name), ("node", id), ("members",)
 to), or ("cluster",) for the cluster as a whole.
 """
 
+Verdict = Literal["committed", "lost", "open"]
+"""The fate of a log entry, over all future crashes, restarts, timeouts, requests and network faults.
+
+A "committed" entry can never be lost, whether or not any node knows that. A "lost" entry can never
+be committed. Every other entry is "open", as is every entry once the guarantees are void.
+"""
 
 PhraseParam = str | int | Sequence[str]
 
@@ -81,13 +87,15 @@ class Wait:
     """A blocked operation and the reason why it is blocked.
 
     `over` tests whether the wait has ended in a later situation. A `main` wait also explains why
-    the cluster as a whole makes no progress.
+    the cluster as a whole makes no progress. A wait for entries has a `verdict`, which holds for
+    every index in its range.
     """
 
     about: Topic
     reason: Reason
     over: Callable[[Situation], bool]
     main: bool = False
+    verdict: Verdict | None = None
 
 
 class InFlight(Protocol):
@@ -154,6 +162,9 @@ class Situation:
     - `due_us`: when each running timer expires, or None if a user must fire it.
     - `committed`: the entry committed at an index up to `last_committed`, even if no node remembers
       it.
+    - `voided`: what has voided the protocol's guarantees so far: "wipe", "restore", "inject",
+      "force_new_cluster", "bugs", or "given" for an unreachable initial state. If there is any, an
+      explanation must not call an entry safe or lost.
     """
 
     states: Mapping[NodeId, Any]
@@ -167,3 +178,4 @@ class Situation:
     clients: Mapping[str, LastRequest]
     committed: Callable[[int], CommittedEntry | None]
     last_committed: int
+    voided: tuple[str, ...] = ()

@@ -36,6 +36,7 @@ def restore(cluster: Cluster, node_id: NodeId, cause: int) -> None:
             where="restore",
             node=node_id,
         )
+    cluster.void("restore")
     if not cluster.crashed[node_id]:
         nodes.stop_node(cluster, node_id, cause)
     durable = cluster.backups[node_id]

@@ -132,6 +132,7 @@ def inject(cluster: Cluster, message: dict[str, Any], cause: int) -> None:
         raise CommandError(kind="inject.self", where="inject.to")
     require_running(cluster, message["to"], "inject")
     parsed = cluster.rules.parse_message(message)
+    cluster.void("inject")
     number = cluster.next_message
     cluster.next_message = number + 1
     seq = cluster.last_seq + 1

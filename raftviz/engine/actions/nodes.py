@@ -28,6 +28,7 @@ def crash(cluster: Cluster, node_id: NodeId, cause: int) -> None:
 def wipe(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     """Crash a node and erase its disk, a fault that Raft does not tolerate."""
     require_node(cluster, node_id, "wipe")
+    cluster.void("wipe")
     stop_node(cluster, node_id, cause, wiped=True)
     cluster.boundary()
 
@@ -292,6 +293,7 @@ def force_new_cluster(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     node = cluster.nodes[require_running(cluster, node_id, "force_new_cluster")]
     known_index = cluster.rules.commit_index(node.state)
     effects = node.order("force_new_cluster", None)
+    cluster.void("force_new_cluster")
 
     def log_end(other: NodeId) -> tuple[int, int]:
         disk = cluster.disk_views[other]

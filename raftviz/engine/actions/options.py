@@ -14,7 +14,6 @@ from raftviz.engine.core.cluster import Cluster
 from raftviz.errors import CommandError
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Change, NodeId
-from raftviz.protocols.bugs import OPTION, can_violate_invariants
 from raftviz.protocols.rules import Rules
 
 
@@ -95,8 +94,8 @@ def _install(cluster: Cluster, rules: Rules, own: Mapping[NodeId, Rules]) -> Non
         for node_id, overrides in own.items()
         if overrides.options() != rules.options()
     }
-    bugs = (overrides.options().get(OPTION, ()) for overrides in (rules, *own.values()))
-    cluster.has_bugs = cluster.has_bugs or any(map(can_violate_invariants, bugs))
+    for each in (rules, *own.values()):
+        cluster.record_bugs(each)
     for node_id, node in cluster.nodes.items():
         cluster.nodes[node_id] = cluster.rules_of(node_id).resume(node_id, node.state)
 

@@ -63,8 +63,10 @@ class Cluster:
     network: Network
     timeouts: Stream
     manual: bool
-    has_bugs: bool
+    has_bugs: bool = False
     """Whether a harmful injected bug has been enabled at any point so far."""
+    voided: tuple[str, ...] = ()
+    """What has voided the protocol's guarantees so far, in order (see `Situation.voided`)."""
     node_rules: dict[NodeId, Rules] = field(default_factory=dict)
     now_us: int = 0
     steps: int = 0
@@ -110,8 +112,8 @@ class Cluster:
         manual: bool,
     ) -> Cluster:
         """Create a cluster of fresh nodes that have not started yet."""
-        has_bugs = can_violate_invariants(rules.options().get(OPTION, ()))
-        cluster = cls(node_ids, protocol, rules, network, timeouts, manual, has_bugs)
+        cluster = cls(node_ids, protocol, rules, network, timeouts, manual)
+        cluster.record_bugs(rules)
         for node_id in node_ids:
             cluster._create_node(node_id, None)
         return cluster
@@ -129,6 +131,17 @@ class Cluster:
         for node_id, node in self.nodes.items():
             other.nodes[node_id] = self.rules_of(node_id).resume(node_id, node.state)
         return other
+
+    def void(self, cause: str) -> None:
+        """Record that `cause` has voided the protocol's guarantees for the rest of the run."""
+        if cause not in self.voided:
+            self.voided = (*self.voided, cause)
+
+    def record_bugs(self, rules: Rules) -> None:
+        """Record the injected bugs of `rules`, whose damage outlasts switching them off."""
+        if bugs := rules.options().get(OPTION, ()):
+            self.void(OPTION)
+            self.has_bugs = self.has_bugs or can_violate_invariants(bugs)
 
     def rules_of(self, node_id: NodeId) -> Rules:
         """Return a node's protocol rules, including any per-node option overrides."""
