@@ -30,6 +30,10 @@ class CommittedEntries:
         found = self._history.first_commitment(index)
         return None if found is None or found[0] > self._upto else found[1:]
 
+    def is_copy(self, index: int, term: int) -> bool:
+        """Return whether the entry with this index and term is the one committed at `index`."""
+        return self(index) is not None and self._history.is_committed_copy(index, term)
+
 
 class Monitor:
     """A safety checker for one run. Pass every event to `observe`, in order.

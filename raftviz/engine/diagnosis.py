@@ -50,6 +50,10 @@ class CommitLookup(Protocol):
         """
         ...
 
+    def is_copy(self, index: int, term: int) -> bool:
+        """Return whether the entry with this index and term is the one committed at `index`."""
+        ...
+
 
 def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None) -> Situation:
     """Build a global snapshot of a cluster that is between steps.
@@ -85,6 +89,10 @@ def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None
         committed=committed,
         last_committed=known.last,
         voided=seen.voided,
+        disks=dict(seen.disks),
+        blocked=tuple(seen.blocked),
+        final_states={node_id: cluster.nodes[node_id].state for node_id in seen.shown},
+        is_committed_copy=known.is_copy,
     )
 
 

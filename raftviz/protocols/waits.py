@@ -165,6 +165,12 @@ class Situation:
     - `voided`: what has voided the protocol's guarantees so far: "wipe", "restore", "inject",
       "force_new_cluster", "bugs", or "given" for an unreachable initial state. If there is any, an
       explanation must not call an entry safe or lost.
+    - `disks`: each node's persisted state. A node that has never written is missing.
+    - `blocked`: the nodes that are waiting for a write to a stalled disk.
+    - `final_states`: each node's state once it finishes its current step. It differs from `states`
+      only inside a step, which includes a blocked node.
+    - `is_committed_copy`: whether the entry with a given index and term is the one committed there.
+      In Paxos, entries from different ballots can hold the same value.
     """
 
     states: Mapping[NodeId, Any]
@@ -179,3 +185,7 @@ class Situation:
     committed: Callable[[int], CommittedEntry | None]
     last_committed: int
     voided: tuple[str, ...] = ()
+    disks: Mapping[NodeId, Any] = field(default_factory=dict)
+    blocked: Collection[NodeId] = ()
+    final_states: Mapping[NodeId, Any] = field(default_factory=dict)
+    is_committed_copy: Callable[[int, int], bool] = field(default=lambda *_: False, compare=False)

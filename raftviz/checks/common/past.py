@@ -31,6 +31,11 @@ class RunHistory(Protocol):
     def first_commitment(self, index: int) -> tuple[int, int, str, int] | None:
         """Return the first commit at `index` as (event, entry term, node, node's term), or None."""
 
+    def is_committed_copy(self, index: int, term: int) -> bool:
+        """Return whether the entry with this index and term is the one committed at `index`."""
+        found = self.first_commitment(index)
+        return found is not None and found[1] == term
+
     def node(self, node_id: str) -> NodeRecord:
         """Return the state that the safety checks have recorded for a node."""
 

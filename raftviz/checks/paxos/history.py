@@ -118,6 +118,11 @@ class History(BaseHistory):
         found = self.chosen.get(index)
         return found and (found.seq, found.ballot, found.node, found.ballot)
 
+    def is_committed_copy(self, index: int, term: int) -> bool:
+        """Return whether the value proposed for a slot in the ballot `term` is the chosen one."""
+        chosen, proposed = self.chosen.get(index), self.proposed.get((index, term))
+        return chosen is not None and proposed is not None and proposed.value == chosen.value
+
     def node(self, node_id: str) -> Acceptor:
         """Return the checker's record of a node."""
         return self.nodes[node_id]

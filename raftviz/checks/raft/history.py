@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import NamedTuple
 
-from raftviz.checks.common.past import NodeRecord
+from raftviz.checks.common.past import NodeRecord, RunHistory
 from raftviz.checks.common.prefixes import EMPTY, UNKNOWN, Configuration, EntryKey, Prefixes
 from raftviz.protocols import event_data as ev
 
@@ -231,7 +231,7 @@ class HistorySnapshot(NamedTuple):
         return found
 
 
-class History:
+class History(RunHistory):
     """The state of every node, and the past elections, votes and commits of a Raft run."""
 
     __slots__ = (
