@@ -165,7 +165,8 @@ class Situation:
     - `voided`: what has voided the protocol's guarantees so far: "wipe", "restore", "inject",
       "force_new_cluster", "bugs", or "given" for an unreachable initial state. If there is any, an
       explanation must not call an entry safe or lost.
-    - `disks`: each node's persisted state. A node that has never written is missing.
+    - `disks`: each node's persisted state at the end of the current step, the same moment as
+      `in_flight`. A node that has never written is missing.
     - `blocked`: the nodes that are waiting for a write to a stalled disk.
     - `final_states`: each node's state once it finishes its current step. It differs from `states`
       only inside a step, which includes a blocked node.
