@@ -67,6 +67,11 @@ def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None
         found = known(index)
         return None if found is None else CommittedEntry(*found)
 
+    flights = [
+        flight
+        for flight in cluster.flights.values()
+        if flight.target in seen.nodes and flight.source in seen.nodes
+    ]
     return Situation(
         states={
             node_id: shown
@@ -77,11 +82,7 @@ def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None
         node_rules=seen.node_rules,
         stalled=_impaired_nodes(seen),
         cuts=[key for key in seen.network.pairs() if not _can_deliver(seen.network.link(key))],
-        in_flight=[
-            flight
-            for flight in cluster.flights.values()
-            if flight.target in seen.nodes and flight.source in seen.nodes
-        ],
+        in_flight=flights,
         now_us=seen.now_us,
         due_us={key: timer.due_us for key, timer in seen.timers.items() if isinstance(key, tuple)},
         manual_timers=cluster.manual,
@@ -91,6 +92,7 @@ def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None
         voided=seen.voided,
         disks=dict(cluster.disks),
         blocked=tuple(seen.blocked),
+        queued=[flight for flight in flights if flight.id in seen.held[flight.target]],
         final_states={node_id: cluster.nodes[node_id].state for node_id in seen.shown},
         is_committed_copy=known.is_copy,
     )

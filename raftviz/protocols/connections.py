@@ -37,11 +37,12 @@ class Connections:
         self._in_flight = {
             (each.source, each.target) for each in situation.in_flight if each.lost is None
         }
+        self._queued = {(each.source, each.target) for each in situation.queued}
 
     @property
     def has_in_flight(self) -> bool:
-        """Whether any in-flight message will be delivered."""
-        return bool(self._in_flight)
+        """Whether any in-flight message is bound for a node that can process it."""
+        return not all_delivered(self.situation)
 
     def is_up(self, node_id: NodeId) -> bool:
         """Return whether a node has not crashed. A paused node counts as up."""
@@ -60,14 +61,17 @@ class Connections:
         """Return a code for why `sender_id` has not heard from `peer`.
 
         The code is "down", "paused" or "disk" if the peer is stalled, "sent" or "answered" if a
-        request or reply is in flight, and "cut" or "back" if the outbound or return link is cut.
-        Otherwise it is the result of `rejection_reason`.
+        request or reply is in flight, "queued" if a reply waits at the stalled sender, and "cut" or
+        "back" if the outbound or return link is cut. Otherwise it is the result of
+        `rejection_reason`.
         """
         stalled = self.stall_reason(peer)
         if stalled is not None:
             return stalled
         if (sender_id, peer) in self._in_flight:
             return "sent"
+        if (peer, sender_id) in self._queued:
+            return "queued"
         if (peer, sender_id) in self._in_flight:
             return "answered"
         if (sender_id, peer) in self._cuts:
@@ -310,8 +314,13 @@ def missing_members(tallies: Sequence[Tally], wanted: str) -> list[NodeId]:
 
 
 def all_delivered(later: Situation) -> bool:
-    """Return whether no message that will be delivered is still in flight."""
-    return all(each.lost is not None for each in later.in_flight)
+    """Return whether every in-flight message is lost or bound for a node that cannot process it."""
+    return all(
+        each.lost is not None
+        or each.target in later.blocked
+        or not {"down", "paused"}.isdisjoint(later.stalled.get(each.target, ()))
+        for each in later.in_flight
+    )
 
 
 def answered_predicate(client: str) -> Callable[[Situation], bool]:

@@ -168,6 +168,7 @@ class Situation:
     - `disks`: each node's persisted state at the end of the current step, the same moment as
       `in_flight`. A node that has never written is missing.
     - `blocked`: the nodes that are waiting for a write to a stalled disk.
+    - `queued`: the messages of `in_flight` that have arrived and wait at a paused or blocked node.
     - `final_states`: each node's state once it finishes its current step. It differs from `states`
       only inside a step, which includes a blocked node.
     - `is_committed_copy`: whether the entry with a given index and term is the one committed there.
@@ -188,5 +189,6 @@ class Situation:
     voided: tuple[str, ...] = ()
     disks: Mapping[NodeId, Any] = field(default_factory=dict)
     blocked: Collection[NodeId] = ()
+    queued: Sequence[InFlight] = ()
     final_states: Mapping[NodeId, Any] = field(default_factory=dict)
     is_committed_copy: Callable[[int, int], bool] = field(default=lambda *_: False, compare=False)

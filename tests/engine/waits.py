@@ -77,9 +77,9 @@ def unused_phrases(moments, *prefixes):
     """Return the catalog keys with the given prefixes that no diagnosis uses.
 
     `moments` holds (simulation, sequence number) pairs, where None means the current state.
-    The caveats for void guarantees belong to no protocol, and are tested in `tests/explanations`.
+    The phrases for void guarantees and queued messages are tested in `tests/explanations`.
     """
-    used_keys = {key for key in catalog() if key.startswith("waits.voided.")}
+    used_keys = {key for key in catalog() if key.startswith(("waits.voided.", "peer.queued."))}
     for sim, seq in moments:
         for answer in sim.waiting(seq):
             for each in (
