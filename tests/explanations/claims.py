@@ -1,0 +1,151 @@
+"""What each sentence of an explanation claims, as a predicate over the simulator's state.
+
+A table maps catalog keys to claims. A key without its `.one` or `.many` ending covers both forms.
+This module has the table of the shared keys, and `raft_claims`, `paxos_claims` and `zab_claims`
+each have a `CLAIMS` table for one protocol, which takes precedence.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from importlib import import_module
+from typing import Any
+
+from raftviz import Simulation
+from raftviz.engine.diagnosis import WaitAnswer
+from raftviz.narrate import catalog
+from tests.explanations.facts import Facts
+
+PREFIXES = ("waits.", "paxos.waits.", "zab.waits.", "peer.", "timer.")
+"""The prefixes of the catalog keys that explanations use."""
+
+TABLES = {"raft": "raft", "paxos": "paxos", "multipaxos": "paxos", "zab": "zab"}
+
+
+@dataclass(frozen=True)
+class Said:
+    """One sentence in context. `said["node"]` is the value of its placeholder `node`."""
+
+    key: str
+    params: Mapping[str, Any]
+    answer: WaitAnswer
+    facts: Facts
+
+    def __getitem__(self, name: str) -> Any:
+        return self.params[name]
+
+    @property
+    def sim(self) -> Simulation:
+        """The simulation at the moment that is explained."""
+        return self.facts.sim
+
+    @property
+    def node(self) -> dict[str, Any]:
+        """The visible state of the node that the placeholder `node` names."""
+        return self.facts.nodes[self["node"]]
+
+
+Claim = Callable[[Said], object]
+"""A predicate that is truthy if the sentence is true."""
+
+
+def rule(said: Said) -> bool:
+    """Mark a sentence that states only a general rule, and nothing about this run."""
+    return True
+
+
+def all_of(*claims: Claim) -> Claim:
+    """Return the claim that all of `claims` hold."""
+    return lambda said: all(claim(said) for claim in claims)
+
+
+def each_peer(holds: Callable[[Said, str], object]) -> Claim:
+    """Return the claim that `holds(said, peer)` for each node in the placeholder `peers`."""
+    return lambda said: said["peers"] and all(holds(said, peer) for peer in said["peers"])
+
+
+def verdict(*allowed: str) -> Claim:
+    """Return the claim that the entries in question have one of the `allowed` verdicts.
+
+    For a client, that is the verdict of the entry that the placeholders `node` and `index` of the
+    answer's first sentence name, if it has one. Certainty also requires intact guarantees.
+    """
+
+    def holds(said: Said) -> bool:
+        found = said.answer.verdict
+        params = said.answer.reason.said[0].params
+        if found is None and {"node", "index"} <= params.keys():
+            found = said.facts.verdict(params["node"], int(params["index"]))
+        if said.facts.voided and "open" not in allowed:
+            return False
+        return found is None or found in allowed
+
+    return holds
+
+
+def _expires_next(said: Said) -> bool:
+    due = {node: said.facts.due(node, "election") for node in said.facts.nodes}
+    running = [at for node, at in due.items() if at is not None and said.facts.can_act(node)]
+    own = due[said["node"]]
+    return own in running and own == min(running) and is_time(said["ms"], own)
+
+
+def _next_heartbeat(said: Said) -> bool:
+    due = said.facts.due(said["node"], "heartbeat")
+    return said.facts.can_act(said["node"]) and is_time(said["ms"], due)
+
+
+def is_time(ms: str, time_us: int | None) -> bool:
+    """Return whether a placeholder in milliseconds is the virtual time `time_us`, rounded."""
+    return time_us is not None and abs(float(ms) * 1000 - time_us) <= 51
+
+
+def _has_flag(flag: str) -> Claim:
+    return lambda said: said.node[flag]
+
+
+FLAGS = {"down": "crashed", "paused": "paused", "disk": "stalled"}
+STEMS = ("waits", "paxos.waits", "zab.waits")
+
+SHARED: dict[str, Claim] = {
+    **{f"{stem}.{why}": _has_flag(flag) for stem in STEMS for why, flag in FLAGS.items()},
+    **{f"{stem}.cut": lambda s: s.facts.is_cut(s["from"], s["to"]) for stem in STEMS},
+    **{
+        f"waits.voided.{cause}": lambda s: s.key.rpartition(".")[2] in s.facts.voided
+        for cause in ("wipe", "restore", "inject", "force_new_cluster", "bugs", "given")
+    },
+    "waits.mistaken": lambda s: "bugs" in s.facts.voided,
+    "peer.down": each_peer(lambda s, peer: s.facts.nodes[peer]["crashed"]),
+    "peer.paused": each_peer(lambda s, peer: s.facts.nodes[peer]["paused"]),
+    "peer.disk": each_peer(lambda s, peer: s.facts.nodes[peer]["stalled"]),
+    "peer.sent": each_peer(lambda s, peer: s.facts.traveling(s["node"], peer)),
+    "peer.answered": each_peer(lambda s, peer: s.facts.traveling(peer, s["node"])),
+    "peer.queued": each_peer(lambda s, peer: s.facts.queued(peer, s["node"])),
+    "peer.cut": each_peer(lambda s, peer: s.facts.is_cut(s["node"], peer)),
+    "peer.back": each_peer(lambda s, peer: s.facts.is_cut(peer, s["node"])),
+    "peer.forgot": lambda s: s.facts.voided,
+    "timer.hand": lambda s: s.sim.timers == "manual",
+    "timer.heartbeat.hand": lambda s: s.sim.timers == "manual" and "heartbeat" in s.node["timers"],
+    "timer.election": _expires_next,
+    "timer.heartbeat": _next_heartbeat,
+}
+
+
+def table_for(protocol: str) -> dict[str, Claim]:
+    """Return the claims of every sentence that a protocol may use."""
+    try:
+        return SHARED | import_module(f"tests.explanations.{TABLES[protocol]}_claims").CLAIMS
+    except ModuleNotFoundError:
+        return SHARED
+
+
+def find_claim(table: Mapping[str, Claim], key: str) -> Claim | None:
+    """Return the claim of a catalog key, or None if the table has none."""
+    return table.get(key) or table.get(key.removesuffix(".one").removesuffix(".many"))
+
+
+def keys_without_claim() -> list[str]:
+    """Return the explanation keys of the catalog that no table covers."""
+    table = {key: claim for protocol in TABLES for key, claim in table_for(protocol).items()}
+    return [key for key in catalog() if key.startswith(PREFIXES) and not find_claim(table, key)]

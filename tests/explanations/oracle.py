@@ -1,0 +1,177 @@
+"""Checks of `sim.waiting()` against what the simulator really does."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+
+from raftviz import Simulation
+from raftviz.engine.core import loop
+from raftviz.engine.diagnosis import WaitAnswer, situation
+from tests.explanations.claims import Said, find_claim, table_for
+from tests.explanations.continuations import Future, continuations
+from tests.explanations.facts import Entry, Facts, entry_at
+from tests.explanations.scenarios import SETTLE, Command
+
+HORIZON_US = 10_000_000
+"""How long a wait that is said to end by itself may last."""
+
+
+@dataclass(frozen=True)
+class Fault:
+    """A false statement in `answer`. `future` holds the commands that refute it, if it takes any."""
+
+    kind: str
+    answer: WaitAnswer
+    detail: str = ""
+    future: tuple[Command, ...] = ()
+
+
+def find_faults(sim: Simulation, seed: int = 0, futures: int = 12) -> list[Fault]:
+    """Check every explanation of a simulation's latest moment, trying `futures` continuations."""
+    facts = Facts(sim, sim.waiting())
+    return [
+        *check_verdicts(facts),
+        *check_futures(facts, random.Random(seed), futures),
+        *check_resolutions(facts),
+        *check_claims(facts),
+    ]
+
+
+def judged_entries(facts: Facts) -> Iterator[tuple[WaitAnswer, Entry]]:
+    """Yield each entry in the range of each answer about entries."""
+    for answer in facts.answers:
+        if answer.about[0] == "entry":
+            _, node, first, last = answer.about
+            entries = (facts.entry(node, index) for index in range(first, last + 1))
+            yield from ((answer, entry) for entry in entries if entry)
+
+
+def check_verdicts(facts: Facts) -> Iterator[Fault]:
+    """Check the verdicts against what has already happened in the run."""
+    for answer in facts.answers:
+        is_entry = answer.about[0] == "entry"
+        if (answer.verdict is None) == is_entry:
+            yield Fault("verdict on the wrong topic", answer)
+        elif is_entry and facts.voided:
+            if answer.verdict != "open":
+                yield Fault("certain although voided", answer)
+            if not any(each.key.startswith("waits.voided.") for each in answer.reason.said):
+                yield Fault("silent although voided", answer)
+    for answer, entry in () if facts.voided else judged_entries(facts):
+        index = entry["index"]
+        if facts.conflicts(answer.about[1], index):
+            if answer.verdict != "lost":
+                yield Fault(f"conflicting entry called {answer.verdict}", answer, f"index {index}")
+        elif index in facts.committed and answer.verdict != "committed":
+            yield Fault(f"committed entry called {answer.verdict}", answer, f"index {index}")
+
+
+def check_futures(facts: Facts, rng: random.Random, count: int) -> Iterator[Fault]:
+    """Check that no continuation applies a lost entry, or another in place of a committed one.
+
+    The run's own history already decides the entries that some node has committed, so most of the
+    effort goes to moments with a verdict that looks further ahead.
+    """
+    certain = [pair for pair in judged_entries(facts) if pair[0].verdict != "open"]
+    if not certain or facts.voided:
+        return
+    if all(
+        entry["index"] in facts.committed or facts.conflicts(answer.about[1], entry["index"])
+        for answer, entry in certain
+    ):
+        count = min(count, 2)
+    last = max(entry["index"] for _, entry in certain)
+    for future in continuations(facts.sim, rng, last, count):
+        applied = {entry["index"]: entry for entry in future.applied()}
+        for answer, entry in certain:
+            winner = applied.get(entry["index"])
+            if winner and facts.same(winner, entry) != (answer.verdict == "committed"):
+                outcome = "applied" if answer.verdict == "lost" else "replaced"
+                kind = f"{answer.verdict} entry is {outcome}"
+                yield Fault(kind, answer, f"index {entry['index']}", tuple(future.commands))
+                return
+
+
+def undecided_doubts(facts: Facts, rng: random.Random, count: int) -> Iterator[Fault]:
+    """Yield open entries for which no continuation found one of the two fates.
+
+    The search is incomplete, so these are hints for a developer and not proven faults.
+    """
+    pairs = [pair for pair in judged_entries(facts) if pair[0].verdict == "open"]
+    if not pairs or facts.voided:
+        return
+    last = max(entry["index"] for _, entry in pairs)
+    applied = [e for each in continuations(facts.sim, rng, last, count) for e in each.applied()]
+    for answer, entry in pairs:
+        fates = {facts.same(each, entry) for each in applied if each["index"] == entry["index"]}
+        if len(fates) == 1:
+            fate = "applied" if True in fates else "replaced"
+            yield Fault(f"open entry was always {fate}", answer, f"index {entry['index']}")
+
+
+def check_resolutions(facts: Facts) -> Iterator[Fault]:
+    """Check that a wait ends as time passes if it `passes`, and after the commands in `helps`."""
+    sim = facts.sim
+    waits = list(
+        sim._cluster.rules.waits(situation(sim._cluster, sim._monitor.committed(len(sim.events))))
+    )
+    pending = []
+    for position, answer in enumerate(facts.answers):
+        over = _ending(facts, answer, waits[position].over if position < len(waits) else None)
+        if answer.passes:
+            pending.append((answer, over))
+        elif answer.helps:
+            future = Future(sim)
+            future.do(SETTLE, *(each for command in answer.helps for each in (command, SETTLE)))
+            if len(future.commands) <= 2 * len(answer.helps):
+                yield Fault("helps is rejected", answer, str(answer.helps))
+            elif not over(future):
+                yield Fault("helps does not help", answer, str(answer.helps))
+    future = Future(sim)
+    while pending := [(answer, over) for answer, over in pending if not over(future)]:
+        is_bounded = len(future.cluster.events) < 10_000
+        if not (is_bounded and loop.run_next(future.cluster, sim.now_us + HORIZON_US)):
+            yield from (Fault("does not pass", answer) for answer, _ in pending)
+            return
+
+
+def _ending(facts: Facts, answer: WaitAnswer, own: Callable | None) -> Callable[[Future], bool]:
+    """Return the test of whether an answer's wait has ended.
+
+    What a node or the cluster waits for depends on the protocol, so `own`, the protocol's test, is
+    used for those topics.
+    """
+    kind, *parts = answer.about
+    if kind == "client":
+        return lambda future: future.cluster.clients[parts[0]].outcome != "waiting"
+    if kind == "link":
+        return lambda future: not future.cluster.network.link(tuple(parts)).cut
+    if kind == "entry":
+        return lambda future: _is_decided(facts, answer, future)
+    if own is None:
+        flags = ("crashed", "paused", "stalled")
+        return lambda future: not any(future.node(parts[0])[flag] for flag in flags)
+    known = facts.sim._monitor.committed(len(facts.sim.events))
+    return lambda future: own(situation(future.cluster, known))
+
+
+def _is_decided(facts: Facts, answer: WaitAnswer, future: Future) -> bool:
+    """Return whether a node has committed an answer's entries or, unless they are safe, lost them."""
+    _, node, _, last = answer.about
+    later = future.node(node)
+    if later["commitIndex"] >= last:
+        return True
+    held, now = facts.entry(node, last), entry_at(later, last)
+    return answer.verdict != "committed" and bool(held) and not (now and facts.same(held, now))
+
+
+def check_claims(facts: Facts) -> Iterator[Fault]:
+    """Check each sentence against its entry in the protocol's table of claims."""
+    table = table_for(facts.sim.protocol)
+    for answer in facts.answers:
+        for each in answer.reason.said:
+            claim = find_claim(table, each.key)
+            if claim and not claim(Said(each.key, each.params, answer, facts)):
+                yield Fault(f"false sentence {each.key}", answer, str(dict(each.params)))
