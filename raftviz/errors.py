@@ -5,7 +5,7 @@ Any other exception that escapes from raftviz is a bug in raftviz.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from difflib import get_close_matches
 from operator import attrgetter
 from typing import Any, Self
@@ -198,21 +198,34 @@ def format_user_value(value: object, limit: int = 60) -> str:
     """Format a user's value for an error message, quoting strings and truncating to `limit`."""
     if value is None:
         return Part(NOTHING)
-    text = repr(value) if isinstance(value, str) else _format_yaml(value)
+    text = ""
+    for piece in [repr(value[: limit + 1])] if isinstance(value, str) else _yaml_pieces(value):
+        text += piece
+        if len(text) > limit:
+            break
     return text if len(text) <= limit else text[: limit - 1] + "…"
 
 
-def _format_yaml(value: object, max_depth: int = 4) -> str:
-    """Format a value in YAML flow style, eliding anything nested beyond `max_depth` levels."""
+def _yaml_pieces(value: object, max_depth: int = 4) -> Iterator[str]:
+    """Format a value lazily in YAML flow style, eliding anything beyond `max_depth` levels."""
     if max_depth == 0:
-        return "…"
-    if value is None or isinstance(value, bool):
-        return {None: "null", True: "true", False: "false"}[value]
-    if isinstance(value, Mapping):
-        return f"{{{', '.join(f'{key}: {_format_yaml(each, max_depth - 1)}' for key, each in value.items())}}}"
-    if isinstance(value, list | tuple):
-        return f"[{', '.join(_format_yaml(each, max_depth - 1) for each in value)}]"
-    return value if isinstance(value, str) and value.isidentifier() else repr(value)
+        yield "…"
+    elif value is None or isinstance(value, bool):
+        yield {None: "null", True: "true", False: "false"}[value]
+    elif isinstance(value, Mapping):
+        yield "{"
+        for position, (key, each) in enumerate(value.items()):
+            yield f"{', ' if position else ''}{key}: "
+            yield from _yaml_pieces(each, max_depth - 1)
+        yield "}"
+    elif isinstance(value, list | tuple):
+        yield "["
+        for position, each in enumerate(value):
+            yield ", " if position else ""
+            yield from _yaml_pieces(each, max_depth - 1)
+        yield "]"
+    else:
+        yield value if isinstance(value, str) and value.isidentifier() else repr(value)
 
 
 # Backward-compatible aliases.

@@ -7,17 +7,18 @@ preceding keyframe and replay the command log from there.
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, TypedDict, cast
 
-from raftviz.engine.actions import ACTIONS, RUNS_ALL, RUNS_MESSAGES_ONLY, run_to
+from raftviz.engine.actions import ACTIONS, RUNS_ALL, RUNS_MESSAGES_ONLY, STEPWISE, steps_until
 from raftviz.engine.core.cluster import NEVER, Cluster, StopReached
 from raftviz.engine.core.commands import ValidCommand
 from raftviz.engine.core.events import Event
 from raftviz.engine.core.loop import run_next, run_next_message
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.command_types import Command
+from raftviz.utils.generators import finish
 
 KEYFRAME_EVENTS = 1000
 """Approximate number of events between regular keyframes.
@@ -33,6 +34,9 @@ THINNING = ((100_000, 16), (1_000_000, 128))
 
 The others are rebuilt on demand.
 """
+
+SLICE_WORK = 500
+"""Number of events plus steps after which an incremental command pauses: a few milliseconds."""
 
 MAX_CACHED_BLOCKS = 64
 """Maximum number of recomputed event blocks to cache."""
@@ -98,7 +102,8 @@ class Journal:
     """The command log, keyframes and past events of one branch.
 
     `verdicts` holds the events emitted by property checks, by event number, so that a replay can
-    repeat them.
+    repeat them. `client_events` holds the clients' requests and replies. They are never evicted, so
+    that checking linearizability needs no replay.
     """
 
     __slots__ = (
@@ -106,6 +111,7 @@ class Journal:
         "_evicted",
         "_thinned",
         "capture_extra",
+        "client_events",
         "entries",
         "keyframes",
         "verdicts",
@@ -115,6 +121,7 @@ class Journal:
         self.entries: list[CommandLogEntry] = []
         self.keyframes: list[Keyframe] = []
         self.verdicts: dict[int, Event] = {}
+        self.client_events: list[Event] = []
         self.capture_extra: Callable[[], Any] = lambda: None
         self._evicted = 1
         self._thinned = [1] * len(THINNING)
@@ -164,6 +171,18 @@ class Journal:
                     keyframes[number].cluster = keyframes[number].extra = None
                 number += 1
             self._thinned[position] = number
+
+    def truncate(self, seq: int) -> None:
+        """Discard the keyframes and cached events after event `seq`."""
+        self.keyframes = self.until(seq)
+        self._cached_blocks.clear()
+        self.inherit_events(self, seq)
+
+    def inherit_events(self, source: Journal, seq: int) -> None:
+        """Copy the verdicts and client events of `source` up to event `seq`."""
+        self.verdicts = {at: event for at, event in source.verdicts.items() if at <= seq}
+        end = bisect_right(source.client_events, seq, key=lambda event: event.seq)
+        self.client_events = source.client_events[:end]
 
     def restore(self, number: int) -> tuple[Cluster, Any]:
         """Restore the cluster at keyframe `number`, replaying from an earlier one if it was thinned out.
@@ -271,15 +290,29 @@ class Journal:
         Keyframes are saved along the way if `save_keyframes` is set. Errors from the command
         propagate.
         """
+        return finish(self.executing(cluster, entry, save_keyframes))
+
+    def executing(
+        self, cluster: Cluster, entry: CommandLogEntry, save_keyframes: bool
+    ) -> Generator[None, None, CommandLogEntry]:
+        """Execute a command log entry as `execute` does, pausing regularly between steps.
+
+        During a pause, the log ends with the completed part of the entry, so that keyframes inside
+        it can be restored.
+        """
         if save_keyframes:
             cluster.save_keyframe = self._keyframe_callback(cluster, entry)
         cluster.stop_at = NEVER if entry.stop is None else entry.stop
         try:
-            if entry.command is None:
-                run_to(cluster, entry.run_to_us)
-            else:
-                seq = cluster.emit(ev.COMMAND, None, None, {"command": entry.command.to_json()})
-                ACTIONS[entry.command.name](cluster, entry.command.argument, seq)
+            pause_at = cluster.last_seq + cluster.steps + SLICE_WORK
+            for _ in _begin(cluster, entry):
+                if cluster.last_seq + cluster.steps >= pause_at and save_keyframes:
+                    pause_at = cluster.last_seq + cluster.steps + SLICE_WORK
+                    self.entries.append(_ended(entry, cluster, cluster.last_seq))
+                    try:
+                        yield
+                    finally:
+                        self.entries.pop()
         except StopReached:
             entry = replace(entry, stop=cluster.last_seq)
         finally:
@@ -323,6 +356,18 @@ class Journal:
                 done = replace(done, stop=done.end_seq)
             entries.append(done)
         return entries
+
+
+def _begin(cluster: Cluster, entry: CommandLogEntry) -> Iterable[None]:
+    """Start executing a command log entry, and return an iterable that runs its remaining steps."""
+    command = entry.command
+    if command is None:
+        return steps_until(cluster, entry.run_to_us)
+    seq = cluster.emit(ev.COMMAND, None, None, {"command": command.to_json()})
+    if command.name in STEPWISE:
+        return STEPWISE[command.name](cluster, command.argument, seq)
+    ACTIONS[command.name](cluster, command.argument, seq)
+    return ()
 
 
 def _next_at(last: int, regular: int) -> int:

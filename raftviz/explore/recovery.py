@@ -107,7 +107,7 @@ def check_liveness(simulation: Simulation) -> tuple[Stall | None, int]:
         # Run each probe on its own fork, so that a finding does not depend on the other probes.
         fork = Prober(simulation.fork())
         stall = attempt(fork, leader)
-        events += len(fork.simulation.events) - len(simulation.events)
+        events += len(fork.simulation.event_log) - len(simulation.event_log)
         if stall is not None:
             return replace(stall, commands=healing, attempt=tuple(fork.done)), events
     return None, events
@@ -220,7 +220,7 @@ def _probe_writes_and_catch_up(prober: Prober, leader: str) -> Stall | None:
     """
     stall = _probe_writes(prober, leader)
     simulation = prober.simulation
-    for violation in [] if stall else eventually(simulation.view(), simulation.events):
+    for violation in [] if stall else eventually(simulation.view(), simulation.event_log):
         node = violation.node or leader
         return Stall(
             violation.property,
@@ -245,7 +245,7 @@ def _probe_stale_rejections(prober: Prober, old: str) -> Stall | None:
     replies = [each for each in simulation.view()["messages"].values() if each["type"] == VOTE]
     for message in sorted(replies, key=lambda each: each.get("voteGranted", False)):
         prober.do({"deliver": {"id": message["id"]}})
-    uncounted = uncounted_majority(simulation.events, len(simulation.node_ids))
+    uncounted = uncounted_majority(simulation.event_log, len(simulation.node_ids))
     prober.do(SETTLE)
     prober.do({"advance": QUIET_MS})
     if uncounted is None:

@@ -155,7 +155,7 @@ def _execute(
     with_liveness: bool,
 ) -> Trial:
     sim = Simulation(**cluster, max_events=MAX_EVENTS)
-    state.observe(sim.events)
+    state.observe(sim.event_log)
     done: list[Command] = []
     broken: list[ScheduleViolation] = []
     found: ScheduleViolation | None = None
@@ -182,7 +182,7 @@ def _execute(
         Schedule(cluster, tuple(done)),
         tuple(broken),
         found,
-        len(sim.events) + extra_events,
+        len(sim.event_log) + extra_events,
         tuple(sim.reached),
         ending if found is not None else None,
     )

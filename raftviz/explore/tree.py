@@ -131,7 +131,7 @@ def grow(cluster: ScheduleCluster, properties: Sequence[str], number: int, rng: 
     """
     simulation = Simulation(**cluster, max_events=MAX_EVENTS)
     config = tree_config(number, simulation.node_ids)
-    tree = Tree(events=len(simulation.events))
+    tree = Tree(events=len(simulation.event_log))
     frontier = [SearchState(simulation, (), _available_actions(simulation, config))]
     min_faults = {_fingerprint(simulation): 0}
     while frontier and tree.events < MAX_EVENTS:

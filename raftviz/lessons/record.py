@@ -6,13 +6,12 @@ that step, except that a leader election or a safety violation gets a step of it
 
 from __future__ import annotations
 
-import json
 import re
+from bisect import bisect_right
 from collections.abc import Generator, Mapping, Sequence
 from dataclasses import dataclass, field
+from operator import itemgetter
 from typing import Any
-
-import yaml
 
 from raftviz import narrate
 from raftviz.engine.core.events import Event
@@ -21,19 +20,24 @@ from raftviz.errors import LessonError
 from raftviz.lessons.document import Expect, LessonDocument, StepDocument, expect_nodes
 from raftviz.lessons.model import Lesson, Translation
 from raftviz.lessons.schema_parts import GAP
+from raftviz.lessons.yaml_writer import dumping
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.command_types import Command
 from raftviz.protocols.description import LEADER
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import Simulation
 from raftviz.simulation.inputs import initial_config
-from raftviz.utils.generators import finish
+from raftviz.utils.generators import batches, finish, yielding
 
 #: Commands that only advance time. They extend the current step instead of starting one.
 _TIME_COMMANDS = ("advance", "step", "run_until", "settle")
 _MAX_ADVANCE_US = 10_000_000
 _SLICE_US = 5_000
+_EVENTS_PER_SLICE = 400
+_KEPT_EVENTS = 20_000
+"""Number of recent events that the replay keeps in memory."""
 _MAX_SENTENCES = 4
+_NOTABLE = (ev.INVARIANT_VIOLATED, ev.ROLE_CHANGED, ev.CRASHED, ev.RESTARTED, ev.LOG_TRUNCATED)
 _MAX_TITLE_LENGTH = 120
 _START = -1
 _MAX_STEPS = 100
@@ -42,11 +46,11 @@ _MAX_STEPS = 100
 
 @dataclass(slots=True)
 class _Step:
-    """A step being recorded. `start` is the number of events that precede it."""
+    """A step being recorded. `notable` holds the first few events that are worth narrating."""
 
     title: str
-    start: int
     do: list[Command] = field(default_factory=list)
+    notable: list[Event] = field(default_factory=list)
 
 
 def recorded(
@@ -66,21 +70,30 @@ def recording(
     title: str = "",
     lang: str = "en",
     script: Lesson | None = None,
+    max_events: int | None = None,
 ) -> Generator[None, None, str]:
     """Return a run as lesson YAML in `lang`, yielding periodically while working.
 
     The result is a draft for an author: each step has a title, narration and expectations. Running
     it reproduces the run, except that a command interrupted by a branch is executed in full. If the
     run started from the lesson `script`, its summary is kept, and so are its steps and titles until
-    the run diverges. Raise LessonError if the run has no commands or needs too many steps.
+    the run diverges. Raise LessonError if the run has no commands or needs too many steps, or
+    if it has more than `max_events` events. Anything that `simulation` does after the first yield is
+    left out.
     """
-    log = simulation.command_log
+    simulation = simulation.fork()
+    events = simulation.event_log
+    _check_length(events, max_events)
+    log: list[CommandLogItem] = []
+    while batch := simulation.log_after(len(log), _EVENTS_PER_SLICE):
+        log += batch
+        yield
     translation = script and _translation_of(script, lang)
     if not log:
         raise LessonError(
             kind="record.nothing",
         )
-    cluster = initial_config(simulation.events)
+    cluster = initial_config(events)
     given = cluster.pop("given", None)
     defaults = Simulation(nodes=1, protocol=simulation.protocol).options
     cluster["options"] = {k: v for k, v in cluster["options"].items() if v != defaults[k]}
@@ -89,26 +102,26 @@ def recording(
     lesson: LessonDocument = {
         "id": lesson_id,
         "title": title or lesson_id,
-        "summary": translation.summary
-        if translation
-        else narrate.text(_narrate_event(simulation.events, 0), lang),
+        "summary": translation.summary if translation else _narrate(events[0], events, lang),
         "level": "beginner",
         "cluster": cluster,
     }
     if given:
         lesson["given"] = given
-    events = simulation.events
     titles = _titles(script, lang, log) if script else {}
-    milestones = [
-        (event.time, narrate.text(_narrate_event(events, event.seq - 1), lang))
-        for event in events
-        if _starts_step(event)
-    ]
-    lesson["steps"] = yield from _Recorder(replay, milestones, lang, titles).steps(log)
-    plain = json.loads(json.dumps(lesson))  # Unshare objects, so that YAML emits no anchors.
-    return yaml.safe_dump(
-        plain, sort_keys=False, allow_unicode=True, width=100, default_flow_style=None
-    )
+    milestones: list[tuple[int, Event]] = []
+    if any("run_to" in item for item in log):
+        for part in batches(events, _EVENTS_PER_SLICE):
+            milestones += [(event.time, event) for event in part if _starts_step(event)]
+            yield
+    recorder = _Recorder(replay, events, milestones, lang, titles, max_events)
+    lesson["steps"] = yield from recorder.steps(log)
+    return (yield from dumping(lesson))
+
+
+def _check_length(events: Sequence[Event], max_events: int | None) -> None:
+    if max_events is not None and len(events) > max_events:
+        raise LessonError(kind="record.events", most=max_events)
 
 
 def id_of(title: str) -> str:
@@ -118,16 +131,23 @@ def id_of(title: str) -> str:
 
 
 class _Recorder:
-    """Recorder that replays a command log and produces one lesson step per action."""
+    """Recorder that replays a command log and produces one lesson step per action.
+
+    `milestones` are the events of the `original` run that get a step of their own, with their times.
+    """
 
     def __init__(
         self,
         simulation: Simulation,
-        milestones: Sequence[tuple[int, str]],
+        original: Sequence[Event],
+        milestones: Sequence[tuple[int, Event]],
         lang: str,
         titles: Mapping[int, str | None],
+        max_events: int | None,
     ) -> None:
         self._simulation = simulation
+        self._original = original
+        self._max_events = max_events
         self._milestones = milestones
         self._lang = lang
         self._titles = titles
@@ -139,8 +159,14 @@ class _Recorder:
             for field in simulation.description.fields
             if field.line and field.type not in (Holds.LOG, Holds.VALUES)
         ]
-        first = titles.get(_START) or narrate.text(_narrate_event(simulation.events, 0), lang)
-        self._step = _Step(first, 0)
+        self._step = _Step(titles.get(_START) or _narrate(original[0], original, lang))
+        for event in simulation.event_log:
+            self._observe(event)
+        simulation.on_event = self._observe
+
+    def _observe(self, event: Event) -> None:
+        if event.kind in _NOTABLE and len(self._step.notable) < _MAX_SENTENCES:
+            self._step.notable.append(event)
 
     def steps(self, log: Sequence[CommandLogItem]) -> Generator[None, None, list[StepDocument]]:
         """Replay the command log, yielding periodically, and return the lesson steps."""
@@ -151,31 +177,41 @@ class _Recorder:
                 title = self._titles[position]
                 if title is not None:
                     self._start_step(title)
-                self._execute(command or {})
+                yield from self._execute(command or {})
             elif command is None:
                 yield from self._run_until(item["run_to"])
             elif next(iter(command)) in _TIME_COMMANDS:
-                self._execute(command)
+                yield from self._execute(command)
             else:
                 self._start_step(title_of(command, self._lang))
-                self._execute(command)
+                yield from self._execute(command)
         self._start_step("")
         expected = self._steps[-1].setdefault("expect", {})
         expected |= self._expect_full_state()
-        if not self._simulation.linearizability(local_reads=False).ok:
+        verdict = yield from self._simulation.checking_linearizability(local_reads=False)
+        if not verdict.ok:
             expected["linearizable"] = False
         return self._steps
 
-    def _execute(self, command: Command) -> None:
-        self._simulation.redo(command)
+    def _execute(self, command: Command) -> Generator[None, None, None]:
+        yield from self._replay(self._simulation.redoing(command))
         self._step.do.append(command)
+
+    def _replay(self, work: Generator[int, None, object]) -> Generator[None, None, None]:
+        """Run a command or an advance of time, within the limits on events and memory."""
+        yield from yielding(None, work)
+        _check_length(self._simulation.event_log, self._max_events)
+        self._simulation.forget(_KEPT_EVENTS)
 
     def _run_until(self, until: int) -> Generator[None, None, None]:
         """Advance to the time `until`, starting a lesson step for each new leader or violation."""
-        start = self._simulation.now_us
-        for time, title in [each for each in self._milestones if start < each[0] <= until]:
+        first, end = (
+            bisect_right(self._milestones, time, key=itemgetter(0))
+            for time in (self._simulation.now_us, until)
+        )
+        for time, event in self._milestones[first:end]:
             if time > self._simulation.now_us:
-                self._start_step(title)
+                self._start_step(_narrate(event, self._original, self._lang))
                 yield from self._advance(time)
                 if time < until:
                     self._start_step(self._later_title())
@@ -191,7 +227,8 @@ class _Recorder:
             start = simulation.now_us
             stop = min(until, start + _MAX_ADVANCE_US)
             while simulation.now_us < stop:
-                simulation.run_to(min(stop, simulation.now_us + _SLICE_US))
+                time = stop if simulation.nothing_pending else simulation.now_us + _SLICE_US
+                yield from self._replay(simulation.running_to(min(stop, time)))
                 yield
             self._step.do.append({"advance": _ms(stop - start)})
 
@@ -207,12 +244,13 @@ class _Recorder:
                     most=str(_MAX_STEPS),
                 )
             self._steps.append(self._finish_step())
-        self._step = _Step(title[:_MAX_TITLE_LENGTH], len(self._simulation.events))
+        self._step = _Step(title[:_MAX_TITLE_LENGTH])
 
     def _finish_step(self) -> StepDocument:
         step, simulation = self._step, self._simulation
         written: StepDocument = {"title": step.title}
-        narration = self._narration(step.start)
+        sentences = [_narrate(event, simulation.event_log, self._lang) for event in step.notable]
+        narration = " ".join(dict.fromkeys(sentences))
         if narration and step.do:
             written["say"] = narration
         if step.do:
@@ -228,15 +266,6 @@ class _Recorder:
             written["expect"] = expected
         self._before = simulation.view()["nodes"]
         return written
-
-    def _narration(self, start: int) -> str:
-        """Return the narration of the first few notable events from index `start` on."""
-        events = self._simulation.events
-        sentences = [
-            narrate.text(_narrate_event(events, i), self._lang)
-            for i in _notable_indexes(events, start)
-        ]
-        return " ".join(dict.fromkeys(sentences[:_MAX_SENTENCES]))
 
     def _expect_changes(self) -> Expect:
         nodes = self._simulation.view()["nodes"]
@@ -338,15 +367,10 @@ def _starts_step(event: Event) -> bool:
     )
 
 
-def _notable_indexes(events: Sequence[Event], start: int) -> list[int]:
-    kinds = (ev.INVARIANT_VIOLATED, ev.ROLE_CHANGED, ev.CRASHED, ev.RESTARTED, ev.LOG_TRUNCATED)
-    return [i for i in range(start, len(events)) if events[i].kind in kinds]
-
-
-def _narrate_event(events: Sequence[Event], index: int) -> narrate.Sentence:
-    sentence = narrate.describe_event(events[index], lambda seq: events[seq - 1])
-    assert sentence is not None, events[index].kind
-    return sentence
+def _narrate(event: Event, events: Sequence[Event], lang: str) -> str:
+    sentence = narrate.describe_event(event, lambda seq: events[seq - 1])
+    assert sentence is not None, event.kind
+    return narrate.text(sentence, lang)
 
 
 def _ms(span_us: int) -> float | int:

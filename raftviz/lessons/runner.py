@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Generator
-from contextlib import suppress
+from contextlib import closing, suppress
 from typing import Any
 
 from raftviz.engine.actions.leader import LEADER
@@ -27,7 +27,9 @@ from raftviz.protocols import event_data as ev
 from raftviz.protocols.command_types import Command
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import Simulation
-from raftviz.utils.generators import finish
+from raftviz.utils.generators import batches, finish
+
+_EVENTS_PER_SLICE = 500
 
 
 def run(lesson: Lesson, on_step: Callable[[StepResult], object] | None = None) -> Run:
@@ -83,7 +85,7 @@ def _interrupted_result(
         say_html="",
         sources=(),
         start_seq=before[-1].end_seq if before else 0,
-        end_seq=len(simulation.events),
+        end_seq=len(simulation.event_log),
         lines=simulation.document_lines_of(view, step.comments),
         failures=[],
         differs=None,
@@ -94,47 +96,61 @@ def _interrupted_result(
     )
 
 
-def running(lesson: Lesson, simulation: Simulation) -> Generator[StepResult | None, None, Run]:
+def running(
+    lesson: Lesson, simulation: Simulation, max_events: int | None = None
+) -> Generator[StepResult | None, None, Run]:
     """Run `lesson` incrementally on `simulation`, which must be in the lesson's initial state.
 
-    Yield None after each command and a StepResult after each step, then return the Run. Raise
-    LessonError as `run` does.
+    Yield None after each command and every few milliseconds, and a StepResult after each step. Then
+    return the Run. Raise LessonError as `run` does, or if the run, or the run continued by one
+    prediction, exceeds `max_events` events.
     """
     steps: list[StepResult] = []
     comments: dict[str, str] = {}
     for index, step in enumerate(lesson.steps):
         if step.do or step.comments:
             comments = step.comments
-        result = yield from _run_step(lesson, simulation, index, step, comments)
+        result = yield from _run_step(lesson, simulation, index, step, comments, max_events)
         if index == len(lesson.steps) - 1:
-            result.failures.extend(_check_linearizability(lesson, simulation, result.failures))
+            result.failures.extend(
+                (yield from _check_linearizability(lesson, simulation, result.failures))
+            )
         steps.append(result)
         yield result
     return Run(lesson, simulation, steps)
 
 
 def _run_step(
-    lesson: Lesson, simulation: Simulation, index: int, step: Step, comments: dict[str, str]
+    lesson: Lesson,
+    simulation: Simulation,
+    index: int,
+    step: Step,
+    comments: dict[str, str],
+    max_events: int | None,
 ) -> Generator[None, None, StepResult]:
-    """Execute and check one lesson step, yielding after each command, and return its result.
+    """Execute and check one lesson step, yielding regularly, and return its result.
 
     `comments` are the notes to show beside each node's state. A step with neither commands nor
     comments gets those of the previous step.
     """
-    start = len(simulation.events) if index else 0
+    start = len(simulation.event_log) if index else 0
     violations_before = len(simulation.violations)
-    yield from _execute_incrementally(lesson, simulation, step.do, (*step.path, "do"))
+    yield from _execute(lesson, simulation, step.do, (*step.path, "do"), max_events)
     view = simulation.view()
     local_reads = expect.counts_local_reads(step.expect)
-    checks_linearizability = "linearizable" in step.expect
-    verdict = (
-        simulation.linearizability(local_reads=local_reads) if checks_linearizability else None
-    )
+    verdict = None
+    if "linearizable" in step.expect:
+        verdict = yield from simulation.checking_linearizability(local_reads)
+    events = []
+    if "event" in step.expect or "reply" in step.expect:
+        for batch in batches(simulation.event_log[start:], _EVENTS_PER_SLICE):
+            events += [event.to_json() for event in batch]
+            yield
     violated = [event.data_as(ev.INVARIANT_VIOLATED)["property"] for event in simulation.violations]
     actual = expect.StepState(
         nodes=view["nodes"],
         messages=list(view["messages"].values()),
-        events=[event.to_json() for event in simulation.events[start:]],
+        events=events,
         violations=violated,
         new_violations=violated[violations_before:],
         linearizable=verdict.ok if verdict is not None else None,
@@ -161,6 +177,9 @@ def _run_step(
         fill(step.differs.document, "differs", "document"),
         fill(step.differs.paper, "differs", "paper"),
     )
+    prediction = None
+    if step.predict:
+        prediction = yield from _predict(lesson, simulation, step, step.predict, max_events)
     return StepResult(
         index=index,
         title=title,
@@ -168,14 +187,14 @@ def _run_step(
         say_html=template.html(body),
         sources=step.sources,
         start_seq=start,
-        end_seq=len(simulation.events),
+        end_seq=len(simulation.event_log),
         lines=simulation.document_lines_of(view, comments),
         failures=failures,
         differs=differs,
         differs_html=differs
         and Differs(template.html(differs.document), template.html(differs.paper)),
         ask=step.ask,
-        predict=_predict(lesson, simulation, step, step.predict) if step.predict else None,
+        predict=prediction,
         screen=step.screen,
     )
 
@@ -197,7 +216,7 @@ def _failure(lesson: Lesson, index: int, difference: expect.Difference) -> Failu
 
 def _check_linearizability(
     lesson: Lesson, simulation: Simulation, found: list[Failure]
-) -> list[Failure]:
+) -> Generator[None, None, list[Failure]]:
     """Check the whole run for linearizability, and report an unexpected violation on the last step.
 
     Local reads are included only if a step asks for them.
@@ -207,7 +226,7 @@ def _check_linearizability(
     if known or any(failure.field == "linearizable" for failure in found):
         return []
     local_reads = any(map(expect.counts_local_reads, expected))
-    verdict = simulation.linearizability(local_reads=local_reads)
+    verdict = yield from simulation.checking_linearizability(local_reads)
     if verdict.violation is None:
         return []
     got = f"false: {verdict.message}"
@@ -216,18 +235,26 @@ def _check_linearizability(
 
 
 def _execute(
-    lesson: Lesson, simulation: Simulation, commands: tuple[Command, ...], path: Path
-) -> None:
-    for _ in _execute_incrementally(lesson, simulation, commands, path):
-        pass
-
-
-def _execute_incrementally(
-    lesson: Lesson, simulation: Simulation, commands: tuple[Command, ...], path: Path
+    lesson: Lesson,
+    simulation: Simulation,
+    commands: tuple[Command, ...],
+    path: Path,
+    max_events: int | None,
 ) -> Generator[None, None, None]:
+    """Run the commands at `path` in the lesson, yielding regularly. Raise LessonError if one fails."""
+
+    def check_length() -> None:
+        if max_events is not None and len(simulation.event_log) > max_events:
+            raise lesson.error(Error(kind="draft.events", most=max_events), path)
+
     for number, command in enumerate(commands):
         try:
-            simulation.do(command)
+            with closing(simulation.doing(command)) as work:
+                for _ in work:
+                    check_length()
+                    yield
+        except LessonError:
+            raise
         except Error as error:
             name = next(iter(command))
             location = (
@@ -236,6 +263,7 @@ def _execute_incrementally(
                 else (*path, name)
             )
             raise lesson.error(error, location) from None
+        check_length()
         yield
 
 
@@ -262,13 +290,15 @@ def read_field(view: dict[str, Any], field: str) -> str:
     return template.format_value(value)
 
 
-def _predict(lesson: Lesson, simulation: Simulation, step: Step, predict: Predict) -> Prediction:
+def _predict(
+    lesson: Lesson, simulation: Simulation, step: Step, predict: Predict, max_events: int | None
+) -> Generator[None, None, Prediction]:
     """Compute the answer to a prediction on a fork, leaving `simulation` unchanged."""
     fork = simulation.fork()
     path = (*step.path, "predict")
     node_exists = predict.field.partition(".")[0] in ("leader", *fork.node_ids)
     before = read_field(fork.view(), predict.field) if node_exists else ""
-    _execute(lesson, fork, predict.after, (*path, "after"))
+    yield from _execute(lesson, fork, predict.after, (*path, "after"), max_events)
     try:
         answer = read_field(fork.view(), predict.field)
     except Error as absent:

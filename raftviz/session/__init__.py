@@ -10,6 +10,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
+from contextlib import closing
 from dataclasses import dataclass
 
 from raftviz.engine.core.commands import validate
@@ -18,31 +19,33 @@ from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import Error, SessionError, format_user_value
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.command_types import Command
-from raftviz.session import parsing
-from raftviz.session.migrations import fork_point, unfixed_bugs, with_bugs
+from raftviz.session import parsing, schema, validation
+from raftviz.session.migrations import (
+    cluster_with_bugs,
+    command_with_bugs,
+    fork_point,
+    unfixed_bugs,
+)
 from raftviz.session.schema import (
     FORMAT,
-    LOG_ENTRY_SCHEMA,
-    MAX_COMMANDS,
-    READABLE,
-    SESSION_SCHEMA,
     VERSION,
     BranchDocument,
     SavedCluster,
     SessionDocument,
 )
+from raftviz.session.validation import measuring, validating
 from raftviz.simulation import CORRECTED, Simulation
 from raftviz.simulation.inputs import ClusterConfig, initial_config
 from raftviz.utils.generators import finish
-from raftviz.validation import check
 
 parse = parsing.parse
+parse_incrementally = parsing.parse_incrementally
 
 EVENTS_AT_ONCE = 1_000_000
 """Default limit on the events that one command in a file may cause."""
 
-ENTRIES_AT_ONCE = 500
-"""Number of log entries validated between yields."""
+LARGE_COMMAND_PARTS = 1_000
+"""Size above which a command goes to the `check` callback before it is validated."""
 
 SLICE_US = 5_000
 SLICE_EVENTS = 1_000
@@ -148,7 +151,7 @@ def save(session: Session) -> SessionDocument:
 
 def cluster(simulation: Simulation) -> SavedCluster:
     """Serialize a simulation's initial configuration and the list of rule fixes it includes."""
-    saved: SavedCluster = json.loads(json.dumps(initial_config(simulation.events)))
+    saved: SavedCluster = json.loads(json.dumps(initial_config(simulation.event_log)))
     return {**saved, "corrected": list(CORRECTED[simulation.protocol])}
 
 
@@ -159,7 +162,7 @@ def _serialize_branch(line: SavedBranch) -> BranchDocument:
     return {
         **saved,
         "log": line.own_log(),
-        "events": len(line.simulation.events),
+        "events": len(line.simulation.event_log),
         "digest": digest(line.simulation),
     }
 
@@ -203,16 +206,15 @@ def replay(
     on_event: Callable[[Event], object] | None = None,
     follow: Callable[[SavedBranch], object] | None = None,
 ) -> Generator[int, None, Session]:
-    """Load a session incrementally, yielding the number of new events after each step.
+    """Load a session incrementally, yielding the number of new events every few milliseconds.
 
     The generator returns the session. No command may cause more than `max_events` events.
-    `on_event` is called for every replayed event, because a single command can take a long time.
-    `follow` is called with the current branch after each step, and may free memory it no longer
-    needs.
+    `on_event` is called for every replayed event. `follow` is called with the current branch before
+    each yield, even in the middle of a command, and may free memory it no longer needs.
 
     Raise SessionError with the path in the file if the session is invalid.
     """
-    saved = yield from _validate_incrementally(value)
+    saved = yield from validating(value)
     return (yield from redo(saved, check, max_events, on_event, follow))
 
 
@@ -230,17 +232,19 @@ def redo(
     See `replay` for the other arguments.
     """
     legacy_bugs = unfixed_bugs(saved["cluster"])
-    saved = with_bugs(saved, legacy_bugs)
+    config = cluster_with_bugs(saved["cluster"], legacy_bugs)
     lines = {line.id: line for line in known}
     differs: list[str] = []
     for position, branch in enumerate(saved["branches"]):
         where = f"session.branches[{position}]"
-        line = _start_branch(saved["cluster"], branch, lines, where, max_events)
+        line = _start_branch(config, branch, lines, where, max_events)
         if follow is not None:
             follow(line)
-        yield len(line.simulation.events) - (line.at or 0)
+        yield len(line.simulation.event_log) - (line.at or 0)
         line.simulation.on_event = on_event
         for number, entry in enumerate(branch["log"]):
+            if "command" in entry:
+                entry = {**entry, "command": command_with_bugs(entry["command"], legacy_bugs)}
             for written in _replay_entry(line.simulation, entry, f"{where}.log[{number}]", check):
                 if follow is not None:
                     follow(line)
@@ -248,7 +252,7 @@ def redo(
         line.simulation.on_event = None
         lines[line.id] = line
         saved_digest = branch.get("digest")
-        same = len(line.simulation.events) == branch["events"]
+        same = len(line.simulation.event_log) == branch["events"]
         if not same or (
             saved_digest is not None and saved_digest != digest(line.simulation, legacy_bugs)
         ):
@@ -261,56 +265,6 @@ def redo(
         moment,
         tuple(differs),
     )
-
-
-def _validate_incrementally(value: object) -> Generator[int, None, SessionDocument]:
-    """Validate a parsed session file, yielding between batches of log entries.
-
-    Raise SessionError if it is invalid.
-    """
-    branches = value.get("branches") if isinstance(value, Mapping) else None
-    logs = [
-        branch.get("log") if isinstance(branch, Mapping) else None
-        for branch in (branches if isinstance(branches, list) else ())
-    ]
-    if not isinstance(value, Mapping) or not any(
-        isinstance(log, list) and ENTRIES_AT_ONCE < len(log) <= MAX_COMMANDS for log in logs
-    ):
-        return _validate(value)
-    saved = _validate(
-        {**value, "branches": [{**branch, "log": []} for branch in value["branches"]]}
-        if all(isinstance(log, list) for log in logs)
-        else value
-    )
-    for position, log in enumerate(logs):
-        for at in range(0, len(log or ()), ENTRIES_AT_ONCE):
-            for number, entry in enumerate((log or [])[at : at + ENTRIES_AT_ONCE], at):
-                where = f"session.branches[{position}].log[{number}]"
-                saved["branches"][position]["log"].append(
-                    check(entry, LOG_ENTRY_SCHEMA, where, SessionError)
-                )
-            yield 0
-    return saved
-
-
-def _validate(value: object) -> SessionDocument:
-    """Return `value` if it matches the session schema. Raise SessionError otherwise."""
-    if not isinstance(value, Mapping) or value.get("format") != FORMAT:
-        raise SessionError(
-            kind="session.format",
-            where="session.format",
-            format=FORMAT,
-        )
-    version = value.get("version")  # A string version is reported by the schema check.
-    if not isinstance(version, str) and (type(version) is not int or version not in READABLE):
-        raise SessionError(
-            kind="session.version",
-            where="session.version",
-            version=format_user_value(value.get("version")),
-            ours=str(VERSION),
-        )
-    saved: SessionDocument = check(value, SESSION_SCHEMA, "session", SessionError)
-    return saved
 
 
 def _start_branch(
@@ -378,10 +332,13 @@ def _replay_entry(
     stop = entry.get("stop")
     try:
         if "command" in entry:
+            parts = yield from measuring(entry["command"], f"{where}.command")
+            if check is not None and parts > LARGE_COMMAND_PARTS:
+                check(entry["command"], f"{where}.command")
             command = validate(entry["command"]).to_json()
             if check is not None:
                 check(command, f"{where}.command")
-            yield len(simulation.redo(command, stop))
+            yield from _counting(simulation.redoing(command, stop))
             return
         slice_us = SLICE_US
         until = entry["run_to"]
@@ -389,8 +346,7 @@ def _replay_entry(
             next_us = until
             if not simulation.nothing_pending:
                 next_us = min(until, simulation.now_us + slice_us)
-            events = simulation.run_to(next_us, stop=stop)
-            yield len(events)
+            events = yield from _counting(simulation.running_to(next_us, stop=stop))
             if simulation.now_us >= until or _has_stopped(simulation, events, stop):
                 return
             slice_us = slice_us * 2 if len(events) < SLICE_EVENTS else max(1_000, slice_us // 2)
@@ -400,10 +356,26 @@ def _replay_entry(
         raise _to_session_error(error, where) from None
 
 
+def _counting(work: Generator[int, None, list[Event]]) -> Generator[int, None, list[Event]]:
+    """Run an incremental command, and also yield the number of events after its last pause."""
+    counted = 0
+    with closing(work):
+        while True:
+            try:
+                count = next(work)
+            except StopIteration as done:
+                events: list[Event] = done.value
+                break
+            counted += count
+            yield count
+    yield len(events) - counted
+    return events
+
+
 def _has_stopped(simulation: Simulation, events: Sequence[Event], stop: int | None) -> bool:
     """Return whether the run reached event `stop` or was halted by a property violation."""
     violated = any(event.kind == ev.INVARIANT_VIOLATED for event in events)
-    return violated or (stop is not None and len(simulation.events) >= stop)
+    return violated or (stop is not None and len(simulation.event_log) >= stop)
 
 
 def _moment(
@@ -421,7 +393,7 @@ def _moment(
             id=format_user_value(moment["branch"]),
             known=list(lines),
         )
-    last = len(line.simulation.events)
+    last = len(line.simulation.event_log)
     if moment["event"] > last and line.id not in differs:
         raise SessionError(
             kind="session.moment",
@@ -441,3 +413,6 @@ def _to_session_error(error: Error, where: str | None = None) -> SessionError:
 
 # Backward-compatible aliases.
 Line = SavedBranch
+ENTRIES_AT_ONCE = validation.ENTRIES_AT_ONCE
+LOG_ENTRY_SCHEMA, SESSION_SCHEMA = schema.LOG_ENTRY_SCHEMA, schema.SESSION_SCHEMA
+MAX_COMMANDS, READABLE = schema.MAX_COMMANDS, schema.READABLE

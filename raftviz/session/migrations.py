@@ -8,11 +8,10 @@ through the `bugs` option.
 
 from __future__ import annotations
 
-import copy
 from collections.abc import Iterable, Sequence
 
 from raftviz.protocols.command_types import Command
-from raftviz.session.schema import SavedCluster, SessionDocument
+from raftviz.session.schema import SavedCluster
 from raftviz.simulation import CORRECTED, Simulation
 
 
@@ -34,14 +33,21 @@ def fork_point(cluster: SavedCluster, parent: Simulation, at: int | None) -> int
     return later[-1] if misplaced else at
 
 
-def with_bugs(saved: SessionDocument, bugs: Sequence[str]) -> SessionDocument:
-    """Return a saved session with the given bugs enabled throughout. The input is not modified."""
-    if not bugs:
-        return saved
-    saved = copy.deepcopy(saved)
-    log = [entry for branch in saved["branches"] for entry in branch["log"]]
-    enable_bugs(bugs, saved["cluster"]["options"], [entry.get("command", {}) for entry in log])
-    return saved
+def cluster_with_bugs(cluster: SavedCluster, bugs: Sequence[str]) -> SavedCluster:
+    """Return a saved configuration with the given bugs enabled. The input is not modified."""
+    options = dict(cluster["options"])
+    enable_bugs(bugs, options, ())
+    return {**cluster, "options": options} if bugs else cluster
+
+
+def command_with_bugs(command: Command, bugs: Sequence[str]) -> Command:
+    """Return a command that leaves the given bugs enabled. The input is not modified."""
+    changed = command.get("option")
+    if not bugs or not isinstance(changed, dict):
+        return command
+    changed = dict(changed)
+    _add(changed, bugs, always=False)
+    return {**command, "option": changed}
 
 
 def enable_bugs(

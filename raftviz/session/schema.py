@@ -29,6 +29,8 @@ READABLE = (1, 2)
 
 MAX_BRANCHES = 64
 MAX_COMMANDS = 250_000
+MAX_DEPTH = 32
+"""Maximum nesting of lists and objects. A valid session has about a dozen levels at most."""
 MAX_TIME_US = 10**12
 """Maximum virtual time in a file, in µs (over eleven days)."""
 

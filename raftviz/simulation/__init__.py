@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Generator, Mapping, Sequence
 
-from raftviz.checks import CHECK_SUITES, LINEARIZABILITY, Monitor, Violation
+from raftviz.checks import CHECK_SUITES, LINEARIZABILITY, Monitor, Verdict, Violation
 from raftviz.engine.actions.leader import resolve_aliases
 from raftviz.engine.core import gc, node_fields, rng, settings
 from raftviz.engine.core.clock import from_ms
@@ -13,6 +13,7 @@ from raftviz.engine.core.commands import validate
 from raftviz.engine.core.events import CheckFields, CheckResult, Event
 from raftviz.engine.core.network import Network
 from raftviz.engine.core.start import start_cluster
+from raftviz.engine.event_list import EventLists
 from raftviz.engine.event_log import EventLog
 from raftviz.engine.journal import CommandLogEntry, Journal
 from raftviz.errors import (
@@ -32,6 +33,7 @@ from raftviz.raft import RAFT
 from raftviz.simulation.inputs import ClusterConfig, initial_config
 from raftviz.simulation.queries import SimulationQueries
 from raftviz.utils.coerce import to_builtin
+from raftviz.utils.generators import finish, yielding
 from raftviz.zab import ZAB
 
 PROTOCOLS: Mapping[str, Description] = {
@@ -48,6 +50,8 @@ CORRECTED: Mapping[str, Sequence[str]] = {
     name: protocol.fixed_bugs for name, protocol in PROTOCOLS.items()
 }
 """Each protocol's fixed bugs, which older saved sessions need in order to replay."""
+
+_CLIENT_EVENTS = frozenset({ev.CLIENT_REQUEST, ev.CLIENT_REPLY})
 
 
 def require_known_protocol(protocol: str, where: str) -> None:
@@ -94,6 +98,9 @@ class Simulation(SimulationQueries):
 
     Raise ClusterError or OptionError if an argument is invalid.
     """
+
+    _verdict: Verdict
+    """The result for the `check` command that is being executed."""
 
     def __init__(
         self,
@@ -176,10 +183,15 @@ class Simulation(SimulationQueries):
             )
 
     def _attach_monitor(self, monitor: Monitor) -> None:
-        cluster = self._cluster
+        cluster, journal, lists = self._cluster, self._journal, self._event_lists.filled
         self._monitor = monitor
 
         def observe(event: Event) -> None:
+            if event.kind in _CLIENT_EVENTS:
+                journal.client_events.append(event)
+            if lists:
+                for each in lists:
+                    each.append(event)
             if self.on_event is not None:
                 self.on_event(event)
             violations = monitor.observe(event)
@@ -205,8 +217,8 @@ class Simulation(SimulationQueries):
             cluster.stop_at = seq
 
     def _run_check(self, name: str, cause: int) -> None:
-        """Execute the `check` command: check linearizability and emit the verdict as events."""
-        verdict = self.linearizability()
+        """Execute the `check` command: emit the linearizability verdict as events."""
+        verdict = self._verdict
         data: CheckFields = {
             "property": LINEARIZABILITY.name,
             "ok": verdict.ok,
@@ -228,12 +240,29 @@ class Simulation(SimulationQueries):
 
         Raise `raftviz.Error` if the command fails. The simulation is then unchanged.
         """
+        return finish(self.doing(command, stop))
+
+    def doing(
+        self, command: Mapping[str, object], stop: int | None = None
+    ) -> Generator[int, None, list[Event]]:
+        """Run a command as `do` does, pausing every few milliseconds, and return its events.
+
+        Each pause yields the number of events since the previous one. During a pause, the simulation
+        can be read or forked, but must not run another command. If the command fails or the
+        generator is closed, the command is rolled back, including the events already seen.
+        """
         entry = CommandLogEntry(resolve_aliases(self._cluster, validate(command)), stop=stop)
-        return self._execute(entry, self.max_events)
+        return self._executing(entry, self.max_events)
 
     def redo(self, command: Mapping[str, object], stop: int | None = None) -> list[Event]:
         """Replay a command from a command log. Like `do`, but "leader" is not treated as an alias."""
-        return self._execute(CommandLogEntry(validate(command), stop=stop), self.max_events)
+        return finish(self.redoing(command, stop))
+
+    def redoing(
+        self, command: Mapping[str, object], stop: int | None = None
+    ) -> Generator[int, None, list[Event]]:
+        """Replay a command as `redo` does, pausing as `doing` does."""
+        return self._executing(CommandLogEntry(validate(command), stop=stop), self.max_events)
 
     def inject(self, message: Mapping[str, object]) -> list[Event]:
         """Deliver a handcrafted message to its recipient. Shorthand for `do({"inject": message})`."""
@@ -250,6 +279,12 @@ class Simulation(SimulationQueries):
         Raise LimitError if this would cause more than `max_events` events. The simulation is then
         unchanged.
         """
+        return finish(self.running_to(time_us, max_events, stop))
+
+    def running_to(
+        self, time_us: int, max_events: int | None = None, stop: int | None = None
+    ) -> Generator[int, None, list[Event]]:
+        """Advance virtual time as `run_to` does, pausing as `doing` does."""
         time_us = to_builtin(time_us)
         if type(time_us) is not int or time_us < self.now_us:
             raise CommandError(
@@ -258,30 +293,48 @@ class Simulation(SimulationQueries):
                 value=format_user_value(time_us),
                 now=str(self.now_us),
             )
-        return self._execute(
+        return self._executing(
             CommandLogEntry(None, time_us, stop=stop), max_events or self.max_events
         )
 
-    def _execute(self, entry: CommandLogEntry, max_events: int) -> list[Event]:
+    def _executing(
+        self, entry: CommandLogEntry, max_events: int
+    ) -> Generator[int, None, list[Event]]:
         cluster, journal = self._cluster, self._journal
         self._halt_on_violation = entry.command is None
         withheld, self._events.withheld = self._events.withheld, 0
         before, steps = cluster.last_seq, cluster.steps
+        if withheld:
+            self._event_lists.extend(self._events[before - withheld :])
         cluster.limit_at = before + max_events
         continued = journal.pop_extended(entry)
+        work = journal.executing(cluster, entry, save_keyframes=True)
+        events: list[Event] = []
         try:
-            with gc.pause_gc():
-                done = journal.execute(cluster, entry, save_keyframes=True)
+            if entry.command is not None and entry.command.name == "check":
+                self._verdict = yield from yielding(0, self.checking_linearizability())
+            while True:
+                try:
+                    with gc.pause_gc():
+                        next(work)
+                except StopIteration as end:
+                    done: CommandLogEntry = end.value
+                    break
+                new = self._events[before + len(events) :]  # The caller may evict them.
+                events += new
+                yield len(new)
         except BaseException:
+            work.close()
             if continued is not None:
                 journal.entries.append(continued)
             self._roll_back(before, stepped=cluster.steps != steps)
             self._events.withheld = withheld
+            self._event_lists.truncate(before - withheld)
             raise
         finally:
             self._cluster.limit_at = NEVER
         journal.add(done, cluster)
-        return self._events[before:]
+        return events + self._events[before + len(events) :]
 
     def _roll_back(self, seq: int, stepped: bool) -> None:
         """Roll back a failed command, restoring the state after event `seq`.
@@ -294,8 +347,7 @@ class Simulation(SimulationQueries):
             del cluster.events[len(cluster.events) - (cluster.last_seq - seq) :]
             cluster.last_seq = seq
             return
-        journal.keyframes = journal.until(seq)
-        journal.verdicts = _up_to(seq, journal.verdicts)
+        journal.truncate(seq)
         restored = self._restore(seq, NEVER)
         self._cluster = self._events.cluster = restored._cluster
         self._attach_monitor(restored._monitor)
@@ -308,7 +360,7 @@ class Simulation(SimulationQueries):
 
         Raise CommandError if there is no such event.
         """
-        last, at = len(self.events), to_builtin(at)
+        last, at = len(self._events), to_builtin(at)
         if at is None:
             return self._copy()
         if type(at) is not int or not 1 <= at <= last:
@@ -332,15 +384,17 @@ class Simulation(SimulationQueries):
 
     def __reduce__(self) -> tuple[Callable[..., Simulation], tuple[object, ...]]:
         """Pickle the simulation as its configuration and command log, to be replayed on load."""
-        start = initial_config(self.events)
-        return _unpickle, (start, self.max_events, self._journal.entries, len(self.events))
+        start = initial_config(self._events)
+        return _unpickle, (start, self.max_events, self._journal.entries, len(self._events))
 
     def forget(self, keeping: int = 0) -> None:
         """Free the memory used by all but roughly the last `keeping` events.
 
         `events` still provides every event: evicted ones are recomputed on demand, a few hundred at
-        a time.
+        a time. A list that was obtained from `events` before the first call keeps all its events in
+        memory for as long as the program holds it.
         """
+        self._event_lists.forget()
         self._journal.evict(keeping)
 
     def release(self) -> None:
@@ -374,11 +428,11 @@ class Simulation(SimulationQueries):
     def _copy(self) -> Simulation:
         """Return a copy of the simulation in its current state."""
         other = self._empty_copy()
-        other._attach_cluster(self._cluster.copy())
+        other._attach_cluster(self._cluster.copy(), self._event_lists.lazy)
         other._cluster.events = self._cluster.events.copy()
         other._journal.entries = self._journal.entries.copy()
         other._journal.keyframes = self._journal.keyframes.copy()
-        other._journal.verdicts = self._journal.verdicts.copy()
+        other._journal.inherit_events(self._journal, NEVER)
         other._attach_monitor(self._monitor.copy())
         other._events.withheld = self._events.withheld
         return other
@@ -393,10 +447,10 @@ class Simulation(SimulationQueries):
         keyframes = journal.until(seq)
         keyframe = keyframes[-1]
         cluster, snapshot = journal.restore(len(keyframes) - 1)
-        other._attach_cluster(cluster)
+        other._attach_cluster(cluster, self._event_lists.lazy)
         other._journal.entries = journal.replay(keyframe, cluster, at)
         other._journal.keyframes = keyframes
-        other._journal.verdicts = _up_to(other._cluster.last_seq, journal.verdicts)
+        other._journal.inherit_events(journal, cluster.last_seq)
         monitor = snapshot.monitor()
         for event in cluster.events:  # Any violations are already recorded.
             monitor.observe(event)
@@ -404,13 +458,11 @@ class Simulation(SimulationQueries):
         other._attach_monitor(monitor)
         return other
 
-    def _attach_cluster(self, cluster: Cluster) -> None:
+    def _attach_cluster(self, cluster: Cluster, lazy_events: bool = False) -> None:
         self._cluster = cluster
         self._events = EventLog(self._journal, cluster)
-
-
-def _up_to(seq: int, verdicts: Mapping[int, Event]) -> dict[int, Event]:
-    return {at: event for at, event in verdicts.items() if at <= seq}
+        self._event_lists = EventLists(self._events)
+        self._event_lists.lazy = lazy_events
 
 
 def _unpickle(
@@ -419,6 +471,6 @@ def _unpickle(
     """Rebuild a pickled simulation by replaying `entries`, exposing events up to `last`."""
     simulation = Simulation(**start, max_events=max_events)
     for entry in entries:
-        simulation._execute(entry, NEVER)
+        finish(simulation._executing(entry, NEVER))
     simulation._events.withheld = simulation._cluster.last_seq - last
     return simulation

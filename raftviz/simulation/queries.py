@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Generator, Iterator, Mapping, Sequence
+from itertools import chain, takewhile
 from pathlib import Path
 from typing import Any
 
-from raftviz.checks import Monitor, Verdict, check_linearizability
+from raftviz.checks import Monitor, Verdict
+from raftviz.checks.linearizability import checking_linearizability
 from raftviz.drawing import svg
 from raftviz.engine.actions.leader import LEADER
 from raftviz.engine.changes import View, advance, copy_view, empty_view
@@ -14,6 +16,7 @@ from raftviz.engine.core import view as visible
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import KINDS, Event
 from raftviz.engine.diagnosis import IncrementalDiagnosis, WaitAnswer, diagnose
+from raftviz.engine.event_list import EventLists
 from raftviz.engine.event_log import EventLog
 from raftviz.engine.journal import CommandLogItem, Journal
 from raftviz.engine.past import cluster_at, walk
@@ -26,6 +29,7 @@ from raftviz.protocols.description import LEADER as LEADING
 from raftviz.protocols.description import Description
 from raftviz.utils import files
 from raftviz.utils.coerce import to_builtin
+from raftviz.utils.generators import finish
 
 
 class SimulationQueries:
@@ -35,6 +39,7 @@ class SimulationQueries:
     _journal: Journal
     _monitor: Monitor
     _events: EventLog
+    _event_lists: EventLists
 
     def linearizability(self, local_reads: bool = True) -> Verdict:
         """Check whether the client history is linearizable (dissertation §6.3, §6.4).
@@ -42,7 +47,19 @@ class SimulationQueries:
         Reads in "local" mode do not guarantee linearizability. Pass `local_reads=False` to ignore
         them.
         """
-        return check_linearizability(self.events, local_reads)
+        return finish(self.checking_linearizability(local_reads))
+
+    def checking_linearizability(self, local_reads: bool = True) -> Generator[None, None, Verdict]:
+        """Check linearizability as `linearizability` does, yielding every few milliseconds.
+
+        The verdict covers the events up to this call, even if the run continues in the meantime.
+        """
+        last, journal = len(self._events), self._journal
+        startup = self._events[: journal.keyframes[0].seq]
+        events = chain(startup, journal.client_events.copy())
+        return checking_linearizability(
+            takewhile(lambda event: event.seq <= last, events), local_reads
+        )
 
     @property
     def node_ids(self) -> tuple[NodeId, ...]:
@@ -50,8 +67,16 @@ class SimulationQueries:
         return self._cluster.node_ids
 
     @property
-    def events(self) -> Sequence[Event]:
-        """All events so far. Event numbers (`seq`) start at 1."""
+    def events(self) -> list[Event]:
+        """All events so far, as a list that grows with the run. Event numbers (`seq`) start at 1.
+
+        Modifying the list does not affect the simulation.
+        """
+        return self._event_lists.current()
+
+    @property
+    def event_log(self) -> Sequence[Event]:
+        """All events so far, as a read-only view that grows with the run and stores nothing."""
         return self._events
 
     def records(self, *kinds: str) -> list[dict[str, Any]]:
@@ -67,12 +92,12 @@ class SimulationQueries:
                     name=format_user_value(kind),
                     **suggestion_params(kind, KINDS),
                 )
-        return [event.row() for event in self.events if not kinds or event.kind in kinds]
+        return [event.row() for event in self._events if not kinds or event.kind in kinds]
 
     @property
     def violations(self) -> list[Event]:
         """The `invariant_violated` events so far."""
-        last = len(self.events)
+        last = len(self._events)
         return [
             event
             for event in self._journal.verdicts.values()
@@ -82,7 +107,7 @@ class SimulationQueries:
     @property
     def reached(self) -> dict[str, int]:
         """The goals (see `checks.GOALS`) reached so far, each with the event that first reached it."""
-        last = len(self.events)
+        last = len(self._events)
         return {goal: seq for goal, seq in self._monitor.reached.items() if seq <= last}
 
     @property
@@ -151,7 +176,9 @@ class SimulationQueries:
     def view(self) -> View:
         """Return the current state of the whole cluster, including nodes and in-flight messages."""
         return (
-            self.view_at(len(self.events)) if self._events.withheld else visible.view(self._cluster)
+            self.view_at(len(self._events))
+            if self._events.withheld
+            else visible.view(self._cluster)
         )
 
     def view_at(self, seq: int) -> View:
@@ -160,13 +187,13 @@ class SimulationQueries:
         Raise CommandError if there is no such event.
         """
         seq = to_builtin(seq)
-        if type(seq) is not int or not 0 <= seq <= len(self.events):
+        if type(seq) is not int or not 0 <= seq <= len(self._events):
             raise CommandError(
                 kind="event",
                 where="view_at",
                 value=format_user_value(seq),
                 first="0",
-                last=str(len(self.events)),
+                last=str(len(self._events)),
             )
         keyframes = self._journal.until(seq)
         has_keyframe = keyframes[-1].seq <= seq
@@ -192,7 +219,7 @@ class SimulationQueries:
 
         They are computed one at a time, because each can take a few milliseconds.
         """
-        last, at = len(self.events), to_builtin(at)
+        last, at = len(self._events), to_builtin(at)
         if at is not None and (type(at) is not int or not 1 <= at <= last):
             raise CommandError(
                 kind="event",
@@ -232,14 +259,14 @@ class SimulationQueries:
 
     def counts(self, at: int | None = None) -> Counts:
         """Count messages, round trips, elections and log repairs up to event `at` (default: all)."""
-        return count(self.events[:at], self.description)
+        return count(self._events[:at], self.description)
 
     def state_lines(self) -> list[str]:
         """Format the current state as text, one line per node."""
         return self.document_lines_of(self.view())
 
     def __repr__(self) -> str:
-        head = f"Simulation at {self.now_us / 1000:g} ms, event {len(self.events)}"
+        head = f"Simulation at {self.now_us / 1000:g} ms, event {len(self._events)}"
         return "\n".join([head, *self.state_lines()])
 
     def _repr_svg_(self) -> str:

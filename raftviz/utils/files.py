@@ -80,13 +80,15 @@ def _normalize(text: str) -> str:
 
 def strip_fences(text: str) -> str:
     """Blank out the Markdown code fences around pasted text, preserving line numbers."""
-    lines = text.split("\n")
-    written = [index for index, line in enumerate(lines) if line.strip()]
-    if len(written) > 1 and _FENCE.fullmatch(lines[written[0]]):
-        lines[written[0]] = ""
-        if _FENCE.fullmatch(lines[written[-1]]):
-            lines[written[-1]] = ""
-    return "\n".join(lines)
+    start = text.rfind("\n", 0, len(text) - len(text.lstrip())) + 1
+    first, newline, rest = text[start:].partition("\n")
+    if not rest.strip() or not _FENCE.fullmatch(first):
+        return text
+    last_start = rest.rfind("\n", 0, len(rest.rstrip())) + 1
+    last, last_newline, tail = rest[last_start:].partition("\n")
+    if _FENCE.fullmatch(last):
+        rest = rest[:last_start] + last_newline + tail
+    return text[:start] + newline + rest
 
 
 _FENCE = re.compile(r"\s*(```+|~~~+)[^`]*")

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator
+from collections.abc import Callable, Generator, Iterable, Iterator
+from contextlib import closing
+from itertools import islice
 from typing import TypeVar
 
 Piece = TypeVar("Piece")
@@ -21,3 +23,36 @@ def finish(
             return result
         if on_yield is not None:
             on_yield(piece)
+
+
+def yielding(piece: Piece, work: Generator[object, None, Result]) -> Generator[Piece, None, Result]:
+    """Run a generator and return its result, yielding `piece` in place of each of its values."""
+    with closing(work):
+        while True:
+            try:
+                next(work)
+            except StopIteration as done:
+                result: Result = done.value
+                return result
+            yield piece
+
+
+def batches(items: Iterable[Piece], size: int) -> Iterator[list[Piece]]:
+    """Split `items` into lists of `size` items. The last list may be shorter."""
+    remaining = iter(items)
+    while batch := list(islice(remaining, size)):
+        yield batch
+
+
+def paced(work: Generator[int, None, Result], budget: int) -> Generator[None, None, Result]:
+    """Run a generator that yields the cost of each small step, and yield once per `budget` spent."""
+    spent = 0
+    while True:
+        try:
+            spent += next(work)
+        except StopIteration as done:
+            result: Result = done.value
+            return result
+        if spent >= budget:
+            spent = 0
+            yield

@@ -202,7 +202,7 @@ class Rerun:
         protocol: str | None = None,
         hold: bool = False,
     ) -> None:
-        config = initial_config(original.events)
+        config = initial_config(original.event_log)
         inherited = config["options"]
         if not isinstance(options, Mapping):
             raise OptionError(
@@ -245,21 +245,21 @@ class Rerun:
         """
         original, other = self._original, self.simulation
         log = original.log_after(self._replayed)
-        last, now_us = len(original.events), original.now_us
-        commands = [e.seq for e in original.events[self._seen : last] if e.kind == ev.COMMAND]
+        last, now_us = len(original.event_log), original.now_us
+        commands = [e.seq for e in original.event_log[self._seen : last] if e.kind == ev.COMMAND]
         self._seen = last
-        ends = [_end_us(entry, original.events) for entry in log]
-        yield len(other.events) if self._replayed == 0 else 0
+        ends = [_end_us(entry, original.event_log) for entry in log]
+        yield len(other.event_log) if self._replayed == 0 else 0
         for entry, end_us in zip(log, ends, strict=True):
             replayed = _without_held_options(entry, self._held)
             self._same = self._same and replayed == entry
             if "command" in entry:
-                before = len(other.events)
+                before = len(other.event_log)
                 self._do(entry["command"], replayed, commands.pop(0), end_us, max_events)
-                yield len(other.events) - before
+                yield len(other.event_log) - before
                 if self._wait_failed:
                     self._wait_failed = False
-                    until = original.events[commands[0] - 1].time if commands else now_us
+                    until = original.event_log[commands[0] - 1].time if commands else now_us
                     yield from _pass_time(other, {"run_to": until}, None, False, max_events)
             else:
                 yield from _pass_time(other, replayed, end_us, self._same, max_events)
@@ -309,7 +309,7 @@ class Rerun:
             for wait_us, command in commands:
                 other.run_to(other.now_us + wait_us)
                 if command is not None:
-                    seq = len(other.events) + 1
+                    seq = len(other.event_log) + 1
                     try:
                         _do(other, {**replayed, "command": command}, end_us, same=False)
                     except ScriptError:
@@ -426,7 +426,7 @@ def _pass_time(
             raise _limit_error(max_events) from None
         yield len(events)
         violated = any(event.kind == ev.INVARIANT_VIOLATED for event in events)
-        ended = violated or (stop is not None and len(other.events) >= stop)
+        ended = violated or (stop is not None and len(other.event_log) >= stop)
         if other.now_us >= until or (same and ended):
             return
         slice_us = slice_us * 2 if len(events) < SLICE_EVENTS else max(1_000, slice_us // 2)
@@ -434,7 +434,7 @@ def _pass_time(
 
 def _remaining_events(other: Simulation, max_events: int) -> int:
     """Return how many more events the variant may record. Raise LimitError if none are left."""
-    left = max_events - len(other.events)
+    left = max_events - len(other.event_log)
     if left <= 0:
         raise _limit_error(max_events)
     return left

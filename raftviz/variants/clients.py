@@ -78,7 +78,7 @@ class ClientTranslator:
         The writes keep the timing of the duel's client requests, and its total duration.
         """
         found: list[Timed] = []
-        time = self._original.events[seq - 1].time
+        time = self._original.event_log[seq - 1].time
         for event in self._caused_events(seq, ev.CLIENT_REQUEST):
             request = event.data_as(ev.CLIENT_REQUEST)
             key, value = request["request"]["key"], request["request"]["value"]
@@ -125,7 +125,7 @@ class ClientTranslator:
 
         If `kind` is given, yield only events of that kind.
         """
-        events = self._original.events
+        events = self._original.event_log
         for position in range(seq, len(events)):
             event = events[position]
             if event.kind == ev.COMMAND:

@@ -143,7 +143,7 @@ class NodeMapping:
 
     def _leader_before(self, seq: int) -> NodeId | None:
         leaders = self._leaders
-        for event in self._original.events[self._seen : seq - 1]:
+        for event in self._original.event_log[self._seen : seq - 1]:
             if event.node is not None and event.kind in (ev.ROLE_CHANGED, ev.CRASHED):
                 leaders.pop(event.node, None)
                 if (role := event.data_if(ev.ROLE_CHANGED)) and role["to"] == LEADER:

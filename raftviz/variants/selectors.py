@@ -88,7 +88,7 @@ class SelectorTranslator:
 
     def _message(self, number: int) -> ev.Message:
         """Return the data of the original run's message with the given id."""
-        events = self._original.events[self._seen :]
+        events = self._original.event_log[self._seen :]
         self._seen += len(events)
         for event in events:
             if sent := event.data_if(ev.MESSAGE_SENT):

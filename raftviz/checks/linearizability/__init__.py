@@ -6,7 +6,7 @@ is (locality; Herlihy & Wing 1990).
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Generator, Iterable
 from dataclasses import dataclass
 
 from raftviz.checks.common.base import Expectation, Property, Violation
@@ -20,6 +20,7 @@ from raftviz.checks.linearizability.order_search import OrderSearch, SearchResul
 from raftviz.checks.linearizability.register import Register, registers
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, sentence, text
+from raftviz.utils.generators import finish, paced
 
 LINEARIZABILITY = Property(
     "Linearizability",
@@ -31,6 +32,9 @@ LINEARIZABILITY = Property(
 
 MAX_STATES = 50_000
 """Default limit on the number of search states: about one second and 20 MB."""
+
+SLICE_STATES = 250
+"""Number of search states, or the equivalent in other work, between yields."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,19 +89,39 @@ def check_linearizability(
     several keys have violations, the earliest is reported. If a key exhausts its share of the
     `most_places` search states, the verdict is "undecided", unless another key has a violation.
     """
+    return finish(checking_linearizability(history, local_reads, most_places))
+
+
+def checking_linearizability(
+    history: ClientHistory | Iterable[Event],
+    local_reads: bool = True,
+    most_places: int = MAX_STATES,
+) -> Generator[None, None, Verdict]:
+    """Check a history as `check_linearizability` does, yielding every few milliseconds."""
+    return paced(_check(history, local_reads, most_places), SLICE_STATES)
+
+
+def _check(
+    history: ClientHistory | Iterable[Event], local_reads: bool, most_places: int
+) -> Generator[int, None, Verdict]:
+    """Check a history, yielding the approximate cost of each step in search states."""
     if not isinstance(history, ClientHistory):
-        history = ClientHistory.of(history)
-    parts = registers(history, local_reads)
+        run, history = history, ClientHistory()
+        for event in run:
+            history.observe(event)
+            yield 1
+    parts = yield from registers(history, local_reads)
     checked = sum(len(part.operations) for part in parts)
     states = 0
     found: list[SearchResult] = []
     for number, part in enumerate(parts):
         share = (most_places - states) // (len(parts) - number)
-        found.append(OrderSearch(part.steps, part.start).run(share))
+        found.append((yield from OrderSearch(part.steps, part.start).running(share)))
         states += found[-1].states
     worst: tuple[Register, SearchResult, Contradiction] | None = None
     for part, result in zip(parts, found):
         conflict = _find_contradiction(part, result)
+        yield len(part.steps)
         if conflict is not None and (worst is None or conflict.events[1] < worst[2].events[1]):
             worst = (part, result, conflict)
     if worst is not None:

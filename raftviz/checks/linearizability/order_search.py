@@ -10,8 +10,10 @@ need a bit each. If few operations overlap, the search takes linear time.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Generator, Sequence
 from typing import NamedTuple
+
+from raftviz.utils.generators import finish
 
 ANY = -1
 """A `need` that any value satisfies."""
@@ -135,7 +137,8 @@ class OrderSearch:
     def __init__(self, steps: Sequence[SearchStep], start: int) -> None:
         self._start = start
         self._needed = dict.fromkeys(step.need for step in steps if step.need != ANY)
-        self._windows = self._make_windows(steps)
+        self._steps = steps
+        self._windows: list[_Window] = []
         self._guards = 0
         self._open_ended = self._group_open_ended(steps)
         self._open_ended_to: dict[int, list[_OpenEnded]] = {}
@@ -145,7 +148,7 @@ class OrderSearch:
             group.need for group in self._open_ended if group.need != ANY
         )
 
-    def _make_windows(self, steps: Sequence[SearchStep]) -> list[_Window]:
+    def _make_windows(self, steps: Sequence[SearchStep]) -> Generator[int, None, list[_Window]]:
         """Return, for each reply in time order, the operations that are pending at that moment.
 
         Each pending operation gets a bit in a mask, and the bit is reused after the operation ends.
@@ -166,6 +169,7 @@ class OrderSearch:
                 continue
             windows.append(self._window(steps, moment, position, open_steps))
             free.append(open_steps.pop(position).bit.bit_length() - 1)
+            yield 1 + len(open_steps) // 8
         return windows
 
     def _window(
@@ -211,21 +215,26 @@ class OrderSearch:
         reply. If there are any, a quarter of the budget is reserved for a relaxed search that can
         reuse them without limit. A history that fails even the relaxed search is not linearizable.
         """
+        return finish(self.running(max_states))
+
+    def running(self, max_states: int) -> Generator[int, None, SearchResult]:
+        """Search as `run` does, yielding the approximate cost of each step in search states."""
+        self._windows = yield from self._make_windows(self._steps)
         spare = max_states // 4 if self._open_ended else 0
-        found = self._walk(max_states - spare, endless=False)
+        found = yield from self._walk(max_states - spare, endless=False)
         if found.complete or found.blocked is not None or not self._open_ended:
             return found
-        relaxed = self._walk(spare, endless=True)
+        relaxed = yield from self._walk(spare, endless=True)
         states = found.states + relaxed.states
         return found._replace(blocked=relaxed.blocked, states=states)
 
-    def _walk(self, max_states: int, endless: bool) -> SearchResult:
+    def _walk(self, max_states: int, endless: bool) -> Generator[int, None, SearchResult]:
         windows = self._windows
         first = self._settle(_State(0, 0, self._start, 0))
         predecessors: _Predecessors = {first: None}
         known: dict[tuple[int, int, int], list[int]] = {first[:3]: [first.used]}
         if first.window == len(windows):
-            return self._result(predecessors, first, complete=True)
+            return (yield from self._result(predecessors, first, complete=True))
         furthest = first
         walk = [(first, self._moves(first, endless))]
         while walk:
@@ -234,6 +243,7 @@ class OrderSearch:
                 walk.pop()
                 continue
             move = moves.pop()
+            yield 1
             after = self._settle(self._apply(state, move))
             if after in predecessors:
                 continue
@@ -243,13 +253,16 @@ class OrderSearch:
             alike.append(after.used)
             predecessors[after] = (state, move)
             if after.window == len(windows):
-                return self._result(predecessors, after, complete=True)
+                return (yield from self._result(predecessors, after, complete=True))
             if len(predecessors) > max_states:
-                return self._result(predecessors, furthest, complete=False)._replace(blocked=None)
+                cut_short = yield from self._result(predecessors, furthest, complete=False)
+                return cut_short._replace(blocked=None)
             if after.window >= furthest.window and self._is_further(after, furthest):
                 furthest = after
             walk.append((after, self._moves(after, endless)))
-        return self._result(predecessors, furthest, complete=False)
+            here = windows[after.window]
+            yield (len(here.moves) + len(here.readers) + len(self._open_ended)) // 8
+        return (yield from self._result(predecessors, furthest, complete=False))
 
     def _is_dominated(self, used: int, alike: list[int]) -> bool:
         """Return whether a visited search state in `alike` makes a new state redundant.
@@ -346,7 +359,9 @@ class OrderSearch:
         used = state.used if endless else state.used + (1 << group.shift)
         return [_Move(group.positions[count], 0, group.becomes, used, group.need == ANY)]
 
-    def _result(self, predecessors: _Predecessors, last: _State, complete: bool) -> SearchResult:
+    def _result(
+        self, predecessors: _Predecessors, last: _State, complete: bool
+    ) -> Generator[int, None, SearchResult]:
         """Build the linearization search's result by tracing back from the state `last`."""
         path: list[tuple[_State, _Move]] = []
         state = last
@@ -361,6 +376,7 @@ class OrderSearch:
                 self._append_hidden_writes(state, move, order)
             order.append(move.position)
             self._append_reads(self._apply(state, move), order)
+            yield 1 + len(self._windows[state.window].moves) // 64
         blocked = None if complete else self._windows[last.window].position
         return SearchResult(complete, order, blocked, len(predecessors))
 

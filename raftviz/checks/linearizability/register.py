@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Generator
 from dataclasses import dataclass
 
 from raftviz.checks.linearizability.client_history import ClientHistory, Held, Operation, Value
@@ -51,14 +52,16 @@ class _Numbers:
         return otherwise if held is None else self.of(held.value)
 
 
-def registers(history: ClientHistory, local_reads: bool) -> list[Register]:
+def registers(history: ClientHistory, local_reads: bool) -> Generator[int, None, list[Register]]:
     """Split a history into one register per key, in order of first use.
 
-    Unanswered reads are dropped, and so are local reads unless `local_reads` is set.
+    Unanswered reads are dropped, and so are local reads unless `local_reads` is set. Yield 1
+    for each operation processed.
     """
     happened: dict[str, list[Operation]] = {}
     failed: dict[str, list[Operation]] = {}
     for operation in (*history.given, *history.operations):
+        yield 1
         if operation.reads and operation.returned is None:
             continue
         if local_reads or not operation.is_local_read:
@@ -66,21 +69,15 @@ def registers(history: ClientHistory, local_reads: bool) -> list[Register]:
     for operation in history.failed:
         failed.setdefault(operation.key, []).append(operation)
     initial = history.initial
-    return [
-        _register(key, initial.get(key), operations, failed.get(key, []))
-        for key, operations in happened.items()
-    ]
-
-
-def _register(
-    key: str, initial: Value | None, operations: list[Operation], failed: list[Operation]
-) -> Register:
-    numbers = _Numbers()
-    return Register(
-        key,
-        initial,
-        numbers.of(initial),
-        operations,
-        [numbers.step(operation) for operation in operations],
-        [(operation, numbers.step(operation)) for operation in failed],
-    )
+    found: list[Register] = []
+    for key, operations in happened.items():
+        numbers = _Numbers()
+        register = Register(key, initial.get(key), numbers.of(initial.get(key)), operations, [], [])
+        for operation in operations:
+            register.steps.append(numbers.step(operation))
+            yield 1
+        for operation in failed.get(key, ()):
+            register.failed.append((operation, numbers.step(operation)))
+            yield 1
+        found.append(register)
+    return found

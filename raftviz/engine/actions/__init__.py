@@ -2,11 +2,15 @@
 
 An action receives the cluster, the command's normalized argument, and the number of the command's
 event, which is the cause of the events that the action emits.
+
+Actions that run an open-ended number of steps are written as generators that yield after each
+step, so that a caller can pause them.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+import functools
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any, Literal
 
 from raftviz.engine.actions import clients, disks, duel, messages, network, options, timers
@@ -22,20 +26,37 @@ from raftviz.protocols.description import LEADER
 
 DEFAULT_WITHIN_MS = 60_000
 
+Action = Callable[[Cluster, Any, int], None]
+StepwiseAction = Callable[[Cluster, Any, int], Iterator[None]]
+
+
+def _blocking(action: StepwiseAction) -> Action:
+    """Wrap a stepwise action in one that runs all its steps."""
+
+    @functools.wraps(action)
+    def run(cluster: Cluster, argument: object, cause: int) -> None:
+        for _ in action(cluster, argument, cause):
+            pass
+
+    return run
+
 
 # Advancing time.
 
 
-def settle(cluster: Cluster, _: Literal[True], cause: int) -> None:
+def _settle(cluster: Cluster, _: Literal[True], cause: int) -> Iterator[None]:
     """Deliver in-flight messages, and any that they trigger, until none are left.
 
     Only passive timers, which just mark the passage of time, fire meanwhile.
     """
     while loop.run_next_message(cluster):
-        pass
+        yield
 
 
-def step(cluster: Cluster, count: int, cause: int) -> None:
+settle = _blocking(_settle)
+
+
+def _step(cluster: Cluster, count: int, cause: int) -> Iterator[None]:
     """Run the next `count` scheduled items. Raise ScriptError if there are too few."""
     for done in range(count):
         if not loop.run_next(cluster):
@@ -45,6 +66,7 @@ def step(cluster: Cluster, count: int, cause: int) -> None:
                 done=str(done),
                 of=str(count),
             )
+        yield
 
 
 def _idle_reason(cluster: Cluster) -> str:
@@ -54,19 +76,19 @@ def _idle_reason(cluster: Cluster) -> str:
     return "manual" if armed else "quiet"
 
 
-def run_to(cluster: Cluster, time_us: int) -> None:
+def steps_until(cluster: Cluster, time_us: int) -> Iterator[None]:
     """Advance virtual time to `time_us`, running everything that is due by then."""
     while loop.run_next(cluster, time_us):
-        pass
+        yield
     cluster.now_us = max(cluster.now_us, time_us)
 
 
-def advance(cluster: Cluster, ms: float, cause: int) -> None:
+def _advance(cluster: Cluster, ms: float, cause: int) -> Iterator[None]:
     """Advance virtual time by `ms` milliseconds."""
-    run_to(cluster, cluster.now_us + from_ms(ms))
+    return steps_until(cluster, cluster.now_us + from_ms(ms))
 
 
-def run_until(cluster: Cluster, conditions: RunUntilArgs, cause: int) -> None:
+def _run_until(cluster: Cluster, conditions: RunUntilArgs, cause: int) -> Iterator[None]:
     """Advance virtual time until all conditions in `conditions` hold.
 
     Raise ScriptError if the time limit is reached or nothing is left to run.
@@ -91,6 +113,7 @@ def run_until(cluster: Cluster, conditions: RunUntilArgs, cause: int) -> None:
                 within=f"{within_ms:g}",
             )
         loop.run_next(cluster)
+        yield
 
 
 def _validate_conditions(cluster: Cluster, conditions: RunUntilArgs) -> None:
@@ -161,20 +184,29 @@ def check(cluster: Cluster, name: Literal["linearizability"], cause: int) -> Non
     cluster.boundary()
 
 
-ACTIONS: dict[str, Callable[[Cluster, Any, int], None]] = {
+STEPWISE: dict[str, StepwiseAction] = {
+    "duel": duel.duel,
+    "settle": _settle,
+    "step": _step,
+    "advance": _advance,
+    "run_until": _run_until,
+}
+"""The generator form of each action that can run for a long time."""
+
+ACTIONS: dict[str, Action] = {
     "timeout": timers.timeout,
     "heartbeat": timers.heartbeat,
     "timer": timers.timer,
-    "duel": duel.duel,
+    "duel": _blocking(duel.duel),
     "deliver": messages.deliver,
     "drop": messages.drop,
     "duplicate": messages.duplicate,
     "delay": messages.delay,
     "inject": messages.inject,
     "settle": settle,
-    "step": step,
-    "advance": advance,
-    "run_until": run_until,
+    "step": _blocking(_step),
+    "advance": _blocking(_advance),
+    "run_until": _blocking(_run_until),
     "partition": network.partition,
     "split": network.split,
     "isolate": network.isolate,

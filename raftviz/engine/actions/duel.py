@@ -5,6 +5,8 @@ The livelock is staged using only ordinary client requests, timeouts and message
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from raftviz.engine.actions import clients, messages
 from raftviz.engine.actions.guards import require_running
 from raftviz.engine.actions.timers import fire_timer
@@ -22,7 +24,7 @@ CLIENTS = ("ann", "bob")
 """Clients that give a node a value to propose. Each writes its own name to the key "winner"."""
 
 
-def duel(cluster: Cluster, nodes: list[NodeId], cause: int) -> None:
+def duel(cluster: Cluster, nodes: list[NodeId], cause: int) -> Iterator[None]:
     """Make two nodes take turns preempting each other's proposals.
 
     Each node completes its first phase before the other's proposal arrives. The last node to try is
@@ -46,7 +48,7 @@ def duel(cluster: Cluster, nodes: list[NodeId], cause: int) -> None:
             if not _sent(cluster, node, Purpose.CAMPAIGN, last_turn):
                 raise CommandError(kind="duel.over", where="duel", node=node)
         while not _sent(cluster, node, Purpose.REPLICATE, last_turn) and run_next_message(cluster):
-            pass
+            yield
 
 
 def _is_leader(cluster: Cluster, node: NodeId) -> bool:

@@ -105,7 +105,7 @@ def _best_moments(run: Run) -> Iterator[tuple[int, int]]:
     for step in run.steps:
         found = (-1, step.end_seq)
         while seq < step.end_seq:
-            event = simulation.events[seq]
+            event = simulation.event_log[seq]
             for path, _, new in event.changes:
                 put(view, path, copy_view(new))
             view["time"] = event.time

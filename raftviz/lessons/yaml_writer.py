@@ -1,0 +1,58 @@
+"""Incremental YAML output, because `yaml.safe_dump` cannot pause in a long document."""
+
+from __future__ import annotations
+
+import io
+import json
+from collections.abc import Generator, Iterator, Mapping
+
+import yaml
+
+from raftviz.utils.generators import batches
+
+_EVENTS_PER_SLICE = 200
+
+
+def dumping(document: object) -> Generator[None, None, str]:
+    """Return JSON-compatible data as YAML without anchors, yielding regularly.
+
+    Collections that hold only scalars are written in flow style.
+    """
+    output = io.StringIO()
+    dumper = yaml.SafeDumper(output, allow_unicode=True, width=100)
+    dumper.emit(yaml.StreamStartEvent())
+    dumper.emit(yaml.DocumentStartEvent())
+    for batch in batches(_events(document, dumper), _EVENTS_PER_SLICE):
+        for event in batch:
+            dumper.emit(event)
+        yield
+    dumper.emit(yaml.DocumentEndEvent())
+    dumper.emit(yaml.StreamEndEvent())
+    return output.getvalue()
+
+
+def _events(value: object, dumper: yaml.SafeDumper) -> Iterator[yaml.Event]:
+    if isinstance(value, Mapping):
+        yield yaml.MappingStartEvent(
+            None, None, True, flow_style=all(map(_is_scalar, value.values()))
+        )
+        for key, item in value.items():
+            yield from _events(str(key), dumper)
+            yield from _events(item, dumper)
+        yield yaml.MappingEndEvent()
+    elif isinstance(value, list | tuple):
+        yield yaml.SequenceStartEvent(None, None, True, flow_style=all(map(_is_scalar, value)))
+        for item in value:
+            yield from _events(item, dumper)
+        yield yaml.SequenceEndEvent()
+    else:
+        node = dumper.represent_data(json.loads(json.dumps(value)))  # Strip subclasses of str.
+        plain, quoted = (
+            node.tag == dumper.resolve(yaml.ScalarNode, node.value, style)  # type: ignore[no-untyped-call]
+            for style in ((True, False), (False, True))
+        )
+        yield yaml.ScalarEvent(None, node.tag, (plain, quoted), node.value)
+
+
+def _is_scalar(value: object) -> bool:
+    return not isinstance(value, Mapping | list | tuple)
