@@ -99,7 +99,7 @@ class _Parser:
         more = self._peek() != closing
         while more:
             if len(items) + len(fields) >= MAX_COMMANDS:
-                raise SessionError(kind="session.long", where=where, most=MAX_COMMANDS)
+                raise SessionError(kind="session.items", where=where, most=MAX_COMMANDS)
             if opening == "[":
                 items.append(
                     (yield from self._value(f"{where}[{len(items)}]", depth + 1, verbatim))

@@ -88,4 +88,4 @@ def measuring(value: object, where: str) -> Generator[int, None, int]:
 
 def _check_length(length: int, where: str) -> None:
     if length > MAX_COMMANDS:
-        raise SessionError(kind="session.long", where=where, most=MAX_COMMANDS)
+        raise SessionError(kind="session.items", where=where, most=MAX_COMMANDS)

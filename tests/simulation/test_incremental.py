@@ -182,8 +182,8 @@ def nested(depth: int) -> Any:
 @pytest.mark.parametrize(
     ("log", "kind"),
     [
-        ([[]] * (MAX_COMMANDS + 1), "session.long"),
-        ([{"command": {"partition": [[]] * (MAX_COMMANDS + 1)}}], "session.long"),
+        ([[]] * (MAX_COMMANDS + 1), "session.items"),
+        ([{"command": {"partition": [[]] * (MAX_COMMANDS + 1)}}], "session.items"),
         ([{"command": {"partition": nested(5000)}}], "session.deep"),
         ([{"run_to": [[]] * MAX_COMMANDS}], "shape"),
     ],
@@ -208,7 +208,7 @@ def test_long_session_is_parsed_in_slices() -> None:
     ("text", "kind"),
     [
         (json.dumps(nested(100)), "session.deep"),
-        (json.dumps([0] * 11), "session.long"),
+        (json.dumps([0] * 11), "session.items"),
         *((text, "session.json") for text in ("[1,", "[1,]", "[1 2]", "{1: 2}", '{"a" 1}', "[] 1")),
     ],
     ids=lambda value: value[:12],
