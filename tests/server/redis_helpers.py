@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import Any
 
 import redis
+import requests
 from own_redis import LocalRedis
 
-from tests.server.process import Client, Server
+from tests.server.process import DEADLINE, Client, Server
 
 LEASE = 2.0
 """Lease duration in seconds. A process that stalls for longer loses its rooms."""
@@ -43,6 +44,13 @@ class RedisServer(LocalRedis):
     def server(self, port: int, lease: float = LEASE) -> Server:
         """Start a raftviz process that uses this Redis."""
         return Server(port=port, RAFTVIZ_REDIS_URL=self.url, RAFTVIZ_LEASE=str(lease))
+
+
+def readiness(server: Server) -> str:
+    """Return the kind of error that /readyz reports, or "" if the server is ready."""
+    response = requests.get(f"{server.url}/readyz", timeout=DEADLINE)
+    assert response.status_code == (200 if response.json()["ok"] else 503)
+    return str(response.json().get("error", {}).get("kind", ""))
 
 
 class Page:

@@ -47,8 +47,8 @@ SOURCE_DIGESTS: dict[str, dict[str, str]] = {
     "shared_frames.SharedFrames": {
         "socketio.pubsub_manager:PubSubManager._thread": "ed30746a9972",
         "socketio.pubsub_manager:PubSubManager._handle_emit": "7bd5e9446c35",
-        "socketio.redis_manager:RedisManager._publish": "9cd5fe11bd7b",
-        "socketio.redis_manager:RedisManager._redis_listen_with_retries": "0ac88439246a",
+        "socketio.pubsub_manager:PubSubManager.initialize": "d06cf7c75e32",
+        "socketio.server:Server._handle_eio_connect": "5ab2a9f4d0bf",
     },
     "websockets.guard_websockets": {
         "engineio.socket:Socket._upgrade_websocket": "b2d04bae6784",

@@ -29,6 +29,7 @@ from raftviz.server.sockets.broadcast import Broadcaster
 from raftviz.server.sockets.client import ConnectedClient
 from raftviz.server.sockets.rpc import RpcEndpoint
 from raftviz.server.storage.redis_rooms import RedisRoomStore
+from raftviz.server.storage.redis_subscription import Subscription
 from raftviz.server.wire.broadcasts import OutageNotice, SocketServer
 from raftviz.server.wire.frames import FramePacker, unpack
 from raftviz.server.wire.messages import OpenFields
@@ -129,10 +130,20 @@ class Relay:
         """Peers whose rooms were requested since the last liveness check."""
         self._missed = False
         """Whether local clients may have missed messages from peers."""
+        self._stale_remote: set[str] = set()
+        """Remote clients that may have missed messages from this process."""
         self._rpc = RpcEndpoint(
-            self._store, socketio.start_background_task, self._handle_remote, self._mark_missed
+            self._store,
+            socketio.start_background_task,
+            self._handle_remote,
+            on_subscribe=lambda: self._frames.announce_subscription(self._store.process),
+            on_loss=self._mark_missed,
         )
         self._frames.on_frame = self._on_frame
+        self._frames.on_peer_subscribed = lambda process: self._rpc.fail_pending({process})
+        self._frames.start(
+            self._publish, Subscription(self._store, self._frames.channel, self._mark_missed)
+        )
         broadcaster.relay_frame = self._frames.send_frame
         socketio.start_background_task(self._rpc.listen)
         socketio.start_background_task(self._watch)
@@ -176,7 +187,8 @@ class Relay:
                 found = error
             if found.process:
                 self._requested.add(found.process)
-            if not self._missed:  # Otherwise the client would be disconnected again.
+            # Otherwise the client would be disconnected again.
+            if self._store.subscribed and not self._missed:
                 with suppress(RemoteRoomError, NoResponseError):
                     request = cast("OpenFields", arguments[0])  # validated by `_try_locally`
                     return self._enter_remote(client, found.process, request)
@@ -263,6 +275,13 @@ class Relay:
             )
 
     # Remote clients in local rooms
+
+    def _publish(self, text: str) -> None:
+        """Publish a Socket.IO message to the other processes."""
+        try:
+            self._store.execute("PUBLISH", self._frames.channel, text)
+        except RequestError:
+            self._stale_remote.update(self._remote_clients)
 
     def _handle_remote(self, request: PeerRequest) -> PeerResponse:
         if "left" in request:
@@ -352,8 +371,8 @@ class Relay:
         self._io.emit("notice", notice, ignore_queue=True)
 
     def _mark_missed(self) -> None:
-        """Record that messages from peers may have been lost."""
-        self._frames.receiving = self._rpc.receiving = False
+        """Record that messages to and from peers may have been lost."""
+        self._stale_remote.update(self._remote_clients)
         self._missed = True
 
     def _check_peers(self, was_down: bool) -> None:
@@ -372,12 +391,9 @@ class Relay:
             others | self._requested | {remote.process for remote in self._remote_clients.values()}
         )
         left = dead
-        if self._missed and self._frames.receiving and self._rpc.receiving:
+        if self._missed and self._store.subscribed:
             self._missed = False
             left = others
-        elif self._missed:
-            self._frames.send_echo()
-            self._rpc.send_echo()
         self._rpc.fail_pending(left)
         for sid in [
             sid for sid, membership in self._memberships.items() if membership.process in left
@@ -385,6 +401,9 @@ class Relay:
             self._io.server.disconnect(sid)
         for sid in [sid for sid, remote in self._remote_clients.items() if remote.process in dead]:
             self._remove_remote_client(sid)
+        stale, self._stale_remote = self._stale_remote, set()
+        for sid in stale & self._remote_clients.keys():
+            self._io.server.disconnect(sid)
         self._report_departures(dead)
 
     def _find_dead(self, processes: set[str]) -> set[str]:
@@ -407,4 +426,8 @@ class Relay:
                 if owner == process
                 and (sid not in self._memberships or self._memberships[sid].process != owner)
             ]
-            self._rpc.notify(process, {"left": left})
+            try:
+                self._rpc.notify(process, {"left": left})
+            except RequestError:
+                self._departures += departures  # Repeating a departure is harmless.
+                raise

@@ -4,22 +4,17 @@ from __future__ import annotations
 
 import itertools
 import json
-import logging
 import threading
 import time
 from collections.abc import Callable, Collection
 from contextlib import suppress
 from dataclasses import dataclass, field
-from typing import Any
-
-import redis
 
 from raftviz.server.core.errors import NoResponseError, RemoteRoomError, RequestError
-from raftviz.server.storage.redis import RETRY_SECONDS, RedisClient, subscriber_options
-from raftviz.server.wire.peers import PeerRequest, PeerResponse, RpcCall, RpcEcho, RpcResult
+from raftviz.server.storage.redis import RETRY_SECONDS, RedisClient
+from raftviz.server.storage.redis_subscription import Subscription
+from raftviz.server.wire.peers import PeerRequest, PeerResponse, RpcCall, RpcResult
 from raftviz.server.wire.serialize import Json
-
-_log = logging.getLogger("raftviz.shared")
 
 CHANNEL = "raftviz:to:"
 
@@ -44,8 +39,8 @@ class _PendingCall:
 class RpcEndpoint:
     """One process's RPC endpoint.
 
-    `handler` handles each incoming call in a task that `start` spawns. `on_subscribe` is called after
-    every subscription, because Redis does not buffer messages for disconnected subscribers.
+    `handler` handles each incoming call in a task that `start` spawns. `on_subscribe` and
+    `on_loss` are called when its subscription starts and stops working.
     """
 
     def __init__(
@@ -54,55 +49,29 @@ class RpcEndpoint:
         start: Callable[..., object],
         handler: Callable[[PeerRequest], PeerResponse],
         on_subscribe: Callable[[], object],
+        on_loss: Callable[[], object] = lambda: None,
     ) -> None:
         self._store = store
         self._start = start
         self._handler = handler
         self._on_subscribe = on_subscribe
-        self.receiving = False
-        """Whether calls and responses are known to arrive."""
-        self._last_error = ""
-        """The last subscription error that was logged."""
+        self._subscription = Subscription(store, CHANNEL + store.process, on_loss, self._subscribed)
         self._numbers = itertools.count(1)
         self._pending: dict[int, _PendingCall] = {}
 
     def listen(self) -> None:
         """Receive messages from other processes forever, reconnecting after Redis errors."""
-        while True:
-            try:
-                self._listen()
-            except redis.RedisError as error:
-                reason = type(error).__name__
-                if reason != self._last_error:
-                    _log.warning("nothing can be heard of other processes: %s", reason)
-                self._last_error = reason
-                time.sleep(RETRY_SECONDS)
-
-    def _listen(self) -> None:
-        connection: Any = redis.Redis.from_url(self._store.url, **subscriber_options())
-        channel = connection.pubsub()
-        channel.subscribe(CHANNEL + self._store.process)
-        for message in channel.listen():
-            if message["type"] != "message":
-                self._subscribed()
-                continue
-            payload: RpcCall | RpcResult | RpcEcho = json.loads(message["data"])
+        for message in self._subscription:
+            payload: RpcCall | RpcResult = json.loads(message)
             if "question" in payload:
                 self._start(self._reply, payload)
-            elif "echo" in payload:
-                self.receiving = True
             elif payload["number"] in self._pending:
                 self._pending.pop(payload["number"]).resolve(payload["answer"])
 
     def _subscribed(self) -> None:
         """Fail all pending calls after subscribing, because even a brief disconnection may have lost their messages."""
-        self._last_error = ""
         self.fail_pending(self.pending_processes())
         self._on_subscribe()
-
-    def send_echo(self) -> None:
-        """Publish an echo to this process, to confirm that the subscription works after an outage."""
-        self._send(self._store.process, {"echo": True})
 
     def notify(self, process: str, request: PeerRequest) -> None:
         """Send a request to another process without waiting for a response."""
@@ -146,7 +115,7 @@ class RpcEndpoint:
             if pending.process in processes:
                 pending.resolve(None)
 
-    def _send(self, process: str, payload: RpcCall | RpcResult | RpcEcho) -> bool:
+    def _send(self, process: str, payload: RpcCall | RpcResult) -> bool:
         """Publish a message to a process, and return whether the process was subscribed."""
         text = Json.dumps(payload, separators=(",", ":"))
         return bool(self._store.execute("PUBLISH", CHANNEL + process, text))

@@ -3,25 +3,22 @@
 from __future__ import annotations
 
 import logging
-import re
+import operator
 import secrets
+import threading
 import time
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from typing import Any
-from urllib.parse import urlsplit
 
 import redis
-from redis.backoff import ConstantBackoff, NoBackoff
-from redis.retry import Retry
 
 from raftviz.errors import Error
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.storage import redis_scripts
+from raftviz.server.storage.redis_connections import TIMEOUT_SECONDS, Connector, RunBlocking
+from raftviz.server.storage.redis_errors import UNREACHABLE, Failure, diagnose
 from raftviz.server.storage.redis_scripts import PROCESS
-
-TIMEOUT_SECONDS = 2.0
-"""Timeout for a Redis command."""
 
 MAX_CONNECTIONS = 32
 """Size of the connection pool, which all playing rooms share."""
@@ -29,17 +26,8 @@ MAX_CONNECTIONS = 32
 RETRY_SECONDS = 0.2
 """Delay before retrying a lost connection."""
 
-_UNREACHABLE = "rooms.away"
-
-_KINDS = (
-    (redis.OutOfMemoryError, "redis.full"),
-    ((redis.AuthenticationError, redis.exceptions.NoPermissionError), "redis.password"),
-    (redis.exceptions.AuthenticationWrongNumberOfArgsError, "redis.password"),
-    (redis.ResponseError, "redis.refuses"),
-)
-"""Error kind for each Redis exception. Any other exception means that Redis is unreachable."""
-
-_DATABASE = re.compile(r"/?|/[0-9]+")
+_NO_EVICTION = "noeviction"
+_PROBE_CHANNEL = "raftviz:to:probe"
 
 _log = logging.getLogger("raftviz.shared")
 
@@ -47,35 +35,27 @@ _log = logging.getLogger("raftviz.shared")
 class RedisClient:
     """Client for the Redis server at `url`.
 
-    Failures raise RequestError and are logged once per outage.
+    Failures raise RequestError and are logged once per outage. `run_blocking` runs name lookups,
+    which would otherwise block every room.
     """
 
-    def __init__(self, url: str, lease: float) -> None:
+    def __init__(self, url: str, lease: float, run_blocking: RunBlocking = operator.call) -> None:
         self.process = secrets.token_hex(8)
-        self.url = url
+        self.connector = Connector(url, run_blocking)
         self.lease = lease
-        self.failure_kind = ""
-        """The error kind that currently prevents writes, or "" if Redis is healthy."""
-        self._error = ""
         self.lapsed = False
         """Whether the lease has expired and the rooms lost as a result have not been identified yet."""
         self._lease_expiry = 0.0
-        try:
-            parts = urlsplit(url)
-            if parts.scheme not in ("redis", "rediss") or not _DATABASE.fullmatch(parts.path):
-                raise ValueError
-            self._endpoint = f"{parts.hostname or 'localhost'}:{parts.port or 6379}"
-            connections = redis.BlockingConnectionPool.from_url(
-                url,
-                max_connections=MAX_CONNECTIONS,
-                timeout=TIMEOUT_SECONDS,
-                socket_timeout=TIMEOUT_SECONDS,
-                socket_connect_timeout=TIMEOUT_SECONDS,
-                retry=Retry(NoBackoff(), 0),
-            )
-        except ValueError:
-            raise Error(kind="setting.redis", where="RAFTVIZ_REDIS_URL") from None
-        self._redis = redis.Redis(connection_pool=connections)
+        self._command_failure: Failure | None = None
+        self._unsubscribed: dict[str, Failure | None] = {}
+        """The channels without a working subscription. The failure is None during startup."""
+        self._all_subscribed = threading.Event()
+        self._all_subscribed.set()
+        self._logged_kind = ""
+        self._probed = False
+        """Whether Redis has passed `_probe` since the last failure."""
+        self._eviction_policy = _NO_EVICTION
+        self._redis = self.connector.client(MAX_CONNECTIONS)
         self._scripts = {
             text: self._redis.register_script(text)
             for name, text in vars(redis_scripts).items()
@@ -94,31 +74,103 @@ class RedisClient:
         try:
             result = function(*arguments)
         except redis.RedisError as error:
-            kind = next((kind for known, kind in _KINDS if isinstance(error, known)), _UNREACHABLE)
-            if kind == "redis.refuses" and "DB index" in str(error):
-                kind = "redis.database"
-            new = kind != self.failure_kind
-            self.failure_kind, self._error = kind, type(error).__name__
-            if new:
-                _log.warning("Redis at %s: %s", self._endpoint, self.outage_error().message)
-            raise self.outage_error() from None
-        if self.failure_kind == _UNREACHABLE:
+            failure = self._command_failure = diagnose(error)
+            self._probed = False
+            if failure.kind in (UNREACHABLE, "redis.replica"):
+                # The other pooled connections are dead too, or lead to the same former primary.
+                self.connector.reconnect()
+            self._log_change()
+            raise failure.error() from None
+        if self._command_failure and self._command_failure.kind == UNREACHABLE:
             self._recover()
         return result
 
+    # Health
+
+    @property
+    def _failure(self) -> Failure | None:
+        return next(filter(None, (self._command_failure, *self._unsubscribed.values())), None)
+
+    @property
+    def failure_kind(self) -> str:
+        """The error kind that currently prevents writing or receiving, or "" if there is none."""
+        return self._failure.kind if self._failure else ""
+
     def outage_error(self) -> RequestError:
         """Return the error that describes the current Redis outage."""
-        return RequestError(ErrorCode.BUSY, kind=self.failure_kind or _UNREACHABLE, why=self._error)
+        return (self._failure or Failure(UNREACHABLE)).error()
+
+    @property
+    def subscribed(self) -> bool:
+        """Whether every subscription is known to work."""
+        return not self._unsubscribed
+
+    def expect_subscription(self, channel: str) -> None:
+        """Treat Redis as unavailable until a subscription to `channel` is reported to work."""
+        self._unsubscribed[channel] = None
+        self._all_subscribed.clear()
+
+    def report_subscription(self, channel: str, failure: Failure | None) -> None:
+        """Record that the subscription to `channel` has failed, or works if `failure` is None."""
+        if failure:
+            self._unsubscribed[channel] = failure
+            self._all_subscribed.clear()
+        else:
+            del self._unsubscribed[channel]
+            if self.subscribed:
+                self._all_subscribed.set()
+        self._log_change()
+
+    def require_available(self) -> None:
+        """Raise RequestError unless Redis is usable, after a brief wait for any resubscription."""
+        if not self._command_failure and self.failure_kind in ("", UNREACHABLE):
+            self._all_subscribed.wait(TIMEOUT_SECONDS)
+        if self._failure:
+            raise self.outage_error()
+        if not self.subscribed:
+            raise RequestError(ErrorCode.BUSY, kind="ready.starting")
 
     def _recover(self) -> None:
-        if self.failure_kind:
-            _log.warning("Redis at %s: all goes on again", self._endpoint)
-        self.failure_kind = ""
+        self._command_failure = None
+        self._log_change()
+
+    def _log_change(self) -> None:
+        if self.failure_kind == self._logged_kind:
+            return
+        self._logged_kind = self.failure_kind
+        text = "available again"
+        if failure := self._failure:
+            text = (
+                f"{failure.error()} [{failure.detail}]" if failure.detail else str(failure.error())
+            )
+        _log.warning("Redis at %s: %s", self.connector.endpoint, text)
 
     def _try_writing(self) -> None:
         """Test Redis with a write that allocates memory, because a full Redis still accepts many other commands."""
         self.execute("SET", PROCESS + self.process, 1, "PX", round(self.lease * 1000))
+        if not self._probed:
+            self._probe()
+            self._probed = True
         self._recover()
+
+    def _probe(self) -> None:
+        """Try every command and key prefix, so that a missing right shows before a class needs it."""
+        self.run(redis_scripts.PROBE, redis_scripts.PROBE_KEYS)
+        self.execute("PUBLISH", _PROBE_CHANNEL, "")
+        self.subscriber_counts(_PROBE_CHANNEL)
+        self.check_eviction_policy()
+
+    def check_eviction_policy(self) -> None:
+        """Warn once if Redis may evict keys, or will not say whether it does. Raises RequestError."""
+        policy = self.run(redis_scripts.EVICTION_POLICY, []).decode()
+        if policy not in (self._eviction_policy, _NO_EVICTION):
+            error = (
+                Error(kind="redis.evicts", policy=policy) if policy else Error(kind="redis.info")
+            )
+            _log.warning("Redis at %s: %s", self.connector.endpoint, error)
+        self._eviction_policy = policy
+
+    # Leases
 
     @property
     def has_lease(self) -> bool:
@@ -147,13 +199,3 @@ class RedisClient:
     def revoke_lease(self, process: str) -> None:
         """Revoke the lease of a dead or stopping process, so that peers need not wait for it to expire."""
         self.execute("DEL", PROCESS + process)
-
-
-def subscriber_options() -> dict[str, Any]:
-    """Return the connection options for a subscriber that blocks indefinitely and always reconnects."""
-    return {
-        "socket_timeout": None,
-        "socket_connect_timeout": TIMEOUT_SECONDS,
-        "socket_keepalive": True,
-        "retry": Retry(ConstantBackoff(RETRY_SECONDS), -1),
-    }

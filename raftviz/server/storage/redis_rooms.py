@@ -15,13 +15,14 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 from raftviz.server.content.library import LessonLibrary
-from raftviz.server.core.errors import RemoteRoomError, RequestError
+from raftviz.server.core.errors import ErrorCode, RemoteRoomError, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import room_extra
 from raftviz.server.room.room import Room
 from raftviz.server.storage import Database, RoomStore, StoredRoom, redis_scripts
 from raftviz.server.storage.changes import Changes, Row, SavedState
-from raftviz.server.storage.redis import RETRY_SECONDS, TIMEOUT_SECONDS, RedisClient
+from raftviz.server.storage.redis import RETRY_SECONDS, RedisClient
+from raftviz.server.storage.redis_connections import TIMEOUT_SECONDS
 from raftviz.server.storage.redis_scripts import CODE, INITIAL_STATE, LOG, ROOM
 from raftviz.server.storage.sqlite_rooms import (
     HIGH_WATERMARK,
@@ -52,6 +53,15 @@ class _Owned:
     entries: int = 0
     """Number of entries in the room's log."""
     writing: threading.Event | None = None
+    lost: bool = False
+    """Whether the room has disappeared from Redis."""
+
+
+def _room_lost_error(room_id: str) -> RequestError:
+    """Log that Redis has lost some of a room's keys, and return the error for its clients."""
+    error = RequestError(ErrorCode.GONE, kind="redis.lost")
+    _log.error("%s", error, extra=room_extra(room_id))
+    return error
 
 
 class RedisRoomStore(RoomStore):
@@ -93,16 +103,18 @@ class RedisRoomStore(RoomStore):
         return True
 
     def _ensure_lease(self) -> None:
-        """Renew this process's Redis lease if expired, so that others cannot claim its rooms."""
-        if not self.store.has_lease:
+        """Make sure that this process can hold a room and serve its peers. Raises RequestError."""
+        if not self.store.has_lease or self.store.failure_kind:
             self.store.renew()
+        self.store.require_available()
 
     def save(self, room: Room) -> None:
         """Save a room's changes.
 
         Block while Redis is unavailable, so that nothing unsaved is broadcast.
 
-        Raises `RemoteRoomError` if another process has taken over the room.
+        Raises `RemoteRoomError` if another process has taken over the room, and RequestError if
+        Redis has lost it.
         """
         owned = self._owned.get(room.id)
         if owned is None:
@@ -147,12 +159,23 @@ class RedisRoomStore(RoomStore):
                 status = self.store.run(
                     redis_scripts.SAVE, [ROOM + room.id, LOG + room.id], *values
                 )
+                if status == b"no initial state":
+                    self._restore_initial_state(room)
+                    continue
             except RequestError:
                 time.sleep(RETRY_SECONDS)
                 continue
             if status == b"elsewhere":
                 raise RemoteRoomError
+            if status == b"lost":
+                owned.lost = True
+                raise _room_lost_error(room.id)
             return bool(status == b"written")
+
+    def _restore_initial_state(self, room: Room) -> None:
+        session, log = compress_initial_state(room.session, next(iter(room.branches)))
+        script = redis_scripts.RESTORE_INITIAL_STATE
+        self.store.run(script, [ROOM + room.id], self._seconds, session, log or b"")
 
     def touch(self, *room_ids: str) -> None:
         """Mark rooms as visited, which restarts their retention period."""
@@ -185,6 +208,7 @@ class RedisRoomStore(RoomStore):
         Redis expires old rooms itself, so the arguments are unused. Other applications may share
         its memory, so space is freed at most once per `EVICTION_SECONDS`.
         """
+        self.store.check_eviction_policy()
         used, max_bytes = self.store.run(redis_scripts.MEMORY, [])
         if (
             used <= HIGH_WATERMARK * max_bytes
@@ -215,29 +239,33 @@ class RedisRoomStore(RoomStore):
 
         Raises RequestError if Redis is unavailable.
         """
-        if self.store.failure_kind:
-            raise self.store.outage_error()
+        self.store.require_available()
         owned = self._owned.get(room_id)
         until = time.monotonic() + TIMEOUT_SECONDS
         while owned is not None and owned.writing is not None:
             if not owned.writing.wait(max(0.0, until - time.monotonic())):
                 raise self.store.outage_error()
-        if owned is None or (self.store.has_lease and not self.store.lapsed):
-            return owned is not None
+        if owned is None or owned.lost:
+            return False
+        if self.store.has_lease and not self.store.lapsed:
+            return True
         return self._fence(room_id) == owned.fence
 
     def lost_rooms(self) -> list[str]:
         """Return the ids of the in-memory rooms that another process has taken over."""
-        return [each for each, owned in [*self._owned.items()] if self._fence(each) != owned.fence]
+        return [
+            each
+            for each, owned in [*self._owned.items()]
+            if self._fence(each) not in (owned.fence, "")  # The next save reports a missing room.
+        ]
 
     def _fence(self, room_id: str) -> str:
         return (self.store.execute("HGET", ROOM + room_id, "fence") or b"").decode()
 
     def check(self) -> None:
-        """Raise RequestError if Redis does not currently accept writes."""
+        """Raise RequestError if Redis does not currently accept writes and deliver messages."""
         self.store.renew()
-        if self.store.failure_kind:
-            raise self.store.outage_error()
+        self.store.require_available()
 
     def close(self) -> None:
         """End this process's lease, so that other processes can take over its rooms."""
@@ -253,6 +281,8 @@ class RedisRoomStore(RoomStore):
         """Return a room's session description, or None if the room does not exist."""
         digest = self.store.execute("HGET", ROOM + room_id, "begins")
         packed = digest and self.store.execute("HGET", INITIAL_STATE + digest.decode(), "session")
+        if digest and not packed:
+            raise _room_lost_error(room_id)
         return decompress_json(packed) if packed else None
 
     def events(self, room_id: str) -> int:
@@ -271,13 +301,16 @@ class RedisRoomStore(RoomStore):
 
         Return its state, or None if it does not exist.
 
-        Raises `RemoteRoomError` if a live process owns the room.
+        Raises `RemoteRoomError` if a live process owns the room, and RequestError if Redis has
+        lost some of its keys.
         """
         started = time.monotonic()
         self._ensure_lease()
         status, value = self.store.run(
             redis_scripts.CLAIM, [ROOM + room_id, LOG + room_id], self.store.process
         )
+        if status == b"lost" or (status == b"gone" and room_id in self._owned):
+            raise _room_lost_error(room_id)
         if status == b"gone":
             return None
         if status == b"elsewhere":
@@ -299,9 +332,11 @@ class RedisRoomStore(RoomStore):
         """Copy a room's log from Redis into the in-memory database, and return the number of entries."""
         digest, new = self.store.execute("HMGET", ROOM + room_id, "begins", "new")
         session, log = self.store.execute(
-            "HMGET", INITIAL_STATE + digest.decode(), "session", "log"
+            "HMGET", INITIAL_STATE + (digest or b"").decode(), "session", "log"
         )
         entries = self.store.execute("XRANGE", LOG + room_id, "-", "+")
+        if not (session and entries):  # Evicted since the claim.
+            raise _room_lost_error(room_id)
         rows = [row for _, entry in entries for row in json.loads(entry[b"rows"])]
         with self.database.write() as connection:
             initial: Row = ("begins", digest.decode(), session, log or None)

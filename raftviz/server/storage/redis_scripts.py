@@ -26,11 +26,14 @@ return redis.call('EXPIRE', KEYS[2], ARGV[4])
 """
 
 CLAIM = f"""
-if redis.call('EXISTS', KEYS[1]) == 0 then return {{'gone', ''}} end
+local has_log = redis.call('EXISTS', KEYS[2]) == 1
+if redis.call('EXISTS', KEYS[1]) == 0 then return {{has_log and 'lost' or 'gone', ''}} end
 local owner = redis.call('HGET', KEYS[1], 'owner')
 if owner and owner ~= ARGV[1] and redis.call('EXISTS', '{PROCESS}' .. owner) == 1 then
   return {{'elsewhere', owner}}
 end
+local begins = '{INITIAL_STATE}' .. redis.call('HGET', KEYS[1], 'begins')
+if not has_log or redis.call('EXISTS', begins) == 0 then return {{'lost', ''}} end
 redis.call('HSET', KEYS[1], 'owner', ARGV[1])
 local passing = redis.call('HGET', KEYS[1], 'passing')
 if passing then
@@ -39,13 +42,16 @@ if passing then
 end
 return {{'ours', tostring(redis.call('HINCRBY', KEYS[1], 'fence', 1))}}
 """
-"""Claim a room.
+"""Claim a room, unless Redis has lost some of its keys.
 
 Playback progress since the last log entry becomes an entry, from which the new owner continues.
 """
 
 SAVE = f"""
-if redis.call('HGET', KEYS[1], 'fence') ~= ARGV[1] then return 'elsewhere' end
+local fence = redis.call('HGET', KEYS[1], 'fence')
+if fence ~= ARGV[1] then return fence and 'elsewhere' or 'lost' end
+local begins = '{INITIAL_STATE}' .. redis.call('HGET', KEYS[1], 'begins')
+if redis.call('EXISTS', begins) == 0 then return 'no initial state' end
 redis.call('HSET', KEYS[1], 'events', ARGV[3])
 if ARGV[7] == '0' then redis.call('DEL', KEYS[2]) end
 local missing = tonumber(ARGV[7]) - redis.call('XLEN', KEYS[2])
@@ -63,6 +69,8 @@ if code ~= ARGV[5] then
   if code ~= '' then redis.call('DEL', '{CODE}' .. code) end
   if ARGV[5] ~= '' then redis.call('SET', '{CODE}' .. ARGV[5], ARGV[6], 'EX', ARGV[4]) end
   redis.call('HSET', KEYS[1], 'code', ARGV[5])
+elseif code ~= '' then
+  redis.call('SET', '{CODE}' .. code, ARGV[6], 'EX', ARGV[4], 'NX')
 end
 return 'written'
 """
@@ -72,8 +80,16 @@ Playback progress overwrites the previous progress; only user actions extend the
 
 The owner passes the expected log length, or 0 to restart the log. One extra entry means that the
 owner missed the acknowledgment of its last write. Missing entries mean that Redis has lost data, as
-after a power failure.
+after a power failure. An evicted join code is restored.
 """
+
+RESTORE_INITIAL_STATE = f"""
+local digest = redis.call('HGET', KEYS[1], 'begins')
+if not digest then return 0 end
+redis.call('HSET', '{INITIAL_STATE}' .. digest, 'session', ARGV[2], 'log', ARGV[3])
+return redis.call('EXPIRE', '{INITIAL_STATE}' .. digest, ARGV[1])
+"""
+"""Store a room's initial state again after Redis has evicted it."""
 
 RELEASE = """
 if redis.call('HGET', KEYS[1], 'fence') == ARGV[1] then redis.call('HDEL', KEYS[1], 'owner') end
@@ -112,6 +128,33 @@ return {tonumber(info:match('used_memory:(%d+)')), tonumber(info:match('maxmemor
 """Return the used and maximum memory in bytes.
 
 The maximum is 0 if it is unlimited or INFO is not permitted.
+"""
+
+EVICTION_POLICY = """
+local info = redis.pcall('INFO', 'memory')
+if type(info) ~= 'string' then return '' end
+if info:match('maxmemory:(%d+)') == '0' then return 'noeviction' end
+return info:match('maxmemory_policy:([%w-]+)') or ''
+"""
+"""Return the effective eviction policy, or "" if INFO is not permitted or omits it."""
+
+PROBE_KEYS = [prefix + ":probe" for prefix in (ROOM, LOG, INITIAL_STATE, CODE)]
+
+PROBE = """
+redis.call('DEL', unpack(KEYS))
+for _, call in ipairs({
+  {'EXISTS', KEYS[1]}, {'TTL', KEYS[1]}, {'EXPIRE', KEYS[1], 1},
+  {'HGET', KEYS[1], 'a'}, {'HDEL', KEYS[1], 'a'}, {'HINCRBY', KEYS[1], 'a', 1},
+  {'XLEN', KEYS[2]}, {'XRANGE', KEYS[2], '-', '+'}, {'XADD', KEYS[2], '*', 'a', 1},
+  {'HMGET', KEYS[3], 'a'}, {'HSET', KEYS[3], 'a', 1}, {'GET', KEYS[4]},
+}) do
+  redis.call(unpack(call))
+  redis.call('DEL', unpack(KEYS))
+end
+"""
+"""Run each command that rooms need, leaving no key behind.
+
+The keys hash to different slots, so Redis Cluster rejects the script.
 """
 
 SCAN_UNOWNED = f"""

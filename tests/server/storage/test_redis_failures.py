@@ -32,9 +32,10 @@ class NoSuchDatabase(redis.ResponseError):
         (redis.ConnectionError, EVERYTHING, "rooms.away"),
         (redis.TimeoutError, EVERYTHING, "rooms.away"),
         (redis.AuthenticationError, EVERYTHING, "redis.password"),
-        (redis.exceptions.NoPermissionError, EVERYTHING, "redis.password"),
+        (redis.exceptions.NoPermissionError, EVERYTHING, "redis.permission"),
         (redis.OutOfMemoryError, TAKES_MEMORY, "redis.full"),
-        (redis.ReadOnlyError, ("SET", "PEXPIRE"), "redis.refuses"),
+        (redis.ReadOnlyError, ("SET", "PEXPIRE"), "redis.replica"),
+        (redis.ResponseError, ("SET", "PEXPIRE"), "redis.refuses"),
         (NoSuchDatabase, EVERYTHING, "redis.database"),
     ],
 )
@@ -47,10 +48,10 @@ def test_each_failure_has_one_message_and_is_logged_once(
 ) -> None:
     failing = set(fails)
 
-    def execute(_redis: Any, name: str, *_arguments: Any) -> bytes:
+    def execute(_redis: Any, name: str, *_arguments: Any) -> object:
         if name in failing:
             raise error("127.0.0.1 and a password")
-        return b"1"
+        return [] if name.startswith("PUBSUB") else b"noeviction"
 
     monkeypatch.setattr(redis.Redis, "execute_command", execute)
     monkeypatch.setattr(logging.getLogger("raftviz"), "propagate", True)
@@ -61,7 +62,7 @@ def test_each_failure_has_one_message_and_is_logged_once(
             with pytest.raises(RequestError) as rejected:
                 ask()
             assert rejected.value.kind == kind
-            messages.add(rejected.value.message)
+            messages.add(str(rejected.value))
         with suppress(RequestError):
             rooms.by_code("abc")  # A successful read must not count as recovery.
     (sentence,) = messages
@@ -69,26 +70,34 @@ def test_each_failure_has_one_message_and_is_logged_once(
     failing.clear()
     rooms.check()
     assert not rooms.owns("room")
-    assert caplog.messages[1:] == ["Redis at redis.example:7000: all goes on again"]
+    assert caplog.messages[1:] == ["Redis at redis.example:7000: available again"]
 
 
 @pytest.mark.parametrize(
-    ("url", "right"),
+    ("url", "kind"),
     [
-        ("redis://127.0.0.1:6379/0", True),
-        ("rediss://:secret@redis.example", True),
-        ("redis://127.0.0.1:6379/", True),
-        ("redis://127.0.0.1:6379/zz", False),
-        ("redis://127.0.0.1:6379/0/1", False),
-        ("redis://127.0.0.1:zz/0", False),
-        ("http://127.0.0.1:6379/0", False),
-        ("127.0.0.1:6379", False),
+        ("redis://127.0.0.1:6379/0", None),
+        ("rediss://:secret@redis.example", None),
+        ("redis://127.0.0.1:6379/", None),
+        ("rediss://127.0.0.1?ssl_cert_reqs=none", None),
+        ("redis://127.0.0.1?socket_timeout=5&client_name=raftviz", None),
+        ("redis://127.0.0.1:6379/zz", "setting.redis"),
+        ("redis://127.0.0.1:6379/0/1", "setting.redis"),
+        ("redis://127.0.0.1:zz/0", "setting.redis"),
+        ("http://127.0.0.1:6379/0", "setting.redis"),
+        ("redis://redis..example", "setting.redis"),
+        ("127.0.0.1:6379", "setting.redis"),
+        ("redis+sentinel://127.0.0.1:26379/0/main", "setting.redis.sentinel"),
+        ("redis://127.0.0.1?ssl_cert_reqs=none", "setting.redis.options"),
+        ("rediss://127.0.0.1?ssl_cert_reqs=never", "setting.redis.options"),
+        ("redis://127.0.0.1?socket_timeout=long", "setting.redis.options"),
+        ("redis://127.0.0.1?color=red", "setting.redis.options"),
     ],
 )
-def test_invalid_redis_url_is_rejected(url: str, right: bool) -> None:
+def test_invalid_redis_url_is_rejected(url: str, kind: str | None) -> None:
     try:
         RedisClient(url, 3)
     except Error as error:
-        assert (error.kind, right) == ("setting.redis", False)
+        assert error.kind == kind
     else:
-        assert right
+        assert kind is None

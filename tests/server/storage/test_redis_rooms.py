@@ -10,7 +10,7 @@ import pytest
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
-from raftviz.server.core.errors import RemoteRoomError
+from raftviz.server.core.errors import RemoteRoomError, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.storage import redis_rooms
@@ -96,6 +96,58 @@ def test_log_entries_lost_by_redis_are_rewritten(
     redis_server.client.xdel(f"raftviz:log:{room.id}", *[name for name, _ in entries[1:]])
     assert not isinstance(owner.request(room, Do({"crash": "node1"}, None)), Error)
     owner.disk.close()
+    assert observable_state(process().load(room.id)) == observable_state(room)
+
+
+def _evict(redis_server: RedisServer, *prefixes: str) -> None:
+    for prefix in prefixes:
+        redis_server.client.delete(*redis_server.client.keys(f"raftviz:{prefix}:*"))
+
+
+@pytest.mark.parametrize("prefix", ["room", "log", "begins"])
+def test_stored_room_with_an_evicted_key_is_reported_as_lost(
+    prefix: str, process: Callable[[], Process], redis_server: RedisServer
+) -> None:
+    owner = process()
+    room = owner.rooms.create(start_sandbox({"nodes": 3}, Limits()), "a", 0.0)
+    owner.disk.close()
+    _evict(redis_server, prefix)
+    for _ in range(2):
+        with pytest.raises(RequestError) as rejected:
+            process().load(room.id)
+        assert rejected.value.kind == "redis.lost"
+
+
+def test_evicted_room_in_use_is_reported_as_lost_and_not_as_moved(
+    process: Callable[[], Process], redis_server: RedisServer
+) -> None:
+    owner = process()
+    room = owner.rooms.create(start_sandbox({"nodes": 3}, Limits()), "a", 0.0)
+    _evict(redis_server, "room", "log")
+    assert owner.disk.lost_rooms() == []
+    result = owner.request(room, Do({"crash": "node1"}, None))
+    assert isinstance(result, Error) and result.kind == "redis.lost"
+    assert not owner.disk.owns(room.id)
+    with pytest.raises(RequestError) as rejected:
+        owner.load(room.id)
+    assert rejected.value.kind == "redis.lost"
+
+
+@pytest.mark.parametrize("room_kind", ["sandbox", "lesson"])
+def test_owner_rewrites_the_other_evicted_keys(
+    room_kind: str, process: Callable[[], Process], redis_server: RedisServer
+) -> None:
+    owner = process()
+    sandbox = start_sandbox({"nodes": 3}, Limits())
+    start = sandbox if room_kind == "sandbox" else owner.served.start("partition")
+    room = owner.rooms.create(start, "a", 0.0)
+    room.classroom.code = "123456"
+    owner.disk.save(room)
+    for prefix in ("begins", "log", "code"):
+        _evict(redis_server, prefix)
+        assert not isinstance(owner.request(room, Ask({"text": "?", "choices": ["a", "b"]})), Error)
+    owner.disk.close()
+    assert owner.disk.by_code("123456") == room.id
     assert observable_state(process().load(room.id)) == observable_state(room)
 
 
