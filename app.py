@@ -6,7 +6,7 @@ Configure it with RAFTVIZ_HOST, RAFTVIZ_PORT and RAFTVIZ_OPEN.
 import os
 import warnings
 
-# Skip eventlet's DNS resolver: this saves 0.2 s at startup.
+# Skip eventlet's DNS resolver: this saves 0.2 s at startup. Redis's name is resolved in `tpool`.
 os.environ.setdefault("EVENTLET_NO_GREENDNS", "yes")
 
 # Users cannot act on eventlet's deprecation warning.
@@ -18,9 +18,9 @@ import eventlet
 # library's sockets, locks and sleep before any other module imports them.
 eventlet.monkey_patch()
 
-from eventlet import wsgi
+from eventlet import tpool, wsgi
 
 from raftviz.server import run
 
 if __name__ == "__main__":
-    run(wsgi.server)
+    run(wsgi.server, tpool.execute)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import logging
+import operator
 import os
 import subprocess
 import sys
@@ -72,8 +73,11 @@ def serve(
         sys.exit(0)
 
 
-def run(server: Callable[..., object]) -> None:
-    """Serve with eventlet's `wsgi.server` until interrupted. See `Settings` for configuration."""
+def run(server: Callable[..., object], run_blocking: Callable[..., object] = operator.call) -> None:
+    """Serve with eventlet's `wsgi.server` until interrupted. See `Settings` for configuration.
+
+    `run_blocking` calls a function in a native thread, as eventlet's `tpool.execute` does.
+    """
     # First, so that invalid settings are logged too.
     configure_logging(os.environ.get("RAFTVIZ_LOG") == "json")
     try:
@@ -88,7 +92,7 @@ def run(server: Callable[..., object]) -> None:
         limits = Limits(retention_days=settings.days)
         limits = replace(limits, clients=min(limits.clients, int(connections * CLIENT_SHARE)))
         disk, manager = (
-            _open_redis_store(settings, limits)
+            _open_redis_store(settings, limits, run_blocking)
             if settings.redis
             else (_open_sqlite_store(port, settings, limits), None)
         )
@@ -143,16 +147,17 @@ def _open_sqlite_store(port: int, settings: Settings, limits: Limits) -> RoomSto
         return None
 
 
-def _open_redis_store(settings: Settings, limits: Limits) -> tuple[RoomStore, SharedFrames]:
+def _open_redis_store(
+    settings: Settings, limits: Limits, run_blocking: Callable[..., object]
+) -> tuple[RoomStore, SharedFrames]:
     """Return the Redis room store and the Socket.IO manager that relays between processes. Raises Error."""
     try:
-        from raftviz.server.storage.redis import RedisClient, subscriber_options
+        from raftviz.server.storage.redis import RedisClient
         from raftviz.server.storage.redis_rooms import RedisRoomStore
     except ImportError:
         raise Error(kind="redis.missing", where="RAFTVIZ_REDIS_URL") from None
-    disk = RedisRoomStore(RedisClient(settings.redis, settings.lease), limits)
-    options = subscriber_options()
-    return disk, SharedFrames(settings.redis, channel="raftviz", redis_options=options)
+    disk = RedisRoomStore(RedisClient(settings.redis, settings.lease, run_blocking), limits)
+    return disk, SharedFrames(channel="raftviz")
 
 
 def _announce(reachable: list[str], port: int, settings: Settings) -> None:

@@ -75,10 +75,3 @@ class RpcResult(TypedDict):
 
     number: int
     answer: PeerResponse
-
-
-@final
-class RpcEcho(TypedDict):
-    """A message that a process sends to itself to test its subscription."""
-
-    echo: Literal[True]
