@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import io
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
@@ -13,6 +14,17 @@ from raftviz.server.wire.requests import PollDefinition
 
 _FORMULA = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
 """Leading characters that make a spreadsheet treat a cell as a formula."""
+
+_VALUE = re.compile(
+    r"true|false|(?=.*\d)(?:[\d\W_年月日]|(?<=\d)[et](?=[-+\d])|[ap]m?\b"
+    r"|jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?"
+    r"|sep(?:t|tember)?|oct(?:ober)?|nov(?:ember)?|dec(?:ember)?)+",
+    re.IGNORECASE,
+)
+"""Text that a spreadsheet may read as a date, time, number or boolean, such as 2/3 or Mar 1."""
+
+_PLAIN_INTEGER = re.compile(r"0|[1-9][0-9]{0,10}")
+"""Numbers that a spreadsheet displays as written."""
 
 
 @dataclass(slots=True)
@@ -73,8 +85,13 @@ class Questions:
     def vote(self, number: int, voter: str, choice: int) -> Question:
         """Record a vote, replacing the voter's earlier one.
 
-        Raises RequestError if the question is not open or the choice is invalid.
+        Repeating a recorded vote succeeds even after the question has closed, so a client can
+        resend a vote whose acknowledgment was lost. Otherwise, raises RequestError if the question
+        is not open or the choice is invalid.
         """
+        for earlier in self._questions:
+            if earlier.id == number and earlier.votes.get(voter) == choice:
+                return earlier
         question = self.latest
         if question is None or question.id != number or not question.open:
             raise RequestError(ErrorCode.COMMAND, kind="question.closed", where="reply.question")
@@ -128,6 +145,8 @@ class Questions:
 
 
 def _escape_cell(text: str) -> str:
-    """Escape text for a CSV cell so that spreadsheets do not evaluate it as a formula."""
+    """Escape text for a CSV cell so that spreadsheets do not evaluate it or convert it."""
     line = " ".join(text.split())
-    return f"'{line}" if text.startswith(_FORMULA) or line.startswith(_FORMULA) else line
+    is_formula = text.startswith(_FORMULA) or line.startswith(_FORMULA)
+    is_converted = _VALUE.fullmatch(line) and not _PLAIN_INTEGER.fullmatch(line)
+    return f"'{line}" if is_formula or is_converted else line

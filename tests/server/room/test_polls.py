@@ -1,0 +1,43 @@
+"""Recording votes, and exporting them for a spreadsheet."""
+
+from __future__ import annotations
+
+import csv
+
+import pytest
+
+from raftviz.server.core.errors import RequestError
+from raftviz.server.room.polls import Questions
+
+POLL = {"text": "Which?", "choices": ["a", "b"]}
+
+
+def test_resent_vote_counts_once_and_is_confirmed_after_the_question_closes():
+    questions = Questions()
+    first = questions.ask(POLL)
+    questions.vote(first.id, "ann", 1)
+    questions.ask(POLL)
+    questions.vote(first.id, "ann", 1)
+    for voter, choice in (("ann", 0), ("bob", 1)):
+        with pytest.raises(RequestError):
+            questions.vote(first.id, voter, choice)
+    assert first.counts == [0, 1]
+
+
+def exported(choice):
+    questions = Questions()
+    questions.ask({"text": "Which?", "choices": [choice, "b"]})
+    return list(csv.reader(questions.to_csv(list("abcde")).splitlines()))[1][2]
+
+
+@pytest.mark.parametrize(
+    "choice",
+    ["2/3", "1-2", "1:30", "3 PM", "Mar 1", "1 1 2", "007", "1.10", "1e5", "50%", "true", "3月1日"],
+)
+def test_choice_that_a_spreadsheet_would_convert_stays_text(choice):
+    assert exported(choice) == f"'{choice}"
+
+
+@pytest.mark.parametrize("choice", ["3", "0", "node1", "2 of 3", "may", "term 2"])
+def test_other_choices_are_exported_unchanged(choice):
+    assert exported(choice) == choice
