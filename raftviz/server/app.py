@@ -17,6 +17,8 @@ from raftviz.server.core.paths import WEB
 from raftviz.server.core.proxy import Deployment, IpNetwork, is_local, is_same_origin
 from raftviz.server.http import assets, locale, visitors
 from raftviz.server.http.middleware import SecurityMiddleware
+from raftviz.server.http.teacher_key import TeacherKey
+from raftviz.server.http.teacher_key import install as install_teacher_key
 from raftviz.server.manager.metrics import Metrics
 from raftviz.server.manager.readiness import Readiness
 from raftviz.server.manager.registry import RoomRegistry
@@ -27,7 +29,7 @@ from raftviz.server.patches import (
     guard_packets,
     guard_websockets,
 )
-from raftviz.server.routes import api, errors, health, join, pages
+from raftviz.server.routes import api, errors, health, join, pages, teacher
 from raftviz.server.sockets.dispatch import Dispatcher
 from raftviz.server.storage import RoomStore
 from raftviz.server.wire.frames import FramePacker
@@ -51,13 +53,15 @@ def create_app(
     disk: RoomStore | None = None,
     metrics_readers: Sequence[IpNetwork] = (),
     manager: SharedFrames | None = None,
+    teacher_key: str = "",
 ) -> flask.Flask:
     """Create the Flask application with its routes and Socket.IO handlers, without starting it.
 
     `lesson_files` are offered alongside the built-in lessons and replace any with the same id.
     `deployment` describes the reverse proxy. Rooms are persisted to `disk` if given, and otherwise
     live only in memory. `metrics_readers` are the networks allowed to read /metrics. `manager`
-    relays messages when several processes share the rooms.
+    relays messages when several processes share the rooms. If `teacher_key` is set, presenter
+    notes, answer keys and solutions require it.
 
     The Socket.IO server is at `app.extensions["socketio"]`. Raises LessonError if a lesson cannot
     be loaded.
@@ -67,7 +71,7 @@ def create_app(
     rooms = RoomRegistry(limits, time.perf_counter, disk)
     deployment = deployment or Deployment()
     metrics = Metrics(rooms)
-    app = create_http_app(lesson_library, rooms, limits, deployment, metrics)
+    app = create_http_app(lesson_library, rooms, limits, deployment, metrics, teacher_key)
     readiness = app.extensions["readiness"] = Readiness(rooms)
     app.register_blueprint(health.blueprint(rooms, readiness, metrics, metrics_readers))
     socketio = SocketIO(
@@ -110,6 +114,7 @@ def create_http_app(
     limits: Limits,
     deployment: Deployment | None = None,
     metrics: Metrics | None = None,
+    teacher_key: str = "",
 ) -> flask.Flask:
     """Create the HTTP part of the application (pages, static files and API), without Socket.IO."""
     app = flask.Flask(
@@ -129,6 +134,8 @@ def create_http_app(
         api.blueprint(lesson_library, DraftRunner(limits, time.monotonic, time.sleep), frame_packer)
     )
     app.register_blueprint(join.blueprint(lesson_library, rooms, limits, deployment))
+    app.register_blueprint(teacher.blueprint())
+    install_teacher_key(app, TeacherKey(teacher_key, limits))
     shared = deployment.shared if deployment else ""
     app.context_processor(
         lambda: {

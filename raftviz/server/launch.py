@@ -103,6 +103,7 @@ def run(server: Callable[..., object], run_blocking: Callable[..., object] = ope
             disk=disk,
             metrics_readers=settings.metrics,
             manager=manager,
+            teacher_key=settings.teacher_key,
         )
     except Error as error:
         sys.exit(f"raftviz: {error.localize(system_language())}")

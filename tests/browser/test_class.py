@@ -149,8 +149,73 @@ def test_student_and_teacher_can_leave_and_rejoin_the_class(
     back.wait_until_open()
     expect_class_bar(student, "You follow the teacher")
     expect(again.locator(".class-code")).to_have_text(code)
-    again.on("dialog", lambda dialog: dialog.accept())
     again.locator(".class-code").click()
     back.press("End the class and delete the room")
+    back.press("Delete room")
     again.wait_for_url(f"{server.url}/")
     expect(student.page.get_by_role("alertdialog")).to_contain_text("The class has ended")
+
+
+@pytest.mark.slow
+def test_vote_is_confirmed_only_after_a_killed_server_returns(
+    context: Context, start_server: Callable[..., Server], tmp_path: Path
+) -> None:
+    settings = {"RAFTVIZ_DATA": str(tmp_path), "RAFTVIZ_TEACHER_KEY": "open sesame"}
+    server = start_server(port=5460, **settings)
+    teachers = context()
+    form = teachers.new_page()
+    form.goto(f"{server.url}/teacher")
+    form.get_by_label("Teacher key").fill("open sesame")
+    form.keyboard.press("Enter")
+    expect(form.get_by_role("button", name="Sign out")).to_be_visible()
+    teacher, code = teach(lambda: teachers, server, "/lesson/leader-crash")
+    student = join(context(**PHONE).new_page(), server, code)
+    step = teacher.model("lesson.steps.findIndex((step) => step.predict)")
+    assert student.model(f"lesson.steps[{step}].predict.answer") is None
+    teacher.page.goto(f"{server.url}/room/{teacher.model('room')}")
+    teacher.wait_until_open()
+    while teacher.model("step") < step:
+        current = teacher.model("step")
+        teacher.page.keyboard.press("Shift+ArrowRight")
+        teacher.wait_for(f"model.step > {current} && !model.playing")
+    student.wait_for(f"model.classroom.question?.step === {step}")
+    status = student.page.locator(".class-answered")
+
+    server.stop(signal.SIGKILL)
+    student.wait_for("model.connection !== 'open'")
+    student.page.locator(".class-choice").first.click()
+    expect(status).to_contain_text("has not been submitted")
+    start_server(port=server.port, **settings)
+    student.wait_for(
+        "Object.keys(model.classroom.votes).length > 0 && !model.classroom.pendingVote"
+    )
+    expect(teacher.page.locator(".class-answered")).to_contain_text("1 of 1")
+    assert student.model(f"lesson.steps[{step}].predict.answer") is None
+
+    teacher.page.locator(".class-question .primary").first.click()
+    student.wait_for(f"model.lesson.steps[{step}].predict.why && model.aside")
+    expect(student.page.locator(".class-choice[data-mark=right]")).to_be_visible()
+    teacher.page.locator(".class-code").click()
+    teacher.press("End the class and delete the room")
+    with teacher.page.expect_download() as download:
+        teacher.page.keyboard.press("Enter")
+    assert ",1," in Path(download.value.path()).read_text("utf-8-sig")
+
+
+@pytest.mark.slow
+def test_student_without_the_teacher_key_gets_feedback(
+    context: Context, start_server: Callable[..., Server]
+) -> None:
+    server = start_server(RAFTVIZ_TEACHER_KEY="open sesame")
+    room = Room(context().new_page())
+    room.page.goto(f"{server.url}/lesson/leader-crash")
+    room.wait_until_open()
+    step = room.model("lesson.steps.findIndex((step) => step.predict)")
+    room.page.goto(f"{server.url}/lesson/leader-crash?step={step + 1}&lang=zh")
+    room.page.locator(".question .choice").first.click()
+    expect(room.page.locator(".feedback")).to_have_text(re.compile("[一-鿿].{10}"))
+    feedback = room.page.locator(".feedback").inner_text()
+    room.page.locator(".outcome button").last.click()
+    room.wait_for("model.aside")
+    room.page.reload()
+    expect(room.page.locator(".feedback")).to_have_text(feedback)

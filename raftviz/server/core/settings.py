@@ -8,7 +8,7 @@ import re
 import sys
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from platformdirs import user_data_path
@@ -19,6 +19,7 @@ from raftviz.server.core.proxy import Deployment, IpNetwork, parse_networks, par
 HOST, PORT = "127.0.0.1", 5000
 DATA_MB, DAYS = 1000, 30
 MAX_COUNT = 1_000_000
+MIN_TEACHER_KEY_LENGTH = 8
 LEASE, MIN_LEASE, MAX_LEASE = 3.0, 0.5, 60.0
 
 _SECONDS = re.compile(r"[0-9]{1,3}(\.[0-9]{1,3})?")
@@ -43,6 +44,7 @@ class Settings:
       RAFTVIZ_DATA.
     - RAFTVIZ_LEASE: the seconds after which other processes take over an unresponsive process's
       rooms.
+    - RAFTVIZ_TEACHER_KEY: the key that is needed to read presenter notes, answer keys and solutions.
     """
 
     host: str
@@ -56,6 +58,7 @@ class Settings:
     metrics: tuple[IpNetwork, ...] = ()
     redis: str = ""
     lease: float = LEASE
+    teacher_key: str = field(default="", repr=False)
 
     @classmethod
     def from_environment(cls, environment: Mapping[str, str]) -> Settings:
@@ -78,7 +81,19 @@ class Settings:
             _networks(environment, "RAFTVIZ_METRICS"),
             environment.get("RAFTVIZ_REDIS_URL") or "",
             _seconds(environment, "RAFTVIZ_LEASE", LEASE),
+            _teacher_key(environment.get("RAFTVIZ_TEACHER_KEY") or ""),
         )
+
+
+def _teacher_key(text: str) -> str:
+    key = text.strip()
+    if text and len(key) < MIN_TEACHER_KEY_LENGTH:
+        raise Error(
+            kind="setting.teacher_key",
+            where="RAFTVIZ_TEACHER_KEY",
+            least=str(MIN_TEACHER_KEY_LENGTH),
+        )
+    return key
 
 
 def _networks(environment: Mapping[str, str], name: str) -> tuple[IpNetwork, ...]:

@@ -76,6 +76,8 @@ class Classroom:
         """The teacher's current position, as reported by the browser."""
         self.questions = questions or Questions()
         self.away = False
+        self.has_teacher_key = False
+        """Whether the presenter had teacher access on last joining."""
         self.version = 0
         self.rate_limit = TokenBucket(limits.class_commands_per_second, limits.class_commands_burst)
         """Rate limit shared by all students' commands."""
@@ -143,6 +145,36 @@ class Classroom:
         """Close a poll question and return it. Raises RequestError unless it is the latest one."""
         self.version += 1
         return self.questions.close(question)
+
+    # Answers to the lesson's questions
+
+    @property
+    def in_progress(self) -> bool:
+        """Whether the room is used for a class: it has a join code, or a question was asked."""
+        return self.code is not None or self.questions.latest is not None
+
+    def is_polling(self, step: int) -> bool:
+        """Return whether the class is voting on the question of a 0-based lesson step."""
+        question = self.questions.latest
+        return question is not None and question.open and question.definition.get("step") == step
+
+    def has_revealed(self, step: int) -> bool:
+        """Return whether the teacher has closed a step's question, or is showing its outcome."""
+        return not self.is_polling(step) and (
+            (self.position or {}).get("outcome") == step
+            or any(question.definition.get("step") == step for question in self.questions)
+        )
+
+    def withholds(self, step: int) -> bool:
+        """Return whether students must wait for a step's answer: its poll is open or still to come."""
+        if self.is_polling(step):
+            return True
+        position = self.position or {}
+        current = position.get("step")
+        if not self.in_progress or self.away or type(current) is not int or self.has_revealed(step):
+            return False
+        # The poll opens when the step has finished playing.
+        return step > current or (step == current and bool(position.get("goes")))
 
     # Presence
 

@@ -23,8 +23,10 @@ from raftviz.server.content.sandbox import MAX_NODES, MIN_NODES
 from raftviz.server.content.thumbnails import THEMES, Thumbnails
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.http import catalogs, locale
+from raftviz.server.http.teacher_key import has_teacher_access, require_teacher_access
 from raftviz.server.http.visitors import visitor
 from raftviz.server.wire.frames import FramePacker
+from raftviz.server.wire.lessons import without_answers
 from raftviz.server.wire.messages import MAX_RATE, MESSAGE_KINDS, MIN_RATE, PROTOCOL
 from raftviz.server.wire.serialize import Encoded, Json
 
@@ -112,16 +114,23 @@ def blueprint(
 
     @api.get("/api/lessons/<lesson_id>.<language>.json")
     def texts(lesson_id: str, language: str) -> flask.Response:
-        return cacheable(flask.jsonify(lesson_library.texts(lesson_id, language)), lesson_id)
+        translation = lesson_library.texts(lesson_id, language)
+        if not has_teacher_access() or flask.request.args.get("answers") == "0":
+            translation = without_answers(translation)
+        return cacheable(flask.jsonify(translation), lesson_id)
 
     @api.get("/api/lessons/<lesson_id>/run.json")
     def run(lesson_id: str) -> flask.Response:
         start = lesson_library.start(lesson_id)
-        payload = {"session": start.session, "events": Encoded(start.branch.encoded)}
+        session = start.session
+        if not has_teacher_access():
+            session = {**session, "lesson": without_answers(session["lesson"])}
+        payload = {"session": session, "events": Encoded(start.branch.encoded)}
         return cacheable(json_response(payload), lesson_id)
 
     @api.get("/api/lessons/<lesson_id>/outcome/<int:step>.json")
     def outcome(lesson_id: str, step: int) -> flask.Response:
+        require_teacher_access()  # Students get the outcome when they answer, over the socket.
         return cacheable(json_response(lesson_library.outcome(lesson_id, step)), lesson_id)
 
     @api.get("/api/lessons/<lesson_id>/picture.svg")
@@ -145,6 +154,7 @@ def blueprint(
 
     @api.get("/api/lessons/<lesson_id>.yaml")
     def source(lesson_id: str) -> flask.Response:
+        require_teacher_access()
         text = lesson_library.find(lesson_id).tree.text
         return flask.Response(text, mimetype="application/yaml")
 
@@ -155,6 +165,7 @@ def blueprint(
 
     @api.get("/api/solutions/<exercise_id>.yaml")
     def solution(exercise_id: str) -> flask.Response:
+        require_teacher_access()
         text = exercise_file(find_exercise(exercise_id), locale.request_language(), solved=True)
         return flask.Response(text, mimetype="application/yaml")
 

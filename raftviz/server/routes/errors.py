@@ -21,9 +21,11 @@ from raftviz.server.core.errors import (
     internal_error,
 )
 from raftviz.server.core.logs import describe_error
+from raftviz.server.http import teacher_key
 from raftviz.server.http.locale import request_language, translate
 from raftviz.server.http.middleware import EMBED
 from raftviz.server.manager.metrics import Metrics
+from raftviz.server.routes.teacher import sign_in_page
 
 _STATUS = {
     ErrorCode.LESSON: 404,
@@ -88,6 +90,8 @@ def _render_error(error: Error, status: int) -> tuple[flask.Response, int]:
     if _wants_json():
         return flask.jsonify(error_response(error)), status
     try:
+        if error.kind == teacher_key.ERROR_KIND:
+            return flask.make_response(sign_in_page(flask.request.full_path)), status
         message, hint = _message_and_hint(error)
         page = flask.render_template(
             "embed_error.html" if flask.request.path == EMBED else "error.html",

@@ -19,6 +19,7 @@ from raftviz.server.core.errors import invalid_parameter
 from raftviz.server.core.limits import Limits
 from raftviz.server.http import locale
 from raftviz.server.http.middleware import EMBED
+from raftviz.server.http.teacher_key import require_teacher_access
 from raftviz.server.manager.registry import RoomRegistry, room_gone_error
 from raftviz.server.room.start import library_lesson_id
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
@@ -88,7 +89,7 @@ def blueprint(
     def paper(lesson_id: str) -> str:
         found = build_worksheet(lesson_library.run(lesson_id), locale.request_language())
         return flask.render_template(
-            "sheet.html", title=found.lesson.title, sheet=found, answers=_flag("answers")
+            "sheet.html", title=found.lesson.title, sheet=found, answers=_wants_answers()
         )
 
     @pages.get("/lectures", strict_slashes=False)
@@ -100,7 +101,7 @@ def blueprint(
             plans=translated_plans(lesson_library, language),
             titles={card["id"]: card["title"] for card in lesson_library.cards(language)},
             exercises={card["id"]: card for card in exercise_cards(language)},
-            answers=_flag("answers"),
+            answers=_wants_answers(),
         )
 
     @pages.get("/sandbox", strict_slashes=False)
@@ -134,6 +135,8 @@ def blueprint(
         for param in ("exercise", "solution"):
             if name := flask.request.args.get(param):
                 find_exercise(name)
+        if any(map(flask.request.args.get, ("lesson", "solution"))):
+            require_teacher_access()
         language = locale.request_language()
         context = {"lessons": lesson_library.cards(language), "exercises": exercise_cards(language)}
         return flask.render_template("edit.html", title=locale.translate("edit.title"), **context)
@@ -187,6 +190,13 @@ def parse_sandbox_query(query: Mapping[str, str]) -> SandboxConfig:
             options = sandbox_config.setdefault("options", {})
             options[name] = value.split(",") if name == "bugs" else _parse_option(value)
     return sandbox_config
+
+
+def _wants_answers() -> bool:
+    """Return whether the URL asks for the answers. Raises RequestError without teacher access."""
+    if wanted := _flag("answers"):
+        require_teacher_access()
+    return wanted
 
 
 def _flag(name: str) -> bool:

@@ -27,6 +27,10 @@ class ConnectedClient:
     message_limit: TokenBucket
     command_limit: TokenBucket
     """Rate limit for the commands that this client runs as a student."""
+    teacher_access: bool = False
+    """Whether the client may read presenter notes and answer keys."""
+    page_id: str = ""
+    """Random id that a page keeps across reconnects. It identifies a voter who blocks cookies."""
     packed_responses: bool = False
     """Whether the client accepts compressed responses."""
     packed_frames: bool = False
@@ -65,7 +69,7 @@ class ConnectedClient:
 
     def voter_id(self, room_id: str) -> str:
         """Return an anonymous voter id for the client's browser, valid only in the given room."""
-        identity = self.visitor.browser or self.connection
+        identity = self.visitor.browser or self.page_id or self.connection
         return hashlib.sha256(f"{room_id} {identity}".encode()).hexdigest()[:20]
 
 

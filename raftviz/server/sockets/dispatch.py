@@ -21,6 +21,7 @@ from raftviz.server.core.errors import ErrorCode, ErrorResponse, RemoteRoomError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import describe_error, room_extra
 from raftviz.server.core.rate_limit import TokenBucket
+from raftviz.server.http.teacher_key import has_teacher_access
 from raftviz.server.http.visitors import visitor
 from raftviz.server.manager.cleanup import Cleanup
 from raftviz.server.manager.loader import RoomLoader
@@ -117,7 +118,7 @@ class Dispatcher:
 
     # Connections
 
-    def _connect(self, _auth: object = None) -> None:
+    def _connect(self, auth: object = None) -> None:
         if len(self._clients) >= self._limits.clients:
             _log.warning("refused a connection: %d clients are here", len(self._clients))
             full = RequestError(ErrorCode.BUSY, kind="full")
@@ -129,6 +130,8 @@ class Dispatcher:
             connection=connection_of(self._io.server, sid),
             address=flask.request.remote_addr or "unknown",
             visitor=visitor(),
+            teacher_access=has_teacher_access(),
+            page_id=_page_id(auth),
             message_limit=TokenBucket(
                 self._limits.messages_per_second, self._limits.messages_burst
             ),
@@ -281,6 +284,12 @@ class Dispatcher:
             _log.warning("refused messages: they come too fast", extra=self._log_extra(client.sid))
         client.log_quiet_until = now + LOG_QUIET_SECONDS
         return error
+
+
+def _page_id(auth: object) -> str:
+    """Return the page id from a client's connection data, or "" if there is none."""
+    page = auth.get("page") if isinstance(auth, dict) else None
+    return page[:64] if isinstance(page, str) and page.isascii() else ""
 
 
 def _current_sid() -> str:

@@ -12,9 +12,11 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core import errors
+from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.errors import ErrorCode, NoResponseError, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.time_slicing import run_sliced
+from raftviz.server.http.teacher_key import key_required_error
 from raftviz.server.manager.cleanup import Cleanup
 from raftviz.server.manager.loader import RoomLoader
 from raftviz.server.manager.registry import RoomRegistry
@@ -24,9 +26,11 @@ from raftviz.server.room.room import RequestResult, Room
 from raftviz.server.room.start import RoomStart, copy_of, library_lesson_id
 from raftviz.server.room.variants import VariantCache
 from raftviz.server.room.worker import RoomTasks
+from raftviz.server.sockets import answer_keys
 from raftviz.server.sockets.client import ConnectedClient
 from raftviz.server.wire.broadcasts import RoleUpdate, SocketServer, notice
 from raftviz.server.wire.requests import (
+    Answer,
     Compare,
     ControlRequest,
     Copy,
@@ -108,7 +112,10 @@ class Handlers:
         role = self._rooms.enter(sid, room, token, now, client.hashed_token)
         client.join(self._io.server, room.id)
         self._room_tasks.wake(room)  # Broadcast the new viewer count.
-        return {**room.welcome(role, request.have), "self": client.name}
+        if role is ClientRole.PRESENTER:
+            room.classroom.has_teacher_key = client.teacher_access
+        session = answer_keys.visible_session(room, role, client)
+        return {**room.welcome(role, request.have), "session": session, "self": client.name}
 
     def _create_room(self, start: RoomStart, client: ConnectedClient, key: str = "") -> Room:
         visitor = client.visitor
@@ -132,7 +139,11 @@ class Handlers:
             return self._variants.compare(room.branches.get(request.branch), request)
         if isinstance(request, Why):
             return self._waits.explain(room.branches.get(request.branch), request.seq)
+        if isinstance(request, Answer):
+            return answer_keys.feedback(room, client, request, self._rooms, self._lesson_library)
         if isinstance(request, Notes):
+            if not client.teacher_access:
+                raise key_required_error()
             lesson = room.session.get("lesson")
             steps = self._lesson_library.notes(lesson["id"], request.language) if lesson else []
             return NotesResponse(ok=True, steps=steps)

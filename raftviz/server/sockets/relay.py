@@ -242,6 +242,7 @@ class Relay:
             "shown": membership.hashed_token,
             "fresh": token_hash(token),
             "process": self._store.process,
+            "teacher": client.teacher_access,
         }
         request: Forwarded = {"guest": client_info, "name": name, "arguments": arguments}
         response = self._rpc.call(membership.process, request)
@@ -322,6 +323,7 @@ class Relay:
             process=client_info["process"],
             public_id=client_info["called"],
             voter=client_info["voter"],
+            teacher_access=client_info.get("teacher", False),
         )
 
     def _remove_remote_client(self, sid: str) -> None:

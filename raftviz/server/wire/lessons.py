@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from copy import deepcopy
 from pathlib import Path
-from typing import NotRequired, TypedDict
+from typing import NotRequired, TypedDict, TypeVar
 
 from raftviz.engine.core.events import Event
 from raftviz.lessons import Failure, Lesson, Run, StepResult, template
@@ -51,12 +52,15 @@ class Difference(TypedDict):
 
 
 class StepQuestion(TypedDict):
-    """A multiple-choice question. `why` explains the answer, and `wrong` each other choice."""
+    """A multiple-choice question. `why` explains the answer, and `wrong` each other choice.
+
+    These two and `answer` are absent if the client may not read them yet.
+    """
 
     question: str
     choices: list[str]
-    answer: str
-    why: str
+    answer: NotRequired[str]
+    why: NotRequired[str]
     wrong: NotRequired[list[str]]
 
 
@@ -132,6 +136,27 @@ class Outcome(TypedDict):
 
     events: Encoded
     now: int
+
+
+_WithSteps = TypeVar("_WithSteps", LessonInfo, LessonTexts)
+_Step = TypeVar("_Step", bound=StepTexts)
+
+
+def without_answers(lesson: _WithSteps) -> _WithSteps:
+    """Return a copy of a lesson or its translation without answers and their explanations."""
+    redacted = lesson.copy()
+    redacted["steps"] = [_step_without_answers(step) for step in lesson["steps"]]
+    return redacted
+
+
+def _step_without_answers(step: _Step) -> _Step:
+    redacted = deepcopy(step)
+    for question in (redacted["ask"], redacted["predict"]):
+        if question:
+            question.pop("answer", None)
+            question.pop("why", None)
+            question.pop("wrong", None)
+    return redacted
 
 
 def closing_texts(lesson: Lesson) -> ClosingTexts:

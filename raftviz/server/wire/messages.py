@@ -17,6 +17,7 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.wire.requests import (
     Allow,
+    Answer,
     Ask,
     Close,
     Compare,
@@ -200,6 +201,9 @@ MESSAGE_KINDS: dict[str, MessageKind] = {
         10.0,
     ),
     "notes": MessageKind(fields({"language": _LANGUAGE}), Notes, "owner", 2.0),
+    "answer": MessageKind(
+        fields({"step": _NUMBER}, {"choice": _NUMBER, "language": _LANGUAGE}), Answer, "anyone", 2.0
+    ),
     "rename": MessageKind(
         fields({"branch": _BRANCH, "name": text(Part("message.name", most=60), 60)}),
         Rename,

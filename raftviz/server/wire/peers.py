@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Literal, TypedDict, final
+from typing import Literal, NotRequired, TypedDict, final
 
 from raftviz.server.wire.responses import Response
 
@@ -30,6 +30,8 @@ class ClientInfo(TypedDict):
     fresh: str
     """Hash of a new token, for a request that issues one."""
     process: str
+    teacher: NotRequired[bool]
+    """Whether the client has teacher access. Earlier versions do not send it."""
 
 
 @final

@@ -164,6 +164,15 @@ class Why:
 
 
 @dataclass(frozen=True, slots=True)
+class Answer:
+    """An answer to the question in a 0-based lesson step, which requests the correct answer."""
+
+    step: int
+    choice: int | None = None
+    language: str = "en"
+
+
+@dataclass(frozen=True, slots=True)
 class Notes:
     """Request for the presenter notes of the room's lesson, translated where possible."""
 
@@ -272,6 +281,7 @@ Request = (
     | Compare
     | Why
     | Notes
+    | Answer
     | Drop
     | Copy
     | Teach

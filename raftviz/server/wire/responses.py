@@ -16,7 +16,7 @@ from raftviz.server.wire.broadcasts import (
     Poll,
     PollResults,
 )
-from raftviz.server.wire.lessons import LessonInfo, StepNotes
+from raftviz.server.wire.lessons import LessonInfo, Outcome, StepNotes, StepQuestion
 from raftviz.server.wire.requests import Position
 from raftviz.server.wire.serialize import Encoded, Json, Say
 from raftviz.session.schema import SavedCluster
@@ -156,6 +156,13 @@ class NotesResponse(Ok):
     """The response to `notes`."""
 
     steps: list[StepNotes]
+
+
+class AnswerResponse(Ok):
+    """The response to `answer`: the complete question and, for a prediction, its outcome."""
+
+    question: StepQuestion
+    outcome: NotRequired[Outcome]
 
 
 class CopyResponse(Ok):

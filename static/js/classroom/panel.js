@@ -10,6 +10,7 @@ import { isLocalOnly, sharedBaseUrl, urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { copy } from '../ui/clipboard.js';
 import { formatJoinCode } from './bar.js';
+import { createEndDialog } from './end_dialog.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
@@ -34,10 +35,12 @@ const MAX_CHOICES = 6;
  *   model: () => Model,
  *   dispatch: import('../types.js').Dispatch,
  *   ask: (name: 'invite'|'dismiss') => Promise<any>,
+ *   saveAnswers: () => Promise<void>,
  * }} source
  * @returns {{show: () => void, update: (model: Model) => void}}
  */
-export function createTeachPanel({ model, dispatch, ask }) {
+export function createTeachPanel({ model, dispatch, ask, saveAnswers }) {
+  const endDialog = createEndDialog(saveAnswers, () => dispatch({ type: 'endClass' }));
   const code = html('p', { class: 'teach-code' });
   const where = html('p', { class: 'teach-where' });
   const qrImage = html('img', { class: 'teach-qr', alt: t('teach.qr') });
@@ -121,9 +124,8 @@ export function createTeachPanel({ model, dispatch, ask }) {
     });
 
   function finish() {
-    if (!confirm(t('teach.end.sure'))) return;
     root.close();
-    dispatch({ type: 'endClass' });
+    endDialog.show(model().classroom.question !== null);
   }
 
   /** The permissions last rendered. The checkboxes are updated only when these change, so a click is not reverted. */

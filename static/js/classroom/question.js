@@ -36,8 +36,9 @@ function lessonQuestion({ session }, { kind, step, choices }) {
  */
 export function choiceFeedback(model, question, index) {
   const { id, open, right, choices } = question;
-  if (open || right === undefined) return { mark: null, explanation: '' };
-  const source = lessonQuestion(model, question) ?? { choices, answer: choices[right] };
+  const own = lessonQuestion(model, question);
+  const source = own?.answer === undefined ? { choices, answer: choices[right ?? -1] } : own;
+  if (open || source.answer === undefined) return { mark: null, explanation: '' };
   const { mark, explanation } = gradeChoice(source, index, model.classroom.votes[id] ?? -1);
   return { mark: mark === 'other' ? null : mark, explanation };
 }
@@ -73,6 +74,17 @@ export function buttonsOf({ role, lesson, step }, question) {
     ...(question.open ? [] : [/** @type {const} */ ('away')]),
     ...(covers ? [/** @type {const} */ ('next')] : []),
   ];
+}
+
+/**
+ * @param {Pick<Model, 'classroom'|'connection'>} model
+ * @param {ClassQuestion} question An open question.
+ * @returns {import('../lib/i18n.js').TranslationKey} The status of the student's vote.
+ */
+export function voteStatus({ classroom: { votes, pendingVote }, connection }, { id, kind }) {
+  if (pendingVote?.question === id) return connection === 'open' ? 'class.sending' : 'class.unsent';
+  if (id in votes) return 'class.answered';
+  return kind === 'nodes' ? 'class.click' : 'class.choose';
 }
 
 /**
@@ -146,7 +158,9 @@ export function createQuestionCard(dispatch, save, richText) {
       const [bar, choice, count] = button.children;
       const { counts, open } = question;
       const { mark, explanation } = choiceFeedback(latest, question, choiceIndex);
-      const mine = latest.classroom.votes[question.id] === choiceIndex;
+      const { votes, pendingVote } = latest.classroom;
+      const isPending = open && pendingVote?.question === question.id;
+      const mine = (isPending ? pendingVote.choice : votes[question.id]) === choiceIndex;
       const isViewer = latest.role === 'viewer';
       const maxCount = Math.max(1, ...(counts ?? []));
       text(choice, (lessonQuestion(latest, question) ?? question).choices[choiceIndex]);
@@ -164,7 +178,7 @@ export function createQuestionCard(dispatch, save, richText) {
     root,
     update(model) {
       latest = model;
-      const { question, dismissed, votes } = model.classroom;
+      const { question, dismissed } = model.classroom;
       const shown = question !== null && question.id > dismissed;
       hide(root, !shown);
       if (!shown) return;
@@ -186,17 +200,16 @@ export function createQuestionCard(dispatch, save, richText) {
       draw(order.map((choiceIndex) => ({ choiceIndex })));
       const answered = (question.counts ?? []).reduce((sum, each) => sum + each, 0);
       const people = model.classroom.people ?? 0;
-      const mine = question.id in votes;
       text(
         statusText,
         isViewer
           ? question.open
-            ? t(mine ? 'class.answered' : question.kind === 'nodes' ? 'class.click' : 'class.choose')
+            ? t(voteStatus(model, question))
             : t('class.closed', { count: answered })
           : t('class.counts', { count: answered, people: Math.max(people, answered) }),
       );
       // A question typed by the teacher has no correct answer.
-      text(close, t(question.right === undefined ? 'class.close.results' : 'class.close'));
+      text(close, t(question.right === undefined && !own ? 'class.close.results' : 'class.close'));
       const offered = buttonsOf(model, question);
       for (const [name, button] of Object.entries({ back, close, table, away, next })) {
         hide(button, !offered.includes(/** @type {any} */ (name)));

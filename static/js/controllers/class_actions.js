@@ -5,8 +5,8 @@
  * @module controllers/class_actions
  */
 
+import { createVoteSender } from './class_votes.js';
 import { fetchAndSeek } from './earlier_events.js';
-import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
 import { rememberTaught } from '../lib/taught_rooms.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
@@ -98,6 +98,8 @@ export function withClassActions(context, handlers) {
     uiState.error = error instanceof Error ? error.message : String(error);
     changed();
   }
+
+  const voteSender = createVoteSender({ room, uiState, update: updateClassroom, showError, schedule });
 
   /** @returns {TeacherPosition} */
   function currentPosition() {
@@ -318,16 +320,7 @@ export function withClassActions(context, handlers) {
     },
     replyClass({ choice }) {
       const open = question();
-      if (!open?.open) return;
-      const before = classroom().votes;
-      updateClassroom({ votes: { ...before, [open.id]: choice } });
-      room
-        .ask('reply', { question: open.id, choice })
-        .then(() => writeStoredValue(`raftviz:votes:${uiState.room}`, classroom().votes, tabStorage))
-        .catch((error) => {
-          updateClassroom({ votes: before });
-          showError(error);
-        });
+      if (open?.open) voteSender.vote(open.id, choice);
     },
     dismissQuestion() {
       updateClassroom({ dismissed: question()?.id ?? 0 });
@@ -436,8 +429,7 @@ export function withClassActions(context, handlers) {
      */
     opened(answer, rejoined, urlHasMoment, from) {
       self = answer.self ?? null;
-      const votes = readStoredValue(`raftviz:votes:${answer.room}`, tabStorage) ?? {};
-      const before = rejoined ? classroom() : emptyClassroom();
+      const before = rejoined ? classroom() : { ...emptyClassroom(), ...voteSender.stored(answer.room) };
       const isViewer = answer.role === 'viewer';
       updateClassroom({
         ...before,
@@ -446,9 +438,9 @@ export function withClassActions(context, handlers) {
         dismissed: Math.max(before.dismissed, answer.place?.dismissed ?? 0),
         helper: answer.helper ?? false,
         following: isViewer && (rejoined ? before.following : !urlHasMoment),
-        votes,
         from,
       });
+      voteSender.resend();
       lastBroadcast = '';
       if (isViewer && classroom().following) follow().catch(showError);
       else if (!isViewer && answer.place && !rejoined) follow().catch(showError);

@@ -56,7 +56,9 @@ export function createClassView({ model, ask, uiState, changed }, dispatch) {
   return {
     showTeaching() {
       loadPanels()
-        .then(({ createTeachPanel }) => (panel ??= createTeachPanel({ model, dispatch, ask })).show())
+        .then(({ createTeachPanel }) =>
+          (panel ??= createTeachPanel({ model, dispatch, ask, saveAnswers: saveTable })).show(),
+        )
         .catch(showError);
     },
     composeQuestion() {

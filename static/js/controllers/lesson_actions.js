@@ -5,6 +5,7 @@
  * @module controllers/lesson_actions
  */
 
+import { createAnswerKeys } from './answer_keys.js';
 import { createDispatch } from '../lib/dispatch.js';
 import { fetchOrExplain } from '../lib/fetch_or_explain.js';
 import { protocolNamed } from '../lib/protocol.js';
@@ -51,6 +52,7 @@ export function withLessonActions(
 ) {
   /** Cached outcome requests, by URL. @type {Map<string, Promise<{events: WireEvent[], now: number}>>} */
   const outcomes = new Map();
+  const answerKeys = createAnswerKeys({ store, uiState, room, changed });
 
   /** @param {unknown} error */
   function showError(error) {
@@ -58,8 +60,10 @@ export function withLessonActions(
     changed();
   }
 
-  /** @param {string} url */
-  async function fetchOutcome(url) {
+  /** @param {number} step @param {string} url */
+  async function loadOutcome(step, url) {
+    const sent = answerKeys.handles(step) && (await answerKeys.load(step));
+    if (sent) return sent;
     const answer = await get(url);
     if (!answer.ok) throw new Error(t('outcome.gone'));
     return answer.json();
@@ -70,11 +74,11 @@ export function withLessonActions(
     const lesson = store.lesson();
     if (!lesson?.steps[step]?.predict) return;
     const url = urlOf(`/api/lessons/${encodeURIComponent(lesson.id)}/outcome/${step + 1}.json`);
-    const outcome = outcomes.get(url) ?? fetchOutcome(url);
+    const outcome = outcomes.get(url) ?? loadOutcome(step, url);
     outcomes.set(url, outcome);
     outcome
       .then(({ events, now: time }) => {
-        if (store.lesson() !== lesson || lessonPlayer.step() !== step) return;
+        if (store.lesson()?.id !== lesson.id || lessonPlayer.step() !== step) return;
         lessonPlayer.show(step, events, time, now());
         changed();
       })
@@ -86,6 +90,19 @@ export function withLessonActions(
 
   /** @type {Handlers['answer']} */
   function answer(action) {
+    if (answerKeys.withheld(action.step)) {
+      answerKeys
+        .load(action.step, action.choice)
+        .then(() => {
+          showFeedback({ ...action, choice: uiState.answers[action.step] ?? action.choice }); // The first click counts.
+          changed();
+        })
+        .catch(showError);
+    } else showFeedback(action);
+  }
+
+  /** @type {Handlers['answer']} */
+  function showFeedback(action) {
     handlers.answer(action);
     const predict = store.lesson()?.steps[action.step]?.predict;
     if (predict && predict.choices[action.choice] !== predict.answer) showOutcome(action.step);
@@ -221,7 +238,12 @@ export function withLessonActions(
   return {
     handlers: all,
     maxDuration,
-    part: { update: (model) => slideshow?.update(model) },
+    part: {
+      update(model) {
+        answerKeys.update();
+        slideshow?.update(model);
+      },
+    },
     onRunChanged() {
       onRunChanged();
       scorePendingTurn();

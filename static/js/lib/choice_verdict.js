@@ -23,3 +23,12 @@ export function gradeChoice({ choices, answer, why, wrong }, index, chosenIndex)
     explanation: [verdict, right ? why : wrong?.[index]].filter(Boolean).join(' '),
   };
 }
+
+/**
+ * @param {import('../types.js').LessonStep|undefined} step
+ * @returns {boolean} Whether the step has a question whose answer the server has left out.
+ */
+export function isWithheld(step) {
+  const question = step?.ask ?? step?.predict;
+  return Boolean(question) && question?.answer === undefined;
+}

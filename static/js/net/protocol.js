@@ -23,6 +23,7 @@ export const REQUEST = Object.freeze({
   save: 'save',
   record: 'record',
   notes: 'notes',
+  answer: 'answer',
   variant: 'variant',
   why: 'why',
   drop: 'drop',

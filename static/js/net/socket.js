@@ -83,6 +83,7 @@ export function createLink() {
       : ['websocket', 'polling'],
     timeout: CONNECT_TIMEOUT.first,
     autoConnect: false,
+    auth: { page: crypto.getRandomValues(new Uint32Array(4)).join('-') },
     reconnectionDelay: 300,
     reconnectionDelayMax: 4000,
   });

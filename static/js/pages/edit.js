@@ -10,6 +10,7 @@ import { createDraftCheck } from '../editor/draft_check.js';
 import { exerciseAfter, isSolved } from '../editor/exercise.js';
 import { html, text } from '../lib/dom.js';
 import { MAX_DRAFT_BYTES, readDraft, readExercise, storeDraft, storeExercise } from '../lib/draft.js';
+import { describeError } from '../lib/error_text.js';
 import { fetchOrExplain } from '../lib/fetch_or_explain.js';
 import { readText } from '../lib/text_file.js';
 import { urlOf } from '../lib/urls.js';
@@ -136,6 +137,7 @@ function replace(value, message) {
  */
 async function fetchText(path) {
   const response = await fetchOrExplain(urlOf(`/api/${path}.yaml?lang=${language()}`));
+  if (response.status === 403) throw new Error(describeError((await response.json()).error));
   if (!response.ok) throw new Error(t('edit.unloaded'));
   return response.text();
 }

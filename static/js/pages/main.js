@@ -57,9 +57,16 @@ const TOUR_DEADLINE = 120_000;
 
 const pageLanguage = document.documentElement.lang;
 const page = document.body.dataset;
+/** Returns a query parameter of the URL. @param {string} name */
+const queryParam = (name) => new URLSearchParams(location.search).get(name);
+
+let memory = openMemory();
+const presenterKey = /^#steer=([\w-]+)$/.exec(location.hash)?.[1];
+const isViewer = Boolean(page.room && !isOfflinePage() && !presenterKey && !memory.token(page.room));
+
 const [translations, lessonTexts] = await Promise.all([
   fetchTranslations(urlOf(`/static/words/${pageLanguage}.json`)),
-  fetchLessonTranslation(page.texts),
+  fetchLessonTranslation(page.texts && (isViewer ? `${page.texts}?answers=0` : page.texts)),
   'popover' in document.body || import('@oddbird/popover-polyfill'),
 ]);
 setLanguage(pageLanguage, translations);
@@ -67,9 +74,6 @@ setLanguage(pageLanguage, translations);
 /** The run embedded in the URL. */
 const packed = page.kind === 'run' ? await openLinkedRun(location.hash) : null;
 const texts = packed ? await fetchLessonTranslation(packed.texts) : lessonTexts;
-
-/** Returns a query parameter of the URL. @param {string} name */
-const queryParam = (name) => new URLSearchParams(location.search).get(name);
 
 /**
  * Returns the storage that preserves this page's room and position across reloads. Call it again when the room in the
@@ -94,7 +98,6 @@ function openMemory() {
     edition,
   );
 }
-let memory = openMemory();
 const before = memory.load();
 
 const store = createStore(texts);
@@ -228,7 +231,6 @@ const listeners = followRoom(context, {
   maxDuration: () => maxDuration(),
 });
 const roomId = page.room || before?.room || null;
-const presenterKey = /^#steer=([\w-]+)$/.exec(location.hash)?.[1];
 if (roomId && presenterKey) {
   memory.saveToken(roomId, presenterKey);
   history.replaceState(null, '', location.pathname + location.search); // Remove the secret key from the address bar.

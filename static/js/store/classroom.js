@@ -57,13 +57,15 @@
  *   following: boolean,
  *   helper: boolean,
  *   votes: Record<number, number>,
+ *   pendingVote: {question: number, choice: number}|null,
  *   dismissed: number,
  *   from: string|null,
  *   over: boolean,
  * }} Classroom
  *   The page's classroom state. `following` is true while the page follows the teacher. `votes` holds the user's
- *   answers by question id, `dismissed` is the last dismissed question, and `from` is the class room that this room was
- *   copied from. `over` is true once the teacher has ended the class.
+ *   acknowledged answers by question id, and `pendingVote` one that the server has not acknowledged yet. `dismissed` is
+ *   the last dismissed question, and `from` is the class room that this room was copied from. `over` is true once the
+ *   teacher has ended the class.
  */
 
 /** @returns {Classroom} */
@@ -76,6 +78,7 @@ export const emptyClassroom = () => ({
   following: false,
   helper: false,
   votes: {},
+  pendingVote: null,
   dismissed: 0,
   from: null,
   over: false,

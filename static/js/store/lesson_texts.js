@@ -4,12 +4,13 @@
  * @module store/lesson_texts
  */
 
+import { isWithheld } from '../lib/choice_verdict.js';
 import { fetchResource } from '../lib/fetching.js';
 
-/** @typedef {{question: string, choices: string[], answer: string, why?: string, wrong?: string[]}} Ask */
+/** @typedef {{question: string, choices: string[], answer?: string, why?: string, wrong?: string[]}} Ask */
 
 /**
- * @typedef {{question: string, field?: string, answer: string, choices: string[], after?: any, why?: string,
+ * @typedef {{question: string, field?: string, answer?: string, choices: string[], after?: any, why?: string,
  * wrong?: string[]}}
  *   Predict
  */
@@ -85,6 +86,22 @@ export function withTranslation(session, texts) {
     title,
     lesson: { ...lesson, ...head, title, steps: lesson.steps.map((step, i) => ({ ...step, ...steps[i] })) },
   };
+}
+
+/**
+ * @param {Session} session
+ * @param {ReadonlyMap<number, Ask|Predict>} questions Complete questions, by step.
+ * @returns {Session} The session with those questions in place of the ones that lack their answer.
+ */
+export function withAnswers(session, questions) {
+  const { lesson } = session;
+  if (!lesson || questions.size === 0) return session;
+  const steps = lesson.steps.map((step) =>
+    isWithheld(step) && questions.has(step.index)
+      ? { ...step, [step.ask ? 'ask' : 'predict']: questions.get(step.index) }
+      : step,
+  );
+  return { ...session, lesson: { ...lesson, steps } };
 }
 
 /**

@@ -6,7 +6,7 @@
  */
 
 import { createJournal, stateBefore } from './journal.js';
-import { withTranslation } from './lesson_texts.js';
+import { withAnswers, withTranslation } from './lesson_texts.js';
 import { savedRun } from './saved_run.js';
 
 /** @typedef {import('../types.js').Session} Session */
@@ -20,6 +20,7 @@ import { savedRun } from './saved_run.js';
 /**
  * @typedef {object} Store
  * @property {() => Session|null} session
+ * @property {(step: number, question: import('../types.js').Ask) => void} reveal Adds the answer to a step's question.
  * @property {(seq: number) => import('./saved_run.js').SavedRun|null} saved Returns the run in save format, set to open
  *   at an event of the active branch; null if there is none.
  * @property {() => Branch[]} branches
@@ -52,6 +53,8 @@ export function createStore(texts = null) {
   let session = null;
   /** The untranslated session, as the room sent it. @type {Session|null} */
   let rawSession = null;
+  /** The questions whose answers arrived after the lesson, by step. @type {Map<number, import('../types.js').Ask>} */
+  const revealed = new Map();
   let room = '';
   /** @type {Branch[]} */
   let branches = [];
@@ -114,7 +117,7 @@ export function createStore(texts = null) {
     if (response.room !== room) journals.clear();
     room = response.room;
     rawSession = response.session;
-    session = withTranslation(response.session, texts);
+    session = withAnswers(withTranslation(response.session, texts), revealed);
     branches = response.branches;
     role = response.role;
     playing = response.playing;
@@ -157,6 +160,10 @@ export function createStore(texts = null) {
 
   return {
     session: () => session,
+    reveal(step, question) {
+      revealed.set(step, question);
+      session &&= withAnswers(session, revealed);
+    },
     saved: (seq) => savedRun(rawSession, branches, { branch: active, event: seq }),
     branches: () => branches,
     active: () => active,

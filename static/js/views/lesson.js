@@ -12,6 +12,7 @@ import { nextButton } from '../lib/next_button.js';
 import { hasLeaders } from '../lib/protocol.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
+import { isWithheld } from '../lib/choice_verdict.js';
 import { createGoal, createSummary, createExperiments } from './parts/lesson_ends.js';
 import {
   comparisonText,
@@ -241,7 +242,7 @@ export function createLesson(root, dispatch) {
     hide(home, true);
     hideOnwardLink(true);
     hide(next, false);
-    const answer = model.answers[step.index] ?? -1;
+    const answer = isWithheld(step) ? -1 : (model.answers[step.index] ?? -1);
     const played = model.seq >= step.end;
     const asideKey = model.aside ? `${model.aside.from} ${model.aside.end}` : '';
     renderIfChanged(

@@ -64,7 +64,10 @@ test("a translation replaces a lesson's text and preserves its other fields", ()
       [steps[i].start, steps[i].end, steps[i].lines, steps[i].sources],
     );
     if (steps[i].ask) {
-      assert.equal(step.ask?.choices.indexOf(step.ask.answer), steps[i].ask.choices.indexOf(steps[i].ask.answer));
+      assert.equal(
+        step.ask?.choices.indexOf(String(step.ask.answer)),
+        steps[i].ask.choices.indexOf(steps[i].ask.answer),
+      );
     }
   });
   assert.equal(session.title, 'Electing a leader', 'the session itself is not touched');

@@ -24,6 +24,7 @@ from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core import errors
 from raftviz.server.core.limits import Limits
+from raftviz.server.http import teacher_key
 from raftviz.server.http.visitors import Visitor
 from raftviz.server.manager.metrics import Metrics
 from raftviz.server.manager.registry import RoomRegistry, room_gone_error
@@ -206,6 +207,12 @@ def draft_error(limits: Limits, text: str = "") -> Mapping[str, Any]:
     return serialized["error"]
 
 
+def request_context() -> Any:
+    app = flask.Flask(__name__)
+    teacher_key.install(app, teacher_key.TeacherKey("", Limits()))
+    return app.test_request_context()
+
+
 class OfflineDispatcher:
     """Socket dispatcher without a network, whose clock advances one second on each read."""
 
@@ -231,7 +238,7 @@ class OfflineDispatcher:
         If `role` is given, the sender first joins a room with that role, and the commands in `done`
         are run there.
         """
-        with flask.Flask(__name__).test_request_context():
+        with request_context():
             flask.request.sid = "me"  # type: ignore[attr-defined]
             self.sockets._connect()
             if role:
@@ -247,7 +254,7 @@ class OfflineDispatcher:
 
     def connect(self) -> Mapping[str, Any]:
         """Connect and return the error that the connection is rejected with."""
-        with flask.Flask(__name__).test_request_context():
+        with request_context():
             flask.request.sid = "me"  # type: ignore[attr-defined]
             try:
                 self.sockets._connect()

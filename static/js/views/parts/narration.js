@@ -201,7 +201,7 @@ const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice digits' : 'c
  */
 export function createQuestion(question, heading, given, order, answer) {
   const unanswered = given < 0;
-  const correct = question.choices.indexOf(question.answer);
+  const correct = question.choices.findIndex((choice) => choice === question.answer);
 
   /** @param {number} index */
   function answeredChoice(index) {

@@ -72,7 +72,7 @@ export function reasonOf(model, { from, end }, field) {
  *   for node1 …".
  */
 export function describeOutcome(model, predict) {
-  if (!model.aside || !predict.field) return '';
+  if (!model.aside || !predict.field || predict.answer === undefined) return '';
   const { changed, event } = reasonOf(model, model.aside, predict.field);
   const { field, answer: value } = predict;
   const what =

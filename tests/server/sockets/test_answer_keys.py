@@ -1,0 +1,235 @@
+"""The teacher key, and the answers that a class may not read yet."""
+
+from __future__ import annotations
+
+import html
+import json
+import re
+import time
+
+import pytest
+import requests
+
+from raftviz import lessons
+from raftviz.errors import Error
+from raftviz.server.app import create_http_app
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.settings import Settings
+from raftviz.server.http.teacher_key import COOKIE
+from raftviz.server.manager.registry import RoomRegistry
+from tests.server.process import DEADLINE, Server
+
+KEY = "correct horse 电池"
+BEARER = {"Authorization": f"Bearer {KEY}".encode().decode("latin-1")}
+LESSON = "leader-crash"
+RUN = lessons.run(next(each for each in lessons.library() if each.id == LESSON))
+PREDICT = next(step for step in RUN.steps if step.predict)
+POLL = {
+    "text": "?",
+    "choices": list(PREDICT.predict.choices),
+    "kind": "predict",
+    "step": PREDICT.index,
+}
+GUESS = {"step": PREDICT.index, "choice": 0}
+
+
+def secrets():
+    """Return a phrase from each of the lesson's notes and explanations, in both languages."""
+    texts = []
+    for run in (RUN, lessons.translate_run(RUN, "zh")):
+        texts += [step.notes for step in run.lesson.steps]
+        for question in filter(None, (step.ask or step.predict for step in run.steps)):
+            texts += [question.why, *question.wrong]
+    phrases = (max(re.findall(r"[\w ]*", text), key=len).strip() for text in texts if text)
+    public = " ".join(
+        f"{run.lesson.recap} {step.say_html} {question and (question.question, question.choices)}"
+        for run in (RUN, lessons.translate_run(RUN, "zh"))
+        for step in run.steps
+        for question in [step.ask or step.predict]
+    )
+    return [each for each in phrases if len(each.encode()) > 40 and each not in public]
+
+
+SECRETS = secrets()
+
+
+def leaks(payload):
+    """Return the secrets in a response body or a socket payload, and any answer field."""
+    text = payload if isinstance(payload, str) else json.dumps(payload, ensure_ascii=False)
+    return [each for each in (*SECRETS, '"answer":') if each in html.unescape(text)]
+
+
+@pytest.fixture(scope="module")
+def app():
+    rooms = RoomRegistry(Limits(), time.perf_counter)
+    return create_http_app(LessonLibrary(), rooms, Limits(), teacher_key=KEY)
+
+
+@pytest.fixture(scope="module")
+def server():
+    running = Server(RAFTVIZ_TEACHER_KEY=KEY)
+    yield running
+    running.stop()
+
+
+@pytest.fixture(scope="module")
+def public_server():
+    running = Server()
+    yield running
+    running.stop()
+
+
+@pytest.fixture
+def teacher(server, join):
+    response = requests.post(
+        f"{server.url}/teacher", {"key": KEY}, allow_redirects=False, timeout=DEADLINE
+    )
+    return join(Cookie=f"{COOKIE}={response.cookies[COOKIE]}")
+
+
+def test_no_route_serves_secrets_without_the_key(app):
+    values = {"lesson_id": LESSON, "language": "zh", "step": PREDICT.index + 1}
+    leaking = {"student": set(), "teacher": set()}
+    for rule in app.url_map.iter_rules():
+        if "GET" not in rule.methods or rule.endpoint in ("static", "api.schema", "api.template"):
+            continue
+        path = rule.build({name: values.get(name, "two-leaders") for name in rule.arguments})[1]
+        for who, headers in (("student", {}), ("teacher", BEARER)):
+            for query in ("", f"?answers=1&lesson={LESSON}"):
+                response = app.test_client().get(path + query, headers=headers)
+                body = response.json if response.is_json else response.text
+                if leaks(body) and rule.endpoint not in ("api.phrases", "api.ui_catalog"):
+                    leaking[who].add(rule.endpoint)
+    assert leaking == {
+        "student": set(),
+        "teacher": {"api.run", "api.texts", "api.source", "pages.paper"},
+    }
+
+
+@pytest.mark.parametrize(
+    "path",
+    [
+        f"/api/lessons/{LESSON}.yaml",
+        f"/api/lessons/{LESSON}/outcome/{PREDICT.index + 1}.json",
+        "/api/solutions/two-leaders.yaml",
+        f"/lesson/{LESSON}/sheet?answers=1",
+        "/lectures?answers=1",
+        "/edit?solution=two-leaders",
+        f"/edit?lesson={LESSON}",
+    ],
+)
+def test_protected_route_needs_the_key_and_is_never_cached(app, path):
+    assert app.test_client().get(path).status_code == 403
+    assert app.test_client().get(path, headers={"Cookie": f"{COOKIE}="}).status_code == 403
+    granted = app.test_client().get(path, headers=BEARER)
+    assert (granted.status_code, granted.headers["Cache-Control"]) == (200, "private, no-store")
+
+
+def test_signing_in_continues_to_the_page_and_signing_out_ends_access(app):
+    browser, path = app.test_client(), "/lectures?answers=1"
+    assert f'value="{path}"' in browser.get(path).text
+    assert browser.post("/teacher", data={"key": "incorrect", "next": path}).status_code == 403
+    response = browser.post("/teacher", data={"key": f" {KEY}\n", "next": path})
+    assert response.location == path
+    assert "HttpOnly" in response.headers["Set-Cookie"]
+    assert browser.get(path).status_code == 200
+    browser.post("/teacher", data={"sign_out": ""})
+    assert browser.get(path).status_code == 403
+
+
+@pytest.mark.parametrize("target", ["//site.invalid", "/\\site.invalid", "https://site.invalid"])
+def test_signing_in_never_redirects_to_another_site(app, target):
+    assert (
+        app.test_client().post("/teacher", data={"key": KEY, "next": target}).location == "/teacher"
+    )
+
+
+def test_guessing_the_key_is_rate_limited_in_forms_and_headers(app):
+    guesser = app.test_client()
+    guesser.set_cookie("visitor", "guesser".ljust(16, "0"))
+    for _ in range(12):
+        guesser.get("/lectures?answers=1", headers={"Authorization": "Bearer incorrect"})
+    assert guesser.post("/teacher", data={"key": KEY}).status_code == 429
+    assert guesser.get("/lectures?answers=1", headers=BEARER).status_code == 403
+
+
+@pytest.mark.parametrize("key", ["s3cret", " " * 9])
+def test_short_key_is_rejected_without_being_printed(key):
+    with pytest.raises(Error) as caught:
+        Settings.from_environment({"RAFTVIZ_TEACHER_KEY": key})
+    assert caught.value.kind == "setting.teacher_key"
+    assert key not in str(caught.value)
+
+
+def test_creating_a_room_grants_no_access(join, teacher):
+    assert leaks(teacher.open(lesson=LESSON))
+    assert leaks(teacher.request_ok("notes", {"language": "en"}))
+    student = join()
+    responses = [student.open(lesson=LESSON)]
+    assert student.error("notes", {"language": "en"})["code"] == "forbidden"
+    saved = student.request_ok("save")
+    responses += [
+        saved,
+        student.request_ok("record", {"branch": "main", "title": "Copy", "lang": "en"}),
+        student.request_ok("variant", {"branch": "main", "rules": "paper"}),
+        student.open(session=saved["session"]),
+    ]
+    assert not leaks(responses)
+
+
+def test_student_gets_feedback_only_for_an_answer(join):
+    student = join()
+    student.open(lesson=LESSON)
+    feedback = student.request_ok("answer", GUESS)
+    assert feedback["question"]["answer"] == PREDICT.predict.answer
+    assert feedback["question"]["why"] == PREDICT.predict.why
+    assert feedback["outcome"]["events"]
+    chinese = lessons.translate_run(RUN, "zh").steps[PREDICT.index].predict
+    assert (
+        student.request_ok("answer", {**GUESS, "language": "zh"})["question"]["why"] == chinese.why
+    )
+    assert student.error("answer", {"step": PREDICT.index})["where"] == "answer.choice"
+    assert student.error("answer", {**GUESS, "choice": 99})["where"] == "answer.choice"
+    assert student.error("answer", {**GUESS, "step": 99})["where"] == "answer.step"
+
+
+def test_draft_shows_its_answers_only_to_its_author(join):
+    author = join()
+    room = author.open(draft=RUN.lesson.tree.text)
+    assert leaks(room)
+    viewer = join()
+    assert not leaks(viewer.open(room=room["room"]))
+    assert viewer.request_ok("answer", GUESS)["question"]["answer"] == PREDICT.predict.answer
+
+
+def test_open_question_cannot_be_looked_up_in_another_room(join, teacher):
+    outsider = join()
+    outsider.open(lesson=LESSON)
+    prankster = join()
+    prankster.open(lesson=LESSON)
+    prankster.request_ok("ask", {"question": POLL})
+    outsider.request_ok("answer", GUESS)
+    teacher.open(lesson=LESSON)
+    number = teacher.request_ok("ask", {"question": POLL})["question"]
+    assert outsider.error("answer", GUESS)["code"] == "forbidden"
+    teacher.request_ok("close", {"question": number})
+    outsider.request_ok("answer", GUESS)
+
+
+def test_class_gets_an_answer_only_after_its_question_closes(join, public_server):
+    teacher, student = join(public_server), join(public_server)
+    room = teacher.open(lesson=LESSON)["room"]
+    assert leaks(join(public_server).open(room=room))  # Just watching, not a class.
+    teacher.request_ok("teach", {"on": True})
+    assert not leaks(student.open(room=room))
+    for position in ({"step": PREDICT.index - 1}, {"step": PREDICT.index, "goes": True}):
+        teacher.request_ok("show", {"place": position})
+        assert student.error("answer", GUESS)["code"] == "forbidden"
+    teacher.request_ok("show", {"place": {"step": PREDICT.index}})
+    number = teacher.request_ok("ask", {"question": {**POLL, "right": 0}})["question"]
+    student.request_ok("reply", {"question": number, "choice": 1})
+    assert student.error("answer", GUESS)["code"] == "forbidden"
+    assert "right" not in student.open(room=room)["class"]["question"]
+    teacher.request_ok("close", {"question": number})
+    assert leaks(student.request_ok("answer", {"step": PREDICT.index}))
