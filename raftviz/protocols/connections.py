@@ -48,6 +48,10 @@ class Connections:
         """Return whether a node has not crashed. A paused node counts as up."""
         return self.stall_reason(node_id) != "down"
 
+    def can_act(self, node_id: NodeId) -> bool:
+        """Return whether a node processes input. One with a stalled disk does until it has to write."""
+        return _can_act(self.situation, node_id)
+
     def stall_reason(self, node_id: NodeId) -> str | None:
         """Return why a node is stalled ("down", "paused" or "disk"), or None if it is running."""
         why = self.situation.stalled.get(node_id)
@@ -112,7 +116,10 @@ class Connections:
         return (phrase("peer.forgot", peers=lost, node=sender_id),) if lost else ()
 
     def explain_next_election(self) -> tuple[WaitPhrase, ...]:
-        """Return a phrase saying whose election timer expires next, or that timers are manual."""
+        """Return a phrase saying whose election timer expires next, or that timers are manual.
+
+        The timer of a paused or blocked node has no effect until the node resumes.
+        """
         if self.situation.manual_timers:
             return (phrase("timer.hand"),)
         due = {
@@ -120,19 +127,26 @@ class Connections:
             for (node_id, name), at in self.situation.due_us.items()
             if name == ELECTION and at is not None
         }
-        if not due:
+        first = min(filter(self.can_act, due), key=due.__getitem__, default=None)
+        if first is None:
             return ()
-        first = min(due, key=due.__getitem__)
-        return (phrase("timer.election", node=first, ms=format_ms(due[first])),)
+        key = "timer.election" if due[first] == min(due.values()) else "timer.election.running"
+        return (phrase(key, node=first, ms=self._firing_time(due[first])),)
 
     def explain_next_heartbeat(self, sender: NodeId) -> tuple[WaitPhrase, ...]:
         """Return a phrase saying when `sender` sends its next heartbeat, or that timers are manual."""
-        if self.situation.manual_timers:
-            return (phrase("timer.heartbeat.hand", node=sender),)
-        due = self.situation.due_us.get((sender, HEARTBEAT))
-        if due is None:
+        if (sender, HEARTBEAT) not in self.situation.due_us:
             return ()
-        return (phrase("timer.heartbeat", node=sender, ms=format_ms(due)),)
+        due = self.situation.due_us[sender, HEARTBEAT]
+        if not self.can_act(sender):
+            return (phrase("timer.heartbeat.stalled", node=sender),)
+        if due is None:
+            return (phrase("timer.heartbeat.hand", node=sender),)
+        return (phrase("timer.heartbeat", node=sender, ms=self._firing_time(due)),)
+
+    def _firing_time(self, due_us: int) -> str:
+        """Format when a timer fires. `settle` can leave one overdue, and then it fires at once."""
+        return format_ms(max(due_us, self.situation.now_us))
 
     def client_waits(self, why: Callable[[LastRequest], Reason]) -> Iterator[Wait]:
         """Yield a diagnosis for each client that awaits a reply, with the reason from `why`."""
@@ -315,12 +329,12 @@ def missing_members(tallies: Sequence[Tally], wanted: str) -> list[NodeId]:
 
 def all_delivered(later: Situation) -> bool:
     """Return whether every in-flight message is lost or bound for a node that cannot process it."""
-    return all(
-        each.lost is not None
-        or each.target in later.blocked
-        or not {"down", "paused"}.isdisjoint(later.stalled.get(each.target, ()))
-        for each in later.in_flight
-    )
+    return not any(each.lost is None and _can_act(later, each.target) for each in later.in_flight)
+
+
+def _can_act(situation: Situation, node_id: NodeId) -> bool:
+    reasons = situation.stalled.get(node_id, ())
+    return node_id not in situation.blocked and "down" not in reasons and "paused" not in reasons
 
 
 def answered_predicate(client: str) -> Callable[[Situation], bool]:

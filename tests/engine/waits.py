@@ -14,6 +14,14 @@ from raftviz.narrate import Sentence, catalog, describe_resolution, describe_wai
 
 SETTLE = {"settle": True}
 
+COVERED_SEPARATELY = (
+    "waits.voided.",
+    "peer.queued.",
+    "timer.election.running",
+    "timer.heartbeat.stalled",
+)
+"""Prefixes of the phrases that `tests/explanations/test_shared.py` covers."""
+
 
 def run(cluster, commands):
     sim = Simulation(**{"nodes": 3, "seed": 1, **cluster})
@@ -77,9 +85,8 @@ def unused_phrases(moments, *prefixes):
     """Return the catalog keys with the given prefixes that no diagnosis uses.
 
     `moments` holds (simulation, sequence number) pairs, where None means the current state.
-    The phrases for void guarantees and queued messages are tested in `tests/explanations`.
     """
-    used_keys = {key for key in catalog() if key.startswith(("waits.voided.", "peer.queued."))}
+    used_keys = {key for key in catalog() if key.startswith(COVERED_SEPARATELY)}
     for sim, seq in moments:
         for answer in sim.waiting(seq):
             for each in (

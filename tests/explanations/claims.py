@@ -84,16 +84,28 @@ def verdict(*allowed: str) -> Claim:
     return holds
 
 
-def _expires_next(said: Said) -> bool:
-    due = {node: said.facts.due(node, "election") for node in said.facts.nodes}
-    running = [at for node, at in due.items() if at is not None and said.facts.can_act(node)]
-    own = due[said["node"]]
-    return own in running and own == min(running) and is_time(said["ms"], own)
+def _expires_first(among_all: bool) -> Claim:
+    """Return the claim that no election timer, or none of a running node, is due before the node's."""
+
+    def holds(said: Said) -> bool:
+        facts = said.facts
+        rivals = [node for node in facts.nodes if among_all or facts.can_act(node)]
+        due = [at for node in rivals if (at := facts.due(node, "election")) is not None]
+        return facts.due(said["node"], "election") == min(due)
+
+    return holds
 
 
-def _next_heartbeat(said: Said) -> bool:
-    due = said.facts.due(said["node"], "heartbeat")
-    return said.facts.can_act(said["node"]) and is_time(said["ms"], due)
+def _fires(timer: str) -> Claim:
+    """Return the claim that a running node's timer fires at `ms`. An overdue one fires at once."""
+
+    def holds(said: Said) -> bool:
+        due = said.facts.due(said["node"], timer)
+        if due is None or not said.facts.can_act(said["node"]):
+            return False
+        return is_time(said["ms"], max(due, said.sim.now_us))
+
+    return holds
 
 
 def is_time(ms: str, time_us: int | None) -> bool:
@@ -127,8 +139,10 @@ SHARED: dict[str, Claim] = {
     "peer.forgot": lambda s: s.facts.voided,
     "timer.hand": lambda s: s.sim.timers == "manual",
     "timer.heartbeat.hand": lambda s: s.sim.timers == "manual" and "heartbeat" in s.node["timers"],
-    "timer.election": _expires_next,
-    "timer.heartbeat": _next_heartbeat,
+    "timer.election": all_of(_fires("election"), _expires_first(among_all=True)),
+    "timer.election.running": all_of(_fires("election"), _expires_first(among_all=False)),
+    "timer.heartbeat": _fires("heartbeat"),
+    "timer.heartbeat.stalled": lambda s: not s.facts.can_act(s["node"]),
 }
 
 

@@ -8,7 +8,8 @@ from dataclasses import dataclass
 
 from raftviz import Simulation
 from raftviz.engine.core import loop
-from raftviz.engine.diagnosis import WaitAnswer, situation
+from raftviz.engine.diagnosis import WaitAnswer
+from raftviz.engine.situation import situation
 from tests.explanations.claims import Said, find_claim, table_for
 from tests.explanations.continuations import Future, continuations
 from tests.explanations.facts import Entry, Facts, entry_at

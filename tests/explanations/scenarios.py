@@ -200,7 +200,6 @@ class _Director:
         """Replicate an entry to only some nodes, and often lose their acknowledgments."""
         leader = self.leader()
         yield self.write(leader)
-        yield {"step": 1}
         for peer in self.sim.node_ids:
             action = self.rng.choice(("deliver", "deliver", "drop", "keep"))
             if action != "keep":
