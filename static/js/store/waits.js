@@ -14,6 +14,8 @@
  * @property {Array<string|number>} about ["entry", node, first, last], ["client", id], ["node", id], ["members"],
  *   ["link", from, to] or ["cluster"].
  * @property {Say} say The reason that it is blocked.
+ * @property {'committed'|'lost'|'open'} [verdict] For entries only: whether they can never be lost, can never be
+ *   committed, or can still go either way.
  * @property {string[]} [sources] Citations for the relevant rules.
  * @property {Say} [ends] What would unblock it.
  * @property {Array<Record<string, any>>} [helps] The commands that would unblock it, in order.

@@ -68,12 +68,13 @@ function voteCountedAt(model, node, from, at) {
 /**
  * @param {Count[]} counts
  * @param {[number, number]} terms The terms of the entry and of the leader.
+ * @param {boolean} isSafe Whether the entry can no longer be lost, so that the leader only has to find that out.
  * @returns {HTMLElement} A table of the two conditions a leader needs to commit an entry: a majority of replicas, and
  *   the current term.
  */
-function commitRuleTable(counts, [term, leaderTerm]) {
+function commitRuleTable(counts, [term, leaderTerm], isSafe) {
   return comparisonTable({
-    title: t('why.rule'),
+    title: isSafe ? t('why.rule.safe') : t('why.rule'),
     headings: [t('why.rule.needed'), t('why.rule.have')],
     conclusion: '',
     sources: [],
@@ -104,9 +105,12 @@ export function waitingSection(model, wait, at, dispatch) {
   const counts = countsOf(model, wait, at);
   const copies = wait.terms || counts.some(({ dots }) => dots.some(({ dot }) => REPLICA_DOTS.has(dot)));
   const kind = copies ? 'copies' : model.protocol.agreement;
-  const { helps, ends } = wait;
+  const { helps, ends, terms, verdict } = wait;
   const canResolve = helps && at === model.seq && model.role === 'presenter' && !('recorded' in document.body.dataset);
   return html('section', { class: 'why-not' }, [
+    verdict
+      ? html('strong', { class: 'why-verdict', 'data-verdict': verdict, text: t(`why.verdict.${verdict}`) })
+      : null,
     html('p', {}, [explainText(wait.say), sourceCitations(wait.sources ?? [])]),
     ends
       ? html('p', {}, [
@@ -124,6 +128,6 @@ export function waitingSection(model, wait, at, dispatch) {
     ...counts.map((each) =>
       quorumDots(each, kind, (seq) => dispatch({ type: 'why', question: { kind: 'event', seq } })),
     ),
-    ...(wait.terms ? [commitRuleTable(counts, wait.terms)] : []),
+    terms && verdict !== 'lost' ? commitRuleTable(counts, terms, verdict === 'committed') : null,
   ]);
 }
