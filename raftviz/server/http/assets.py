@@ -21,6 +21,22 @@ from raftviz.server.http.compression import Compression
 HASHED_MAX_AGE = 365 * 24 * 3600
 DEFAULT_MAX_AGE = 60
 
+CONTENT_TYPES = {
+    ".css": "text/css",
+    ".js": "text/javascript",
+    ".json": "application/json",
+    ".md": "text/markdown",
+    ".svg": "image/svg+xml",
+    ".ts": "text/plain",
+    ".txt": "text/plain",
+    ".woff2": "font/woff2",
+}
+"""Content types of the static files.
+
+Flask would ask the operating system, but some Windows registries list `.js` as `text/plain`, and
+browsers refuse to run a module of that type.
+"""
+
 _HASHED_NAME = re.compile(r"dist/[\w-]+-[A-Z0-9]{8}\.\w+")
 
 
@@ -38,7 +54,7 @@ def read_manifest(static: Path) -> dict[str, Asset]:
 
 
 def install(app: flask.Flask) -> None:
-    """Register caching, compression, and the template functions `asset_url` and `preload_urls`."""
+    """Register content types, caching, compression, and the template functions `asset_url` and `preload_urls`."""
     static = Path(app.static_folder or "static")
     compression = Compression()
 
@@ -60,8 +76,11 @@ def install(app: flask.Flask) -> None:
     @app.after_request
     def cache_and_compress(response: flask.Response) -> flask.Response:
         request = flask.request
-        if response.status_code == 200 and request.endpoint == "static":
-            _set_cache_control(response, request.path.removeprefix(f"{app.static_url_path}/"))
+        if response.status_code in (200, 206) and request.endpoint == "static":
+            filename = request.path.removeprefix(f"{app.static_url_path}/")
+            if content_type := CONTENT_TYPES.get(Path(filename).suffix):
+                response.mimetype = content_type
+            _set_cache_control(response, filename)
         compression.apply(response, request.path)
         return response
 

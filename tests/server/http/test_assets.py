@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import mimetypes
 import re
 from pathlib import Path
 
@@ -99,3 +100,20 @@ def test_running_server_picks_up_a_rebuild(tmp_path: Path) -> None:
     outdated = client.get(old, buffered=True)
     assert outdated.status_code == 404, "a page never mixes code of two versions"
     assert "Cache-Control" not in outdated.headers
+
+
+@pytest.mark.parametrize("headers", [{}, {"Range": "bytes=0-9"}], ids=["whole", "range"])
+def test_content_types_do_not_depend_on_the_system(
+    headers: dict[str, str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(mimetypes, "guess_type", lambda *_: ("application/x-wrong", None))
+    app = flask.Flask("assets", static_folder=STATIC)
+    assets.install(app)
+    samples = {path.suffix: path for path in STATIC.rglob("*.*") if path.suffix}
+    served = {}
+    for suffix, path in samples.items():
+        url = f"/static/{path.relative_to(STATIC).as_posix()}"
+        with app.test_client().get(url, headers=headers) as response:
+            served[suffix] = response.mimetype
+    assert served == assets.CONTENT_TYPES
+    assert (served[".js"], served[".css"]) == ("text/javascript", "text/css")
