@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import io
 import os
 import sys
 from collections.abc import Sequence
@@ -27,6 +26,7 @@ from raftviz.cli.exit_codes import OK, USAGE
 from raftviz.cli.language import diagnostic_language
 from raftviz.errors import Error
 from raftviz.utils.program_name import program_name
+from raftviz.utils.streams import configure_output
 
 COMMANDS = (
     serve, lessons, commands, run, replay, new, record, check, export, why, explore, schema,
@@ -36,12 +36,7 @@ COMMANDS = (
 
 def main(argv: Sequence[str] | None = None) -> int:
     """Run the CLI with the arguments `argv` (`sys.argv` by default), and return the exit code."""
-    for stream in (sys.stdout, sys.stderr):
-        if isinstance(stream, io.TextIOWrapper):
-            # A terminal may lack “ or §. ASCII usually just means that no locale is set, so use
-            # UTF-8.
-            silent = stream.encoding.lower() == "ascii" and not os.environ.get("PYTHONIOENCODING")
-            stream.reconfigure(encoding="utf-8" if silent else None, errors="replace")
+    configure_output()
     given = list(sys.argv[1:] if argv is None else argv)
     if not given or given[0].partition("=")[0] in serve.OPTIONS:
         given.insert(0, "serve")
