@@ -86,6 +86,13 @@ def test_project_dependencies_allow_the_pinned_versions() -> None:
     )
 
 
+def test_project_dependencies_exclude_versions_that_fail() -> None:
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
+    allowed = {each.name: each.specifier for each in map(Requirement, project["dependencies"])}
+    assert "4.11.2" not in allowed["python-engineio"], "every socket fails in the origin check"
+    assert "0.36.1" not in allowed["eventlet"], "it does not start on Python 3.13"
+
+
 def test_npm_packages_are_pinned_and_name_no_registry() -> None:
     packages = json.loads((ROOT / "package.json").read_text(encoding="utf-8"))
     loose = [name for name, pin in packages["devDependencies"].items() if not pin[0].isdigit()]
