@@ -89,6 +89,10 @@ function cssFeatures(line) {
       ),
     );
   } else {
+    if (line.includes('&')) found.push(['nesting', compat.css.selectors.nesting]);
+    for (const [, name] of line.matchAll(/:(nth-(?:last-)?child)\([^)]* of /g)) {
+      found.push([`:${name}(… of …)`, compat.css.selectors[name].of_syntax]);
+    }
     found.push(
       ...[...line.matchAll(/::?([a-z][a-z-]+)/g)].map(
         ([all, name]) => /** @type {[string, any]} */ ([all, compat.css.selectors[name]]),
@@ -136,6 +140,14 @@ function findUnsupported(folder, extension, find) {
 
 test('the oldest browsers support the CSS features in use', () => {
   assert.deepEqual(unsupportedIn(functions['light-dark']), ['chrome 110', 'safari 16.4']);
+  for (const selector of ['& > a {', 'a:nth-child(2 of b) {', 'a:nth-last-child(-n + 2 of b) {']) {
+    assert.ok(
+      cssFeatures(selector)
+        .flatMap(([, entry]) => unsupportedIn(entry))
+        .includes('chrome 110'),
+      selector,
+    );
+  }
   assert.deepEqual(findUnsupported('css/', '.css', cssFeatures), []);
 });
 
