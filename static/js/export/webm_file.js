@@ -25,6 +25,10 @@ const ID = Object.freeze({
   DocTypeVersion: 0x4287,
   DocTypeReadVersion: 0x4285,
   Segment: 0x18538067,
+  SeekHead: 0x114d9b74,
+  Seek: 0x4dbb,
+  SeekID: 0x53ab,
+  SeekPosition: 0x53ac,
   Info: 0x1549a966,
   TimestampScale: 0x2ad7b1,
   Duration: 0x4489,
@@ -50,9 +54,12 @@ const ID = Object.freeze({
   CueClusterPosition: 0xf1,
 });
 
+/** @param {Uint8Array[]} parts @returns {number} Their total length in bytes. */
+const totalLength = (parts) => parts.reduce((sum, { length }) => sum + length, 0);
+
 /** @param {Uint8Array[]} parts @returns {Bytes} */
 function concatBytes(parts) {
-  const all = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
+  const all = new Uint8Array(totalLength(parts));
   let at = 0;
   for (const each of parts) {
     all.set(each, at);
@@ -117,6 +124,19 @@ function cluster(packets) {
 }
 
 /**
+ * Encodes the index through which players find the cues at the end of the file. Its length does not depend on the
+ * positions, so space for it can be reserved before they are known.
+ * @param {Record<'Info'|'Tracks'|'Cues', number>} positions Byte offsets from the start of the segment's payload.
+ * @returns {Bytes}
+ */
+function seekHead(positions) {
+  const entries = /** @type {const} */ (['Info', 'Tracks', 'Cues']).map((name) =>
+    element('Seek', element('SeekID', ID[name]), element('SeekPosition', encodeUint(positions[name], 8))),
+  );
+  return element('SeekHead', ...entries);
+}
+
+/**
  * Assembles encoded video frames into a WebM file.
  * @param {{codec: 'V_VP8'|'V_VP9', width: number, height: number, duration: number, packets: Packet[]}} video The
  *   video, with its duration in ms. Keyframes must be at most 30 seconds apart.
@@ -154,10 +174,11 @@ export function webmFile({ codec, width, height, duration, packets }) {
     element('CodecID', codec),
     element('Video', element('PixelWidth', width), element('PixelHeight', height)),
   );
-  const parts = [info, element('Tracks', track)];
+  const reserved = seekHead({ Info: 0, Tracks: 0, Cues: 0 });
+  const parts = [reserved, info, element('Tracks', track)];
   // Cue points let players seek to the start of each cluster.
   const cues = groups.map((group) => {
-    const position = parts.reduce((sum, { length }) => sum + length, 0);
+    const position = totalLength(parts);
     parts.push(cluster(group));
     return element(
       'CuePoint',
@@ -165,5 +186,6 @@ export function webmFile({ codec, width, height, duration, packets }) {
       element('CueTrackPositions', element('CueTrack', 1), element('CueClusterPosition', position)),
     );
   });
+  parts[0] = seekHead({ Info: reserved.length, Tracks: reserved.length + info.length, Cues: totalLength(parts) });
   return new Blob([head, element('Segment', ...parts, element('Cues', ...cues))], { type: 'video/webm' });
 }
