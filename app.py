@@ -4,12 +4,13 @@ Configure it with RAFTVIZ_HOST, RAFTVIZ_PORT and RAFTVIZ_OPEN.
 """
 
 import os
+import sys
 import warnings
 
 # Skip eventlet's DNS resolver: this saves 0.2 s at startup. Redis's name is resolved in `tpool`.
 os.environ.setdefault("EVENTLET_NO_GREENDNS", "yes")
 
-# Users cannot act on eventlet's deprecation warning.
+# Users cannot act on eventlet's deprecation warning. See "Why eventlet" in ARCHITECTURE.md.
 warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")
 
 import eventlet
@@ -19,8 +20,13 @@ import eventlet
 eventlet.monkey_patch()
 
 from eventlet import tpool, wsgi
+from eventlet.hubs import selects
 
 from raftviz.server import run
+from raftviz.server.core.grouped_select import GroupedSelect
+
+if sys.platform == "win32":
+    selects.select = GroupedSelect(selects.select.select)
 
 if __name__ == "__main__":
     run(wsgi.server, tpool.execute)

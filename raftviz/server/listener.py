@@ -137,9 +137,6 @@ CLIENT_SHARE = 2 / 3
 
 MAX_CONCURRENT_REJECTIONS = 8
 
-SELECT_HANDLES = 512
-"""Maximum number of sockets that `select` supports on Windows."""
-
 MIN_IDLE_SECONDS = 1.0
 """A connection that has been idle this long may be closed to make room."""
 
@@ -155,7 +152,7 @@ _log = logging.getLogger("raftviz.http")
 def raise_file_limit() -> int:
     """Raise the process's open-file limit as far as is useful, and return the limit."""
     if sys.platform == "win32":
-        return SELECT_HANDLES
+        return TARGET_FILE_LIMIT  # Sockets are not file descriptors there, and have no such limit.
     import resource
 
     soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
