@@ -37,7 +37,9 @@ from raftviz.server.listener import (
 )
 from raftviz.server.patches import SharedFrames
 from raftviz.server.shutdown import shut_down_on_signal
-from raftviz.server.storage import Database, RoomStore
+from raftviz.server.storage import RoomStore
+from raftviz.server.storage.sqlite_folder import FolderRoomStore
+from raftviz.utils.streams import configure_output
 
 IDLE_SECONDS = 30
 """Keep-alive timeout between two requests on a connection."""
@@ -78,6 +80,7 @@ def run(server: Callable[..., object], run_blocking: Callable[..., object] = ope
 
     `run_blocking` calls a function in a native thread, as eventlet's `tpool.execute` does.
     """
+    configure_output()
     # First, so that invalid settings are logged too.
     configure_logging(os.environ.get("RAFTVIZ_LOG") == "json")
     try:
@@ -141,8 +144,7 @@ def _open_sqlite_store(port: int, settings: Settings, limits: Limits) -> RoomSto
     if settings.data is None:
         return None
     try:
-        file = settings.data / f"rooms-{port}.sqlite3"
-        return RoomStore(Database(file, settings.data_bytes), limits)
+        return FolderRoomStore(settings.data, port, settings.data_bytes, limits)
     except Error as error:
         _log.warning("%s", one_line(error.localize(system_language()), 500))
         return None

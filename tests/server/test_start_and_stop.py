@@ -7,6 +7,7 @@ import signal
 import socket
 import subprocess
 import sys
+from pathlib import Path
 
 import pytest
 
@@ -29,6 +30,43 @@ def test_server_prints_one_line_and_exits_cleanly(number: int) -> None:
     assert last.endswith("1 rooms are kept for the next start")
     client.wait_for(lambda: not client.connected, "the end")
     client.close()
+
+
+def start_after(setup: str, **environment: str) -> Server:
+    """Start the server in an interpreter that first runs the statements in `setup`."""
+    script = f"import runpy, signal; {setup}; runpy.run_path('app.py', run_name='__main__')"
+    return Server(["-c", script], port=0, **environment)
+
+
+def test_closing_the_terminal_leaves_one_complete_file(tmp_path: Path) -> None:
+    server = start_after("signal.signal(signal.SIGHUP, signal.SIG_DFL)", RAFTVIZ_DATA=str(tmp_path))
+    client = Client(server)
+    client.open(sandbox={"nodes": 3})
+    server.process.send_signal(signal.SIGHUP)
+    client.wait_for(lambda: client.received("notice") or not client.connected, "the notice")
+    assert server.stop(signal.SIGHUP) == 0, "a second hangup does not abort the shutdown"
+    client.close()
+    assert [path.name for path in tmp_path.iterdir()] == [f"rooms-{server.port}.sqlite3"]
+
+
+@pytest.mark.slow
+def test_server_under_nohup_ignores_a_closed_terminal() -> None:
+    server = start_after("signal.signal(signal.SIGHUP, signal.SIG_IGN)")
+    server.process.send_signal(signal.SIGHUP)
+    client = Client(server)
+    client.open(sandbox={"nodes": 3})
+    client.close()
+    assert server.stop() == 0
+
+
+def test_signal_that_does_not_interrupt_select_stops_the_server() -> None:
+    # As on Windows, another thread receives the signal, while the idle event loop sleeps on.
+    server = start_after(
+        "import _thread, time; _thread.start_new_thread(time.sleep, (3600,));"
+        "signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT]);"
+        "from eventlet.hubs.hub import BaseHub; BaseHub.default_sleep = lambda _: 3600"
+    )
+    assert server.stop(signal.SIGINT) == 0
 
 
 def test_server_exits_cleanly_with_stdout_closed() -> None:

@@ -1,10 +1,11 @@
-"""Background tasks that close idle rooms, delete expired ones and reload lesson files."""
+"""Background tasks that close idle rooms, maintain the storage and reload lesson files."""
 
 from __future__ import annotations
 
 import gc
 from collections.abc import Callable
 
+from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import changed_notice
 from raftviz.server.core import errors
@@ -39,6 +40,13 @@ class Cleanup:
         self._clock = clock
         self._sweeping = False
         self._watching = False
+        rooms.notify = self._notify
+
+    def _notify(self, recipient: str, message: Error) -> None:
+        """Send a notice from a new task, so that it follows the response to the current request."""
+        self._io.start_background_task(
+            lambda: self._io.emit("notice", notice("info", message), to=recipient)
+        )
 
     def start(self) -> None:
         """Start the background tasks unless they are already running."""
@@ -65,9 +73,18 @@ class Cleanup:
         while len(self._rooms):
             self._io.sleep(SWEEP_SECONDS)
             self.purge_expired()
+            self.flush()
             if self._close_rooms():
                 gc.collect()  # The closed rooms are unreferenced at this point.
         self._sweeping = False
+
+    def flush(self) -> None:
+        """Retry the rooms that could not be written, and bring the main database file up to date."""
+        for room in self._rooms.unsaved():
+            self._rooms.retry_save(room)
+            self._io.sleep(0)
+        if self._rooms.disk:
+            self._rooms.disk.database.checkpoint()
 
     def _close_rooms(self) -> bool:
         closed = self._rooms.sweep(self._clock())

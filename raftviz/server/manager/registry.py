@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from raftviz.errors import Error
 from raftviz.server.core.auth import ClientRole, new_room_id, new_token, role_by_hash, role_of
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits, ServerQuota
@@ -45,6 +46,8 @@ class RoomRegistry:
         self.server_quota = ServerQuota(limits.total_events)
         self._entries: dict[str, _Entry] = {}
         self._memberships: dict[str, tuple[str, ClientRole]] = {}
+        self.notify: Callable[[str, Error], None] = lambda _recipient, _message: None
+        """Sends a notice to a client or a room, given its id."""
 
     @property
     def shared(self) -> bool:
@@ -93,7 +96,7 @@ class RoomRegistry:
             others=start.others,
             active=start.active,
             key=key,
-            persist=self.disk.save if self.disk else _skip_persist,
+            persist=self._save,
         )
         if self.disk:
             try:
@@ -125,7 +128,7 @@ class RoomRegistry:
             fork_count=stored.fork_count,
             key=stored.key,
             classroom=stored.classroom,
-            persist=self.disk.save,
+            persist=self._save,
         )
         room.resumes = stored.playing.get("on", False)
         room.playback.rate = stored.playing.get("rate", room.playback.rate)
@@ -142,6 +145,25 @@ class RoomRegistry:
         )
         self.disk.mark_loaded(room)
         return room
+
+    def _save(self, room: Room) -> None:
+        """Save a room's changes, and notify its members if a memory-only room has reached the disk."""
+        if self.disk is None:
+            return
+        was_persisted = room.persisted
+        self.disk.save(room)
+        if room.persisted and not was_persisted:
+            self.notify(room.id, Error(kind="room.saved"))
+
+    def unsaved(self) -> list[Room]:
+        """Return the rooms that live only in memory because they could not be written."""
+        return [entry.room for entry in self._entries.values() if not entry.room.persisted]
+
+    def retry_save(self, room: Room) -> None:
+        """Try again to write a room, if it is still open and lives only in memory."""
+        if self.disk and not room.persisted and room.id in self._entries and self.disk.add(room):
+            room.persisted = True
+            self.notify(room.id, Error(kind="room.saved"))
 
     def find(self, room_id: str) -> Room:
         """Return an in-memory room by id. Raises RequestError ("gone") if there is none."""
@@ -220,6 +242,8 @@ class RoomRegistry:
         entry = self._entries[room.id]
         entry.vacant_since = None
         entry.last_active = now
+        if not room.persisted:
+            self.notify(client, Error(kind="room.unsaved"))
         return role
 
     def leave(self, client: str, now: float) -> Room | None:
@@ -316,6 +340,7 @@ class RoomRegistry:
                 rooms=str(len(entries)),
             )
         _, entry = min(vacant, key=lambda pair: pair[0])
+        self.retry_save(entry.room)
         self._close(entry)
 
     def _close(self, entry: _Entry) -> None:
@@ -323,10 +348,6 @@ class RoomRegistry:
         entry.room.close()
         if self.disk:
             self.disk.unload(entry.room.id)
-
-
-def _skip_persist(_room: Room) -> None:
-    """Do nothing. This is the persistence callback for a server without storage."""
 
 
 def room_gone_error() -> RequestError:

@@ -9,7 +9,7 @@ import logging
 import os
 import sqlite3
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +18,9 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.logs import one_line
 
 SCHEMA_VERSION = 1
+
+MIN_SQLITE = (3, 24)
+"""The first version with upserts. Before 3.35, an upsert must name its conflict target."""
 
 _SCHEMA_1 = """
 -- Initial room states. Rooms of the same lesson share one row.
@@ -92,7 +95,7 @@ ROWS = {
         "UPDATE rooms SET code = ?, active = ?, branches = ?, playing = ?, class = ? WHERE id = ?"
     ),
     "branch": (
-        "INSERT INTO branches VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET"
+        "INSERT INTO branches VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (room, id) DO UPDATE SET"
         " place = excluded.place, name = excluded.name, parent = excluded.parent,"
         " at = excluded.at, events = excluded.events"
     ),
@@ -100,7 +103,8 @@ ROWS = {
     "done": "INSERT OR REPLACE INTO log VALUES (?, ?, ?, ?)",
     "done.until": "DELETE FROM log WHERE room = ? AND branch = ? AND place >= ?",
     "question": (
-        "INSERT INTO questions VALUES (?, ?, ?) ON CONFLICT DO UPDATE SET asked = excluded.asked"
+        "INSERT INTO questions VALUES (?, ?, ?) ON CONFLICT (room, id) DO UPDATE SET"
+        " asked = excluded.asked"
     ),
     "answer": "INSERT OR REPLACE INTO answers VALUES (?, ?, ?, ?)",
 }
@@ -112,6 +116,12 @@ PAGE_BYTES = 4096
 SPARE_PAGES = 64
 """Pages by which the file may exceed its limit, so that deletions still succeed."""
 
+LOCK_WAIT_SECONDS = 0.5
+"""Time to wait for the lock at startup, because another server may be searching the file."""
+
+_NO_SPACE = ("SQLITE_FULL", "SQLITE_IOERR_WRITE")
+"""SQLite reports an exceeded quota or file size limit as a failed write, not as a full disk."""
+
 _log = logging.getLogger("raftviz.rooms")
 
 
@@ -120,6 +130,9 @@ class Database:
 
     SQLite rolls back incomplete writes after a crash. Raises Error if the file cannot be opened or
     another server has locked it.
+
+    A `guest` opens another server's file briefly. It does not wait for the lock, and it leaves
+    checking, quarantining and compacting the file to that server.
     """
 
     def __init__(
@@ -128,42 +141,64 @@ class Database:
         max_bytes: int,
         migrations: Mapping[int, str] = MIGRATIONS,
         newest: int = SCHEMA_VERSION,
+        *,
+        guest: bool = False,
     ) -> None:
         self.path = str(path)
         self.max_bytes = max_bytes
+        self._guest = guest
+        self._last_failure = ""
+        if sqlite3.sqlite_version_info < MIN_SQLITE:
+            minimum = ".".join(map(str, MIN_SQLITE))
+            raise Error(kind="rooms.sqlite", version=sqlite3.sqlite_version, minimum=minimum)
         try:
             if self.path != ":memory:":
                 os.makedirs(os.path.dirname(self.path), mode=0o700, exist_ok=True)
-            self._connection = self._open()
-            self._check()
-        except (OSError, sqlite3.OperationalError) as error:
+            try:
+                self._open()
+            except sqlite3.DatabaseError as error:
+                if guest or isinstance(error, sqlite3.OperationalError):
+                    raise
+                self._quarantine(error)
+                self._open()
+        except (OSError, sqlite3.DatabaseError) as error:
             raise Error(kind="rooms.file", where=self.path, why=one_line(error)) from None
-        except sqlite3.DatabaseError as error:
-            self._quarantine(error)
         try:
             self._migrate(migrations, newest)
         except BaseException:
             self.close()
             raise
+        if not guest:
+            self._enable_shrinking()
         max_pages = max_bytes // PAGE_BYTES + SPARE_PAGES
         self._connection.execute(f"PRAGMA max_page_count = {max_pages}")
 
-    def _open(self) -> sqlite3.Connection:
-        connection = sqlite3.connect(self.path, timeout=0, isolation_level=None)
-        for setting in (
-            "locking_mode = EXCLUSIVE",
-            "journal_mode = WAL",
-            f"page_size = {PAGE_BYTES}",
-            "auto_vacuum = INCREMENTAL",
-            "foreign_keys = ON",
-            "cache_size = -4000",
-        ):
-            connection.execute(f"PRAGMA {setting}")
-        connection.execute("BEGIN IMMEDIATE")  # acquires the exclusive lock
-        connection.execute("COMMIT")
-        if self.path != ":memory:":
-            os.chmod(self.path, 0o600)
-        return connection
+    def _open(self) -> None:
+        """Open, lock and check the file. On failure, close it: Windows cannot rename an open file."""
+        timeout = 0 if self._guest else LOCK_WAIT_SECONDS
+        self._connection = sqlite3.connect(self.path, timeout=timeout, isolation_level=None)
+        try:
+            self.read("PRAGMA locking_mode = EXCLUSIVE")
+            if self.read("PRAGMA page_count") == [(0,)]:
+                # These take effect only before the first write, which includes enabling WAL.
+                self.read(f"PRAGMA page_size = {PAGE_BYTES}")
+                self.read("PRAGMA auto_vacuum = INCREMENTAL")
+            for setting in (
+                "journal_mode = WAL",
+                "fullfsync = ON",  # On macOS, a plain fsync leaves data in the drive's cache.
+                "foreign_keys = ON",
+                "cache_size = -4000",
+            ):
+                self.read(f"PRAGMA {setting}")
+            self._connection.execute("BEGIN IMMEDIATE")  # acquires the exclusive lock
+            self._connection.execute("COMMIT")
+            if not self._guest:
+                self._check()
+                if self.path != ":memory:":
+                    os.chmod(self.path, 0o600)
+        except BaseException:
+            self.close()
+            raise
 
     def _check(self) -> None:
         found = self._connection.execute("PRAGMA quick_check(1)").fetchone()[0]
@@ -171,16 +206,26 @@ class Database:
             raise sqlite3.DatabaseError(found)
 
     def _quarantine(self, error: Exception) -> None:
-        """Rename a corrupt database file for later recovery, and open a new one."""
+        """Rename a corrupt database file for later recovery."""
         number = 1
         while os.path.exists(backup := f"{self.path}.damaged-{number}"):
             number += 1
-        _log.error("%s is damaged (%s) and is now %s", self.path, one_line(error), backup)
         os.replace(self.path, backup)
+        _log.error("%s is damaged (%s) and is now %s", self.path, one_line(error), backup)
         for suffix in ("-wal", "-shm"):
             if os.path.exists(self.path + suffix):
                 os.replace(self.path + suffix, backup + suffix)
-        self._connection = self._open()
+
+    def _enable_shrinking(self) -> None:
+        """Rebuild a file that was created without auto-vacuum. If that fails, the next start retries."""
+        if self.read("PRAGMA auto_vacuum") != [(0,)]:
+            return
+        try:
+            self.read("PRAGMA auto_vacuum = INCREMENTAL")
+            self.read("VACUUM")
+        except sqlite3.OperationalError as error:
+            _log.warning("cannot compact %s: %s", self.path, one_line(error))
+        self.checkpoint()
 
     def _migrate(self, migrations: Mapping[int, str], newest: int) -> None:
         """Migrate the file to schema version `newest`, one transaction per step.
@@ -213,9 +258,18 @@ class Database:
             if connection.in_transaction:
                 connection.execute("ROLLBACK")
             if isinstance(error, sqlite3.OperationalError):
-                _log.error("nothing can be written to %s: %s", self.path, one_line(error))
-                raise RequestError(ErrorCode.BUSY, kind="rooms.full", why=one_line(error)) from None
+                raise self._write_error(error) from None
             raise
+        self._last_failure = ""
+
+    def _write_error(self, error: sqlite3.OperationalError) -> RequestError:
+        """Return the error for a failed write, and log it unless the previous write failed likewise."""
+        why = one_line(error)
+        if why != self._last_failure:
+            _log.error("nothing can be written to %s: %s", self.path, why)
+        self._last_failure = why
+        kind = "rooms.full" if error.sqlite_errorname in _NO_SPACE else "rooms.write"
+        return RequestError(ErrorCode.BUSY, kind=kind, why=why)
 
     def try_writing(self) -> None:
         """Test that the database is writable with a write that changes nothing.
@@ -238,9 +292,16 @@ class Database:
         return int((pages - free) * PAGE_BYTES)
 
     def shrink(self) -> None:
-        """Return unused pages to the file system."""
-        self._connection.execute("PRAGMA incremental_vacuum").fetchall()
-        self._connection.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchall()
+        """Return unused pages to the file system, unless the disk is too full even for that."""
+        with suppress(sqlite3.OperationalError):
+            # Each step of this statement frees one page, and only `executescript` runs them all.
+            self._connection.executescript("PRAGMA incremental_vacuum")
+        self.checkpoint()
+
+    def checkpoint(self) -> None:
+        """Move the write-ahead log into the main file. If that fails, the log keeps the data."""
+        with suppress(sqlite3.OperationalError):
+            self.read("PRAGMA wal_checkpoint(TRUNCATE)")
 
     def close(self) -> None:
         """Close the database, which checkpoints the write-ahead log and releases the lock."""

@@ -74,18 +74,23 @@ class RoomStore:
     def add(self, room: Room) -> bool:
         """Save a new room, and return whether that succeeded.
 
-        On failure, the room lives only in memory.
+        The room is written in one transaction. On failure it lives only in memory, and the call can
+        be repeated later.
         """
-        self._saved[room.id] = SavedState()
+        saved_state = self._saved[room.id] = SavedState()
+        for question in room.classroom.questions:
+            question.unsaved_voters.update(question.votes)
+        changes = Changes(room, saved_state)
         try:
-            with self.database.write(durable=False) as connection:
+            with self.database.write() as connection:
                 digest = self._save_initial_state(connection, room)
                 new: Row = ("new", room.id, digest, room.key, room.active.id, self.date())
                 write_rows(connection, [new])
-            self.save(room)
+                write_rows(connection, changes.rows())
         except RequestError:
-            self.unload(room.id)
             return False
+        finally:
+            changes.mark_saved()  # After a failure, this is the baseline for `save`.
         return True
 
     def _save_initial_state(self, connection: sqlite3.Connection, room: Room) -> str:
@@ -110,12 +115,19 @@ class RoomStore:
         return digest
 
     def save(self, room: Room) -> None:
-        """Save a room's changes. Raises RequestError, and writes nothing, if the disk is full."""
+        """Save a room's changes. Raises RequestError, and writes nothing, if the disk is full.
+
+        A room that has never been saved keeps working in memory instead.
+        """
         saved_state = self._saved.get(room.id)
         if saved_state is None:
             return
         changes = Changes(room, saved_state)
         if not changes.any:
+            return
+        if not room.persisted:
+            if changes.user_initiated:  # A retry writes the whole room, so playback triggers none.
+                room.persisted = self.add(room)
             return
         with self.database.write(durable=changes.user_initiated) as connection:
             write_rows(connection, changes.rows())
@@ -228,6 +240,8 @@ class RoomStore:
                 room_id,
             )
         ]
+        if not saved:  # Earlier versions could fail between writing a room and its branches.
+            return None
         branches: dict[str, Branch] = {}
         known: list[SavedBranch] = []
         if log is not None:

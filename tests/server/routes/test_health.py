@@ -48,7 +48,7 @@ def make_read_only(disk: RoomStore) -> None:
         (lambda ready, _disk: ready.mark_started(), True, None),
         (lambda ready, _disk: ready.mark_started(), False, "ready.memory"),
         (lambda ready, _disk: (ready.mark_started(), ready.mark_stopping()), True, "ready.ending"),
-        (lambda ready, disk: (ready.mark_started(), make_read_only(disk)), True, "rooms.full"),
+        (lambda ready, disk: (ready.mark_started(), make_read_only(disk)), True, "rooms.write"),
     ],
 )
 def test_readiness_reflects_startup_shutdown_and_storage(
