@@ -1,6 +1,6 @@
 # `make run` starts raftviz, `make test` tests it, and `make help` lists all targets.
 .DEFAULT_GOAL := help
-.PHONY: help setup run quick test test-slow test-all test-tools firefox check format build bench vendor clean
+.PHONY: help setup run quick test test-slow test-all proof test-tools firefox check format build bench vendor clean
 
 HOST ?= $(or $(RAFTVIZ_HOST),127.0.0.1)
 PORT ?= $(or $(RAFTVIZ_PORT),5000)
@@ -47,6 +47,10 @@ test-slow: test-tools firefox ## Run only the slow tests: campaigns, fault serie
 
 test-all: test-tools firefox ## Run all tests, including the slow ones
 	@$(call run_tests,,)
+
+proof: ## Run the checks that need special tools or much time: tests/**/prove_*.py (ARGS="-k name")
+	@scripts/environment.sh test
+	@$(BIN)/python -m pytest -o 'python_files=prove_*.py' $(ARGS)
 
 test-tools:
 	@scripts/environment.sh test
