@@ -35,6 +35,8 @@ def serialize_wait(answer: WaitAnswer) -> Wait:
     """
     reason = answer.reason
     wait: Wait = {"about": list(answer.about), "say": wire(describe_wait(reason.said))}
+    if answer.verdict:
+        wait["verdict"] = answer.verdict
     if sources := wait_sources(reason.said):
         wait["sources"] = sources
     if ends := describe_resolution(answer.passes, answer.helps):

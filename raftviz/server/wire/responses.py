@@ -234,6 +234,7 @@ class Wait(TypedDict, total=False):
 
     about: list[str | int]
     say: Say
+    verdict: Literal["committed", "lost", "open"]
     sources: list[str]
     ends: Say
     helps: list[Mapping[str, object]]

@@ -2,13 +2,19 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable
 from typing import Any
 
 import pytest
 
 from raftviz.server.room.branches import Branch
-from raftviz.server.room.diagnosis import CACHE_SIZE, DiagnosisCache, serialize_wait
+from raftviz.server.room.diagnosis import (
+    CACHE_SIZE,
+    DiagnosisCache,
+    precompute_waits,
+    serialize_wait,
+)
 from raftviz.simulation import Simulation
 from tests.server.process import Client
 
@@ -49,6 +55,17 @@ def test_diagnosis_matches_the_simulation_and_is_cached() -> None:
     for seq in range(1, last):
         waits.explain(branch, seq)
     assert len(waits._cache) <= CACHE_SIZE
+
+
+def test_only_entries_have_a_verdict_online_and_offline() -> None:
+    branch = branch_with_pending_read()
+    branch.simulation.do({"write": {"key": "x", "value": 1}})
+    last = len(branch.simulation.events)
+    online = DiagnosisCache(lambda: 0.0, lambda _: None).explain(branch, last)["waits"]
+    offline = json.loads(precompute_waits(branch)["waits"].text())
+    for waits in (online, offline):
+        verdicts = {(each["about"][0], each.get("verdict")) for each in waits}
+        assert {pair for pair in verdicts if pair[1] or pair[0] == "entry"} == {("entry", "open")}
 
 
 def test_viewer_can_request_a_diagnosis_without_a_broadcast(join: Join) -> None:
