@@ -59,7 +59,7 @@ def with_events() -> Iterator[Growth]:
     for target in EVENTS:
         while len(run.events) < target:
             advance()
-        positions = [len(run.events) * share // FORKS for share in range(1, FORKS)]
+        positions = [len(run.event_log) * share // FORKS for share in range(1, FORKS)]
         slowest = max(_milliseconds(partial(run.fork, at), 3) for at in positions)
         forks.append(slowest)
         memory.append((_resident() - before) / len(run.events))

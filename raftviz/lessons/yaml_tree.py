@@ -19,6 +19,7 @@ import yaml
 from raftviz.errors import LessonError, Part
 from raftviz.lessons import typos
 from raftviz.lessons.whitespace import normalize_whitespace
+from raftviz.utils.yielding import yield_point
 
 MAX_BYTES = 1_000_000
 MAX_DEPTH = 40
@@ -74,6 +75,15 @@ class Tree:
         return self.lines.get(path, 1)
 
 
+class _YieldingLoader(yaml.SafeLoader):
+    """The pure-Python loader, with a yield point before each token."""
+
+    def fetch_more_tokens(self) -> None:
+        """Scan the next token."""
+        yield_point()
+        super().fetch_more_tokens()
+
+
 def parse(text: str, file: str, trusted: bool = False) -> Tree:
     """Parse `text` as one YAML document, or raise LessonError with the file and line.
 
@@ -111,7 +121,7 @@ def _compose(text: str, file: str, loader_class: Any) -> yaml.Node | None:
 def _compose_with_diagnostics(text: str, file: str) -> yaml.Node | None:
     """Parse YAML with the pure-Python loader and return the root node, or raise LessonError."""
     try:
-        return _compose(text, file, yaml.SafeLoader)
+        return _compose(text, file, _YieldingLoader)
     except yaml.composer.ComposerError as error:
         raise _from_composer(error, file) from None
     except yaml.MarkedYAMLError as error:
@@ -136,6 +146,7 @@ def _check_depth(text: str, file: str, loader_class: Any) -> None:
     """
     depth = 0
     for event in yaml.parse(text, Loader=loader_class):
+        yield_point()
         if isinstance(event, yaml.CollectionStartEvent):
             depth += 1
             if depth > MAX_DEPTH:
@@ -197,6 +208,7 @@ class _Builder:
         line = node.start_mark.line + 1
         self.lines.setdefault(path, line)
         self.count += 1
+        yield_point()
         if self.count > MAX_VALUES:
             raise self._error("yaml.unfolds", line, most=MAX_VALUES)
         if any(node is outer for outer in ancestors):

@@ -12,6 +12,7 @@ from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import LessonFiles
 from raftviz.server.core import logs
+from raftviz.server.core.jobs import Scheduler
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.paths import WEB
 from raftviz.server.core.proxy import Deployment, IpNetwork, is_local, is_same_origin
@@ -22,14 +23,17 @@ from raftviz.server.http.teacher_key import install as install_teacher_key
 from raftviz.server.manager.metrics import Metrics
 from raftviz.server.manager.readiness import Readiness
 from raftviz.server.manager.registry import RoomRegistry
+from raftviz.server.manager.stalls import StallProbe
 from raftviz.server.patches import (
     SharedFrames,
     WirePacket,
     guard_closed_sessions,
     guard_packets,
     guard_websockets,
+    queue_packets,
 )
 from raftviz.server.routes import api, errors, health, join, pages, teacher
+from raftviz.server.routes.jobs import SlicedFlask
 from raftviz.server.sockets.dispatch import Dispatcher
 from raftviz.server.storage import RoomStore
 from raftviz.server.wire.frames import FramePacker
@@ -89,7 +93,15 @@ def create_app(
     )
     guard_websockets(socketio.server, limits)
     guard_packets(socketio.server)
+    queue_packets(socketio.server, limits)
     guard_closed_sessions(socketio.server)
+    scheduler = app.scheduler = Scheduler(
+        limits, time.perf_counter, socketio.sleep, socketio.server.eio.create_event
+    )
+    scheduler.on_start = StallProbe(
+        socketio.start_background_task, socketio.sleep, time.perf_counter, metrics.observe_stall
+    ).wake
+    metrics.long_jobs = lambda: scheduler.long_jobs
     app.extensions["rooms"] = rooms
     sockets = Dispatcher(
         socketio,
@@ -99,6 +111,7 @@ def create_app(
         time.monotonic,
         app.extensions["frame_packer"],
         metrics,
+        scheduler,
     )
     if lesson_files:
         app.before_request(sockets.cleanup.refresh)
@@ -115,15 +128,16 @@ def create_http_app(
     deployment: Deployment | None = None,
     metrics: Metrics | None = None,
     teacher_key: str = "",
-) -> flask.Flask:
+) -> SlicedFlask:
     """Create the HTTP part of the application (pages, static files and API), without Socket.IO."""
-    app = flask.Flask(
+    app = SlicedFlask(
         "raftviz",
         root_path=str(WEB),
         template_folder=str(WEB / "templates"),
         static_folder=str(WEB / "static"),
         static_url_path="/static",
     )
+    app.scheduler = Scheduler(limits, time.perf_counter, time.sleep)
     app.config["MAX_CONTENT_LENGTH"] = limits.body_bytes
     app.json.sort_keys = False  # type: ignore[attr-defined]
     app.jinja_env.trim_blocks = True

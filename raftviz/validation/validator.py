@@ -18,6 +18,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from raftviz.errors import CommandError, Error, Part, format_user_value, nearest, suggestion_params
+from raftviz.utils.yielding import yield_point
 from raftviz.validation.builders import ONE_LINE, Schema, describe_types
 from raftviz.validation.keywords import require_supported
 
@@ -351,6 +352,7 @@ def _object(value: dict[Any, object], schema: Schema, root: Schema, path: Path) 
             params = {"key": key, "schema": known.get(key, {}), "what": what}
             return Problem("missing", path, None, schema, params)
     for key, item in value.items():
+        yield_point()
         inner = known.get(key, additional)
         if isinstance(inner, dict) and (problem := _validate(item, inner, root, (*path, key))):
             return problem
@@ -371,6 +373,7 @@ def _array(value: list[object], schema: Schema, root: Schema, path: Path) -> Pro
             kind, path, value, schema, {"count": len(value), "least": min_items, "most": max_items}
         )
     for index, item in enumerate(value):
+        yield_point()
         if problem := _validate(item, schema.get("items", {}), root, (*path, index)):
             return problem
     return None

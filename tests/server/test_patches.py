@@ -23,6 +23,14 @@ SOURCE_DIGESTS: dict[str, dict[str, str]] = {
         "engineio.server:Server._trigger_event": "ff535f989ff2",
         "engineio.socket:Socket.close": "45bbdca61c81",
     },
+    "inbox.queue_packets": {
+        "socketio.server:Server._handle_eio_message": "b9a79d2e0431",
+        "engineio.socket:Socket.receive": "f5336b1e9a1d",
+    },
+    "connections.has_client_left": {
+        "eventlet.wsgi:Input.get_socket": "0380148205fe",
+        "eventlet.greenio.base:GreenSocket.__init__": "eb646a2d2371",
+    },
     "connections.connection_of": {
         "socketio.base_manager:BaseManager.eio_sid_from_sid": "116a446d4a89",
     },

@@ -13,6 +13,7 @@ from raftviz.engine.core.messages import drop
 from raftviz.engine.core.requests import run_client_item
 from raftviz.engine.core.scheduler import Key
 from raftviz.protocols import event_data as ev
+from raftviz.utils.yielding import yield_point
 
 
 def run_next(cluster: Cluster, latest_us: int = NEVER) -> bool:
@@ -72,6 +73,7 @@ def _is_traffic_or_passive(cluster: Cluster, key: Key) -> bool:
 def _dispatch(cluster: Cluster, key: Key) -> None:
     # Steps are counted separately because a step at a paused node emits no event.
     cluster.steps += 1
+    yield_point()
     if isinstance(key, int):
         arrive(cluster, cluster.flights[key])
     elif key in cluster.timers:

@@ -22,6 +22,7 @@ from raftviz.server.core.errors import (
     error_response,
     serialize_error,
 )
+from raftviz.server.core.jobs import Interrupted, current_job, set_progress
 from raftviz.server.core.limits import Limits, check_command_size, check_command_span
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.http.visitors import Rate, Visitor, VisitorRateLimiter
@@ -83,7 +84,7 @@ def run_draft(text: str, limits: Limits) -> Generator[None, None, Run]:
     _check_limits(lesson, limits)
     simulation = lesson.start()
     simulation.max_events = limits.events_per_command
-    work = lessons.running(lesson, simulation)
+    work = lessons.running(lesson, simulation, limits.draft_events)
     done = 0
     while True:
         try:
@@ -91,10 +92,7 @@ def run_draft(text: str, limits: Limits) -> Generator[None, None, Run]:
         except StopIteration as end:
             run: Run = end.value
             return run
-        if len(simulation.events) > limits.draft_events:
-            step = lesson.steps[min(done, len(lesson.steps) - 1)]
-            problem = Error(kind="draft.events", most=limits.draft_events)
-            raise lesson.error(problem, (*step.path, "do"))
+        set_progress(done, len(lesson.steps))
         yield
 
 
@@ -151,7 +149,8 @@ class DraftRunner:
         try:
             self._check_rate_limit(visitor)
             run = self._run(text)
-        except Error as error:
+        except (Error, Interrupted) as caught:
+            error = caught.error if isinstance(caught, Interrupted) else caught
             line = error.line if isinstance(error, LessonError) else None
             details = error_response(error, with_location=False)["error"]
             return {"ok": False, "error": {**details, "line": line}}
@@ -159,7 +158,7 @@ class DraftRunner:
         return {
             "ok": True,
             "session": start.session,
-            "events": Encoded(start.branch.encoded),
+            "events": Encoded(start.branch.encoded[:]),
             "lines": [run.lesson.line(step.path) for step in run.lesson.steps],
             "failures": [
                 {"step": each.step, "message": str(each), **wire_failure(each)}
@@ -207,7 +206,10 @@ class DraftRunner:
                         ErrorCode.BUSY,
                         kind="drafts.busy",
                     )
-                self._sleep(POLL_SECONDS)
+                if job := current_job():
+                    job.sleep(POLL_SECONDS)
+                else:
+                    self._sleep(POLL_SECONDS)
         finally:
             self._queue.remove(ticket)
 

@@ -7,10 +7,11 @@ from collections.abc import Callable, Generator, Mapping
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import sandbox_title
 from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.core.jobs import set_progress
 from raftviz.server.core.limits import Limits, check_command_size
 from raftviz.server.room.branches import Branch, sanitize_name
 from raftviz.server.room.start import RoomStart, describe_session
-from raftviz.session import SavedBranch, Session, replay
+from raftviz.session import SavedBranch, Session, events_in, replay
 
 
 def start_saved(
@@ -40,22 +41,34 @@ def start_saved(
     branches_by_id: dict[str, Branch] = {}
     max_events = limits.session_events if free_events > 0 else 0
     count = 0
-    work = replay(
-        value, check, limits.events_per_command, follow=branch_collector(branches_by_id, limits)
-    )
-    while True:
-        try:
+    follow = branch_collector(branches_by_id, limits, _lazy_counts(branches, limits))
+    work = replay(value, check, limits.events_per_command, follow=follow)
+    set_progress(0, events_in(value))
+    try:
+        while count <= max_events:
             count += next(work)
-        except StopIteration as done:
-            return _room_start(done.value, branches_by_id, lesson_library)
-        if count > max_events:
-            raise RequestError(
-                ErrorCode.LIMIT,
-                kind="session.events",
-                where="session",
-                most=max_events,
-            )
-        yield
+            yield
+        raise RequestError(ErrorCode.LIMIT, kind="session.events", where="session", most=max_events)
+    except StopIteration as done:
+        session: Session = done.value
+    except BaseException:
+        for branch in branches_by_id.values():
+            branch.release()
+        raise
+    for branch in branches_by_id.values():
+        branch.collect()  # The replay may have fewer events than the file declares.
+    return _room_start(session, branches_by_id, lesson_library)
+
+
+def _lazy_counts(branches: object, limits: Limits) -> dict[str, int]:
+    """Return, by branch id, how many leading events a client that opens the session will not get."""
+    return {
+        branch["id"]: branch["events"] - limits.events_without_snapshot
+        for branch in (branches if isinstance(branches, list) else ())
+        if isinstance(branch, dict)
+        and isinstance(branch.get("id"), str)
+        and isinstance(branch.get("events"), int)
+    }
 
 
 def branch_collector(
@@ -70,9 +83,10 @@ def branch_collector(
     def follow(line: SavedBranch) -> None:
         if line.id not in branches_by_id:
             branches_by_id[line.id] = _create_branch(line, branches_by_id, limits)
-        branches_by_id[line.id].collect(
-            (lazy_counts or {}).get(line.id, 0)
-        )  # Encoding all events at once would block the server.
+        branches_by_id[line.id].collect((lazy_counts or {}).get(line.id, 0))
+        set_progress(
+            sum(len(each.simulation.event_log) - (each.at or 0) for each in branches_by_id.values())
+        )
 
     return follow
 

@@ -32,6 +32,7 @@ class ErrorCode(StrEnum):
     FORBIDDEN = "forbidden"
     LIMIT = "limit"
     BUSY = "busy"
+    CANCELED = "canceled"
     INTERNAL = "internal"
 
 

@@ -19,6 +19,7 @@ class Limits:
     text_characters: int = 4096
     command_depth: int = 8
     command_parts: int = 400
+    message_depth: int = 40
 
     # Per HTTP request.
     body_bytes: int = 64 * 1024
@@ -26,6 +27,7 @@ class Limits:
     # Per client.
     messages_per_second: float = 20.0
     messages_burst: float = 60.0
+    queued_messages: int = 200  # behind a running request, before the socket is no longer read
     packets_unread: int = 10  # less than a second of frames
     slow_seconds: float = 5.0  # how long a client that fell behind gets shorter resyncs
     unread_seconds: float = 20.0
@@ -69,6 +71,12 @@ class Limits:
     drafts_burst: float = 60.0
     address_drafts_per_second: float = 20.0  # per IP address, which a school may share
     address_drafts_burst: float = 600.0
+
+    # Long requests that run at the same time.
+    long_job_seconds: float = 0.5  # work time from which a request counts as long
+    long_jobs_per_browser: int = 3
+    long_jobs_per_address: int = 12
+    long_jobs: int = 24
 
     # Per server.
     rooms: int = 1_000

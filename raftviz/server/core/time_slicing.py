@@ -1,14 +1,16 @@
-"""Cooperative time slicing, so that long tasks do not block the server."""
+"""Running a generator as part of a job, with a limit on its work time."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Generator
+from contextlib import closing
 from typing import TypeVar
 
 from raftviz.errors import Error
-
-SLICE_SECONDS = 0.010
-"""Length of a time slice, after which a task yields to the others."""
+from raftviz.server.core.jobs import Scheduler, current_job
+from raftviz.server.core.limits import Limits
+from raftviz.utils.generators import finish
+from raftviz.utils.yielding import yield_point
 
 Result = TypeVar("Result")
 
@@ -20,23 +22,24 @@ def run_sliced(
     sleep: Callable[[float], None],
     timeout_error: Callable[[], Error],
 ) -> Result:
-    """Run the generator `work` and return its result, yielding to other tasks between slices.
+    """Run the generator `work` in the current job, and return its result.
 
-    Raises `timeout_error()` if the work takes more than `seconds`, not counting time spent in other
-    tasks.
+    The job's room may change wherever `work` yields. Without a current job, start one that uses
+    `clock` and `sleep`. The job fails with `timeout_error()` if the work takes more than `seconds`,
+    not counting time spent in other tasks.
     """
-    spent, started = 0.0, clock()
-    while True:
-        try:
-            next(work)
-        except StopIteration as done:
-            result: Result = done.value
-            return result
-        elapsed = clock() - started
-        if spent + elapsed > seconds:
-            work.close()
-            raise timeout_error()
-        if elapsed > SLICE_SECONDS:
-            spent += elapsed
-            sleep(0)
-            started = clock()
+    job = current_job()
+    if job is None:
+        with Scheduler(Limits(), clock, sleep).run():
+            return run_sliced(work, seconds, clock, sleep, timeout_error)
+
+    def pause(_: object) -> None:
+        yield_point()
+        job.share_lock()
+
+    before, job.deadline = job.deadline, (job.spent + seconds, timeout_error)
+    try:
+        with closing(work):
+            return finish(work, pause)
+    finally:
+        job.deadline = before

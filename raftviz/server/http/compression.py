@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
-import gzip
+import zlib
 
 import brotli
 import flask
+
+from raftviz.utils.yielding import batches
 
 MIN_BYTES = 1024
 
 LARGE_BYTES = 80 * 1024
 """From this size in bytes, Brotli runs below its top quality, which would take seconds to save about 8%."""
+
+BYTES_PER_BATCH = 64 * 1024
 
 ENCODINGS = ("br", "gzip")
 """Supported content encodings, in order of preference."""
@@ -54,11 +58,15 @@ class Compression:
 def compress_body(body: bytes, encoding: str, *, cached: bool) -> bytes:
     """Compress `body` with the given content encoding, at a higher level if `cached` says the result will be cached."""
     if encoding == "br":
-        compressed: bytes = brotli.compress(
-            body, quality=4 if not cached else 11 if len(body) < LARGE_BYTES else 9
+        packer = brotli.Compressor(
+            quality=4 if not cached else 11 if len(body) < LARGE_BYTES else 9
         )
-        return compressed
-    return gzip.compress(body, 9 if cached else 6, mtime=0)
+        process, finish = packer.process, packer.finish
+    else:
+        packer = zlib.compressobj(9 if cached else 6, wbits=16 + zlib.MAX_WBITS)  # gzip format
+        process, finish = packer.compress, packer.flush
+    parts = [process(bytes(part)) for part in batches(body, BYTES_PER_BATCH)]
+    return b"".join([*parts, finish()])
 
 
 def replace_body(response: flask.Response, body: bytes) -> None:

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.core.jobs import interruptible, set_progress, wait_for
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.manager.registry import RoomRegistry, room_gone_error
@@ -23,6 +24,7 @@ class _PendingLoad:
 
     done: threading.Event
     failure: Exception | None = None
+    finished: bool = False
 
 
 class RoomLoader:
@@ -71,12 +73,15 @@ class RoomLoader:
         assert self._rooms.disk is not None
         in_progress = self._loading.get(room_id)
         if in_progress is not None:
-            in_progress.done.wait()
+            wait_for(in_progress.done)
             if in_progress.failure is not None:
                 raise in_progress.failure
+            if not in_progress.finished:  # Its client left or canceled.
+                return self.load(room_id)
             return self._rooms.find(room_id)
         pending = self._loading[room_id] = _PendingLoad(self._make_event())
         try:
+            set_progress(0, self._rooms.disk.events(room_id))
             stored = run_sliced(
                 self._rooms.disk.load(room_id, self._lesson_library),
                 self._limits.load_seconds,
@@ -86,7 +91,10 @@ class RoomLoader:
             )
             if stored is None:
                 raise room_gone_error()
-            return self._rooms.restore(stored, self._clock())
+            with interruptible(False):
+                room = self._rooms.restore(stored, self._clock())
+            pending.finished = True
+            return room
         except Exception as failure:
             pending.failure = failure
             raise

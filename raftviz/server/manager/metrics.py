@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable
 from prometheus_client import (
     CollectorRegistry,
     Counter,
+    Gauge,
     Histogram,
     ProcessCollector,
     disable_created_metrics,
@@ -38,7 +39,8 @@ disable_created_metrics()  # type: ignore[no-untyped-call]
 class Metrics:
     """The metrics of one server process.
 
-    `unread` returns the number of queued packets for each connected client.
+    `unread` returns the number of queued packets for each connected client, and `long_jobs` the
+    number of long requests that are running.
     """
 
     def __init__(self, rooms: RoomRegistry) -> None:
@@ -60,6 +62,27 @@ class Metrics:
             buckets=DELAY_BUCKETS,
             registry=self._registry,
         )
+        self._stalls = Histogram(
+            "raftviz_stall_seconds",
+            "How late the event loop ran a timer",
+            buckets=DELAY_BUCKETS,
+            registry=self._registry,
+        )
+        self._longest_stall = 0.0
+        self.long_jobs: Callable[[], int] = int
+        for name, help_text, read in (
+            ("longest_stall_seconds", "Longest stall since startup", lambda: self._longest_stall),
+            ("long_requests", "Long requests that are running", self._count_long_jobs),
+        ):
+            Gauge(f"raftviz_{name}", help_text, registry=self._registry).set_function(read)
+
+    def _count_long_jobs(self) -> float:
+        return self.long_jobs()
+
+    def observe_stall(self, seconds: float) -> None:
+        """Record how long the event loop kept a due timer waiting."""
+        self._stalls.observe(seconds)
+        self._longest_stall = max(self._longest_stall, seconds)
 
     def count_frame(self, clients: int, size: int) -> None:
         """Count a frame of `size` bytes sent to `clients` recipients."""

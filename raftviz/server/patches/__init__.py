@@ -14,9 +14,11 @@ from raftviz.server.patches.connections import (
     connection_of,
     end_connection,
     guard_closed_sessions,
+    has_client_left,
     send_bytes,
     unread_packets,
 )
+from raftviz.server.patches.inbox import queue_packets
 from raftviz.server.patches.packets import WirePacket, guard_packets
 from raftviz.server.patches.shared_frames import SharedFrames
 from raftviz.server.patches.websockets import OVERSIZE, guard_websockets
@@ -31,6 +33,8 @@ __all__ = [
     "guard_closed_sessions",
     "guard_packets",
     "guard_websockets",
+    "has_client_left",
+    "queue_packets",
     "send_bytes",
     "unread_packets",
 ]

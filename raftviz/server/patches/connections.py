@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import socket
 from collections.abc import Callable, Iterable, Mapping
 from urllib.parse import parse_qs
 from wsgiref.types import StartResponse, WSGIEnvironment
@@ -77,3 +78,15 @@ def call_after_response(
     A WSGI application returns before its response is sent, so it cannot detect this itself.
     """
     environ["eventlet.posthooks"].append((callback, (argument,), {}))
+
+
+def has_client_left(environ: WSGIEnvironment) -> bool:
+    """Return whether the client of a running HTTP request has closed its connection."""
+    if "eventlet.input" not in environ:
+        return False
+    # eventlet wraps a non-blocking socket, and its own `recv` would wait for data.
+    raw: socket.socket = environ["eventlet.input"].get_socket().fd
+    try:
+        return raw.recv(1, socket.MSG_PEEK) == b""
+    except OSError as error:
+        return isinstance(error, ConnectionError)

@@ -20,9 +20,10 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.room.event_store import IN_MEMORY, EventStore
 from raftviz.server.wire.broadcasts import BranchInfo, LogUpdate
 from raftviz.server.wire.responses import CatchUp, EventPage, SessionInfo, Snapshot
-from raftviz.server.wire.serialize import Encoded, Say, WireEvent, encode_event
+from raftviz.server.wire.serialize import ITEMS_PER_BATCH, Encoded, Say, WireEvent, encode_event
 from raftviz.session import Moment, SavedBranch, Session, save
 from raftviz.simulation import Simulation
+from raftviz.utils.yielding import yield_point
 
 _AUTO_NAME = re.compile(r"What if (\d+)")
 """Pattern of automatically generated branch names."""
@@ -39,12 +40,35 @@ RETAINED_EVENTS = 5_000
 
 def _encode_range(simulation: Simulation, first: int, end: int) -> list[str]:
     """Serialize the simulation's events from index `first` up to `end`, each as a JSON string."""
-    events = simulation.events
+    events = simulation.event_log
 
     def lookup(seq: int) -> Event:
         return events[seq - 1]
 
     return [encode_event(event, lookup) for event in events[first:end]]
+
+
+def _read_log(simulation: Simulation, start: int) -> list[CommandLogItem]:
+    """Return the simulation's command log from position `start`, yielding meanwhile."""
+    log = simulation.log_after(start, ITEMS_PER_BATCH)
+    while log and (more := simulation.log_after(start + len(log), ITEMS_PER_BATCH)):
+        log += more
+        yield_point()
+    return log
+
+
+def _own_start(simulation: Simulation, inherited: Sequence[CommandLogItem]) -> int:
+    """Return the position of a fork's first own log entry, which may extend the last inherited one."""
+    start = len(inherited)
+    return start - 1 if start and simulation.log_after(start - 1, 1)[0] != inherited[-1] else start
+
+
+class _SlicedBranch(SavedBranch):
+    """A branch that yields while its command log is saved."""
+
+    def own_log(self) -> list[CommandLogItem]:
+        """Return the command log entries added on this branch since it forked."""
+        return _read_log(self.simulation, _own_start(self.simulation, self.inherited))
 
 
 @dataclass(slots=True, eq=False)
@@ -76,7 +100,7 @@ class Branch:
     """Virtual time of the fork point, in µs."""
 
     def __post_init__(self) -> None:
-        self.forked = self.simulation.events[self.at - 1].time if self.at else None
+        self.forked = self.simulation.event_log[self.at - 1].time if self.at else None
         if not self.encoded.complete:
             self.encoded.write = partial(_encode_range, self.simulation)
 
@@ -122,7 +146,7 @@ class Branch:
 
         The first `lazy_count` events are serialized only on demand.
         """
-        events = self.simulation.events
+        events = self.simulation.event_log
         have = len(self.encoded)
         if have < lazy_count:
             self.encoded.write = partial(_encode_range, self.simulation)
@@ -132,6 +156,7 @@ class Branch:
         if len(events) >= lazy_count:
             first = len(self.encoded)
             for text in _encode_range(self.simulation, first, len(events)):
+                yield_point()
                 self.encoded.append(text)
             if self.first_command is None:
                 self._record_first_command(events[first:])
@@ -158,10 +183,7 @@ class Branch:
 
     def commands_after(self, at: int) -> list[CommandLogItem]:
         """Return the branch's own command log, skipping the first `at` entries."""
-        start = len(self.inherited)
-        if start and self.simulation.log_after(start - 1, 1)[0] != self.inherited[-1]:
-            start -= 1
-        return list(self.simulation.log_after(start + at))
+        return _read_log(self.simulation, _own_start(self.simulation, self.inherited) + at)
 
     def since(self, have: int, limits: Limits, slow: bool = False) -> CatchUp:
         """Return the catch-up data for a client that has the events up to `have`.
@@ -193,7 +215,7 @@ class Branch:
 
     def line(self) -> SavedBranch:
         """Return this branch as a `SavedBranch`, for saving in a session file."""
-        return SavedBranch(
+        return _SlicedBranch(
             self.id, self.name, self.simulation, self.parent, self.at, self.inherited
         )
 
@@ -272,7 +294,7 @@ class Branches:
             at=at,
             encoded=parent.encoded.until(at),
             sent=at,
-            inherited=simulation.command_log,
+            inherited=_read_log(simulation, 0),
         )
 
     def _next_number(self) -> int:

@@ -12,6 +12,8 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from typing import overload
 
+from raftviz.utils.yielding import yield_point
+
 BLOCK = 1_000
 """Number of events per compressed block."""
 
@@ -143,6 +145,7 @@ class EventStore(Sequence[str]):
             return self._plain[first - packed : end - packed : step]
         found: list[str] = []
         for number in range(first // BLOCK, min(-(-end // BLOCK), len(self._blocks))):
+            yield_point()
             before = number * BLOCK
             found += self._block(number)[max(0, first - before) : end - before]
         return (found + self._plain[: max(0, end - packed)])[::step]

@@ -15,12 +15,15 @@ class RoomQuota:
 
     def __init__(self, server_quota: ServerQuota, branches: Branches) -> None:
         self.events = 0
+        self.closed = False
         self._server_quota = server_quota
         self._branches = branches
 
     def collect(self, branch: Branch) -> None:
         """Serialize a branch's new events and charge them to the quota."""
         branch.collect()
+        if self.closed:  # The room was closed while its task had yielded.
+            return
         new, branch.counted = branch.own_events - branch.counted, branch.own_events
         self.events += new
         self._server_quota.used += new
@@ -37,6 +40,7 @@ class RoomQuota:
         """Release all of the room's events from the quota when the room closes."""
         self._server_quota.used -= self.events
         self.events = 0
+        self.closed = True
 
     @property
     def remaining(self) -> int:

@@ -2,7 +2,7 @@
 
 A room uses no sockets and reads no clock. Handlers queue changes with `submit`. The room's task
 alone calls `update(now)` and broadcasts the result. Reads (`welcome`, `resync`) bypass the queue.
-All calls come from one thread.
+All calls come from one thread, but long ones yield, so callers hold the room's `lock`.
 """
 
 from __future__ import annotations
@@ -10,11 +10,13 @@ from __future__ import annotations
 import logging
 from collections import deque
 from collections.abc import Callable, Sequence
+from contextlib import nullcontext
 
 from raftviz.engine.core.commands import validate
 from raftviz.errors import Error
 from raftviz.server.core.auth import ClientRole, token_hash
 from raftviz.server.core.errors import ErrorCode, RequestError, internal_error
+from raftviz.server.core.jobs import Job, TaskLock, current_job, interruptible
 from raftviz.server.core.limits import Limits, ServerQuota, check_command_size, check_command_span
 from raftviz.server.core.logs import room_extra
 from raftviz.server.room.branches import Branch, Branches
@@ -97,7 +99,13 @@ class Room:
         self._persist = persist
         self._limits = limits
         self._stopwatch = stopwatch
-        self._queue: deque[tuple[ControlRequest, Callable[[RequestResult], None]]] = deque()
+        self.lock = TaskLock()
+        """Held while the room is read or updated, so that nobody sees half of a command."""
+        self._queue: deque[tuple[ControlRequest, Callable[[RequestResult], None], Job | None]] = (
+            deque()
+        )
+        self._unanswered = 0
+        """Number of requests that the running `update` has taken from the queue."""
         self.quota = RoomQuota(server_quota, self.branches)
         self._outbox = Outbox(self.branches, self.playback)
         self._player = RoomPlayer(
@@ -175,7 +183,7 @@ class Room:
     def submit(self, request: ControlRequest, callback: Callable[[RequestResult], None]) -> None:
         """Queue a request. A later `update` calls `callback` once with the result.
 
-        Raises RequestError if the queue is full.
+        The request runs as part of the current job. Raises RequestError if the queue is full.
         """
         if self.save_error:
             raise self.save_error
@@ -188,29 +196,31 @@ class Room:
                 kind="waiting",
                 waiting=len(self._queue),
             )
-        self._queue.append((request, callback))
+        self._queue.append((request, callback, current_job()))
 
     def update(self, now: float) -> list[RoomMessage]:
         """Run one time slice: process queued requests, advance playback and persist the changes.
 
         Return the messages to broadcast, in order.
         """
-        started = self._stopwatch()
+        started, was_closed = self._stopwatch(), self.quota.closed
         results = self._process_queue(now, started)
         self._check_presence(now)
         self._player.play(now, started)
         messages = [*self._outbox.take(now), *self.classroom.take_updates(now, self.viewers)]
         try:
-            self._persist(self)
+            if was_closed or not self.quota.closed:
+                self._persist(self)
         except Error as error:
             self.save_error = error
             self.playback.stop()
             results = [(callback, error) for callback, _ in results]
-            results += [(callback, error) for _, callback in self._queue]
+            results += [(callback, error) for _, callback, _ in self._queue]
             self._queue.clear()
             messages = []
         for callback, result in results:
             callback(result)
+        self._unanswered = 0
         return messages
 
     def wait(self, now: float) -> float | None:
@@ -225,8 +235,8 @@ class Room:
 
     @property
     def queued(self) -> int:
-        """The number of queued requests."""
-        return len(self._queue)
+        """The number of requests that are queued or running."""
+        return len(self._queue) + self._unanswered
 
     @property
     def viewers(self) -> int:
@@ -257,10 +267,12 @@ class Room:
         """
         results = []
         while self._queue:
-            request, callback = self._queue.popleft()
+            request, callback, job = self._queue.popleft()
+            self._unanswered += 1
             result: RequestResult
             try:
-                result = self._execute(request, now)
+                with job.activate() if job else nullcontext(), interruptible(False):
+                    result = self._execute(request, now)
             except Error as error:
                 result = error
             except Exception:
@@ -327,11 +339,12 @@ class Room:
         branch, at = self.resolve_point(request.at)
         self.quota.check_available()
         forks = branch.lesson or at < branch.last
-        if forks:
-            branch = self.branches.fork(branch, at)
-        violations_before = len(branch.simulation.violations)
-        is_first_command = branch.first_command is None and branch.parent is not None
-        events = branch.simulation.do(request.command)
+        with interruptible(True):  # The simulation rolls back a command that is interrupted.
+            if forks:
+                branch = self.branches.fork(branch, at)
+            violations_before = len(branch.simulation.violations)
+            is_first_command = branch.first_command is None and branch.parent is not None
+            events = branch.simulation.do(request.command)
         if forks:
             self.branches.add(branch)
         self.quota.collect(branch)
@@ -346,7 +359,8 @@ class Room:
 
     def _fork(self, at: HistoryPoint, now: float) -> BranchResponse:
         """Create and activate a branch that forks from the point `at`."""
-        branch = self.branches.fork(*self.resolve_point(at))
+        with interruptible(True):
+            branch = self.branches.fork(*self.resolve_point(at))
         self.branches.add(branch)
         self._player.switch_to(branch, now)
         return {"ok": True, "branch": branch.id, "last": branch.last}

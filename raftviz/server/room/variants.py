@@ -20,6 +20,7 @@ from raftviz.engine.stats import Counter, Counts
 from raftviz.errors import LimitError
 from raftviz.protocols.description import Description
 from raftviz.server.core.errors import ErrorCode, RequestError, serialize_error
+from raftviz.server.core.jobs import set_progress, wait_for
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.room.branches import RETAINED_EVENTS, Branch
@@ -30,7 +31,6 @@ from raftviz.server.wire.serialize import Encoded, encode_event
 from raftviz.simulation import Simulation
 from raftviz.variants import Rerun, rule_set
 
-WAIT_SECONDS = 30.0
 EVENTS_PER_YIELD = 200
 """Number of events to process between two yields."""
 
@@ -101,9 +101,10 @@ class _CachedVariant:
         """Update this rerun by replaying the new commands of `original`, yielding regularly."""
         reached = _progress(original)
         for _ in self._rerun.resume(max_events):
+            set_progress(self._rerun.simulation.now_us, original.now_us)
             yield
         simulation = self._rerun.simulation
-        events = simulation.events
+        events = simulation.event_log
 
         def lookup(seq: int) -> Event:
             return events[seq - 1]
@@ -115,7 +116,7 @@ class _CachedVariant:
                 yield
         yield from self.variant_stats.observe(new_events)
         yield from self.original_stats.observe(
-            original.events[self.original_stats.seen : reached[0]]
+            original.event_log[self.original_stats.seen : reached[0]]
         )
         self.skipped += [
             {
@@ -164,7 +165,7 @@ class VariantCache:
         rerun_options = _rerun_options(request.rules)
         key = (weakref.ref(branch.simulation), request.rules)
         while key in self._in_progress:
-            self._in_progress[key].wait(WAIT_SECONDS)
+            wait_for(self._in_progress[key])
         variant = self._cache.get(key)
         follows = variant is not None and request.upto > 0
         if branch.last > self._limits.variant_events and not follows:
@@ -264,4 +265,4 @@ def _rerun_options(rules: str) -> _RerunOptions:
 
 
 def _progress(simulation: Simulation) -> tuple[int, int]:
-    return len(simulation.events), simulation.now_us
+    return len(simulation.event_log), simulation.now_us

@@ -5,6 +5,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Callable
 
+from raftviz.server.core.jobs import Scheduler
 from raftviz.server.room.outbox import RoomMessage
 from raftviz.server.room.room import Room
 
@@ -15,22 +16,20 @@ MAX_WAIT_SECONDS = 1.0
 class RoomTasks:
     """Task manager that runs one background task per busy room, and none for an idle room.
 
-    `background` spawns a task, `event` creates a waitable event, and `broadcast` sends a message to
-    a room. `on_save_error` is called with a room whose changes could not be persisted.
+    `background` spawns a task, and `broadcast` sends a message to a room. `on_save_error` is called
+    with a room whose changes could not be persisted.
     """
 
     def __init__(
         self,
         background: Callable[..., object],
-        event: Callable[[], threading.Event],
-        sleep: Callable[[float], None],
+        scheduler: Scheduler,
         broadcast: Callable[[Room, RoomMessage], None],
         clock: Callable[[], float],
         on_save_error: Callable[[Room], None],
     ) -> None:
         self._background = background
-        self._event = event
-        self._sleep = sleep
+        self._scheduler = scheduler
         self._broadcast = broadcast
         self._clock = clock
         self._on_save_error = on_save_error
@@ -40,7 +39,7 @@ class RoomTasks:
         """Wake the room's task, starting one if needed."""
         event = self._running.get(room)
         if event is None:
-            self._running[room] = self._event()
+            self._running[room] = self._scheduler.make_event()
             self._background(self._run, room)
         else:
             event.set()
@@ -54,15 +53,17 @@ class RoomTasks:
                     event.wait(min(wait, MAX_WAIT_SECONDS))
                     event.clear()
                 else:
-                    self._sleep(0)
+                    self._scheduler.sleep(0)
         finally:
             del self._running[room]
         if room.save_error:
             self._on_save_error(room)
 
     def _update_once(self, room: Room) -> float | None:
-        for message in room.update(self._clock()):
-            self._broadcast(room, message)
+        with self._scheduler.run() as job:
+            job.hold(room.lock)
+            for message in room.update(self._clock()):
+                self._broadcast(room, message)
         if room.save_error:
             return None
         return room.wait(self._clock())

@@ -28,7 +28,7 @@ from raftviz.server.http.visitors import visitor
 from raftviz.server.wire.frames import FramePacker
 from raftviz.server.wire.lessons import without_answers
 from raftviz.server.wire.messages import MAX_RATE, MESSAGE_KINDS, MIN_RATE, PROTOCOL
-from raftviz.server.wire.serialize import Encoded, Json
+from raftviz.server.wire.serialize import Encoded, Json, encode_long_lists
 
 CACHE_SECONDS = 60
 """Browser cache lifetime for responses that do not change while the server runs."""
@@ -70,7 +70,7 @@ def blueprint(
         return response
 
     def json_response(payload: Mapping[str, object]) -> flask.Response:
-        text = Json.dumps(payload, separators=(",", ":"))
+        text = Json.dumps(encode_long_lists(payload), separators=(",", ":"))
         return flask.Response(text, mimetype="application/json")
 
     @api.get("/api/phrases/<language>.json")
@@ -125,7 +125,7 @@ def blueprint(
         session = start.session
         if not has_teacher_access():
             session = {**session, "lesson": without_answers(session["lesson"])}
-        payload = {"session": session, "events": Encoded(start.branch.encoded)}
+        payload = {"session": session, "events": Encoded(start.branch.encoded[:])}
         return cacheable(json_response(payload), lesson_id)
 
     @api.get("/api/lessons/<lesson_id>/outcome/<int:step>.json")

@@ -2,7 +2,7 @@
 
 Every message gets exactly one response: `{"ok": true, …}`, or `{"ok": false, "error": …}` with
 nothing changed. Each client's messages are handled in order, so a flooding client slows down only
-itself.
+itself. Only `cancel` overtakes a running request.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core import errors
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.errors import ErrorCode, ErrorResponse, RemoteRoomError, RequestError
+from raftviz.server.core.jobs import Job, Scheduler
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import describe_error, room_extra
 from raftviz.server.core.rate_limit import TokenBucket
@@ -35,10 +36,11 @@ from raftviz.server.sockets.client import ConnectedClient, Peers
 from raftviz.server.sockets.handlers import Handlers
 from raftviz.server.sockets.permissions import authorize_student_command
 from raftviz.server.wire import messages
-from raftviz.server.wire.broadcasts import SocketServer, notice
+from raftviz.server.wire.broadcasts import Progress, SocketServer, notice
 from raftviz.server.wire.frames import FramePacker
-from raftviz.server.wire.requests import Open
-from raftviz.server.wire.responses import Response, pack
+from raftviz.server.wire.requests import Cancel, Open
+from raftviz.server.wire.responses import Ok, Response, pack
+from raftviz.server.wire.serialize import encode_long_lists
 
 MAX_PENALTY_SECONDS = 1.0
 LOG_QUIET_SECONDS = 10.0
@@ -58,12 +60,16 @@ class Dispatcher:
         clock: Callable[[], float],
         frame_packer: FramePacker,
         metrics: Metrics,
+        scheduler: Scheduler,
     ) -> None:
         self._io = socketio
         self._rooms = rooms
         self._limits = limits
         self._clock = clock
         self._clients: dict[str, ConnectedClient] = {}
+        self._scheduler = scheduler
+        self._jobs: dict[str, Job] = {}
+        """Each client's running request."""
         self._metrics = metrics
         metrics.unread = self._unread
         self._broadcaster = Broadcaster(
@@ -74,8 +80,7 @@ class Dispatcher:
         self._loader = RoomLoader(rooms, lesson_library, limits, clock, socketio.sleep, make_event)
         self._room_tasks = RoomTasks(
             socketio.start_background_task,
-            make_event,
-            socketio.sleep,
+            scheduler,
             self._broadcaster.broadcast,
             clock,
             self._reload_room,
@@ -150,6 +155,7 @@ class Dispatcher:
 
     def _leave(self, sid: str) -> None:
         """Remove a client from its room, and wake the room to update the remaining members."""
+        self._cancel(sid, Cancel())
         room = self._rooms.leave(sid, self._clock())
         if room is not None and room.members:
             self._room_tasks.wake(room)
@@ -162,7 +168,8 @@ class Dispatcher:
         save_error = room.save_error
         assert save_error is not None
         try:
-            self._room_tasks.wake(self._loader.load(room.id))
+            with self._scheduler.run():
+                self._room_tasks.wake(self._loader.load(room.id))
         except RemoteRoomError:
             assert self._peers
             self._peers.release_room(room.id)
@@ -187,9 +194,9 @@ class Dispatcher:
         if too_fast is not None:
             return self._reject(too_fast)
         try:
-            handler = self._peers.handle if self._peers else self._handle_locally
-            response = handler(client, name, arguments)
-            return pack(response) if client.packed_responses and response["ok"] else response
+            if self._peers and not (name == "cancel" and sid in self._jobs):
+                return self._peers.handle(client, name, arguments)
+            return self._handle_locally(client, name, arguments)
         except RequestError as error:
             # The room belongs to another process, or its owner is unknown.
             return errors.error_response(error)
@@ -202,7 +209,11 @@ class Dispatcher:
         Raises `RemoteRoomError` if another process owns the room.
         """
         try:
-            return self._dispatch(client, name, arguments)
+            if name == "cancel":
+                request = messages.parse(name, arguments)
+                assert isinstance(request, Cancel)
+                return self._cancel(client.sid, request)
+            return self._run_job(client, name, arguments)
         except RemoteRoomError:
             raise
         except Error as error:
@@ -216,6 +227,33 @@ class Dispatcher:
         except Exception:
             _log.exception("%s failed", _loggable_name(name), extra=self._log_extra(client.sid))
             return self._reject(errors.internal_error())
+
+    def _run_job(
+        self, client: ConnectedClient, name: str, arguments: tuple[object, ...]
+    ) -> Response:
+        """Handle a message and encode its response as a job that the client can cancel. Raises Error."""
+
+        def report(job: Job) -> None:
+            progress = Progress(job=job.id, request=name[:40], fraction=job.fraction)
+            self._io.emit("progress", progress, to=client.sid)
+
+        with self._scheduler.run(client.visitor, report) as job:
+            self._jobs[client.sid] = job
+            try:
+                response = self._dispatch(client, name, arguments, job)
+                if name == "open" and client.sid not in self._clients:
+                    return response  # The relay removes the token before it packs this.
+                encoded: Response = encode_long_lists(response)
+                return pack(encoded) if client.packed_responses else encoded
+            finally:
+                self._jobs.pop(client.sid, None)
+
+    def _cancel(self, sid: str, request: Cancel) -> Ok:
+        """Cancel a client's running request, unless `request` names one that has already ended."""
+        job = self._jobs.get(sid)
+        if job is not None and request.job in (None, job.id):
+            job.cancel()
+        return Ok(ok=True)
 
     def _reject(self, error: Error) -> ErrorResponse:
         """Count a rejected request and return its error response."""
@@ -232,7 +270,7 @@ class Dispatcher:
         return unread_packets(self._io.server, connections).values()
 
     def _dispatch(
-        self, client: ConnectedClient, name: str, arguments: tuple[object, ...]
+        self, client: ConnectedClient, name: str, arguments: tuple[object, ...], job: Job
     ) -> Response:
         """Parse, authorize and handle a message.
 
@@ -241,9 +279,9 @@ class Dispatcher:
         request = messages.parse(name, arguments)
         if isinstance(request, Open):
             client.packed_responses, client.packed_frames = request.packed, request.frames
-            return self._handlers.open(client, request)
+            return self._handlers.open(client, request, job)
         sid = client.sid
-        self._loader.find(self._rooms.require_room_id(sid))
+        job.hold(self._loader.find(self._rooms.require_room_id(sid)).lock)
         room, role = self._rooms.room_of(sid, self._clock())
         required_role = messages.MESSAGE_KINDS[name].required_role
         if required_role == "owner" and role is not ClientRole.PRESENTER:
@@ -252,7 +290,7 @@ class Dispatcher:
             )
         if required_role == "presenter" and not role.can_control:
             request = authorize_student_command(request, name, room, client, self._clock())
-        return self._handlers.handle(room, client, request)
+        return self._handlers.handle(room, client, request, job)
 
     def _oversize(self, size: object = 0, *_more: object) -> ErrorResponse:
         """Return the error response for a message of `size` bytes that was discarded as too large."""

@@ -14,6 +14,7 @@ from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core import errors
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.errors import ErrorCode, NoResponseError, RequestError
+from raftviz.server.core.jobs import Job, interruptible
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.http.teacher_key import key_required_error
@@ -60,11 +61,9 @@ from raftviz.server.wire.responses import (
     Response,
     Welcome,
 )
-from raftviz.server.wire.serialize import inflate_json
+from raftviz.server.wire.untrusted import inflate_json
 
 RESPONSE_TIMEOUT_SECONDS = 30.0
-POLL_SECONDS = 1.0
-"""Interval at which a queued request checks that its room's storage is still available."""
 LOAD_NOTICE_SECONDS = 4
 
 
@@ -95,10 +94,9 @@ class Handlers:
         self._variants = VariantCache(limits, clock, socketio.sleep, self._make_event)
         self._waits = DiagnosisCache(clock, socketio.sleep)
 
-    def open(self, client: ConnectedClient, request: Open) -> Welcome:
+    def open(self, client: ConnectedClient, request: Open, job: Job) -> Welcome:
         """Add a client to the room that it names, or to a newly created one, and return the welcome response."""
         sid = client.sid
-        now = self._clock()
         if request.room is not None:
             seconds = self._loader.estimate_seconds(request.room)
             if seconds >= LOAD_NOTICE_SECONDS:
@@ -109,7 +107,10 @@ class Handlers:
             room = self._create_room(self._start(request), client)
             token = room.token
         self._cleanup.start()
-        role = self._rooms.enter(sid, room, token, now, client.hashed_token)
+        job.hold(room.lock)
+        job.raise_if_canceled()  # A client that has left must not become a member.
+        room = self._rooms.find(room.id)
+        role = self._rooms.enter(sid, room, token, self._clock(), client.hashed_token)
         client.join(self._io.server, room.id)
         self._room_tasks.wake(room)  # Broadcast the new viewer count.
         if role is ClientRole.PRESENTER:
@@ -119,17 +120,18 @@ class Handlers:
 
     def _create_room(self, start: RoomStart, client: ConnectedClient, key: str = "") -> Room:
         visitor = client.visitor
-        return self._rooms.create(start, visitor.address, self._clock(), visitor.browser, key)
+        with interruptible(False):
+            return self._rooms.create(start, visitor.address, self._clock(), visitor.browser, key)
 
-    def handle(self, room: Room, client: ConnectedClient, request: Request) -> Response:
-        """Handle a request from a client in `room`, and return the response."""
+    def handle(self, room: Room, client: ConnectedClient, request: Request, job: Job) -> Response:
+        """Handle a request from a client in `room`, whose lock `job` holds, and return the response."""
         if isinstance(request, Resync):
             slow = self._clock() - client.last_skipped < self._limits.slow_seconds
             return room.resync(request.branch, request.have, slow)
         if isinstance(request, Earlier):
             branch = room.branches.get(request.branch)
             for _ in branch.encoded.fill(*branch.range_before(request.before, self._limits)):
-                self._io.sleep(0)
+                job.share_lock()
             return EarlierResponse({"ok": True, **branch.before(request.before, self._limits)})
         if isinstance(request, Save):
             return room.save(request.moment)
@@ -173,7 +175,7 @@ class Handlers:
             code = room.classroom.code or self._rooms.new_code() if request.on else None
             request = replace(request, code=code)
         if isinstance(request, ControlRequest):
-            response = self._submit(room, request)
+            response = self._submit(room, request, job)
             if isinstance(request, Dismiss):
                 self._demote_helpers(room)
             return response
@@ -243,7 +245,7 @@ class Handlers:
         except RequestError:
             raise NoResponseError from None
 
-    def _submit(self, room: Room, request: ControlRequest) -> Response:
+    def _submit(self, room: Room, request: ControlRequest, job: Job) -> Response:
         """Queue a request in the room, wait for it to run, and return its response or raise its error."""
         done = self._make_event()
         results: list[RequestResult] = []
@@ -255,10 +257,15 @@ class Handlers:
         room.submit(request, on_result)
         self._room_tasks.wake(room)
         deadline = self._clock() + RESPONSE_TIMEOUT_SECONDS
-        while not done.wait(POLL_SECONDS):
+
+        def while_waiting() -> None:
             self._check_storage(room)
-            if self._clock() >= deadline:
+            if self._clock() >= deadline and not room.lock.locked:
                 raise errors.internal_error()
+
+        # The request may already have taken effect, so only the room decides whether to abort it.
+        job.interruptible = False
+        job.wait(done, while_waiting)
         if isinstance(results[0], Error):
             raise results[0]
         return results[0]

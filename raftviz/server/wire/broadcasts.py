@@ -119,7 +119,20 @@ class RoleUpdate(TypedDict):
     role: Literal["viewer"]
 
 
-BroadcastName = Literal["frame", "playing", "branch", "class", "place", "notice", "gone", "role"]
+class Progress(TypedDict):
+    """A report to one client that its `request` is still running. `cancel` takes the `job`.
+
+    `fraction` is the part that is done, from 0 to 1, or None if it is unknown.
+    """
+
+    job: int
+    request: str
+    fraction: float | None
+
+
+BroadcastName = Literal[
+    "frame", "playing", "branch", "class", "place", "notice", "gone", "role", "progress"
+]
 Broadcast = (
     Frame
     | PlaybackState
@@ -129,6 +142,7 @@ Broadcast = (
     | Notice
     | SerializedError
     | RoleUpdate
+    | Progress
 )
 """The payload for each `BroadcastName`, in the same order."""
 

@@ -16,8 +16,17 @@ from functools import cached_property
 from typing import Any
 
 from raftviz.server.wire.broadcasts import Frame
-from raftviz.server.wire.serialize import Encoded, Json, WireEvent, encode_event
+from raftviz.server.wire.serialize import (
+    ITEMS_PER_BATCH,
+    Encoded,
+    Json,
+    WireEvent,
+    deflate,
+    encode_event,
+    encode_long_lists,
+)
 from raftviz.simulation import Simulation
+from raftviz.utils.yielding import yield_point
 
 WINDOW = 32 * 1024
 """Size of the deflate window in bytes."""
@@ -39,7 +48,7 @@ class FramePacker:
         simulation.run_to(simulation.now_us + 60_000)
         simulation.do({"cut": ["node1", "node2"]})
         simulation.run_to(simulation.now_us + 260_000)
-        events = simulation.events
+        events = simulation.event_log
         texts = [encode_event(event, lambda seq: events[seq - 1]) for event in events]
         return _json(delta_encode(map(json.loads, texts)))[-WINDOW:]
 
@@ -55,8 +64,10 @@ class FramePacker:
             **frame,
             "events": delta_encode(events.decode() if isinstance(events, Encoded) else events),
         }
-        packer = zlib.compressobj(6, zlib.DEFLATED, -zlib.MAX_WBITS, 8, zdict=self.dictionary)
-        return bytes.fromhex(self.id) + packer.compress(_json(payload)) + packer.flush()
+        if len(events) > ITEMS_PER_BATCH:
+            payload = encode_long_lists(payload)
+        packed = deflate(_json(payload), 6, wbits=-zlib.MAX_WBITS, zdict=self.dictionary)
+        return bytes.fromhex(self.id) + packed
 
 
 def delta_encode(events: Iterable[WireEvent]) -> list[list[object]]:
@@ -68,6 +79,7 @@ def delta_encode(events: Iterable[WireEvent]) -> list[list[object]]:
     encoded = []
     time = 0
     for event in events:
+        yield_point()
         cause = event["cause"]
         parts: list[object] = [
             event["time"] - time,

@@ -19,6 +19,7 @@ from raftviz.server.wire.requests import (
     Allow,
     Answer,
     Ask,
+    Cancel,
     Close,
     Compare,
     Copy,
@@ -46,6 +47,7 @@ from raftviz.server.wire.requests import (
     Teach,
     Why,
 )
+from raftviz.server.wire.untrusted import check_values
 from raftviz.validation import (
     Problem,
     Schema,
@@ -247,6 +249,7 @@ MESSAGE_KINDS: dict[str, MessageKind] = {
         4.0,
     ),
     "why": MessageKind(fields({"branch": _BRANCH, "seq": _SEQ}), Why, "anyone", 4.0),
+    "cancel": MessageKind(fields({}, {"job": _NUMBER}), Cancel, "anyone", 0.5),
 }
 
 
@@ -265,7 +268,10 @@ def parse(name: str, arguments: tuple[object, ...]) -> Request:
             ErrorCode.BAD_REQUEST, kind="message.values", where=name, count=len(arguments)
         )
     data = arguments[0] if arguments and arguments[0] is not None else {}
-    return kind.request(**validate_fields(name, data, kind.schema))
+    present = validate_fields(name, data, kind.schema)
+    if name != "do":  # A command has stricter limits, with errors of their own.
+        check_values(present, name)
+    return kind.request(**present)
 
 
 def validate_fields(name: str, data: object, schema: Schema) -> dict[str, Any]:

@@ -266,8 +266,16 @@ class Delete:
     """Request to close the room and delete it from storage."""
 
 
+@dataclass(frozen=True, slots=True)
+class Cancel:
+    """Request to cancel the client's running request: any, or the one that `job` identifies."""
+
+    job: int | None = None
+
+
 Request = (
     Open
+    | Cancel
     | Do
     | Play
     | Pause

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import base64
-import zlib
 from collections.abc import Mapping
 from typing import Literal, NotRequired, TypedDict
 
@@ -18,7 +17,7 @@ from raftviz.server.wire.broadcasts import (
 )
 from raftviz.server.wire.lessons import LessonInfo, Outcome, StepNotes, StepQuestion
 from raftviz.server.wire.requests import Position
-from raftviz.server.wire.serialize import Encoded, Json, Say
+from raftviz.server.wire.serialize import Encoded, Json, Say, deflate, encode_long_lists
 from raftviz.session.schema import SavedCluster
 
 MIN_PACK_CHARACTERS = 8 * 1024
@@ -265,6 +264,6 @@ def pack(response: Response) -> Response:
     events = response.get("events")
     if not isinstance(events, Encoded) or sum(map(len, events.items)) < MIN_PACK_CHARACTERS:
         return response
-    text = Json.dumps(response, separators=(",", ":")).encode()
-    packed = zlib.compress(text, 1 if len(text) > _FAST_PACK_CHARACTERS else 6)
+    text = Json.dumps(encode_long_lists(response), separators=(",", ":")).encode()
+    packed = deflate(text, 1 if len(text) > _FAST_PACK_CHARACTERS else 6)
     return PackedResponse(ok=True, packed=base64.b64encode(packed).decode("ascii"))

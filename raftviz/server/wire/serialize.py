@@ -6,7 +6,6 @@ only join existing strings. `Encoded` passes them through Socket.IO without enco
 
 from __future__ import annotations
 
-import base64
 import json
 import secrets
 import zlib
@@ -15,11 +14,14 @@ from typing import Any, NoReturn, NotRequired, TypedDict
 
 from raftviz.engine.core.events import Event
 from raftviz.narrate import describe_event, wire
-from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.utils.yielding import batches, yield_point
 
 _PLACEHOLDER = secrets.token_hex(16)
 """Unguessable placeholder for pre-encoded arrays while the surrounding message is encoded."""
 
+ITEMS_PER_BATCH = 200
+BYTES_PER_BATCH = 64 * 1024
+"""The amounts that are encoded or compressed between two yield points."""
 
 Say = list[object]
 """A narration sentence: its catalog key and its parameters."""
@@ -55,7 +57,11 @@ class Encoded:
 
     def decode(self) -> list[Any]:
         """Parse the array into Python values."""
-        return list(json.loads(self.text()))
+        return [
+            value
+            for batch in batches(self.items, ITEMS_PER_BATCH)
+            for value in json.loads(Encoded(batch).text())
+        ]
 
 
 def json_size(value: object) -> int:
@@ -86,6 +92,7 @@ def wire_event(event: Event, lookup: Callable[[int], Event]) -> WireEvent:
 
 def encode_event(event: Event, lookup: Callable[[int], Event]) -> str:
     """Return an event's wire form as a compact JSON string."""
+    yield_point()
     return json.dumps(wire_event(event, lookup), separators=(",", ":"), allow_nan=False)
 
 
@@ -103,13 +110,17 @@ class Json:
         def placeholder(part: object) -> str:
             if isinstance(part, Encoded):
                 encoded.append(part)
-                return f"{_PLACEHOLDER}{len(encoded)}"
+                return _PLACEHOLDER
             raise TypeError(f"{type(part).__name__} is not JSON serializable")
 
         text = json.dumps(value, default=placeholder, allow_nan=False, **options)
-        for number, part in enumerate(encoded, start=1):
-            text = text.replace(f'"{_PLACEHOLDER}{number}"', part.text(), 1)
-        return text
+        if not encoded:
+            return text
+        first, *rest = text.split(f'"{_PLACEHOLDER}"')
+        parts = [first]
+        for array, after in zip(encoded, rest, strict=True):
+            parts += "[", ",".join(array.items), "]", after
+        return "".join(parts)
 
     @staticmethod
     def loads(text: str | bytes, **options: Any) -> Any:
@@ -117,21 +128,32 @@ class Json:
         return json.loads(text, parse_constant=_reject_constant, **options)
 
 
-def inflate_json(text: str, max_bytes: int) -> Any:
-    """Decode base64-encoded, zlib-compressed JSON.
+def encode_long_lists(value: Any) -> Any:
+    """Return a copy of a JSON value in which long lists are `Encoded`, yielding meanwhile.
 
-    Raises RequestError if the data is corrupt or expands to more than `max_bytes` bytes.
+    What remains for `Json.dumps`, which cannot yield, is then little more than joining strings.
     """
-    try:
-        unpacker = zlib.decompressobj()
-        data = unpacker.decompress(base64.b64decode(text, validate=True), max_bytes)
-        if unpacker.unconsumed_tail:
-            raise RequestError(
-                ErrorCode.LIMIT, kind="session.inflated", where="session", most=max_bytes
-            )
-        return Json.loads(data)
-    except (ValueError, zlib.error):
-        raise RequestError(ErrorCode.BAD_REQUEST, kind="session.damaged", where="session") from None
+    if isinstance(value, dict):
+        return {name: encode_long_lists(part) for name, part in value.items()}
+    if not isinstance(value, list):
+        return value
+    yield_point()
+    if len(value) <= ITEMS_PER_BATCH:
+        return [encode_long_lists(part) for part in value]
+    return Encoded(
+        [
+            Json.dumps(item, separators=(",", ":"))
+            for batch in batches(value, ITEMS_PER_BATCH)
+            for item in batch
+        ]
+    )
+
+
+def deflate(data: bytes, level: int, **options: Any) -> bytes:
+    """Compress `data`, yielding meanwhile. `options` are those of `zlib.compressobj`."""
+    packer = zlib.compressobj(level, **options)
+    parts = [packer.compress(bytes(part)) for part in batches(data, BYTES_PER_BATCH)]
+    return b"".join([*parts, packer.flush()])
 
 
 def _reject_constant(name: str) -> NoReturn:

@@ -16,8 +16,8 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.core.jobs import SLICE_SECONDS
 from raftviz.server.core.limits import Limits, ServerQuota
-from raftviz.server.core.time_slicing import SLICE_SECONDS
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.room import Room
 from raftviz.server.sockets.handlers import Handlers

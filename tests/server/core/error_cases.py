@@ -23,6 +23,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core import errors
+from raftviz.server.core.jobs import Scheduler
 from raftviz.server.core.limits import Limits
 from raftviz.server.http import teacher_key
 from raftviz.server.http.visitors import Visitor
@@ -219,6 +220,7 @@ class OfflineDispatcher:
     def __init__(self, limits: Limits | None = None) -> None:
         limits = limits or Limits()
         ticks = itertools.count()
+        work_ticks = itertools.count()
         self.rooms = RoomRegistry(limits, lambda: 0.0)
         self.sockets = Dispatcher(
             MagicMock(),
@@ -228,6 +230,7 @@ class OfflineDispatcher:
             lambda: float(next(ticks)),
             FramePacker(),
             Metrics(self.rooms),
+            Scheduler(limits, lambda: next(work_ticks) / 50, lambda _: None),
         )
 
     def send(

@@ -14,8 +14,8 @@ import pytest
 
 from raftviz.errors import OptionError
 from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.core.jobs import SLICE_SECONDS
 from raftviz.server.core.limits import Limits
-from raftviz.server.core.time_slicing import SLICE_SECONDS
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.variants import VariantCache
 from raftviz.server.wire.requests import Compare
@@ -178,7 +178,7 @@ def test_followed_variant_has_a_higher_event_limit() -> None:
 
 def test_long_replay_yields_to_other_tasks_and_is_limited() -> None:
     branch = branch_of(3.0)
-    made, slept = variants(tick=SLICE_SECONDS * 1.1)
+    made, slept = variants(tick=SLICE_SECONDS / 100)
     request_variant(made, branch, "careful")
     assert len(slept) >= 5
     assert set(slept) == {0}

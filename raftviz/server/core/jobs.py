@@ -1,0 +1,357 @@
+"""Jobs: the mechanism that keeps one request from blocking the others.
+
+Every socket message, HTTP request and room update runs as a job. At each yield point
+(`raftviz.utils.yielding`), a job that has used up its time slice lets the other tasks run. That is
+also where it reports progress, notices that it was canceled, and is checked against the limits.
+"""
+
+from __future__ import annotations
+
+import heapq
+import itertools
+import math
+import sys
+import threading
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from typing import Protocol
+
+from raftviz.errors import Error
+from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.core.limits import Limits
+from raftviz.utils.yielding import pacer
+
+SLICE_SECONDS = 0.010
+"""Length of a time slice, after which a job yields to the other tasks."""
+
+REPORT_SECONDS = 0.4
+"""Time before a job's first progress report, and between reports."""
+
+_current: ContextVar[Job | None] = ContextVar("job", default=None)
+
+
+class Origin(Protocol):
+    """The visitor for whom a job runs."""
+
+    @property
+    def address(self) -> str:
+        """The visitor's IP address or subnet."""
+
+    @property
+    def browser(self) -> str | None:
+        """The visitor's browser id, if there is one."""
+
+
+class Interrupted(BaseException):
+    """Signal that unwinds a job, up to the code that raises `error` in its place.
+
+    It is not an Error, because replays and lessons catch those and continue.
+    """
+
+    def __init__(self, error: Error) -> None:
+        super().__init__(error)
+        self.error = error
+
+
+class TaskLock:
+    """Lock for cooperative tasks. It passes to the waiter of lowest rank, or else the earliest."""
+
+    def __init__(self) -> None:
+        self.locked = False
+        self._waiters: list[tuple[float, int, threading.Event]] = []
+        self._arrivals = itertools.count()
+
+    @property
+    def contended(self) -> bool:
+        """Whether a task is waiting for the lock."""
+        return bool(self._waiters)
+
+    def acquire(
+        self,
+        make_event: Callable[[], threading.Event],
+        while_waiting: Callable[[], None],
+        rank: float = 0.0,
+    ) -> None:
+        """Wait for the lock, calling `while_waiting` regularly. If that raises, stop waiting."""
+        if not self.locked:
+            self.locked = True
+            return
+        granted = make_event()
+        waiter = (rank, next(self._arrivals), granted)
+        heapq.heappush(self._waiters, waiter)
+        try:
+            while not granted.wait(REPORT_SECONDS):
+                while_waiting()
+        except BaseException:
+            if granted.is_set():
+                self.release()
+            else:
+                self._waiters.remove(waiter)
+                heapq.heapify(self._waiters)
+            raise
+
+    def release(self) -> None:
+        """Pass the lock to the next waiter, or unlock it."""
+        if self._waiters:
+            heapq.heappop(self._waiters)[2].set()
+        else:
+            self.locked = False
+
+
+class Scheduler:
+    """Scheduler of all the jobs in one process.
+
+    `clock` returns seconds, `sleep` yields to other tasks, and `make_event` creates a waitable
+    event.
+    """
+
+    def __init__(
+        self,
+        limits: Limits,
+        clock: Callable[[], float],
+        sleep: Callable[[float], None],
+        make_event: Callable[[], threading.Event] = threading.Event,
+    ) -> None:
+        self.limits = limits
+        self.clock = clock
+        self.sleep = sleep
+        self.make_event = make_event
+        self.on_start: Callable[[], None] = lambda: None
+        """Callback for the start of every time slice."""
+        self._turn = TaskLock()
+        self._ids = itertools.count(1)
+        self._long: Counter[tuple[str | None, ...]] = Counter()
+
+    @property
+    def long_jobs(self) -> int:
+        """The number of long requests that are running."""
+        return self._long[()]
+
+    @contextmanager
+    def run(
+        self, origin: Origin | None = None, report: Callable[[Job], None] = lambda _: None
+    ) -> Iterator[Job]:
+        """Run the `with` block as a job, calling `report` regularly if it takes long.
+
+        Raises RequestError if the job is canceled, or if `origin` has too many long jobs. A job
+        without an origin is the server's own, and is not limited.
+        """
+        job = Job(self, next(self._ids), origin, report)
+        try:
+            with job.activate():
+                yield job
+        finally:
+            job.release_lock()
+            if job.admitted and origin is not None:
+                self._long -= Counter(key for key, _, _ in self._quotas(origin))
+
+    def admit(self, origin: Origin) -> Error | None:
+        """Count a job that has turned out to be long, or return the error if a limit is reached."""
+        quotas = self._quotas(origin)
+        for key, most, kind in quotas:
+            if self._long[key] >= most:
+                return RequestError(ErrorCode.BUSY, kind=kind, most=most)
+        self._long.update(key for key, _, _ in quotas)
+        return None
+
+    def _quotas(self, origin: Origin) -> list[tuple[tuple[str | None, ...], int, str]]:
+        limits = self.limits
+        return [
+            ((origin.address, origin.browser), limits.long_jobs_per_browser, "jobs.browser"),
+            ((origin.address,), limits.long_jobs_per_address, "jobs.address"),
+            ((), limits.long_jobs, "jobs.server"),
+        ]
+
+    def take_turn(self, spent: float, while_waiting: Callable[[], None]) -> None:
+        """Let the other tasks run, and return when the calling job may continue.
+
+        Paused jobs resume one at a time, so the event loop runs between any two slices however
+        many jobs there are. The job that has `spent` the least time goes first.
+        """
+        self._turn.acquire(self.make_event, while_waiting, spent)
+        try:
+            self.sleep(0)
+        finally:
+            self._turn.release()
+
+
+class Job:
+    """One request or room update in progress. `Scheduler.run` creates it."""
+
+    def __init__(
+        self,
+        scheduler: Scheduler,
+        job_id: int,
+        origin: Origin | None,
+        report: Callable[[Job], None],
+    ) -> None:
+        self.id = job_id
+        self.done = 0
+        self.total = 0
+        """The amount of work, in the same unit as `done`, or 0 if it is unknown."""
+        self.interruptible = True
+        self.admitted = False
+        """Whether the job counts against the limits on long jobs."""
+        self.deadline: tuple[float, Callable[[], Error]] | None = None
+        """The value of `spent` at which the job fails, and the error."""
+        self._scheduler = scheduler
+        self._clock = scheduler.clock
+        self._origin = origin
+        self._report = report
+        self._canceled = False
+        self._lock: TaskLock | None = None
+        self._spent = 0.0
+        self._slice_started = self._reported_at = self._clock()
+
+    @property
+    def spent(self) -> float:
+        """The seconds that the job has worked, not counting the time of other tasks."""
+        return self._spent + self._clock() - self._slice_started
+
+    @property
+    def fraction(self) -> float | None:
+        """The part of the work that is done, from 0 to 1, or None if it is unknown."""
+        return min(1.0, self.done / self.total) if self.total > 0 else None
+
+    def cancel(self) -> None:
+        """Make the job fail at the end of its next interruptible time slice."""
+        self._canceled = True
+
+    @contextmanager
+    def activate(self) -> Iterator[None]:
+        """Make the current task work for this job. Raises Error if the job is interrupted."""
+        tokens = _current.set(self), pacer.set(self._pace)
+        self._start_slice()
+        try:
+            yield
+        except Interrupted as interrupted:
+            raise interrupted.error from None
+        finally:
+            _current.reset(tokens[0])
+            pacer.reset(tokens[1])
+
+    def hold(self, lock: TaskLock) -> None:
+        """Wait for a room's lock, and keep it until the job ends."""
+
+        def while_waiting() -> None:
+            self.report()
+            self.raise_if_canceled()
+
+        self.release_lock()
+        if lock.locked:
+            self._end_slice()
+            lock.acquire(self._scheduler.make_event, while_waiting)
+            self._start_slice()
+        else:
+            lock.locked = True
+        self._lock = lock
+
+    def release_lock(self) -> None:
+        """Release the lock that the job holds, if any."""
+        lock, self._lock = self._lock, None
+        if lock is not None:
+            lock.release()
+
+    def share_lock(self) -> None:
+        """Let the tasks that are waiting for the job's lock go first."""
+        if self._lock is not None and self._lock.contended:
+            self.hold(self._lock)
+
+    def wait(self, event: threading.Event, while_waiting: Callable[[], None]) -> None:
+        """Wait for `event` without holding the lock, calling `while_waiting` regularly."""
+        lock = self._lock
+        self.release_lock()
+        self._end_slice()
+        while not event.wait(REPORT_SECONDS):
+            self.report()
+            while_waiting()
+        self._start_slice()
+        if lock is not None:
+            self.hold(lock)
+
+    def sleep(self, seconds: float) -> None:
+        """Sleep without counting it as work, and then report progress and check for cancellation."""
+        self._end_slice()
+        self._scheduler.sleep(seconds)
+        self._start_slice()
+        self.report()
+        self.raise_if_canceled()
+
+    def report(self) -> None:
+        """Report progress, unless the last report is recent."""
+        now = self._clock()
+        if now - self._reported_at >= REPORT_SECONDS:
+            self._reported_at = now
+            self._report(self)
+
+    def raise_if_canceled(self) -> None:
+        """Raise `Interrupted` if the job was canceled and may be interrupted."""
+        if self._canceled and self._may_interrupt():
+            raise Interrupted(RequestError(ErrorCode.CANCELED, kind="jobs.canceled"))
+
+    def _may_interrupt(self) -> bool:
+        # An exception handler may be rolling back a command, and must finish.
+        return self.interruptible and sys.exc_info()[1] is None
+
+    def _pace(self) -> None:
+        if self._clock() - self._slice_started <= SLICE_SECONDS:
+            return
+        self._end_slice()
+        self.report()
+        self._scheduler.take_turn(self._spent, self.report)
+        self._start_slice()
+        self.raise_if_canceled()
+        if self._may_interrupt():
+            self._enforce_limits()
+
+    def _enforce_limits(self) -> None:
+        if self.deadline is not None and self._spent > self.deadline[0]:
+            raise Interrupted(self.deadline[1]())
+        threshold = math.inf if self.admitted else self._scheduler.limits.long_job_seconds
+        if self._origin is not None and self._spent > threshold:
+            if error := self._scheduler.admit(self._origin):
+                raise Interrupted(error)
+            self.admitted = True
+
+    def _start_slice(self) -> None:
+        self._scheduler.on_start()
+        self._slice_started = self._clock()
+
+    def _end_slice(self) -> None:
+        self._spent = self.spent
+
+
+def current_job() -> Job | None:
+    """Return the job that the current task is working for, or None outside the server."""
+    return _current.get()
+
+
+@contextmanager
+def interruptible(allowed: bool) -> Iterator[None]:
+    """Allow or forbid interrupting the current job in the `with` block. It yields either way."""
+    job = current_job()
+    if job is None:
+        yield
+        return
+    before, job.interruptible = job.interruptible, allowed
+    try:
+        yield
+    finally:
+        job.interruptible = before
+
+
+def set_progress(done: int, total: int | None = None) -> None:
+    """Record how much of the current job is done, and optionally how much there is in all."""
+    if job := current_job():
+        job.done = done
+        job.total = job.total if total is None else total
+
+
+def wait_for(event: threading.Event) -> None:
+    """Wait for another job to set `event`, reporting progress and remaining cancelable."""
+    if job := current_job():
+        job.wait(event, job.raise_if_canceled)
+    else:
+        event.wait()
