@@ -7,6 +7,8 @@ from contextlib import closing
 from itertools import islice
 from typing import TypeVar
 
+from raftviz.utils.yielding import yield_point
+
 Piece = TypeVar("Piece")
 Result = TypeVar("Result")
 
@@ -14,15 +16,20 @@ Result = TypeVar("Result")
 def finish(
     work: Generator[Piece, None, Result], on_yield: Callable[[Piece], object] | None = None
 ) -> Result:
-    """Run a generator to completion and return its result, calling `on_yield` with every yielded value."""
-    while True:
-        try:
-            piece = next(work)
-        except StopIteration as done:
-            result: Result = done.value
-            return result
-        if on_yield is not None:
-            on_yield(piece)
+    """Run a generator to completion and return its result, calling `on_yield` with every yielded value.
+
+    Each value is also a yield point. If the work is aborted there, the generator is closed.
+    """
+    with closing(work):
+        while True:
+            try:
+                piece = next(work)
+            except StopIteration as done:
+                result: Result = done.value
+                return result
+            if on_yield is not None:
+                on_yield(piece)
+            yield_point()
 
 
 def yielding(piece: Piece, work: Generator[object, None, Result]) -> Generator[Piece, None, Result]:

@@ -79,7 +79,7 @@ class DiagnosisCache:
         Raises Error if `branch` has no such event.
         """
         simulation = branch.simulation
-        at_head = seq == len(simulation.events)
+        at_head = seq == len(simulation.event_log)
         key = (weakref.ref(simulation), seq, simulation.now_us if at_head else 0)
         found = self._cache.get(key)
         if found is None:
@@ -106,7 +106,7 @@ class PrecomputedWaits(TypedDict):
 
 def precompute_waits(branch: Branch) -> PrecomputedWaits:
     """Precompute, for an offline page, what is blocked and why after each event of a branch."""
-    last = min(len(branch.simulation.events), MAX_PRECOMPUTED_EVENTS)
+    last = min(len(branch.simulation.event_log), MAX_PRECOMPUTED_EVENTS)
     indexes: dict[str, int] = {}
     changes = []
     for seq, answers in branch.simulation.waiting_throughout(last):

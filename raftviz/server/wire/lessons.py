@@ -267,7 +267,7 @@ def outcome(run: Run, step: int) -> Outcome | None:
     fork = run.simulation.fork(at=start)
     for command in predict.after:
         fork.do(command)
-    events = fork.events
+    events = fork.event_log
 
     def lookup(seq: int) -> Event:
         return events[seq - 1]
