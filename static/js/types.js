@@ -366,7 +366,17 @@
 
 /** @typedef {'select'|'cut'|'isolate'|'crash'|'write'} Tool */
 
-/** @typedef {'connecting'|'open'|'reconnecting'|'busy'|'gone'|'error'} Connection */
+/** @typedef {'connecting'|'open'|'reconnecting'|'busy'|'stopped'|'gone'|'error'} Connection */
+
+/**
+ * A long request that is running on the server. `fraction` is the part that is done, or null if it is unknown.
+ * @typedef {{request: string, fraction: number|null, cancel: () => void}} Progress
+ */
+
+/**
+ * A caller's own progress display for a request. Aborting `signal` cancels the request.
+ * @typedef {{signal: AbortSignal, progress: (fraction: number|null) => void}} RequestWatcher
+ */
 
 /**
  * @typedef {{

@@ -170,11 +170,12 @@ export function createRunAutosave({ store, player, lessonPlayer, uiState, change
      * run.
      * @param {'save'|'record'|'variant'|'resync'|'earlier'} name
      * @param {Record<string, any>} request
+     * @param {import('../types.js').RequestWatcher} [watcher]
      * @returns {Promise<any>}
      */
-    async ask(name, request) {
+    async ask(name, request, watcher) {
       try {
-        return await room().ask(name, request);
+        return await room().ask(name, request, watcher);
       } catch (error) {
         const session =
           name === 'save' && error instanceof RequestError && UNREACHABLE_CODES.includes(error.code) && run();

@@ -1,6 +1,6 @@
 /**
  * Sends the draft lesson to the server for validation shortly after the last edit. Only one request runs at a time, and
- * responses for outdated text are ignored.
+ * a request for outdated text is aborted, which stops it on the server.
  *
  * @module editor/draft_check
  */
@@ -18,7 +18,7 @@ const DEBOUNCE_DELAY = 450;
 const RETRY_DELAY = 3000;
 
 /** The error kinds for per-client and global rate limits, which say nothing about the draft. */
-const RATE_LIMIT_KINDS = ['drafts.fast', 'drafts.busy'];
+const RATE_LIMIT_KINDS = ['drafts.fast', 'drafts.busy', 'jobs.browser', 'jobs.address', 'jobs.server'];
 
 /** @typedef {import('./code_editor.js').Problem} Problem */
 
@@ -68,6 +68,7 @@ export function createDraftCheck({ onOutcome }) {
   let timer = 0;
   let latestText = '';
   let busy = false;
+  let running = new AbortController();
 
   /** @param {string} text @returns {Promise<Outcome>} */
   async function attempt(text) {
@@ -82,6 +83,7 @@ export function createDraftCheck({ onOutcome }) {
         method: 'POST',
         headers: { 'Content-Type': 'application/yaml' },
         body: text,
+        signal: running.signal,
       });
       return outcomeOf(await response.json());
     } catch {
@@ -92,10 +94,11 @@ export function createDraftCheck({ onOutcome }) {
   async function next() {
     if (busy) return;
     busy = true;
+    running = new AbortController();
     const text = latestText;
     const outcome = await attempt(text);
     busy = false;
-    if (text !== latestText) {
+    if (text !== latestText || running.signal.aborted) {
       void next();
       return;
     }
@@ -108,7 +111,7 @@ export function createDraftCheck({ onOutcome }) {
     take(text) {
       latestText = text;
       clearTimeout(timer);
-      timer = window.setTimeout(() => void next(), DEBOUNCE_DELAY);
+      timer = window.setTimeout(() => (busy ? running.abort() : void next()), DEBOUNCE_DELAY);
     },
   };
 }

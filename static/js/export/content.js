@@ -20,6 +20,7 @@ import { pngOf } from './raster.js';
 import { sessionFile } from './session_file.js';
 import { encodeWebm } from './webm.js';
 
+/** @typedef {import('../types.js').RequestWatcher} RequestWatcher */
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../store/journal.js').Journal} Journal */
 /** @typedef {import('./model_at.js').Span} Span */
@@ -29,7 +30,7 @@ import { encodeWebm } from './webm.js';
  * @property {() => Model} model
  * @property {() => Journal} journal
  * @property {() => Span|null} window Returns the displayed time window of the space-time diagram.
- * @property {(name: 'save'|'record', request: Record<string, any>) => Promise<any>} ask
+ * @property {(name: 'save'|'record', request: Record<string, any>, watcher: RequestWatcher) => Promise<any>} ask
  * @property {() => void} print
  * @property {() => import('./compared_run.js').ComparedRun|null} comparedRun
  */
@@ -179,18 +180,19 @@ export function createExportContent(source, model, typedRange) {
     },
     /**
      * @param {AbortSignal} signal
-     * @param {(fraction: number) => void} progress Called with the completed fraction, from 0 to 1.
+     * @param {RequestWatcher['progress']} progress Called with the completed fraction, from 0 to 1.
      * @returns {Promise<{file: Blob, isDraft: boolean}>} The exported file. `isDraft` is true if a lesson was also
      *   saved as this browser's editor draft.
      */
     async create(signal, progress) {
       if (chosen.as === 'session') {
-        const { session } = await source.ask('save', { moment: { branch: model.branch, seq: model.seq } });
+        const moment = { branch: model.branch, seq: model.seq };
+        const { session } = await source.ask('save', { moment }, { signal, progress });
         return { file: sessionFile(session), isDraft: false };
       }
       if (chosen.as === 'lesson') {
         const request = { branch: model.branch, title: model.session.title, lang: language() };
-        const { lesson } = await source.ask('record', request);
+        const { lesson } = await source.ask('record', request, { signal, progress });
         return { file: new Blob([lesson], { type: 'application/yaml' }), isDraft: storeDraft(lesson) };
       }
       const exportRange = range();

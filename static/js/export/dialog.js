@@ -144,10 +144,10 @@ export function createExportDialog(source) {
     }
   }
 
-  /** @param {number} fraction The completed fraction, from 0 to 1. */
+  /** @param {number|null} fraction The completed fraction, from 0 to 1, or null if it is unknown. */
   function progress(fraction) {
-    bar.value = fraction;
-    text(percentLabel, `${Math.round(fraction * 100)} %`);
+    attr(bar, 'value', fraction);
+    text(percentLabel, fraction === null ? '' : `${Math.round(fraction * 100)} %`);
   }
 
   async function save() {

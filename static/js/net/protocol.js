@@ -38,6 +38,7 @@ export const REQUEST = Object.freeze({
   invite: 'invite',
   dismiss: 'dismiss',
   delete: 'delete',
+  cancel: 'cancel',
 });
 
 /** Messages that the server pushes to the page. */
@@ -50,11 +51,12 @@ export const PUSH = Object.freeze({
   class: 'class',
   place: 'place',
   role: 'role',
+  progress: 'progress',
 });
 
 /**
- * Request timeouts, ms. They allow for the server to run a whole lesson for `open`, or to replay a run under other
- * rules for `variant`. Replaying a `session` that lasted hours takes minutes.
+ * How long the server may stay silent about a request, ms. Progress reports restart the timeout. Uploading a `session`
+ * over a slow network can take minutes.
  */
 export const REQUEST_TIMEOUT = Object.freeze({ open: 30000, session: 900000, variant: 30000, other: 10000 });
 

@@ -15,6 +15,7 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
 /** @typedef {import('../types.js').Frame} Frame */
 /** @typedef {import('../types.js').Branch} Branch */
 /** @typedef {import('../types.js').Playing} Playing */
+/** @typedef {import('../types.js').RequestWatcher} RequestWatcher */
 /** @typedef {import('../store/store.js').Store} Store */
 /** @typedef {import('./socket.js').Link} Link */
 
@@ -60,11 +61,11 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
 
 /**
  * @typedef {object} Room
- * @property {(name: keyof typeof REQUEST, request?: Record<string, any>) => Promise<any>} ask
+ * @property {(name: keyof typeof REQUEST, request?: Record<string, any>, watcher?: RequestWatcher) => Promise<any>} ask
  * @property {(id: string) => Promise<void>} switchTo Makes a branch active for the whole room.
  * @property {(id: string) => Promise<void>} visit Shows a branch on this page only.
  * @property {() => void} start
- * @property {() => void} again Retries a busy server immediately.
+ * @property {() => void} again Retries immediately, if the server was busy or opening was stopped.
  * @property {(next: JoinOptions) => void} resumeRun Joins a replacement for a room that no longer exists.
  */
 
@@ -148,14 +149,14 @@ export function createRoom(
    * Sends a request once the room is joined. After a laptop wakes from sleep, a click may precede the reconnect.
    * @type {Link['request']}
    */
-  async function request(name, message) {
+  async function request(name, message, watcher) {
     for (;;) {
       if (closed) throw goneError();
       // Fail fast, because the page can save the run without the server.
       if (!joined && name === REQUEST.save) throw offlineError();
       if (!joined) await waitForJoin();
       try {
-        return await link.request(name, message);
+        return await link.request(name, message, watcher);
       } catch (error) {
         if (!(error instanceof RequestError) || error.code !== 'unsent') throw error;
         joined = false;
@@ -224,6 +225,8 @@ export function createRoom(
       void open();
     } else if (error.code === 'gone') {
       finish(error.message);
+    } else if (error.code === 'canceled' || error.code === 'interrupted') {
+      waitForRetry(error.code === 'canceled' ? null : error.message);
     } else if (['offline', 'unsent', 'timeout'].includes(error.code)) {
       listeners.connection('reconnecting', null);
       if (error.code === 'timeout') void open();
@@ -239,7 +242,7 @@ export function createRoom(
     }
   }
 
-  /** The pending retry, if the server is busy. @type {(() => void)|null} */
+  /** The pending retry, if the server is busy or opening was stopped. @type {(() => void)|null} */
   let retry = null;
 
   /**
@@ -256,6 +259,20 @@ export function createRoom(
     retry = attempt;
     listeners.connection('busy', message);
     schedule(attempt, BUSY_RETRY_DELAY);
+  }
+
+  /**
+   * Disconnects until the user asks to try again, so that a long session is never sent twice unasked.
+   * @param {string|null} message
+   */
+  function waitForRetry(message) {
+    link.stop();
+    retry = () => {
+      retry = null;
+      listeners.connection('connecting', null);
+      link.start();
+    };
+    listeners.connection('stopped', message);
   }
 
   /** @param {string} message */
@@ -351,7 +368,7 @@ export function createRoom(
   }
 
   return {
-    ask: (name, message = {}) => request(name, message),
+    ask: (name, message = {}, watcher) => request(name, message, watcher),
     switchTo,
     visit,
     start() {

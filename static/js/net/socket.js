@@ -10,12 +10,16 @@ import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js
 import { urlOf } from '../lib/urls.js';
 import { language, t } from '../lib/i18n.js';
 import { createUnpacker } from './packed_frames.js';
-import { MAX_REQUEST_BYTES, REQUEST_TIMEOUT, PUSH, RequestError } from './protocol.js';
+import { createPendingRequests } from './pending_requests.js';
+import { MAX_REQUEST_BYTES, REQUEST, REQUEST_TIMEOUT, PUSH, RequestError } from './protocol.js';
+
+/** @typedef {import('../types.js').RequestWatcher} RequestWatcher */
 
 /**
  * @typedef {object} Link
- * @property {(name: string, request: Record<string, any>) => Promise<any>} request Resolves with the response, or
- *   rejects with a RequestError. The code `unsent` means that the request was never sent.
+ * @property {(name: string, request: Record<string, any>, watcher?: RequestWatcher) => Promise<any>} request Resolves
+ *   with the response, or rejects with a RequestError. The code `unsent` means that the request was never sent, and
+ *   `interrupted` that a long `open` was left without a response.
  * @property {(name: string, take: (message: any) => void) => void} on
  * @property {(take: () => void) => void} onConnect Registers a callback for every successful connection.
  * @property {(take: () => void) => void} onDisconnect
@@ -73,9 +77,10 @@ const CONNECT_TIMEOUT = Object.freeze({ first: 5000, again: 8000, later: 20000 }
 
 /**
  * Opens the Socket.IO connection to the server, with promise-based requests.
+ * @param {(progress: import('../types.js').Progress|null) => void} showProgress
  * @returns {Link}
  */
-export function createLink() {
+export function createLink(showProgress) {
   const socket = io({
     path: urlOf('/socket.io'),
     transports: readStoredValue(WEBSOCKET_BLOCKED_KEY, tabStorage)
@@ -166,8 +171,11 @@ export function createLink() {
   // Drop buffered requests, which Socket.IO would resend before the room is rejoined. `request` reports the failure.
   socket.on('disconnect', () => void (socket.sendBuffer = []));
 
+  const pending = createPendingRequests((job) => void socket.emit(REQUEST.cancel, { job }), showProgress);
+  socket.on(PUSH.progress, pending.report);
+
   /** @type {Link['request']} */
-  async function request(name, given) {
+  async function request(name, given, watcher) {
     const message = name === 'open' && given.session ? await compressSession(given) : given;
     const size = new TextEncoder().encode(JSON.stringify(message)).length;
     if (size > MAX_REQUEST_BYTES) {
@@ -184,14 +192,18 @@ export function createLink() {
     const timeout = REQUEST_TIMEOUT[/** @type {keyof typeof REQUEST_TIMEOUT} */ (kind)] ?? REQUEST_TIMEOUT.other;
     const payload = name === 'open' ? { ...message, packed: true, frames: true } : message;
     const bufferedBefore = socket.sendBuffer.length;
-    const acknowledged = socket.timeout(timeout).emitWithAck(name, payload);
+    const acknowledged = socket.emitWithAck(name, payload);
     const unsent = socket.sendBuffer.length > bufferedBefore;
+    const tracked = pending.add(name, timeout, watcher);
     let response;
     try {
-      response = await acknowledged;
+      response = await Promise.race([acknowledged, tracked.timedOut]);
     } catch {
       if (unsent) {
         throw new RequestError({ code: 'unsent', message: t('error.offline'), remedy: t('error.offline.remedy') });
+      }
+      if (name === REQUEST.open && given.session && tracked.wasLong()) {
+        throw new RequestError({ code: 'interrupted', message: t('error.interrupted') });
       }
       if (!socket.connected) {
         throw new RequestError({ code: 'offline', message: t('error.dropped'), remedy: t('error.dropped.remedy') });
@@ -201,6 +213,8 @@ export function createLink() {
         message: t('error.timeout', { seconds: timeout / 1000 }),
         remedy: t('error.again'),
       });
+    } finally {
+      tracked.end();
     }
     if (!response || response.ok !== true) {
       throw new RequestError(response?.error ?? { code: 'internal', message: t('error.nonsense') });

@@ -40,6 +40,7 @@ import { copy } from '../ui/clipboard.js';
 import { isFirstUse } from '../ui/first_time.js';
 import { listenToKeys } from '../ui/keys.js';
 import { createPhrases, fetchCatalog } from '../ui/phrases.js';
+import { createProgressBanner } from '../ui/progress.js';
 import { createTheme } from '../ui/theme.js';
 import { createViews } from '../views/index.js';
 import { notationLines, lineText } from '../views/notation.js';
@@ -116,7 +117,7 @@ const player = createPlayer(
 );
 const lessonPlayer = createLessonPlayer(player, store.lesson, (step) => String(step) in uiState.answers);
 const cursors = createCursors(player, lessonPlayer, store);
-const link = isOfflinePage() ? createOfflineLink() : createLink();
+const link = isOfflinePage() ? createOfflineLink() : createLink(createProgressBanner(document.body));
 
 /** @type {Model|null} */
 let shown = null;

@@ -16,13 +16,19 @@ import { icon } from './parts/icons.js';
 const BANNER_DURATION = 8000;
 
 /** Connection states in which no more updates will come from the server. */
-const TERMINAL_STATES = /** @type {const} */ (['gone', 'error', 'busy']);
+const TERMINAL_STATES = /** @type {const} */ (['gone', 'error', 'busy', 'stopped']);
 
 /**
  * @param {Model} model
  * @returns {typeof TERMINAL_STATES[number]|null}
  */
 const terminalState = ({ connection }) => TERMINAL_STATES.find((each) => each === connection) ?? null;
+
+/**
+ * @param {Model['connection']|null|undefined} connection
+ * @returns {boolean} Whether the page can try to open the same room again.
+ */
+const canRetry = (connection) => connection === 'busy' || connection === 'stopped';
 
 /**
  * @param {Model} model
@@ -114,7 +120,7 @@ export function createStatus(root, dispatch) {
   });
 
   function startAgain() {
-    if (lastModel?.connection === 'busy') {
+    if (canRetry(lastModel?.connection)) {
       dispatch({ type: 'retry' });
       return;
     }
@@ -168,9 +174,9 @@ export function createStatus(root, dispatch) {
               ? t(`veil.${terminal}.words`)
               : '',
     );
-    text(reasonText, terminal === 'busy' || terminal === 'gone' ? (model.reason ?? '') : '');
+    text(reasonText, canRetry(terminal) || terminal === 'gone' ? (model.reason ?? '') : '');
     reasonText.hidden = !reasonText.textContent;
-    text(startAgainButton, t(terminal === 'busy' ? 'veil.retry' : 'veil.again'));
+    text(startAgainButton, t(canRetry(terminal) ? 'veil.retry' : 'veil.again'));
     startAgainButton.classList.toggle('primary', !savedRunKind);
     continueButton.hidden = save.hidden = !savedRunKind;
     text(continueButton, continueLabel(model));
@@ -188,7 +194,7 @@ export function createStatus(root, dispatch) {
     dismissButton.hidden = isDismissed;
     if (isDismissed) {
       text(connectionText, t(`banner.${terminal}`));
-      text(restart, model.savedRunKind ? continueLabel(model) : t(terminal === 'busy' ? 'veil.retry' : 'veil.again'));
+      text(restart, model.savedRunKind ? continueLabel(model) : t(canRetry(terminal) ? 'veil.retry' : 'veil.again'));
     } else if (waiting) {
       text(
         connectionText,
