@@ -16,7 +16,7 @@ from raftviz import Simulation
 from raftviz.narrate import describe_wait, text
 from tests.explanations.claims import keys_without_claim
 from tests.explanations.facts import Facts
-from tests.explanations.oracle import Fault, find_faults, undecided_doubts
+from tests.explanations.oracle import Fault, find_faults, find_faults_inside_step, undecided_doubts
 from tests.explanations.scenarios import PROTOCOLS, Scenario, moments
 
 Check = Callable[[Simulation], list[Fault]]
@@ -42,7 +42,14 @@ class Finding:
         return "\n  ".join(lines)
 
 
-def findings(protocol: str, seed: int, check: Check = find_faults) -> Iterator[Finding]:
+def check_moment(sim: Simulation, futures: int = 12) -> list[Fault]:
+    """Check a simulation's latest moment and, a third of the time, an earlier one inside a step."""
+    seed = len(sim.events)
+    inside = find_faults_inside_step(sim, seed, futures // 2) if seed % 3 == 0 else []
+    return find_faults(sim, seed, futures) + inside
+
+
+def findings(protocol: str, seed: int, check: Check = check_moment) -> Iterator[Finding]:
     """Yield the faults at every moment of one random run."""
     for scenario, sim in moments(protocol, seed):
         yield from (Finding(scenario, fault) for fault in check(sim))
@@ -74,7 +81,7 @@ def main() -> int:
     def check(sim: Simulation) -> list[Fault]:
         if args.doubts:
             return list(undecided_doubts(Facts(sim, sim.waiting()), random.Random(0), args.futures))
-        return find_faults(sim, len(sim.events), args.futures)
+        return check_moment(sim, args.futures)
 
     found = [
         finding

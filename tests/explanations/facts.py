@@ -68,7 +68,7 @@ class Facts:
     @cached_property
     def voided(self) -> set[str]:
         """The causes that have voided the protocol's guarantees, according to the run's commands."""
-        found = set()
+        found = {"given"} & set(self.sim._cluster.voided)  # No command shows this cause.
         for event in self.sim.events:
             if event.kind == "command":
                 ((name, argument),) = event.data["command"].items()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import random
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from raftviz import Simulation
 from raftviz.engine.core import loop
@@ -37,6 +37,20 @@ def find_faults(sim: Simulation, seed: int = 0, futures: int = 12) -> list[Fault
         *check_futures(facts, random.Random(seed), futures),
         *check_resolutions(facts),
         *check_claims(facts),
+    ]
+
+
+def find_faults_inside_step(sim: Simulation, seed: int = 0, futures: int = 6) -> list[Fault]:
+    """Check the verdicts after one of the latest command's events, as a viewer who rewinds sees them."""
+    rng, at = random.Random(seed), len(sim.events)
+    first = next(seq for seq in range(at, 0, -1) if sim.events[seq - 1].kind == "command") + 1
+    if first >= at:
+        return []
+    at = rng.randrange(first, at)
+    facts = Facts(sim.fork(at), sim.waiting(at))
+    return [
+        replace(fault, kind=f"{fault.kind} inside a step", detail=f"{fault.detail} at event {at}")
+        for fault in (*check_verdicts(facts), *check_futures(facts, rng, futures))
     ]
 
 
