@@ -21,6 +21,7 @@ from tests.engine.waits import (
     run,
     unused_phrases,
 )
+from tests.explanations.raft_cases import CASES
 
 
 def elected(node="node1"):
@@ -130,7 +131,7 @@ SITUATIONS = {
     "a new leader that does not know what is committed": (
         {}, [*elected(), *written(), *beat(), *crash_all("node1", "node2", "node3"), *elected("node2")],
         ("entry", "node2", 1, 1),
-        "It is committed: node1 found that out in term 1. But node2, which leads now, does not know it yet.",
+        "It is committed: node1 found that out in term 1. But node2 does not know it yet.",
         [{"write": {"key": "more", "value": 1}}],
     ),
     "an entry that lost": (
@@ -223,7 +224,7 @@ SITUATIONS = {
     "an entry that only an older leader lacks": (
         {}, [*elected(), {"isolate": "node1"}, *elected("node2"), *written(to="node2"), {"crash": "node2"}],
         ("entry", "node3", 1, 1),
-        "^It is committed: node2 found that out in term 2. But node1, which leads term 1, does not hold it.",
+        "^It is committed: node2 found that out in term 2. But commitIndex is not kept on the disk",
         [{"restart": "node2"}, {"timeout": "node2"}, {"write": {"key": "more", "value": 1}}, {"heartbeat": "node2"}],
     ),
     "another entry than the one that a snapshot covers": (
@@ -235,7 +236,7 @@ SITUATIONS = {
     "a read under a leader that counts copies of older terms": (
         {"options": {"bugs": ["commit-old-terms"]}, "given": {"node1": {"state": "leader", "term": 3, "log": [1, 2]}}},
         [{"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE], ("client", "ben"),
-        "so node1 cannot know what is committed. Any write ends that. So say the rules.",
+        "so node1 cannot know what is committed. That takes a write that reaches a majority.",
         [{"heal": ["node1", "node2"]}, {"write": {"key": "more", "value": 1}}],
     ),
     "a follower that refuses for ever": (
@@ -256,13 +257,13 @@ SITUATIONS = {
     ),
     "a server that was removed": (
         {}, [*elected(), *written(), {"remove_node": "node3"}, SETTLE], ("node", "node3"),
-        "node3 is no member any more: node1 sends nothing to it.", [{"add_node": "node3"}],
+        "node3 is not in node1's configuration.* can still start an election.", [{"add_node": "node3"}],
     ),
     "a server that was removed, and that only a former leader still reaches": (
         {"nodes": 5},
         [*elected(), *written(), *beat(), *({"cut": [one, other]} for one in ("node1", "node5") for other in
          ("node2", "node3", "node4")), *elected("node2"), *written("y", to="node2"), {"remove_node": "node5"}, SETTLE],
-        ("node", "node5"), "node5 is no member any more: node2 sends.*The link from node2 to node5 is cut.",
+        ("node", "node5"), "node5 is not in node2's configuration.*The link from node2 to node5 is cut.",
         [{"heal": ["node2", "node5"]}, {"add_node": "node5"}],
     ),
     "one that follows other rules than the rest": (
@@ -346,56 +347,6 @@ def test_diagnosis_works_at_any_past_event_without_side_effects():
             sim.waiting(nowhere)
 
 
-def entry_term(state, index):
-    """Return the term of a node's entry at `index`: 0 if it is missing, None if it is compacted."""
-    base = state["snapshot"]["index"] if state["snapshot"] else 0
-    log = state["log"][max(0, index - base - 1) :] if index > base else None
-    return None if log is None else log[0]["term"] if log else 0
-
-
-def roles_are_correct(phrase, nodes):
-    """Return whether a diagnosis sentence matches the nodes' roles and their known leaders."""
-    node, leader = (nodes.get(phrase.params.get(name)) for name in ("node", "leader"))
-    if phrase.key == "waits.follower.idle":
-        return (node["state"], node["leader"]) == ("follower", phrase.params["leader"])
-    if phrase.key in ("waits.follower.other", "waits.follower.none"):
-        return node["leader"] == phrase.params.get("other") and leader["state"] == "leader"
-    if phrase.key == "waits.follower.leads":
-        return node["state"] == "leader" and node["term"] < leader["term"]
-    voters = phrase.params["peers"] if phrase.key.startswith(("peer.leads.", "peer.loyal.")) else ()
-    return all((nodes[each]["state"] == "leader") is ("leads" in phrase.key) for each in voters)
-
-
-def is_true(phrase, about, nodes):
-    """Return whether a diagnosis sentence about an entry matches an independent count of the logs."""
-    _, server, _, last = about
-    leads = [
-        state for state in nodes.values() if state["state"] == "leader" and not state["crashed"]
-    ]
-    leader = max(leads, key=lambda state: state["term"], default=None)
-    term = entry_term(nodes[server], last)
-    key = phrase.key.removeprefix("waits.entry.")
-    if key in ("nobody", "forgotten", "unheard"):
-        knows = any(state["commitIndex"] >= last for state in nodes.values())
-        return leader is None and knows is (key == "unheard")
-    if key == "news":
-        return leader["commitIndex"] >= last
-    if key in ("absent", "replaced"):
-        return (
-            entry_term(leader, last) == 0 if key == "absent" else entry_term(leader, last) != term
-        )
-    if key not in ("copies", "answer", "term") or leader["oldMembers"]:
-        return True
-    own = [entry["index"] for entry in leader["log"] if entry["term"] == leader["term"]]
-    counted = last if term == leader["term"] or not own else own[0]
-    same = (None, entry_term(leader, counted))
-    copies = sum(entry_term(nodes[member], counted) in same for member in leader["members"])
-    enough = copies > len(leader["members"]) // 2
-    if key == "copies":
-        return not enough and phrase.params["have"] == copies
-    return enough and (key == "answer" or not own)
-
-
 OPTIONS = (
     {}, {"noop_on_election": True}, {"pre_vote": True}, {"membership": "joint"}, {"max_inflight": 1},
     {"leader_stickiness": True, "check_quorum": True, "read_mode": "lease"},
@@ -439,14 +390,6 @@ def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
             for lang in languages():
                 assert diagnosis_text(answer, lang)
                 describe_resolution(answer.passes, answer.helps)
-            nodes = sim.view()["nodes"]
-            assert all(roles_are_correct(phrase, nodes) for phrase in answer.reason.said), (
-                diagnosis_text(answer)
-            )
-            if answer.about[0] == "entry":
-                assert all(is_true(phrase, answer.about, nodes) for phrase in answer.reason.said), (
-                    diagnosis_text(answer)
-                )
             if answer.about[0] not in ("client", "entry") or not (answer.helps or answer.passes):
                 continue
             fork = sim.fork()
@@ -467,6 +410,9 @@ PROBES = [{"timeout": "node1"}, {"deliver": {"reply": False}}, {"deliver": {"typ
 
 #: Extra scenarios whose final states cover the remaining phrases.
 EXTRA_SCENARIOS = [
+    *((scenario.settings, scenario.commands) for scenario, *_ in CASES.values()),
+    ({"nodes": 5}, [*elected(), {"timeout": "node4"}, {"timeout": "node5"}, {"write": {"key": "x", "value": 1}},
+                    {"drop": "all"}]),
     ({}, [{"crash": "node1"}, {"crash": "node2"}, {"pause": "node3"}]),
     ({}, [{"pause": {"disk": "node2"}}, {"pause": {"disk": "node3"}}, {"timeout": "node1"}, SETTLE]),
     ({}, [*elected(), {"pause": {"disk": "node1"}}, *written(client="ann"), {"crash": "node1"}]),

@@ -26,7 +26,9 @@ def _explain_request(
     if request.location == "away":
         return Reason((phrase("waits.client.again", client=name, node=node_id),))
     node = cluster.nodes[node_id]
-    if request.location == "door" or stalled is not None:
+    # A node with a stalled disk keeps running until it has to write.
+    running = stalled is None or (stalled == "disk" and node_id not in cluster.situation.blocked)
+    if request.location == "door" or not running:
         summary = phrase(f"waits.client.{stalled or 'paused'}", client=name, node=node_id)
         reconnect = cluster.quorum_commands(
             node_id, quorum_tallies(node, {node_id: "counted"}), "counted"
@@ -58,6 +60,14 @@ def _explain_read(
     It waits for an entry from the leader's term to commit (dissertation §6.4, step 1), then for a
     majority to confirm the leadership (step 3).
     """
+    alone = quorum_tallies(node, {node.id: "counted"})
+    reconnect = cluster.quorum_commands(node.id, alone, "counted")
+    if node.id in cluster.superseded:
+        summary = phrase("waits.read.superseded", client=read.client, node=node.id)
+        return Reason(
+            (summary, cluster.explain_superseded(node.id)),
+            ((*reconnect, heartbeat_command(node.id)),),
+        )
     if not reading.has_committed_in_term(node):
         summary = phrase(
             "waits.read.term", client=read.client, node=node.id, term=current_term(node)
@@ -67,10 +77,9 @@ def _explain_read(
             why = entries.explain_at_leader(cluster, node, first, node.id)
             entry = phrase("waits.read.entry", node=node.id, index=first)
             return why.with_summary(summary, entry)
-        alone = quorum_tallies(node, {node.id: "counted"})
-        reconnect = cluster.quorum_commands(node.id, alone, "counted")
+        blocked = reconnect or leader.transfer_to is not None
         return Reason(
-            (summary, phrase("waits.read.write")),
+            (summary, phrase("waits.read.write.quorum" if blocked else "waits.read.write")),
             ((*reconnect, cluster.write_command(), heartbeat_command(node.id)),),
         )
     confirming = dict.fromkeys(reading.confirming_nodes(node, leader, read), "counted")

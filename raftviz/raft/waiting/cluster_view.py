@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.connections import (
@@ -14,7 +14,7 @@ from raftviz.protocols.connections import (
     timeout_command,
 )
 from raftviz.protocols.node import HEARTBEAT
-from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase
+from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase, phrase
 from raftviz.raft.core import LEADER_CONTACT, Core
 from raftviz.raft.log import Log
 from raftviz.raft.messages import AppendEntriesReply
@@ -22,6 +22,7 @@ from raftviz.raft.node import RaftNode
 from raftviz.raft.quorum import majority
 from raftviz.raft.state import NodeState
 from raftviz.raft.types import Index, Role, Term
+from raftviz.raft.waiting.verdicts import Verdicts, disk_of
 
 MAX_EXCHANGE_STEPS = 2_000
 """An exchange between two nodes that lasts this many steps is treated as endless."""
@@ -38,11 +39,36 @@ class ClusterView(Connections):
         self.nodes = {
             node_id: resume(node_id, state) for node_id, state in situation.states.items()
         }
+        self.verdicts = Verdicts(situation, self.nodes)
         leaders = [
             node for node in self.nodes.values() if node.state.leader and self.is_up(node.id)
         ]
-        self.leader = max(leaders, key=current_term, default=None)
-        """The leader with the highest term among the nodes that are up, or None."""
+        self.superseded = {node.id: node for node in leaders if self._is_superseded(node)}
+        """The nodes that still act as leaders although their quorum has left their term."""
+        self._leaders = [node for node in leaders if node.id not in self.superseded]
+        self.leader = max(self._leaders, key=current_term, default=None)
+        """The current leader: the one with the highest term that is up and not superseded."""
+
+    def _is_superseded(self, leader: Core) -> bool:
+        """Return whether too few nodes can still accept a leader's entries to form a quorum."""
+        term = current_term(leader)
+        peers = (
+            each for each in leader.peers if disk_of(self.situation, each).current_term <= term
+        )
+        return not leader.is_quorum([leader.id, *peers])
+
+    def leader_of(self, node_id: NodeId) -> RaftNode | None:
+        """Return the current leader of a node's cluster. Forced recovery can leave several."""
+        own = [each for each in self._leaders if node_id == each.id or node_id in followers(each)]
+        return max(
+            own, key=lambda each: (each.id == node_id, current_term(each)), default=self.leader
+        )
+
+    def explain_superseded(self, node_id: NodeId) -> WaitPhrase:
+        """Return the phrase saying that the cluster has moved past a leader's term."""
+        return phrase(
+            "waits.leader.superseded", node=node_id, term=current_term(self.nodes[node_id])
+        )
 
     def rejection_reason(self, sender_id: NodeId, peer: NodeId) -> str:
         """Return the code "term" if `peer` is in a later term than `sender_id`, else "silent"."""
@@ -70,7 +96,7 @@ class ClusterView(Connections):
     def _simulate_heartbeats(self, leader: NodeId, peer: NodeId) -> str:
         """Simulate heartbeats between copies of a leader and a peer, and return the outcome.
 
-        It is "agree" if the logs converge, "refuses" if the peer keeps rejecting, or "starved" if
+        It is "agree" if the peer gets the whole log, "refuses" if the peer keeps rejecting, or "starved" if
         the peer never receives its missing entries.
         """
         pair = {each: self.resume(each, self.nodes[each].state) for each in (leader, peer)}
@@ -82,8 +108,9 @@ class ClusterView(Connections):
                 return "agree"
             if isinstance(message, AppendEntriesReply):
                 outcome = "starved" if message.success else "refuses"
-        one, other = (log_end(node) for node in pair.values())
-        return "agree" if one == other else outcome
+        term, index = log_end(pair[leader])
+        log = pair[peer].state.persistent.log
+        return "agree" if entry_term(self.situation, log, index) == term else outcome
 
     def expire_contact_commands(self) -> CommandSequence:
         """Return the command that advances time until leader contact no longer blocks votes."""
@@ -110,6 +137,11 @@ class ClusterView(Connections):
             heartbeat_command(best.id),
         )
         return (*self.heal_all_commands(), *self.expire_contact_commands(), *elect, *commit)
+
+
+def followers(node: Core) -> Collection[NodeId]:
+    """Return the nodes that a leader replicates to, including learners."""
+    return node.state.leader.next_index.keys() if node.state.leader else ()
 
 
 def log_end(node: Core) -> tuple[int, int]:

@@ -98,7 +98,9 @@ def explain_no_leader(cluster: ClusterView) -> Reason:
     found = [
         simulate_election(cluster, node_id)
         for node_id, node in cluster.nodes.items()
-        if node_id not in cluster.situation.stalled and membership.may_campaign(node)
+        if node_id not in cluster.situation.stalled
+        and node_id not in cluster.superseded
+        and membership.may_campaign(node)
     ]
     winners = sorted((each for each in found if each.wins), key=lambda each: each.timeouts)
     ways: tuple[CommandSequence, ...] = tuple(election_commands(cluster))
@@ -133,6 +135,8 @@ def election_commands(cluster: ClusterView) -> list[CommandSequence]:
             *cluster.quorum_commands(
                 node_id, quorum_tallies(node, {node_id: "granted"}), "granted"
             ),
+            # A superseded leader has no election timer until a reply makes it step down.
+            *((heartbeat_command(node_id),) if node_id in cluster.superseded else ()),
             *(timeout_command(node_id),) * MAX_TIMEOUTS,
         )
         for node_id, node in cluster.nodes.items()
@@ -143,13 +147,18 @@ def election_commands(cluster: ClusterView) -> list[CommandSequence]:
 
 def leaderless_wait(cluster: ClusterView, no_leader: Reason) -> Wait:
     """Return the cluster-wide diagnosis that explains why the cluster has no leader."""
+    superseded = max(map(current_term, cluster.superseded.values()), default=0)
 
     def over(later: Situation) -> bool:
         return any(
-            is_leader(state) and each not in later.stalled for each, state in later.states.items()
+            is_leader(state)
+            and state.persistent.current_term > superseded
+            and each not in later.stalled
+            for each, state in later.states.items()
         )
 
-    explanation = (phrase("waits.leader"), *no_leader.said)
+    summary = tuple(map(cluster.explain_superseded, cluster.superseded))
+    explanation = (*(summary or (phrase("waits.leader"),)), *no_leader.said)
     return Wait(("cluster",), Reason(explanation, no_leader.ways), over, main=True)
 
 
@@ -201,13 +210,13 @@ def candidate_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[
             *_explain_votes(node, tallies),
             *_explain_denials(cluster, node, others, replies),
         )
-        if lost:
+        if lost and node_id not in cluster.situation.stalled:  # else it may not have asked yet
             explanation = (*explanation, peers_phrase("lost", lost, node_id))
         again: CommandSequence = ({"timeout": node_id},)
-        leader = cluster.leader.id if cluster.leader else node_id
+        leader = cluster.leader_of(node_id)
         ways = (
-            (*cluster.reconnect_commands(leader, node_id), heartbeat_command(leader))
-            if cluster.leader
+            (*cluster.reconnect_commands(leader.id, node_id), heartbeat_command(leader.id))
+            if leader
             else again,
             again,
             *(no_leader.ways if no_leader else ()),

@@ -10,7 +10,6 @@ from raftviz.protocols.command_types import Command
 from raftviz.protocols.connections import count_with_status, heartbeat_command, missing_members
 from raftviz.protocols.waits import (
     CommandSequence,
-    CommittedEntry,
     Reason,
     Situation,
     Tally,
@@ -28,9 +27,10 @@ from raftviz.raft.waiting.cluster_view import (
     committed_term,
     current_term,
     entry_term,
+    followers,
     quorum_tallies,
 )
-from raftviz.raft.waiting.elections import election_commands
+from raftviz.raft.waiting.possible_logs import term_runs
 
 
 def entry_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
@@ -43,14 +43,16 @@ def entry_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait
         first = max(node.state.volatile.commit_index, log.snapshot.last_included_index) + 1
         if first > log.last_index:
             continue
-        ends = {end for end in _group_boundaries(cluster, log) if first <= end < log.last_index}
+        ends = {
+            end for end in _group_boundaries(cluster, node, first) if first <= end < log.last_index
+        }
         for last in (*sorted(ends), log.last_index):
             why = explain_entry(cluster, node, last, no_leader)
-            over = committed_predicate(
-                node_id, last, log.term_at(last), if_discarded=_is_lost(cluster, node, last)
-            )
-            main = cluster.leader is not None and cluster.leader.id == node_id
-            yield Wait(("entry", node_id, first, last), why, over, main)
+            term, verdict = log.term_at(last), cluster.verdicts.of(log, last)
+            leader = cluster.leader_of(node_id)
+            missing = leader is not None and not _has_entry(cluster, leader, last, term)
+            over = committed_predicate(node_id, last, term, verdict == "lost" or missing)
+            yield Wait(("entry", node_id, first, last), why, over, node is leader, verdict)
             first = last + 1
 
 
@@ -73,46 +75,31 @@ def committed_predicate(
     return over
 
 
-def _is_lost(cluster: ClusterView, node: Core, index: Index) -> bool:
-    """Return whether the node's entry at `index` will be discarded.
-
-    That is the case if a different entry was committed there or the leader does not hold it.
-    """
-    term = node.state.persistent.log.term_at(index)
-    committed_entry = cluster.situation.committed(index)
-    replaced = committed_entry is not None and committed_entry.term != term
-    if cluster.leader is None:
-        return replaced
-    return not _has_entry(cluster, cluster.leader, index, term) and (
-        replaced or committed_entry is None
-    )
-
-
 def _has_entry(cluster: ClusterView, node: Core, index: Index, term: Term | None) -> bool:
     """Return whether a node's log contains the entry with this index and term."""
     log = node.state.persistent.log
     return log.last_index >= index and entry_term(cluster.situation, log, index) in (term, None)
 
 
-def _group_boundaries(cluster: ClusterView, log: Log) -> Iterator[Index]:
-    """Yield the indexes that split a log into ranges that are uncommitted for the same reason.
+def _group_boundaries(cluster: ClusterView, node: Core, first: Index) -> Iterator[Index]:
+    """Yield the indexes that split a node's log into ranges that share a verdict and a reason.
 
-    Each index is the last of its range.
+    Each index is the last of its range. Entries before `first` are not examined.
     """
-    situation = cluster.situation
+    situation, log = cluster.situation, node.state.persistent.log
+    yield from cluster.verdicts.boundaries(log, first)
     yield situation.last_committed
     yield last_matching_index(
         situation, log, partial(committed_term, situation), situation.last_committed
     )
-    if cluster.leader is not None and cluster.leader.state.leader is not None:
-        state = cluster.leader.state
-        yield last_index_matching_leader(situation, log, state.persistent.log)
-        yield state.volatile.commit_index
-        yield from cluster.leader.state.leader.match_index.values()
-    first = max(situation.last_committed, log.snapshot.last_included_index)
-    for index in range(first + 1, log.last_index):
-        if log.term_at(index) != log.term_at(index + 1):
-            yield index
+    leader = cluster.leader_of(node.id)
+    if leader is not None and leader.state.leader is not None:
+        yield leader.state.persistent.log.last_index
+        yield from leader.state.leader.match_index.values()
+        for other in cluster.nodes.values():
+            yield last_index_matching_leader(situation, log, other.state.persistent.log)
+    yield from (other.state.volatile.commit_index for other in cluster.nodes.values())
+    yield from (last for _, last in term_runs(log, first))
 
 
 def last_matching_index(
@@ -145,102 +132,88 @@ def explain_entry(
     cluster: ClusterView, node: Core, index: Index, no_leader: Reason | None
 ) -> Reason:
     """Explain why a node does not know that its entry at `index` is committed."""
-    lost = _is_lost(cluster, node, index)
-    if no_leader is not None:
-        if lost:
-            return Reason(
-                (phrase("waits.entry.lost", node=node.id), *no_leader.said), no_leader.ways
-            )
-        return _explain_without_leader(cluster, node, index, no_leader)
-    leader = cluster.leader
-    assert leader is not None
-    if lost:
-        return _explain_discarded(cluster, node, leader, index)
-    if not _has_entry(cluster, leader, index, node.state.persistent.log.term_at(index)):
-        return _explain_missing_on_leader(cluster, node, leader, index)
-    if index <= leader.state.volatile.commit_index:
-        if leader.state.leader is not None and node.id not in leader.state.leader.next_index:
-            left = phrase("waits.entry.outside", node=node.id, leader=leader.id)
-            return Reason(
-                (left,),
-                (
-                    (
-                        {"add_node": node.id},
-                        heartbeat_command(leader.id),
-                        heartbeat_command(leader.id),
-                    ),
-                ),
-            )
-        unannounced = phrase("waits.entry.news", node=node.id, leader=leader.id)
-        ways = (
-            (
-                *cluster.reconnect_commands(leader.id, node.id),
-                heartbeat_command(leader.id),
-                heartbeat_command(leader.id),
-            ),
+    log, leader = node.state.persistent.log, cluster.leader_of(node.id)
+    lost = cluster.verdicts.of(log, index) == "lost"
+    if leader is None:
+        assert no_leader is not None
+        if not lost and _can_still_commit(cluster, node, index):
+            return explain_at_leader(cluster, node, index, node.id)
+        summary = _lost_phrase if lost else _leaderless_phrase
+        return Reason(
+            (summary(cluster, node, index), *no_leader.said),
+            _with_commit_commands(cluster, node, no_leader.ways),
         )
-        return Reason((unannounced, *cluster.explain_awaited(leader.id, [node.id])), ways)
+    if lost:
+        return _explain_overwrite(cluster, node, leader, _lost_phrase(cluster, node, index))
+    if not _has_entry(cluster, leader, index, log.term_at(index)):
+        return _explain_overwrite(
+            cluster, node, leader, *_missing_on_leader_phrases(cluster, node, leader, index)
+        )
+    if index <= leader.state.volatile.commit_index:
+        return _explain_unannounced(cluster, node, leader)
     return explain_at_leader(cluster, leader, index, node.id)
 
 
-def _explain_discarded(cluster: ClusterView, node: Core, leader: Core, index: Index) -> Reason:
-    """Explain that a node's entry will be discarded once the leader's entries reach the node."""
-    if cluster.situation.committed(index) is not None:
-        explanation = phrase("waits.entry.lost", node=node.id)
+def _lost_phrase(cluster: ClusterView, node: Core, index: Index) -> WaitPhrase:
+    """Return the phrase that says why a lost entry can never be committed."""
+    if index <= cluster.situation.last_committed:
+        return phrase("waits.entry.lost", node=node.id)
+    return phrase("waits.entry.unelectable")
+
+
+def _missing_on_leader_phrases(
+    cluster: ClusterView, node: Core, leader: Core, index: Index
+) -> Iterator[WaitPhrase]:
+    """Yield the phrases for an open entry that the current leader does not have."""
+    if current_term(node) > current_term(leader) or node.id not in followers(leader):
+        key = "waits.entry.unreachable"
+    elif leader.state.persistent.log.last_index < index:
+        key = "waits.entry.absent"
     else:
-        absent = leader.state.persistent.log.last_index < index
-        key = "waits.entry.absent" if absent else "waits.entry.replaced"
-        explanation = phrase(key, node=node.id, leader=leader.id, term=current_term(leader))
+        key = "waits.entry.replaced"
+    yield phrase(key, node=node.id, leader=leader.id, term=current_term(leader))
+    if not cluster.situation.voided:
+        yield phrase("waits.entry.revivable")
+
+
+def _explain_overwrite(
+    cluster: ClusterView, node: Core, leader: Core, *summary: WaitPhrase
+) -> Reason:
+    """Explain what keeps a leader from replacing a node's entry, after the phrases in `summary`."""
     reconnect = cluster.reconnect_commands(leader.id, node.id)
     ways = (
         (*reconnect, heartbeat_command(leader.id), heartbeat_command(leader.id)),
         (*reconnect, cluster.write_command()),
     )
-    return Reason((explanation, *cluster.explain_awaited(leader.id, [node.id])), ways)
+    return Reason((*summary, *cluster.explain_awaited(leader.id, [node.id])), ways)
 
 
-def _explain_missing_on_leader(
-    cluster: ClusterView, node: Core, leader: Core, index: Index
-) -> Reason:
-    """Explain a committed entry that the current leader does not hold.
-
-    Either the leader's term is older than the term that committed the entry, or safety was
-    violated.
-    """
-    committed_entry = cluster.situation.committed(index)
-    assert committed_entry is not None
-    explanation = phrase(
-        "waits.entry.missed",
-        node=committed_entry.node,
-        term=committed_entry.commit_term,
-        leader=leader.id,
-        now=current_term(leader),
-    )
-    return Reason((explanation,), _with_commit_commands(cluster, node, election_commands(cluster)))
-
-
-def _explain_without_leader(
-    cluster: ClusterView, node: Core, index: Index, no_leader: Reason
-) -> Reason:
-    """Explain an entry that cannot be committed until a leader is elected."""
-    committed_entry = cluster.situation.committed(index)
-    term = node.state.persistent.log.term_at(index)
-    informed = [
-        each.id
-        for each in cluster.nodes.values()
-        if each.state.volatile.commit_index >= index and _has_entry(cluster, each, index, term)
-    ]
-    if committed_entry is None:
-        explanation = phrase("waits.entry.nobody")
-    elif informed:
-        explanation = phrase("waits.entry.unheard", node=node.id, others=informed)
-    else:
-        explanation = phrase(
-            "waits.entry.forgotten", node=committed_entry.node, term=committed_entry.commit_term
-        )
+def _explain_unannounced(cluster: ClusterView, node: Core, leader: Core) -> Reason:
+    """Explain why a node has not heard that its leader committed an entry."""
+    suffix = ".voided" if cluster.situation.voided else ""
+    heartbeats = (heartbeat_command(leader.id), heartbeat_command(leader.id))
+    if node.id not in followers(leader):
+        outside = phrase(f"waits.entry.outside{suffix}", node=node.id, leader=leader.id)
+        return Reason((outside,), (({"add_node": node.id}, *heartbeats),))
+    summary = phrase(f"waits.entry.news{suffix}", node=node.id, leader=leader.id)
     return Reason(
-        (explanation, *no_leader.said), _with_commit_commands(cluster, node, no_leader.ways)
+        (summary, *cluster.explain_awaited(leader.id, [node.id])),
+        ((*cluster.reconnect_commands(leader.id, node.id), *heartbeats),),
     )
+
+
+def _leaderless_phrase(cluster: ClusterView, node: Core, index: Index) -> WaitPhrase:
+    """Return the phrase for an open or committed entry in a cluster without a current leader."""
+    if cluster.verdicts.of(node.state.persistent.log, index) != "committed":
+        return phrase("waits.entry.nobody")
+    informed = [
+        each.id for each in cluster.nodes.values() if each.state.volatile.commit_index >= index
+    ]
+    if informed:
+        return phrase("waits.entry.unheard", node=node.id, others=informed)
+    if record := cluster.situation.committed(index):
+        return phrase("waits.entry.forgotten", node=record.node, term=record.commit_term)
+    return phrase("waits.entry.safe")
 
 
 def _with_commit_commands(
@@ -276,16 +249,21 @@ def explain_at_leader(cluster: ClusterView, leader: Core, index: Index, subject:
     replicas = _replica_tallies(cluster, leader, upto)
     held = _is_on_quorum(leader, replicas)
     explanation: list[WaitPhrase] = []
-    committed_entry = cluster.situation.committed(index)
-    if committed_entry is not None and committed_entry.term == term:
-        explanation.append(_already_committed_phrase(committed_entry, leader))
-    elif target is not None and target > index:
+    safe = cluster.verdicts.of(leader.state.persistent.log, index) == "committed"
+    record = cluster.situation.committed(index) if safe else None
+    if record is not None:
+        explanation.append(
+            phrase("waits.entry.known", node=record.node, term=record.commit_term, leader=leader.id)
+        )
+    elif safe:
+        explanation.append(phrase("waits.entry.safe"))
+    if record is None and target is not None and target > index:
         explanation.append(
             phrase(
                 "waits.entry.together", term=term, leader=leader.id, now=leader_term, later=target
             )
         )
-    else:
+    elif not safe:
         explanation.append(phrase("waits.entry"))
     if (stalled := cluster.stall_reason(leader.id)) is not None:
         explanation.append(phrase(f"waits.leader.{stalled}", node=leader.id, term=leader_term))
@@ -352,12 +330,6 @@ def _acknowledges(message: Message, term: Term, index: Index) -> bool:
         and (message.success, message.term) == (True, term)
         and message.match_index >= index
     )
-
-
-def _already_committed_phrase(committed_entry: CommittedEntry, leader: Core) -> WaitPhrase:
-    """Return the phrase saying that an entry is committed without the leader knowing it yet."""
-    node, term = committed_entry.node, committed_entry.commit_term
-    return phrase("waits.entry.known", node=node, term=term, leader=leader.id)
 
 
 def _commit_commands(

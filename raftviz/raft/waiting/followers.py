@@ -13,6 +13,7 @@ from raftviz.raft.waiting.cluster_view import (
     ClusterView,
     current_term,
     entry_term,
+    followers,
     is_leader,
     quorum_tallies,
 )
@@ -25,17 +26,38 @@ def follower_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[W
     for node_id, node in cluster.nodes.items():
         if node_id in cluster.situation.stalled or not node.configuration.members:
             continue
-        if node is cluster.leader:
+        leader = cluster.leader_of(node_id)
+        if node is leader:
             yield _idle_wait(cluster, node_id, "waits.leader.idle", node_id)
-            continue
-        if no_leader is not None and node.state.candidate is None:
-            why = Reason((phrase("waits.follower", node=node_id), *no_leader.said), no_leader.ways)
-            yield Wait(("node", node_id), why, _has_leader_predicate(node_id))
-        elif no_leader is None:
-            yield from _follower_wait(cluster, node)
+        elif no_leader is not None and node.state.candidate is None:
+            yield _leaderless_wait(cluster, node, no_leader)
+        elif leader is not None and node_id in followers(leader):
+            yield from _follower_wait(cluster, node, leader)
 
 
-def _has_leader_predicate(node_id: NodeId, term: Term = 0) -> Callable[[Situation], bool]:
+def _leaderless_wait(cluster: ClusterView, node: Core, no_leader: Reason) -> Wait:
+    """Return the diagnosis for a node in a cluster without a leader, which it may not know."""
+    follows = node.state.volatile.leader_id
+    if node.id in cluster.superseded:
+        summary = cluster.explain_superseded(node.id)
+    elif follows is None or follows == node.id:
+        summary = phrase("waits.follower", node=node.id)
+    else:
+        summary = phrase("waits.follower.unaware", node=node.id, other=follows)
+    term = max(map(current_term, cluster.superseded.values()), default=0) + 1
+    ways = tuple(
+        (
+            *way,
+            *cluster.reconnect_commands(way[-1]["timeout"], node.id),
+            heartbeat_command(way[-1]["timeout"]),
+        )
+        for way in no_leader.ways
+    )
+    why = Reason((summary, *no_leader.said), ways)
+    return Wait(("node", node.id), why, _has_leader_predicate(node.id, term))
+
+
+def _has_leader_predicate(node_id: NodeId, term: Term) -> Callable[[Situation], bool]:
     """Return a predicate that tests whether a node follows a running leader of `term` or later.
 
     A late message from a former leader does not count.
@@ -51,15 +73,8 @@ def _has_leader_predicate(node_id: NodeId, term: Term = 0) -> Callable[[Situatio
     return over
 
 
-def _follower_wait(cluster: ClusterView, node: Core) -> Iterator[Wait]:
+def _follower_wait(cluster: ClusterView, node: Core, leader: Core) -> Iterator[Wait]:
     """Yield a diagnosis saying whether a follower lags, does not follow the leader, or is idle."""
-    leader = cluster.leader
-    if (
-        leader is None
-        or leader.state.leader is None
-        or node.id not in leader.state.leader.next_index
-    ):
-        return
     log = leader.state.persistent.log
     matched = last_index_matching_leader(cluster.situation, node.state.persistent.log, log)
     follows = node.state.volatile.leader_id
@@ -69,7 +84,7 @@ def _follower_wait(cluster: ClusterView, node: Core) -> Iterator[Wait]:
     reconnect = cluster.reconnect_commands(leader.id, node.id)
     heartbeats: CommandSequence = (heartbeat_command(leader.id), heartbeat_command(leader.id))
     if matched == log.last_index:
-        if is_leader(node.state) and current_term(node) == current_term(leader):
+        if is_leader(node.state) and current_term(node) >= current_term(leader):
             yield _idle_wait(cluster, node.id, "waits.leader.idle", node.id)
         elif node.state.candidate is None:
             yield _not_following_wait(cluster, node, leader, (*reconnect, *heartbeats))
@@ -99,7 +114,7 @@ def _not_following_wait(
             leader=leader.id,
             term=term,
         )
-    elif follows is None:
+    elif follows is None or follows == node.id:
         explanation = phrase("waits.follower.none", node=node.id, leader=leader.id, term=term)
     else:
         explanation = phrase(

@@ -6,12 +6,13 @@ from collections.abc import Callable, Iterator, Sequence
 
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.connections import heartbeat_command
+from raftviz.protocols.node import ELECTION
 from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, phrase
 from raftviz.raft import membership
 from raftviz.raft.core import TRANSFER, Core
 from raftviz.raft.state import LeaderState, MembershipChange, NodeState
 from raftviz.raft.waiting import entries
-from raftviz.raft.waiting.cluster_view import ClusterView, is_leader, log_end
+from raftviz.raft.waiting.cluster_view import ClusterView, followers, is_leader, log_end
 
 
 def membership_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
@@ -40,6 +41,7 @@ def membership_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator
             members=configuration.members,
             old=configuration.old,
             index=index,
+            node=node.id,
         )
         found = entries.explain_entry(cluster, node, index, no_leader)
         more = (each for each in found.said if each.key != "waits.entry")  # redundant here
@@ -84,17 +86,18 @@ def _explain_catch_up(
 
 def non_member_waits(cluster: ClusterView) -> Iterator[Wait]:
     """Yield a diagnosis for each node outside the leader's cluster: not yet added, or removed."""
-    leader = cluster.leader
-    if leader is None or leader.state.leader is None:
-        return
     for node_id, node in cluster.nodes.items():
-        if node_id != leader.id and node_id not in leader.state.leader.next_index:
-            key = "waits.outside.left" if node.configuration.members else "waits.outside"
-            summary = phrase(key, node=node_id, leader=leader.id)
-            reconnect = cluster.reconnect_commands(leader.id, node_id)
-            obstacles = cluster.explain_obstacles(leader.id, [node_id]) if reconnect else ()
-            why = Reason((summary, *obstacles), ((*reconnect, {"add_node": node_id}),))
-            yield Wait(("node", node_id), why, _follows_predicate(node_id))
+        leader = cluster.leader_of(node_id)
+        if leader is None or node is leader or node_id in followers(leader):
+            continue
+        key = "waits.outside.left" if node.configuration.members else "waits.outside"
+        explanation = [phrase(key, node=node_id, leader=leader.id)]
+        if (node_id, ELECTION) in cluster.situation.due_us and membership.may_campaign(node):
+            explanation.append(phrase("waits.outside.campaigns", node=node_id))
+        if reconnect := cluster.reconnect_commands(leader.id, node_id):
+            explanation += cluster.explain_obstacles(leader.id, [node_id])
+        why = Reason(tuple(explanation), ((*reconnect, {"add_node": node_id}),))
+        yield Wait(("node", node_id), why, _follows_predicate(node_id))
 
 
 def _follows_predicate(node_id: NodeId) -> Callable[[Situation], bool]:

@@ -1,0 +1,366 @@
+"""What each sentence of a Raft explanation claims, as a predicate over the simulator's state."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from tests.explanations.claims import Claim, Said, all_of, each_peer, rule, verdict
+from tests.explanations.continuations import Future
+from tests.explanations.scenarios import SETTLE
+
+Node = dict[str, Any]
+
+
+def log_end(node: Node) -> tuple[int, int]:
+    end = node["log"][-1] if node["log"] else node["snapshot"] or {"term": 0, "index": 0}
+    return end["term"], end["index"]
+
+
+def term_at(node: Node, index: int) -> int | None:
+    """Return the term of a node's entry: 0 if the entry is missing, or None if it is compacted."""
+    if node["snapshot"] and index <= node["snapshot"]["index"]:
+        return node["snapshot"]["term"] if index == node["snapshot"]["index"] else None
+    return next((each["term"] for each in node["log"] if each["index"] == index), 0)
+
+
+def is_quorum(node: Node, names: Iterable[str]) -> bool:
+    found = set(names)
+    halves = (half for half in (node["members"], node["oldMembers"]) if half)
+    return all(2 * len(found.intersection(half)) > len(half) for half in halves)
+
+
+def is_superseded(s: Said, name: str) -> bool:
+    node = s.facts.nodes[name]
+    behind = (
+        each for each, other in s.facts.nodes.items() if other["disk"]["term"] <= node["term"]
+    )
+    return node["state"] == "leader" and not is_quorum(node, behind)
+
+
+def is_current(s: Said, name: str) -> bool:
+    return s.facts.nodes[name]["state"] == "leader" and not is_superseded(s, name)
+
+
+def leads(name: str, term: str | None = None) -> Claim:
+    """Return the claim that the placeholder `name` is a current leader, for the placeholder `term`."""
+    return lambda s: (
+        is_current(s, s[name]) and (term is None or s.facts.nodes[s[name]]["term"] == int(s[term]))
+    )
+
+
+def acts_as_leader(s: Said) -> bool:
+    return (s.node["state"], s.node["term"]) == ("leader", int(s["term"]))
+
+
+def no_leader(s: Said) -> bool:
+    return not any(is_current(s, name) for name in s.facts.nodes)
+
+
+def leader(s: Said) -> Node:
+    return s.facts.nodes[s["leader"]]
+
+
+def is_running(node: Node) -> bool:
+    return not (node["crashed"] or node["paused"] or node["stalled"])
+
+
+# Elections.
+
+
+def wins(s: Said, name: str) -> bool:
+    """Return whether a node wins by timing out, if no other message or timer interferes."""
+    future = Future(s.sim)
+    future.cluster.manual = True
+    future.do({"drop": "all"})
+    for key in future.cluster.timers:
+        future.cluster.scheduler.cancel(key)
+    for _ in range(3):
+        future.do({"timeout": name}, SETTLE)
+    return future.node(name)["state"] == "leader"
+
+
+def nobody_wins(s: Said) -> bool:
+    nodes = s.facts.nodes.items()
+    return not any(wins(s, name) for name, n in nodes if is_running(n) and n["state"] != "leader")
+
+
+def none_campaigns(s: Said) -> bool:
+    return not any(
+        is_running(node) and node["state"] != "leader" and name in node["members"]
+        for name, node in s.facts.nodes.items()
+    )
+
+
+def votes(role: str, half: str) -> Claim:
+    def holds(s: Said) -> bool:
+        members = s.node[half]
+        have, needed = len({*members} & {*s.node["votesGranted"]}), len(members) // 2 + 1
+        return (s.node["state"], have, needed) == (role, s["have"], s["needed"]) and have < needed
+
+    return holds
+
+
+def peer_is(holds: Callable[[Node, Said], object]) -> Claim:
+    return each_peer(lambda s, peer: holds(s.facts.nodes[peer], s))
+
+
+def has_voted_for_other(peer: Node, s: Said) -> bool:
+    return peer["votedFor"] not in (None, s["node"]) and peer["term"] >= s.node["term"]
+
+
+def vote_was_lost(s: Said, peer: str) -> bool:
+    links = ((s["node"], peer), (peer, s["node"]))
+    moving = any(s.facts.traveling(*link) or s.facts.queued(*link) for link in links)
+    return s.facts.can_act(s["node"]) and not moving and peer not in s.node["votesGranted"]
+
+
+# Entries.
+
+
+def subject(s: Said) -> tuple[Node, range]:
+    """Return the node and the indexes of the entries that a sentence is about."""
+    kind, *parts = s.answer.about
+    if kind == "entry":
+        return s.facts.nodes[parts[0]], range(parts[1], parts[2] + 1)
+    params = next(each.params for each in s.answer.reason.said if "index" in each.params)
+    index = int(params["index"])
+    return s.facts.nodes[params["node"]], range(index, index + 1)
+
+
+def each_entry(holds: Callable[[Said, int, int | None], object]) -> Claim:
+    """Return the claim that `holds(said, index, term)` for each entry in question."""
+
+    def claim(s: Said) -> bool:
+        node, indexes = subject(s)
+        return all(holds(s, index, term_at(node, index)) for index in indexes)
+
+    return claim
+
+
+def counting_leader(s: Said) -> Node:
+    """Return the leader whose replicas an explanation counts."""
+    assert s.answer.reason.terms is not None
+    term = s.answer.reason.terms[1]
+    found = (n for n in s.facts.nodes.values() if (n["state"], n["term"]) == ("leader", term))
+    return next(found)
+
+
+def holders(s: Said, index: int) -> set[str]:
+    """Return the nodes with the entry that the leader must replicate to commit `index`."""
+    node = counting_leader(s)
+    own = [each["index"] for each in node["log"] if each["term"] == node["term"]]
+    target = max(index, own[0]) if own else index
+    return {
+        name
+        for name, other in s.facts.nodes.items()
+        if term_at(other, target) == term_at(node, target)
+        or node["matchIndex"].get(name, 0) >= target
+        or (term_at(other, target) is None and is_committed(s, target, term_at(node, target)))
+    }
+
+
+def is_committed(s: Said, index: int, term: int | None) -> bool:
+    return s.facts.committed.get(index, {}).get("term") == term
+
+
+def copies(half: str, have: str = "have", needed: str = "needed") -> Claim:
+    def holds(s: Said, index: int, _: int | None) -> bool:
+        members = counting_leader(s)[half]
+        count = len(holders(s, index).intersection(members))
+        return s[have] == count < s[needed] == len(members) // 2 + 1
+
+    return lambda s: s.facts.voided or each_entry(holds)(s)
+
+
+def from_older_term(s: Said, _: int, term: int | None) -> bool:
+    return term == s["term"] < s["now"] == leader(s)["term"] and leader(s)["state"] == "leader"
+
+
+def nobody_knows(s: Said, index: int, _: int | None) -> bool:
+    return all(node["commitIndex"] < index for node in s.facts.nodes.values())
+
+
+def leader_lacks(s: Said, index: int, term: int | None) -> bool:
+    return term_at(leader(s), index) != term
+
+
+def accepts_leader(s: Said) -> bool:
+    return s.node["term"] <= leader(s)["term"] and not is_outside(s)
+
+
+def is_outside(s: Said) -> bool:
+    return s["node"] not in leader(s)["nextIndex"]
+
+
+on_quorum = each_entry(
+    lambda s, index, _: s.facts.voided or is_quorum(counting_leader(s), holders(s, index))
+)
+leader_knows = all_of(leads("leader"), each_entry(lambda s, i, _: leader(s)["commitIndex"] >= i))
+leader_unaware = each_entry(lambda s, index, _: leader(s)["commitIndex"] < index)
+was_committed = all_of(verdict("committed"), each_entry(is_committed))
+node_unaware = each_entry(lambda s, index, _: subject(s)[0]["commitIndex"] < index)
+
+
+# Clients, members and followers.
+
+
+def awaits(s: Said) -> bool:
+    return s.facts.clients[s["client"]]["outcome"] == "waiting"
+
+
+def is_reading(s: Said) -> bool:
+    pending = s.facts.state(s["node"]).leader
+    return awaits(s) and pending is not None and s["client"] in {r.client for r in pending.reads}
+
+
+def lacks_commit_in_term(s: Said) -> bool:
+    return term_at(s.node, s.node["commitIndex"]) != s.node["term"]
+
+
+def write_ends_read(s: Said) -> bool:
+    params = s.answer.reason.said[0].params
+    future = Future(s.sim)
+    write = {"key": "k", "value": 1, "client": "other", "to": params["node"]}
+    future.do({"write": write}, SETTLE, {"heartbeat": params["node"]}, SETTLE)
+    return s.facts.voided or future.cluster.clients[params["client"]].outcome != "waiting"
+
+
+def is_joining(s: Said) -> bool:
+    return any(
+        node["learners"] == list(s["members"])
+        and min(node["matchIndex"][each] for each in node["learners"]) == s["have"]
+        for node in s.facts.nodes.values()
+    )
+
+
+def cannot_reach_quorum(s: Said) -> bool:
+    own = s["node"]
+    reachable = (
+        name
+        for name, node in s.facts.nodes.items()
+        if is_running(node) and not s.facts.is_cut(own, name) and not s.facts.is_cut(name, own)
+    )
+    return not is_quorum(s.node, reachable)
+
+
+def agrees_up_to(s: Said) -> bool:
+    def agree(index: int) -> bool:
+        terms = {term_at(s.node, index), term_at(leader(s), index)}
+        return index == 0 or (0 not in terms and (len(terms) == 1 or None in terms))
+
+    compacted = term_at(leader(s), s["have"] + 1) is None or s.facts.voided
+    longest = compacted or not agree(s["have"] + 1)
+    return agree(s["have"]) and longest and log_end(leader(s))[1] == s["last"]
+
+
+def is_transferring(s: Said) -> bool:
+    return leader(s)["transferTo"] == s["node"]
+
+
+CLAIMS: dict[str, Claim] = {
+    "waits.leader": lambda s: all(n["state"] != "leader" for n in s.facts.nodes.values()),
+    "waits.leader.superseded": all_of(acts_as_leader, lambda s: is_superseded(s, s["node"])),
+    "waits.leader.timer": lambda s: wins(s, s["node"]),
+    "waits.leader.none": none_campaigns,
+    "waits.leader.votes": nobody_wins,
+    "waits.leader.halves": all_of(nobody_wins, lambda s: any(n["oldMembers"] for n in s.facts.nodes.values())),
+    "waits.leader.paused": all_of(acts_as_leader, lambda s: s.node["paused"]),
+    "waits.leader.disk": all_of(acts_as_leader, lambda s: s.node["stalled"]),
+    "waits.leader.transfer": all_of(leads("node", "term"), lambda s: s.node["transferTo"]),
+    "waits.leader.idle": all_of(leads("node"), lambda s: "heartbeat" in s.node["timers"]),
+    "waits.leader.alone": all_of(leads("node", "term"), cannot_reach_quorum),
+    "waits.idle": all_of(leads("node", "term"), lambda s: not cannot_reach_quorum(s)),
+    "waits.idle.messages": lambda s: s.facts.traveling(),
+    "waits.votes": votes("candidate", "members"),
+    "waits.votes.new": votes("candidate", "members"),
+    "waits.votes.old": votes("candidate", "oldMembers"),
+    "waits.votes.pre": votes("precandidate", "members"),
+    "waits.votes.pre.new": votes("precandidate", "members"),
+    "waits.votes.pre.old": votes("precandidate", "oldMembers"),
+    "waits.entry": all_of(verdict("open"), node_unaware),
+    "waits.entry.safe": all_of(verdict("committed"), each_entry(nobody_knows)),
+    "waits.entry.news": all_of(was_committed, leader_knows, lambda s: not is_outside(s)),
+    "waits.entry.news.voided": all_of(leader_knows, lambda s: not is_outside(s)),
+    "waits.entry.outside": all_of(was_committed, leader_knows, is_outside),
+    "waits.entry.outside.voided": all_of(leader_knows, is_outside),
+    "waits.entry.unheard": all_of(
+        was_committed, no_leader,
+        each_entry(lambda s, i, _: all(s.facts.nodes[n]["commitIndex"] >= i for n in s["others"])),
+    ),
+    "waits.entry.forgotten": all_of(was_committed, no_leader, each_entry(nobody_knows)),
+    "waits.entry.known": all_of(was_committed, leader_unaware),
+    "waits.entry.lost": all_of(
+        verdict("lost"), each_entry(lambda s, i, term: s.facts.committed[i]["term"] != term)
+    ),
+    "waits.entry.unelectable": verdict("lost"),
+    "waits.entry.absent": all_of(
+        verdict("open"), leads("leader", "term"), accepts_leader,
+        each_entry(lambda s, i, _: term_at(leader(s), i) == 0),
+    ),
+    "waits.entry.replaced": all_of(
+        verdict("open"), leads("leader", "term"), accepts_leader, each_entry(leader_lacks),
+        each_entry(lambda s, i, _: term_at(leader(s), i) != 0),
+    ),
+    "waits.entry.unreachable": all_of(
+        verdict("open"), leads("leader", "term"), each_entry(leader_lacks), lambda s: not accepts_leader(s)
+    ),
+    "waits.entry.revivable": all_of(verdict("open"), lambda s: not s.facts.voided),
+    "waits.entry.nobody": all_of(verdict("open"), no_leader, node_unaware),
+    "waits.entry.together": all_of(
+        each_entry(from_older_term), lambda s: term_at(leader(s), s["later"]) == s["now"]
+    ),
+    "waits.entry.copies": copies("members"),
+    "waits.entry.copies.new": copies("members"),
+    "waits.entry.copies.old": copies("oldMembers"),
+    "waits.entry.copies.both": all_of(copies("members"), copies("oldMembers", "old", "others")),
+    "waits.entry.answer": all_of(on_quorum, leader_unaware),
+    "waits.entry.now": all_of(on_quorum, leader_unaware),
+    "waits.entry.term": all_of(on_quorum, each_entry(from_older_term)),
+    "waits.entry.term.too": each_entry(from_older_term),
+    "waits.read.term": all_of(is_reading, leads("node", "term"), lacks_commit_in_term),
+    "waits.read.write": write_ends_read,
+    "waits.read.write.quorum": rule,
+    "waits.read.entry": lambda s: any(
+        (n["state"], term_at(n, s["index"])) == ("leader", n["term"]) for n in s.facts.nodes.values()
+    ),
+    "waits.read.round": all_of(is_reading, leads("node")),
+    "waits.read.superseded": is_reading,
+    "waits.write": all_of(awaits, lambda s: s.node["commitIndex"] < s["index"] <= log_end(s.node)[1]),
+    "waits.client.again": awaits,
+    "waits.client.paused": all_of(awaits, lambda s: s.node["paused"]),
+    "waits.client.disk": all_of(awaits, lambda s: s.node["stalled"] and not s.facts.can_act(s["node"])),
+    "waits.client.down": all_of(awaits, lambda s: s.node["crashed"]),
+    "waits.client.arrived": awaits,
+    "waits.members": node_unaware,
+    "waits.members.joint": lambda s: subject(s)[0]["oldMembers"] == list(s["old"]),
+    "waits.members.joining": is_joining,
+    "waits.outside": lambda s: not s.node["members"],
+    "waits.outside.left": all_of(leads("leader"), is_outside),
+    "waits.outside.campaigns": lambda s: "election" in s.node["timers"] and s.node["state"] != "leader",
+    "waits.transfer": is_transferring,
+    "waits.transfer.behind": all_of(
+        is_transferring, lambda s: leader(s)["matchIndex"].get(s["node"], 0) == s["have"] < s["last"]
+    ),
+    "waits.follower": lambda s: s.node["leader"] is None,
+    "waits.follower.unaware": all_of(no_leader, lambda s: s.node["leader"] == s["other"]),
+    "waits.follower.idle": all_of(
+        leads("leader"), lambda s: (s.node["state"], s.node["leader"]) == ("follower", s["leader"])
+    ),
+    "waits.follower.leads": all_of(
+        leads("leader", "term"), lambda s: s.node["state"] == "leader" and s.node["term"] == s["now"] < s["term"]
+    ),
+    "waits.follower.other": all_of(leads("leader", "term"), lambda s: s.node["leader"] == s["other"]),
+    "waits.follower.none": all_of(leads("leader", "term"), lambda s: s.node["leader"] is None),
+    "waits.follower.behind": all_of(leads("leader"), agrees_up_to),
+    "peer.campaigns": peer_is(lambda peer, s: peer["state"].endswith("candidate") and s.facts.traveling()),
+    "peer.term": peer_is(lambda peer, s: peer["term"] > s.node["term"]),
+    "peer.ahead": peer_is(lambda peer, s: log_end(peer) > log_end(s.node)),
+    "peer.voted": peer_is(has_voted_for_other),
+    "peer.loyal": peer_is(lambda peer, _: peer["leader"] and "leader_contact" in peer["timers"]),
+    "peer.leads": peer_is(lambda peer, _: peer["state"] == "leader"),
+    "peer.bound": peer_is(lambda peer, _: "leader_contact" in peer["timers"]),
+    "peer.lost": each_peer(vote_was_lost),
+    "peer.refuses": lambda s: s.facts.voided,
+    "peer.starved": lambda s: s.facts.voided,
+}  # fmt: skip

@@ -1,0 +1,54 @@
+"""Raft explanations give the right verdict and only true sentences in known difficult runs."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.explanations.oracle import find_faults
+from tests.explanations.raft_cases import CASES, deliver, elect, write
+from tests.explanations.scenarios import SETTLE
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_case_is_explained_correctly(name: str) -> None:
+    scenario, topic, verdict, key = CASES[name]
+    sim = scenario.run()
+    answer = next(each for each in sim.waiting() if each.about == topic)
+    assert answer.verdict == verdict
+    assert key in [each.key for each in answer.reason.said]
+    assert find_faults(sim, futures=3) == []
+
+
+def test_entry_is_open_if_a_partial_overwrite_lets_it_win() -> None:
+    sim = CASES["entry that wins after a partial overwrite"].scenario.run()
+    sim.do({"isolate": "node1"})
+    sim.do({"timeout": "node3"})
+    while [entry["term"] for entry in sim.state("node2")["log"]] != [1, 1]:
+        sim.do(deliver("node3", "node2"))
+        sim.do(deliver("node2", "node3"))
+    for command in ({"drop": "all"}, {"crash": "node3"}, {"heal": True}, *elect("node1") * 2):
+        sim.do(command)
+    sim.do(write("node1"))
+    sim.do(SETTLE)
+    assert sim.state("node1")["commitIndex"] == 4
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "majority against a candidate that can still win",
+        "conflict with a commit whose leader crashed",
+    ],
+)
+def test_certain_verdict_never_changes_between_events(name: str) -> None:
+    sim = CASES[name].scenario.run()
+    certain: dict[tuple[int, int], str] = {}
+    for seq in range(1, len(sim.events) + 1):
+        nodes = sim.view_at(seq)["nodes"]
+        for answer in sim.waiting(seq):
+            if answer.verdict is not None:
+                _, node, _, index = answer.about
+                entry = index, nodes[node]["log"][index - 1]["term"]
+                assert certain.get(entry, answer.verdict) == answer.verdict, seq
+                if answer.verdict != "open":
+                    certain[entry] = answer.verdict
