@@ -255,7 +255,7 @@ def electorate(event: Event, lookup: Lookup) -> str:
     Return "joint" for joint consensus, "outside" if the node is not a member and its own vote does
     not count, and "" otherwise.
     """
-    for earlier in _surviving_events(event, lookup):
+    for earlier in surviving_events(event, lookup):
         if configuration := earlier.data_if(ev.CONFIGURATION_CHANGED):
             if configuration["old"]:
                 return "joint"
@@ -263,7 +263,7 @@ def electorate(event: Event, lookup: Lookup) -> str:
     return ""
 
 
-def _surviving_events(event: Event, lookup: Lookup) -> Iterator[Event]:
+def surviving_events(event: Event, lookup: Lookup) -> Iterator[Event]:
     """Yield the earlier events of `event.node` whose effects survive, most recent first.
 
     A crash discards unpersisted changes, and a disk restore discards everything after the backup.
@@ -288,7 +288,7 @@ def _surviving_events(event: Event, lookup: Lookup) -> Iterator[Event]:
 
 def is_alone(event: Event, lookup: Lookup) -> bool:
     """Return whether `event.node` is the only member of its current configuration."""
-    for earlier in _surviving_events(event, lookup):
+    for earlier in surviving_events(event, lookup):
         if configuration := earlier.data_if(ev.CONFIGURATION_CHANGED):
             return configuration["members"] == [event.node] and not configuration["old"]
     return _start(lookup).get("nodes") == [event.node]

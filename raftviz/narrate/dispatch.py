@@ -13,6 +13,7 @@ from raftviz.narrate import clients, context, logs, messages, paxos, verdicts, v
 from raftviz.narrate.commands import describe_command
 from raftviz.narrate.context import Lookup, Narrators, narrator_for
 from raftviz.narrate.formatting import clip, format_option, latency, percent, settings
+from raftviz.narrate.unfinished import with_unfinished_work
 from raftviz.protocols import event_data as ev
 
 
@@ -31,7 +32,9 @@ def describe_event(event: Event, lookup: Lookup) -> Sentence | None:
     key = f"{prefix}{phrase.key}" if f"{prefix}{phrase.key}" in catalog() else phrase.key
     if event.mistaken and f"{key}.unsure" in catalog():
         key += ".unsure"
-    return phrase if key == phrase.key else sentence(key, **phrase.params)
+    if key != phrase.key:
+        phrase = sentence(key, **phrase.params)
+    return with_unfinished_work(phrase, event, lookup)
 
 
 def _command(event: Event, data: ev.Command, lookup: Lookup) -> Sentence:

@@ -97,6 +97,9 @@ def _delivered_key(event: Event, data: ev.Message, lookup: Lookup) -> tuple[str,
     """Return the catalog key for a delivered message, and the receiver's term if it is needed."""
     kind, reply = data["type"], data["reply"]
     stem = f"message_delivered.{kind}"
+    disk = context.disk_state(event, lookup) if kind == "TimeoutNow" else None
+    if disk is not None and data["term"] < disk["term"]:
+        return f"{stem}.stale", disk["term"]
     if not reply:
         stem += f".{_entries(data)}" if kind == "AppendEntries" else ""
         return (stem if stem in catalog() else "message_delivered.other"), None

@@ -215,6 +215,20 @@ STORIES: dict[str, tuple[dict[str, Any], list[Command]]] = {
         [*ELECT, {"crash": "node2"}, {"transfer": {"to": "node2"}},
          {"timer": {"node": "node1", "name": "transfer"}}],
     ),
+    "a TimeoutNow that arrives too late": (
+        {},
+        [*ELECT, {"transfer": {"to": "node2"}}, {"delay": {"messages": {"type": "TimeoutNow"}, "by": 500}},
+         {"timeout": "node3"}, {"settle": True}],
+    ),
+    "a leader deposed during catch-up": (
+        {}, [*ELECT, *WRITE, {"add_node": "node4"}, {"drop": "all"}, {"timeout": "node2"}, {"settle": True}]
+    ),
+    "a leader that crashes during a change": (
+        {}, [*ELECT, *WRITE, {"remove_node": "node3"}, {"crash": "node1"}]
+    ),
+    "a change that never reaches the disk": (
+        {}, [*ELECT, *WRITE, {"pause": {"disk": "node1"}}, {"remove_node": "node3"}, {"crash": "node1"}]
+    ),
     "a read that a crash leaves open": (
         {},
         [*ELECT, {"isolate": "node1"}, {"read": {"key": "k", "to": "node1"}}, {"crash": "node1"}],

@@ -399,8 +399,7 @@ def test_leader_step_down_and_transfer() -> None:
     expect(
         "leadership handed over",
         "By command, the leader is to hand its leadership over to node2.",
-        "node1 turns client away: it is handing its leadership over to node2, which will take requests"
-        " soon.",
+        "node1 turns client away: it is trying to transfer its leadership to node2.",
         "node2 becomes a candidate for term 2: its leader has told it to, so it neither waits nor asks"
         " first.",
         "node1 votes for node2 in term 2: it has voted for no one else in this term, and node2's log"

@@ -244,7 +244,7 @@ class _Futures:
             if term is None or self._disks[node_id].current_term <= term:
                 logs.update([new for new in sent if not all(old.has(*new.end) for old in logs)])
 
-    def _prefix_ends(self) -> set[Index]:
+    def _prefix_ends(self) -> list[Index]:
         """Return the indexes at which cutting a log short can change the outcome of an election."""
         ends = {node.options.max_entries_per_append or 0 for node in self._nodes.values()}
         for log in (each for logs in self._logs.values() for each in (self._root, *logs)):
@@ -252,7 +252,7 @@ class _Futures:
             ends.update(index for index, _ in log.configurations)
         for _, (_, previous), request in self._messages:
             ends.update(range(previous + 1, request.entries[-1].index + 2))
-        return {end for end in ends if end > self._root.end[1]}
+        return [end for end in sorted(ends) if end > self._root.end[1]]
 
     def _lowest(self, node_id: NodeId) -> Position:
         """Return the end of the least up-to-date log with which a node can vote."""

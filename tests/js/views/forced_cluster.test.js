@@ -56,7 +56,7 @@ test("reports committed entries as lost if they are missing or conflict with the
   assert.deepEqual(forceImpact(one, 'c'), { unconfirmed: [2, 3], lost: [3, 4], ahead: null, isUnnecessary: false });
   assert.deepEqual(forceWarnings(one, 'c'), [
     'No server that runs has a more complete log.',
-    'It lacks the committed entries 3–4: they will be lost.',
+    'It lacks the committed entries 3–4, which will be missing from the new cluster.',
     'Its entries 2–3 will count as committed, whether or not they are.',
     'If the others ever come back as they are, there are two clusters.',
   ]);
