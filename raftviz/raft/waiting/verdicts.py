@@ -13,7 +13,7 @@ The order of these changes is ignored, which can only err toward "open".
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 
 from raftviz.protocols.base import NodeId
@@ -119,8 +119,7 @@ class _Futures:
             for node_id in self._states:
                 self._lead_current_term(node_id)
             winners = list(self._new_term_winners())
-            for node_id, log in winners:
-                self._replicate(node_id, log)
+            self._replicate(winners)
             if known == sum(map(len, self._logs.values())):
                 return {log for _, log in winners}
 
@@ -181,10 +180,8 @@ class _Futures:
         term, log = state.persistent.current_term, self._root.with_log(memory)
         if state.role is not Role.LEADER and not self._can_still_win(node_id, log):
             return
-        for each in (log, log.extended(term)):
-            self._replicate(node_id, each, term)
-        for configuration in self._next_configurations(node_id, log, term):
-            self._replicate(node_id, log.extended(term, configuration), term)
+        changed = [log.extended(term, new) for new in self._next_configurations(node_id, log, term)]
+        self._replicate([(node_id, each) for each in (log, log.extended(term), *changed)], term)
 
     def _can_still_win(self, node_id: NodeId, log: PossibleLog) -> bool:
         """Return whether a candidate can win its current election, given the votes already cast."""
@@ -232,17 +229,22 @@ class _Futures:
             for removed in current.members:
                 yield Configuration(tuple(each for each in current.members if each != removed))
 
-    def _replicate(self, leader: NodeId, log: PossibleLog, term: Term | None = None) -> None:
-        """Add `log` to the nodes that would accept it from the leader of `term`, or of a new term.
+    def _replicate(
+        self, leaders: Iterable[tuple[NodeId, PossibleLog]], term: Term | None = None
+    ) -> None:
+        """Add each leader's log to the nodes that would accept it in `term`, or in a new term.
 
         With a limit on the entries per request, a follower can also be left with a prefix of it.
         """
-        sent = [log]
-        if (limit := self._nodes[leader].options.max_entries_per_append) is not None:
-            sent += [log.up_to(cut) for cut in self._cuts if limit <= cut < log.end[1]]
+        sent: dict[PossibleLog, None] = {}
+        limited = ((self._nodes[each].options.max_entries_per_append, log) for each, log in leaders)
+        for limit, log in dict.fromkeys(limited):
+            cuts = [cut for cut in self._cuts if limit is not None and limit <= cut < log.end[1]]
+            sent |= dict.fromkeys((log, *map(log.up_to, cuts)))
         for node_id, logs in self._logs.items():
             if term is None or self._disks[node_id].current_term <= term:
-                logs.update([new for new in sent if not all(old.has(*new.end) for old in logs)])
+                unseen = (new for new in sent if new not in logs)
+                logs.update([new for new in unseen if not all(old.has(*new.end) for old in logs)])
 
     def _prefix_ends(self) -> list[Index]:
         """Return the indexes at which cutting a log short can change the outcome of an election."""
