@@ -49,10 +49,13 @@ class ReplicaView(Connections, Generic[N]):
     def explain_awaited(self, leader: NodeId, peers: Iterable[NodeId]) -> tuple[WaitPhrase, ...]:
         """Return phrases that explain why the leader is still waiting for each peer.
 
-        If some peers need only another heartbeat, also say when it is due.
+        If some peers need only another heartbeat and the leader can send it, also say when it is due.
         """
         others = [peer for peer in peers if peer != leader]
-        silent = any(self.obstacle(leader, peer) == "silent" for peer in others)
+        can_send = (
+            self.stall_reason(leader) in (None, "disk") and leader not in self.situation.blocked
+        )
+        silent = can_send and any(self.obstacle(leader, peer) == "silent" for peer in others)
         return (
             *self.explain_obstacles(leader, others),
             *(self.explain_next_heartbeat(leader) if silent else ()),
@@ -73,6 +76,8 @@ class ReplicaView(Connections, Generic[N]):
             return Reason((phrase("waits.client.again", client=name, node=node_id),))
         prefix = f"{self.PHRASES}.waits.client"
         stalled = self.stall_reason(node_id)
+        if stalled == "disk" and node_id not in self.situation.blocked:
+            stalled = None  # The node may be able to reply without another write.
         if request.location == "door" or stalled is not None:
             summary = phrase(f"{prefix}.{stalled or 'paused'}", client=name, node=node_id)
             return Reason((summary,), (self.serve_commands(node_id),))

@@ -22,6 +22,9 @@ from tests.engine.waits import (
     run,
     unused_phrases,
 )
+from tests.explanations.facts import Facts
+from tests.explanations.oracle import check_claims
+from tests.paxos.hard_states import STATES, build
 
 MULTI_PAXOS = {"protocol": "multipaxos"}
 SINGLE_DECREE = {"protocol": "paxos"}
@@ -106,27 +109,27 @@ SITUATIONS = {
     ),
     "a gap before a chosen slot": (
         MULTI_PAXOS, GAP, ("client", "ben"),
-        "Slot 2 is chosen. But values are applied in the order of their slots, and slot 1 is not known.*knows of 1",
+        "counted a majority for slot 2. But values are applied in slot order.*for slot 1 yet.*knows of 1",
         [{"heartbeat": "node1"}],
     ),
     "news that has not arrived": (
         MULTI_PAXOS, [*ELECT_NODE1, *write_and_settle()], ("entry", "node2", 1, 1),
-        "Its slot is chosen, and node1 knows that. node2 hears of it",
+        "This value is chosen.*node1 has marked this slot as chosen",
         [{"heartbeat": "node1"}],
     ),
     "a value of an older ballot, while another is chosen": (
         MULTI_PAXOS, [*OLD_LEADER, *write_and_settle("y", to="node2"), *crash_all("node1")], ("entry", "node1", 1, 1),
-        "But node1 accepted its value for slot 1 in ballot 11, and node2 leads ballot 12: another value may have",
+        "But node1 accepted its value for slot 1 in ballot 11, not in node2's ballot 12. It cannot tell",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "an old leader's value": (
         MULTI_PAXOS, [*OLD_LEADER, *write_and_settle("y", to="node2")], ("entry", "node1", 1, 1),
-        "It will never be chosen: another value is chosen for this slot.",
+        "never be chosen: another value was chosen for this slot in ballot 12.",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "an old leader's client": (
         MULTI_PAXOS, [*OLD_LEADER, *write_and_settle("y", to="node2")], ("client", "ann"),
-        "ann gets an answer once node1 learns that it leads no more.",
+        "node1 can no longer commit slot 1.*tells ann that the outcome is unknown.",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "an old leader": (
@@ -141,7 +144,7 @@ SITUATIONS = {
     "all have forgotten what is chosen": (
         MULTI_PAXOS, [*ELECT_NODE1, *write_and_settle(), *beat(), *crash_all("node1", "node2", "node3")],
         ("entry", "node2", 1, 1),
-        "a majority has accepted one value in ballot 11. But no running server knows that. The next leader finds",
+        "a majority accepted it in ballot 11. It can never be lost.*No running node knows that yet.",
         [{"timeout": "node1"}, {"heartbeat": "node1"}],
     ),
     "a read that waits for its slot": (
@@ -170,7 +173,7 @@ SITUATIONS = {
     "two proposers, and nothing is chosen though all are up": (
         SINGLE_DECREE, [*OVERTAKEN, {"drop": "all"}], ("cluster",),
         "Nothing is chosen yet. node1 and node3 compete. Whenever one of them opens a higher ballot, the acceptors",
-        [{"timeout": "node1"}],
+        [{"timeout": "node3"}],
     ),
     "a proposer whose ballot was overtaken": (
         SINGLE_DECREE, [*OVERTAKEN, {"drop": "all"}], ("node", "node1"),
@@ -182,17 +185,17 @@ SITUATIONS = {
     ),
     "a majority has accepted, and nobody knows": (
         SINGLE_DECREE, [*PROPOSED, {"deliver": {"to": "node2"}}, {"crash": "node1"}, {"drop": "all"}], ("cluster",),
-        "A value is chosen, as a majority has accepted it in ballot 11. But no running server knows that",
-        [{"restart": "node1"}, {"read": {"key": "more", "to": "node1"}}],
+        "A value is chosen: a majority accepted it in ballot 11. No running node knows that yet.",
+        [{"read": {"key": "more", "to": "node2"}}],
     ),
     "the news does not get through": (
         SINGLE_DECREE, [{"isolate": "node3"}, *write_and_settle(to="node1")], ("node", "node3"),
-        "node1 knows it, and repeats it to node3 until node3 confirms that. The link from node1 to node3 is cut.",
+        "resends it to node3 until node3 acknowledges it. The link from node1 to node3 is cut.",
         [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
     ),
     "nobody repeats the news": (
         SINGLE_DECREE, [*write_and_settle(to="node1"), *crash_all("node2")], ("entry", "node2", 1, 1),
-        "A value is chosen, as node1 and node3 can tell, but nobody repeats it to node2.",
+        "marked as chosen on node1 and node3, but no node is resending it to node2.",
         [{"read": {"key": "more", "to": "node2"}}],
     ),
     "all is decided": (
@@ -252,34 +255,6 @@ def random_command(rng, sim):
     ))  # fmt: skip
 
 
-def majority_in_one_ballot(sim, index):
-    """Return whether a majority accepted a value for a slot in the same ballot."""
-    ballots = [
-        entry.get("term")
-        for state in sim.view()["nodes"].values()
-        if not state["stalled"]
-        for entry in state["log"]
-        if entry["index"] == index and not entry.get("gap")
-    ]
-    return any(ballots.count(ballot) > len(sim.node_ids) // 2 for ballot in ballots)
-
-
-def is_true(phrase, about, sim):
-    """Return whether a diagnosis sentence is consistent with the visible cluster state."""
-    nodes = sim.view()["nodes"].values()
-    known = max(state["commitIndex"] for state in nodes)
-    key = phrase.key.removeprefix("paxos.waits.")
-    if key == "slot.open":
-        return known < about[2] and not majority_in_one_ballot(sim, about[2])
-    if key in ("nothing", "duel"):
-        return not known
-    if key in ("slot.forgotten", "news.nobody"):
-        return all(state["commitIndex"] < about[-1] for state in nodes) if len(about) > 2 else True
-    if key in ("leader", "follower"):
-        return not any(state["state"] == "leader" and not state["crashed"] for state in nodes)
-    return True
-
-
 @pytest.mark.integration
 @pytest.mark.parametrize("seed", campaign(range(12), fast=2))
 def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
@@ -294,6 +269,7 @@ def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
         if rng.random() > 0.25:
             continue
         answers = sim.waiting()
+        assert list(check_claims(Facts(sim, answers))) == []
         assert [answer.about for answer in answers].count(("cluster",)) == 1
         waiting = [
             name for name, each in sim.view()["clients"].items() if each["outcome"] == "waiting"
@@ -306,10 +282,6 @@ def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
                 source.startswith(("Paxos Made Simple", "dissertation §6.2"))
                 for source in wait_sources(answer.reason.said)
             ), wording
-            assert all(is_true(phrase, answer.about, sim) for phrase in answer.reason.said), (
-                answer.about,
-                wording,
-            )
             if not answer.helps and not answer.passes:
                 continue
             fork = sim.fork()
@@ -351,6 +323,9 @@ def test_every_diagnosis_phrase_is_used():
         for made, commands, *_ in (*SITUATIONS.values(), *EXTRA_SCENARIOS)
     ]
     moments += [(sim, max(1, len(sim.events) - 1)) for sim, _ in moments]
+    moments += [(build(name), None) for name in STATES]
+    deposed = build("leader deposed")
+    moments += [(deposed, event.seq) for event in deposed.events if event.kind == "promised"]
     asked = run(MULTI_PAXOS, [*ELECT_NODE1, write()])
     moments += [(asked, event.seq) for event in asked.events if event.kind == "client_request"]
     for bugs in ([], ["shared-ballots"]):

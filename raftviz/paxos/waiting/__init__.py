@@ -11,8 +11,9 @@ from collections.abc import Callable, Iterator
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import NodeState
 from raftviz.paxos.state import PendingRequest as PendingRequest
-from raftviz.paxos.waiting import decision, leaders, log
-from raftviz.paxos.waiting.cluster_view import MAX_TIMEOUTS, ClusterView
+from raftviz.paxos.waiting import decision, leaders, log, nodes
+from raftviz.paxos.waiting.cluster_view import MAX_TIMEOUTS, ClusterView, knows_chosen
+from raftviz.paxos.waiting.fates import explain_verdict
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.connections import heartbeat_command, timeout_command, with_last_resort
 from raftviz.protocols.replica import Pending
@@ -29,11 +30,17 @@ def multi_paxos_waits(resume: Resume, situation: Situation) -> Iterator[Wait]:
     no_leader = leaders.explain_no_leader(cluster) if cluster.leader is None else None
 
     def explain_pending(node: PaxosNode, waiting: Pending) -> Reason:
-        key = "paxos.waits.write" if waiting.key is None else "paxos.waits.read"
-        if cluster.has_lost(node, waiting.index):
-            key = "paxos.waits.unknown"
-        summary = phrase(key, client=waiting.client, node=node.id, index=waiting.index)
-        return log.explain_slot(cluster, node, waiting.index, no_leader).with_summary(summary)
+        index, is_read = waiting.index, waiting.key is not None
+        if log.can_commit(cluster, node, index):
+            key = "paxos.waits.read" if is_read else "paxos.waits.write"
+        else:
+            key = "paxos.waits.unknown.read" if is_read else "paxos.waits.unknown"
+        summary = phrase(key, client=waiting.client, node=node.id, index=index)
+        if knows_chosen(node, index) or node.entry(index) is None:
+            return Reason((summary,))  # The node is about to reply, or to propose the request.
+        decided = not is_read and cluster.verdict(node, index) != "open"
+        fate = explain_verdict(cluster, node, index) if decided else ()
+        return log.explain_slot(cluster, node, index, no_leader).with_summary(summary, *fate)
 
     first = next(iter(cluster.nodes))
     timeouts: CommandSequence = (timeout_command(first),) * MAX_TIMEOUTS
@@ -49,7 +56,7 @@ def multi_paxos_waits(resume: Resume, situation: Situation) -> Iterator[Wait]:
         last_resort,
         (leaders.cluster_wait(cluster, no_leader),),
         cluster.request_waits(explain_pending),
-        leaders.node_waits(cluster, no_leader),
+        nodes.node_waits(cluster, no_leader),
         log.slot_waits(cluster, no_leader),
     )
 

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import replace
 
 from raftviz.paxos import bugs
-from raftviz.paxos.ballots import Ballot
-from raftviz.paxos.messages import Prepare, Promise
+from raftviz.paxos.ballots import Ballot, proposer_position
+from raftviz.paxos.messages import Accepted, Prepare, Promise
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.slots import Index
 from raftviz.paxos.state import NodeState, Role
+from raftviz.paxos.waiting.verdicts import Verdicts
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.connections import (
     count_with_status,
@@ -19,7 +21,7 @@ from raftviz.protocols.connections import (
     timeout_command,
 )
 from raftviz.protocols.replica_view import ReplicaView
-from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase
+from raftviz.protocols.waits import CommandSequence, Situation, Tally, Verdict, WaitPhrase, phrase
 
 MAX_TIMEOUTS = 3
 """Maximum number of phase 1 attempts needed. A node may first have to learn of a higher ballot."""
@@ -34,11 +36,68 @@ class ClusterView(ReplicaView[PaxosNode]):
         self, resume: Callable[[NodeId, NodeState], PaxosNode], situation: Situation
     ) -> None:
         super().__init__(resume, situation)
-        leaders = [
-            node for node in self.nodes.values() if is_leader(node.state) and self.is_up(node.id)
-        ]
-        self.leader = max(leaders, key=ballot_of, default=None)
-        """The leader with the highest ballot among the nodes that are up, or None."""
+        self.verdicts = Verdicts(situation, next(iter(self.nodes.values())).quorum_size)
+        self.yielding = [node.id for node in self.nodes.values() if self._is_yielding(node)]
+        """The nodes that have just promised another ballot, and give up their own in this step."""
+        for node_id in self.yielding:
+            node = self.nodes[node_id]
+            node.state = replace(node.state, role=node.IDLE_ROLE, proposer=None)
+        leaders = [node for node in self.nodes.values() if is_leader(node.state)]
+        self.leaders = sorted(leaders, key=ballot_of, reverse=True)
+        """The nodes that consider themselves the leader, highest ballot first."""
+        self.leader = next((node for node in self.leaders if not self.is_superseded(node)), None)
+        """The leader whose ballot a majority can still accept, or None."""
+
+    def _is_yielding(self, node: PaxosNode) -> bool:
+        final = self.situation.final_states[node.id]
+        return (
+            node.state.role is not node.IDLE_ROLE
+            and final.role is node.IDLE_ROLE
+            and proposer_position(ballot_of(node)) != node.position
+        )
+
+    def is_inside_step(self, node: PaxosNode) -> bool:
+        """Return whether a node has started handling an input and has not finished."""
+        return self.situation.states[node.id] is not self.situation.final_states[node.id]
+
+    def verdict(self, node: PaxosNode, index: Index) -> Verdict:
+        """Return the fate of a node's entry in slot `index`."""
+        return self.verdicts.verdict(index, node.entry(index))
+
+    def is_superseded(self, node: PaxosNode) -> bool:
+        """Return whether too many nodes have promised higher ballots for a node's own to succeed."""
+        return not node.is_majority(self.verdicts.acceptors_for(ballot_of(node)))
+
+    def can_count_majority(self, node: PaxosNode, index: Index) -> bool:
+        """Return whether a proposer can still count a majority for a slot in its current ballot.
+
+        A superseded one can, if enough acceptors accepted before they made their higher promises.
+        """
+        final = self.situation.final_states[node.id]
+        if not self.is_superseded(node) or final.volatile.commit_index >= index:
+            return True
+        ballot = ballot_of(node)
+        acceptors = set(self.verdicts.acceptors_for(ballot))
+        acceptors.update(final.proposer.acceptances.get(index, ()) if final.proposer else ())
+        for flight in self.verdicts.deliverable:
+            reply = flight.message
+            if isinstance(reply, Accepted) and reply.ballot == ballot and index in reply.slots:
+                acceptors.add(flight.source)
+        return node.is_majority(acceptors)
+
+    def higher_promises(self, node: PaxosNode) -> list[NodeId]:
+        """Return the nodes that have promised a higher ballot than `node` has."""
+        return [peer for peer in node.peers if ballot_of(self.nodes[peer]) > ballot_of(node)]
+
+    def explain_superseded(self, node: PaxosNode) -> WaitPhrase:
+        """Return a phrase saying that the cluster has moved past a proposer's or leader's ballot."""
+        key = "paxos.waits.leader.superseded" if is_leader(node.state) else "paxos.waits.superseded"
+        highest = max(map(ballot_of, self.nodes.values()))
+        return phrase(key, node=node.id, own=ballot_of(node), term=highest)
+
+    def explain_stall(self, node_id: NodeId) -> tuple[WaitPhrase, ...]:
+        """Return a phrase saying why a node is stalled, or nothing if it is running."""
+        return self.explain_obstacles("", [node_id] if node_id in self.situation.stalled else [])
 
     @property
     def shares_ballots(self) -> bool:
@@ -58,14 +117,21 @@ class ClusterView(ReplicaView[PaxosNode]):
     def rejection_reason(self, sender_id: NodeId, peer: NodeId) -> str:
         """Return the reason code "paxos.ballot" if `peer` would reject the ballot of `sender_id`.
 
-        Otherwise return "silent". The test runs on a copy of `peer`.
+        Otherwise return "silent". The test runs on a copy of `peer`. Only a proposer's requests
+        can be rejected.
         """
+        if self.nodes[sender_id].state.proposer is None:
+            return "silent"
         copy = self.resume(peer, self.nodes[peer].state)
         replies = sent_messages(
             peer, copy.receive(sender_id, Prepare(ballot_of(self.nodes[sender_id]), 1))
         )
         rejects = any(isinstance(each, Promise) and not each.promised for *_, each in replies)
         return "paxos.ballot" if rejects else "silent"
+
+    def explain_awaited(self, leader: NodeId, peers: Iterable[NodeId]) -> tuple[WaitPhrase, ...]:
+        """Return phrases that explain why `leader` is waiting for each peer, or is itself stalled."""
+        return (*self.explain_stall(leader), *super().explain_awaited(leader, peers))
 
     def explain_missing(
         self, sender_id: NodeId, tally: Tally, wanted: str
@@ -79,30 +145,18 @@ class ClusterView(ReplicaView[PaxosNode]):
         asked = (peer for peer in others if peer != sender_id)
         lost = [peer for peer in asked if self.obstacle(sender_id, peer) == "silent"]
         phrases = self.explain_obstacles(sender_id, others)
+        # Inside a step, a node may be handling the very message that seems to be missing.
+        if any(map(self.is_inside_step, map(self.nodes.__getitem__, (sender_id, *lost)))):
+            return phrases
         return (*phrases, peers_phrase("paxos.lost", lost, sender_id)) if lost else phrases
 
     def informed_nodes(self, index: Index) -> list[NodeId]:
-        """Return the nodes that are up and know that all slots up to `index` are chosen."""
+        """Return the nodes that are up and have committed slot `index` or counted its majority."""
         return [
             node_id
             for node_id, node in self.nodes.items()
-            if knows_chosen(node, index) and self.is_up(node_id)
+            if self.is_up(node_id) and (knows_chosen(node, index) or has_counted(node, index))
         ]
-
-    def has_lost(self, node: PaxosNode, index: Index) -> bool:
-        """Return whether a node's entry in slot `index` differs from the chosen value.
-
-        Every entry from the choosing ballot or a later one holds the chosen value (P2b).
-        """
-        chosen = self.situation.committed(index)
-        held = node.state.persistent.slots.entry(index)
-        if chosen is None or held is None or held.ballot >= chosen.term:
-            return False
-        others = (each.state.persistent.slots.entry(index) for each in self.nodes.values())
-        return any(
-            other is not None and other.ballot >= chosen.term and other.value != held.value
-            for other in others
-        )
 
     def serve_commands(self, node_id: NodeId) -> CommandSequence:
         """Return the commands that let a stalled node serve its requests, if need be in a new ballot."""
@@ -122,6 +176,12 @@ def is_leader(state: NodeState) -> bool:
 def knows_chosen(node: PaxosNode, index: Index) -> bool:
     """Return whether a node knows that all slots up to `index` are chosen."""
     return node.state.volatile.commit_index >= index
+
+
+def has_counted(node: PaxosNode, index: Index) -> bool:
+    """Return whether a proposer has counted a majority for a slot that it has not committed yet."""
+    proposer = node.state.proposer
+    return proposer is not None and node.is_majority(proposer.acceptances.get(index, ()))
 
 
 def knows_chosen_predicate(node_id: NodeId, index: Index) -> Callable[[Situation], bool]:

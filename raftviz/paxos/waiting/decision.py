@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from raftviz.paxos.ballots import proposer_position
 from raftviz.paxos.decision import SLOT, SingleDecreeNode
+from raftviz.paxos.messages import Learn
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import Role
 from raftviz.paxos.waiting.cluster_view import (
@@ -20,6 +21,8 @@ from raftviz.paxos.waiting.cluster_view import (
     promise_tally,
     tally_params,
 )
+from raftviz.paxos.waiting.fates import explain_verdict
+from raftviz.paxos.waiting.verdicts import proposal_of
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.connections import heartbeat_command, timeout_command
 from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, WaitPhrase, phrase
@@ -38,23 +41,36 @@ def cluster_wait(cluster: ClusterView) -> Wait:
     chosen = cluster.situation.committed(SLOT)
     if not uninformed:
         node = next(iter(cluster.nodes.values()))
-        held = node.state.persistent.slots.entry(SLOT)
-        assert held is not None
         others = (each.state.persistent.slots.entry(SLOT) for each in cluster.nodes.values())
-        if any(other is not None and other.value != held.value for other in others):
-            divided = phrase("paxos.waits.divided")
-            return Wait(("cluster",), Reason((divided,)), lambda _: False, main=True)
-        ballot = held.ballot if chosen is None else chosen.term
-        winner = node.members[proposer_position(ballot) - 1]
-        key = "paxos.waits.decided" + (".shared" if cluster.shares_ballots else "")
-        decided = phrase(key, node=winner, term=ballot)
+        if len({proposal_of(other).value for other in others}) > 1:
+            decided = phrase("paxos.waits.divided")
+        elif chosen is None or cluster.situation.voided:
+            decided = phrase("paxos.waits.agreed")
+        else:
+            winner = node.members[proposer_position(chosen.term) - 1]
+            decided = phrase("paxos.waits.decided", node=winner, term=chosen.term)
         return Wait(("cluster",), Reason((decided,)), lambda _: False, main=True)
     if chosen is not None:
-        why = explain_unlearned(cluster, cluster.nodes[uninformed[0]])
-        return Wait(("cluster",), why, knows_chosen_predicate(uninformed[0], SLOT), main=True)
+        # Until a node knows the value, the cluster waits for the proposer that is closest to it.
+        proposers = [] if cluster.informed_nodes(SLOT) else _active_proposers(cluster)
+        running = [each for each in uninformed if each not in cluster.situation.stalled]
+        node = proposers[0] if proposers else cluster.nodes[(running or uninformed)[0]]
+        why = explain_unlearned(cluster, node).with_summary(*_explain_chosen(cluster))
+        return Wait(("cluster",), why, knows_chosen_predicate(node.id, SLOT), main=True)
     why = explain_undecided(cluster)
     explanation = (phrase("paxos.waits.nothing"), *why.said)
     return Wait(("cluster",), replace(why, said=explanation), _any_node_knows, main=True)
+
+
+def _explain_chosen(cluster: ClusterView) -> tuple[WaitPhrase, ...]:
+    """Return phrases saying that a value is chosen, and whether any node knows that."""
+    chosen = cluster.situation.committed(SLOT)
+    assert chosen is not None
+    key = "paxos.waits.chosen.voided" if cluster.situation.voided else "paxos.waits.chosen"
+    unknown = (
+        () if cluster.informed_nodes(SLOT) else (phrase("paxos.waits.slot.unknown", index=SLOT),)
+    )
+    return (phrase(key, term=chosen.term), *unknown)
 
 
 def _any_node_knows(later: Situation) -> bool:
@@ -67,14 +83,15 @@ def explain_undecided(cluster: ClusterView) -> Reason:
     if not proposers:
         best = min(cluster.nodes, key=lambda each: len(cluster.majority_commands(each)))
         reconnect = cluster.majority_commands(best)
-        explanation = (
-            phrase("paxos.waits.nothing.asked"),
-            *(cluster.explain_unreachable(best) if reconnect else ()),
-        )
-        return Reason(explanation, ((*reconnect, cluster.write_command(best)),))
+        write = (*reconnect, cluster.write_command(best))
+        if stalled := _explain_stalled_proposer(cluster):
+            return replace(stalled, ways=(*stalled.ways, write))
+        unreachable = cluster.explain_unreachable(best) if reconnect else ()
+        return Reason((phrase("paxos.waits.nothing.asked"), *unreachable), (write,))
     first = proposers[0]
     why = explain_proposer(cluster, first)
-    rivals = [node.id for node in proposers if not cluster.majority_commands(node.id)]
+    ready = {node.id for node in proposers if not cluster.majority_commands(node.id)}
+    rivals = [node_id for node_id in cluster.nodes if node_id in ready]
     if len(rivals) > 1:
         why = Reason((phrase("paxos.waits.duel", servers=rivals),), why.ways)
     # A read does not get a value chosen, so a write may be needed too.
@@ -82,13 +99,32 @@ def explain_undecided(cluster: ClusterView) -> Reason:
 
 
 def _active_proposers(cluster: ClusterView) -> list[PaxosNode]:
-    """Return the running nodes with waiting clients, those closest to reaching a majority first."""
+    """Return the running nodes with waiting clients, those closest to succeeding first."""
     proposers = [
         node
         for node in cluster.nodes.values()
         if has_pending_request(node) and node.id not in cluster.situation.stalled
     ]
-    return sorted(proposers, key=lambda node: len(cluster.majority_commands(node.id)))
+    return sorted(
+        proposers,
+        key=lambda node: (not _can_succeed(cluster, node), len(cluster.majority_commands(node.id))),
+    )
+
+
+def _can_succeed(cluster: ClusterView, node: PaxosNode) -> bool:
+    """Return whether a node is running a ballot in which it can still count a majority."""
+    return node.state.proposer is not None and cluster.can_count_majority(node, SLOT)
+
+
+def _explain_stalled_proposer(cluster: ClusterView) -> Reason | None:
+    """Explain that a node with a waiting client is stalled, or return None if there is none."""
+    for node_id in cluster.situation.stalled:
+        if has_pending_request(cluster.nodes[node_id]):
+            explanation = phrase("paxos.waits.proposer", node=node_id)
+            return Reason(
+                (explanation, *cluster.explain_stall(node_id)), (cluster.serve_commands(node_id),)
+            )
+    return None
 
 
 def explain_proposer(cluster: ClusterView, node: PaxosNode) -> Reason:
@@ -96,61 +132,59 @@ def explain_proposer(cluster: ClusterView, node: PaxosNode) -> Reason:
     again: CommandSequence = ({"timeout": node.id},)
     ways = (again, (*cluster.majority_commands(node.id), *again * MAX_TIMEOUTS))
     ballot = ballot_of(node)
+    if knows_chosen(node, SLOT):
+        return Reason((phrase("paxos.waits.knows", node=node.id),))
+    if node.state.role is Role.ACCEPTOR:
+        other = node.members[proposer_position(ballot) - 1]
+        key = "paxos.waits.opened" if other == node.id else "paxos.waits.overtaken"
+        # A node that has lost its disk can be overtaken by an earlier ballot of its own.
+        if cluster.shares_ballots or (other == node.id and not cluster.is_inside_step(node)):
+            key = "paxos.waits.overtaken.shared"
+        return Reason((phrase(key, node=node.id, other=other, term=ballot),), ways)
+    superseded = () if _can_succeed(cluster, node) else (cluster.explain_superseded(node),)
     if node.state.role is Role.PREPARING:
         tally = promise_tally(cluster, node)
         explanation = phrase(
             "paxos.waits.promises.propose", node=node.id, **tally_params(tally, "granted")
         )
-        return Reason(
-            (explanation, *cluster.explain_missing(node.id, tally, "granted")), ways, (tally,)
-        )
-    if node.state.role is Role.PROPOSING:
-        tally = acceptance_tally(cluster, node, SLOT)
-        params = tally_params(tally, "counted")
-        explanation = phrase("paxos.waits.acceptances", node=node.id, term=ballot, **params)
-        lost = explain_lost_acceptances(cluster, node, tally, SLOT)
-        missing = cluster.explain_missing(node.id, tally, "counted")
-        return Reason((explanation, *lost, *missing), ways, (tally,), (ballot, ballot))
-    other = node.members[proposer_position(ballot) - 1]
-    key = "paxos.waits.opened" if other == node.id else "paxos.waits.overtaken"
-    if cluster.shares_ballots:
-        key = "paxos.waits.overtaken.shared"
-    return Reason((phrase(key, node=node.id, other=other, term=ballot),), ways)
+        missing = cluster.explain_missing(node.id, tally, "granted")
+        return Reason((explanation, *missing, *superseded), ways, (tally,))
+    tally = acceptance_tally(cluster, node, SLOT)
+    params = tally_params(tally, "counted")
+    explanation = phrase("paxos.waits.acceptances", node=node.id, term=ballot, **params)
+    lost = explain_lost_acceptances(cluster, node, tally, SLOT)
+    missing = cluster.explain_missing(node.id, tally, "counted")
+    return Reason((explanation, *lost, *missing, *superseded), ways, (tally,), (ballot, ballot))
 
 
 def explain_unlearned(cluster: ClusterView, node: PaxosNode) -> Reason:
     """Explain why a node has not learned the chosen value."""
-    chosen = cluster.situation.committed(SLOT)
-    announcers = [
-        each.id
-        for each in cluster.nodes.values()
-        if node.id in each.state.unacknowledged and cluster.is_up(each.id)
-    ]
-    others = cluster.informed_nodes(SLOT)
     read_commands: CommandSequence = (
         *cluster.majority_commands(node.id),
         cluster.read_command(node.id),
         *(timeout_command(node.id),) * MAX_TIMEOUTS,
     )
-    explanation: tuple[WaitPhrase, ...]
-    if announcers:
-        explanation = (phrase("paxos.waits.news", node=node.id, other=announcers[0]),)
-        explanation = (*explanation, *cluster.explain_awaited(announcers[0], [node.id]))
-        fix = (
-            *cluster.reconnect_commands(announcers[0], node.id),
-            heartbeat_command(announcers[0]),
-        )
-        return Reason(explanation, (fix, read_commands))
-    proposers = [node] if has_pending_request(node) else []
-    if others:
-        explanation = (phrase("paxos.waits.news.asked", node=node.id, others=others),)
+    stalled = cluster.explain_stall(node.id)
+    for other in cluster.nodes.values():
+        if node.id in other.state.unacknowledged:
+            news = phrase("paxos.waits.news", node=node.id, other=other.id)
+            fix = (*cluster.reconnect_commands(other.id, node.id), heartbeat_command(other.id))
+            return Reason(
+                (news, *cluster.explain_awaited(other.id, [node.id])), (fix, read_commands)
+            )
+    for flight in cluster.situation.in_flight:
+        if isinstance(flight.message, Learn) and flight.target == node.id and not flight.lost:
+            sent = phrase("paxos.waits.news.sent", node=node.id, other=flight.source)
+            return Reason((sent, *stalled), (read_commands,))
+    if others := [each for each in cluster.informed_nodes(SLOT) if each != node.id]:
+        explanation = phrase("paxos.waits.news.asked", node=node.id, others=others)
+        proposers = [node] if has_pending_request(node) and not stalled else []
     else:
-        explanation = (phrase("paxos.waits.news.nobody", term=chosen.term if chosen else 0),)
-        proposers = proposers or _active_proposers(cluster)
-    if proposers:
-        why = explain_proposer(cluster, proposers[0])
-        return replace(why, said=(*explanation, *why.said), ways=(*why.ways, read_commands))
-    return Reason(explanation, (read_commands,))
+        explanation = phrase("paxos.waits.news.nobody", node=node.id)
+        proposers = _active_proposers(cluster)
+    why = explain_proposer(cluster, proposers[0]) if proposers else None
+    why = why or (None if others else _explain_stalled_proposer(cluster)) or Reason(stalled)
+    return replace(why, said=(explanation, *why.said), ways=(*why.ways, read_commands))
 
 
 def node_waits(cluster: ClusterView) -> Iterator[Wait]:
@@ -183,7 +217,8 @@ def _node_wait(cluster: ClusterView, node: PaxosNode) -> Wait:
             topic, explain_proposer(cluster, node), _no_pending_predicate(node.id), main=True
         )
     if cluster.situation.committed(SLOT) is not None:
-        return Wait(topic, explain_unlearned(cluster, node), knows_chosen_predicate(node.id, SLOT))
+        why = explain_unlearned(cluster, node).with_summary(*_explain_chosen(cluster))
+        return Wait(topic, why, knows_chosen_predicate(node.id, SLOT))
     return Wait(topic, Reason((phrase("paxos.waits.acceptor", node=node.id),)), lambda _: False)
 
 
@@ -204,11 +239,9 @@ def slot_waits(cluster: ClusterView) -> Iterator[Wait]:
         over = knows_chosen_predicate(node_id, SLOT)
         if cluster.situation.committed(SLOT) is None:
             why = explain_undecided(cluster)
-            explanation = (phrase("paxos.waits.slot.open"), *why.said)
             read = (*cluster.majority_commands(node_id), cluster.read_command(node_id))
-            why = replace(why, said=explanation, ways=tuple((*fix, *read) for fix in why.ways))
+            why = replace(why, ways=tuple((*fix, *read) for fix in why.ways))
         else:
             why = explain_unlearned(cluster, node)
-            if cluster.has_lost(node, SLOT):
-                why = replace(why, said=(phrase("paxos.waits.slot.lost", node=node_id), *why.said))
-        yield Wait(("entry", node_id, SLOT, SLOT), why, over)
+        why = why.with_summary(*explain_verdict(cluster, node, SLOT))
+        yield Wait(("entry", node_id, SLOT, SLOT), why, over, verdict=cluster.verdict(node, SLOT))

@@ -11,16 +11,22 @@ from raftviz.paxos import learning
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.slots import Index
 from raftviz.paxos.waiting.cluster_view import (
+    MAX_TIMEOUTS,
     ClusterView,
     acceptance_tally,
     ballot_of,
     explain_lost_acceptances,
+    has_counted,
     is_leader,
     knows_chosen,
     knows_chosen_predicate,
     tally_params,
 )
-from raftviz.protocols.connections import heartbeat_command, missing_members
+from raftviz.paxos.waiting.fates import explain_verdict
+from raftviz.paxos.waiting.leaders import explain_rejected_leader, explain_vacancy
+from raftviz.paxos.waiting.nodes import explain_stale_leader
+from raftviz.protocols.base import NodeId
+from raftviz.protocols.connections import heartbeat_command, missing_members, timeout_command
 from raftviz.protocols.waits import CommandSequence, PhraseParam, Reason, Wait, WaitPhrase, phrase
 
 MAX_WRITES = 5
@@ -34,51 +40,59 @@ def slot_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]
     """
     for node_id, node in cluster.nodes.items():
         first, last = node.state.volatile.commit_index + 1, node.state.persistent.slots.last_index
-        group_key = partial(_group_key, cluster, node, _first_uncertain_slot(cluster, node, last))
+        uncertain = {each.id: _first_uncertain_slot(node, each, last) for each in cluster.leaders}
+        group_key = partial(_group_key, cluster, node, uncertain)
         for _, group in groupby(range(first, last + 1), group_key):
             indexes = list(group)
             why = explain_slot(cluster, node, indexes[-1], no_leader)
-            topic = ("entry", node_id, indexes[0], indexes[-1])
-            over = knows_chosen_predicate(node_id, indexes[-1])
-            yield Wait(topic, why, over, main=cluster.leader is node)
+            yield Wait(
+                ("entry", node_id, indexes[0], indexes[-1]),
+                why.with_summary(*explain_verdict(cluster, node, indexes[-1])),
+                knows_chosen_predicate(node_id, indexes[-1]),
+                main=cluster.leader is node,
+                verdict=cluster.verdict(node, indexes[-1]),
+            )
 
 
 def _group_key(
-    cluster: ClusterView, node: PaxosNode, uncertain: Index, index: Index
+    cluster: ClusterView, node: PaxosNode, uncertain: dict[NodeId, Index], index: Index
 ) -> tuple[object, ...]:
-    """Return a key for grouping adjacent slots that are uncommitted for the same reason."""
-    if _only_leader_knows(cluster, node, index):
-        return (index < uncertain,)
+    """Return a key for grouping adjacent slots that have the same fate and wait for the same reason."""
     chosen = cluster.situation.committed(index)
+    fate = (cluster.verdict(node, index), chosen and chosen.term, node.entry(index) is None)
+    if (informant := _informant(cluster, node, index)) is not None:
+        return fate, informant.id, index < uncertain[informant.id]
     ballots = [
-        held and held.ballot
-        for held in (each.state.persistent.slots.entry(index) for each in cluster.nodes.values())
+        held and held.ballot for held in (each.entry(index) for each in cluster.nodes.values())
     ]
-    proposers = [each.state.proposer for each in cluster.nodes.values() if is_leader(each.state)]
+    proposers = [each.state.proposer for each in cluster.leaders]
     counted = [proposer and proposer.acceptances.get(index) for proposer in proposers]
-    lost = cluster.has_lost(node, index)
-    return chosen and chosen.term, ballots, counted, cluster.informed_nodes(index), lost
+    can_count = is_leader(node.state) and cluster.can_count_majority(node, index)
+    return fate, ballots, counted, cluster.informed_nodes(index), can_count
 
 
-def _only_leader_knows(cluster: ClusterView, node: PaxosNode, index: Index) -> bool:
-    """Return whether the node is not a leader and the leader knows that slot `index` is chosen."""
-    return (
-        not is_leader(node.state)
-        and cluster.leader is not None
-        and knows_chosen(cluster.leader, index)
-    )
+def _informant(cluster: ClusterView, node: PaxosNode, index: Index) -> PaxosNode | None:
+    """Return a leader that has committed slot `index` and whose ballot the follower `node` accepts.
+
+    A superseded leader qualifies only if there is no other.
+    """
+    if is_leader(node.state):
+        return None
+    for leader in [cluster.leader] if cluster.leader else cluster.leaders:
+        if knows_chosen(leader, index) and ballot_of(leader) >= ballot_of(node):
+            return leader
+    return None
 
 
-def _first_uncertain_slot(cluster: ClusterView, node: PaxosNode, last: Index) -> Index:
+def _first_uncertain_slot(node: PaxosNode, leader: PaxosNode, last: Index) -> Index:
     """Return the node's first uncommitted slot that was not accepted in the leader's ballot.
 
     The node cannot assume that its value there is the chosen one. Return `last` + 1 if no slot up
     to `last` qualifies.
     """
-    leader = cluster.leader
     for index in range(node.state.volatile.commit_index + 1, last + 1):
         held = node.state.persistent.slots.entry(index)
-        if leader is None or not learning.is_chosen_value(held, ballot_of(leader)):
+        if not learning.is_chosen_value(held, ballot_of(leader)):
             return index
     return last + 1
 
@@ -89,15 +103,17 @@ def explain_slot(
     """Explain why a node does not know that slot `index` is chosen."""
     if is_leader(node.state):
         return _explain_at_leader(cluster, node, index)
+    if (informant := _informant(cluster, node, index)) is not None:
+        return _explain_unlearned(cluster, node, informant, index)
     leader = cluster.leader
     if leader is None:
         assert no_leader is not None
         return _explain_without_leader(cluster, node, index, no_leader)
-    if _only_leader_knows(cluster, node, index):
-        return _explain_unlearned(cluster, node, leader, index)
-    held = node.state.persistent.slots.entry(index)
+    if ballot_of(node) > ballot_of(leader):
+        return explain_rejected_leader(cluster, node, leader)
+    held = node.entry(index)
     params = _leader_params(leader, node)
-    if leader.state.persistent.slots.entry(index) is None:
+    if cluster.situation.final_states[leader.id].persistent.slots.last_index < index:
         missing = index - leader.state.persistent.slots.last_index
         writes: CommandSequence = (cluster.write_command(),) * min(missing, MAX_WRITES)
         reconnect = (
@@ -108,9 +124,7 @@ def explain_slot(
         return Reason((phrase("paxos.waits.slot.absent", **params),), ways)
     why = _explain_at_leader(cluster, leader, index)
     explanation: tuple[WaitPhrase, ...] = ()
-    if held is None:
-        explanation = (phrase("paxos.waits.slot.empty", node=node.id),)
-    elif held.ballot != ballot_of(leader):
+    if held is not None and held.ballot != ballot_of(leader):
         explanation = (phrase("paxos.waits.slot.older", old=held.ballot, **params),)
     (first, *rest) = why.ways
     catch_up = (*first, *cluster.catch_up_commands(leader.id, node.id))
@@ -131,7 +145,7 @@ def _explain_unlearned(
     """
     params = _leader_params(leader, node)
     explanation = [phrase("paxos.waits.slot.news", **params)]
-    uncertain = _first_uncertain_slot(cluster, node, index)
+    uncertain = _first_uncertain_slot(node, leader, index)
     if uncertain <= index:
         held = node.state.persistent.slots.entry(uncertain)
         key = "paxos.waits.slot.unsure" if held else "paxos.waits.slot.gap"
@@ -142,58 +156,60 @@ def _explain_unlearned(
 
 def _explain_at_leader(cluster: ClusterView, leader: PaxosNode, index: Index) -> Reason:
     """Explain what a leader needs to commit a slot: more acceptances, or an earlier slot."""
-    proposer, ballot = leader.state.proposer, ballot_of(leader)
-    assert proposer is not None
+    if not can_commit(cluster, leader, index):
+        why = explain_stale_leader(cluster, leader)
+        return replace(why, ways=tuple(_then_catch_up(cluster, fix, leader) for fix in why.ways))
+    ballot = ballot_of(leader)
     explanation: list[WaitPhrase] = []
     first = index
-    if leader.is_majority(proposer.acceptances.get(index, ())):
-        first = next(
-            slot
-            for slot in range(leader.state.volatile.commit_index + 1, index + 1)
-            if slot == index or not leader.is_majority(proposer.acceptances.get(slot, ()))
-        )
-        explanation.append(phrase("paxos.waits.slot.blocked", index=index, first=first))
-    newest = cluster.leader
-    if newest is not None and cluster.has_lost(leader, first):
-        lost = phrase("paxos.waits.slot.lost", node=leader.id)
-        awaited = cluster.explain_awaited(newest.id, [leader.id])
-        return Reason(
-            (*explanation, lost, *awaited), (cluster.catch_up_commands(newest.id, leader.id),)
-        )
+    if has_counted(leader, index):
+        slots = range(leader.state.volatile.commit_index + 1, index)
+        first = next((slot for slot in slots if not has_counted(leader, slot)), index)
+        if first < index:
+            explanation.append(
+                phrase("paxos.waits.slot.blocked", leader=leader.id, index=index, first=first)
+            )
     tally = acceptance_tally(cluster, leader, first)
-    if cluster.situation.committed(first) is not None:
-        explanation.append(phrase("paxos.waits.slot.uncounted", leader=leader.id))
     params = tally_params(tally, "counted")
     explanation.append(phrase("paxos.waits.acceptances", node=leader.id, term=ballot, **params))
-    if (stalled := cluster.stall_reason(leader.id)) is not None:
-        explanation.append(phrase(f"paxos.waits.leader.{stalled}", node=leader.id, term=ballot))
     explanation += explain_lost_acceptances(cluster, leader, tally, first)
     explanation += cluster.explain_awaited(leader.id, missing_members((tally,), "counted"))
     reconnect = cluster.quorum_commands(leader.id, (tally,), "counted", preferred="there")
     ways: tuple[CommandSequence, ...] = ((*reconnect, heartbeat_command(leader.id)),)
-    if newest is not None and newest is not leader:
-        ways = (*ways, cluster.catch_up_commands(newest.id, leader.id))
+    if cluster.is_superseded(leader):
+        explanation.append(cluster.explain_superseded(leader))
+    if cluster.leader is not None and cluster.leader is not leader:
+        ways = (*ways, cluster.catch_up_commands(cluster.leader.id, leader.id))
     return Reason(
         tuple(explanation), ways, (acceptance_tally(cluster, leader, index),), (ballot, ballot)
     )
+
+
+def can_commit(cluster: ClusterView, node: PaxosNode, index: Index) -> bool:
+    """Return whether a node can still commit all slots up to `index` as the leader of its ballot."""
+    if not is_leader(node.state):
+        return False
+    slots = range(index, node.state.volatile.commit_index, -1)
+    return not cluster.is_superseded(node) or all(
+        cluster.can_count_majority(node, slot) for slot in slots
+    )
+
+
+def _then_catch_up(cluster: ClusterView, fix: CommandSequence, node: PaxosNode) -> CommandSequence:
+    """Extend a fix that makes a leader step down, so that it also gets its slots chosen."""
+    return (*fix, *cluster.majority_commands(node.id), *(timeout_command(node.id),) * MAX_TIMEOUTS)
 
 
 def _explain_without_leader(
     cluster: ClusterView, node: PaxosNode, index: Index, no_leader: Reason
 ) -> Reason:
     """Explain a slot that waits for a new leader to discover and re-propose its value."""
-    chosen = cluster.situation.committed(index)
-    others = cluster.informed_nodes(index)
-    if cluster.has_lost(node, index):
-        explanation = phrase("paxos.waits.slot.lost", node=node.id)
-    elif others:
-        explanation = phrase("paxos.waits.slot.unheard", node=node.id, others=others)
-    elif chosen is not None:
-        explanation = phrase("paxos.waits.slot.forgotten", term=chosen.term)
-    else:
-        explanation = phrase("paxos.waits.slot.open")
+    others = [each for each in cluster.informed_nodes(index) if each != node.id]
+    unheard = phrase("paxos.waits.slot.unheard", node=node.id, others=others, index=index)
     ways = tuple(
         (*fix, *cluster.catch_up_commands(str(fix[-1]["timeout"]), node.id))
         for fix in no_leader.ways
     )
-    return Reason((explanation, *no_leader.said), ways)
+    return Reason(
+        (*((unheard,) if others else ()), *explain_vacancy(cluster), *no_leader.said), ways
+    )

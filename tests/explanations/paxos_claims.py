@@ -1,0 +1,365 @@
+"""What each sentence of a Paxos or Multi-Paxos explanation claims (see `claims`)."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from tests.explanations.claims import Claim, Said, all_of, each_peer, verdict
+from tests.explanations.continuations import Future
+from tests.explanations.scenarios import SETTLE
+
+# The state of the cluster.
+
+
+def majority(s: Said) -> int:
+    return len(s.facts.nodes) // 2 + 1
+
+
+def ballot(s: Said, node: str) -> int:
+    return s.facts.nodes[node]["term"]
+
+
+def leads(s: Said, node: str) -> bool:
+    return s.facts.nodes[node]["state"] == "leader"
+
+
+def is_healthy(s: Said, node: str) -> bool:
+    return not any(s.facts.nodes[node][flag] for flag in ("crashed", "paused", "stalled"))
+
+
+def is_superseded(s: Said, node: str) -> bool:
+    """Return whether the promises on disk leave no majority for a node's ballot."""
+    promises = [each["disk"]["term"] for each in s.facts.nodes.values()]
+    return sum(promise <= ballot(s, node) for promise in promises) < majority(s)
+
+
+def is_leader(s: Said, node: str) -> bool:
+    return leads(s, node) and not is_superseded(s, node)
+
+
+def reached_by(s: Said, node: str) -> list[str]:
+    """Return the healthy nodes that can exchange messages with a node, including itself."""
+    return [
+        peer
+        for peer in s.facts.nodes
+        if is_healthy(s, peer)
+        and (peer == node or not (s.facts.is_cut(node, peer) or s.facts.is_cut(peer, node)))
+    ]
+
+
+def counted(s: Said, node: str, index: int) -> int:
+    return len(s.facts.nodes[node]["acceptances"].get(str(index), ()))
+
+
+def knows(s: Said, node: str, index: int = 1) -> bool:
+    state = s.facts.nodes[node]
+    informed = state["commitIndex"] >= index or counted(s, node, index) >= majority(s)
+    return informed and not state["crashed"]
+
+
+def chosen_ballots(s: Said) -> dict[int, int]:
+    """Map each slot to the first ballot in which a majority persisted an acceptance for it."""
+    unsaved: dict[str, list[tuple[int, int]]] = {node: [] for node in s.facts.nodes}
+    saved, found = set(), {}
+    tally: Counter[tuple[int, int]] = Counter()
+    for event in s.sim.events:
+        if event.kind == "accepted":
+            unsaved[event.node].append((event.data["index"], event.data["term"]))
+        elif event.kind in ("persisted", "crashed"):
+            for slot in unsaved[event.node] if event.kind == "persisted" else ():
+                tally[slot] += (event.node, slot) not in saved
+                saved.add((event.node, slot))
+                if tally[slot] >= majority(s):
+                    found.setdefault(*slot)
+            unsaved[event.node] = []
+    return found
+
+
+def slots(s: Said) -> range:
+    """Return the slots that a sentence is about."""
+    about = s.answer.about
+    first, last = about[2:] if about[0] == "entry" else (s.params.get("index", 1),) * 2
+    return range(first, last + 1)
+
+
+def chosen_in(s: Said) -> set[int | None]:
+    """Return the ballots that chose the sentence's slots, with None for an undecided slot."""
+    found = chosen_ballots(s)
+    return {found.get(index) for index in slots(s)}
+
+
+def holds(s: Said) -> list[dict | None]:
+    return [s.facts.entry(s["node"], index) for index in slots(s)]
+
+
+def has_timer(s: Said, name: str) -> bool:
+    return name in s.node["timers"]
+
+
+# Claims that several sentences share.
+
+
+def is_chosen(s: Said) -> bool:
+    return chosen_in(s) == {s["term"]}
+
+
+def is_undecided(s: Said) -> bool:
+    return chosen_in(s) == {None}
+
+
+def is_intact(s: Said) -> bool:
+    return not s.facts.voided
+
+
+def leads_ballot(name: str) -> Claim:
+    """Return the claim that the node in the placeholder `name` is the leader for `term`."""
+    return lambda s: is_leader(s, s[name]) and ballot(s, s[name]) == int(s["term"])
+
+
+def has_moved_on(s: Said) -> bool:
+    highest = max(ballot(s, node) for node in s.facts.nodes)
+    return is_superseded(s, s["node"]) and s.node["term"] == s["own"] < s["term"] == highest
+
+
+def has_promises(s: Said) -> bool:
+    counts = (len(s.facts.state(s["node"]).proposer.promises), majority(s))
+    return s.node["state"] == "preparing" and counts == (s["have"], s["needed"])
+
+
+def has_acceptances(s: Said) -> bool:
+    blocked = [each for each in s.answer.reason.said if each.key == "paxos.waits.slot.blocked"]
+    first = s.answer.reason.said[0].params
+    indexes = [blocked[0].params["first"]] if blocked else slots(s)
+    if s.answer.about[0] == "client" and not blocked:
+        indexes = [first.get("index", 1)]
+    haves = {counted(s, s["node"], index) for index in indexes}
+    return (haves, majority(s), s.node["term"]) == ({s["have"]}, s["needed"], s["term"])
+
+
+def can_lead(s: Said) -> bool:
+    """Return whether the node becomes the leader if only its own timers expire."""
+    future, node = Future(s.sim), s["node"]
+    future.do({"drop": "all"})
+    if leads(s, node):
+        future.do({"heartbeat": node}, SETTLE)
+    for _ in range(3):
+        future.do({"timeout": node}, SETTLE)
+    later = future.node(node)
+    return later["state"] == "leader" and later["term"] > s.node["term"]
+
+
+def is_pending(is_read: bool) -> Claim:
+    def claim(s: Said) -> bool:
+        return any(
+            (each.client, each.index, each.key is not None)
+            == (s["client"], s.params.get("index", 0), is_read)
+            for each in s.facts.state(s["node"]).waiting
+        )
+
+    return claim
+
+
+def ends_with(outcome: str) -> Claim:
+    """Return the claim that a client gets `outcome`, even if every fault is repaired at once."""
+
+    def claim(s: Said) -> bool:
+        future = Future(s.sim)
+        for node in s.facts.nodes:
+            future.do({"restart": node}, {"resume": node}, {"resume": {"disk": node}})
+        future.do({"heal": True}, SETTLE, {"heartbeat": s["node"]}, SETTLE)
+        client = future.cluster.clients[s["client"]]
+        retried = client.to != s["node"] or s.sim.options.get("client_sessions")
+        return retried or client.outcome in (outcome, "unknown")
+
+    return claim
+
+
+def is_request_at(s: Said) -> bool:
+    client = s.facts.clients[s["client"]]
+    return (client["outcome"], client["to"]) == ("waiting", s["node"])
+
+
+def are_learned(s: Said, same: bool) -> bool:
+    entries = [s.facts.entry(node, 1) for node in s.facts.nodes]
+    agree = all(s.facts.same(entries[0], entry) for entry in entries)
+    return all(knows(s, node) for node in s.facts.nodes) and agree == same
+
+
+def is_proposer(s: Said, node: str) -> bool:
+    return bool(s.facts.state(node).waiting) and not s.facts.nodes[node]["commitIndex"]
+
+
+def is_lagging(s: Said) -> bool:
+    known = (s.node["commitIndex"], s.facts.nodes[s["leader"]]["commitIndex"])
+    return known == (s["have"], s["last"]) and s["have"] < s["last"]
+
+
+def is_outvoted(s: Said) -> bool:
+    """Return whether fewer than a majority are without another value from a higher ballot."""
+    for own in holds(s):
+        others = (s.facts.entry(node, own["index"]) for node in s.facts.nodes)
+        above = sum(
+            bool(each) and each["term"] > own["term"] and not s.facts.same(each, own)
+            for each in others
+        )
+        if len(s.facts.nodes) - above >= majority(s):
+            return False
+    return True
+
+
+def is_exchanging(s: Said, peer: str) -> bool:
+    messages = (*s.facts.traveling(source=peer), *s.facts.traveling(target=peer))
+    asks = any(each["type"] == "Prepare" for each in messages)
+    return asks and s.facts.nodes[peer]["state"] == "preparing"
+
+
+def is_silent(s: Said, peer: str) -> bool:
+    ends = ((s["node"], peer), (peer, s["node"]))
+    in_flight = any(s.facts.traveling(*each) or s.facts.queued(*each) for each in ends)
+    return not in_flight and s.facts.can_act(s["node"]) and s.facts.can_act(peer)
+
+
+def only_inside_step(s: Said) -> bool:
+    """Refute a sentence for a moment inside a step: only a blocked node stays in one."""
+    return not s.facts.can_act(s["node"])
+
+
+WAITS: dict[str, Claim] = {
+    # Multi-Paxos: the cluster and its nodes.
+    "leader": lambda s: not any(leads(s, node) for node in s.facts.nodes),
+    "leader.timer": lambda s: has_timer(s, "election") and can_lead(s),
+    "leader.again": lambda s: leads(s, s["node"]) and can_lead(s),
+    "leader.none": lambda s: not any(is_healthy(s, node) for node in s.facts.nodes),
+    "leader.promises": lambda s: all(
+        len(reached_by(s, node)) < majority(s) or leads(s, node)
+        for node in s.facts.nodes
+        if is_healthy(s, node)
+    ),
+    "leader.paused": all_of(leads_ballot("node"), lambda s: s.node["paused"]),
+    "leader.disk": all_of(leads_ballot("node"), lambda s: s.node["stalled"]),
+    "leader.alone": all_of(
+        leads_ballot("node"), lambda s: len(reached_by(s, s["node"])) < majority(s)
+    ),
+    "leader.idle": lambda s: is_leader(s, s["node"]) and has_timer(s, "heartbeat"),
+    "leader.old": all_of(
+        leads_ballot("leader"),
+        lambda s: leads(s, s["node"]) and s.node["term"] == s["own"] < s["term"],
+    ),
+    "leader.superseded": all_of(has_moved_on, lambda s: leads(s, s["node"])),
+    "leader.former": lambda s: not leads(s, s["node"]),
+    "leader.crashed": lambda s: s.node["crashed"],
+    "idle": all_of(leads_ballot("node"), lambda s: len(reached_by(s, s["node"])) >= majority(s)),
+    "messages": lambda s: any(s.facts.can_act(each["to"]) for each in s.facts.traveling()),
+    "follower": lambda s: s.node["leader"] is None and has_timer(s, "election"),
+    "follower.stale": lambda s: s.node["leader"] == s["leader"] != s["node"],
+    "follower.idle": lambda s: s.node["leader"] == s["leader"] and is_leader(s, s["leader"]),
+    "follower.unaware": all_of(leads_ballot("leader"), lambda s: s.node["leader"] != s["leader"]),
+    "follower.ahead": all_of(
+        leads_ballot("leader"), lambda s: s.node["term"] == s["own"] > s["term"]
+    ),
+    "follower.behind": is_lagging,
+    "follower.new": all_of(is_lagging, lambda s: not s["have"]),
+    # Proposers.
+    "promises.lead": has_promises,
+    "promises.propose": has_promises,
+    "acceptances": has_acceptances,
+    "superseded": all_of(has_moved_on, lambda s: s.node["state"] in ("preparing", "proposing")),
+    "yielding": only_inside_step,
+    "opened": only_inside_step,
+    "overtaken": lambda s: (
+        (s.node["state"], s.node["term"]) == ("acceptor", s["term"])
+        and s.sim.node_ids[s["term"] % 10 - 1] == s["other"]
+        and (has_timer(s, "election") or not s.facts.can_act(s["node"]))
+    ),
+    "overtaken.shared": lambda s: s.facts.voided and is_proposer(s, s["node"]),
+    "proposer": lambda s: is_proposer(s, s["node"]),
+    "duel": lambda s: len(s["servers"]) > 1 and all(is_proposer(s, each) for each in s["servers"]),
+    # Single-decree Paxos.
+    "nothing": is_undecided,
+    "nothing.asked": lambda s: not any(is_proposer(s, node) for node in s.facts.nodes),
+    "chosen": all_of(is_chosen, is_intact),
+    "chosen.voided": lambda s: is_chosen(s) and s.facts.voided,
+    "decided": all_of(
+        is_chosen,
+        is_intact,
+        lambda s: are_learned(s, True) and s.sim.node_ids[s["term"] % 10 - 1] == s["node"],
+    ),
+    "agreed": lambda s: are_learned(s, True),
+    "divided": lambda s: are_learned(s, False),
+    "news": lambda s: (
+        knows(s, s["other"]) and s["node"] in s.facts.state(s["other"]).unacknowledged
+    ),
+    "news.asked": lambda s: (
+        all(knows(s, each) for each in s["others"])
+        and not any(s["node"] in s.facts.state(each).unacknowledged for each in s.facts.nodes)
+    ),
+    "news.nobody": lambda s: not any(knows(s, node) for node in s.facts.nodes if node != s["node"]),
+    "news.sent": lambda s: any(
+        each["type"] == "Learn" and not each["reply"]
+        for each in (
+            *s.facts.traveling(s["other"], s["node"]),
+            *s.facts.queued(s["other"], s["node"]),
+        )
+    ),
+    "telling": lambda s: (
+        knows(s, s["node"]) and s["others"] == s.facts.state(s["node"]).unacknowledged
+    ),
+    "knows": lambda s: knows(s, s["node"]),
+    "acceptor": lambda s: s.node["state"] == "acceptor" and not is_proposer(s, s["node"]),
+    # Slots.
+    "slot.open": all_of(is_undecided, verdict("open")),
+    "slot.chosen": all_of(is_chosen, verdict("committed"), lambda s: all(holds(s))),
+    "slot.filled": all_of(is_chosen, verdict("committed")),
+    "slot.safe": all_of(is_undecided, verdict("committed")),
+    "slot.lost": all_of(is_chosen, verdict("lost")),
+    "slot.outvoted": all_of(is_undecided, verdict("lost"), is_outvoted),
+    "slot.empty": lambda s: not any(holds(s)),
+    "slot.unknown": lambda s: (
+        not any(knows(s, node, i) for node in s.facts.nodes for i in slots(s))
+    ),
+    "slot.unheard": lambda s: all(
+        knows(s, each, index) and not knows(s, s["node"], index)
+        for each in s["others"]
+        for index in slots(s)
+    ),
+    "slot.news": lambda s: (
+        leads(s, s["leader"])
+        and s.facts.nodes[s["leader"]]["commitIndex"] >= slots(s)[-1]
+        and s.node["term"] <= s["term"] == ballot(s, s["leader"])
+    ),
+    "slot.unsure": lambda s: s.facts.entry(s["node"], s["index"])["term"] == s["old"] != s["term"],
+    "slot.gap": lambda s: s.facts.entry(s["node"], s["index"]) is None,
+    "slot.blocked": lambda s: (
+        counted(s, s["leader"], s["index"]) >= majority(s) > counted(s, s["leader"], s["first"])
+    ),
+    "slot.older": all_of(
+        leads_ballot("leader"),
+        lambda s: {each["term"] for each in holds(s)} == {s["old"]} != {s["term"]},
+    ),
+    "slot.absent": all_of(
+        leads_ballot("leader"),
+        verdict("open"),
+        lambda s: not any(s.facts.entry(s["leader"], index) for index in slots(s)),
+    ),
+    # Clients.
+    "write": all_of(is_pending(False), verdict("open", "committed")),
+    "read": all_of(is_pending(True), verdict("open", "committed")),
+    "unknown": all_of(is_pending(False), ends_with("unknown")),
+    "unknown.read": all_of(is_pending(True), ends_with("failed")),
+    "decision": is_pending(False),
+    "decision.read": is_pending(True),
+    "client.paused": lambda s: is_request_at(s) and not s.facts.can_act(s["node"]),
+    "client.disk": lambda s: is_request_at(s) and s["node"] in s.sim._cluster.blocked,
+    "client.down": lambda s: is_request_at(s) and s.node["crashed"],
+    "client.arrived": is_request_at,
+}
+
+CLAIMS: dict[str, Claim] = {
+    **{f"paxos.waits.{key}": claim for key, claim in WAITS.items()},
+    "waits.client.again": lambda s: s.facts.clients[s["client"]]["outcome"] == "waiting",
+    "peer.paxos.asks": each_peer(is_exchanging),
+    "peer.paxos.ballot": each_peer(
+        lambda s, peer: ballot(s, peer) > s.node["term"] and s.facts.state(s["node"]).proposer
+    ),
+    "peer.paxos.lost": each_peer(is_silent),
+}
