@@ -12,6 +12,9 @@ from raftviz.lessons import template, typos
 from raftviz.lessons.document import LessonDocument, QuestionDocument, StepDocument
 from raftviz.lessons.schema_parts import node_schema_for, protocol_of
 from raftviz.lessons.yaml_tree import Path, Tree
+from raftviz.protocols import vocabulary
+from raftviz.protocols.description import Description
+from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 from raftviz.validation import hint_with_suggestion
 
 
@@ -26,6 +29,7 @@ class Checker:
         self.file = file
         self.known_nodes = known_nodes(lesson)
         self.node_schema = node_schema_for(protocol_of(lesson))
+        self.description = description_of(lesson)
 
     def check_distinct(self, choices: tuple[str, ...], path: Path) -> None:
         """Raise LessonError if `choices` contains a duplicate."""
@@ -74,7 +78,7 @@ class Checker:
                 name=name,
                 field=field,
                 node=node,
-                right=name_hint(name, self.node_schema.fields),
+                right=vocabulary.hint(self.description, "field", name, self.node_schema.fields),
             )
         if not key:
             return
@@ -128,6 +132,11 @@ class Checker:
             }
             kind = "lesson.and"
         return LessonError(kind=kind, file=self.file, line=self.tree.line(path), **params)
+
+
+def description_of(lesson: object) -> Description:
+    """Return the protocol of parsed, unvalidated lesson YAML, or the default if it is unknown."""
+    return PROTOCOLS.get(protocol_of(lesson), PROTOCOLS[DEFAULT_PROTOCOL])
 
 
 def name_hint(word: object, known: Sequence[str]) -> str:

@@ -3,11 +3,16 @@
 from __future__ import annotations
 
 import re
+from typing import Any
 
 from raftviz.errors import LessonError, Part
 from raftviz.lessons import typos
+from raftviz.lessons.checker import description_of, known_nodes
+from raftviz.lessons.document import RESERVED_KEYS, document_of
+from raftviz.lessons.schema_parts import CLUSTER
 from raftviz.lessons.yaml_tree import Tree
-from raftviz.validation import Problem, Schema
+from raftviz.protocols import vocabulary
+from raftviz.validation import Problem, Schema, find_problem
 
 _QUOTED_NUMBER = re.compile(r"'[-+]?\d+(\.\d+)?'")
 
@@ -23,8 +28,44 @@ def schema_error(problem: Problem, schema: Schema, tree: Tree, file: str) -> Les
         typo = typos.comment_typo(tree.comments[problem.path])
     if typo:
         return typo.error(file, typo.find_line(tree.text, line))
+    if better := _vocabulary_error(problem, tree, params):
+        return LessonError(file=file, line=line, **better)
     if isinstance(problem.value, str) and _QUOTED_NUMBER.fullmatch(repr(problem.value)):
         hint = params.get("right")
         params["right"] = Part("file.unquoted", right=hint) if hint else Part("file.unquoted.only")
         return LessonError(file=file, line=line, **params)
     return found
+
+
+def _vocabulary_error(
+    problem: Problem, tree: Tree, params: dict[str, Any]
+) -> dict[str, Any] | None:
+    """Return the arguments of an error that translates a textbook term, or None if there is none."""
+    protocol, word = description_of(tree.value), problem.value
+    category: vocabulary.Category
+    match problem.path:
+        case ("steps", _, "expect", str(key), *_) if key in RESERVED_KEYS:
+            return None
+        case ("steps", _, "expect", str(key), *_) if (nodes := _nodes(tree)) and key not in nodes:
+            right = vocabulary.hint(protocol, "expectation", key, (*nodes, *RESERVED_KEYS))
+            return {"kind": "lesson.expect.unknown", "key": key, "right": right}
+        case ("steps", _, "expect", _, "state") if problem.kind == "choice":
+            category, known = "role", problem.schema["enum"]
+        case ("steps", _, "expect", _, *_) | ("given", _, _) if problem.kind == "unknown":
+            category, known = "field", problem.params["known"]
+        case _:
+            return None
+    if vocabulary.translate(protocol, category, word) not in known:
+        return None
+    return {**params, "right": vocabulary.hint(protocol, category, word, known)}
+
+
+def _nodes(tree: Tree) -> list[str]:
+    """Return the node names of a lesson, or none if the parts that define them are malformed."""
+    lesson = document_of(tree)
+    if find_problem(lesson.get("cluster", {}), CLUSTER):
+        return []
+    try:
+        return known_nodes(lesson)
+    except (AttributeError, KeyError, TypeError):
+        return []

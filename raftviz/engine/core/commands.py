@@ -16,11 +16,14 @@ from raftviz.errors import (
     UnknownCommandError,
     format_user_value,
     suggestion_params,
+    translatable_name,
 )
-from raftviz.protocols import message_types
+from raftviz.protocols import message_types, vocabulary
 from raftviz.protocols.command_types import Command
+from raftviz.protocols.description import Description
 from raftviz.utils.coerce import to_builtin
 from raftviz.validation import (
+    Problem,
     Schema,
     any_fields,
     check,
@@ -28,6 +31,7 @@ from raftviz.validation import (
     either,
     exactly,
     fields,
+    find_problem,
     flag,
     integer,
     list_of,
@@ -47,21 +51,20 @@ MESSAGE = any_fields(Part("shape.message"))
 ROLES = any_fields("{node: role}")
 
 MESSAGE_TYPES = message_types.MESSAGE_TYPES
-SELECTOR = either(
-    choice("all"),
-    fields(
-        {},
-        {
-            "id": integer(1, 2**53),
-            "type": choice(*MESSAGE_TYPES),
-            "from": NODE,
-            "to": NODE,
-            "term": integer(0, 2**53),
-            "reply": flag(),
-        },
-        min_fields=1,
-    ),
+MESSAGE_TYPE = choice(*MESSAGE_TYPES)
+MESSAGE_FILTER = fields(
+    {},
+    {
+        "id": integer(1, 2**53),
+        "type": MESSAGE_TYPE,
+        "from": NODE,
+        "to": NODE,
+        "term": integer(0, 2**53),
+        "reply": flag(),
+    },
+    min_fields=1,
 )
+SELECTOR = either(choice("all"), MESSAGE_FILTER)
 PAIR = list_of(NODE, 2, 2)
 DISK = fields({"disk": NODE})
 ONE_WAY = fields({"from": NODE, "to": NODE})
@@ -256,10 +259,11 @@ class ValidCommand:
         return cast("Command", {self.name: self.argument})
 
 
-def validate(command: object) -> ValidCommand:
+def validate(command: object, protocol: Description | None = None) -> ValidCommand:
     """Validate and normalize a command.
 
-    Raise UnknownCommandError if its name is unknown, and CommandError if it is malformed.
+    Raise UnknownCommandError if its name is unknown, and CommandError if it is malformed. If
+    the `protocol` is given, errors use its vocabulary.
     """
     if not isinstance(command, Mapping) or len(command) != 1:
         raise CommandError(
@@ -269,12 +273,39 @@ def validate(command: object) -> ValidCommand:
     ((name, argument),) = command.items()
     spec = COMMANDS.get(name) if isinstance(name, str) else None
     if spec is None:
+        if protocol and (replacement := vocabulary.translate(protocol, "command", name)):
+            raise UnknownCommandError(
+                kind="vocabulary.command", name=format_user_value(name), write=replacement
+            )
         raise UnknownCommandError(
             kind="command",
             name=format_user_value(name),
             **suggestion_params(name, COMMANDS),
         )
-    return ValidCommand(name, check(to_builtin(argument), spec.argument, name))
+    argument = to_builtin(argument)
+    try:
+        return ValidCommand(name, check(argument, spec.argument, name))
+    except CommandError as error:
+        problem = find_problem(argument, spec.argument)
+        if protocol and problem and (params := _selector_error(problem, protocol)):
+            raise CommandError(where=error.where, **params) from None
+        raise
+
+
+def _selector_error(problem: Problem, protocol: Description) -> dict[str, Any] | None:
+    """Return the arguments of the error for an unknown name in a message selector, or None."""
+    word = problem.value
+    if problem.schema is MESSAGE_TYPE and isinstance(word, str):
+        return {
+            "kind": "vocabulary.message",
+            "name": format_user_value(word),
+            "protocol": translatable_name("protocol", protocol.name),
+            "right": vocabulary.hint(protocol, "message", word, protocol.requests),
+        }
+    in_selector = problem.kind == "unknown" and problem.schema is MESSAGE_FILTER
+    if in_selector and (replacement := vocabulary.translate(protocol, "selector", word)):
+        return {**problem.in_call(), "near": replacement}
+    return None
 
 
 def json_schema() -> Schema:
