@@ -38,8 +38,8 @@ from raftviz.lessons.spelling import normalize_spelling
 from raftviz.lessons.translations import parse_translation_name, with_translations
 from raftviz.lessons.warnings import find_warnings
 from raftviz.lessons.yaml_tree import MAX_BYTES, Path, Tree, parse
+from raftviz.protocols import vocabulary
 from raftviz.protocols.command_types import Command
-from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 from raftviz.simulation.inputs import ClusterConfig
 from raftviz.utils import files as text_files
 from raftviz.utils.program_name import program_name
@@ -248,7 +248,6 @@ class _Reader(Checker):
         self.document = document_of(tree)
         super().__init__(tree, file, self.document)
         self.nodes = initial_nodes(self.document)
-        self.description = PROTOCOLS.get(protocol_of(tree.value), PROTOCOLS[DEFAULT_PROTOCOL])
 
     def lesson(self) -> Lesson:
         """Build the Lesson, and start its cluster once so that invalid options are reported early."""
@@ -373,7 +372,7 @@ class _Reader(Checker):
             if name in RESERVED_KEYS or name == "none":
                 raise self.error("lesson.name.taken", (*path, *location), name=name)
         try:
-            commands.validate(command)
+            commands.validate(command, self.description)
         except Error as error:
             keys: Path = tuple(list(command)[:1])
             line = self.tree.line((*path, *keys))
@@ -417,7 +416,11 @@ class _Reader(Checker):
         An expectation with an unknown name could never match.
         """
         if key in wanted and wanted[key] not in known:
-            suggestion = name_hint(wanted[key], known)
+            suggestion = (
+                vocabulary.hint(self.description, "message", wanted[key], known)
+                if key == "type"
+                else name_hint(wanted[key], known)
+            )
             raise self.error(f"lesson.no_{key}", path, name=repr(wanted[key]), right=suggestion)
 
     def _ask(self, ask: QuestionDocument, path: Path) -> Ask:

@@ -251,7 +251,8 @@ class Simulation(SimulationQueries):
         can be read or forked, but must not run another command. If the command fails or the
         generator is closed, the command is rolled back, including the events already seen.
         """
-        entry = CommandLogEntry(resolve_aliases(self._cluster, validate(command)), stop=stop)
+        checked = validate(command, self._cluster.protocol)
+        entry = CommandLogEntry(resolve_aliases(self._cluster, checked), stop=stop)
         return self._executing(entry, self.max_events)
 
     def redo(self, command: Mapping[str, object], stop: int | None = None) -> list[Event]:

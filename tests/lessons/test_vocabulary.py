@@ -1,0 +1,92 @@
+"""Errors for textbook terms lead to what works, in the running protocol."""
+
+from __future__ import annotations
+
+import pytest
+import yaml
+
+from raftviz import Simulation, lessons
+from raftviz.engine.core.commands import validate
+from raftviz.errors import CommandError, LessonError
+from raftviz.lessons.loader import loads
+from raftviz.lessons.schema_parts import node_schema_for
+from raftviz.protocols import vocabulary
+from raftviz.simulation import PROTOCOLS
+
+
+def load(protocol: str, step: str) -> lessons.Lesson:
+    text = f"id: a\ntitle: A\nsummary: A.\ncluster: {{protocol: {protocol}}}\nsteps:\n  - {step}\n"
+    return loads(text, "a.yaml")
+
+
+@pytest.mark.parametrize(
+    ("protocol", "step", "replacement"),
+    [
+        ("paxos", "do: {deliver: {type: Promise}}", "type: Prepare, reply: true"),
+        (
+            "multipaxos",
+            "do: {delay: {messages: {type: accepted}, by: 1}}",
+            "type: Accept, reply: true",
+        ),
+        ("paxos", "expect: {messages: [{type: Promise}]}", "type: Prepare, reply: true"),
+        ("paxos", "expect: {node2: {promised: 11}}", "ballot"),
+        ("paxos", "expect: {node2: {disk: {promised: 11}}}", "ballot"),
+        ("paxos", "expect: {node2: {state: proposer}}", "proposing"),
+        ("paxos", "expect: {chosen: none}", "event: {kind: chosen}"),
+        ("paxos", 'say: "It is {node2.promised}."', "ballot"),
+        ("zab", "do: {drop: {type: ACK-E}}", "type: LeaderInfo, reply: true"),
+        ("zab", "expect: {node1: {currentEpoch: 1}}", "epoch"),
+        ("zab", "expect: {node1: {state: LEADING}}", "leader"),
+        ("raft", "do: {drop: {type: AppendEntriesResponse}}", "type: AppendEntries, reply: true"),
+        ("raft", "expect: {node1: {current_term: 1}}", "term"),
+        ("raft", "expect: {committed: 1}", "node1: {commitIndex: 1}"),
+    ],
+)
+def test_lesson_error_names_replacement(protocol, step, replacement):
+    with pytest.raises(LessonError) as caught:
+        load(protocol, step)
+    assert caught.value.params["right"].params["write"] == replacement
+    assert caught.value.line == 6
+    assert replacement in caught.value.localize("zh")
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_unknown_message_type_lists_only_own_messages(protocol):
+    with pytest.raises(CommandError) as caught:
+        Simulation(protocol=protocol).do({"deliver": {"type": "Xyzzy"}})
+    assert caught.value.where == "deliver.type"
+    assert caught.value.params["right"].params["known"] == list(PROTOCOLS[protocol].requests)
+
+
+def test_command_errors_name_replacement():
+    sim = Simulation(protocol="multipaxos")
+    with pytest.raises(CommandError) as caught:
+        sim.do({"deliver": {"ballot": 11}})
+    assert caught.value.params["near"] == "term"
+    with pytest.raises(CommandError) as caught:
+        sim.do({"prepare": "node1"})
+    assert caught.value.params["write"] == "timeout: node1"
+
+
+def test_malformed_later_step_does_not_hide_error():
+    with pytest.raises(LessonError) as caught:
+        load("paxos", "expect: {chosen: none}\n  - 7")
+    assert caught.value.line == 6
+
+
+@pytest.mark.parametrize("name", PROTOCOLS)
+def test_every_replacement_is_valid(name):
+    protocol = PROTOCOLS[name]
+
+    def replacements(category):
+        return [each for table in vocabulary.tables_for(protocol, category) for each in table]
+
+    for each in replacements("message"):
+        selector = yaml.safe_load(f"{{{each}}}")
+        assert selector["type"] in (protocol.replies if "reply" in selector else protocol.requests)
+    for each in replacements("command"):
+        validate(yaml.safe_load(each))
+    for each in replacements("expectation"):
+        load(name, f"expect: {{{each}}}")
+    assert set(replacements("field")) <= set(node_schema_for(name).fields)
+    assert set(replacements("role")) <= set(protocol.role_names)
