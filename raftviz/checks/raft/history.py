@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import NamedTuple
 
-from raftviz.checks.common.past import NodeRecord, RunHistory
+from raftviz.checks.common.past import NodeRecord
 from raftviz.checks.common.prefixes import EMPTY, UNKNOWN, Configuration, EntryKey, Prefixes
 from raftviz.protocols import event_data as ev
 
@@ -231,7 +231,7 @@ class HistorySnapshot(NamedTuple):
         return found
 
 
-class History(RunHistory):
+class History:
     """The state of every node, and the past elections, votes and commits of a Raft run."""
 
     __slots__ = (
@@ -307,6 +307,11 @@ class History(RunHistory):
         """Return the first commit at `index` as (event, entry term, node, node's term), or None."""
         found = self.committed.get(index)
         return found and (found.seq, self.prefixes.term(found.prefix), found.node, found.term)
+
+    def is_committed_copy(self, index: int, term: int) -> bool:
+        """Return whether the entry with this index and term is the one committed at `index`."""
+        found = self.committed.get(index)
+        return found is not None and self.prefixes.term(found.prefix) == term
 
     # Logs.
 
