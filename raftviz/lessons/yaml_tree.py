@@ -4,7 +4,7 @@ Lessons are written by hand, so every error must name a line. This module builds
 (dict, list, str, int, float, bool, None) from PyYAML's nodes and stores their line numbers by path.
 
 It accepts a small, safe subset of YAML: a single document in the YAML 1.2 core schema, without
-tags, merge keys or duplicate keys. Only `true` and `false` are booleans, so the answers "yes" and
+custom tags, merge keys or duplicate keys. Only `true` and `false` are booleans, so the answers "yes" and
 "no" remain strings. Aliases are allowed as long as their expansion stays small.
 """
 
@@ -19,6 +19,7 @@ import yaml
 from raftviz.errors import LessonError, Part
 from raftviz.lessons import typos
 from raftviz.lessons.whitespace import normalize_whitespace
+from raftviz.lessons.yaml_loaders import CORE, FAST_LOADER, UNTAGGED, Loader
 from raftviz.utils.yielding import yield_point
 
 MAX_BYTES = 1_000_000
@@ -29,16 +30,18 @@ Path = tuple[str | int, ...]
 
 _INT = re.compile(r"[-+]?[0-9]{1,18}")
 _FLOAT = re.compile(r"[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]{1,3})?")
-#: Tags that PyYAML assigns implicitly to unquoted scalars. Any other tag was written explicitly.
-_RESOLVED_TAGS = {
-    f"tag:yaml.org,2002:{name}"
-    for name in ("str", "int", "float", "bool", "null", "timestamp", "merge", "value")
+#: The values that each explicit scalar tag accepts, apart from strings.
+_TAG_TYPES: dict[str, tuple[type, ...]] = {
+    f"{CORE}int": (int,),
+    f"{CORE}float": (int, float),
+    f"{CORE}bool": (bool,),
+    f"{CORE}null": (type(None),),
 }
+_STRING_TAGS = {"!", *(CORE + name for name in ("str", "timestamp", "merge", "value"))}
 _NULL = {"", "~", "null", "Null", "NULL"}
 _TRUE = {"true", "True", "TRUE"}
 _FALSE = {"false", "False", "FALSE"}
 
-_FAST_LOADER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
 #: Fragments of PyYAML error messages, each with the catalog key of its hint. The first match wins.
 _HINTS = (
@@ -75,15 +78,6 @@ class Tree:
         return self.lines.get(path, 1)
 
 
-class _YieldingLoader(yaml.SafeLoader):
-    """The pure-Python loader, with a yield point before each token."""
-
-    def fetch_more_tokens(self) -> None:
-        """Scan the next token."""
-        yield_point()
-        super().fetch_more_tokens()
-
-
 def parse(text: str, file: str, trusted: bool = False) -> Tree:
     """Parse `text` as one YAML document, or raise LessonError with the file and line.
 
@@ -93,7 +87,7 @@ def parse(text: str, file: str, trusted: bool = False) -> Tree:
     if len(text.encode("utf-8", "surrogatepass")) > MAX_BYTES:
         raise LessonError(kind="yaml.large", file=file, line=1, most=MAX_BYTES)
     clean = text if trusted else _check_characters(normalize_whitespace(text), file)
-    node = _compose(text, file, _FAST_LOADER) if trusted else _compose_with_diagnostics(clean, file)
+    node = _compose(text, file, FAST_LOADER) if trusted else _compose_with_diagnostics(clean, file)
     if node is None:
         raise LessonError(kind="yaml.empty", file=file, line=1)
     builder = _Builder(file, [] if trusted else clean.split("\n"))
@@ -107,7 +101,7 @@ def _compose(text: str, file: str, loader_class: Any) -> yaml.Node | None:
     Raise LessonError if the nesting is too deep. The loader's own errors propagate.
     """
     try:
-        _check_depth(text, file, _FAST_LOADER)
+        _check_depth(text, file, FAST_LOADER)
     except yaml.YAMLError:
         _check_depth(text, file, loader_class)
     loader = loader_class(text)
@@ -121,7 +115,7 @@ def _compose(text: str, file: str, loader_class: Any) -> yaml.Node | None:
 def _compose_with_diagnostics(text: str, file: str) -> yaml.Node | None:
     """Parse YAML with the pure-Python loader and return the root node, or raise LessonError."""
     try:
-        return _compose(text, file, _YieldingLoader)
+        return _compose(text, file, Loader)
     except yaml.composer.ComposerError as error:
         raise _from_composer(error, file) from None
     except yaml.MarkedYAMLError as error:
@@ -161,17 +155,13 @@ def _check_depth(text: str, file: str, loader_class: Any) -> None:
 
 
 def _from_composer(error: yaml.composer.ComposerError, file: str) -> LessonError:
-    """Build a LessonError for an undefined alias, a duplicate anchor or a second document."""
+    """Build a LessonError for an undefined alias or a second document."""
     line = _line_of(error)
     problem = error.problem or ""
     if "another document" in problem:
         return LessonError(kind="yaml.second", file=file, line=line)
-    if "undefined alias" in problem:
-        name = problem.split("'")[1] if "'" in problem else ""
-        return LessonError(kind="yaml.anchor", file=file, line=line, name=name)
-    return LessonError(
-        kind="yaml", file=file, line=line, problem=problem, right=Part("yaml.anchors")
-    )
+    name = problem.split("'")[1] if "'" in problem else ""
+    return LessonError(kind="yaml.anchor", file=file, line=line, name=name)
 
 
 def _from_yaml(error: yaml.MarkedYAMLError, text: str, file: str) -> LessonError:
@@ -256,13 +246,17 @@ class _Builder:
 
     def _scalar(self, node: yaml.ScalarNode, line: int) -> str | int | float | bool | None:
         text: str = node.value
-        if node.style:  # The style of a plain scalar is None, or "" with libyaml.
-            if node.tag != "tag:yaml.org,2002:str":
-                raise self._error("yaml.tag", line, tag=node.tag)
+        if node.tag == UNTAGGED:
+            # The style of a plain scalar is None, or "" with libyaml.
+            return text if node.style else plain_scalar(text)
+        if node.tag in _STRING_TAGS:
             return text
-        if node.tag not in _RESOLVED_TAGS:
+        if node.tag not in _TAG_TYPES:
             raise self._error("yaml.tag", line, tag=node.tag)
-        return plain_scalar(text)
+        value = plain_scalar(text)
+        if type(value) not in _TAG_TYPES[node.tag]:
+            raise self._error("yaml.tag.value", line, tag=node.tag.replace(CORE, "!!"))
+        return float(text) if node.tag == f"{CORE}float" else value
 
     def _error(self, kind: str, line: int, **params: Any) -> LessonError:
         return LessonError(kind=kind, file=self.file, line=line, **params)

@@ -1,0 +1,43 @@
+"""The lesson parser follows YAML 1.2 where PyYAML does not."""
+
+from __future__ import annotations
+
+import pytest
+
+from raftviz.errors import LessonError
+from raftviz.lessons.yaml_tree import parse
+
+
+@pytest.mark.parametrize(
+    ("text", "value"),
+    [
+        ("[!!str 5, !!str true, !!str null, !!str , ! 5]", ["5", "true", "null", "", "5"]),
+        ("[!!int '5', !!float 5, !!bool 'true', !!null '']", [5, 5.0, True, None]),
+        ("[5, '5', yes, 2020-01-01, ~]", [5, "5", "yes", "2020-01-01", None]),
+        ("[x?y, Who leads?, a ? b]", ["x?y", "Who leads?", "a ? b"]),
+        ("{question: Who?, ? key : 1}", {"question": "Who?", "key": 1}),
+        ("[&a 1, *a, &a [2], *a]", [1, 1, [2], [2]]),
+    ],
+)
+def test_valid_yaml_has_its_standard_value(text: str, value: object) -> None:
+    assert repr(parse(text, "lesson.yaml").value) == repr(value)
+
+
+def test_libyaml_also_honors_tags() -> None:
+    assert parse("[!!str 5, 5, '5']", "lesson.yaml", trusted=True).value == ["5", 5, "5"]
+
+
+@pytest.mark.parametrize(
+    ("text", "kind"),
+    [
+        ("a: !!int five", "yaml.tag.value"),
+        ("a: !!int true", "yaml.tag.value"),
+        ("a: !!bool 1", "yaml.tag.value"),
+        ("a: !!binary AA==", "yaml.tag"),
+        ("a: !mine 1", "yaml.tag"),
+    ],
+)
+def test_wrong_tag_is_rejected(text: str, kind: str) -> None:
+    with pytest.raises(LessonError) as caught:
+        parse(text, "lesson.yaml")
+    assert caught.value.kind == kind
