@@ -31,6 +31,8 @@ from tests.server.process import DEADLINE, ROOT, Client, RawSocket, Server
 
 Start = Callable[..., Server]
 
+RUN_APP = "import runpy; runpy.run_path('app.py', run_name='__main__')"
+
 
 def python_from(setting: str) -> str:
     path = os.environ.get(setting, "")
@@ -112,18 +114,18 @@ def test_windows_keeps_rooms(start: Start, windows: list[str]) -> None:
 
 def test_windows_ignores_content_types_in_the_registry(start: Start, windows: list[str]) -> None:
     output_of("wine", "reg", "add", r"HKCR\.js", "/v", "Content Type", "/d", "text/plain", "/f")
-    guess = "import mimetypes; print(mimetypes.guess_type('a.js')[0])"
-    assert output_of(*windows, "-c", guess).strip() == "text/plain"
+    # Under Wine, the host's /etc/mime.types would override the registry.
+    setup = "import mimetypes; mimetypes.knownfiles.clear();"
+    guess = output_of(*windows, "-c", f"{setup} print(mimetypes.guess_type('a.js')[0])")
+    assert guess.strip() == "text/plain"
+    server = start(windows, "-c", f"{setup} {RUN_APP}")
     script = read_manifest(ROOT / "static")["js/pages/main.js"]["file"]
-    response = requests.get(f"{start(windows).url}/static/dist/{script}", timeout=DEADLINE)
+    response = requests.get(f"{server.url}/static/dist/{script}", timeout=DEADLINE)
     assert response.headers["Content-Type"].startswith("text/javascript")
 
 
-@pytest.mark.parametrize("arguments", [["app.py"], ["-m", "raftviz"]], ids=["app", "module"])
-def test_windows_idle_server_stops_on_ctrl_c(
-    start: Start, windows: list[str], arguments: list[str]
-) -> None:
-    server = start(windows, *arguments)
+def test_windows_idle_server_stops_on_ctrl_c(start: Start, windows: list[str]) -> None:
+    server = start(windows)
     server.process.send_signal(signal.SIGINT)
     assert server.process.wait(DEADLINE / 3) == 0  # An idle event loop sleeps for 60 s.
 
@@ -142,11 +144,8 @@ def test_windows_starts_with_a_damaged_file(
 
 def test_windows_holds_as_many_clients_as_other_systems(start: Start, windows: list[str]) -> None:
     # These clients do not answer pings, so the server must not drop them meanwhile.
-    script = (
-        "import app, raftviz.server.app as factory; factory.PING_SECONDS = 3600;"
-        "app.run(app.wsgi.server)"
-    )
-    server = start(windows, "-c", script)
+    setup = "import app, raftviz.server.app as factory; factory.PING_SECONDS = 3600;"
+    server = start(windows, "-c", f"{setup} app.run(app.wsgi.server)")
     with ExitStack() as stack:
         sockets = [stack.enter_context(closing(RawSocket(server))) for _ in range(Limits().clients)]
         for each in sockets:

@@ -81,7 +81,8 @@ class Cleanup:
     def flush(self) -> None:
         """Retry the rooms that could not be written, and bring the main database file up to date."""
         for room in self._rooms.unsaved():
-            self._rooms.retry_save(room)
+            if not room.lock.locked:  # It may be in the middle of a command.
+                self._rooms.retry_save(room)
             self._io.sleep(0)
         if self._rooms.disk:
             self._rooms.disk.database.checkpoint()

@@ -323,7 +323,7 @@ class RoomRegistry:
         return clients
 
     def _evict_one(self, entries: list[_Entry], now: float, kind: str) -> None:
-        """Evict the longest-vacant room among `entries`.
+        """Evict the longest-vacant room among `entries`, sparing unsaved rooms if possible.
 
         Raises RequestError if none has been vacant long enough.
         """
@@ -339,8 +339,7 @@ class RoomRegistry:
                 kind=kind,
                 rooms=str(len(entries)),
             )
-        _, entry = min(vacant, key=lambda pair: pair[0])
-        self.retry_save(entry.room)
+        _, entry = min(vacant, key=lambda pair: (not pair[1].room.persisted, pair[0]))
         self._close(entry)
 
     def _close(self, entry: _Entry) -> None:

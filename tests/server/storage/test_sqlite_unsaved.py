@@ -21,8 +21,8 @@ from tests.server.storage_helpers import StoredRooms, observable_state
 class FailingDisk(StoredRooms):
     """Stored rooms with a switch that blocks writes, and a record of the notices sent."""
 
-    def __init__(self, folder: Path) -> None:
-        super().__init__(folder, LessonLibrary([]))
+    def __init__(self, folder: Path, **limits: int) -> None:
+        super().__init__(folder, LessonLibrary([]), **limits)
         self.io = MagicMock(start_background_task=lambda task: task())
         self.cleanup = Cleanup(self.io, self.rooms, self.served, lambda: self.now, 30)
 
@@ -83,6 +83,18 @@ def test_shutdown_does_not_call_an_unsaved_room_kept(
     ]
     assert stored.notices()[1:] == [("ending", "teacher"), ("ending.kept", None)]
     assert stored.io.emit.call_args.kwargs["skip_sid"] == ["teacher"]
+
+
+def test_unsaved_room_is_evicted_last(tmp_path: Path) -> None:
+    stored = FailingDisk(tmp_path, rooms=2)
+    stored.block(True)
+    unsaved = sandbox(stored)
+    stored.block(False)
+    stored.now += 1
+    saved = sandbox(stored)
+    stored.now += stored.limits.eviction_grace_seconds + 1
+    sandbox(stored)
+    assert unsaved.id in stored.rooms and saved.id not in stored.rooms
 
 
 def test_failed_write_leaves_no_partial_room(
