@@ -8,9 +8,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from typing import Literal
+from typing import Any, Literal
 
-from raftviz.errors import Part, nearest
+from raftviz.errors import Part, format_user_value, nearest, translatable_name
 from raftviz.protocols.description import Description
 
 Category = Literal["message", "selector", "field", "role", "command", "expectation"]
@@ -154,6 +154,16 @@ def hint(protocol: Description, category: Category, word: object, known: Iterabl
         return Part("vocabulary.try", write=replacement, right=valid)
     near = nearest(word, names)
     return Part("file.near", near=near, right=valid) if near else valid
+
+
+def unknown_message(protocol: Description, word: str) -> dict[str, Any]:
+    """Return the arguments of the error for a message type that a protocol does not have."""
+    return {
+        "kind": "vocabulary.message",
+        "name": format_user_value(word),
+        "protocol": translatable_name("protocol", protocol.name),
+        "right": hint(protocol, "message", word, protocol.requests),
+    }
 
 
 def _normalize(word: str) -> str:

@@ -58,7 +58,7 @@ command is text: [18, "      - settle", 18, "item 1 of `do` must be a mapping", 
 
 # Expectations
 expected node unknown: [21, "      node9: {state: leader}", 21, "`node9` is neither a node of this cluster nor", "? use node1, node2, node3, leader"]
-expected word misspelt: [22, "      mesages: []", 22, "`mesages` must be a mapping", "fields of the node"]
+expected word misspelt: [22, "      mesages: []", 22, "`mesages` is neither a node of this cluster nor", "did you mean `messages`?"]
 expected field misspelt: [21, "      node1: {staet: leader}", 21, "unknown key `staet` in an expected node", "did you mean `state`?"]
 expected role: [21, "      node1: {state: boss}", 21, "`state` cannot be the text 'boss'", "use one of follower, precandidate, candidate, leader"]
 expected term: [21, "      node1: {term: two}", 21, "`term` must be a whole number", "from 0"]

@@ -64,6 +64,9 @@ def test_command_errors_name_replacement():
         sim.do({"deliver": {"ballot": 11}})
     assert caught.value.params["near"] == "term"
     with pytest.raises(CommandError) as caught:
+        sim.do({"drop": {"type": "Commit"}})
+    assert caught.value.params["right"].params["write"] == "type: Learn"
+    with pytest.raises(CommandError) as caught:
         sim.do({"prepare": "node1"})
     assert caught.value.params["write"] == "timeout: node1"
 

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from raftviz.engine.core.cluster import Cluster
 from raftviz.errors import CommandError, format_user_value, suggestion_params, translatable_name
+from raftviz.protocols import vocabulary
 from raftviz.protocols.base import NodeId
 
 
@@ -59,6 +60,14 @@ def require_supported(cluster: Cluster, name: str, known: Sequence[str], where: 
             **(suggestion_params(name, known) if known else {}),
         )
     return name
+
+
+def require_message_type(cluster: Cluster, name: str, where: str) -> None:
+    """Raise CommandError unless the protocol has the message type `name`."""
+    protocol = cluster.protocol
+    if name not in protocol.requests and vocabulary.translate(protocol, "message", name):
+        raise CommandError(where=where, **vocabulary.unknown_message(protocol, name))
+    require_supported(cluster, name, protocol.requests, where)
 
 
 def require_admin_command(cluster: Cluster, order: str) -> None:

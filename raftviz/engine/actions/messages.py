@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from raftviz.engine.actions.guards import require_node, require_running, require_supported
+from raftviz.engine.actions.guards import require_message_type, require_node, require_running
 from raftviz.engine.core import loop, messages
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import Cluster
@@ -27,7 +27,7 @@ def select_messages(cluster: Cluster, selector: Selector, where: str) -> list[In
         if end in criteria:
             require_node(cluster, criteria[end], f"{where}.{end}")
     if "type" in criteria:
-        require_supported(cluster, criteria["type"], cluster.protocol.requests, f"{where}.type")
+        require_message_type(cluster, criteria["type"], f"{where}.type")
     in_flight = sorted(cluster.flights.values(), key=lambda flight: (flight.ends_us(), flight.id))
     found = [flight for flight in in_flight if _matches(flight, criteria)]
     if not found:

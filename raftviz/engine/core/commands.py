@@ -16,7 +16,6 @@ from raftviz.errors import (
     UnknownCommandError,
     format_user_value,
     suggestion_params,
-    translatable_name,
 )
 from raftviz.protocols import message_types, vocabulary
 from raftviz.protocols.command_types import Command
@@ -296,12 +295,7 @@ def _selector_error(problem: Problem, protocol: Description) -> dict[str, Any] |
     """Return the arguments of the error for an unknown name in a message selector, or None."""
     word = problem.value
     if problem.schema is MESSAGE_TYPE and isinstance(word, str):
-        return {
-            "kind": "vocabulary.message",
-            "name": format_user_value(word),
-            "protocol": translatable_name("protocol", protocol.name),
-            "right": vocabulary.hint(protocol, "message", word, protocol.requests),
-        }
+        return vocabulary.unknown_message(protocol, word)
     in_selector = problem.kind == "unknown" and problem.schema is MESSAGE_FILTER
     if in_selector and (replacement := vocabulary.translate(protocol, "selector", word)):
         return {**problem.in_call(), "near": replacement}
