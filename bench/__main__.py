@@ -6,7 +6,7 @@ import os
 import sys
 from collections.abc import Callable, Iterator
 
-from bench import browser, bugs, classroom, engine, growth, sharing, sizing, storms
+from bench import browser, bugs, classroom, engine, growth, sharing, sizing, stalls, storms
 from bench.report import Growth, Measurement, growth_table, table
 
 PARTS: dict[str, Callable[[], Iterator[Measurement | Growth]]] = {
@@ -15,6 +15,7 @@ PARTS: dict[str, Callable[[], Iterator[Measurement | Growth]]] = {
     "classroom": classroom.measure,
     "sharing": sharing.measure,
     "sizing": sizing.measure,
+    "stalls": stalls.measure,
     "mistakes": bugs.measure,
     "storms": storms.measure,
     "browser": browser.measure,

@@ -13,6 +13,7 @@ from raftviz.lessons import Run
 from raftviz.protocols.description import LEADER, Description, RoleKind
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.utils.yielding import yield_point
 
 MAX_FRAMES = 6
 """Maximum number of frames in an animated thumbnail."""
@@ -105,6 +106,7 @@ def _best_moments(run: Run) -> Iterator[tuple[int, int]]:
     for step in run.steps:
         found = (-1, step.end_seq)
         while seq < step.end_seq:
+            yield_point()
             event = simulation.event_log[seq]
             for path, _, new in event.changes:
                 put(view, path, copy_view(new))

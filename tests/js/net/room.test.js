@@ -334,3 +334,15 @@ test('buffers messages while the room opens and handles them in order afterward'
   assert.equal(store.last('main'), LAST + 2);
   assert.deepEqual(calls.slice(-3), ['opened', `grew from ${LAST}`, 'playing true']);
 });
+
+test('a session whose opening was interrupted is sent again only on request', async () => {
+  const { room, asked, calls, answers, settle, later } = openRoom({ fresh: { session: {} } });
+  answers.open = () => ({ error: { code: 'interrupted', message: 'lost' } });
+  room.start();
+  await settle();
+  assert.deepEqual([asked.length, later.length, calls.at(-1)], [1, 0, 'stopped']);
+  answers.open = () => recorded('election');
+  room.again();
+  await settle();
+  assert.deepEqual([asked.length, calls.at(-1)], [2, 'opened']);
+});

@@ -1,0 +1,215 @@
+"""Every socket message and route, at ten times its usual size, does bounded work between yields."""
+
+from __future__ import annotations
+
+import base64
+import json
+import zlib
+from collections.abc import Iterator
+from functools import cache
+from ipaddress import ip_network
+from typing import Any
+
+import pytest
+
+from raftviz import Simulation, session
+from raftviz.server.core.limits import Limits
+from raftviz.server.storage.sqlite import Database
+from raftviz.server.storage.sqlite_rooms import RoomStore
+from raftviz.server.wire.messages import MESSAGE_KINDS
+from tests.server.metered import CALLS_PER_SLICE, MeteredClient, MeteredServer
+
+MOST_CALLS = 10 * CALLS_PER_SLICE
+"""The bound on work between yields, which stands for 100 ms."""
+
+LIMITS = Limits(messages_burst=1e6, draft_seconds=600, variant_seconds=600)
+
+# A usual run has 600 events and 5 writes, and a usual lesson has 10 steps and 6 KB.
+EVENTS, WRITES, STEPS = 6_000, 50, 100
+
+STEP = """
+  - title: Step %d
+    say: %s
+    notes: A note.
+    do: [{write: {key: x, value: 1}}, {advance: 40}]"""
+LESSON = (
+    "id: long\ntitle: Long\nsummary: Long.\ncluster: {nodes: 5, timers: auto}\nsteps:\n"
+    "  - {title: Elect, do: [{run_until: {leader: true}}]}\n"
+    "  - {title: Guess, predict: {field: node1.term, after: [{advance: 4000}]}}"
+) + "".join(STEP % (number, "Some words. " * 30) for number in range(STEPS))
+
+
+@cache
+def saved_run() -> dict[str, Any]:
+    simulation = Simulation(nodes=5, seed=1, timers="auto")
+    simulation.do({"run_until": {"leader": True}})
+    for number in range(WRITES):
+        simulation.do({"write": {"key": f"k{number % 10}", "value": number}})
+        simulation.run_to(simulation.now_us + 20_000)
+    while len(simulation.event_log) < EVENTS:
+        simulation.run_to(simulation.now_us + 500_000)
+    return dict(session.save(session.Session.of(simulation)))
+
+
+def deflated(value: object) -> str:
+    return base64.b64encode(zlib.compress(json.dumps(value).encode())).decode()
+
+
+def opening(**source: object) -> dict[str, object]:
+    return {"protocol": 1, "packed": True, "frames": True, **source}
+
+
+POINT = {"branch": "main", "seq": EVENTS - 1}
+QUESTION = {"text": "?" * 500, "choices": ["!" * 300] * 12}
+
+#: The payloads for each message. They are sent in this order, in a room that holds `saved_run`.
+MESSAGES: dict[str, list[object]] = {
+    "resync": [{"branch": "main", "have": 0}],
+    "earlier": [{"branch": "main", "before": EVENTS}],
+    "save": [{}],
+    "record": [{"branch": "main"}],
+    "variant": [{"branch": "main", "rules": "paper"}],
+    "why": [POINT],
+    "copy": [{"at": POINT}],
+    "do": [
+        {"command": {"check": "linearizability"}},
+        {"command": {"advance": 10_000}},
+        {"command": {"step": 1_000}, "at": POINT},
+    ],
+    "rename": [{"branch": "b1", "name": "n" * 60}],
+    "fork": [{"at": POINT}],
+    "branch": [{"id": "main"}],
+    "drop": [{"branch": "b1"}],
+    "play": [{"rate": 10}],
+    "pause": [{}],
+    "teach": [{"on": True}],
+    "show": [{"place": {"seq": 1, "more": [0] * 500}}],
+    "allow": [{"acts": ["crash", "restart"]}],
+    "ask": [{"question": QUESTION}],
+    "reply": [{"question": 1, "choice": 0}],
+    "close": [{"question": 1}],
+    "results": [{"heads": ["h"] * 5}],
+    "invite": [{}],
+    "dismiss": [{}],
+    "cancel": [{}],
+    "delete": [{}],
+    "open": [opening(sandbox={"nodes": 9}), opening(draft=LESSON), opening(lesson="long")],
+    "notes": [{"language": "en"}],
+    "answer": [{"step": 1, "choice": 0}],
+}
+
+#: A URL for each route. "long" is the lesson `LESSON`.
+ROUTES = {
+    "static": "/static/vendor/fonts/jetbrains-mono-basic.woff2",
+    "pages.home": "/",
+    "pages.lesson": "/lesson/long",
+    "pages.paper": "/lesson/long/sheet?answers=1",
+    "pages.lectures": "/lectures?answers=1",
+    "pages.sandbox": "/sandbox?nodes=9",
+    "pages.watch": "/room/{room}",
+    "pages.run": "/run",
+    "pages.draft": "/draft",
+    "pages.edit": "/edit",
+    "pages.embed": "/embed?lesson=long",
+    "api.phrases": "/api/phrases/zh.json",
+    "api.ui_catalog": "/static/words/zh.json",
+    "api.commands": "/api/commands.json",
+    "api.lessons": "/api/lessons.json",
+    "api.texts": "/api/lessons/course-quiz.zh.json",
+    "api.run": "/api/lessons/long/run.json",
+    "api.outcome": "/api/lessons/long/outcome/2.json",
+    "api.picture": "/api/lessons/long/picture.svg?moves=1",
+    "api.source": "/api/lessons/long.yaml",
+    "api.task": "/api/exercises/lost-write.yaml",
+    "api.solution": "/api/solutions/lost-write.yaml",
+    "api.template": "/api/lesson-template.yaml",
+    "api.schema": "/api/lesson-schema.json",
+    "api.draft": "/api/draft",
+    "api.frames": "/api/frames/{dictionary}.txt",
+    "classes.join": "/join?code={code}",
+    "classes.qr_code": "/room/{room}/qr.svg",
+    "classes.room": "/api/rooms/{room}.json",
+    "teacher.status": "/teacher",
+    "teacher.sign_in": "/teacher",
+    "health.liveness": "/healthz",
+    "health.ready": "/readyz",
+    "health.export_metrics": "/metrics",
+}
+
+BODIES = {
+    "api.draft": {"data": LESSON, "content_type": "application/yaml"},
+    "teacher.sign_in": {"data": {"key": "k" * 10_000}},
+}
+
+
+@pytest.fixture
+def metered(tmp_path: Any) -> Iterator[MeteredServer]:
+    lesson = tmp_path / "long.yaml"
+    lesson.write_text(LESSON)
+    disk = RoomStore(Database(tmp_path / "rooms.db", 10**9), LIMITS)
+    readers = [ip_network("127.0.0.1")]
+    server = MeteredServer(
+        limits=LIMITS, lesson_files=[str(lesson)], disk=disk, metrics_readers=readers
+    )
+    yield server
+    server.close()
+
+
+def test_every_message_and_route_has_a_case() -> None:
+    assert set(MESSAGES) == set(MESSAGE_KINDS)
+    assert set(ROUTES) == set(MeteredServer().app.view_functions)
+
+
+def test_meter_detects_work_that_does_not_yield() -> None:
+    meter = MeteredServer().meter
+    with meter.counting():
+        Simulation(nodes=9, timers="auto").do({"advance": 10_000})
+    assert meter.longest > MOST_CALLS
+
+
+@pytest.mark.slow
+def test_messages_yield_regularly(metered: MeteredServer) -> None:
+    client, excessive = MeteredClient(metered), {}
+
+    def send(name: str, payload: object) -> dict[str, Any]:
+        client.packets.clear()
+        text = json.dumps(payload)
+        with metered.meter.counting():
+            number = client.send(name, text)
+            client.wait(f"3{number}[")
+        if metered.meter.longest > MOST_CALLS:
+            excessive[f"{name} {text[:80]}"] = metered.meter.longest
+        return client.response(number)
+
+    assert not send("open", opening(session={"branches": [[0]] * 30_000}))["ok"]
+    welcome = send("open", {"protocol": 1, "deflated": deflated(saved_run())})
+    metered.rooms.release(welcome["room"])  # It must be loaded from storage again.
+    assert send("open", opening(room=welcome["room"], token=welcome["token"]))["ok"]
+    for name, payloads in MESSAGES.items():
+        for payload in payloads:
+            response = send(name, payload)
+            assert response["ok"], (name, response)
+    assert not excessive
+
+
+@pytest.mark.slow
+def test_routes_yield_regularly(metered: MeteredServer) -> None:
+    teacher, browser, excessive = MeteredClient(metered), metered.app.test_client(), {}
+    room = teacher.request("open", {"protocol": 1, "sandbox": {}})["room"]
+    assert teacher.request("teach", {"on": True})["ok"]
+    code = metered.rooms.find(room).classroom.code
+    dictionary = metered.app.extensions["frame_packer"].id
+    for route, url in ROUTES.items():
+        with metered.meter.counting():
+            response = browser.open(
+                url.format(room=room, code=code, dictionary=dictionary),
+                method="POST" if route in BODIES else "GET",
+                headers={"Accept-Encoding": "br"},
+                **BODIES.get(route, {}),
+            )
+        response.close()
+        assert response.status_code < 400 or route == "health.ready", route
+        assert route != "api.draft" or response.json["ok"], response.json
+        if metered.meter.longest > MOST_CALLS:
+            excessive[route] = metered.meter.longest
+    assert not excessive
