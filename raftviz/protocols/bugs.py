@@ -20,6 +20,7 @@ INVARIANT_SAFE = frozenset(
         "never-refill",
         "refusal-hides-vote",
         "empty-log-never-joins",
+        "resync-on-every-ping",
     }
 )
 """Bugs that only corrupt client replies or stop progress. Node invariants still hold under them."""

@@ -107,7 +107,8 @@ def send_snapshot(node: Core, peer: NodeId) -> None:
 def ping(node: Core) -> None:
     """Send each peer a heartbeat with the commit index.
 
-    Synchronized followers also get the transactions that they have not acknowledged.
+    Synchronized followers also get the transactions that they have not acknowledged. If those
+    were compacted, they get a snapshot, which is sent again only if it appears to be lost.
     """
     leadership, history = node.state.leadership, node.history
     assert leadership is not None
@@ -118,8 +119,14 @@ def ping(node: Core) -> None:
         is_compacted = first <= history.snapshot.last_index
         entries = history.since(first) if is_synced and not is_compacted else ()
         node.send(peer, Ping(epoch, committed, entries))
-        if is_synced and is_compacted:
+        if not is_synced:
+            continue
+        delay = leadership.followers[peer].snapshot_delay
+        if is_compacted and (delay == 0 or node.resyncs_on_ping):
             send_snapshot(node, peer)
+            node.set_snapshot_delay(peer, None)
+        elif delay:
+            node.set_snapshot_delay(peer, delay - 1)
     node.restart_heartbeat_timer()
 
 
@@ -193,7 +200,7 @@ def receive_ping(node: Core, source: NodeId, message: Ping) -> None:
     """Handle a leader's heartbeat.
 
     A synchronized follower stores the transactions and replies. A node in a later epoch rejects the
-    leader, and a node that lacks the leader's history starts following it.
+    leader, and a node that lacks the leader's history starts following it, once.
     """
     persistent, history = node.state.persistent, node.history
     epoch = message.term
@@ -203,7 +210,7 @@ def receive_ping(node: Core, source: NodeId, message: Ping) -> None:
         _store(node, message.entries)
         _follow_leader_commit(node, source, message.commit_index)
         node.send(source, node.build_ack(Pong, epoch))
-    elif epoch >= persistent.accepted_epoch:
+    elif epoch >= persistent.accepted_epoch and not node.awaits_sync(source, epoch):
         if node.phase is not Phase.ELECTION and not node.is_following(source):
             node.return_to_election("newer_epoch")
         vote = Vote(source, persistent.current_epoch, history.last_zxid, history.last_index)

@@ -17,6 +17,7 @@ STORE_AFTER_GAP: Final = "store-after-gap"
 STORE_TOO_EARLY: Final = "store-too-early"
 FORGET_LOG_TAIL: Final = "forget-log-tail"
 STALE_LOCAL_READ: Final = "stale-local-read"
+RESYNC_ON_EVERY_PING: Final = "resync-on-every-ping"
 
 BUGS: Final[BugTable] = {
     SHARE_EPOCH: (
@@ -48,5 +49,12 @@ BUGS: Final[BugTable] = {
         "A leader answers reads without asking whether it still leads. ZooKeeper reads so on purpose, and promises "
         "less for it.",
     ),
+    RESYNC_ON_EVERY_PING: (
+        "Few messages",
+        "Every Ping restarts the synchronization of a returning node, which gets the same history many times.",
+    ),
 }
 """Mapping from bug name to (the property it violates, a description of the bug)."""
+
+FIXED_BUGS: Final = (RESYNC_ON_EVERY_PING,)
+"""Bugs that earlier versions had unintentionally. Their saved sessions replay with these enabled."""

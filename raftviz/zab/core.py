@@ -37,6 +37,8 @@ class Core(Replica[NodeState, Transaction]):
         state: NodeState,
     ) -> None:
         super().__init__(node_id, members, options, timing, state)
+        # Events list `self.bugs`. A fixed bug is left out so that old sessions replay unchanged.
+        self.bugs = tuple(name for name in options.bugs if name not in bugs.FIXED_BUGS)
         min_timeout, heartbeat = timing.election_timeout_us_min, timing.heartbeat_us
         self._check_quorum_timer = SetTimer(CHECK_QUORUM, min_timeout, min_timeout)
         self._more_votes_timer = SetTimer(
@@ -72,6 +74,20 @@ class Core(Replica[NodeState, Transaction]):
             and search.vote is not None
             and search.vote.node == node_id
         )
+
+    @property
+    def resyncs_on_ping(self) -> bool:
+        """Whether the node has the bug that repeats a synchronization on every Ping."""
+        return bugs.RESYNC_ON_EVERY_PING in self.options.bugs
+
+    def awaits_sync(self, leader: NodeId, epoch: Epoch) -> bool:
+        """Return whether the node has asked `leader` for the history of `epoch` and ignores its Pings.
+
+        If a message of that exchange is lost, the election timer expires and the node asks again.
+        """
+        if self.resyncs_on_ping or not self.is_following(leader) or self.is_in_epoch(epoch):
+            return False
+        return self.phase is Phase.DISCOVERY or self.state.persistent.accepted_epoch == epoch
 
     def is_in_epoch(self, epoch: Epoch) -> bool:
         """Return whether the node has the history of `epoch`'s leader and accepted no later epoch."""
@@ -183,6 +199,15 @@ class Core(Replica[NodeState, Transaction]):
             "leader": leader,
         }
         self.note(ev.PHASE_CHANGED, data, state)
+
+    def set_snapshot_delay(self, peer: NodeId, heartbeats: int | None) -> None:
+        """Set how many heartbeats pass before the leader may send a follower its snapshot."""
+        leadership = self.state.leadership
+        assert leadership is not None
+        follower = leadership.followers[peer]
+        if follower.snapshot_delay != heartbeats:
+            followers = {**leadership.followers, peer: replace(follower, snapshot_delay=heartbeats)}
+            self.state = replace(self.state, leadership=replace(leadership, followers=followers))
 
     def set_vote(self, vote: Vote, why: str, search: ElectionState) -> None:
         """Set the node's vote for the election round in `search`, and recount the matching votes."""

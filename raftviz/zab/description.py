@@ -12,7 +12,7 @@ from raftviz.protocols.description import (
 )
 from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.protocols.replica import ADMIN_COMMANDS
-from raftviz.zab import view
+from raftviz.zab import bugs, view
 from raftviz.zab.core import CHECK_QUORUM
 from raftviz.zab.protocol import ZabRules
 from raftviz.zab.state import Role as ZabRole
@@ -42,7 +42,7 @@ ZAB = Description(
     fields=view.FIELDS,
     disk=view.DISK,
     bugs=ZabRules.BUGS,
-    fixed_bugs=(),
+    fixed_bugs=bugs.FIXED_BUGS,
     explains_waits=True,
     moments=(Moment.ROLE, *COMMON_MOMENTS),
     shared_rounds=True,

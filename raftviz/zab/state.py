@@ -57,6 +57,11 @@ class Follower:
     """The follower's (currentEpoch, last zxid) when it accepted the new epoch."""
     new_leader_sent: bool = False
     """Whether the follower has been sent NewLeader."""
+    snapshot_delay: int | None = None
+    """The number of heartbeats before one may carry a snapshot.
+
+    It is None while a synchronization is under way and the follower has not replied since.
+    """
 
 
 @immutable

@@ -39,9 +39,10 @@ def send_history(node: Core, peer: NodeId) -> None:
     assert leadership is not None
     follower = leadership.followers[peer]
     assert follower.last is not None
-    followers = {**leadership.followers, peer: replace(follower, new_leader_sent=True)}
-    node.state = replace(node.state, leadership=replace(leadership, followers=followers))
     _, last = follower.last
+    follower = replace(follower, new_leader_sent=True, snapshot_delay=None)
+    followers = {**leadership.followers, peer: follower}
+    node.state = replace(node.state, leadership=replace(leadership, followers=followers))
     epoch, keep = node.state.persistent.current_epoch, history.last_index_at_most(last)
     if keep is None:
         broadcasting.send_snapshot(node, peer)
@@ -133,7 +134,13 @@ def receive_stored(node: Core, source: NodeId, reply: Stored) -> None:
     leadership = broadcasting.record_ack(node, source, reply)
     if leadership is None:
         return
+    if isinstance(reply, HistoryStored):
+        node.set_snapshot_delay(source, 0)
+    elif leadership.followers[source].snapshot_delay is None:
+        node.set_snapshot_delay(source, 1)  # NewLeader is lost, or this reply overtook its ack
     broadcasting.advance_commit_index(node)
+    leadership = node.state.leadership
+    assert leadership is not None
     if source in leadership.synchronized:
         return
     leadership = replace(leadership, synchronized=(*leadership.synchronized, source))

@@ -81,7 +81,8 @@ STORIES: dict[str, list[Command]] = {
 
 
 def test_every_bug_has_story() -> None:
-    assert list(STORIES) == list(PROTOCOLS["zab"].bugs)
+    zab = PROTOCOLS["zab"]
+    assert list(STORIES) == [name for name in zab.bugs if name not in zab.fixed_bugs]
 
 
 @pytest.mark.parametrize("bug", STORIES)

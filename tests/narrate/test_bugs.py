@@ -101,7 +101,13 @@ EXPECTED_TEXT = {"paxos": PAXOS, "multipaxos": LOG, "zab": ZAB}
 
 
 @pytest.mark.parametrize(
-    ("protocol", "bug"), [(name, bug) for name in EXPECTED_TEXT for bug in PROTOCOLS[name].bugs]
+    ("protocol", "bug"),
+    [
+        (name, bug)
+        for name in EXPECTED_TEXT
+        for bug in PROTOCOLS[name].bugs
+        if bug not in PROTOCOLS[name].fixed_bugs
+    ],
 )
 def test_broken_rule_is_not_given_as_reason(protocol: str, bug: str) -> None:
     narration = "\n".join(texts(buggy_run(protocol, bug)))

@@ -199,6 +199,7 @@ export const PROTOCOLS = {
       'forget-log-tail': 'Stored before acknowledged',
       'majority-minus-one': 'Leadership',
       'stale-local-read': 'Linearizability',
+      'resync-on-every-ping': 'Few messages',
     },
   },
 };
