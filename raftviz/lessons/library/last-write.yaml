@@ -142,7 +142,9 @@ steps:
     expect:
       node1: {log: ["(set, x=1)", "(set, z=3)"]}
     notes: |
-      ZooKeeper calls this order TRUNC. If little is missing, the leader sends a DIFF, and if much is missing, a snapshot.
+      ZooKeeper calls this message TRUNC, but version 3.8 would send a snapshot here, because it does not truncate across
+      epochs: node1's history ends in epoch 1, and node2 has already committed a transaction in epoch 2. A follower that
+      only lags gets a DIFF, or a snapshot if it is far behind.
     seconds: 35
 
   - title: What did Bob hear?
