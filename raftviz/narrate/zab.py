@@ -7,7 +7,16 @@ from collections.abc import Callable
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, sentence
 from raftviz.narrate import bugs, clients, logs, votes
-from raftviz.narrate.context import Lookup, Narrators, disk_state, narrator_for, triggering_input
+from raftviz.narrate.context import (
+    MAX_LOOKBACK,
+    Lookup,
+    Narrators,
+    disk_state,
+    is_wipe,
+    narrator_for,
+    preceding_events,
+    triggering_input,
+)
 from raftviz.narrate.formatting import clip, format_entry, format_stored_value
 from raftviz.protocols import event_data as ev
 
@@ -147,10 +156,21 @@ def _is_early(event: Event, data: ev.NodeEvent, lookup: Lookup) -> bool:
 
 
 def _log_truncated(event: Event, data: ev.LogTruncated, lookup: Lookup) -> Sentence:
-    if not bugs.truncates_again(event, data, lookup):
-        return logs.log_truncated(event, data, lookup)
     params: Params = {"node": clip(event.node), "from": data["from"]}
-    return sentence("zab.log_truncated.again", **params)
+    if bugs.truncates_again(event, data, lookup):
+        return sentence("zab.log_truncated.again", **params)
+    if _may_have_lost_disk(event, lookup):
+        count = "one" if data["from"] == data["to"] else "many"
+        return sentence(f"zab.log_truncated.{count}.unsure", **params)
+    return logs.log_truncated(event, data, lookup)
+
+
+def _may_have_lost_disk(event: Event, lookup: Lookup) -> bool:
+    """Return whether a disk may have been wiped or restored, which can undo a commit."""
+    return event.seq > MAX_LOOKBACK or any(
+        is_wipe(earlier) or earlier.kind == ev.DISK_RESTORED
+        for earlier in preceding_events(event, lookup)
+    )
 
 
 def _index_changed(event: Event, data: ev.IndexChanged, lookup: Lookup) -> Sentence:
