@@ -26,6 +26,7 @@ FIVE = {"protocol": "zab", "nodes": 5, "timing": {"latency": [12, 12]}}
 ELECT_NODE1 = [{"timeout": "node1"}, SETTLE]
 NEXT = [{"timeout": "node2"}, {"timeout": "node3"}, SETTLE]
 DELIVER = {"deliver": "all"}
+CHECK_QUORUM = {"timer": {"node": "node1", "name": "check_quorum"}}
 
 
 def write_and_settle(**more):
@@ -43,6 +44,12 @@ LATER_EPOCH = [
     {"partition": [["node1", "node2"], ["node3", "node4", "node5"]]},
     *({"timeout": node} for node in ("node3", "node4", "node5")),
     DELIVER, {"advance": 66}, DELIVER, DELIVER, {"drop": "all"}, {"crash": "node3"}, {"heal": True},
+]  # fmt: skip
+
+#: node1 chose epochs 1 and 2 and crashed before anyone heard of them. node2 then opened epoch 1.
+EPOCH_NOBODY_HEARD = [
+    *ELECTED, {"drop": "all"}, *({"timeout": f"node{n}"} for n in (1, 2, 3)), DELIVER, DELIVER, DELIVER,
+    {"drop": "all"}, {"crash": "node1"}, *NEXT,
 ]  # fmt: skip
 
 #: Each row: cluster settings, commands, subject, expected explanation, and suggested fix.
@@ -65,15 +72,15 @@ SITUATIONS = {
         "node3 still follows node1, which does not lead any more.", [{"timeout": "node3"}],
     ),
     "an epoch is on its way": (
-        ZAB, ELECTED, ("cluster",), "node1 has enough votes, but does not lead yet. 1 of the 2", "passes",
+        ZAB, ELECTED, ("cluster",), "node1 has enough votes.*needs 2 nodes.*counted 1", "passes",
     ),
     "an epoch was lost": (
-        ZAB, [*ELECTED, {"drop": "all"}], ("node", "node1"), "1 of the 2 servers that it takes have accepted its epoch",
+        ZAB, [*ELECTED, {"drop": "all"}], ("node", "node1"), "needs 2 nodes to accept its epoch and has counted 1",
         [{"timeout": "node1"}],
     ),
     "a leader that nobody hears": (
         ZAB, [*ELECT_NODE1, {"isolate": "node1"}, *write_and_settle(client="ann")], ("client", "ann"),
-        "at index 1, is committed. A transaction.*node1 knows of 1 of the 2 copies.*The links from node1 to",
+        "at index 1. A transaction.*node1 knows of 1 of the 2 copies.*The links from node1 to",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "a proposal was lost": (
@@ -82,7 +89,7 @@ SITUATIONS = {
     ),
     "a read that waits for its transaction": (
         ZAB, [*ELECT_NODE1, {"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE], ("client", "ben"),
-        "ben's read waits until the empty transaction at index 1",
+        "ben's read waits until node1 commits the no-op transaction at index 1",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "an old leader": (
@@ -114,12 +121,11 @@ SITUATIONS = {
     ),
     "a leader of an epoch that is closed": (
         FIVE, [*LATER_EPOCH, *write_and_settle(client="ann")], ("client", "ann"),
-        "2 of the 3 copies.*node4 and node5 have accepted later epochs, and do not follow node1.",
-        [{"restart": "node3"}, {"timeout": "node2"}, {"timeout": "node3"}, {"heartbeat": "node1"}],
+        "Only a leader commits.*because node3, node4 and node5 accepted a later epoch", [CHECK_QUORUM] * 2,
     ),
     "a leader that too few follow": (
-        FIVE, LATER_EPOCH, ("cluster",), "has no majority behind it.*node3 is down. node4 and node5 have accepted",
-        [{"restart": "node3"}, {"timeout": "node2"}, {"timeout": "node3"}, {"write": {"key": "more", "value": 1}}],
+        FIVE, LATER_EPOCH, ("cluster",), "node1 still thinks it is the leader.*node3, node4 and node5 accepted",
+        [CHECK_QUORUM, CHECK_QUORUM, {"timeout": "node4"}],
     ),
     "a copy that is lost with its disk": (
         {**ZAB, "nodes": 5},
@@ -188,6 +194,17 @@ def test_suggested_fix_works_in_random_runs(seed):
 
 #: Extra scenarios whose final states cover the remaining phrases.
 EXTRA_SCENARIOS = [
+    (ZAB, [*OLD_LEADER, {"crash": "node2"}]),
+    (ZAB, [*OLD_LEADER, {"heal": True}, {"heartbeat": "node2"}, {"deliver": {"to": "node1"}}, {"drop": "all"}]),
+    (ZAB, [*OLD_LEADER, {"write": {"key": "x", "value": 2}}, DELIVER, DELIVER, {"backup": "node1"},
+     {"restore": "node1"}]),
+    (ZAB, [*ELECT_NODE1, {"write": {"key": "x", "value": 1}}, DELIVER]),
+    (ZAB, [{"timeout": "node1"}, DELIVER, {"deliver": {"to": "node1"}}]),
+    ({**ZAB, "timers": "auto"}, [{"crash": "node3"}, {"advance": 270}]),
+    ({**ZAB, "timers": "auto"}, [{"advance": 10}]),
+    (ZAB, [*EPOCH_NOBODY_HEARD, {"restart": "node1"}, {"cut": ["node2", "node3"]}]),
+    (FIVE, [*LATER_EPOCH, {"restart": "node3"}, {"timeout": "node3"}]),
+    (FIVE, [*LATER_EPOCH, {"wipe": "node3"}, {"restart": "node3"}, {"crash": "node2"}]),
     (ZAB, [*ELECT_NODE1, {"pause": {"disk": "node1"}}, *write_and_settle(client="ann"), {"crash": "node1"}]),
     (ZAB, [*ELECT_NODE1, {"pause": {"disk": "node1"}}, *write_and_settle(client="ann")]),
     (ZAB, [*ELECT_NODE1, {"heartbeat": "node1"}]),
@@ -212,4 +229,7 @@ def test_every_diagnosis_phrase_is_used():
     moments += [(sim, max(1, len(sim.events) - 1)) for sim, _ in moments]
     asked = run(ZAB, [*ELECT_NODE1, {"write": {"key": "x", "value": 1}}])
     moments += [(asked, event.seq) for event in asked.events if event.kind == "client_request"]
+    answered = run(ZAB, [*ELECT_NODE1, *write_and_settle()])
+    changes = ("role_changed", "index_changed")
+    moments += [(answered, event.seq) for event in answered.events if event.kind in changes]
     assert unused_phrases(moments, "zab.waits.", "peer.zab.") == []

@@ -13,8 +13,8 @@ from raftviz.protocols.replica import Pending
 from raftviz.protocols.waits import Reason, Situation, Wait, phrase
 from raftviz.zab.node import ZabNode
 from raftviz.zab.state import NodeState
-from raftviz.zab.waiting import history, leaders
-from raftviz.zab.waiting.cluster_view import ClusterView
+from raftviz.zab.waiting import history, leaders, nodes
+from raftviz.zab.waiting.cluster_view import ClusterView, knows_committed
 
 
 def waits(resume: Callable[[NodeId, NodeState], ZabNode], situation: Situation) -> Iterator[Wait]:
@@ -27,16 +27,19 @@ def waits(resume: Callable[[NodeId, NodeState], ZabNode], situation: Situation) 
 
     def explain_pending(node: ZabNode, waiting: Pending) -> Reason:
         key = "zab.waits.write" if waiting.key is None else "zab.waits.read"
-        if history.is_lost(cluster, node, waiting.index):
+        transaction = node.entry(waiting.index)
+        if transaction is None or knows_committed(node, waiting.index):
+            return Reason((phrase("zab.waits.client.reply", client=waiting.client, node=node.id),))
+        if cluster.verdicts.of(transaction) == "lost":
             key = "zab.waits.unknown"
         summary = phrase(key, client=waiting.client, node=node.id, index=waiting.index)
-        why = history.explain_transaction(cluster, node, waiting.index, no_leader)
+        why = history.explain_transaction(cluster, node, transaction, no_leader)
         return why.with_summary(summary)
 
     return with_last_resort(
         cluster.last_resort_commands(),
         (leaders.cluster_wait(cluster, no_leader),),
         cluster.request_waits(explain_pending),
-        leaders.node_waits(cluster, no_leader),
+        nodes.node_waits(cluster, no_leader),
         history.transaction_waits(cluster, no_leader),
     )

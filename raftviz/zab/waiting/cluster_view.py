@@ -2,18 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterable
 
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.connections import (
+    format_ms,
     heartbeat_command,
     missing_members,
+    timeout_command,
 )
+from raftviz.protocols.node import ELECTION
 from raftviz.protocols.replica_view import ReplicaView
-from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase
-from raftviz.zab.history import Index
+from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase, phrase
+from raftviz.zab.core import CHECK_QUORUM, MORE_VOTES
+from raftviz.zab.history import Epoch, Index
 from raftviz.zab.node import ZabNode
 from raftviz.zab.state import NodeState, Phase, Role
+from raftviz.zab.waiting.verdicts import Verdicts
 
 
 class ClusterView(ReplicaView[ZabNode]):
@@ -25,13 +30,32 @@ class ClusterView(ReplicaView[ZabNode]):
         self, resume: Callable[[NodeId, NodeState], ZabNode], situation: Situation
     ) -> None:
         super().__init__(resume, situation)
-        up = [node for node in self.nodes.values() if self.is_up(node.id)]
+        self.verdicts = Verdicts(situation)
+        leaders = [node for node in self.nodes.values() if is_leader(node.state)]
+        self.superseded = [node for node in leaders if self.is_superseded(node)]
+        """The nodes that consider themselves leaders although the cluster has moved past them."""
         self.leader = max(
-            (node for node in up if is_leader(node.state)), key=epoch_of, default=None
+            (node for node in leaders if node not in self.superseded), key=epoch_of, default=None
         )
-        """The leader with the latest epoch among the nodes that are up, or None."""
-        self.elected = next((node for node in up if node.state.leadership is not None), None)
-        """A node that has won a majority of votes, or None. Used while there is no leader."""
+        """The leader with the latest epoch that is not superseded, or None."""
+        self.elected = max(
+            (
+                node
+                for node in self.nodes.values()
+                if node.state.leadership is not None and not is_leader(node.state)
+            ),
+            key=lambda node: (node.id not in situation.stalled, accepted_epoch(node.state)),
+            default=None,
+        )
+        """A node that has won a majority of votes but is not established yet, or None."""
+
+    def is_superseded(self, leader: ZabNode) -> bool:
+        """Return whether later epochs keep a leader from committing new transactions."""
+        return is_superseded(leader.state, self.situation, leader.quorum_size)
+
+    def ahead_of(self, epoch: Epoch) -> list[NodeId]:
+        """Return the nodes that have accepted an epoch later than `epoch`."""
+        return [each for each, node in self.nodes.items() if accepted_epoch(node.state) > epoch]
 
     def leader_of(self, node: ZabNode) -> ZabNode | None:
         """Return the leader against which `node` is diagnosed, or None if the cluster has none.
@@ -42,7 +66,7 @@ class ClusterView(ReplicaView[ZabNode]):
         vote = node.state.search.vote
         own = node if is_leader(node.state) or vote is None else self.nodes[vote.node]
         leader = self.leader
-        if leader is None or not (is_leader(own.state) and self.is_up(own.id)):
+        if leader is None or not is_leader(own.state):
             return leader
         return own if epoch_of(own) == epoch_of(leader) else leader
 
@@ -51,12 +75,49 @@ class ClusterView(ReplicaView[ZabNode]):
 
         Otherwise return "silent".
         """
-        accepted = self.nodes[peer].state.persistent.accepted_epoch
-        sender_state = self.nodes[sender_id].state
-        has_epoch = (
-            sender_state.leadership is not None and sender_state.search.phase is not Phase.DISCOVERY
+        sender = self.nodes[sender_id].state
+        rejects = has_epoch(sender) and peer in self.ahead_of(accepted_epoch(sender))
+        return "zab.epoch" if rejects else "silent"
+
+    def explain_awaited(self, leader: NodeId, peers: Iterable[NodeId]) -> tuple[WaitPhrase, ...]:
+        """Return phrases that explain why the leader is still waiting for each peer.
+
+        Heartbeats do not help a peer whose synchronization has lost a message.
+        """
+        peers = list(peers)
+        stuck = [
+            peer
+            for peer in peers
+            if self._awaits_sync(leader, peer) and self.obstacle(leader, peer) == "silent"
+        ]
+        return (
+            *super().explain_awaited(leader, (peer for peer in peers if peer not in stuck)),
+            *(phrase("zab.waits.retry", node=peer, leader=leader) for peer in stuck),
         )
-        return "zab.epoch" if has_epoch and accepted > epoch_of(self.nodes[sender_id]) else "silent"
+
+    def _awaits_sync(self, leader: NodeId, peer: NodeId) -> bool:
+        return self.nodes[peer].awaits_sync(leader, epoch_of(self.nodes[leader]))
+
+    def explain_better_vote(self, node: ZabNode) -> tuple[WaitPhrase, ...]:
+        """Return a phrase if a running node has a majority and only waits for a better vote."""
+        search, due = node.state.search, self.situation.due_us.get((node.id, MORE_VOTES))
+        if (
+            due is None
+            or search.vote is None
+            or search.phase is not Phase.ELECTION
+            or not node.is_majority(search.agreed)
+            or node.id in self.situation.stalled
+        ):
+            return ()
+        vote = search.vote.node
+        return (phrase("zab.waits.votes.better", node=node.id, vote=vote, ms=format_ms(due)),)
+
+    def explain_election_timer(self, node_id: NodeId) -> tuple[WaitPhrase, ...]:
+        """Return a phrase saying when a node's own election timer is due, or that it is manual."""
+        if self.situation.manual_timers:
+            return (phrase("timer.hand"),)
+        due = self.situation.due_us.get((node_id, ELECTION))
+        return () if due is None else (phrase("zab.waits.timer", node=node_id, ms=format_ms(due)),)
 
     def explain_missing(self, node_id: NodeId, tally: Tally) -> tuple[WaitPhrase, ...]:
         """Return phrases that explain why a node has not heard from the uncounted members."""
@@ -64,7 +125,26 @@ class ClusterView(ReplicaView[ZabNode]):
 
     def election_commands(self) -> CommandSequence:
         """Return the commands that make each node in turn start an election."""
-        return tuple({"timeout": node_id} for node_id in self.nodes)
+        return (
+            *(each for node in self.superseded for each in step_down_commands(node.id)),
+            *map(timeout_command, self.nodes),
+        )
+
+    def catch_up_commands(self, leader: NodeId, peer: NodeId) -> CommandSequence:
+        """Return the commands that make a peer follow a leader and learn its commit index.
+
+        A peer that has accepted a later epoch needs new elections until the leader's epoch reaches
+        that one. A lost snapshot is sent again with the third heartbeat.
+        """
+        heartbeats = (heartbeat_command(leader),) * 4
+        reconnect = self.reconnect_commands(leader, peer)
+        gap = accepted_epoch(self.nodes[peer].state) - epoch_of(self.nodes[leader])
+        if gap > 0:
+            reelect: CommandSequence = ({"crash": leader}, {"restart": leader})
+            election = (*reelect, *map(timeout_command, self.nodes))
+            return (*reconnect, *self.majority_commands(leader), *election * gap, *heartbeats)
+        retry = (timeout_command(peer),) if self._awaits_sync(leader, peer) else ()
+        return (*reconnect, *retry, *heartbeats)
 
     def last_resort_commands(self) -> CommandSequence:
         """Return last-resort commands that revive all nodes, heal all links and elect a leader."""
@@ -82,6 +162,34 @@ class ClusterView(ReplicaView[ZabNode]):
 def is_leader(state: NodeState) -> bool:
     """Return whether a node considers itself the leader."""
     return state.role is Role.LEADER
+
+
+def is_superseded(leader: NodeState, situation: Situation, quorum: int) -> bool:
+    """Return whether a later epoch has begun, or fewer than `quorum` nodes can follow `leader`."""
+    epoch = leader.persistent.current_epoch
+    states = situation.states.values()
+    return (
+        any(state.persistent.current_epoch > epoch for state in states)
+        or sum(accepted_epoch(state) <= epoch for state in states) < quorum
+    )
+
+
+def has_epoch(state: NodeState) -> bool:
+    """Return whether a node is a leader, or a prospective leader that has chosen its epoch."""
+    search = state.search
+    return state.leadership is not None and (
+        search.phase is not Phase.DISCOVERY or bool(search.agreed)
+    )
+
+
+def step_down_commands(leader: NodeId) -> CommandSequence:
+    """Return the commands that make a leader notice that no majority replies to it."""
+    return ({"timer": {"node": leader, "name": CHECK_QUORUM}},) * 2
+
+
+def accepted_epoch(state: NodeState) -> Epoch:
+    """Return a node's acceptedEpoch. It follows no leader of an earlier epoch."""
+    return state.persistent.accepted_epoch
 
 
 def epoch_of(node: ZabNode) -> int:

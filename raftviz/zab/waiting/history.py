@@ -7,7 +7,7 @@ from itertools import groupby
 
 from raftviz.protocols.connections import count_with_status, heartbeat_command
 from raftviz.protocols.waits import PhraseParam, Reason, Situation, Wait, phrase
-from raftviz.zab.history import Index
+from raftviz.zab.history import Index, Transaction
 from raftviz.zab.node import ZabNode
 from raftviz.zab.waiting.cluster_view import ClusterView, is_leader, knows_committed, quorum_tally
 
@@ -15,31 +15,20 @@ from raftviz.zab.waiting.cluster_view import ClusterView, is_leader, knows_commi
 def transaction_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
     """Yield diagnoses that explain why each node does not know that its transactions are committed.
 
-    Adjacent transactions with the same explanation share one diagnosis.
+    Adjacent transactions with the same verdict and explanation share one diagnosis.
     """
     for node_id, node in cluster.nodes.items():
-        first, last = node.state.volatile.commit_index + 1, node.history.last_index
-
-        def why(index: Index, node: ZabNode = node) -> Reason:
-            return explain_transaction(cluster, node, index, no_leader)
-
-        for _, group in groupby(range(first, last + 1), lambda index: why(index).said):
-            indexes = list(group)
-            topic = ("entry", node_id, indexes[0], indexes[-1])
-            over = _settled_predicate(node, indexes[-1])
-            yield Wait(topic, why(indexes[-1]), over, main=cluster.leader is node)
-
-
-def is_lost(cluster: ClusterView, node: ZabNode, index: Index) -> bool:
-    """Return whether the node's transaction at `index` is missing from its leader's history."""
-    leader = cluster.leader_of(node)
-    if leader is None or leader is node or index <= leader.history.snapshot.last_index:
-        return False
-    own, leader_entry = node.entry(index), leader.entry(index)
-    if own is None or (leader_entry is not None and leader_entry.zxid == own.zxid):
-        return False
-    # An injected bug can leave a gap in a history, which moves the transaction to another index.
-    return all(each.zxid != own.zxid for each in leader.history.since(1))
+        first = max(node.state.volatile.commit_index, node.snapshot_index) + 1
+        explained = (
+            (index, cluster.verdicts.of(each), explain_transaction(cluster, node, each, no_leader))
+            for index, each in enumerate(node.history.since(first), first)
+        )
+        for _, group in groupby(explained, lambda each: (each[1], each[2].said)):
+            rows = list(group)
+            last, verdict, reason = rows[-1]
+            topic = ("entry", node_id, rows[0][0], last)
+            over = _settled_predicate(node, last)
+            yield Wait(topic, reason, over, main=cluster.leader is node, verdict=verdict)
 
 
 def _settled_predicate(node: ZabNode, index: Index) -> Callable[[Situation], bool]:
@@ -56,29 +45,34 @@ def _settled_predicate(node: ZabNode, index: Index) -> Callable[[Situation], boo
 
 
 def explain_transaction(
-    cluster: ClusterView, node: ZabNode, index: Index, no_leader: Reason | None
+    cluster: ClusterView, node: ZabNode, transaction: Transaction, no_leader: Reason | None
 ) -> Reason:
-    """Explain why a node does not know that its transaction at `index` is committed."""
+    """Explain a transaction's verdict, and why a node does not know that it is committed."""
+    verdict, index = cluster.verdicts.of(transaction), transaction.index
     leader = cluster.leader_of(node)
     if leader is None:
         assert no_leader is not None
-        known = cluster.situation.committed(index)
-        own = node.entry(index)
-        is_known = known is not None and own is not None and known.term == own.zxid.epoch
-        key = "zab.waits.entry.known" if is_known else "zab.waits.entry.unled"
-        return Reason((phrase(key, node=node.id), *no_leader.said), no_leader.ways)
-    params: dict[str, PhraseParam] = {"node": node.id, "leader": leader.id}
-    if is_lost(cluster, node, index):
-        explanation = phrase("zab.waits.entry.lost", **params)
-        ways = (cluster.catch_up_commands(leader.id, node.id),)
-        return Reason((explanation, *cluster.explain_awaited(leader.id, [node.id])), ways)
-    if leader is not node and knows_committed(leader, index):
-        own, leader_entry = node.entry(index), leader.entry(index)
-        other = own is not None and leader_entry is not None and own.zxid != leader_entry.zxid
-        explanation = phrase("zab.waits.entry.other" if other else "zab.waits.entry.news", **params)
-        ways = (cluster.catch_up_commands(leader.id, node.id),)
-        return Reason((explanation, *cluster.explain_awaited(leader.id, [node.id])), ways)
-    return _explain_at_leader(cluster, leader, node, index)
+        key = {"committed": "safe", "lost": "lost.unled", "open": "unled"}[verdict]
+        if verdict == "committed" and index <= cluster.situation.last_committed:
+            key = "known"
+        summary = phrase(f"zab.waits.entry.{key}", node=node.id)
+        return Reason((summary, *no_leader.said), no_leader.ways)
+    held = leader.entry(index)
+    if verdict == "lost":
+        key = "lost"
+    elif index > leader.snapshot_index and (held is None or held.zxid != transaction.zxid):
+        key = "other"
+    elif leader is not node and knows_committed(leader, index):
+        key = "news" if verdict == "committed" else "reported"
+    else:
+        reason = _explain_at_leader(cluster, leader, node, index)
+        if verdict != "committed":
+            return reason
+        key = "known" if index <= cluster.situation.last_committed else "safe"
+        return reason.with_summary(phrase(f"zab.waits.entry.{key}", node=node.id))
+    summary = phrase(f"zab.waits.entry.{key}", node=node.id, leader=leader.id)
+    ways = (cluster.catch_up_commands(leader.id, node.id),)
+    return Reason((summary, *cluster.explain_awaited(leader.id, [node.id])), ways)
 
 
 def _explain_at_leader(
@@ -94,7 +88,7 @@ def _explain_at_leader(
     }
     explanation = [phrase("zab.waits.copies", node=leader.id, **params)]
     if (stalled := cluster.stall_reason(leader.id)) is not None:
-        explanation.append(phrase(f"zab.waits.leader.{stalled}", node=leader.id, epoch=0))
+        explanation.append(phrase(f"zab.waits.leader.{stalled}", node=leader.id))
     explanation += cluster.explain_lost_replicas(
         leader.id, (tally,), lambda peer: cluster.nodes[peer].history.last_index >= index
     )
