@@ -109,6 +109,14 @@ _ADVICE: dict[str, Callable[[Any], Sentence]] = {
     "timer": _timer,
     **{
         name: _of_node(name)
-        for name in ("heartbeat", "timeout", "restart", "resume", "add_node", "remove_node")
+        for name in (
+            "heartbeat",
+            "timeout",
+            "crash",
+            "restart",
+            "resume",
+            "add_node",
+            "remove_node",
+        )
     },
 }
