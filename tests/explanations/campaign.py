@@ -49,9 +49,11 @@ def check_moment(sim: Simulation, futures: int = 12) -> list[Fault]:
     return find_faults(sim, seed, futures) + inside
 
 
-def findings(protocol: str, seed: int, check: Check = check_moment) -> Iterator[Finding]:
+def findings(
+    protocol: str, seed: int, check: Check = check_moment, length: int = 50
+) -> Iterator[Finding]:
     """Yield the faults at every moment of one random run."""
-    for scenario, sim in moments(protocol, seed):
+    for scenario, sim in moments(protocol, seed, length):
         yield from (Finding(scenario, fault) for fault in check(sim))
 
 
