@@ -6,10 +6,11 @@ Each protocol's `waiting` package builds on this module to explain why something
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import takewhile
 
-from raftviz.protocols.base import Effect, Message, Node, NodeId, Send
+from raftviz.protocols.base import Effect, Message, Node, NodeId, Persist, Send
 from raftviz.protocols.command_types import Command, ReadArgs, RequestArgs, WriteArgs
 from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.protocols.waits import (
@@ -260,18 +261,25 @@ def simulate_exchange(
     copy_of: Callable[[NodeId], Node],
     first: Iterable[Envelope],
     reaches: Callable[[NodeId, NodeId], bool],
+    stalled_disks: Container[NodeId] = (),
 ) -> Iterator[Envelope]:
     """Simulate a message exchange between copies of nodes, starting with the messages in `first`.
 
     Messages to unreachable nodes are dropped. Every other message is yielded before it is
-    delivered, so the caller can stop the exchange early.
+    delivered, so the caller can stop the exchange early. A node in `stalled_disks` takes part
+    until its first write.
     """
-    queue = deque(first)
+    queue, blocked = deque(first), set[NodeId]()
     while queue:
         source, target, message = queue.popleft()
-        if reaches(source, target):
-            yield source, target, message
-            queue.extend(sent_messages(target, copy_of(target).receive(source, message)))
+        if target in blocked or not reaches(source, target):
+            continue
+        yield source, target, message
+        effects = copy_of(target).receive(source, message)
+        if target in stalled_disks and any(isinstance(each, Persist) for each in effects):
+            blocked.add(target)
+            effects = list(takewhile(lambda each: not isinstance(each, Persist), effects))
+        queue.extend(sent_messages(target, effects))
 
 
 def peers_phrase(why: str, peers: Sequence[NodeId], sender_id: NodeId) -> WaitPhrase:

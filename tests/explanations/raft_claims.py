@@ -362,5 +362,5 @@ CLAIMS: dict[str, Claim] = {
     "peer.bound": peer_is(lambda peer, _: "leader_contact" in peer["timers"]),
     "peer.lost": each_peer(vote_was_lost),
     "peer.refuses": lambda s: s.facts.voided,
-    "peer.starved": lambda s: s.facts.voided,
+    "peer.starved": each_peer(lambda s, peer: s.facts.voided or peer not in s.node["nextIndex"]),
 }  # fmt: skip

@@ -73,18 +73,21 @@ def simulate_election(cluster: ClusterView, node_id: NodeId) -> ElectionResult:
         return nodes[each]
 
     def can_reach(source: NodeId, target: NodeId) -> bool:
-        return target in cluster.nodes and cluster.can_reach(source, target)
+        is_cut = (source, target) in cluster.situation.cuts
+        return target in cluster.nodes and cluster.can_act(target) and not is_cut
 
+    # A node with a stalled disk cannot vote, but it can grant a pre-vote, which needs no write.
+    stalled = cluster.situation.stalled
     candidate = copy_of(node_id)
     replies: dict[NodeId, str] = {}
     for timeouts in range(1, MAX_TIMEOUTS + 1):
         before, replies = replies, {}
         for source, _, message in simulate_exchange(
-            copy_of, sent_messages(node_id, candidate.timer(ELECTION)), can_reach
+            copy_of, sent_messages(node_id, candidate.timer(ELECTION)), can_reach, stalled
         ):
             if is_leader(candidate.state):
                 break
-            if isinstance(message, RequestVoteReply | PreVoteReply):
+            if isinstance(message, RequestVoteReply | PreVoteReply) and source not in stalled:
                 replies[source] = message.reason
         if is_leader(candidate.state):
             return ElectionResult(cluster.nodes[node_id], True, timeouts, replies)

@@ -1,0 +1,122 @@
+"""The parts of an explanation that do not depend on the protocol."""
+
+from __future__ import annotations
+
+import pickle
+
+import pytest
+
+from raftviz import Simulation
+from tests.explanations.claims import is_time
+from tests.explanations.oracle import find_faults
+from tests.explanations.scenarios import SETTLE, Scenario
+
+ELECT = ({"timeout": "node1"}, SETTLE)
+WRITE = {"write": {"key": "x", "value": 1}}
+COMMITTED = (*ELECT, WRITE, SETTLE)
+"""node1 has committed an entry, and node2 holds it without knowing that."""
+
+VOIDING = {
+    "wipe": [{"wipe": "node3"}],
+    "restore": [{"backup": "node3"}, {"restore": "node3"}],
+    "inject": [{"inject": {"type": "TimeoutNow", "from": "node1", "to": "node3", "term": 0}}],
+    "force_new_cluster": [{"force_new_cluster": "node3"}],
+    "bugs": [{"option": {"node": "node3", "bugs": ["retry-twice"]}}, {"option": {"bugs": []}}],
+}
+
+
+def run(*commands, **settings):
+    sim = Simulation(**settings)
+    for command in commands:
+        sim.do(command)
+    return sim
+
+
+def answer(sim, *about, at=None):
+    return next(each for each in sim.waiting(at) if each.about[: len(about)] == about)
+
+
+def keys(found):
+    return [each.key for each in found.reason.said]
+
+
+@pytest.mark.parametrize("cause", VOIDING)
+def test_void_guarantees_leave_entries_open_from_then_on(cause):
+    sim = run(*COMMITTED)
+    before, intact = len(sim.events), answer(sim, "entry", "node2")
+    assert intact.verdict == "committed"
+    for command in (*VOIDING[cause], {"crash": "node1"}):
+        sim.do(command)
+    forgetful = sim.fork()
+    forgetful.forget()
+    for each in (sim, forgetful, pickle.loads(pickle.dumps(sim))):
+        for at in (None, len(sim.events) - 1):
+            found = answer(each, "entry", "node2", at=at)
+            assert (found.verdict, keys(found)[-1]) == ("open", f"waits.voided.{cause}")
+        assert answer(each, "entry", "node2", at=before) == intact
+    assert answer(sim.fork(before), "entry", "node2") == intact
+    assert find_faults(sim) == []
+
+
+def test_bug_in_the_initial_options_voids_the_guarantees():
+    sim = run(*COMMITTED, options={"bugs": ["retry-twice"]})
+    assert answer(sim, "entry", "node2").verdict == "open"
+
+
+def test_rejected_command_voids_nothing():
+    rejected = ({"restore": "node3"}, {"wipe": "node9"}, {"inject": {"to": "node1"}})
+    sim = Scenario({}, (*COMMITTED, *rejected)).run()
+    assert answer(sim, "entry", "node2").verdict == "committed"
+
+
+def test_messages_queued_at_a_blocked_node_do_not_pass_with_time():
+    sim = run(*ELECT, {"pause": {"disk": "node1"}}, WRITE, {"timeout": "node2"}, SETTLE)
+    assert sim.view()["messages"]
+    assert not answer(sim, "cluster").passes
+    assert find_faults(sim) == []
+
+
+@pytest.mark.parametrize(("nodes", "form"), [(2, "one"), (3, "many")])
+def test_reply_at_a_paused_leader_is_queued_and_not_on_its_way(nodes, form):
+    sent = {"deliver": "all"}
+    sim = run(*ELECT, WRITE, sent, {"pause": "node1"}, SETTLE, nodes=nodes)
+    assert f"peer.queued.{form}" in keys(answer(sim, "entry", "node1"))
+    assert find_faults(sim) == []
+
+
+def test_node_with_a_stalled_disk_still_grants_a_pre_vote():
+    deposed = ({"isolate": "node1"}, {"advance": 160}, {"timeout": "node2"}, SETTLE)
+    restarted = ({"crash": "node2"}, {"restart": "node2"}, {"heal": True}, {"advance": 160})
+    sim = run(
+        *ELECT, *deposed, *restarted, {"pause": {"disk": "node2"}}, options={"pre_vote": True}
+    )
+    assert "waits.leader.timer" in keys(answer(sim, "cluster"))
+    assert find_faults(sim) == []
+
+
+def test_wait_does_not_pass_if_the_network_keeps_losing_its_messages():
+    sim = run(*ELECT, {"network": {"loss": 0.99}}, WRITE, {"step": 1}, timers="auto")
+    assert not answer(sim, "entry", "node1").passes
+
+
+def test_timer_of_a_paused_node_is_not_named_as_the_next():
+    sim = Simulation(timers="auto")
+    first, second, _ = sorted(sim.node_ids, key=lambda n: sim.state(n)["timers"]["election"]["due"])
+    named = answer(sim, "cluster").reason.said[-1]
+    assert (named.key, named.params["node"]) == ("timer.election", first)
+    sim.do({"pause": first})
+    named = answer(sim, "cluster").reason.said[-1]
+    assert (named.key, named.params["node"]) == ("timer.election.running", second)
+
+
+def test_overdue_heartbeat_is_not_announced_for_the_past():
+    sim = run(*ELECT, {"network": {"latency": [60, 60]}}, WRITE, SETTLE, timers="auto")
+    assert sim.state("node1")["timers"]["heartbeat"]["due"] < sim.now_us
+    named = answer(sim, "entry", "node2").reason.said[-1]
+    assert named.key == "timer.heartbeat"
+    assert is_time(named.params["ms"], sim.now_us)
+
+
+def test_paused_leader_is_promised_no_heartbeat():
+    sim = run(*COMMITTED, {"pause": "node1"}, timers="auto")
+    assert "timer.heartbeat" not in keys(answer(sim, "entry", "node2"))
