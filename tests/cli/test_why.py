@@ -23,7 +23,7 @@ def test_why_explains_each_step_of_a_lesson(capsys: Capture) -> None:
     output = why_output(capsys, "partition")
     assert output.startswith("1. ")
     assert "the cluster Nobody leads. node1 can win an election" in output
-    assert "What helps: let node1's election timer run out. [Raft §5.2]" in output
+    assert "What helps: fire node1's election timer. [Raft §5.2]" in output
 
 
 def test_why_lists_all_waits_at_a_step_or_event(capsys: Capture) -> None:

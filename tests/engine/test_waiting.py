@@ -63,7 +63,7 @@ LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
 SITUATIONS = {
     "nobody has stood for election": (
         {}, [], ("cluster",),
-        "Nobody leads. node1 can win an election.* only when you let it.",
+        "Nobody leads. node1 can win an election.* only when you fire it.",
         [{"timeout": "node1"}],
     ),
     "two of three are down": (
@@ -98,7 +98,7 @@ SITUATIONS = {
     ),
     "an entry whose copies are down": (
         {"nodes": 5}, [*elected(), {"crash": "node2"}, {"crash": "node3"}, {"pause": "node4"}, *written()],
-        ("entry", "node1", 1, 1), "2 of 3 so far. node2 and node3 are down. node4 stands still.",
+        ("entry", "node1", 1, 1), "2 of 3 so far. node2 and node3 are down. node4 is paused.",
         [{"resume": "node4"}],
     ),
     "a follower has yet to hear": (
@@ -199,7 +199,7 @@ SITUATIONS = {
     ),
     "a follower whose timer runs by hand": (
         {}, [*elected(), *beat()], ("node", "node2"),
-        "node2 follows node1. It starts an election only if.*Here a timer runs out only when you let it.", None,
+        "node2 follows node1. It starts an election only if.*one expires only when you fire it.", None,
     ),
     "an old leader that a new one does not reach": (
         {}, [*elected(), {"isolate": "node1"}, *elected("node2")], ("node", "node1"),

@@ -78,7 +78,7 @@ OLD_LEADER = [
 #: Each row: cluster settings, commands, subject, expected explanation, and suggested fix.
 SITUATIONS = {
     "nobody has asked for promises": (
-        MULTI_PAXOS, [], ("cluster",), "Nobody leads.*node1 can lead: it asks for promises when.*only when you let it",
+        MULTI_PAXOS, [], ("cluster",), "Nobody leads.*node1 can lead: it asks for promises when.*only when you fire it",
         [{"timeout": "node1"}],
     ),
     "two of three are down": (
