@@ -15,6 +15,8 @@ from raftviz.server.wire.broadcasts import SocketServer, notice
 
 SWEEP_SECONDS = 30.0
 PURGE_SECONDS = 3600.0
+MAX_GARBAGE_SECONDS = 2 * 3600.0
+"""How long garbage collection may be put off because rooms are playing: longer than a lecture."""
 MAX_CLOCK_DRIFT_SECONDS = 60.0
 """If the wall clock and the monotonic clock drift apart by this much, the system clock has been changed."""
 DAY = 86_400.0
@@ -70,12 +72,20 @@ class Cleanup:
         self._watching = False
 
     def _sweep(self) -> None:
+        garbage_since: float | None = None
         while len(self._rooms):
             self._io.sleep(SWEEP_SECONDS)
             self.purge_expired()
             self.flush()
-            if self._close_rooms():
-                gc.collect()  # The closed rooms are unreferenced at this point.
+            if self._close_rooms() and garbage_since is None:
+                garbage_since = self._clock()
+            # A full collection cannot yield, so it waits for a moment when nobody would notice.
+            if garbage_since is not None and (
+                not (self._rooms.playing or self._rooms.busy)
+                or self._clock() - garbage_since > MAX_GARBAGE_SECONDS
+            ):
+                gc.collect()
+                garbage_since = None
         self._sweeping = False
 
     def flush(self) -> None:

@@ -12,6 +12,7 @@ import sqlite3
 import time
 import zlib
 from collections.abc import Callable, Generator, Iterable
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -31,6 +32,11 @@ from raftviz.server.storage.sqlite import ROWS, Database
 from raftviz.server.wire.responses import SessionInfo
 from raftviz.session import SavedBranch, redo
 from raftviz.session.schema import BranchDocument
+from raftviz.utils.generators import batches
+from raftviz.utils.yielding import yield_point
+
+ROWS_AT_ONCE = 4_000
+"""Number of rows that are read or written between two yield points."""
 
 DIGEST_CACHE_SIZE = 200
 """Number of initial-state digests to cache."""
@@ -74,20 +80,28 @@ class RoomStore:
     def add(self, room: Room) -> bool:
         """Save a new room, and return whether that succeeded.
 
-        The room is written in one transaction. On failure it lives only in memory, and the call can
-        be repeated later.
+        A long command log takes several transactions, so that other rooms can be saved in between.
+        On failure the room lives only in memory, and the call can be repeated later.
         """
         saved_state = self._saved[room.id] = SavedState()
         for question in room.classroom.questions:
             question.unsaved_voters.update(question.votes)
         changes = Changes(room, saved_state)
+        parts = batches(changes.rows(), ROWS_AT_ONCE)
         try:
             with self.database.write() as connection:
                 digest = self._save_initial_state(connection, room)
                 new: Row = ("new", room.id, digest, room.key, room.active.id, self.date())
-                write_rows(connection, [new])
-                write_rows(connection, changes.rows())
+                write_rows(connection, [new, *next(parts)])
+            for rows in parts:
+                yield_point()
+                with self.database.write() as connection:
+                    write_rows(connection, rows)
         except RequestError:
+            with suppress(RequestError), self.database.write() as connection:
+                connection.execute(
+                    "DELETE FROM rooms WHERE id = ?", (room.id,)
+                )  # if partly written
             return False
         finally:
             changes.mark_saved()  # After a failure, this is the baseline for `save`.
@@ -304,10 +318,20 @@ class RoomStore:
         return start if self._digest(start.session, start.branch) == initial_digest else None
 
     def _log_of(self, room_id: str, branch: str) -> list[CommandLogItem]:
-        rows = self.database.read(
-            "SELECT done FROM log WHERE room = ? AND branch = ? ORDER BY place", room_id, branch
-        )
-        return [json.loads(done) for (done,) in rows]
+        log: list[CommandLogItem] = []
+        after = -1
+        while rows := self.database.read(
+            "SELECT place, done FROM log WHERE room = ? AND branch = ? AND place > ?"
+            " ORDER BY place LIMIT ?",
+            room_id,
+            branch,
+            after,
+            ROWS_AT_ONCE,
+        ):
+            log += [json.loads(done) for _, done in rows]
+            after = rows[-1][0]
+            yield_point()
+        return log
 
     def _questions(self, room_id: str) -> Questions:
         found = []
