@@ -155,6 +155,10 @@ class SessionError(Error):
     """A saved session cannot be read or replayed. `where` is the path within the file."""
 
 
+class SessionWarning(UserWarning):
+    """A saved session was loaded, but has a problem that affects how to read it."""
+
+
 class LessonError(Error):
     """A lesson is malformed. `file` and `line` (1-based) give the location."""
 
@@ -230,6 +234,44 @@ def _yaml_pieces(value: object, max_depth: int = 4) -> Iterator[str]:
 
 # Backward-compatible aliases.
 Remedy = Hint
-meant = suggestion_params
 named = translatable_name
 shown = format_user_value
+
+
+# Helpers for errors that pass `message` and `remedy` instead of a catalog entry.
+
+
+class Phrase:
+    """A message fragment with its own English text. `Part` takes its text from the catalog."""
+
+    def __init__(self, text: str, kind: str, **facts: Any) -> None:
+        self.message = text
+        self.kind = kind
+        self.facts: Mapping[str, Any] = facts
+
+    def __str__(self) -> str:
+        return self.message
+
+
+def one_of(names: Iterable[str]) -> str:
+    """Return an English hint that lists the valid names."""
+    return "use one of " + ", ".join(names)
+
+
+def did_you_mean(word: object, names: Iterable[str]) -> str:
+    """Return an English hint for a misspelled `word`: the closest name, then all valid names."""
+    known = list(names)
+    near = nearest(word, known)
+    return (f"did you mean {near!r}? " if near else "") + one_of(known)
+
+
+def choice(names: Iterable[str]) -> dict[str, Any]:
+    """Return keyword arguments for an `Error` whose hint lists the valid names."""
+    known = list(names)
+    return {"remedy": one_of(known), "known": known}
+
+
+def meant(word: object, names: Iterable[str]) -> dict[str, Any]:
+    """Return `suggestion_params` together with the English hint, as `remedy`."""
+    known = list(names)
+    return {"remedy": did_you_mean(word, known), **suggestion_params(word, known)}

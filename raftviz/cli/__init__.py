@@ -22,6 +22,7 @@ from raftviz.cli import (
     serve,
     why,
 )
+from raftviz.cli.exit_codes import FAILED as FAILED
 from raftviz.cli.exit_codes import OK, USAGE
 from raftviz.cli.language import diagnostic_language
 from raftviz.errors import Error
@@ -32,6 +33,9 @@ COMMANDS = (
     serve, lessons, commands, run, replay, new, record, check, export, why, explore, schema,
 )  # fmt: skip
 """The subcommand modules, in the order of the help text."""
+
+FORMATS = run.FORMAT_NAMES
+REPLAY_FORMATS = tuple(replay.FORMATS)
 
 
 def main(argv: Sequence[str] | None = None) -> int:

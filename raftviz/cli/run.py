@@ -17,6 +17,8 @@ from raftviz.i18n.console import console_text
 from raftviz.lessons import Run
 from raftviz.utils import files
 
+FORMAT_NAMES = ("told", "document", "events", "states", "trace", "session", "html")
+
 
 def register(commands: Subparsers) -> None:
     """Register the `run` subcommand."""
@@ -24,7 +26,7 @@ def register(commands: Subparsers) -> None:
     run.add_argument("lesson", metavar="LESSON", help="the id of a lesson, or the path of a file")
     run.add_argument(
         "--format",
-        choices=("told", "document", "events", "states", "trace", "session", "html"),
+        choices=FORMAT_NAMES,
         default="told",
         help="told: a story for people; document: only the state lines; events, states, trace: JSON lines, "
         "the trace in the words of raft.tla; session: a file that the browser and replay open; "
@@ -62,7 +64,7 @@ def _run(arguments: argparse.Namespace) -> int:
         names = [protocol_name(each, message_lang) for each in (run.simulation.protocol, *others)]
         message = console_text("run.others", message_lang, own=names[0], others=names[1:])
         print(f"raftviz: {message}", file=sys.stderr)
-    for warning in run.lesson.warnings:
+    for warning in (*run.lesson.warnings, *run.simulation.warnings):
         print(f"raftviz: {warning.localize(diagnostic_language(arguments))}", file=sys.stderr)
     for failure in run.failures:
         print(f"raftviz: {failure}", file=sys.stderr)

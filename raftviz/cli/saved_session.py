@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 
@@ -30,7 +31,10 @@ def open_session(name: str, lang: str, max_events: int = DEFAULT_MAX_EVENTS) -> 
             raise SessionError(
                 kind="session.long", events=total, most=max_events, wanted=str(total)
             )
-        return _replay_with_progress(value, total, max_events, lang)
+        loaded = _replay_with_progress(value, total, max_events, lang)
+    for warning in loaded.warnings:
+        print(f"raftviz: {warning.localize(lang)}", file=sys.stderr)
+    return loaded
 
 
 def _replay_with_progress(value: object, total: int, max_events: int, lang: str) -> session.Session:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import cast
+
 import yaml
 
 from raftviz import lessons
@@ -9,6 +11,7 @@ from raftviz.explore.recovery import LIVENESS_PROPERTIES, Stall
 from raftviz.explore.search import Finding
 from raftviz.i18n import narration
 from raftviz.lessons.document import LessonDocument, StepDocument
+from raftviz.simulation.inputs import LessonConfig
 
 
 def text(finding: Finding, seed: int) -> str:
@@ -33,7 +36,7 @@ def text(finding: Finding, seed: int) -> str:
             )
         ),
         "level": "advanced",
-        "cluster": {**cluster},
+        "cluster": cast("LessonConfig", cluster),
     }
     if given:
         lesson["given"] = given

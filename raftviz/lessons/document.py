@@ -12,7 +12,7 @@ from typing import NotRequired, TypedDict, cast
 from raftviz.lessons.yaml_tree import Tree
 from raftviz.protocols.base import Value
 from raftviz.protocols.command_types import Command
-from raftviz.simulation.inputs import ClusterConfig
+from raftviz.simulation.inputs import LessonConfig
 
 Fields = Mapping[str, object]
 """Some of the fields of a node, message, event or client reply."""
@@ -107,7 +107,7 @@ class LessonDocument(_Try, total=False):
     panel: str
     hides: str | list[str]
     sources: list[str]
-    cluster: ClusterConfig
+    cluster: LessonConfig
     given: Mapping[str, Fields]
     steps: list[StepDocument]
     recap: str

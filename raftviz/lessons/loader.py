@@ -40,7 +40,7 @@ from raftviz.lessons.warnings import find_warnings
 from raftviz.lessons.yaml_tree import MAX_BYTES, Path, Tree, parse
 from raftviz.protocols import vocabulary
 from raftviz.protocols.command_types import Command
-from raftviz.simulation.inputs import ClusterConfig
+from raftviz.simulation.inputs import LessonConfig
 from raftviz.utils import files as text_files
 from raftviz.utils.program_name import program_name
 from raftviz.validation import Schema, find_problem, hint_with_suggestion
@@ -261,7 +261,7 @@ class _Reader(Checker):
             self.check_node(name, ("given", name), self.nodes)
             if any(field.given for field in self.description.fields):
                 self._check_members(given, ("given", name))
-        cluster: ClusterConfig = {
+        cluster: LessonConfig = {
             "seed": 1,
             "timers": "manual",
             "nodes": 3,

@@ -10,7 +10,7 @@ from raftviz.lessons.document import Expect, document_of
 from raftviz.lessons.yaml_tree import Path, Tree
 from raftviz.protocols.command_types import Command
 from raftviz.simulation import Simulation
-from raftviz.simulation.inputs import ClusterConfig
+from raftviz.simulation.inputs import LessonConfig
 
 
 @dataclass(frozen=True, slots=True)
@@ -145,7 +145,7 @@ class Lesson:
     summary: str
     level: str
     sources: tuple[str, ...]
-    cluster: ClusterConfig
+    cluster: LessonConfig
     steps: tuple[Step, ...]
     file: str
     tree: Tree = field(repr=False, compare=False)
@@ -158,6 +158,16 @@ class Lesson:
     picture: int | None = None
     texts: dict[str, Translation] = field(default_factory=dict, repr=False, compare=False)
     warnings: tuple[LessonError, ...] = field(default=(), repr=False, compare=False)
+
+    def __post_init__(self) -> None:
+        """Also accept the positional arguments `follow, picture, texts`, without `needs`."""
+        needs: object = self.needs
+        picture: object = self.picture
+        if isinstance(picture, dict):
+            object.__setattr__(self, "texts", picture)
+        if isinstance(picture, dict) or isinstance(needs, int):
+            object.__setattr__(self, "picture", needs)
+            object.__setattr__(self, "needs", None)
 
     def start(self) -> Simulation:
         """Return a new simulation in the lesson's initial state, or raise LessonError."""

@@ -11,7 +11,7 @@ from bisect import bisect_right
 from collections.abc import Generator, Mapping, Sequence
 from dataclasses import dataclass, field
 from operator import itemgetter
-from typing import Any
+from typing import Any, cast
 
 from raftviz import narrate
 from raftviz.engine.core.events import Event
@@ -26,7 +26,7 @@ from raftviz.protocols.command_types import Command
 from raftviz.protocols.description import LEADER
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import Simulation
-from raftviz.simulation.inputs import initial_config
+from raftviz.simulation.inputs import LessonConfig, initial_config
 from raftviz.utils.generators import batches, finish, yielding
 
 #: Commands that only advance time. They extend the current step instead of starting one.
@@ -97,17 +97,19 @@ def recording(
     given = cluster.pop("given", None)
     defaults = Simulation(nodes=1, protocol=simulation.protocol).options
     cluster["options"] = {k: v for k, v in cluster["options"].items() if v != defaults[k]}
-    replay = Simulation(**(cluster | {"given": given or {}}))
+    replay = Simulation(**(cluster | {"given": given or {}}), allow_unreachable=True)
     replay.max_events = simulation.max_events
     lesson: LessonDocument = {
         "id": lesson_id,
         "title": title or lesson_id,
         "summary": translation.summary if translation else _narrate(events[0], events, lang),
         "level": "beginner",
-        "cluster": cluster,
+        "cluster": cast("LessonConfig", cluster),
     }
     if given:
         lesson["given"] = given
+    if replay.start_error:
+        lesson["cluster"]["allow_unreachable"] = True
     titles = _titles(script, lang, log) if script else {}
     milestones: list[tuple[int, Event]] = []
     if any("run_to" in item for item in log):

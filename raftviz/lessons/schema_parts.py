@@ -106,6 +106,7 @@ CLUSTER = {
         "seed": {"type": "integer", "minimum": 0, "description": Part("lesson.index")},
         "protocol": {"enum": list(PROTOCOLS), "description": Part("lesson.protocol")},
         "timers": {"enum": ["manual", "auto"]},
+        "allow_unreachable": {"type": "boolean"},
         "timing": {
             "type": "object",
             "title": Part("thing.timing"),

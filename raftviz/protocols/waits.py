@@ -41,6 +41,11 @@ class WaitPhrase:
     key: str
     params: Mapping[str, PhraseParam] = field(default_factory=dict)
 
+    @property
+    def facts(self) -> Mapping[str, PhraseParam]:
+        """A backward-compatible alias of `params`."""
+        return self.params
+
 
 def phrase(key: str, /, **params: PhraseParam) -> WaitPhrase:
     """Create a phrase from a catalog key and placeholder values."""

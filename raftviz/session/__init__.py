@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import warnings
 from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass
@@ -16,7 +17,7 @@ from dataclasses import dataclass
 from raftviz.engine.core.commands import validate
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
-from raftviz.errors import Error, SessionError, format_user_value
+from raftviz.errors import Error, SessionError, SessionWarning, format_user_value
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.command_types import Command
 from raftviz.session import parsing, schema, validation
@@ -100,6 +101,11 @@ class Session:
     def of(cls, simulation: Simulation, title: str = "", lesson: str | None = None) -> Session:
         """Create a session with `simulation` as its only branch."""
         return cls((SavedBranch("main", "Main", simulation),), title, lesson)
+
+    @property
+    def warnings(self) -> tuple[Error, ...]:
+        """Problems that did not prevent loading, such as an initial state that no run can reach."""
+        return self.lines[0].simulation.warnings
 
     def line(self, branch: str | None = None) -> SavedBranch:
         """Return the branch with the given id. Raise SessionError if there is none.
@@ -191,12 +197,19 @@ def events_in(value: object) -> int:
 
 def loads(text: str) -> Session:
     """Load a session from a JSON string. Raise SessionError if it is invalid."""
-    return load(parse(text))
+    return _warn(finish(replay(parse(text))))
 
 
 def load(value: object) -> Session:
     """Load a session from parsed JSON by replaying it. Raise SessionError if it is invalid."""
-    return finish(replay(value))
+    return _warn(finish(replay(value)))
+
+
+def _warn(session: Session) -> Session:
+    """Issue a session's warnings at the line that called `load` or `loads`, and return it."""
+    for each in session.warnings:
+        warnings.warn(str(each), SessionWarning, stacklevel=3)
+    return session
 
 
 def replay(
@@ -295,7 +308,7 @@ def _start_branch(
             settings = cluster.copy()
             settings.pop("corrected", None)
             config: ClusterConfig = settings
-            simulation = Simulation(**config, max_events=max_events)
+            simulation = Simulation(**config, max_events=max_events, allow_unreachable=True)
         elif parent in lines:
             at = fork_point(cluster, lines[parent].simulation, at)
             simulation = lines[parent].simulation.fork(at=at)
@@ -416,3 +429,4 @@ Line = SavedBranch
 ENTRIES_AT_ONCE = validation.ENTRIES_AT_ONCE
 LOG_ENTRY_SCHEMA, SESSION_SCHEMA = schema.LOG_ENTRY_SCHEMA, schema.SESSION_SCHEMA
 MAX_COMMANDS, READABLE = schema.MAX_COMMANDS, schema.READABLE
+COMMANDS_MOST, DONE, SHAPE = MAX_COMMANDS, LOG_ENTRY_SCHEMA, SESSION_SCHEMA

@@ -19,6 +19,8 @@ from raftviz.engine.journal import CommandLogEntry, Journal
 from raftviz.errors import (
     ClusterError,
     CommandError,
+    Error,
+    Part,
     format_user_value,
     suggestion_params,
     translatable_name,
@@ -30,6 +32,7 @@ from raftviz.protocols.description import Description, Timing
 from raftviz.protocols.fields import Field
 from raftviz.protocols.rules import Rules
 from raftviz.raft import RAFT
+from raftviz.raft.reachability import OMITTED_VOTES, find_impossibility, require_reachable
 from raftviz.simulation.inputs import ClusterConfig, initial_config
 from raftviz.simulation.queries import SimulationQueries
 from raftviz.utils.coerce import to_builtin
@@ -93,6 +96,8 @@ class Simulation(SimulationQueries):
     - `timing`: `election_timeout`, `heartbeat` and `latency`, in milliseconds.
     - `given`: the initial state of each node, by node name.
     - `max_events`: the maximum number of events that one command may cause.
+    - `allow_unreachable`: take `given` exactly as written, even if no run can reach it. What is
+      wrong with it is then in `start_error` and `warnings`.
 
     Set the `on_event` attribute to a callback to receive each event as it is recorded.
 
@@ -112,6 +117,8 @@ class Simulation(SimulationQueries):
         timing: Mapping[str, object] | None = None,
         given: Mapping[str, Mapping[str, object]] | None = None,
         max_events: int = 1_000_000,
+        *,
+        allow_unreachable: bool = False,
     ) -> None:
         nodes, options, timing, given = map(to_builtin, (nodes, options, timing, given))
         node_ids = settings.node_ids(nodes)
@@ -141,7 +148,8 @@ class Simulation(SimulationQueries):
         )
         self._attach_cluster(cluster)
         self._attach_monitor(Monitor(self._founders, CHECK_SUITES[PROTOCOLS[protocol].check_suite]))
-        self._start(given or {})
+        self.start_error: ClusterError | None = None
+        self._start(given or {}, allow_unreachable)
         self._journal.save_keyframe(self._cluster, in_progress=False)
 
     def _rules(self, node_ids: tuple[NodeId, ...], options: Mapping[str, object]) -> Rules:
@@ -153,7 +161,7 @@ class Simulation(SimulationQueries):
         timing = Timing(low, high, from_ms(self.timing["heartbeat"]))
         return PROTOCOLS[self.protocol].rules(node_ids, settings.ORDINALS, options, timing)
 
-    def _start(self, given: Mapping[str, Mapping[str, object]]) -> None:
+    def _start(self, given: Mapping[str, Mapping[str, object]], allow_unreachable: bool) -> None:
         cluster = self._cluster
         start: ClusterConfig = {
             "nodes": list(self.node_ids),
@@ -173,6 +181,12 @@ class Simulation(SimulationQueries):
                     id=format_user_value(node_id),
                     **suggestion_params(node_id, self.node_ids),
                 )
+        if given and self.protocol == RAFT.name and not cluster.has_bugs:
+            if not allow_unreachable:
+                given = require_reachable(cluster.rules, self.node_ids, given)
+            elif error := find_impossibility(cluster.rules, self.node_ids, given):
+                self.start_error = error
+                cluster.void("given")
         start_cluster(cluster, start, given)
         if self.violations and not self.options.get("bugs"):
             violation = self.violations[0]
@@ -181,6 +195,18 @@ class Simulation(SimulationQueries):
                 where=f"given.{violation.node}" if violation.node else "given",
                 property=violation.data_as(ev.INVARIANT_VIOLATED)["property"],
             )
+
+    @property
+    def warnings(self) -> tuple[Error, ...]:
+        """What a user should know before trusting this run: that it has an unreachable start.
+
+        Omitted votes are worth a warning only once they have led to a violation.
+        """
+        error = self.start_error
+        if error is None or (error.kind == OMITTED_VOTES and not self.violations):
+            return ()
+        why = Part(error.kind, **error.params)
+        return (ClusterError(kind="given.unreachable", where=error.where, why=why),)
 
     def _attach_monitor(self, monitor: Monitor) -> None:
         cluster, journal, lists = self._cluster, self._journal, self._event_lists.filled
@@ -222,7 +248,7 @@ class Simulation(SimulationQueries):
         data: CheckFields = {
             "property": LINEARIZABILITY.name,
             "ok": verdict.ok,
-            "message": verdict.said,
+            "message": verdict.said or verdict.message,
         }
         seq = self._cluster.emit(ev.CHECKED, None, cause, CheckResult(data))
         self._journal.verdicts[seq] = self._cluster.events[-1]
@@ -419,7 +445,15 @@ class Simulation(SimulationQueries):
     def _empty_copy(self) -> Simulation:
         """Return a simulation with the same configuration but no cluster or history."""
         other = Simulation.__new__(Simulation)
-        for name in ("_founders", "seed", "protocol", "timers", "timing", "max_events"):
+        for name in (
+            "_founders",
+            "seed",
+            "protocol",
+            "timers",
+            "timing",
+            "max_events",
+            "start_error",
+        ):
             setattr(other, name, getattr(self, name))
         other._journal = Journal()
         other.on_event = None
@@ -470,7 +504,7 @@ def _unpickle(
     start: ClusterConfig, max_events: int, entries: Sequence[CommandLogEntry], last: int
 ) -> Simulation:
     """Rebuild a pickled simulation by replaying `entries`, exposing events up to `last`."""
-    simulation = Simulation(**start, max_events=max_events)
+    simulation = Simulation(**start, max_events=max_events, allow_unreachable=True)
     for entry in entries:
         finish(simulation._executing(entry, NEVER))
     simulation._events.withheld = simulation._cluster.last_seq - last

@@ -27,6 +27,12 @@ class ClusterConfig(BaseConfig, total=False):
     given: Mapping[str, Mapping[str, object]]
 
 
+class LessonConfig(ClusterConfig, total=False):
+    """The keyword arguments of `Simulation` that a lesson can set."""
+
+    allow_unreachable: bool
+
+
 def initial_config(events: Sequence[Event]) -> ClusterConfig:
     """Return a copy of the configuration that a run's first event records."""
     config: ClusterConfig = events[0].data_as(ev.COMMAND)["command"]["start"]

@@ -112,7 +112,7 @@ class Skipped:
     seq: int
     command: Command
     error: Error
-    now_us: int
+    now_us: int = 0
 
     @property
     def reason(self) -> str:
@@ -212,7 +212,7 @@ class Rerun:
         if protocol is not None and changes_protocol:
             inherited = _switch_protocol(config, protocol)
         config["options"] = {**inherited, **options}
-        self.simulation = Simulation(**config)
+        self.simulation = Simulation(**config, allow_unreachable=True)
         self.skipped: list[Skipped] = []
         self.parts: list[Parts] = []
         self._original: Simulation = weakref.proxy(original)

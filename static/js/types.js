@@ -209,6 +209,7 @@
  * @property {Array<any>} [differences] The points on which the lessons' source document differs from the paper.
  * @property {Property[]} [properties] The checked properties, in display order.
  * @property {Record<string, any>} [cluster] The cluster's initial configuration, as in a saved run.
+ * @property {Record<string, string>} [warning] Why the initial state is unreachable, by language.
  * @property {{differs: string[]}} [replayed] For a replayed saved run, the branches whose result differs from the saved
  *   one.
  */

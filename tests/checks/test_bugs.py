@@ -26,7 +26,7 @@ STORIES: dict[str, tuple[dict[str, Any], list[dict[str, Any]], list[str]]] = {
             "nodes": 3,
             "given": {
                 "node1": {"term": 2, "log": [2]},
-                "node2": {"term": 1},
+                "node2": {"term": 2},
                 "node3": {"term": 1},
             },
         },

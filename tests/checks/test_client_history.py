@@ -202,7 +202,7 @@ def test_given_logs_define_initial_state() -> None:
         "node2": {"log": log[:2], "commitIndex": 1},
         "node3": {"log": other},
     }
-    run = Simulation(nodes=3, given=given)
+    run = Simulation(nodes=3, given=given, allow_unreachable=True)
     past = ClientHistory.of(run.events)
     assert past.initial == {"x": 1, "y": 2}
     assert [(op.op, op.key, op.value, op.expected) for op in past.given] == [
@@ -218,7 +218,9 @@ def test_given_logs_define_initial_state() -> None:
 def test_given_snapshot_defines_initial_state() -> None:
     snapshot = {"index": 4, "term": 1, "stateMachine": {"x": 1}}
     run = Simulation(
-        nodes=3, given={"node2": {"snapshot": snapshot, "log": [{"term": 1, "set": {"x": 2}}]}}
+        nodes=3,
+        given={"node2": {"snapshot": snapshot, "log": [{"term": 1, "set": {"x": 2}}]}},
+        allow_unreachable=True,
     )
     past = ClientHistory.of(run.events)
     assert past.initial == {"x": 1}

@@ -44,7 +44,7 @@ def crash_all(*nodes):
 FIGURE_8 = {
     "node1": {"state": "leader", "term": 4, "log": [1, 2], "commitIndex": 1,
               "nextIndex": {"node4": 2, "node5": 2},
-              "matchIndex": {"node2": 2, "node3": 2, "node4": 1, "node5": 1}},
+              "matchIndex": {"node2": 2, "node3": 2, "node4": 1}},
     "node2": {"term": 4, "log": [1, 2], "commitIndex": 1},
     "node3": {"term": 4, "log": [1, 2], "commitIndex": 1},
     "node4": {"term": 4, "log": [1], "commitIndex": 1},

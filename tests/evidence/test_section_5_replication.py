@@ -115,7 +115,11 @@ class TestReplication:
 
     def test_consistency_check_rejects_mismatched_entries(self):
         scene = Scene(
-            given={"node1": {"state": "leader", "term": 3, "log": [1, 3]}, "node2": {"log": [1, 2]}}
+            given={
+                "node1": {"state": "leader", "term": 3, "log": [1, 3]},
+                "node2": {"log": [1, 2]},
+                "node3": {"term": 3},
+            }
         )
         scene.write(1)
         scene.do({"deliver": {"to": "node2"}})
@@ -129,18 +133,24 @@ class TestReplication:
     def test_conflicting_entries_are_overwritten_by_leader(self):
         scene = Scene(
             given={"node1": {"state": "leader", "term": 4, "log": [1, 1, 4]},
-                   "node2": {"term": 3, "log": [1, 2, 2, 3]}}
+                   "node2": {"term": 3, "log": [1, 2, 2, 3]}, "node3": {"term": 4}}
         ).beat("node1")  # fmt: skip
         assert scene.terms("node2") == [1, 1, 4]
         assert scene.sim.state("node2")["log"] == scene.sim.state("node1")["log"]
 
     def test_next_index_starts_after_last_entry_of_leader(self):
-        scene = Scene(given={"node1": {"log": [1, 1, 1]}}).elect("node1")
+        scene = Scene(given={"node1": {"log": [1, 1, 1]}, "node2": {"term": 1}}).elect("node1")
         first = scene.sent(type="AppendEntries", reply=False)[0]
         assert (first.data["prevLogIndex"], first.data["entries"]) == (3, [])
 
     def test_each_rejection_decrements_next_index_until_logs_match(self):
-        scene = Scene(2, given={"node1": {"state": "leader", "term": 2, "log": [1, 1, 2, 2]}})
+        scene = Scene(
+            2,
+            given={
+                "node1": {"state": "leader", "term": 2, "log": [1, 1, 2, 2]},
+                "node2": {"term": 2},
+            },
+        )
         scene.beat("node1")
         probes = [e.data["prevLogIndex"] for e in scene.sent(source="node1")]
         assert probes == [4, 3, 2, 1, 0]
@@ -149,11 +159,13 @@ class TestReplication:
     def test_hints_need_one_rejection_per_conflicting_term(self):
         given = {
             "node1": {"state": "leader", "term": 5, "log": [1] + [5] * 12},
-            "node2": {"term": 4, "log": [1] + [2] * 4 + [3] * 4 + [4] * 4},
+            "node2": {"term": 5, "log": [1] + [2] * 4 + [3] * 4 + [4] * 4},
         }
         rejections = {}
         for hints in (False, True):
-            scene = Scene(2, given=given, options={"conflict_hints": hints}).beat("node1")
+            scene = Scene(
+                2, given=given, options={"conflict_hints": hints}, allow_unreachable=True
+            ).beat("node1")
             assert scene.terms("node2") == scene.terms("node1")
             rejections[hints] = len(scene.sent(source="node2", success=False))
         assert rejections == {False: 12, True: 3}
@@ -162,7 +174,7 @@ class TestReplication:
         given = {
             "node1": {"term": 3, "log": [1, 1, 3, 3]},
             "node2": {"term": 2, "log": [1, 2, 2]},
-            "node3": {"log": [1]},
+            "node3": {"term": 3, "log": [1]},
         }
         scene = Scene(given=given).elect("node1")
         kinds = {e.data["type"] for e in scene.sent()}
@@ -245,7 +257,7 @@ class TestCommittingEarlierTerms:
         assert lab.commit_index == 3
 
     def test_entries_keep_their_term_when_later_leader_replicates_them(self):
-        given = {"node1": {"term": 7, "log": [2, 3]}}
+        given = {"node1": {"term": 7, "log": [2, 3]}, "node2": {"term": 3}}
         scene = Scene(given=given).elect("node1").write(1).settle()
         assert scene.term("node1") == 8
         assert scene.logs() == [[2, 3, 8]] * 3

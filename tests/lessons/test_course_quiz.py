@@ -119,9 +119,10 @@ def test_second_quiz_has_only_questions_and_the_expected_answers() -> None:
 def test_quiz_logs_are_possible_or_impossible_as_stated(
     log: list[int], peer_log: list[int] | None, why: str | None
 ) -> None:
-    given: dict[str, Any] = {"node1": {"term": 9, "log": log}}
+    given: dict[str, Any] = {f"node{number}": {"term": 10} for number in range(1, 6)}
+    given["node1"]["log"] = log
     if peer_log:
-        given["node2"] = {"term": 9, "log": peer_log}
+        given["node2"]["log"] = peer_log
     if why is None:
         assert Simulation(5, given=given).violations == []
     else:

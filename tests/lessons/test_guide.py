@@ -54,6 +54,8 @@ def lesson_with(example: str, path: tuple[str, ...], protocol: str = "raft") -> 
         part = {name: [part] if name == "steps" else part}
     whole = {"id": "x", "title": "X", "summary": "X.", "steps": [{"title": "X"}] * 2, **part}
     whole.setdefault("cluster", {}).setdefault("protocol", protocol)
+    if path[:1] == ("given",):  # The example shows one field of one node, not a whole cluster.
+        whole["cluster"]["allow_unreachable"] = True
     return lessons.loads(yaml.safe_dump(whole, allow_unicode=True), "example.yaml")
 
 

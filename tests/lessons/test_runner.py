@@ -190,7 +190,7 @@ def test_state_choices_include_precandidate_with_prevote() -> None:
 def test_transfer_target_can_be_predicted() -> None:
     predict = only(
         "  - predict: {field: node1.transferTo, after: {transfer: {to: node2}}}",
-        "given: {node1: {state: leader}}\n",
+        "given: {node1: {state: leader}, node2: {term: 1}}\n",
     ).predict
     assert predict is not None
     assert (predict.choices, predict.answer) == (("nobody", "node1", "node2", "node3"), "node2")
@@ -206,7 +206,7 @@ def test_lesson_can_start_with_a_precandidate() -> None:
         "      node2: {state: candidate, term: 4, votedFor: 2}\n"
         "      messages: [{type: RequestVote, to: node1}, {type: RequestVote, to: node3}]\n",
         "cluster: {options: {pre_vote: true}}\n"
-        "given: {node2: {state: precandidate, term: 3, votedFor: 1, log: [3]}}\n",
+        "given: {node2: {state: precandidate, term: 3, votedFor: 1, log: [3]}, node1: {term: 3, log: [3]}}\n",
     )
     assert [str(failure) for failure in result.failures] == []
 
@@ -336,6 +336,7 @@ def test_initial_snapshots_and_members_can_be_given() -> None:
         "      node1: {log: [2], snapshot: {index: 4, term: 1}, stateMachine: {x: 1}, commitIndex: 4,\n"
         "              disk: {snapshotIndex: 4, lastIndex: 5}, members: [node1, node2]}\n"
         "      node2: {members: [node1, node3], oldMembers: [node1, node2], sessions: {}}\n",
+        "cluster: {allow_unreachable: true}\n"
         "given:\n"
         "  node1: {snapshot: {index: 4, term: 1, stateMachine: {x: 1}}, log: [2], members: [node1, node2]}\n"
         "  node2: {log: [{term: 1, configuration: {members: [node1, node3], old: [node1, node2]}}]}\n",

@@ -264,7 +264,9 @@ def narrated_events(
 def run(name: str) -> Simulation:
     """Run the named story and return its simulation."""
     arguments, commands = STORIES[name]
-    simulation = Simulation(**{"timing": {"latency": [12, 12]}, **arguments})
+    simulation = Simulation(
+        **{"timing": {"latency": [12, 12]}, **arguments}, allow_unreachable=True
+    )
     for command in commands:
         simulation.do(command)
     return simulation

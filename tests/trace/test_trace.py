@@ -200,6 +200,7 @@ def test_log_repair_maps_to_spec_actions() -> None:
             "node1": {"state": "leader", "term": 4, "log": [1, 4, 4]},
             "node2": {"term": 3, "log": [1, 2, 2, 2]},
         },
+        allow_unreachable=True,
     )
     sim.do({"heartbeat": "node1"})
     sim.do({"settle": True})

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import cached_property
 
 from raftviz import lessons
@@ -270,7 +271,9 @@ def run_with_legacy_bugs(lesson: Lesson, saved: Simulation) -> Run | None:
         for name in cluster(saved)["options"]["bugs"]
         if name in CORRECTED[saved.protocol] and name not in lesson_bugs
     ]
-    if not legacy_bugs:
+    if saved.start_error is not None:  # Earlier versions did not fill in omitted votes.
+        lesson = replace(lesson, cluster={**lesson.cluster, "allow_unreachable": True})
+    elif not legacy_bugs:
         return None
     run = lessons.run(lessons.with_bugs(lesson, legacy_bugs))
     return run if digest(run.simulation) == digest(saved) else None

@@ -7,6 +7,7 @@ from typing import Literal
 
 from raftviz.checks import CHECK_SUITES
 from raftviz.engine.core.clock import from_ms
+from raftviz.server.core.errors import serialize_error
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.branches import Branch
 from raftviz.server.wire.responses import SessionInfo
@@ -25,6 +26,12 @@ class RoomStart:
     branch: Branch
     others: tuple[Branch, ...] = ()
     active: str | None = None
+
+    def __post_init__(self) -> None:
+        """Add the run's warning here, because a description from storage may predate it."""
+        for warning in self.branch.simulation.warnings:
+            said = serialize_error(warning, with_location=False)["said"]
+            object.__setattr__(self, "session", {**self.session, "warning": said})
 
 
 def library_lesson_id(session: SessionInfo) -> str | None:

@@ -57,6 +57,8 @@ class SessionInfo(TypedDict):
     lesson: NotRequired[LessonInfo]
     draft: NotRequired[bool]
     replayed: NotRequired[Replayed]
+    warning: NotRequired[dict[str, str]]
+    """Why the run's initial state is unreachable, in each language."""
 
 
 class Snapshot(TypedDict):

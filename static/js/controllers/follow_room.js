@@ -6,7 +6,7 @@
  */
 
 import { fetchAndSeek } from './earlier_events.js';
-import { t } from '../lib/i18n.js';
+import { language, t } from '../lib/i18n.js';
 import { goToEvent, goToStep, isOutsideStep, restoreVisit } from './start_position.js';
 
 /** @typedef {import('../net/reload_memory.js').SavedPosition} SavedPosition */
@@ -153,6 +153,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     const returns = same && same.branch === response.branch && !response.playing.on;
     if (lesson && !returns) goToStep(lesson, lessonPlayer, uiState, asked.step);
     if (response.session.replayed?.differs.length) uiState.notice = t('run.differs');
+    if (response.session.warning) uiState.notice = response.session.warning[language()];
     if (returns) {
       goTo(same.seq);
       lessonPlayer.locate(same.step);

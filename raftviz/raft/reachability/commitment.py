@@ -1,0 +1,153 @@
+"""Reachability rules for committed and acknowledged entries (Raft §5.3, §5.4)."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from raftviz.errors import ClusterError
+from raftviz.protocols.base import NodeId
+from raftviz.raft.reachability.state import ClusterState, EntryId, impossible, meets_every_quorum
+from raftviz.raft.types import Configuration, Term
+
+
+class _Commit(NamedTuple):
+    """An entry that was committed by `term` at the latest, according to the `field` of `node`.
+
+    It was committed before any configuration entry at index `before` or later took effect.
+    """
+
+    entry: EntryId
+    term: Term
+    node: NodeId
+    field: str
+    before: float = math.inf
+
+    def error(self, kind: str, **params: object) -> ClusterError:
+        return impossible(kind, self.node, self.field, index=self.entry.position, **params)
+
+
+def check_commits(cluster: ClusterState) -> Iterator[ClusterError]:
+    """Check that a leader can have committed each committed entry, and that none can be lost."""
+    compacted = max(cluster.snapshot_end(node).position for node in cluster.states)
+    commits = list(_commits(cluster))
+    highest = max(commits, key=lambda commit: commit.entry.position, default=None)
+    for commit in commits:
+        assert highest is not None
+        if not cluster.precedes(commit.entry, highest.entry):
+            yield commit.error("given.commit.conflict", other=highest.node)
+        if commit.entry.position >= compacted:
+            yield from _check_quorum(cluster, commit)
+        if other := _later_node_without(cluster, commit.entry, commit.term):
+            yield commit.error("given.commit.lost", other=other)
+
+
+def _commits(cluster: ClusterState) -> Iterator[_Commit]:
+    for node, state in cluster.states.items():
+        log, index = cluster.logs[node], state.volatile.commit_index
+        compacted = cluster.snapshot_end(node).position
+        if index:
+            field = "commitIndex" if index > compacted else "snapshot"
+            yield _Commit(cluster.entry_at(node, index), cluster.terms[node], node, field)
+        # A membership change starts only after the previous one is committed. A single-node change
+        # also waits for an entry from the leader's term (dissertation §4.1).
+        previous = 0
+        for position, new in log.configurations:
+            term = log.entry(position).term
+            is_single = not new.old and not cluster.configuration(node, position - 1).old
+            if is_single and term in cluster.starts:
+                previous = max(previous, cluster.starts[term].previous.position + 1)
+            if previous > compacted:
+                yield _Commit(cluster.entry_at(node, previous), term, node, "log", position)
+            previous = position
+
+
+def _check_quorum(cluster: ClusterState, commit: _Commit) -> Iterator[ClusterError]:
+    """Check that some leader has replicated an entry of its own term on a quorum (Raft §5.4.2).
+
+    That entry is the committed one, or the first entry from a later term that follows it.
+    """
+    entry = commit.entry
+    later = [
+        EntryId(term, start.previous.position + 1)
+        for term, start in cluster.starts.items()
+        if entry.term < term <= commit.term and cluster.precedes(entry, start.previous)
+    ]
+    replicated = [each for each in (entry, *later) if _is_on_quorum(cluster, each, commit.before)]
+    if not replicated:
+        lacking = [node for node in cluster.states if not cluster.holds(node, entry)]
+        kind = "given.change.open" if commit.field == "log" else "given.commit.quorum"
+        yield commit.error(kind, others=lacking)
+    elif all(others := [_later_node_without(cluster, each, each.term) for each in replicated]):
+        yield commit.error("given.commit.lost", other=others[0])
+
+
+def _is_on_quorum(cluster: ClusterState, entry: EntryId, before: float) -> bool:
+    """Return whether a quorum holds `entry`, in any configuration that its leader may have used."""
+    holders = [node for node in cluster.states if cluster.holds(node, entry)]
+    configurations: list[Configuration] = []
+    for node in holders:
+        log = cluster.logs[node]
+        configurations.append(cluster.configuration(node, entry.position))
+        configurations += [
+            new
+            for index, new in log.configurations
+            if entry.position < index < before and log.term_at(index) == entry.term
+        ]
+    may_be_overwritten = any(last.term > entry.term for last in cluster.last.values())
+    return any(
+        each.has_quorum(holders) or (may_be_overwritten and meets_every_quorum(each, holders))
+        for each in configurations
+    )
+
+
+def _later_node_without(cluster: ClusterState, entry: EntryId, term: Term) -> NodeId | None:
+    """Return a node that shows that a leader after `term` lacked `entry`, or None."""
+    leaders = {
+        leader
+        for node, state in cluster.states.items()
+        if (leader := state.volatile.leader_id) is not None
+        and cluster.terms[leader] == cluster.terms[node] >= term
+    }
+    return next(
+        (
+            node
+            for node, last in cluster.last.items()
+            if (last.term > term or node in leaders) and not cluster.holds(node, entry)
+        ),
+        None,
+    )
+
+
+def check_match_indexes(cluster: ClusterState) -> Iterator[ClusterError]:
+    """Check that each follower can have acknowledged what its leader's matchIndex records."""
+    for node in cluster.leaders:
+        progress, term = cluster.states[node].leader, cluster.terms[node]
+        assert progress is not None
+        compacted = cluster.snapshot_end(node).position
+        # Nodes that have not left the leader's term can still acknowledge its whole log.
+        reachable = {
+            each: cluster.last[node].position
+            for each in cluster.states
+            if cluster.terms[each] <= term
+        }
+        index = cluster.configuration(node).quorum_index({**progress.match_index, **reachable})
+        can_commit = index if cluster.logs[node].term_at(index) == term else 0
+        for peer, matched in progress.match_index.items():
+            if not matched:
+                continue
+            # A later leader may have overwritten what the peer acknowledged, unless it is safe.
+            kept = matched if cluster.terms.get(peer) == term else min(matched, can_commit)
+            if peer not in cluster.last:
+                is_kept = False
+            elif kept < compacted:
+                is_kept = cluster.last[peer].position >= kept
+            else:
+                is_kept = cluster.holds(peer, cluster.entry_at(node, kept))
+            if cluster.terms.get(peer, 0) < term or not is_kept:
+                yield impossible(
+                    "given.match", node, f"matchIndex.{peer}", other=peer, index=matched, term=term
+                )
+        if can_commit and (other := _later_node_without(cluster, EntryId(term, can_commit), term)):
+            yield impossible("given.match.lost", node, "matchIndex", other=other, index=can_commit)

@@ -1,0 +1,194 @@
+"""Reachability rules for votes and leaders (Raft §5.2, §5.4.1)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from raftviz.errors import ClusterError
+from raftviz.protocols.base import NodeId
+from raftviz.raft.reachability.state import ClusterState, EntryId, impossible, meets_every_quorum
+from raftviz.raft.types import Role, Term
+
+OMITTED_VOTES = "given.rival"
+"""The kind of error for a state that is safe only if its `voters` have voted for its `leader`."""
+
+
+def check_votes(cluster: ClusterState) -> Iterator[ClusterError]:
+    """Check that every node that received a vote has campaigned in that term."""
+    for node, candidate in cluster.votes.items():
+        term = cluster.terms[node]
+        if candidate is not None and not _may_have_campaigned(cluster, candidate, term):
+            yield impossible(
+                "given.candidate", node, "votedFor", other=candidate, term=term, least=max(term, 1)
+            )
+
+
+def _may_have_campaigned(cluster: ClusterState, node: NodeId, term: Term) -> bool:
+    return term > 0 and _may_have_voted(cluster, node, node, term)
+
+
+def _may_have_voted(cluster: ClusterState, voter: NodeId, candidate: NodeId, term: Term) -> bool:
+    if cluster.terms[voter] != term:
+        return cluster.terms[voter] > term
+    return cluster.votes[voter] == candidate or voter in cluster.omitted_votes
+
+
+def check_leaders(cluster: ClusterState) -> Iterator[ClusterError]:
+    """Check that exactly one node can have won each term that has a leader or an entry."""
+    named: dict[Term, NodeId] = {}
+    evidence: dict[Term, tuple[NodeId, str]] = {}
+    for node in (*cluster.leaders, *cluster.states):
+        leader, term = cluster.states[node].volatile.leader_id, cluster.terms[node]
+        if leader is None:
+            continue
+        evidence.setdefault(term, (node, "state" if node in cluster.leaders else "leader"))
+        if named.setdefault(term, leader) != leader:
+            yield impossible(
+                "given.leader.two", node, "leader", other=leader, leader=named[term], term=term
+            )
+    for term, start in cluster.starts.items():
+        evidence.setdefault(term, (start.node, "log"))
+    for node in cluster.states:
+        if term := cluster.snapshot_end(node).term:
+            evidence.setdefault(term, (node, "snapshot"))
+    for term, (node, field) in sorted(evidence.items(), reverse=True):
+        error = _Election(cluster, term, node, field).check(named.get(term))
+        if error is not None:
+            yield error
+
+
+class _Election:
+    """The election for `term`, which must have had a winner because of the `field` of `node`."""
+
+    def __init__(self, cluster: ClusterState, term: Term, node: NodeId, field: str) -> None:
+        self.cluster = cluster
+        self.term = term
+        self.where = (node, field)
+        self.last_entries = {each: cluster.last_of_term(each, term) for each in cluster.states}
+        self.is_compacted = term not in cluster.starts and any(self.last_entries.values())
+
+    def check(self, leader: NodeId | None) -> ClusterError | None:
+        """Return why `leader`, or if that is None any node, cannot be the term's only leader."""
+        cluster, term = self.cluster, self.term
+        if leader is not None:
+            if error := self._check_own_state(leader):
+                return error
+            possible = [leader]
+        else:
+            possible = [each for each in cluster.states if not self._check_own_state(each)]
+        if self.is_compacted and possible:
+            return None  # An entry from the term is committed, which the commitment rules cover.
+        if any(self._is_elected(each, self._voters(each) - self._assumed()) for each in possible):
+            return None
+        winners = [each for each in possible if self._is_elected(each, self._voters(each))]
+        if not winners:
+            return self._explain_no_winner(possible)
+        rivals = [self._find_rival(each) for each in winners]
+        if None in rivals:
+            return None
+        winner = max(winners, key=self.last_entries.__getitem__)
+        voters = sorted(self._voters(winner) & self._assumed())
+        return impossible(
+            OMITTED_VOTES, *self.where, term=term, other=rivals[0], leader=winner, voters=voters
+        )
+
+    def _check_own_state(self, leader: NodeId) -> ClusterError | None:
+        """Return why the state of `leader` shows that it was not the term's leader, or None."""
+        cluster, term = self.cluster, self.term
+        is_current = cluster.terms[leader] == term
+        if not _may_have_campaigned(cluster, leader, term) or (
+            is_current and cluster.states[leader].role is Role.CANDIDATE
+        ):
+            return impossible(
+                "given.leader.not", *self.where, other=leader, term=term, least=max(term, 1)
+            )
+        holder = max(self.last_entries, key=self.last_entries.__getitem__)
+        index = self.last_entries[holder]
+        if is_current and index > self.last_entries[leader]:
+            return impossible(
+                "given.leader.lacks", holder, "log", leader=leader, term=term, index=index
+            )
+        return None
+
+    def _log_at_election(self, leader: NodeId) -> tuple[NodeId, EntryId] | None:
+        """Return a node that has the leader's log from the election, and that log's last entry."""
+        cluster = self.cluster
+        if start := cluster.starts.get(self.term):
+            return start.node, start.previous
+        return (leader, cluster.last[leader]) if cluster.terms[leader] == self.term else None
+
+    def _assumed(self) -> set[NodeId]:
+        """Return the nodes in this term that have no vote on record, but may count as voters."""
+        return {
+            node for node in self.cluster.omitted_votes if self.cluster.terms[node] == self.term
+        }
+
+    def _voters(self, leader: NodeId, compare_logs: bool = True) -> set[NodeId]:
+        """Return the nodes that may have voted for `leader`."""
+        cluster, term = self.cluster, self.term
+        voters = {node for node in cluster.states if _may_have_voted(cluster, node, leader, term)}
+        log = self._log_at_election(leader)
+        if log is None or not compare_logs:
+            return voters
+        # A voter that is still in the term has received entries only from this leader since.
+        return {
+            node
+            for node in sorted(voters)
+            if cluster.terms[node] > term
+            or cluster.last[node].term == term
+            or cluster.last[node] <= log[1]
+        }
+
+    def _is_elected(self, leader: NodeId, voters: set[NodeId]) -> bool:
+        cluster = self.cluster
+        if log := self._log_at_election(leader):
+            return cluster.configuration(log[0], log[1].position).has_quorum(voters)
+        # The leader's log may have been overwritten since, along with its configuration.
+        is_overwritten = cluster.last[leader].term > self.term
+        return any(
+            each.has_quorum(voters) or (is_overwritten and meets_every_quorum(each, voters))
+            for node, log_now in cluster.logs.items()
+            for each in (
+                cluster.configuration(node, 0),
+                *(new for _, new in log_now.configurations),
+            )
+        )
+
+    def _explain_no_winner(self, possible: list[NodeId]) -> ClusterError:
+        cluster, term = self.cluster, self.term
+        for leader in possible:
+            voters = self._voters(leader, compare_logs=False)
+            if self._is_elected(leader, voters):
+                ahead = sorted(voters - self._voters(leader))
+                return impossible("given.election.log", *self.where, term=term, others=ahead)
+        behind = [node for node in cluster.states if cluster.terms[node] < term]
+        reached = set(cluster.states).difference(behind)
+        if not self._is_elected(self.where[0], reached) and behind:
+            return impossible("given.election.term", *self.where, term=term, others=behind)
+        return impossible("given.election.votes", *self.where, term=term)
+
+    def _find_rival(self, leader: NodeId) -> NodeId | None:
+        """Return another node that could still win this term with the votes that are not on record."""
+        cluster, term = self.cluster, self.term
+        for rival, state in cluster.states.items():
+            is_campaigning = cluster.terms[rival] == term and state.role is Role.CANDIDATE
+            if rival == leader or not (cluster.terms[rival] < term or is_campaigning):
+                continue
+            # Until the rival campaigns, the leader of an earlier term can extend its log.
+            stale = [cluster.terms[each] for each in cluster.leaders]
+            stale = [each for each in stale if cluster.terms[rival] <= each < term]
+            voters = {
+                node
+                for node in cluster.states
+                if (
+                    cluster.terms[node] < term
+                    or (cluster.terms[node] == term and cluster.votes[node] in (None, rival))
+                )
+                and (
+                    cluster.last[node] <= cluster.last[rival]
+                    or cluster.last[node].term <= max(stale, default=-1)
+                )
+            }
+            if cluster.configuration(rival).has_quorum(voters):
+                return rival
+        return None

@@ -1,0 +1,249 @@
+"""`given` accepts the states of real runs, and whatever it accepts stays safe."""
+
+from __future__ import annotations
+
+import copy
+import random
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Any
+
+import pytest
+
+from raftviz import Simulation
+from raftviz.errors import ClusterError, Error
+from tests.campaigns import campaign
+
+Given = dict[str, dict[str, Any]]
+
+
+def node(term: int, *log: Any, **fields: Any) -> dict[str, Any]:
+    return {"term": term, "log": list(log), **fields}
+
+
+def leader(term: int, *log: Any, **fields: Any) -> dict[str, Any]:
+    return node(term, *log, state="leader", **fields)
+
+
+def members(term: int, *numbers: int) -> dict[str, Any]:
+    return {"term": term, "configuration": {"members": [f"node{each}" for each in numbers]}}
+
+
+def start(*states: dict[str, Any], **arguments: Any) -> Simulation:
+    given = {f"node{number}": state for number, state in enumerate(states, 1)}
+    return Simulation(nodes=len(states), given=given, **arguments)
+
+
+def snapshot(index: int, term: int, **pairs: int) -> dict[str, Any]:
+    return {"index": index, "term": term, "stateMachine": pairs}
+
+
+UNREACHABLE = [
+    ("commit.quorum", "node1.commitIndex", [node(1, 1, 1, commitIndex=2), node(1, 1), node(1, 1)]),
+    (
+        "commit.quorum",
+        "node1.commitIndex",
+        [node(1, 1, commitIndex=1), node(1, 1), node(1, votedFor=1), node(1, votedFor=1)],
+    ),
+    ("commit.quorum", "node1.snapshot", [node(1, snapshot=snapshot(2, 1)), node(1, 1), node(1, 1)]),
+    (
+        "commit.lost",
+        "node1.commitIndex",
+        [node(4, 1, 2, commitIndex=2), node(4, 1, 2), node(4, 1, 3)],
+    ),
+    (
+        "commit.conflict",
+        "node2.snapshot",
+        [node(3, 1, 2, 2, commitIndex=3), node(3, snapshot=snapshot(2, 1)), node(3, 1, 2, 2)],
+    ),
+    ("election.term", "node1.state", [leader(2), node(1), node(1)]),
+    ("election.term", "node1.log", [node(3, 2), node(1), node(1)]),
+    ("election.votes", "node1.state", [leader(1), node(1, votedFor=2), node(1, votedFor=None)]),
+    ("election.log", "node1.state", [leader(2), node(2, 1), node(2, 1)]),
+    ("candidate", "node1.votedFor", [node(2, votedFor=2), node(1), node(1)]),
+    ("leader.two", "node2.leader", [leader(1), node(1, leader="node3"), node(1)]),
+    ("leader.not", "node1.leader", [node(2, leader="node2"), node(1), node(2)]),
+    ("leader.lacks", "node2.log", [leader(1, 1), node(1, 1, 1), node(1)]),
+    ("start", "node2.log", [node(3, 1, 2), node(3, 1, 1, 2), node(3)]),
+    ("match", "node1.matchIndex.node2", [leader(1, 1, matchIndex={"node2": 1}), node(1), node(1)]),
+    (
+        "match.lost",
+        "node1.matchIndex",
+        [leader(1, 1, matchIndex={"node2": 1}), node(3, 1), node(3, 2)],
+    ),
+    ("snapshot", "node1.snapshot", [node(1, snapshot=snapshot(1, 1, x=1)), node(1, 1), node(1, 1)]),
+    ("members", "node1.members", [node(0, members=["node1"]), node(0, members=["node2"])]),
+    ("change", "node1.log", [node(1, 1, members(1, 1)), node(1, 1), node(1, 1)]),
+    ("change.early", "node1.log", [node(1, members(1, 1, 2)), node(1), node(1)]),
+    (
+        "change.open",
+        "node1.log",
+        [node(1, 1, members(1, 1, 2), members(1, 1)), node(1, 1), node(1, 1)],
+    ),
+]
+
+
+@pytest.mark.parametrize(("rule", "where", "states"), UNREACHABLE)
+def test_unreachable_state_is_rejected(rule: str, where: str, states: list[Any]) -> None:
+    with pytest.raises(ClusterError) as caught:
+        start(*states)
+    error = caught.value
+    assert (error.kind, error.where) == (f"given.{rule}", f"given.{where}")
+    assert error.hint and "{" not in str(error) + error.localize("zh")
+    if rule == "commit.conflict":
+        return  # The safety monitor never accepts this one.
+    (warning,) = start(*states, allow_unreachable=True).warnings
+    assert (warning.where, warning.params["why"].kind) == (error.where, error.kind)
+
+
+@pytest.mark.parametrize("as_written", [False, True])
+def test_omitted_votes_are_filled_in_if_a_second_leader_could_use_them(as_written: bool) -> None:
+    assert start(leader(1), node(1), node(1)).state("node2")["votedFor"] is None
+    sim = start(leader(1), node(1), node(0), allow_unreachable=as_written)
+    assert sim.warnings == ()
+    sim.do({"timeout": "node3"})
+    sim.do({"deliver": {"from": "node3"}})
+    sim.do({"deliver": {"from": "node2"}})
+    assert bool(sim.violations) == bool(sim.warnings) == as_written
+
+
+def test_only_harmful_bugs_excuse_an_unreachable_state() -> None:
+    states = (leader(2), node(1), node(1))
+    assert start(*states, options={"bugs": ["majority-minus-one"]}).warnings == ()
+    with pytest.raises(ClusterError):
+        start(*states, options={"bugs": ["never-refill"]})
+
+
+def random_commands(
+    rng: random.Random, sim: Simulation, count: int, reconfigure: bool
+) -> Iterator[None]:
+    """Run commands that favor short terms and partial replication, yielding after each."""
+    for _ in range(count):
+        one, two = rng.choice(sim.node_ids), rng.choice(sim.node_ids)
+        side = rng.sample(sim.node_ids, rng.randint(1, len(sim.node_ids)))
+        write = {"write": {"key": "x", "value": rng.randrange(1000), "to": one}}
+        choices: list[list[Any]] = [
+            [{"timeout": one}],
+            [{"timeout": one}, {"deliver": {"from": one}}, {"deliver": {"to": one}}, write],
+            [{"timeout": one}, {"settle": True}],
+            [write],
+            [{"write": {"key": "y", "value": rng.randrange(1000)}}, {"settle": True}],
+            [{"heartbeat": one}, {"settle": True}],
+            [{"step": rng.randint(1, 6)}],
+            [{"deliver": {"from": one, "to": two}}],
+            [{"drop": {"from": one}}],
+            [{"partition": [side]}],
+            [{"isolate": "leader"}],
+            [{"heal": True}],
+            [{"crash": one}, {"restart": one}],
+            [{"snapshot": one}] if rng.random() < 0.3 else [],
+        ]
+        if reconfigure:
+            choices += [[{"remove_node": one}], [{"add_node": one}], [{"reconfigure": side}]]
+        for command in rng.choice(choices):
+            with suppress(Error):
+                sim.do(command)
+                yield
+
+
+def as_given(sim: Simulation) -> Given | None:
+    """Return the nodes' states in `given` format, or None if the format cannot express them."""
+    given: Given = {}
+    for name, state in sim._cluster.shown.items():
+        log, view = state.persistent.log, sim.state(name)
+        base = log.snapshot
+        if base.configuration and base.configuration.old:
+            return None
+        given[name] = {
+            **{field: view[field] for field in ("state", "term", "commitIndex", "leader")},
+            "votedFor": state.persistent.voted_for,
+            "log": [entry.view() for entry in log],
+            "members": list(base.configuration.members if base.configuration else sim.node_ids),
+        }
+        if base.last_included_index:
+            given[name]["snapshot"] = snapshot(
+                base.last_included_index, base.last_included_term, **base.state_machine
+            )
+        if state.leader:
+            voters = log.configuration.voters if log.configuration else sim.node_ids
+            given[name]["matchIndex"] = {
+                peer: index for peer, index in state.leader.match_index.items() if peer in voters
+            }
+    return given
+
+
+def real_states(seed: int) -> Iterator[tuple[Given, dict[str, Any]]]:
+    """Yield the distinct states of a random run, with the arguments of its cluster."""
+    rng = random.Random(seed)
+    options = {
+        "leader_stickiness": False,
+        "noop_on_election": rng.random() < 0.5,
+        "pre_vote": rng.random() < 0.2,
+        "max_entries_per_append": rng.choice([1, None]),
+        "membership": rng.choice(["single", "joint"]),
+    }
+    arguments = {"nodes": rng.choice([2, 3, 3, 4, 4, 5, 5]), "seed": seed, "options": options}
+    sim, previous = Simulation(**arguments), None
+    for _ in random_commands(rng, sim, 80, reconfigure=seed % 2 == 1):
+        given = as_given(sim)
+        if given is not None and given != previous:
+            yield given, arguments
+        previous = given
+
+
+@pytest.mark.parametrize("seed", campaign(range(40), fast=4))
+def test_states_of_real_runs_are_accepted(seed: int) -> None:
+    states = list(real_states(seed))
+    assert len(states) > 5
+    for given, arguments in states:
+        assert Simulation(given=given, **arguments).warnings == ()
+
+
+def mutate(rng: random.Random, given: Given) -> None:
+    """Change one field of one node at random."""
+    state, other = rng.choice(list(given.values())), rng.choice(list(given.values()))
+    log = state["log"]
+    last = state.get("snapshot", {}).get("index", 0) + len(log)
+    match rng.randrange(9):
+        case 0:
+            state["term"] = max(0, state["term"] + rng.choice([-2, -1, 1]))
+        case 1:
+            state["votedFor"] = rng.choice([None, *given])
+        case 2:
+            for each in given.values():
+                each.pop("votedFor", None)
+        case 3:
+            state["commitIndex"] = rng.randint(0, last)
+        case 4:
+            del log[rng.randint(0, len(log)) :]
+            state.pop("commitIndex", None)
+        case 5:
+            log.append({"term": rng.randint(max(1, state["term"] - 2), max(1, state["term"]))})
+        case 6:
+            state.update(state="leader", leader=None)
+            state.pop("votedFor", None)
+        case 7:
+            state["matchIndex"] = {
+                name: rng.randint(0, last) for name in state.get("matchIndex", ())
+            }
+        case 8:
+            state["log"] = copy.deepcopy(other["log"][: rng.randint(0, len(other["log"]))])
+
+
+@pytest.mark.parametrize("seed", campaign(range(20), fast=2))
+def test_accepted_states_stay_safe(seed: int) -> None:
+    rng, accepted = random.Random(seed), 0
+    states = list(real_states(seed))
+    for _ in range(60):
+        original, arguments = rng.choice(states)
+        given = copy.deepcopy(original)
+        for _ in range(rng.randint(1, 3)):
+            mutate(rng, given)
+        try:
+            sim = Simulation(given=given, **arguments)
+        except ClusterError:
+            continue
+        accepted += 1
+        list(random_commands(rng, sim, 25, reconfigure=seed % 2 == 1))
+        assert not sim.violations, given
+    assert accepted
