@@ -13,7 +13,7 @@ from raftviz.narrate import catalog, describe_event, text
 SETTLE = {"settle": True}
 ZAB_PREFIXES = ("zab.", "vote_changed.", "phase_changed.", "epoch_accepted", "answer_counted.")
 
-CERTAIN = {"epoch_accepted", "zab.log_truncated.one", "zab.log_truncated.many"}
+CERTAIN = {"zab.log_truncated.one", "zab.log_truncated.many"}
 """The phrases whose "will" or "never" follows from the protocol's rules."""
 
 

@@ -230,6 +230,6 @@ def test_every_diagnosis_phrase_is_used():
     asked = run(ZAB, [*ELECT_NODE1, {"write": {"key": "x", "value": 1}}])
     moments += [(asked, event.seq) for event in asked.events if event.kind == "client_request"]
     answered = run(ZAB, [*ELECT_NODE1, *write_and_settle()])
-    changes = ("role_changed", "index_changed")
+    changes = ("phase_changed", "index_changed")
     moments += [(answered, event.seq) for event in answered.events if event.kind in changes]
     assert unused_phrases(moments, "zab.waits.", "peer.zab.") == []

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable
 
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.command_types import Command
 from raftviz.protocols.connections import (
     format_ms,
     heartbeat_command,
@@ -184,7 +185,8 @@ def has_epoch(state: NodeState) -> bool:
 
 def step_down_commands(leader: NodeId) -> CommandSequence:
     """Return the commands that make a leader notice that no majority replies to it."""
-    return ({"timer": {"node": leader, "name": CHECK_QUORUM}},) * 2
+    check: Command = {"timer": {"node": leader, "name": CHECK_QUORUM}}
+    return check, check  # the first check may still count earlier replies
 
 
 def accepted_epoch(state: NodeState) -> Epoch:
