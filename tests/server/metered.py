@@ -118,15 +118,19 @@ class MeteredClient:
         self.packets: list[str | bytes] = []
         environ = EnvironBuilder(headers={"Cookie": f"visitor={browser * 16}"}).get_environ()
         self._engine.handlers["connect"](self._id, {**environ, "flask.app": server.app})
-        self._engine.handlers["message"](self._id, "0")
+        self.deliver("0")
 
     def send(self, name: str, payload: object) -> int:
         """Send a message without waiting, and return its number. A string is sent as raw JSON."""
         number = next(self._numbers)
         text = payload if isinstance(payload, str) else json.dumps(payload)
         packet = f'2{number}["{name}",{text}]'
-        self._server.io.start_background_task(self._engine.handlers["message"], self._id, packet)
+        self._server.io.start_background_task(self.deliver, packet)
         return number
+
+    def deliver(self, packet: str) -> None:
+        """Pass a packet to the server, and return when it would read the socket again."""
+        self._engine.handlers["message"](self._id, packet)
 
     def wait(self, prefix: str) -> str:
         """Run the server until it has sent a packet that starts with `prefix`, and return that."""

@@ -31,4 +31,5 @@ def reduce_gc_frequency() -> None:
     """
     gc.collect()
     gc.freeze()
-    gc.set_threshold(20_000, 20, 1_000_000)
+    # A collection cannot be interrupted, so the middle generation must stay small.
+    gc.set_threshold(20_000, 3, 1_000_000)

@@ -86,14 +86,18 @@ def run_draft(text: str, limits: Limits) -> Generator[None, None, Run]:
     simulation.max_events = limits.events_per_command
     work = lessons.running(lesson, simulation, limits.draft_events)
     done = 0
-    while True:
-        try:
+    try:
+        while True:
             done += next(work) is not None
-        except StopIteration as end:
-            run: Run = end.value
-            return run
-        set_progress(done, len(lesson.steps))
-        yield
+            set_progress(done, len(lesson.steps))
+            yield
+    except StopIteration as end:
+        run: Run = end.value
+        return run
+    except BaseException:
+        work.close()
+        simulation.release()
+        raise
 
 
 def _check_limits(lesson: Lesson, limits: Limits) -> None:
@@ -155,6 +159,7 @@ class DraftRunner:
             details = error_response(error, with_location=False)["error"]
             return {"ok": False, "error": {**details, "line": line}}
         start = draft_room_start(run)
+        run.simulation.release()
         return {
             "ok": True,
             "session": start.session,

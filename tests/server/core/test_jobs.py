@@ -16,6 +16,8 @@ from raftviz import Simulation, session
 from raftviz.server.core import jobs
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.stalls import IDLE_PROBES, PROBE_SECONDS, StallProbe
+from raftviz.server.patches import inbox
+from raftviz.server.storage import sqlite_rooms
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
 from tests.server.metered import MeteredClient, MeteredServer
@@ -25,10 +27,15 @@ SANDBOX = {"protocol": 1, "sandbox": {"nodes": 5, "seed": 1}}
 ADVANCE = {"command": {"advance": 3_000}}
 
 
-def long_session() -> dict[str, Any]:
-    """Return a message that opens a session of an hour, which no test waits for."""
+def long_session(seconds: int = 3_600) -> dict[str, Any]:
+    """Return a message that opens a session. No test waits for the default length."""
     saved = session.save(session.Session.of(Simulation(nodes=5, timers="auto")))
-    branch = {"id": "main", "name": "Main", "log": [{"run_to": 3_600_000_000}], "events": 1_500_000}
+    branch = {
+        "id": "main",
+        "name": "Main",
+        "log": [{"run_to": seconds * 1_000_000}],
+        "events": seconds * 440,
+    }
     return {"protocol": 1, "session": {**saved, "branches": [branch]}}
 
 
@@ -61,6 +68,31 @@ def test_cancel_ignores_other_jobs_and_messages_stay_in_order(metered: MeteredSe
     other.send("cancel", {"job": job})
     assert client.response(second)["now"] == 3_000_000
     assert client.response(first)["ok"]
+
+
+def test_socket_is_read_while_a_request_runs(
+    metered: MeteredServer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    client = MeteredClient(metered)
+    monkeypatch.setattr(inbox, "GRACE_SECONDS", 0)
+    client.deliver(f'21["open",{json.dumps(long_session(seconds=3))}]')
+    client.deliver('22["save",{}]')
+    assert not client.received("3")
+    assert client.response(2)["ok"]
+
+
+def test_long_log_is_stored_and_loaded_in_parts(
+    metered: MeteredServer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(sqlite_rooms, "ROWS_AT_ONCE", 3)
+    simulation = Simulation(nodes=3)
+    for milliseconds in range(1, 11):
+        simulation.do({"advance": milliseconds})
+    saved, client = session.save(session.Session.of(simulation)), MeteredClient(metered)
+    room = client.request("open", {"protocol": 1, "session": saved})["room"]
+    metered.rooms.release(room)
+    client.request("open", {"protocol": 1, "room": room})
+    assert client.request("save", {})["session"]["branches"] == saved["branches"]
 
 
 def test_request_stops_when_its_client_leaves(metered: MeteredServer) -> None:
