@@ -34,7 +34,7 @@ def test_server_prints_one_line_and_exits_cleanly(number: int) -> None:
 
 def start_after(setup: str, **environment: str) -> Server:
     """Start the server in an interpreter that first runs the statements in `setup`."""
-    script = f"import runpy, signal; {setup}; runpy.run_path('app.py', run_name='__main__')"
+    script = f"import runpy, signal\n{setup}\nrunpy.run_path('app.py', run_name='__main__')"
     return Server(["-c", script], port=0, **environment)
 
 
@@ -59,14 +59,31 @@ def test_server_under_nohup_ignores_a_closed_terminal() -> None:
     assert server.stop() == 0
 
 
+SIGNAL_FROM_ANOTHER_THREAD = """
+import _thread, sys
+from eventlet.hubs.hub import BaseHub
+
+idle = _thread.allocate_lock()
+idle.acquire()
+_thread.start_new_thread(lambda: idle.acquire() and signal.raise_signal(signal.SIGINT), ())
+
+def sleep_forever(_hub):
+    if callable(signal.getsignal(signal.SIGTERM)) and idle.locked():  # The server has started.
+        idle.release()
+    return 3600
+
+BaseHub.default_sleep = sleep_forever
+sys.setswitchinterval(3600)  # The thread runs only once the event loop is waiting.
+"""
+
+
 def test_signal_that_does_not_interrupt_select_stops_the_server() -> None:
     # As on Windows, another thread receives the signal, while the idle event loop sleeps on.
-    server = start_after(
-        "import _thread, time; _thread.start_new_thread(time.sleep, (3600,));"
-        "signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT]);"
-        "from eventlet.hubs.hub import BaseHub; BaseHub.default_sleep = lambda _: 3600"
-    )
-    assert server.stop(signal.SIGINT) == 0
+    server = start_after(SIGNAL_FROM_ANOTHER_THREAD)
+    try:
+        assert server.process.wait(DEADLINE) == 0
+    finally:
+        server.stop(signal.SIGKILL)
 
 
 def test_server_exits_cleanly_with_stdout_closed() -> None:
