@@ -64,23 +64,31 @@ def _commits(cluster: ClusterState) -> Iterator[_Commit]:
 
 
 def _check_quorum(cluster: ClusterState, commit: _Commit) -> Iterator[ClusterError]:
-    """Check that some leader has replicated an entry of its own term on a quorum (Raft §5.4.2).
-
-    That entry is the committed one, or the first entry from a later term that follows it.
-    """
-    entry = commit.entry
-    later = [
-        EntryId(term, start.previous.position + 1)
-        for term, start in cluster.starts.items()
-        if entry.term < term <= commit.term and cluster.precedes(entry, start.previous)
-    ]
-    replicated = [each for each in (entry, *later) if _is_on_quorum(cluster, each, commit.before)]
-    if not replicated:
-        lacking = [node for node in cluster.states if not cluster.holds(node, entry)]
+    """Check that some leader has replicated an entry of its own term on a quorum (Raft §5.4.2)."""
+    other = None
+    for entry in _committing_entries(cluster, commit):
+        if _is_on_quorum(cluster, entry, commit.before):
+            other = _later_node_without(cluster, entry, entry.term)
+            if other is None:
+                return
+    if other is not None:
+        yield commit.error("given.commit.lost", other=other)
+    else:
+        lacking = [node for node in cluster.states if not cluster.holds(node, commit.entry)]
         kind = "given.change.open" if commit.field == "log" else "given.commit.quorum"
         yield commit.error(kind, others=lacking)
-    elif all(others := [_later_node_without(cluster, each, each.term) for each in replicated]):
-        yield commit.error("given.commit.lost", other=others[0])
+
+
+def _committing_entries(cluster: ClusterState, commit: _Commit) -> Iterator[EntryId]:
+    """Yield the committed entry, and the first entry of each later term that can have committed it."""
+    entry = commit.entry
+    yield entry
+    later: set[Term] = set()
+    for term, (previous, _) in sorted(cluster.starts.items()):
+        follows = previous.term == entry.term and previous.position >= entry.position
+        if entry.term < term <= commit.term and (follows or previous.term in later):
+            later.add(term)
+            yield EntryId(term, previous.position + 1)
 
 
 def _is_on_quorum(cluster: ClusterState, entry: EntryId, before: float) -> bool:

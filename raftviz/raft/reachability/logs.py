@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from itertools import permutations
+from itertools import islice, permutations
 
 from raftviz.errors import ClusterError
 from raftviz.raft.reachability.state import ClusterState, impossible
@@ -52,7 +52,7 @@ def check_snapshots(cluster: ClusterState) -> Iterator[ClusterError]:
         # `members` cannot express a joint configuration.
         if not theirs.old and set(own.members) != set(theirs.members):
             yield impossible("given.members", node, "members", other=other, index=end.position)
-        entries = [entry for entry in log if entry.index <= end.position]
+        entries = list(islice(log, end.position - log.snapshot.last_included_index))
         if any(entry.client is not None for entry in entries):
             continue  # Client sessions may have skipped some of them as duplicates.
         state_machine = log.snapshot.state_machine
