@@ -124,6 +124,20 @@ CASES = {
             {"crash": "node1"}),
         ("entry", "node1", 2, 2), "open", "waits.entry.nobody",
     ),
+    "pre-vote from a node with a stalled disk": Case(
+        run(*elect("node1"), {"pause": {"disk": "node1"}}, {"crash": "node1"}, {"restart": "node1"},
+            options={"pre_vote": True}),
+        ("cluster",), None, "waits.leader.timer",
+    ),
+    "lost entry on a removed node": Case(
+        run(*DEPOSED, write("node2", "bob"), SETTLE, {"remove_node": "node1"}, SETTLE),
+        ("entry", "node1", 1, 1), "lost", "waits.outside.left",
+    ),
+    "entry whose old leader can still shrink the quorum": Case(
+        run(*elect("node1"), write("node1"), SETTLE, {"isolate": "node1"}, write("node1"), *elect("node2"),
+            write("node2", "bob"), deliver("node2", "node3"), DROP, nodes=4),
+        ("entry", "node1", 2, 2), "open", "waits.entry.replaced",
+    ),
     "Figure 8": Case(
         run(nodes=5, given=logs([1, 2], [1, 2], [1, 2], [1], [1, 3])),
         ("entry", "node1", 2, 2), "open", "waits.entry.nobody",

@@ -181,11 +181,16 @@ def _explain_overwrite(
 ) -> Reason:
     """Explain what keeps a leader from replacing a node's entry, after the phrases in `summary`."""
     reconnect = cluster.reconnect_commands(leader.id, node.id)
+    if node.id in followers(leader):
+        obstacles = cluster.explain_awaited(leader.id, [node.id])
+    else:
+        obstacles = (phrase("waits.outside.left", node=node.id, leader=leader.id),)
+        reconnect = (*reconnect, {"add_node": node.id})
     ways = (
         (*reconnect, heartbeat_command(leader.id), heartbeat_command(leader.id)),
         (*reconnect, cluster.write_command()),
     )
-    return Reason((*summary, *cluster.explain_awaited(leader.id, [node.id])), ways)
+    return Reason((*summary, *obstacles), ways)
 
 
 def _explain_unannounced(cluster: ClusterView, node: Core, leader: Core) -> Reason:
