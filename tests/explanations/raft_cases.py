@@ -160,6 +160,12 @@ CASES = {
         run(given=logs([1, 1, 1], [1, 2], [1, 1, 3]), options={"max_entries_per_append": 1}),
         ("entry", "node1", 2, 3), "open", "waits.entry.nobody",
     ),
+    "entry that wins after a message in flight arrives": Case(
+        run({"isolate": "node1"}, {"timeout": "node3"}, *(deliver("node3", "node2"), deliver("node2", "node3")) * 3,
+            {"crash": "node3"}, {"option": {"max_entries_per_append": None}},
+            given=logs([1, 1, 1], [1, 2], [1, 1, 3]), options={"max_entries_per_append": 1}),
+        ("entry", "node1", 2, 3), "open", "waits.entry.nobody",
+    ),
     "entry on both halves of a joint configuration": Case(
         run(*elect("node1"), {"reconfigure": ["node1", "node2"]}, deliver("node1", "node2"), DROP,
             options={"membership": "joint"}),
