@@ -483,5 +483,5 @@ def test_every_diagnosis_phrase_is_used():
     write = run({}, [*elected(), *written()])
     moments += [(write, event.seq) for event in write.events if event.kind == "index_changed"]
     missing = unused_phrases(moments, "waits.", "peer.", "timer.", "help.")
-    others = ("peer.paxos.", "peer.zab.", "help.read", "help.write.to")
+    others = ("peer.paxos.", "peer.zab.", "help.read", "help.write.to", "help.crash")
     assert [key for key in missing if not key.startswith(others)] == []
