@@ -35,7 +35,12 @@ from raftviz.session.schema import SessionDocument
 from raftviz.utils.generators import finish
 
 #: Generous limits: the export runs on the user's own machine, and the page gets all events at once.
-_LIMITS = Limits(session_events=2_000_000, events_without_snapshot=2_000_000, branches=1_000)
+_LIMITS = Limits(
+    response_bytes=2**62,
+    session_events=2_000_000,
+    events_without_snapshot=2_000_000,
+    branches=1_000,
+)
 
 _MEDIA_TYPES = {".js": "text/javascript", ".svg": "image/svg+xml", ".woff2": "font/woff2"}
 

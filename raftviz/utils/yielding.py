@@ -6,7 +6,7 @@ Loops whose length depends on the input call `yield_point`. It does nothing unle
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextvars import ContextVar
 from typing import TypeVar
 
@@ -21,6 +21,13 @@ def yield_point() -> None:
     pace = pacer.get()
     if pace is not None:
         pace()
+
+
+def yield_between(items: Iterable[Item]) -> Iterator[Item]:
+    """Iterate over `items`, with a yield point before each."""
+    for item in items:
+        yield_point()
+        yield item
 
 
 def batches(items: Sequence[Item], size: int) -> Iterator[Sequence[Item]]:

@@ -42,6 +42,7 @@ class Limits:
     events_after_snapshot: int = 10_000
     events_when_slow: int = 500
     events_per_page: int = 50_000  # per request for earlier history
+    response_bytes: int = 32_000_000  # of the events in one response; earlier ones are left out
     virtual_ms_per_command: int = 10_000
     steps_per_command: int = 5_000
     events_per_command: int = 30_000

@@ -193,13 +193,16 @@ class Branch:
         """
         have = have if have <= self.sent else 0
         recent = limits.events_when_slow if slow else limits.events_after_snapshot
-        if self.sent - have <= (recent if slow else limits.events_without_snapshot):
-            return {"from": have + 1, "events": Encoded(self.encoded[have : self.sent])}
-        seq = self.sent - recent
+        is_near = self.sent - have <= (recent if slow else limits.events_without_snapshot)
+        first = have if is_near else self.sent - recent
+        events = self.encoded.latest(first, self.sent, limits.response_bytes)
+        seq = self.sent - len(events)
+        if seq == have:
+            return {"from": have + 1, "events": Encoded(events)}
         return {
             "from": seq + 1,
             "snapshot": {"view": self.simulation.view_at(seq), "seq": seq},
-            "events": Encoded(self.encoded[seq : self.sent]),
+            "events": Encoded(events),
         }
 
     def range_before(self, seq: int, limits: Limits) -> tuple[int, int]:
@@ -210,8 +213,10 @@ class Branch:
     def before(self, seq: int, limits: Limits) -> EventPage:
         """Return one page of the events before event `seq`, with a snapshot of the state before them."""
         first, last = self.range_before(seq, limits)
+        events = self.encoded.latest(first, last, limits.response_bytes)
+        first = max(0, last - len(events))
         snapshot = Snapshot(view=self.simulation.view_at(first), seq=first) if first else None
-        return {"snapshot": snapshot, "events": Encoded(self.encoded[first:last])}
+        return {"snapshot": snapshot, "events": Encoded(events)}
 
     def line(self) -> SavedBranch:
         """Return this branch as a `SavedBranch`, for saving in a session file."""

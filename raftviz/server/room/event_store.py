@@ -26,6 +26,9 @@ IN_MEMORY = 55_000
 PLAIN = 4_000
 """Number of recent events that are never compressed, because clients that are catching up ask for them."""
 
+DECOMPRESSED_AT_ONCE = 1_000_000
+"""Number of bytes that are decompressed between two yield points."""
+
 
 class _SpillFile:
     """Temporary file for old blocks. It is deleted once no branch refers to it."""
@@ -118,6 +121,22 @@ class EventStore(Sequence[str]):
             self._spill_file = self._spill_file or _SpillFile()
             self._blocks[number] = self._spill_file.put(block)
 
+    def latest(self, first: int, end: int, max_characters: int) -> list[str]:
+        """Return the events from index `first` to `end`, without the earliest if they are too long.
+
+        The last event is always included.
+        """
+        found: list[str] = []
+        while end > first:
+            start = max(first, (end - 1) // BLOCK * BLOCK)
+            for text in reversed(self[start:end]):
+                max_characters -= len(text)
+                if max_characters < 0 and found:
+                    return found[::-1]
+                found.append(text)
+            end = start
+        return found[::-1]
+
     def until(self, count: int) -> EventStore:
         """Return a copy of the first `count` events for a fork. Compressed blocks are shared."""
         other = EventStore()
@@ -169,10 +188,25 @@ class EventStore(Sequence[str]):
             if not isinstance(block, bytes):
                 assert self._spill_file is not None and block is not None
                 block = self._spill_file.get(block)
-            text = zlib.decompress(block).decode("ascii")
-            self._cached_block = number, text.split("\n")
+            self._cached_block = number, _decompress(block)
         return self._cached_block[1]
 
 
 def _compress(texts: Sequence[str]) -> bytes:
-    return zlib.compress("\n".join(texts).encode("ascii"), 1)  # compact JSON has no line breaks
+    packer, parts = zlib.compressobj(1), []
+    for number, text in enumerate(texts):
+        yield_point()  # An event that carries many log entries can be large.
+        line = f"\n{text}" if number else text  # Compact JSON has no line breaks.
+        parts.append(packer.compress(line.encode("ascii")))
+    return b"".join([*parts, packer.flush()])
+
+
+def _decompress(block: bytes) -> list[str]:
+    unpacker, texts = zlib.decompressobj(), [""]
+    while part := unpacker.decompress(block, DECOMPRESSED_AT_ONCE):
+        yield_point()
+        first, *rest = part.decode("ascii").split("\n")
+        texts[-1] += first
+        texts += rest
+        block = unpacker.unconsumed_tail
+    return texts

@@ -14,14 +14,16 @@ from typing import Any, NoReturn, NotRequired, TypedDict
 
 from raftviz.engine.core.events import Event
 from raftviz.narrate import describe_event, wire
-from raftviz.utils.yielding import batches, yield_point
+from raftviz.utils.yielding import batches, yield_between, yield_point
 
 _PLACEHOLDER = secrets.token_hex(16)
 """Unguessable placeholder for pre-encoded arrays while the surrounding message is encoded."""
 
 ITEMS_PER_BATCH = 200
+"""Number of items from which a list is encoded piecemeal."""
+
 BYTES_PER_BATCH = 64 * 1024
-"""The amounts that are encoded or compressed between two yield points."""
+"""Number of bytes that are compressed between two yield points."""
 
 Say = list[object]
 """A narration sentence: its catalog key and its parameters."""
@@ -57,11 +59,9 @@ class Encoded:
 
     def decode(self) -> list[Any]:
         """Parse the array into Python values."""
-        return [
-            value
-            for batch in batches(self.items, ITEMS_PER_BATCH)
-            for value in json.loads(Encoded(batch).text())
-        ]
+        if len(self.items) <= ITEMS_PER_BATCH:  # One call is faster for a usual frame.
+            return list(json.loads(self.text()))
+        return [json.loads(text) for text in yield_between(self.items)]
 
 
 def json_size(value: object) -> int:
@@ -140,13 +140,7 @@ def encode_long_lists(value: Any) -> Any:
     yield_point()
     if len(value) <= ITEMS_PER_BATCH:
         return [encode_long_lists(part) for part in value]
-    return Encoded(
-        [
-            Json.dumps(item, separators=(",", ":"))
-            for batch in batches(value, ITEMS_PER_BATCH)
-            for item in batch
-        ]
-    )
+    return Encoded([Json.dumps(item, separators=(",", ":")) for item in yield_between(value)])
 
 
 def deflate(data: bytes, level: int, **options: Any) -> bytes:

@@ -12,7 +12,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.wire.requests import Do, Drop, Fork, HistoryPoint, Rename, SwitchBranch
-from tests.server.room_helpers import lesson, manual, screen_of, wire, write_request
+from tests.server.room_helpers import lesson, manual, sandbox, screen_of, wire, write_request
 
 
 @pytest.fixture(scope="module")
@@ -213,3 +213,17 @@ def test_lesson_session_includes_its_steps(served: LessonLibrary) -> None:
     assert all(step["failures"] == [] for step in steps)
     assert session["timing"]["heartbeat"] == 50_000
     assert session["lesson"]["next"] == "partition-paper"
+
+
+def test_responses_leave_out_the_earliest_events_if_they_are_too_large() -> None:
+    limits = Limits(response_bytes=5_000)
+    harness = sandbox(limits)
+    harness.do({"advance": 1_000})
+    branch, expected = harness.room.active, wire(harness.room.active.simulation)
+    for response in (branch.since(0, limits), branch.before(branch.last + 1, limits)):
+        seq = response["snapshot"]["seq"]
+        assert 0 < sum(map(len, response["events"].items)) <= limits.response_bytes
+        assert [event["seq"] for event in response["events"].decode()] == [
+            event["seq"] for event in expected[seq:]
+        ]
+        assert response["snapshot"]["view"] == branch.simulation.view_at(seq)
