@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from functools import cached_property
 
 from raftviz import lessons
 from raftviz.errors import format_user_value
@@ -13,6 +12,7 @@ from raftviz.lessons.translations import localize_sources
 from raftviz.server.content.reload import LessonFiles, edition
 from raftviz.server.content.sandbox import sandbox_title
 from raftviz.server.core.errors import ErrorCode, RequestError, UnknownLessonError
+from raftviz.server.core.once import compute_once
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.start import RoomStart, describe_session
 from raftviz.server.wire.lessons import (
@@ -47,16 +47,20 @@ class LessonLibrary:
         self._runs = {run.lesson.id: run for run in runs}
         self._starts: dict[str, RoomStart] = {}
         self._outcomes: dict[tuple[str, int], Outcome] = {}
+        self._loaded: dict[None, dict[str, Lesson]] = {}
         self._files = files
         self._custom = {each.id: each for each in files.lessons.values()} if files else {}
         self._editions = {name: edition(lesson) for name, lesson in self._custom.items()}
 
-    @cached_property
+    @property
     def _lessons(self) -> dict[str, Lesson]:
         """All lessons by id.
 
         They are loaded lazily because loading takes a third of the startup time.
         """
+        return compute_once(self._loaded, None, self._load)
+
+    def _load(self) -> dict[str, Lesson]:
         library = lessons.library() if self._library is None else self._library
         return {lesson.id: lesson for lesson in library} | self._custom
 
@@ -65,7 +69,7 @@ class LessonLibrary:
         changed_ids = []
         for old_id, run in self._files.changed() if self._files else ():
             lesson = run.lesson
-            self._lessons = {
+            self._loaded[None] = {
                 lesson.id if name == old_id else name: lesson if name == old_id else each
                 for name, each in self._lessons.items()
             }
@@ -144,8 +148,8 @@ class LessonLibrary:
         Raises RequestError if the step has no prediction, or LessonError.
         """
         run = self._run(self.find(lesson_id))
-        key = (lesson_id, step)
-        if key not in self._outcomes:
+
+        def compute() -> Outcome:
             found = outcome(run, step - 1) if 1 <= step <= len(run.steps) else None
             if found is None:
                 predicting = [str(each.index + 1) for each in run.steps if each.predict]
@@ -157,8 +161,9 @@ class LessonLibrary:
                     lesson=lesson_id,
                     known=predicting,
                 )
-            self._outcomes[key] = found
-        return self._outcomes[key]
+            return found
+
+        return compute_once(self._outcomes, (lesson_id, step), compute)
 
     def title(self, session: SessionInfo, language: str) -> str:
         """Return the title of a session in `language`."""
@@ -172,9 +177,7 @@ class LessonLibrary:
     def start(self, lesson_id: str) -> RoomStart:
         """Return the initial room state for a lesson. Raises RequestError or LessonError."""
         lesson = self.find(lesson_id)
-        if lesson_id not in self._starts:
-            self._starts[lesson_id] = self._room_start(self._run(lesson))
-        cached = self._starts[lesson_id]
+        cached = compute_once(self._starts, lesson_id, lambda: self._room_start(self._run(lesson)))
         branch = Branch(
             "main",
             "The lesson",
@@ -200,9 +203,7 @@ class LessonLibrary:
         return self._run(self.find(lesson_id))
 
     def _run(self, lesson: Lesson) -> Run:
-        if lesson.id not in self._runs:
-            self._runs[lesson.id] = lessons.run(lesson)
-        return self._runs[lesson.id]
+        return compute_once(self._runs, lesson.id, lambda: lessons.run(lesson))
 
     def _room_start(self, run: Run, shared: bool = True) -> RoomStart:
         lesson = run.lesson

@@ -13,6 +13,7 @@ from raftviz.lessons import Run
 from raftviz.protocols.description import LEADER, Description, RoleKind
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.core.once import compute_once
 from raftviz.utils.yielding import yield_point
 
 MAX_FRAMES = 6
@@ -58,9 +59,11 @@ class Thumbnails:
                 known=THEMES,
             )
         key = (lesson_id, self._lesson_library.edition(lesson_id), step, animated, theme)
-        if key not in self._cache:
-            self._cache[key] = draw(self._lesson_library.run(lesson_id), step, animated, theme)
-        return self._cache[key]
+        return compute_once(
+            self._cache,
+            key,
+            lambda: draw(self._lesson_library.run(lesson_id), step, animated, theme),
+        )
 
 
 def draw(run: Run, step: int | None = None, animated: bool = False, theme: str = THEMES[0]) -> str:

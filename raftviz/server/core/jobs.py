@@ -197,6 +197,7 @@ class Job:
         self.deadline: tuple[float, Callable[[], Error]] | None = None
         """The value of `spent` at which the job fails, and the error."""
         self._scheduler = scheduler
+        self.make_event = scheduler.make_event
         self._clock = scheduler.clock
         self._origin = origin
         self._report = report
@@ -242,7 +243,7 @@ class Job:
         self.release_lock()
         if lock.locked:
             self._end_slice()
-            lock.acquire(self._scheduler.make_event, while_waiting)
+            lock.acquire(self.make_event, while_waiting)
             self._start_slice()
         else:
             lock.locked = True

@@ -7,6 +7,7 @@ import zlib
 import brotli
 import flask
 
+from raftviz.server.core.once import compute_once
 from raftviz.utils.yielding import batches
 
 MIN_BYTES = 1024
@@ -41,14 +42,16 @@ class Compression:
         if encoding is None:
             return
         etag, _ = response.get_etag()
-        compressed = self._cache.get((path, etag, encoding)) if etag else None
-        if compressed is None:
+
+        def compress() -> bytes:
+            for old in [key for key in self._cache if key[0] == path and key[2] == encoding]:
+                del self._cache[old]
             response.direct_passthrough = False
-            compressed = compress_body(response.get_data(), encoding, cached=etag is not None)
-            if etag:
-                for old in [key for key in self._cache if key[0] == path and key[2] == encoding]:
-                    del self._cache[old]
-                self._cache[path, etag, encoding] = compressed
+            return compress_body(response.get_data(), encoding, cached=etag is not None)
+
+        compressed = (
+            compute_once(self._cache, (path, etag, encoding), compress) if etag else compress()
+        )
         replace_body(response, compressed)
         response.headers["Content-Encoding"] = encoding
         if etag:

@@ -9,10 +9,11 @@ import zlib
 from collections.abc import Iterator
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
-from raftviz import Simulation, session
+from raftviz import Simulation, lessons, session
 from raftviz.server.core import jobs
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.stalls import IDLE_PROBES, PROBE_SECONDS, StallProbe
@@ -132,6 +133,20 @@ def test_room_loads_for_a_waiting_client_when_the_first_leaves(metered: MeteredS
     first.leave()
     assert second.response(number)["now"] == 3_000_000
     assert len(metered.rooms.find(room).members) == 1
+
+
+def test_class_that_opens_a_lesson_at_once_shares_one_run(
+    metered: MeteredServer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    run = Mock(wraps=lessons.run)
+    monkeypatch.setattr(lessons, "run", run)
+    metered.app.scheduler.limits = Limits()
+    clients = [MeteredClient(metered, browser) for browser in "abcd"]
+    numbers = [client.send("open", {"protocol": 1, "lesson": "partition"}) for client in clients]
+    assert all(
+        client.response(number)["ok"] for client, number in zip(clients, numbers, strict=True)
+    )
+    assert run.call_count == 1
 
 
 def test_long_requests_are_limited_per_browser_and_address(metered: MeteredServer) -> None:
