@@ -86,6 +86,7 @@ def test_app_monkey_patches_before_other_imports() -> None:
     before = [line for line in lines[:patched] if line.startswith(("import", "from"))]
     harmless = (
         "import os",
+        "import sys",
         "import warnings",
         "import eventlet",
         "from __future__ import annotations",

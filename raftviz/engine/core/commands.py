@@ -96,7 +96,7 @@ COMMANDS: dict[str, Spec] = {
         SELECTOR, "the chosen messages in flight arrive now", {"type": "RequestVote", "to": "node2"}
     ),
     "drop": Spec(SELECTOR, "the chosen messages in flight vanish", {"to": "node1", "reply": True}),
-    "duplicate": Spec(SELECTOR, "the chosen messages in flight arrive twice", "all"),
+    "duplicate": Spec(SELECTOR, "the chosen messages in flight are duplicated", "all"),
     "delay": Spec(
         fields({"messages": SELECTOR, "by": MS}),
         "the chosen messages arrive later",

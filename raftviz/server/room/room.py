@@ -334,7 +334,7 @@ class Room:
 
     def _do(self, request: Do, now: float) -> BranchResponse:
         check_command_size(request.command, self._limits)
-        validate(request.command)
+        validate(request.command, self.active.simulation.description)
         check_command_span(request.command, self._limits)
         branch, at = self.resolve_point(request.at)
         self.quota.check_available()
