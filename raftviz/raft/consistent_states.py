@@ -8,6 +8,7 @@ from raftviz.errors import ClusterError
 from raftviz.protocols.base import NodeId
 from raftviz.raft.state import NodeState
 from raftviz.raft.types import LogEntry, Role
+from raftviz.utils.yielding import yield_between
 
 
 def check_consistent(states: Mapping[NodeId, NodeState], has_bugs: bool = False) -> None:
@@ -31,7 +32,7 @@ def check_consistent(states: Mapping[NodeId, NodeState], has_bugs: bool = False)
                     term=str(term),
                 )
             leaders[term] = node_id
-        for entry in state.persistent.log:
+        for entry in yield_between(state.persistent.log):
             key = (entry.index, entry.term)
             other, seen = entries.setdefault(key, (node_id, entry))
             if seen != entry:
@@ -51,7 +52,7 @@ def _check_matching(states: Mapping[NodeId, NodeState]) -> None:
     before: dict[tuple[int, int], tuple[NodeId, int]] = {}
     for node_id, state in states.items():
         log = state.persistent.log
-        for entry in log:
+        for entry in yield_between(log):
             previous = log.term_at(entry.index - 1)
             if previous is None:
                 continue

@@ -23,6 +23,7 @@ from raftviz.raft.state import (
 )
 from raftviz.raft.types import Configuration, LogEntry, Noop, Role, Set, Value, execute
 from raftviz.raft.wire import NAME, STATE_MACHINE, parse_entry
+from raftviz.utils.yielding import yield_between
 from raftviz.validation import check, choice, fields, integer, list_of, map_of, of_type
 
 _INDEXES = map_of(integer(0), "{node: index}")
@@ -58,7 +59,7 @@ def parse_log(value: Sequence[object], where: str, snapshot: Snapshot = EMPTY_SN
     k=v)", …]` and bare terms such as `[1, 1, 4]`, which become no-op entries.
     """
     log = Log(snapshot=snapshot)
-    for position, item in enumerate(value):
+    for position, item in enumerate(yield_between(value)):
         path = f"{where}[{position}]"
         entry = _parse_log_item(item, log, path)
         if entry.term < max(log.last_term, 1):

@@ -21,6 +21,7 @@ from raftviz.raft.options import Options, Timing
 from raftviz.raft.state import NodeState, PersistentState, VolatileState, state_after_restart
 from raftviz.raft.types import Configuration, Configure, Role
 from raftviz.raft.view import FIELDS, Viewer
+from raftviz.utils.yielding import yield_between
 
 GIVEN = "given"
 """The reason in every event that sets up a lesson's initial state."""
@@ -223,7 +224,7 @@ def _effects_to_reach(target: NodeState) -> list[Effect]:
         )
     if snapshot.configuration is not None:
         note_configuration(snapshot.configuration, snapshot.last_included_index, state)
-    for entry in persistent.log:
+    for entry in yield_between(persistent.log):
         log = log.append(entry)
         durable = PersistentState(persistent.current_term, persistent.voted_for, log)
         given = NodeState(persistent=durable, volatile=base)

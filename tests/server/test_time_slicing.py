@@ -59,6 +59,15 @@ def opening(**source: object) -> dict[str, object]:
     return {"protocol": 1, "packed": True, "frames": True, **source}
 
 
+GIVEN = {f"node{n}": {"term": 1, "log": [1] * 500, "commitIndex": 500} for n in range(1, 6)}
+LONG_START = {
+    "id": "a",
+    "title": "A",
+    "summary": "A.",
+    "cluster": {"nodes": 5},
+    "given": GIVEN,
+    "steps": [{"title": "A"}],
+}
 POINT = {"branch": "main", "seq": EVENTS - 1}
 QUESTION = {"text": "?" * 500, "choices": ["!" * 300] * 12}
 
@@ -93,7 +102,12 @@ MESSAGES: dict[str, list[object]] = {
     "dismiss": [{}],
     "cancel": [{}],
     "delete": [{}],
-    "open": [opening(sandbox={"nodes": 9}), opening(draft=LESSON), opening(lesson="long")],
+    "open": [
+        opening(sandbox={"nodes": 9}),
+        opening(draft=LESSON),
+        opening(draft=json.dumps(LONG_START)),
+        opening(lesson="long"),
+    ],
     "notes": [{"language": "en"}],
     "answer": [{"step": 1, "choice": 0}],
 }

@@ -10,6 +10,10 @@ from raftviz.engine.core.cluster import Blocked, Cluster
 from raftviz.engine.core.replies import deliver_reply
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Effect, NodeId, Note, Persist, Reply, Send, SetTimer
+from raftviz.utils.yielding import yield_point
+
+LONG_STEP = 100
+"""The number of effects after which a step yields, as when it appends or applies a long log."""
 
 
 def perform(cluster: Cluster, node_id: NodeId, effects: Sequence[Effect], cause: int) -> None:
@@ -39,6 +43,8 @@ def _run_effects(
     committed: int,
 ) -> None:
     for position, effect in enumerate(effects):
+        if position > LONG_STEP:
+            yield_point()
         kind = type(effect)
         if kind is Send:
             messages.send(cluster, node_id, effect.target, effect.message, noted)  # type: ignore[union-attr]
