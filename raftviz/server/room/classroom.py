@@ -171,7 +171,7 @@ class Classroom:
             return True
         position = self.position or {}
         current = position.get("step")
-        if not self.in_progress or self.away or type(current) is not int or self.has_revealed(step):
+        if not self.in_progress or type(current) is not int or self.has_revealed(step):
             return False
         # The poll opens when the step has finished playing.
         return step > current or (step == current and bool(position.get("goes")))

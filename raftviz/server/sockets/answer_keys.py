@@ -74,6 +74,6 @@ def _is_withheld(room: Room, client: ConnectedClient, step: int, rooms: RoomRegi
         return False
     # Otherwise a student could look the answer up by taking the same lesson in another window.
     return any(
-        other.classroom.has_teacher_key and other.teachers and other.classroom.is_polling(step)
+        other.classroom.has_teacher_key and other.members and other.classroom.is_polling(step)
         for other in rooms.with_lesson(lesson_id)
     )

@@ -233,3 +233,18 @@ def test_class_gets_an_answer_only_after_its_question_closes(join, public_server
     assert "right" not in student.open(room=room)["class"]["question"]
     teacher.request_ok("close", {"question": number})
     assert leaks(student.request_ok("answer", {"step": PREDICT.index}))
+
+
+@pytest.mark.slow
+def test_answers_stay_withheld_while_the_teacher_is_away(join, teacher):
+    room = teacher.open(lesson=LESSON)["room"]
+    student, second_tab = join(), join()
+    student.open(room=room)
+    second_tab.open(lesson=LESSON)
+    later = next(step for step in RUN.steps[PREDICT.index + 1 :] if step.ask or step.predict)
+    teacher.request_ok("show", {"place": {"step": PREDICT.index}})
+    teacher.request_ok("ask", {"question": POLL})
+    teacher.open(sandbox={})
+    student.wait_for(lambda: any(each["away"] for each in student.received("class")))
+    assert second_tab.error("answer", GUESS)["code"] == "forbidden"
+    assert student.error("answer", {**GUESS, "step": later.index})["code"] == "forbidden"
