@@ -31,12 +31,17 @@ def _outcomes(event: Event, lookup: Lookup) -> Iterator[Sentence]:
     if learners := before.get("learners"):
         yield sentence("unfinished.catch_up", learners=format_names(learners))
     # Forced recovery commits the node's whole log, including any configuration.
-    elif event.data.get("why") != "forced" and (index := _uncommitted_change(event, lookup)):
+    elif not _is_forced(event) and (index := _uncommitted_change(event, lookup)):
         disk = context.disk_state(event, lookup) if event.kind == ev.CRASHED else None
         unwritten = disk is not None and disk["lastIndex"] < index
         yield sentence("unfinished.unwritten" if unwritten else "unfinished.change", index=index)
     if target := before.get("transferTo"):
         yield sentence("unfinished.transfer", node=clip(event.node), to=clip(target))
+
+
+def _is_forced(event: Event) -> bool:
+    change = event.data_if(ev.ROLE_CHANGED)
+    return change is not None and change["why"] == "forced"
 
 
 def _uncommitted_change(event: Event, lookup: Lookup) -> int | None:

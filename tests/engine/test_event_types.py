@@ -27,7 +27,7 @@ CONSUMERS = [
     *(path for name in ("checks", "narrate", "trace") for path in (PACKAGE / name).rglob("*.py")),
 ]
 OTHER_KEYS = {
-    "start", "election_timeout", "i", "j", "m", "msource", "mdest", "oldMembers", "learners",
+    "start", "election_timeout", "i", "j", "m", "msource", "mdest", "oldMembers", "learners", "transferTo",
 }  # fmt: skip
 """Optional keys of dicts that are not event data, such as raft.tla records."""
 

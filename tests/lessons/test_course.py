@@ -179,7 +179,9 @@ def test_figure_7_rejections_and_votes() -> None:
                 rejected[data["from"]] += 1
     assert rejected == {"a": 1, "b": 6, "c": 0, "d": 0, "e": 5, "f": 7}
     votes = [
-        event.node for event in simulation.events if event.kind == "voted" and event.data["granted"]
+        event.node
+        for event in simulation.events
+        if event.kind == "voted" and event.data["granted"] and event.data["why"] != "given"
     ]
     assert votes == ["L", "a", "b", "e", "f"]
 

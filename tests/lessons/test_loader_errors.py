@@ -27,7 +27,7 @@ cluster:
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
   options: {leader_stickiness: true}
 given:
-  node2: {term: 1, log: []}
+  node2: {term: 1, log: [1]}
 steps:
   - title: node1 stands
     say: It is in term {node1.term}.
