@@ -155,10 +155,6 @@ class SessionError(Error):
     """A saved session cannot be read or replayed. `where` is the path within the file."""
 
 
-class SessionWarning(UserWarning):
-    """A saved session was loaded, but has a problem that affects how to read it."""
-
-
 class LessonError(Error):
     """A lesson is malformed. `file` and `line` (1-based) give the location."""
 

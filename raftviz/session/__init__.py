@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-import warnings
+import logging
 from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass
@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from raftviz.engine.core.commands import validate
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
-from raftviz.errors import Error, SessionError, SessionWarning, format_user_value
+from raftviz.errors import Error, SessionError, format_user_value
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.command_types import Command
 from raftviz.session import parsing, schema, validation
@@ -206,9 +206,9 @@ def load(value: object) -> Session:
 
 
 def _warn(session: Session) -> Session:
-    """Issue a session's warnings at the line that called `load` or `loads`, and return it."""
+    """Log a session's warnings and return it. Python warnings would be errors under `-W error`."""
     for each in session.warnings:
-        warnings.warn(str(each), SessionWarning, stacklevel=3)
+        logging.getLogger(__name__).warning("%s", each)
     return session
 
 

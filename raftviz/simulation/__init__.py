@@ -182,10 +182,11 @@ class Simulation(SimulationQueries):
                     **suggestion_params(node_id, self.node_ids),
                 )
         if given and self.protocol == RAFT.name and not cluster.has_bugs:
-            if not allow_unreachable:
-                given = require_reachable(cluster.rules, self.node_ids, given)
-            elif error := find_impossibility(cluster.rules, self.node_ids, given):
-                self.start_error = error
+            if allow_unreachable:
+                self.start_error = find_impossibility(cluster.rules, self.node_ids, given)
+            else:
+                given, self.start_error = require_reachable(cluster.rules, self.node_ids, given)
+            if self.start_error:
                 cluster.void("given")
         start_cluster(cluster, start, given)
         if self.violations and not self.options.get("bugs"):

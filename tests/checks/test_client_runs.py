@@ -216,9 +216,7 @@ def given_logs() -> Simulation:
     """Return a cluster whose leader has three entries, of which only the first is committed."""
     log = [{"term": 1, "set": {"x": 1}}, {"term": 1, "set": {"x": 2}}, {"term": 1, "delete": "y"}]
     leader = {"state": "leader", "term": 2, "log": log, "commitIndex": 1}
-    return Simulation(
-        nodes=3, seed=1, given={"node1": leader, "node2": {"term": 2, "log": log[:1]}}
-    )
+    return Simulation(nodes=3, seed=1, given={"node1": leader, "node2": {"log": log[:1]}})
 
 
 def test_given_entries_count_as_earlier_writes() -> None:

@@ -27,7 +27,7 @@ def figure_7(hints: bool = False, leads: bool = True) -> Scene:
     leader = {"state": "leader", "term": 8} if leads else {"term": 7}
     given = {
         "leader": {**leader, "log": LEADER},
-        **{name: {"term": leader["term"], "log": log} for name, log in FOLLOWERS.items()},
+        **{name: {"log": log} for name, log in FOLLOWERS.items()},
     }
     return Scene(["leader", *FOLLOWERS], given=given, options={"conflict_hints": hints})
 

@@ -247,3 +247,15 @@ def test_accepted_states_stay_safe(seed: int) -> None:
         list(random_commands(rng, sim, 25, reconfigure=seed % 2 == 1))
         assert not sim.violations, given
     assert accepted
+
+
+def test_state_that_only_omits_terms_starts_as_written_with_a_warning():
+    sim = Simulation(given={"node1": {"term": 2, "log": [1, 1, 2]}})
+    assert [sim.state(name)["term"] for name in sim.node_ids] == [2, 0, 0]
+    assert [each.kind for each in sim.warnings] == ["given.unreachable"]
+
+
+def test_omitted_nodes_do_not_excuse_a_minority_commit():
+    with pytest.raises(ClusterError) as caught:
+        Simulation(given={"node1": node(1, 1, 1, commitIndex=2)})
+    assert caught.value.kind == "given.commit.quorum"

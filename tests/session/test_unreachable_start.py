@@ -16,7 +16,6 @@ import pytest
 
 from raftviz import Simulation, lessons, session, variants
 from raftviz.cli import main
-from raftviz.errors import SessionWarning
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.limits import Limits
@@ -29,10 +28,14 @@ TEXT = (SAMPLES / "session.json").read_text("utf-8")
 
 
 def load(text: str = TEXT) -> Simulation:
-    with pytest.warns(SessionWarning):
-        loaded = session.loads(text)
+    loaded = session.loads(text)
+    assert [each.kind for each in loaded.warnings] == ["given.unreachable"]
     assert loaded.differs == ()
     return loaded.line().simulation
+
+
+def test_loading_logs_the_warning(caplog):
+    assert [str(each) for each in load().warnings] == caplog.messages
 
 
 def assert_unchanged(sim: Simulation) -> None:

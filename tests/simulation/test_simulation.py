@@ -104,13 +104,8 @@ class Count(IntEnum):
         ),
         ({"options": {"pre_vote": NumpyLike(True)}}, {"options": {"pre_vote": True}}),
         (
-            {
-                "given": {
-                    "node1": {"term": NumpyLike(3), "log": (NumpyLike(1),)},
-                    "node2": {"term": 1},
-                }
-            },
-            {"given": {"node1": {"term": 3, "log": [1]}, "node2": {"term": 1}}},
+            {"given": {"node1": {"term": NumpyLike(3), "log": (NumpyLike(1),)}}},
+            {"given": {"node1": {"term": 3, "log": [1]}}},
         ),
     ],
 )
