@@ -12,6 +12,21 @@ from typing import Any, Self
 
 from raftviz.i18n.errors import NOTHING, error_catalog, format_error, format_hint, join_error
 
+MAX_TEXT_CHARACTERS = 5_000
+"""Length at which an error's location and each of its text parameters are truncated."""
+
+MAX_WORD_CHARACTERS = 200
+"""Length of the longest word that gets spelling suggestions."""
+
+
+def _truncate(text: str, limit: int = MAX_TEXT_CHARACTERS) -> str:
+    return text if len(text) <= limit else text[: limit - 1] + "…"
+
+
+def _truncate_params(params: Mapping[str, Any]) -> dict[str, Any]:
+    """Truncate the plain strings in `params`, which may be user input of any length."""
+    return {name: _truncate(each) if type(each) is str else each for name, each in params.items()}
+
 
 def _attribute_alias(name: str) -> property:
     """Return a Python property that acts as a read-write alias of the attribute `name`."""
@@ -26,6 +41,7 @@ class Part(str):
 
     def __new__(cls, kind: str, **params: Any) -> Self:
         """Create part of an error message from the catalog entry `kind` and its `params`."""
+        params = _truncate_params(params)
         part = super().__new__(cls, format_error(kind, params))
         part.kind, part.params = kind, params
         return part
@@ -98,6 +114,7 @@ class Error(Exception):
         kind: str = "",
         **params: Any,
     ) -> None:
+        where, params = where and _truncate(where), _truncate_params(params)
         self.where = where
         self.kind = kind
         self.params = params
@@ -190,8 +207,17 @@ def suggestion_params(word: object, names: Iterable[str]) -> dict[str, Any]:
 def nearest(word: object, names: Iterable[str]) -> str:
     """Return the name most similar to the misspelled `word`, or "" if none is close."""
     known = list(names)
-    same = [name for name in known if name.lower() == str(word).lower()]
-    return next(iter(same or get_close_matches(str(word), known, n=1)), "")
+    is_collection = isinstance(word, Mapping | list | tuple)
+    text = format_user_value(word, MAX_WORD_CHARACTERS) if is_collection else str(word)
+    same = [name for name in known if len(name) == len(text) and name.lower() == text.lower()]
+    return next(iter(same or close_matches(text, known, 1)), "")
+
+
+def close_matches(word: str, names: Iterable[str], count: int) -> list[str]:
+    """Return up to `count` names that resemble `word`, best first. A very long word has none."""
+    if len(word) > MAX_WORD_CHARACTERS:
+        return []
+    return get_close_matches(word, list(names), n=count)
 
 
 def format_user_value(value: object, limit: int = 60) -> str:
@@ -203,7 +229,7 @@ def format_user_value(value: object, limit: int = 60) -> str:
         text += piece
         if len(text) > limit:
             break
-    return text if len(text) <= limit else text[: limit - 1] + "…"
+    return _truncate(text, limit)
 
 
 def _yaml_pieces(value: object, max_depth: int = 4) -> Iterator[str]:
@@ -215,7 +241,7 @@ def _yaml_pieces(value: object, max_depth: int = 4) -> Iterator[str]:
     elif isinstance(value, Mapping):
         yield "{"
         for position, (key, each) in enumerate(value.items()):
-            yield f"{', ' if position else ''}{key}: "
+            yield f"{', ' if position else ''}{_truncate(str(key))}: "
             yield from _yaml_pieces(each, max_depth - 1)
         yield "}"
     elif isinstance(value, list | tuple):
@@ -224,8 +250,11 @@ def _yaml_pieces(value: object, max_depth: int = 4) -> Iterator[str]:
             yield ", " if position else ""
             yield from _yaml_pieces(each, max_depth - 1)
         yield "]"
+    elif isinstance(value, str):
+        text = _truncate(value)
+        yield text if text.isidentifier() else repr(text)
     else:
-        yield value if isinstance(value, str) and value.isidentifier() else repr(value)
+        yield repr(value)
 
 
 # Backward-compatible aliases.

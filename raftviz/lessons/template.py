@@ -12,13 +12,14 @@ from markdown_it.token import Token
 from raftviz import narrate
 from raftviz.engine.state_lines import value_text
 from raftviz.lessons.document import StepDocument
+from raftviz.utils.yielding import yield_between, yield_point
 
 _PLACEHOLDER = re.compile(
     r"\{([A-Za-z][A-Za-z0-9_-]*\.[A-Za-z][A-Za-z0-9_-]*(?:\.[A-Za-z0-9_-]+)?|leader)\}"
 )
 _SPECIAL = re.compile(r"([\\`*_\[\]<>&!#|~])")
 _LINE_END = re.compile(r"\s*[\r\n]\s*")
-_LINE_START = re.compile(r"(?:^|\n)[\s\d.)>*+-]*\Z")
+_MARKERS = re.compile(r"[\s\d.)>*+-]*")
 _ITEM = re.compile(r"^(\d*)([-+=.)])")
 _WIDE = r"[\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef]"
 _WIDE_BREAK = re.compile(rf"(?<={_WIDE})[^\S\n]*\n\s*(?={_WIDE})")
@@ -28,7 +29,7 @@ def _join_wide(state: StateCore) -> None:
     """Remove soft line breaks between two CJK characters, so that they do not render as spaces."""
     for token in state.tokens:
         children = token.children or []
-        for i, child in enumerate(children):
+        for i, child in enumerate(yield_between(children)):
             if child.type != "softbreak":
                 continue
             before = next((each.content for each in children[i - 1 :: -1] if each.content), "")
@@ -37,7 +38,15 @@ def _join_wide(state: StateCore) -> None:
                 child.type, child.tag = "text", ""
 
 
+def _yield_rule(*_: object) -> bool:
+    """Act as a parser rule that matches nothing, to put a yield point before every token."""
+    yield_point()
+    return False
+
+
 _markdown = MarkdownIt("commonmark", {"html": False})
+_markdown.block.ruler.before("code", "yield", _yield_rule)
+_markdown.inline.ruler.before("text", "yield", _yield_rule)
 _markdown.core.ruler.push("join_wide", _join_wide)
 
 
@@ -49,7 +58,7 @@ def placeholders(text: str) -> list[str]:
 def fill(text: str, value_of: Callable[[str], str]) -> str:
     """Substitute the placeholders in Markdown `text`, escaping values that are outside code spans."""
     filled, end = "", 0
-    for match in _PLACEHOLDER.finditer(text):
+    for match in yield_between(_PLACEHOLDER.finditer(text)):
         before = text[: match.start()]
         in_code = before[before.rfind("\n\n") + 1 :].count("`") % 2 == 1
         value = _LINE_END.sub(" ", value_of(match.group(1)))
@@ -65,7 +74,9 @@ def fill(text: str, value_of: Callable[[str], str]) -> str:
 def _escape_markdown(value: str, before: str, after: str) -> str:
     """Escape Markdown syntax in `value`, including list and heading markers at a line start."""
     value = _SPECIAL.sub(r"\\\1", value)
-    if _LINE_START.search(before):
+    markers = _MARKERS.match(before[::-1])  # Searching forward would take quadratic time.
+    assert markers
+    if markers.end() == len(before) or "\n" in markers[0]:
         value = _ITEM.sub(r"\1\\\2", value.lstrip(), count=1)
         if value.isdecimal() and after in (".", ")"):
             value += "\\"

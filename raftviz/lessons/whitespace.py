@@ -11,6 +11,7 @@ import unicodedata
 from collections.abc import Iterator
 
 from raftviz.utils.files import strip_fences
+from raftviz.utils.yielding import yield_between
 
 #: Unicode spaces mapped to ASCII spaces of the same width. Zero-width characters are removed.
 _UNICODE_SPACES = str.maketrans(
@@ -55,7 +56,7 @@ def normalize_whitespace(text: str) -> str:
 def structural_lines(lines: list[str]) -> Iterator[tuple[int, str]]:
     """Yield the index and text of each line that is not inside a `|` or `>` block scalar."""
     inside: int | None = None
-    for index, line in enumerate(lines):
+    for index, line in enumerate(yield_between(lines)):
         column = len(line) - len(line.lstrip())
         if inside is not None and (not line.strip() or column > inside):
             continue

@@ -32,6 +32,12 @@ class Loader(_KeepUntagged, yaml.SafeLoader):
         yield_point()
         super().fetch_more_tokens()
 
+    def scan_line_break(self) -> str:
+        """Scan a line break, after a yield point. One token can span any number of lines."""
+        yield_point()
+        line_break: str = super().scan_line_break()  # type: ignore[no-untyped-call]
+        return line_break
+
     def compose_node(self, parent: yaml.Node | None, index: int) -> yaml.Node | None:
         """Compose a node, allowing an anchor to be redefined and keeping the `!` tag of a string."""
         event = self.peek_event()  # type: ignore[no-untyped-call]

@@ -10,7 +10,7 @@ from __future__ import annotations
 import hashlib
 import json
 import logging
-from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
+from collections.abc import Callable, Generator, Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass
 
@@ -38,6 +38,7 @@ from raftviz.session.validation import measuring, validating
 from raftviz.simulation import CORRECTED, Simulation
 from raftviz.simulation.inputs import ClusterConfig, initial_config
 from raftviz.utils.generators import finish
+from raftviz.utils.yielding import yield_between
 
 parse = parsing.parse
 parse_incrementally = parsing.parse_incrementally
@@ -134,8 +135,22 @@ def digest(simulation: Simulation, unsaid: Sequence[str] = ()) -> str:
     if unsaid:
         bugs = [name for name in view["options"]["bugs"] if name not in unsaid]
         view = {**view, "options": {**view["options"], "bugs": bugs}}
-    text = json.dumps(view, sort_keys=True, separators=(",", ":"), allow_nan=False)
-    return hashlib.sha256(text.encode()).hexdigest()[:32]
+    hashed = hashlib.sha256()
+    for piece in yield_between(_json_pieces(view, depth=2)):
+        hashed.update(piece.encode())
+    return hashed.hexdigest()[:32]
+
+
+def _json_pieces(value: object, depth: int) -> Iterator[str]:
+    """Encode `value` as canonical JSON in pieces, splitting `depth` levels of string-keyed dicts."""
+    if not (depth and isinstance(value, dict)):
+        yield json.dumps(value, sort_keys=True, separators=(",", ":"), allow_nan=False)
+        return
+    yield "{"
+    for position, key in enumerate(sorted(value)):
+        yield f"{',' if position else ''}{json.dumps(key)}:"
+        yield from _json_pieces(value[key], depth - 1)
+    yield "}"
 
 
 # Saving.

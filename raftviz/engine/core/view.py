@@ -8,6 +8,7 @@ from raftviz.engine.core import node_fields
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.network import link_name
 from raftviz.protocols.base import NodeId
+from raftviz.utils.yielding import yield_between
 
 
 def options(cluster: Cluster) -> dict[str, object]:
@@ -22,12 +23,13 @@ def node_view(cluster: Cluster, node_id: NodeId) -> dict[str, Any]:
 
 def view(cluster: Cluster) -> dict[str, Any]:
     """Serialize the visible state of the whole cluster."""
+    node_ids, flights = yield_between(cluster.node_ids), yield_between(cluster.flights.items())
     return {
         "time": cluster.now_us,
         "seq": cluster.last_seq,
         "options": options(cluster),
-        "nodes": {node_id: node_view(cluster, node_id) for node_id in cluster.node_ids},
-        "messages": {str(number): flight.view() for number, flight in cluster.flights.items()},
+        "nodes": {node_id: node_view(cluster, node_id) for node_id in node_ids},
+        "messages": {str(number): flight.view() for number, flight in flights},
         "links": {link_name(key): link.view() for key, link in cluster.network.links.items()},
         "clients": {name: client.view() for name, client in cluster.clients.items()},
     }

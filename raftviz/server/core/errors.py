@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from difflib import get_close_matches
 from enum import StrEnum
 from typing import Any, Literal, NotRequired, TypedDict
 
@@ -13,6 +12,7 @@ from raftviz.errors import (
     LessonError,
     Part,
     UnknownCommandError,
+    close_matches,
     format_user_value,
     suggestion_params,
 )
@@ -63,7 +63,7 @@ class UnknownLessonError(RequestError):
     """Maximum number of ids listed in the message."""
 
     def __init__(self, wanted: str, known: Mapping[str, Lesson], *, what: str = "lesson") -> None:
-        near = get_close_matches(wanted, known, n=3)
+        near = close_matches(wanted, known, 3)
         names = [*near, *(name for name in known if name not in near)]
         rest = ["…"] if len(names) > self.MAX_LISTED else []
         super().__init__(

@@ -10,12 +10,16 @@ import re
 from collections import deque
 from collections.abc import Callable
 
+from engineio.packet import NOOP, Packet
 from socketio import Server
 
 from raftviz.server.core.limits import Limits
 
 GRACE_SECONDS = 0.5
 """How long the reader waits for a request, so that a quick one completes even if its client leaves."""
+
+PROBE_SECONDS = 0.25
+"""Interval between the writes that detect a closed socket while its inbox is full."""
 
 _URGENT = re.compile(r'1|2\d{0,15}\["cancel"')
 """Matches the packets that skip the queue: a disconnect, and the `cancel` message."""
@@ -62,7 +66,9 @@ def queue_packets(server: Server, limits: Limits) -> None:
             inbox.packets.append(data)
             while inbox.is_full(limits):
                 inbox.advanced.clear()
-                inbox.advanced.wait()
+                if not inbox.advanced.wait(PROBE_SECONDS) and connection in server.eio.sockets:
+                    # The end of the stream is behind unread packets, so only a write can reveal it.
+                    server.eio.send_packet(connection, Packet(NOOP))
         else:
             inbox = inboxes[connection] = _Inbox(server)
             inbox.packets.append(data)

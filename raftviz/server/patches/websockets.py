@@ -52,6 +52,7 @@ def guarded_websocket(base: Any, limits: Limits) -> type:
                 ws.Message = bounded(ws.Message, limits, failed)
                 ws.max_frame_length = limits.discarded_bytes
                 ws._apply_mask = unmask
+                ws.send = disconnecting_on_error(ws.send, connection)
                 # eventlet would log the client's IP address if closing fails.
                 ws.log = NullLogger()
                 # Disable Nagle's algorithm: a frame and the response after it are two small writes.
@@ -82,6 +83,23 @@ def guarded_websocket(base: Any, limits: Limits) -> type:
             return
 
     return Guarded
+
+
+def disconnecting_on_error(send: Callable[..., None], connection: Any) -> Callable[..., None]:
+    """Wrap a WebSocket's `send` so that a failed write closes its Engine.IO connection.
+
+    Engine.IO leaves that to the reading task, which does not read while the client's inbox is full.
+    """
+
+    def guarded_send(*arguments: object, **options: object) -> None:
+        try:
+            send(*arguments, **options)
+        except OSError:
+            reason = connection.server.reason.TRANSPORT_ERROR
+            connection.close(wait=False, abort=True, reason=reason)
+            raise
+
+    return guarded_send
 
 
 def _wait_with_timeout(ws: Any) -> Callable[[], object]:
