@@ -11,10 +11,8 @@ BugTable = Mapping[str, tuple[str, str]]
 
 OPTION = "bugs"
 
-INVARIANT_SAFE = frozenset(
+PROGRESS_ONLY = frozenset(
     {
-        "stale-local-read",
-        "retry-twice",
         "resend-on-every-answer",
         "wait-for-lost-probe",
         "never-refill",
@@ -23,6 +21,9 @@ INVARIANT_SAFE = frozenset(
         "resync-on-every-ping",
     }
 )
+"""Bugs that only repeat, withhold or ignore messages, as a network may. They cannot break safety."""
+
+INVARIANT_SAFE = PROGRESS_ONLY | {"stale-local-read", "retry-twice"}
 """Bugs that only corrupt client replies or stop progress. Node invariants still hold under them."""
 
 

@@ -23,7 +23,9 @@ def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> N
     room = open_room("/lesson/partition?step=9")
     page = room.page
     room.page.get_by_role("list", name="Log of node1").get_by_role("listitem").first.click()
-    lacks = room.page.get_by_text("It needs copies on a majority: 1 of 2 so far.")
+    lacks = room.page.get_by_text(
+        "To mark it committed, the leader needs copies on a majority: 1 of 2 so far."
+    )
     expect(lacks).to_contain_text("A message from node1 to node2 is on its way.")
     dots = room.page.get_by_role("list", name="1 of 3 members hold it, 2 are needed")
     expect(dots).to_contain_text(re.compile("● node1.*○ node2.*majority.*○ node3"))

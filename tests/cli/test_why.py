@@ -30,8 +30,8 @@ def test_why_lists_all_waits_at_a_step_or_event(capsys: Capture) -> None:
     step = why_output(capsys, "partition", "--step", "9")
     assert step.startswith("9. ")
     assert (
-        "node1, index 1 Not known to be committed yet. It needs copies on a majority: 1 of 2 so far."
-        in step
+        "node1, index 1 Not known to be committed yet. To mark it committed, "
+        "the leader needs copies on a majority: 1 of 2 so far." in step
     )
     assert "This ends by itself as time passes." in step
     assert "Nobody leads." in why_output(capsys, "partition", "--event", "1")

@@ -164,7 +164,7 @@ SITUATIONS = {
     ),
     "a read that waits for an entry": (
         {}, [*elected(), {"read": {"key": "x", "client": "ben"}}, SETTLE, {"write": {"key": "y", "value": 1}}],
-        ("client", "ben"), "ben's read waits.*It needs copies on a majority: 1 of 2 so far.", "passes",
+        ("client", "ben"), "ben's read waits.*needs copies on a majority: 1 of 2 so far.", "passes",
     ),
     "a read that nobody confirms": (
         {}, [*elected(), *written(), {"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE],
@@ -470,6 +470,8 @@ EXTRA_SCENARIOS = [
     ({"nodes": 5, "options": {"pre_vote": True}},
      [*elected(), {"partition": [["node1", "node3"], ["node2", "node4", "node5"]]}, {"advance": 200},
       *elected("node2"), {"heal": True}, {"advance": 200}, {"timeout": "node4"}, {"drop": "all"}]),
+    ({"given": {"node1": {"term": 2, "state": "leader", "log": [1]}, "node3": {"term": 2},
+                "node2": {"term": 2, "snapshot": {"index": 1, "term": 1}}}}, []),
 ]  # fmt: skip
 
 

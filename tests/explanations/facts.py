@@ -8,6 +8,7 @@ from typing import Any
 
 from raftviz import Simulation
 from raftviz.engine.diagnosis import WaitAnswer
+from raftviz.simulation import CORRECTED
 
 Entry = dict[str, Any]
 
@@ -75,7 +76,9 @@ class Facts:
                 options = argument["options"] if name == "start" else argument
                 if name in VOIDING_COMMANDS:
                     found.add(name)
-                elif name in ("start", "option") and options.get("bugs"):
+                elif name in ("start", "option") and set(options.get("bugs", ())).difference(
+                    CORRECTED[self.sim.protocol]
+                ):
                     found.add("bugs")
         return found
 

@@ -82,6 +82,14 @@ CASES = {
     "newer entry on a majority beside a superseded leader": Case(
         run(*SENT, SETTLE), ("entry", "node3", 1, 1), "committed", "waits.entry.safe"
     ),
+    "entry that only a given snapshot shows to be committed": Case(
+        run(given={
+            "node1": {"term": 2, "state": "leader", "log": [1, 1]},
+            "node2": {"term": 2, "snapshot": {"index": 2, "term": 1}},
+            "node3": {"term": 2, "log": [1]},
+        }),
+        ("entry", "node3", 1, 1), "committed", "waits.entry.snapshot",
+    ),
     "superseded leader": Case(run(*SENT, SETTLE), ("cluster",), None, "waits.leader.superseded"),
     "read at a superseded leader": Case(
         run(*DEPOSED, {"read": {"key": "x", "to": "node1", "client": "cat"}}),

@@ -280,6 +280,10 @@ CLAIMS: dict[str, Claim] = {
     "waits.votes.pre.old": votes("precandidate", "oldMembers"),
     "waits.entry": all_of(verdict("open"), node_unaware),
     "waits.entry.safe": all_of(verdict("committed"), each_entry(nobody_knows)),
+    "waits.entry.snapshot": all_of(
+        verdict("committed"),
+        each_entry(lambda s, i, _: leader(s)["commitIndex"] < i <= s.facts.nodes[s["node"]]["commitIndex"]),
+    ),
     "waits.entry.news": all_of(was_committed, leader_knows, lambda s: not is_outside(s)),
     "waits.entry.news.voided": all_of(leader_knows, lambda s: not is_outside(s)),
     "waits.entry.outside": all_of(was_committed, leader_knows, is_outside),

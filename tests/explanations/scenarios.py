@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from raftviz import Error, Simulation
+from raftviz.simulation import CORRECTED
 
 PROTOCOLS = ("raft", "paxos", "multipaxos", "zab")
 SETTLE = {"settle": True}
@@ -70,6 +71,8 @@ def _settings(protocol: str, seed: int, rng: random.Random) -> dict[str, Any]:
         options |= {flag: True for flag in RAFT_FLAGS if rng.random() < 0.2}
         extras = {"membership": "joint", "max_entries_per_append": 1, "max_inflight": 2}
         options |= {name: value for name, value in extras.items() if rng.random() < 0.25}
+    if seed % 5 == 0 and CORRECTED[protocol]:
+        options["bugs"] = list(CORRECTED[protocol])  # as in a session from an earlier release
     return {
         "protocol": protocol,
         "seed": seed,

@@ -7,6 +7,7 @@ import pickle
 import pytest
 
 from raftviz import Simulation
+from raftviz.simulation import CORRECTED
 from tests.explanations.claims import is_time
 from tests.explanations.oracle import find_faults
 from tests.explanations.scenarios import SETTLE, Scenario
@@ -61,6 +62,29 @@ def test_void_guarantees_leave_entries_open_from_then_on(cause):
 def test_bug_in_the_initial_options_voids_the_guarantees():
     sim = run(*COMMITTED, options={"bugs": ["retry-twice"]})
     assert answer(sim, "entry", "node2").verdict == "open"
+
+
+@pytest.mark.parametrize("protocol", ["raft", "zab"])
+def test_legacy_rules_void_nothing(protocol):
+    sent = (*ELECT, WRITE, {"deliver": "all"})
+    sim = run(*sent, protocol=protocol, options={"bugs": list(CORRECTED[protocol])})
+    found, usual = answer(sim, "entry"), answer(run(*sent, protocol=protocol), "entry")
+    assert (found.verdict, keys(found)) == ("committed", keys(usual))
+    assert find_faults(sim) == []
+
+
+@pytest.mark.parametrize("crashed", [False, True])
+def test_entry_in_a_given_snapshot_is_known_to_be_committed(crashed):
+    given = {
+        "node1": {"term": 2, "state": "leader", "log": [1, 1, 1]},
+        "node2": {"term": 2, "snapshot": {"index": 2, "term": 1}},
+        "node3": {"term": 2, "log": [1]},
+    }
+    sim = run(*[{"crash": "node2"}] * crashed, given=given)
+    found = answer(sim, "entry", "node1", 1)
+    assert (found.verdict, keys(found)[0]) == ("committed", "waits.entry.snapshot")
+    sim.do({"crash": "node1"})
+    assert keys(answer(sim, "entry", "node3", 1))[0] == "waits.entry.unheard"
 
 
 def test_rejected_command_voids_nothing():

@@ -61,6 +61,17 @@ UNREACHABLE = [
     ("election.votes", "node1.state", [leader(1), node(1, votedFor=2), node(1, votedFor=None)]),
     ("election.log", "node1.state", [leader(2), node(2, 1), node(2, 1)]),
     ("candidate", "node1.votedFor", [node(2, votedFor=2), node(1), node(1)]),
+    ("leader.self", "node1.leader", [node(1, leader="node1"), node(1), node(0)]),
+    ("commit.ahead", "node2.commitIndex", [leader(1, 1), node(1, 1, commitIndex=1), node(1)]),
+    ("commit.ahead", "node2.commitIndex", [leader(1, 1), node(2, 1, commitIndex=1), node(2)]),
+    ("commit.ahead", "node2.snapshot", [leader(1, 1), node(1, snapshot=snapshot(1, 1)), node(1)]),
+    (
+        "vote.log",
+        "node1.votedFor",
+        [node(2, 1, votedFor=2), node(2, state="candidate"), node(1, 1)],
+    ),
+    ("vote.log", "node1.votedFor", [node(2, 1, 1, votedFor=2), node(3, 1), node(1, 1)]),
+    ("vote.log", "node1.votedFor", [node(2, 1, votedFor=2), leader(2, 2), node(2, votedFor=2)]),
     ("leader.two", "node2.leader", [leader(1), node(1, leader="node3"), node(1)]),
     ("leader.not", "node1.leader", [node(2, leader="node2"), node(1), node(2)]),
     ("leader.lacks", "node2.log", [leader(1, 1), node(1, 1, 1), node(1)]),
@@ -94,6 +105,30 @@ def test_unreachable_state_is_rejected(rule: str, where: str, states: list[Any])
         return  # The safety monitor never accepts this one.
     (warning,) = start(*states, allow_unreachable=True).warnings
     assert (warning.where, warning.params["why"].kind) == (error.where, error.kind)
+
+
+LOOKALIKES = {
+    "the leader restarted": [node(1, 1, votedFor=1), node(1, 1, commitIndex=1), node(1)],
+    "an earlier leader committed it": [leader(2, 1), node(2, 1, commitIndex=1), node(2)],
+    "a later leader committed it": [leader(1, 1), node(2, 1, 2, commitIndex=1), node(2, 1, 2)],
+    "the winner extended the voter's log": [
+        node(2, 1, votedFor=2),
+        node(2, state="candidate"),
+        leader(2, 1),
+        *[node(2, votedFor=3)] * 2,
+    ],
+    "a later leader truncated the candidate's log": [
+        node(3, 2, votedFor=2),
+        node(4, 1),
+        leader(4, 1),
+        *[node(4, votedFor=3)] * 2,
+    ],
+}
+
+
+@pytest.mark.parametrize("reason", LOOKALIKES)
+def test_reachable_lookalike_is_accepted(reason: str) -> None:
+    assert start(*LOOKALIKES[reason]).warnings == ()
 
 
 @pytest.mark.parametrize("as_written", [False, True])

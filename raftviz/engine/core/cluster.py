@@ -28,7 +28,7 @@ from raftviz.engine.core.scheduler import Key, Scheduler
 from raftviz.errors import LimitError
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Effect, Node, NodeId
-from raftviz.protocols.bugs import OPTION, can_violate_invariants
+from raftviz.protocols.bugs import OPTION, PROGRESS_ONLY, can_violate_invariants
 from raftviz.protocols.description import Description
 from raftviz.protocols.rules import Rules
 
@@ -138,8 +138,8 @@ class Cluster:
             self.voided = (*self.voided, cause)
 
     def record_bugs(self, rules: Rules) -> None:
-        """Record the injected bugs of `rules`, whose damage outlasts switching them off."""
-        if bugs := rules.options().get(OPTION, ()):
+        """Record the unsafe bugs of `rules`, whose damage outlasts switching them off."""
+        if bugs := set(rules.options().get(OPTION, ())) - PROGRESS_ONLY:
             self.void(OPTION)
             self.has_bugs = self.has_bugs or can_violate_invariants(bugs)
 

@@ -92,3 +92,5 @@ def _errors(cluster: ClusterState) -> Iterator[ClusterError]:
     yield from commitment.check_commits(cluster)
     yield from commitment.check_match_indexes(cluster)
     yield from logs.check_snapshots(cluster)
+    yield from commitment.check_leader_commits(cluster)
+    yield from elections.check_voter_logs(cluster)

@@ -128,6 +128,30 @@ def _later_node_without(cluster: ClusterState, entry: EntryId, term: Term) -> No
     )
 
 
+def check_leader_commits(cluster: ClusterState) -> Iterator[ClusterError]:
+    """Check that no node has committed an entry before the running leader that created it."""
+    leaders = {cluster.terms[node]: node for node in cluster.leaders}
+    for commit in _commits(cluster):
+        term, index = commit.entry
+        leader = leaders.get(term)
+        if leader is None or commit.field == "log":
+            continue
+        known = cluster.states[leader].volatile.commit_index
+        if known < index and not _may_be_committed_later(cluster, commit):
+            yield commit.error("given.commit.ahead", leader=leader, term=term, own=known)
+
+
+def _may_be_committed_later(cluster: ClusterState, commit: _Commit) -> bool:
+    """Return whether the leader of a term after the entry's own may have committed it."""
+    term = commit.entry.term
+    if commit.term > term and any(cluster.snapshot_end(node).term > term for node in cluster.logs):
+        return True
+    return any(
+        entry.term > term and _is_on_quorum(cluster, entry, commit.before)
+        for entry in _committing_entries(cluster, commit)
+    )
+
+
 def check_match_indexes(cluster: ClusterState) -> Iterator[ClusterError]:
     """Check that each follower can have acknowledged what its leader's matchIndex records."""
     for node in cluster.leaders:

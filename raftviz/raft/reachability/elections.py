@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import cache
 
 from raftviz.errors import ClusterError
 from raftviz.protocols.base import NodeId
@@ -23,6 +24,44 @@ def check_votes(cluster: ClusterState) -> Iterator[ClusterError]:
             )
 
 
+def check_voter_logs(cluster: ClusterState) -> Iterator[ClusterError]:
+    """Check that each candidate's log can have been as up-to-date as those of its voters."""
+    winners = cache(lambda term: _Election(cluster, term, "", "").possible_winners())
+    for node, candidate in cluster.votes.items():
+        if candidate is None or candidate == node:
+            continue
+        if not _may_have_been_up_to_date(cluster, candidate, node, winners):
+            term = cluster.terms[node]
+            yield impossible("given.vote.log", node, "votedFor", other=candidate, term=term)
+
+
+def _may_have_been_up_to_date(
+    cluster: ClusterState, candidate: NodeId, voter: NodeId, winners: Callable[[Term], set[NodeId]]
+) -> bool:
+    """Return whether the two logs allowed the vote, given that leaders may have changed them since."""
+    term, own = cluster.terms[voter], cluster.last[voter]
+    last, start = cluster.last[candidate], cluster.starts.get(term)
+    if last.term == term == cluster.terms[candidate] and candidate in cluster.leaders and start:
+        last = start.previous
+    if own <= last or own.term == term:
+        return True
+    # Another node may have won the term and extended the voter's log.
+    if any(
+        cluster.terms[leader] > term or cluster.holds(leader, own)
+        for leader in winners(term) - {candidate}
+    ):
+        return True
+    # A leader may have overwritten the candidate's log, which never leaves it empty.
+    latest = cluster.terms[candidate]
+    if cluster.states[candidate].role in (Role.CANDIDATE, Role.LEADER):
+        latest -= 1
+    # The terms between these are all alike.
+    terms = {each + step for each in (*cluster.terms.values(), *cluster.starts) for step in (0, 1)}
+    return last.position > 0 and any(
+        winners(each) - {candidate} for each in terms if term <= each <= latest
+    )
+
+
 def _may_have_campaigned(cluster: ClusterState, node: NodeId, term: Term) -> bool:
     return term > 0 and _may_have_voted(cluster, node, node, term)
 
@@ -41,6 +80,8 @@ def check_leaders(cluster: ClusterState) -> Iterator[ClusterError]:
         leader, term = cluster.states[node].volatile.leader_id, cluster.terms[node]
         if leader is None:
             continue
+        if leader == node and node not in cluster.leaders:
+            yield impossible("given.leader.self", node, "leader")
         evidence.setdefault(term, (node, "state" if node in cluster.leaders else "leader"))
         if named.setdefault(term, leader) != leader:
             yield impossible(
@@ -91,6 +132,15 @@ class _Election:
         return impossible(
             OMITTED_VOTES, *self.where, term=term, other=rivals[0], leader=winner, voters=voters
         )
+
+    def possible_winners(self) -> set[NodeId]:
+        """Return the nodes that may have won, even if the term has left no trace of a leader."""
+        return {
+            node
+            for node in self.cluster.states
+            if not self._check_own_state(node)
+            and (self.is_compacted or self._is_elected(node, self._voters(node)))
+        }
 
     def _check_own_state(self, leader: NodeId) -> ClusterError | None:
         """Return why the state of `leader` shows that it was not the term's leader, or None."""

@@ -256,13 +256,16 @@ def explain_at_leader(cluster: ClusterView, leader: Core, index: Index, subject:
     explanation: list[WaitPhrase] = []
     safe = cluster.verdicts.of(leader.state.persistent.log, index) == "committed"
     record = cluster.situation.committed(index) if safe else None
-    if record is not None:
+    holder = _snapshot_holder(cluster, index) if safe else None
+    if record is not None and record.node != holder:
         explanation.append(
             phrase("waits.entry.known", node=record.node, term=record.commit_term, leader=leader.id)
         )
+    elif holder is not None:
+        explanation.append(phrase("waits.entry.snapshot", node=holder, leader=leader.id))
     elif safe:
         explanation.append(phrase("waits.entry.safe"))
-    if record is None and target is not None and target > index:
+    if record is None and holder is None and target is not None and target > index:
         explanation.append(
             phrase(
                 "waits.entry.together", term=term, leader=leader.id, now=leader_term, later=target
@@ -295,6 +298,14 @@ def explain_at_leader(cluster: ClusterView, leader: Core, index: Index, subject:
         shown,
         (term, leader_term),
     )
+
+
+def _snapshot_holder(cluster: ClusterView, index: Index) -> NodeId | None:
+    """Return a node whose snapshot covers `index`. A `given` snapshot has no commit on record."""
+    for node_id, node in cluster.nodes.items():
+        if node.state.persistent.log.snapshot.last_included_index >= index:
+            return node_id
+    return None
 
 
 def _can_still_commit(cluster: ClusterView, node: Core, index: Index) -> bool:
