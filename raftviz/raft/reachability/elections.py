@@ -48,7 +48,7 @@ def _may_have_been_up_to_date(
     # Another node may have won the term and extended the voter's log.
     if any(
         cluster.terms[leader] > term or cluster.holds(leader, own)
-        for leader in winners(term) - {candidate}
+        for leader in sorted(winners(term) - {candidate})
     ):
         return True
     # A leader may have overwritten the candidate's log, which never leaves it empty.
@@ -58,7 +58,7 @@ def _may_have_been_up_to_date(
     # The terms between these are all alike.
     terms = {each + step for each in (*cluster.terms.values(), *cluster.starts) for step in (0, 1)}
     return last.position > 0 and any(
-        winners(each) - {candidate} for each in terms if term <= each <= latest
+        winners(each) - {candidate} for each in sorted(terms) if term <= each <= latest
     )
 
 
