@@ -13,13 +13,16 @@ from dataclasses import dataclass, field
 from raftviz.server.core.errors import NoResponseError, RemoteRoomError, RequestError
 from raftviz.server.storage.redis import RETRY_SECONDS, RedisClient
 from raftviz.server.storage.redis_subscription import Subscription
-from raftviz.server.wire.peers import PeerRequest, PeerResponse, RpcCall, RpcResult
+from raftviz.server.wire.peers import PeerRequest, PeerResponse, RpcCall, RpcResult, RpcWorking
 from raftviz.server.wire.serialize import Json
 
 CHANNEL = "raftviz:to:"
 
 TIMEOUT_SECONDS = 60.0
-"""Timeout for a call. Browsers wait no longer than this for a response."""
+"""A call fails if its recipient is silent for a whole period of this length."""
+
+WORKING_SECONDS = 10.0
+"""Interval between the notices that a call is still being handled."""
 
 
 @dataclass(slots=True)
@@ -29,6 +32,8 @@ class _PendingCall:
     process: str
     done: threading.Event = field(default_factory=threading.Event)
     response: PeerResponse | None = None
+    working: bool = False
+    """Whether the recipient has sent a notice in the current timeout period."""
 
     def resolve(self, response: PeerResponse | None) -> None:
         """Store the response and wake the caller. None means that no response will arrive."""
@@ -62,9 +67,12 @@ class RpcEndpoint:
     def listen(self) -> None:
         """Receive messages from other processes forever, reconnecting after Redis errors."""
         for message in self._subscription:
-            payload: RpcCall | RpcResult = json.loads(message)
+            payload: RpcCall | RpcResult | RpcWorking = json.loads(message)
             if "question" in payload:
                 self._start(self._reply, payload)
+            elif "working" in payload:
+                if pending := self._pending.get(payload["working"]):
+                    pending.working = True
             elif payload["number"] in self._pending:
                 self._pending.pop(payload["number"]).resolve(payload["answer"])
 
@@ -89,7 +97,8 @@ class RpcEndpoint:
         try:
             if not self._send(process, payload):
                 raise RemoteRoomError
-            pending.done.wait(TIMEOUT_SECONDS)
+            while not pending.done.wait(TIMEOUT_SECONDS) and pending.working:
+                pending.working = False
         finally:
             self._pending.pop(number, None)
         if pending.response is None:
@@ -115,13 +124,24 @@ class RpcEndpoint:
             if pending.process in processes:
                 pending.resolve(None)
 
-    def _send(self, process: str, payload: RpcCall | RpcResult) -> bool:
+    def _send(self, process: str, payload: RpcCall | RpcResult | RpcWorking) -> bool:
         """Publish a message to a process, and return whether the process was subscribed."""
         text = Json.dumps(payload, separators=(",", ":"))
         return bool(self._store.execute("PUBLISH", CHANNEL + process, text))
 
+    def _report_working(self, call: RpcCall, handled: threading.Event) -> None:
+        while not handled.wait(WORKING_SECONDS):
+            with suppress(RequestError):
+                self._send(call["from"], RpcWorking(number=0, working=call["number"]))
+
     def _reply(self, payload: RpcCall) -> None:
-        response = RpcResult(number=payload["number"], answer=self._handler(payload["question"]))
+        handled = threading.Event()
+        self._start(self._report_working, payload, handled)
+        try:
+            answer = self._handler(payload["question"])
+        finally:
+            handled.set()
+        response = RpcResult(number=payload["number"], answer=answer)
         while True:
             with suppress(RequestError):
                 self._send(payload["from"], response)

@@ -10,12 +10,13 @@ import logging
 import math
 import threading
 import time
-from collections.abc import Generator
+from collections.abc import Generator, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import ErrorCode, RemoteRoomError, RequestError
+from raftviz.server.core.jobs import interruptible
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import room_extra
 from raftviz.server.room.room import Room
@@ -27,11 +28,14 @@ from raftviz.server.storage.redis_scripts import CODE, INITIAL_STATE, LOG, ROOM
 from raftviz.server.storage.sqlite_rooms import (
     HIGH_WATERMARK,
     LOW_WATERMARK,
+    ROWS_AT_ONCE,
     compress_initial_state,
     decompress_json,
     write_rows,
 )
 from raftviz.server.wire.responses import SessionInfo
+from raftviz.utils.generators import batches
+from raftviz.utils.yielding import yield_between, yield_point
 
 DAY = 86_400
 SCRATCH_BYTES = 2_000_000_000
@@ -62,6 +66,22 @@ def _room_lost_error(room_id: str) -> RequestError:
     error = RequestError(ErrorCode.GONE, kind="redis.lost")
     _log.error("%s", error, extra=room_extra(room_id))
     return error
+
+
+def _encode_rows(rows: Iterable[Row]) -> str:
+    """Encode rows as one compact JSON array, yielding meanwhile."""
+    parts = batches(yield_between(rows), ROWS_AT_ONCE)
+    return f"[{','.join(json.dumps(part, separators=(',', ':'))[1:-1] for part in parts)}]"
+
+
+def _decode_rows(text: str) -> Iterator[Row]:
+    """Decode a compact JSON array one row at a time, with a yield point before each."""
+    decoder, position = json.JSONDecoder(), 1
+    while position < len(text) - 1:
+        yield_point()
+        row, end = decoder.raw_decode(text, position)
+        position = end + 1
+        yield row
 
 
 class RedisRoomStore(RoomStore):
@@ -99,7 +119,8 @@ class RedisRoomStore(RoomStore):
         )
         self._saved[room.id] = SavedState()
         self._owned[room.id] = _Owned("1")
-        self.save(room)
+        with interruptible(False):  # A room without a log would count as lost.
+            self.save(room)
         return True
 
     def _ensure_lease(self) -> None:
@@ -119,23 +140,24 @@ class RedisRoomStore(RoomStore):
         owned = self._owned.get(room.id)
         if owned is None:
             raise RemoteRoomError
-        writing = owned.writing = threading.Event()
-        try:
-            if owned.entries >= MAX_LOG_ENTRIES or not self._save_changes(room, owned):
-                self._restart_log(room, owned)
-                self._save_changes(room, owned)
-        finally:
-            owned.writing = None
-            writing.set()
+        if owned.entries >= MAX_LOG_ENTRIES or not self._save_changes(room, owned):
+            self._restart_log(room, owned)
+            self._save_changes(room, owned)
 
     def _save_changes(self, room: Room, owned: _Owned) -> bool:
         """Save the room's changes, if any. Return False if Redis has lost earlier log entries."""
         changes = Changes(room, self._saved[room.id])
-        rows = json.dumps([*changes.rows()], separators=(",", ":")) if changes.any else ""
+        rows = _encode_rows(changes.rows()) if changes.any else ""
         if rows in ("", owned.progress_rows):
             return True
-        if not self._write(room, owned, rows, changes.user_initiated):
-            return False
+        # Set only after encoding, so that `owns` does not mistake a long log for an outage.
+        writing = owned.writing = threading.Event()
+        try:
+            if not self._write(room, owned, rows, changes.user_initiated):
+                return False
+        finally:
+            owned.writing = None
+            writing.set()
         owned.progress_rows = "" if changes.user_initiated else rows
         if changes.user_initiated:
             owned.entries += 1
@@ -316,11 +338,11 @@ class RedisRoomStore(RoomStore):
         if status == b"elsewhere":
             raise RemoteRoomError(value.decode(), room_id)
         self.touch(room_id)
-        entries = self._read(room_id)
         try:
+            entries = self._read(room_id)
             stored = yield from super().load(room_id, lesson_library)
         finally:
-            super().delete(room_id)
+            self._clear_scratch(room_id)
         self._owned[room_id] = _Owned(value.decode(), entries=entries)
         seconds = time.monotonic() - started
         _log.info(
@@ -337,8 +359,26 @@ class RedisRoomStore(RoomStore):
         entries = self.store.execute("XRANGE", LOG + room_id, "-", "+")
         if not (session and entries):  # Evicted since the claim.
             raise _room_lost_error(room_id)
-        rows = [row for _, entry in entries for row in json.loads(entry[b"rows"])]
         with self.database.write() as connection:
             initial: Row = ("begins", digest.decode(), session, log or None)
-            write_rows(connection, [initial, json.loads(new), *rows])
+            write_rows(connection, [initial, json.loads(new)])
+        rows = (row for _, entry in entries for row in _decode_rows(entry[b"rows"].decode()))
+        for batch in batches(rows, ROWS_AT_ONCE):
+            with self.database.write() as connection:
+                write_rows(connection, batch)
         return len(entries)
+
+    def _clear_scratch(self, room_id: str) -> None:
+        """Remove a room from the in-memory database, yielding between parts of its command logs."""
+        lengths = self.database.read(
+            "SELECT id, (SELECT max(place) FROM log WHERE room = ? AND branch = id)"
+            " FROM branches WHERE room = ?",
+            room_id,
+            room_id,
+        )
+        with interruptible(False):
+            for branch, last in lengths:
+                for keep in yield_between(range(last or 0, 0, -ROWS_AT_ONCE)):
+                    with self.database.write() as connection:
+                        write_rows(connection, [("done.until", room_id, branch, keep)])
+        super().delete(room_id)

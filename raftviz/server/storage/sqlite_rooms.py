@@ -14,6 +14,8 @@ import zlib
 from collections.abc import Callable, Generator, Iterable
 from contextlib import suppress
 from dataclasses import dataclass
+from itertools import groupby
+from operator import itemgetter
 from typing import Any
 
 from raftviz.engine.journal import CommandLogItem
@@ -33,7 +35,7 @@ from raftviz.server.wire.responses import SessionInfo
 from raftviz.session import SavedBranch, redo
 from raftviz.session.schema import BranchDocument
 from raftviz.utils.generators import batches
-from raftviz.utils.yielding import yield_point
+from raftviz.utils.yielding import yield_between, yield_point
 
 ROWS_AT_ONCE = 4_000
 """Number of rows that are read or written between two yield points."""
@@ -143,8 +145,9 @@ class RoomStore:
             if changes.user_initiated:  # A retry writes the whole room, so playback triggers none.
                 room.persisted = self.add(room)
             return
+        rows = [*yield_between(changes.rows())]  # A transaction cannot yield.
         with self.database.write(durable=changes.user_initiated) as connection:
-            write_rows(connection, changes.rows())
+            write_rows(connection, rows)
         changes.mark_saved()
 
     def check(self) -> None:
@@ -361,8 +364,8 @@ def compress_initial_state(session: SessionInfo, first: Branch) -> tuple[bytes, 
 
 def write_rows(connection: sqlite3.Connection, rows: Iterable[Row]) -> None:
     """Execute the SQL statement for each row, within the caller's transaction."""
-    for name, *values in rows:
-        connection.execute(ROWS[name], values)
+    for name, group in groupby(rows, itemgetter(0)):
+        connection.executemany(ROWS[name], map(itemgetter(slice(1, None)), group))
 
 
 def decompress_json(packed: bytes) -> Any:

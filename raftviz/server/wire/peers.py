@@ -77,3 +77,14 @@ class RpcResult(TypedDict):
 
     number: int
     answer: PeerResponse
+
+
+@final
+class RpcWorking(TypedDict):
+    """A notice that the call with the number `working` is still being handled.
+
+    `number` is 0, so earlier versions ignore it as a result that no call waits for.
+    """
+
+    number: Literal[0]
+    working: int

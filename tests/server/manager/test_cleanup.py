@@ -8,7 +8,7 @@ from unittest.mock import MagicMock
 import pytest
 
 from raftviz.server.content.library import LessonLibrary
-from raftviz.server.manager.cleanup import DAY, PURGE_SECONDS, Cleanup
+from raftviz.server.manager.cleanup import DAY, MAX_GARBAGE_SECONDS, PURGE_SECONDS, Cleanup
 from tests.server.storage.test_sqlite_rooms import sandbox
 from tests.server.storage_helpers import StoredRooms
 
@@ -31,3 +31,39 @@ def test_clock_jump_deletes_no_rooms(tmp_path: Path, jump: float, stays: bool) -
     stored.date += PURGE_SECONDS + jump
     cleanup.purge_expired()
     assert (old in stored.disk) is stays
+
+
+@pytest.mark.parametrize(
+    ("activity", "active_sweeps", "closes", "collections"),
+    [
+        ("playing", 0, False, []),
+        ("playing", 0, True, [1]),
+        ("playing", 2, True, [3]),
+        ("busy", 2, True, [3]),
+        ("playing", 10, True, [6]),
+    ],
+    ids=["no garbage", "idle", "playing", "busy", "never idle"],
+)
+def test_full_collection_waits_for_an_idle_moment(
+    activity: str,
+    active_sweeps: int,
+    closes: bool,
+    collections: list[int],
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    sweeps = 0
+    collected: list[int] = []
+    rooms = MagicMock(disk=None, playing=0, busy=0)
+    rooms.__len__.side_effect = lambda: int(sweeps < 10)
+    rooms.sweep.side_effect = lambda _: [MagicMock()] if closes and sweeps == 1 else []
+
+    def sleep(_seconds: float) -> None:
+        nonlocal sweeps
+        sweeps += 1
+        setattr(rooms, activity, sweeps <= active_sweeps)
+
+    monkeypatch.setattr("gc.collect", lambda: collected.append(sweeps))
+    server = MagicMock(sleep=sleep, start_background_task=lambda task: task())
+    library = MagicMock(watches_files=False)
+    Cleanup(server, rooms, library, lambda: sweeps * MAX_GARBAGE_SECONDS / 4, 30).start()
+    assert collected == collections
