@@ -27,6 +27,7 @@ def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> N
         "To mark it committed, the leader needs copies on a majority: 1 of 2 so far."
     )
     expect(lacks).to_contain_text("A message from node1 to node2 is on its way.")
+    expect(page.locator(".why-verdict[data-verdict=open]")).to_have_text("Open: not yet certain")
     dots = room.page.get_by_role("list", name="1 of 3 members hold it, 2 are needed")
     expect(dots).to_contain_text(re.compile("● node1.*○ node2.*majority.*○ node3"))
     expect(chain(room).first).to_contain_text("node1")
