@@ -137,6 +137,17 @@ class EventStore(Sequence[str]):
             end = start
         return found[::-1]
 
+    def earliest(self, first: int, max_characters: int) -> list[str]:
+        """Return the events from index `first` that fit in `max_characters`, and at least one."""
+        found: list[str] = []
+        for start in range(first, len(self), BLOCK):
+            for text in self[start : start + BLOCK]:
+                max_characters -= len(text)
+                if max_characters < 0 and found:
+                    return found
+                found.append(text)
+        return found
+
     def until(self, count: int) -> EventStore:
         """Return a copy of the first `count` events for a fork. Compressed blocks are shared."""
         other = EventStore()

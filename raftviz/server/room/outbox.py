@@ -26,6 +26,9 @@ FRAMES_PER_SECOND = 12.0
 Browsers interpolate between frames, so a higher rate would only use more bandwidth.
 """
 
+MAX_FRAME_CHARACTERS = 2_000_000
+"""Maximum size of a frame's events, because writing a frame to a socket cannot yield."""
+
 
 @dataclass(frozen=True, slots=True)
 class RoomMessage:
@@ -73,8 +76,8 @@ class Outbox:
         return self._frames.wait(now) if self._has_updates else None
 
     def flush(self) -> None:
-        """Queue a frame of any unsent events, ignoring the frame rate, so that they precede later messages."""
-        if self._has_updates:
+        """Queue frames of any unsent events, ignoring the frame rate, so that they precede later messages."""
+        while self._has_updates:
             self._add_frame()
 
     def queue_playback(self, why: StopReason | None = None, say: Say | None = None) -> None:
@@ -108,17 +111,21 @@ class Outbox:
         return self.time_passed or active.sent < active.last
 
     def _add_frame(self) -> None:
-        """Queue a frame with all events on the active branch since the last frame."""
+        """Queue a frame with as many of the active branch's unsent events as fit in one."""
         branch = self._branches.active
+        events = branch.encoded.earliest(branch.sent, MAX_FRAME_CHARACTERS)
+        last, simulation = branch.sent + len(events), branch.simulation
         payload: Frame = {
             "branch": branch.id,
             "first": branch.sent + 1,
-            "last": branch.last,
-            "events": Encoded(branch.encoded[branch.sent :]),
-            "now": branch.simulation.now_us,
+            "last": last,
+            "events": Encoded(events),
+            "now": simulation.now_us
+            if last == branch.last
+            else simulation.event_log[last - 1].time,
             "playing": self._playback.to_json(),
             "log": branch.take_log_update(),
         }
-        branch.sent = branch.last
+        branch.sent = last
         self.time_passed = False
         self._pending.append(FrameMessage("frame", payload))

@@ -408,3 +408,19 @@ def test_earlier_events_are_paginated() -> None:
             assert part["snapshot"]["view"] == branch.simulation.view_at(first - 1)
     assert [event["seq"] for event in held] == list(range(1, branch.last - 49))
     assert branch.before(1, limits)["events"].decode() == []
+
+
+def test_events_of_a_large_command_are_split_across_frames(monkeypatch):
+    monkeypatch.setattr("raftviz.server.room.outbox.MAX_FRAME_CHARACTERS", 20_000)
+    harness = sandbox(nodes=3)
+    start = harness.room.active.last
+    harness.do({"advance": 1000})
+    while harness.room.wait(0.0) is not None:
+        harness.update(0.1)
+    frames = harness.sent("frame")
+    assert max(sum(map(len, frame["events"].items)) for frame in frames) <= 20_000
+    events = [event for frame in frames for event in frame["events"].decode()]
+    assert events == wire(harness.room.active.simulation)[start:]
+    assert [frame["now"] for frame in frames[:-1]] == [
+        frame["events"].decode()[-1]["time"] for frame in frames[:-1]
+    ]
