@@ -112,7 +112,7 @@ class TestRedirects:
 
     def test_hint_to_same_node_is_ignored(self):
         """Otherwise the client would loop without time passing."""
-        sim = Simulation(3, given={"node1": {"term": 1, "leader": "node1"}, "node2": {"term": 1}})
+        sim = Simulation(3, given={"node1": {"term": 1, "leader": "node1"}}, allow_unreachable=True)
         sim.do({"client": {"client": "ann", "patience": 1000, "tries": 2}})
         sim.do(WRITE)
         assert sim.events[-1].data["hint"] == "node1"

@@ -80,7 +80,7 @@ SITUATIONS = {
     ),
     "a leader that nobody hears": (
         ZAB, [*ELECT_NODE1, {"isolate": "node1"}, *write_and_settle(client="ann")], ("client", "ann"),
-        "at index 1. A transaction.*node1 knows of 1 of the 2 copies.*The links from node1 to",
+        "at index 1. node1 marks.*counted 1 of the 2 copies.*The links from node1 to",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "a proposal was lost": (
