@@ -214,8 +214,10 @@ def test_lost_message_is_restored_when_seeking_back(open_room: Open) -> None:
 def test_late_joiner_can_load_earlier_events(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=9&seed=1")
     while (last := room.model("last")) < 21_000:
+        end = room.model("branches[0].now") + 9_000_000
         room.page.evaluate("raftviz.dispatch({type: 'command', command: {advance: 9000}})")
-        room.wait_for(f"model.last > {last}")
+        # A long command's events arrive in several frames.
+        room.wait_for(f"model.branches[0].now >= {end} && model.seq === model.last")
     earlier = room.page.get_by_role("button", name="Earlier")
     expect(earlier).to_be_hidden()
     room.page.reload()
