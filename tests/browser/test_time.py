@@ -401,7 +401,7 @@ def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
     window = page.get_by_role("slider", name="Part that is shown", exact=True)
     room.do(
         "run_until: {leader: true, within: 5000}",
-        *["advance: 8000"] * 2,
+        *["advance: 4000"] * 4,  # Each fits in one frame, which is all that `do` waits for.
         "write: {key: 'k', value: 1}",
     )
     room.wait_for("model.events.length > 10000")
