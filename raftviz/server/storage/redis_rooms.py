@@ -25,13 +25,12 @@ from raftviz.server.storage.changes import Changes, Row, SavedState
 from raftviz.server.storage.redis import RETRY_SECONDS, RedisClient
 from raftviz.server.storage.redis_connections import TIMEOUT_SECONDS
 from raftviz.server.storage.redis_scripts import CODE, INITIAL_STATE, LOG, ROOM
+from raftviz.server.storage.sqlite_journal import ROWS_AT_ONCE, write_in_slices, write_rows
 from raftviz.server.storage.sqlite_rooms import (
     HIGH_WATERMARK,
     LOW_WATERMARK,
-    ROWS_AT_ONCE,
     compress_initial_state,
     decompress_json,
-    write_rows,
 )
 from raftviz.server.wire.responses import SessionInfo
 from raftviz.utils.generators import batches
@@ -363,22 +362,12 @@ class RedisRoomStore(RoomStore):
             initial: Row = ("begins", digest.decode(), session, log or None)
             write_rows(connection, [initial, json.loads(new)])
         rows = (row for _, entry in entries for row in _decode_rows(entry[b"rows"].decode()))
-        for batch in batches(rows, ROWS_AT_ONCE):
-            with self.database.write() as connection:
-                write_rows(connection, batch)
+        write_in_slices(self.database, rows)
         return len(entries)
 
     def _clear_scratch(self, room_id: str) -> None:
         """Remove a room from the in-memory database, yielding between parts of its command logs."""
-        lengths = self.database.read(
-            "SELECT id, (SELECT max(place) FROM log WHERE room = ? AND branch = id)"
-            " FROM branches WHERE room = ?",
-            room_id,
-            room_id,
-        )
+        branches = self.database.read("SELECT id FROM branches WHERE room = ?", room_id)
         with interruptible(False):
-            for branch, last in lengths:
-                for keep in yield_between(range(last or 0, 0, -ROWS_AT_ONCE)):
-                    with self.database.write() as connection:
-                        write_rows(connection, [("done.until", room_id, branch, keep)])
+            write_in_slices(self.database, [("branch.gone", room_id, name) for (name,) in branches])
         super().delete(room_id)

@@ -116,6 +116,8 @@ PAGE_BYTES = 4096
 SPARE_PAGES = 64
 """Pages by which the file may exceed its limit, so that deletions still succeed."""
 
+_UNLIMITED_PAGES = 2**30
+
 LOCK_WAIT_SECONDS = 0.5
 """Time to wait for the lock at startup, because another server may be searching the file."""
 
@@ -170,7 +172,10 @@ class Database:
             raise
         if not guest:
             self._enable_shrinking()
-        max_pages = max_bytes // PAGE_BYTES + SPARE_PAGES
+        self._cap_size()
+
+    def _cap_size(self) -> None:
+        max_pages = self.max_bytes // PAGE_BYTES + SPARE_PAGES
         self._connection.execute(f"PRAGMA max_page_count = {max_pages}")
 
     def _open(self) -> None:
@@ -242,14 +247,17 @@ class Database:
                 self._connection.execute(f"PRAGMA user_version = {number}")
 
     @contextmanager
-    def write(self, durable: bool = True) -> Iterator[sqlite3.Connection]:
+    def write(self, durable: bool = True, *, capped: bool = True) -> Iterator[sqlite3.Connection]:
         """Run the enclosed statements in one transaction.
 
         A commit always survives a process crash. With `durable` it also survives a power
-        failure, which is slower. Raises RequestError if the disk is full or failing.
+        failure, which is slower. Unless `capped`, the file may grow beyond `max_bytes`. Raises
+        RequestError if the disk is full or failing.
         """
         connection = self._connection
         connection.execute(f"PRAGMA synchronous = {'FULL' if durable else 'NORMAL'}")
+        if not capped:
+            connection.execute(f"PRAGMA max_page_count = {_UNLIMITED_PAGES}")
         try:
             connection.execute("BEGIN IMMEDIATE")
             yield connection
@@ -260,6 +268,9 @@ class Database:
             if isinstance(error, sqlite3.OperationalError):
                 raise self._write_error(error) from None
             raise
+        finally:
+            if not capped:
+                self._cap_size()
         self._last_failure = ""
 
     def _write_error(self, error: sqlite3.OperationalError) -> RequestError:

@@ -11,11 +11,9 @@ import logging
 import sqlite3
 import time
 import zlib
-from collections.abc import Callable, Generator, Iterable
-from contextlib import suppress
+from collections.abc import Callable, Generator, Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
-from itertools import groupby
-from operator import itemgetter
 from typing import Any
 
 from raftviz.engine.journal import CommandLogItem
@@ -30,15 +28,18 @@ from raftviz.server.room.polls import Question, Questions
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
 from raftviz.server.storage.changes import Changes, Row, SavedPlayback, SavedQuestion, SavedState
-from raftviz.server.storage.sqlite import ROWS, Database
+from raftviz.server.storage.sqlite import Database
+from raftviz.server.storage.sqlite_journal import (
+    ROWS_AT_ONCE,
+    recover,
+    write_atomically,
+    write_rows,
+)
 from raftviz.server.wire.responses import SessionInfo
 from raftviz.session import SavedBranch, redo
 from raftviz.session.schema import BranchDocument
 from raftviz.utils.generators import batches
 from raftviz.utils.yielding import yield_between, yield_point
-
-ROWS_AT_ONCE = 4_000
-"""Number of rows that are read or written between two yield points."""
 
 DIGEST_CACHE_SIZE = 200
 """Number of initial-state digests to cache."""
@@ -75,6 +76,8 @@ class RoomStore:
         self.database = database
         self._limits = limits
         self._saved: dict[str, SavedState] = {}
+        self._busy: set[str] = set()
+        """Ids of the rooms that are being saved or recovered."""
         self._digests: dict[int, tuple[SessionInfo, str]] = {}
 
     # Writing
@@ -145,10 +148,25 @@ class RoomStore:
             if changes.user_initiated:  # A retry writes the whole room, so playback triggers none.
                 room.persisted = self.add(room)
             return
-        rows = [*yield_between(changes.rows())]  # A transaction cannot yield.
-        with self.database.write(durable=changes.user_initiated) as connection:
-            write_rows(connection, rows)
+        with self._exclusive(room.id):
+            recover(self.database, room.id)
+            rows = [*yield_between(changes.rows())]  # A transaction cannot yield.
+            write_atomically(self.database, room.id, rows, durable=changes.user_initiated)
         changes.mark_saved()
+
+    @contextmanager
+    def _exclusive(self, room_id: str) -> Iterator[None]:
+        """Wait until no other task is using a room's journal, and reserve it for the `with` block.
+
+        The room's lock is not enough, because a room can be evicted and reopened during a save.
+        """
+        while room_id in self._busy:
+            yield_point()
+        self._busy.add(room_id)
+        try:
+            yield
+        finally:
+            self._busy.remove(room_id)
 
     def check(self) -> None:
         """Raise RequestError if the database is not currently writable."""
@@ -235,6 +253,8 @@ class RoomStore:
 
         Return its state, or None if it does not exist.
         """
+        with self._exclusive(room_id):
+            recover(self.database, room_id)
         rows = self.database.read("SELECT * FROM rooms WHERE id = ?", room_id)
         if not rows:
             return None
@@ -360,12 +380,6 @@ def compress_initial_state(session: SessionInfo, first: Branch) -> tuple[bytes, 
     """Return a room's session description and lesson command log as compressed JSON, ready to store."""
     session_json, log = _serialize_initial_state(session, first)
     return zlib.compress(session_json, 6), log and zlib.compress(log, 6)
-
-
-def write_rows(connection: sqlite3.Connection, rows: Iterable[Row]) -> None:
-    """Execute the SQL statement for each row, within the caller's transaction."""
-    for name, group in groupby(rows, itemgetter(0)):
-        connection.executemany(ROWS[name], map(itemgetter(slice(1, None)), group))
 
 
 def decompress_json(packed: bytes) -> Any:
