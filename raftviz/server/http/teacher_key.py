@@ -13,7 +13,7 @@ import flask
 
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
-from raftviz.server.http.visitors import Rate, VisitorRateLimiter, visitor
+from raftviz.server.http.visitors import failed_attempt_limiter, visitor
 
 COOKIE = "raftviz_teacher"
 ERROR_KIND = "teacher.required"
@@ -34,10 +34,7 @@ class TeacherKey:
             if key
             else ""
         )
-        self._failed_attempts = VisitorRateLimiter(
-            Rate(limits.codes_per_second, limits.codes_burst),
-            Rate(limits.address_codes_per_second, limits.address_codes_burst),
-        )
+        self._failed_attempts = failed_attempt_limiter(limits)
 
     def verify(self, typed: str) -> None:
         """Raise RequestError if `typed` is not the key, or if the visitor has guessed too often."""

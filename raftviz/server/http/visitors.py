@@ -13,6 +13,7 @@ from ipaddress import IPv6Address, ip_address, ip_network
 
 import flask
 
+from raftviz.server.core.limits import Limits
 from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.http.middleware import EMBED
 
@@ -115,3 +116,11 @@ class VisitorRateLimiter:
         if len(self._buckets) > MAX_BUCKETS:
             del self._buckets[next(iter(self._buckets))]
         return bucket
+
+
+def failed_attempt_limiter(limits: Limits) -> VisitorRateLimiter:
+    """Create a rate limiter for wrong guesses at a secret, such as a join code or the teacher key."""
+    return VisitorRateLimiter(
+        Rate(limits.codes_per_second, limits.codes_burst),
+        Rate(limits.address_codes_per_second, limits.address_codes_burst),
+    )

@@ -14,7 +14,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.proxy import Deployment, is_local
-from raftviz.server.http.visitors import Rate, VisitorRateLimiter, visitor
+from raftviz.server.http.visitors import failed_attempt_limiter, visitor
 from raftviz.server.manager.registry import RoomRegistry, room_gone_error
 from raftviz.server.room.classroom import CODE_DIGITS
 
@@ -30,10 +30,7 @@ def blueprint(
 ) -> flask.Blueprint:
     """Return the blueprint for join codes, room QR codes and room summaries."""
     pages = flask.Blueprint("classes", __name__)
-    failed_attempts = VisitorRateLimiter(
-        Rate(limits.codes_per_second, limits.codes_burst),
-        Rate(limits.address_codes_per_second, limits.address_codes_burst),
-    )
+    failed_attempts = failed_attempt_limiter(limits)
 
     @pages.get("/join")
     def join() -> ResponseReturnValue:
