@@ -47,6 +47,7 @@ class LessonLibrary:
         self._runs = {run.lesson.id: run for run in runs}
         self._starts: dict[str, RoomStart] = {}
         self._outcomes: dict[tuple[str, int], Outcome] = {}
+        self._translations: dict[tuple[str, str], LessonTexts] = {}
         self._loaded: dict[None, dict[str, Lesson]] = {}
         self._files = files
         self._custom = {each.id: each for each in files.lessons.values()} if files else {}
@@ -78,6 +79,9 @@ class LessonLibrary:
             self._outcomes = {
                 key: value for key, value in self._outcomes.items() if key[0] != lesson.id
             }
+            # Translations include other lessons' titles, so all of them are stale. One that is
+            # still being computed ends up in the discarded dictionary.
+            self._translations = {}
             self._editions.pop(old_id, None)
             self._editions[lesson.id] = edition(lesson)
             changed_ids += [old_id] if old_id == lesson.id else [old_id, lesson.id]
@@ -110,7 +114,8 @@ class LessonLibrary:
     def texts(self, lesson_id: str, language: str) -> LessonTexts:
         """Return a lesson's translation, which the browser overlays on the room's session.
 
-        Raises RequestError if the lesson or translation does not exist, or LessonError.
+        The result is cached, so callers must not modify it. Raises RequestError if the lesson or
+        translation does not exist, or LessonError.
         """
         lesson = self.find(lesson_id)
         if language not in lesson.texts:
@@ -122,6 +127,12 @@ class LessonLibrary:
                 lang=format_user_value(language),
                 known=list(lesson.texts),
             )
+        return compute_once(
+            self._translations, (lesson_id, language), lambda: self._translate(lesson_id, language)
+        )
+
+    def _translate(self, lesson_id: str, language: str) -> LessonTexts:
+        lesson = self.find(lesson_id)
         translated = lessons.translate_run(self._run(lesson), language)
         card = self._card(lesson, language)
         return {

@@ -38,6 +38,22 @@ def test_refresh_picks_up_file_changes(file: Path, caplog: pytest.LogCaptureFixt
     assert served.texts("mine", "zh")["title"] == "我的课"
 
 
+def test_translation_is_cached_until_a_lesson_changes(file: Path) -> None:
+    translation = file.with_name("a [1]: mine.zh.yaml")
+    translation.write_text(TEXTS, "utf-8")
+    other = file.with_name("other.yaml")
+    other_text = LESSON.replace("id: mine", "id: other")
+    other.write_text(other_text, "utf-8")
+    served = LessonLibrary([], files=LessonFiles([str(file), str(other)]))
+    assert served.texts("mine", "zh") is served.texts("mine", "zh")
+    translation.write_text(TEXTS.replace("我的课", "我的新课"), "utf-8")
+    assert served.refresh() == ["mine"]
+    assert served.texts("mine", "zh")["title"] == "我的新课"
+    other.write_text(other_text.replace("My lesson", "My next lesson"), "utf-8")
+    assert served.refresh() == ["other"]
+    assert served.texts("mine", "zh")["nextTitle"] == "My next lesson"
+
+
 @pytest.mark.parametrize(
     "broken", ["id: mine\ntitle：x", LESSON.replace("timeout", "heartbeat")], ids=["read", "run"]
 )
