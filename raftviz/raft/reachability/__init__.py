@@ -8,6 +8,7 @@ to no safety violation. A rule is skipped where snapshots hide the entries that 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from raftviz.errors import ClusterError
 from raftviz.protocols.base import NodeId, Note
@@ -20,42 +21,50 @@ from raftviz.raft.state import NodeState
 __all__ = ["OMITTED_VOTES", "find_impossibility", "require_reachable"]
 
 Given = Mapping[NodeId, Mapping[str, object]]
+States = Mapping[NodeId, NodeState]
+
+_TERM_FIELDS = frozenset({"term", "state", "votedFor", "leader"})
 
 
 def require_reachable(
     rules: Rules, node_ids: Sequence[NodeId], given: Given
 ) -> tuple[Given, ClusterError | None]:
-    """Return `given`, with any omitted votes that are needed to keep a term from having two leaders.
+    """Check that some run can reach `given`, and return the state to start from and any warning.
 
-    Raise ClusterError if no run can reach the state. If the state is unreachable only because it
-    omits terms, return that error instead, because such shorthand has always been accepted.
+    Omitted votes are filled in where a term could otherwise get a second leader. A state that is
+    unreachable only because it omits terms is accepted for compatibility, with the error as its
+    warning. Raise ClusterError for any other unreachable state.
     """
-    while error := find_impossibility(rules, node_ids, given):
+    while True:
+        states = _states(rules, node_ids, given)
+        error = _first_error(states, given)
+        if error is None:
+            return given, None
         if error.kind != OMITTED_VOTES:
-            remaining = find_impossibility(rules, node_ids, _with_terms(rules, node_ids, given))
+            remaining = _first_error(_with_terms(states, given), given)
             if remaining is None or remaining.kind == OMITTED_VOTES:
                 return given, error
             raise remaining
         vote = {"votedFor": error.params["leader"]}
         given = {**given, **{node: {**given[node], **vote} for node in error.params["voters"]}}
-    return given, None
 
 
-def _with_terms(rules: Rules, node_ids: Sequence[NodeId], given: Given) -> Given:
-    """Return `given` with every node that states neither a term nor a role in a later term.
+def _with_terms(states: States, given: Given) -> States:
+    """Return `states` with each omitted term set higher than every term in the cluster.
 
-    Such a node can have voted for any earlier leader.
+    A node in that term may have voted for any earlier leader. A node whose role, vote or leader is
+    given keeps its term, because those fields refer to it.
     """
-    states = _states(rules, node_ids, given).values()
-    later = {"term": max(state.persistent.current_term for state in states) + 1}
-    stated = {"term", "state", "votedFor", "leader"}
+    later = max(state.persistent.current_term for state in states.values()) + 1
     return {
-        node: fields if stated & fields.keys() else {**fields, **later}
-        for node, fields in ((node, given.get(node, {})) for node in node_ids)
+        node: state.with_persistent(replace(state.persistent, current_term=later))
+        if _TERM_FIELDS.isdisjoint(given.get(node, {}))
+        else state
+        for node, state in states.items()
     }
 
 
-def _states(rules: Rules, node_ids: Sequence[NodeId], given: Given) -> dict[NodeId, NodeState]:
+def _states(rules: Rules, node_ids: Sequence[NodeId], given: Given) -> States:
     """Return the state in which `given` starts each node."""
     states = dict.fromkeys(node_ids, NodeState())
     for node, effects in rules.given(given).items():
@@ -73,7 +82,11 @@ def find_impossibility(
     A node whose `votedFor` is omitted may count as a voter for the leader of its term. If that
     leaves room for a second leader and nothing else is wrong, the error's kind is OMITTED_VOTES.
     """
-    states = _states(rules, node_ids, given)
+    return _first_error(_states(rules, node_ids, given), given)
+
+
+def _first_error(states: States, given: Given) -> ClusterError | None:
+    """Return the first error in `states`, preferring any other kind to OMITTED_VOTES."""
     omitted = None
     for error in _errors(
         ClusterState(states, [node for node in given if "votedFor" in given[node]])
