@@ -63,7 +63,7 @@ def _wait_for_signal() -> None:
 
 
 def close_rooms(socketio: SocketServer, rooms: RoomRegistry) -> None:
-    """Tell each client whether its room survives the shutdown, log the totals and close the storage."""
+    """Notify each client whether its room survives the shutdown, log the totals and close the storage."""
     for room in rooms.unsaved():
         rooms.retry_save(room)
     if len(rooms):

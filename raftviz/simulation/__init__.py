@@ -199,7 +199,7 @@ class Simulation(SimulationQueries):
 
     @property
     def warnings(self) -> tuple[Error, ...]:
-        """What a user should know before trusting this run: that it has an unreachable start.
+        """Warnings about this run: one if its initial state is unreachable, otherwise none.
 
         Omitted votes are worth a warning only once they have led to a violation.
         """

@@ -1,4 +1,4 @@
-"""What each sentence of an explanation claims, as a predicate over the simulator's state.
+"""The claims that explanations make, as predicates over the simulator's state.
 
 A table maps catalog keys to claims. A key without its `.one` or `.many` ending covers both forms.
 This module has the table of the shared keys, and `raft_claims`, `paxos_claims` and `zab_claims`

@@ -17,7 +17,7 @@ from raftviz.engine.core.view import node_view
 from tests.explanations.scenarios import SETTLE, Command
 
 OPENINGS = ("drop", "deliver", "crash", "hold")
-"""What happens first to the in-flight messages and to the writes that wait for a disk."""
+"""The ways a continuation can first handle in-flight messages and pending disk writes."""
 
 MAX_EVENTS = 20_000
 

@@ -1,4 +1,4 @@
-"""What each sentence of a Paxos or Multi-Paxos explanation claims (see `claims`)."""
+"""The claims that Paxos and Multi-Paxos explanations make (see `claims`)."""
 
 from __future__ import annotations
 

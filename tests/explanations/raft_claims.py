@@ -1,4 +1,4 @@
-"""What each sentence of a Raft explanation claims, as a predicate over the simulator's state."""
+"""The claims that Raft explanations make, as predicates over the simulator's state."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What each sentence of a ZAB explanation claims about the simulator's state."""
+"""The claims that ZAB explanations make about the simulator's state."""
 
 from __future__ import annotations
 

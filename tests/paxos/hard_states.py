@@ -44,7 +44,7 @@ NEW_VALUE = [*OLD_VALUE, *NEW_LEADER, write("node2", "new", "bob"), SETTLE]
 COMPACT = [{"heartbeat": "node2"}, SETTLE, {"snapshot": "node2"}, {"snapshot": "node3"}]
 #: Only node1 holds "a", from ballot 11.
 UNSENT = [*LED, write("node1", "a"), DROP]
-#: node2 adopts that value in ballot 22, and tells nobody.
+#: node2 adopts that value in ballot 22, but no other node receives it.
 ADOPT = [
     {"timeout": "node2"},
     *promise("node2", "node1"),

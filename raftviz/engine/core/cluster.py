@@ -66,7 +66,7 @@ class Cluster:
     has_bugs: bool = False
     """Whether a harmful injected bug has been enabled at any point so far."""
     voided: tuple[str, ...] = ()
-    """What has voided the protocol's guarantees so far, in order (see `Situation.voided`)."""
+    """The causes that have voided the protocol's guarantees, in order (see `Situation.voided`)."""
     node_rules: dict[NodeId, Rules] = field(default_factory=dict)
     now_us: int = 0
     steps: int = 0

@@ -32,7 +32,7 @@ class Proposal(NamedTuple):
 
 
 EMPTY = Proposal(0, ANY_VALUE)
-"""What an acceptor reports for an empty slot."""
+"""The proposal that an acceptor reports for an empty slot."""
 
 
 def proposal_of(entry: Entry | None) -> Proposal:
