@@ -1,0 +1,79 @@
+"""Rooms that an earlier version wrote to Redis load with the same events and final state.
+
+`fixtures/rooms/redis.json` holds each room's keys, and digests of the branches as that version
+served them. Never regenerate it.
+"""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import json
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from raftviz import Simulation, session
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.core.limits import Limits
+from raftviz.server.storage.redis import RedisClient
+from raftviz.server.storage.redis_rooms import RedisRoomStore
+from raftviz.utils.generators import finish
+from tests.server.redis_helpers import RedisServer
+
+pytestmark = pytest.mark.integration
+
+FIXTURES = Path(__file__).parents[2] / "fixtures"
+ROOMS = json.loads((FIXTURES / "rooms" / "redis.json").read_text("utf-8"))
+
+
+@pytest.fixture(scope="module")
+def redis_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RedisServer]:
+    running = RedisServer(tmp_path_factory.mktemp("redis"))
+    yield running
+    running.stop()
+
+
+def decode(fields: dict[str, Any]) -> dict[str, str | bytes]:
+    return {
+        name: value if isinstance(value, str) else base64.b64decode(value["base64"])
+        for name, value in fields.items()
+    }
+
+
+def events_digest(sim: Simulation) -> str:
+    events = [[each.seq, each.time, each.kind, each.node, each.cause] for each in sim.events]
+    return hashlib.sha256(json.dumps(events).encode()).hexdigest()[:32]
+
+
+@pytest.mark.parametrize(
+    ("name", "legacy_bugs", "warns"),
+    [
+        ("ordinary", [], False),
+        ("unreachable", [], True),
+        ("zab-return", ["resync-on-every-ping"], False),
+    ],
+)
+def test_room_loads_unchanged(
+    name: str, legacy_bugs: list[str], warns: bool, redis_server: RedisServer
+) -> None:
+    sample = ROOMS[name]
+    for key, fields in sample["hashes"].items():
+        redis_server.client.hset(key, mapping=decode(fields))
+    for key, entries in sample["streams"].items():
+        for fields in entries:
+            redis_server.client.xadd(key, decode(fields))
+
+    store = RedisRoomStore(RedisClient(redis_server.url, lease=60), Limits())
+    start = finish(store.load(sample["id"], LessonLibrary([]))).start
+
+    assert bool(start.session.get("warning")) == warns
+    assert {
+        branch.id: {
+            "state": session.digest(branch.simulation, legacy_bugs),
+            "events": events_digest(branch.simulation),
+        }
+        for branch in (start.branch, *start.others)
+    } == sample["branches"]
