@@ -29,6 +29,12 @@ def members(term: int, *numbers: int) -> dict[str, Any]:
     return {"term": term, "configuration": {"members": [f"node{each}" for each in numbers]}}
 
 
+def joint(term: int, old: tuple[int, ...], new: tuple[int, ...]) -> dict[str, Any]:
+    entry = members(term, *new)
+    entry["configuration"]["old"] = [f"node{each}" for each in old]
+    return entry
+
+
 def start(*states: dict[str, Any], **arguments: Any) -> Simulation:
     given = {f"node{number}": state for number, state in enumerate(states, 1)}
     return Simulation(nodes=len(states), given=given, **arguments)
@@ -91,6 +97,30 @@ UNREACHABLE = [
         "node1.log",
         [node(1, 1, members(1, 1, 2), members(1, 1)), node(1, 1), node(1, 1)],
     ),
+    ("change.open", "node1.log", [node(1, 1, members(1, 1, 2)), node(1), node(1)]),
+    ("change", "node1.log", [node(1, 1, joint(1, (1, 2), (1,))), node(1, 1), node(1, 1)]),
+    (
+        "change",
+        "node1.log",
+        [node(1, 1, joint(1, (1, 2, 3), (1,)), members(1, 2)), node(1, 1), node(1, 1)],
+    ),
+    (
+        "commit.lost",
+        "node1.commitIndex",
+        [node(1, 1, commitIndex=1), node(1, snapshot=snapshot(2, 1)), node(2, 2), node(2), node(2)],
+    ),
+    (
+        "match",
+        "node1.matchIndex.node2",
+        [leader(2, 1, matchIndex={"node2": 1}), node(1, 1), node(2, 1)],
+    ),
+    ("leader.not", "node1.leader", [node(1, leader="node2"), node(1, state="candidate"), node(1)]),
+    (
+        "election.votes",
+        "node1.snapshot",
+        [node(1, snapshot=snapshot(1, 1), votedFor=None), node(1, votedFor=None)],
+    ),
+    ("start", "node1.snapshot", [node(2, snapshot=snapshot(1, 2)), node(2, 1, 2), node(2)]),
 ]
 
 

@@ -293,3 +293,16 @@ test('dismisses an open question when the room is gone, but not while reconnecti
     assert.equal(uiState.classroom.dismissed, dismissed, connection);
   }
 });
+
+test('a pending vote is resent when the student rejoins the room', async () => {
+  const { classroom, uiState, asked, settle } = page('sandbox', 'viewer');
+  const vote = { question: 1, choice: 2 };
+  uiState.classroom.pendingVote = vote;
+  classroom.opened(/** @type {any} */ ({ ...recorded('sandbox'), role: 'viewer' }), true, false, null);
+  await settle();
+  assert.deepEqual(
+    asked.filter(([name]) => name === 'reply'),
+    [['reply', vote]],
+  );
+  assert.deepEqual(uiState.classroom.votes, { 1: 2 });
+});

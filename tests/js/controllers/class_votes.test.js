@@ -55,3 +55,16 @@ test('a rejected vote is reported and not confirmed', async () => {
   assert.deepEqual(await state(), [{}, undefined]);
   assert.equal(errors.length, 1);
 });
+
+for (const trigger of ['the retry delay', 'a reconnect']) {
+  test(`a pending vote is resent after ${trigger}`, async () => {
+    const { sender, sent, timers, state } = student();
+    sender.vote(1, 2);
+    sent[0].reject({ code: 'offline' });
+    await state();
+    assert.equal(sent.length, 1);
+    if (trigger === 'a reconnect') sender.resend();
+    else timers[0]();
+    assert.deepEqual(sent[1]?.vote, { question: 1, choice: 2 });
+  });
+}

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
 from collections.abc import Sequence
 
 import pytest
 
 from raftviz.server.core.grouped_select import POLL_SECONDS, GroupedSelect, Ready
+from raftviz.server.core.limits import Limits
+from raftviz.server.listener import CLIENT_SHARE, CONNECTION_SHARE, raise_file_limit
+from tests.server.process import DEADLINE, ROOT
 
 SOCKETS = list(range(1500))
 
@@ -42,3 +47,25 @@ def test_wait_ends_at_the_timeout(count: int, timeout: float) -> None:
     system = WindowsSelect()
     ready = GroupedSelect(system, lambda: system.now).select(SOCKETS[:count], [], [], timeout)
     assert (ready, system.now) == (([], [], []), pytest.approx(timeout))
+
+
+def test_windows_allows_the_documented_number_of_clients(monkeypatch: pytest.MonkeyPatch) -> None:
+    with monkeypatch.context() as patch:
+        patch.setattr(sys, "platform", "win32")
+        file_limit = raise_file_limit()
+    assert file_limit * CONNECTION_SHARE * CLIENT_SHARE >= Limits().clients
+
+
+# The first import loads the dependencies, which need the real platform.
+IMPORT_APP_ON_WINDOWS = """
+import importlib, sys, app
+sys.platform = "win32"
+importlib.reload(app)
+print(type(app.selects.select).__name__)
+"""
+
+
+def test_event_loop_groups_its_sockets_on_windows() -> None:
+    command = [sys.executable, "-c", IMPORT_APP_ON_WINDOWS]
+    output = subprocess.check_output(command, cwd=ROOT, text=True, timeout=DEADLINE)
+    assert output.strip() == GroupedSelect.__name__

@@ -41,3 +41,13 @@ def test_choice_that_a_spreadsheet_would_convert_stays_text(choice):
 @pytest.mark.parametrize("choice", ["3", "0", "node1", "2 of 3", "may", "term 2"])
 def test_other_choices_are_exported_unchanged(choice):
     assert exported(choice) == choice
+
+
+@pytest.mark.parametrize("prefix", ["=", "+", "-", "@", "＝", "＋", "－", "＠"])
+def test_formula_is_escaped_after_leading_spaces(prefix):
+    assert exported(f"  {prefix}x") == f"'{prefix}x"
+
+
+@pytest.mark.parametrize("prefix", ["\t", "\r", "\n"])
+def test_choice_that_starts_with_a_control_character_is_escaped(prefix):
+    assert exported(f"{prefix}x") == "'x"

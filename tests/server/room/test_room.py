@@ -410,6 +410,16 @@ def test_earlier_events_are_paginated() -> None:
     assert branch.before(1, limits)["events"].decode() == []
 
 
+def test_all_frames_of_a_large_command_precede_a_pause(monkeypatch):
+    monkeypatch.setattr("raftviz.server.room.outbox.MAX_FRAME_CHARACTERS", 5_000)
+    harness = sandbox(nodes=3)
+    last = harness.do({"advance": 1000})["last"]
+    assert harness.sent("frame")[-1]["last"] < last
+    harness.request(Pause())
+    before = itertools.takewhile(lambda message: message.name != "playing", harness.messages)
+    assert [each.payload["last"] for each in before if each.name == "frame"][-1] == last
+
+
 def test_events_of_a_large_command_are_split_across_frames(monkeypatch):
     monkeypatch.setattr("raftviz.server.room.outbox.MAX_FRAME_CHARACTERS", 20_000)
     harness = sandbox(nodes=3)
