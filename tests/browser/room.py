@@ -24,6 +24,26 @@ DRAWN = (
 )
 """JavaScript condition: the stage is hidden or drawn at its current size."""
 
+SEND_COMMAND = """command => {
+  const parse = JSON.parse;
+  window.commandResult = null;
+  JSON.parse = (...args) => {
+    const packet = parse(...args);
+    const response = packet?.[0];
+    if (response?.ok && response.branch && 'first' in response && !('events' in response)) {
+      window.commandResult = response;
+      JSON.parse = parse;
+    }
+    return packet;
+  };
+  raftviz.dispatch({type: 'command', command});
+}"""
+"""JavaScript function that sends a command and stores the server's response in `commandResult`.
+
+Only the response identifies the command's last event. It is read as Socket.IO decodes it, which
+works on any transport.
+"""
+
 
 class Room:
     """A browser page that shows a room."""
@@ -170,11 +190,12 @@ class Room:
         self.page.mouse.click(box["x"] + box["width"] * share, box["y"] + box["height"] * 0.85)
 
     def do(self, *commands: str) -> None:
-        """Run commands and jump to their result, skipping the one-second animation."""
+        """Run commands, wait for all of their events, and jump to the end without animating."""
         for command in commands:
-            last = self.model("last")
-            self.page.evaluate(f"raftviz.dispatch({{type: 'command', command: {{{command}}}}})")
-            self.wait_for(f"model.last > {last}")
+            self.page.evaluate(f"({SEND_COMMAND})({{{command}}})")
+            self.wait_for(
+                "model.branch === commandResult?.branch && model.last >= commandResult.last"
+            )
             self.page.evaluate("raftviz.seekSeq(raftviz.last)")
 
     def speed(self, index: int) -> None:

@@ -214,10 +214,7 @@ def test_lost_message_is_restored_when_seeking_back(open_room: Open) -> None:
 def test_late_joiner_can_load_earlier_events(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=9&seed=1")
     while (last := room.model("last")) < 21_000:
-        end = room.model("branches[0].now") + 9_000_000
-        room.page.evaluate("raftviz.dispatch({type: 'command', command: {advance: 9000}})")
-        # A long command's events arrive in several frames.
-        room.wait_for(f"model.branches[0].now >= {end} && model.seq === model.last")
+        room.do("advance: 9000")
     earlier = room.page.get_by_role("button", name="Earlier")
     expect(earlier).to_be_hidden()
     room.page.reload()
@@ -401,7 +398,7 @@ def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
     window = page.get_by_role("slider", name="Part that is shown", exact=True)
     room.do(
         "run_until: {leader: true, within: 5000}",
-        *["advance: 4000"] * 4,  # Each fits in one frame, which is all that `do` waits for.
+        *["advance: 8000"] * 2,
         "write: {key: 'k', value: 1}",
     )
     room.wait_for("model.events.length > 10000")
