@@ -25,7 +25,7 @@ from raftviz.server.storage.changes import Changes, Row, SavedState
 from raftviz.server.storage.redis import RETRY_SECONDS, RedisClient
 from raftviz.server.storage.redis_connections import TIMEOUT_SECONDS
 from raftviz.server.storage.redis_scripts import CODE, INITIAL_STATE, LOG, ROOM
-from raftviz.server.storage.sqlite_journal import ROWS_AT_ONCE, write_in_slices, write_rows
+from raftviz.server.storage.sqlite_journal import write_in_slices, write_rows
 from raftviz.server.storage.sqlite_rooms import (
     HIGH_WATERMARK,
     LOW_WATERMARK,
@@ -33,7 +33,6 @@ from raftviz.server.storage.sqlite_rooms import (
     decompress_json,
 )
 from raftviz.server.wire.responses import SessionInfo
-from raftviz.utils.generators import batches
 from raftviz.utils.yielding import yield_between, yield_point
 
 DAY = 86_400
@@ -41,8 +40,13 @@ SCRATCH_BYTES = 2_000_000_000
 EVICTION_SECONDS = 1_800
 """Minimum interval between two rounds of deleting rooms to free memory."""
 MAX_LOG_ENTRIES = 1_000
-"""A log of this length is compacted into a single entry with the full state."""
+"""A log of this length is compacted to the full state."""
+ENTRY_BYTES = 2_000_000
+"""Size from which rows continue in another log entry, because Redis runs one command at a time."""
+ENTRIES_AT_ONCE = 5
+"""Number of log entries that are read with one command."""
 
+_encode = json.JSONEncoder(separators=(",", ":")).encode
 _log = logging.getLogger("raftviz.shared")
 
 
@@ -67,10 +71,17 @@ def _room_lost_error(room_id: str) -> RequestError:
     return error
 
 
-def _encode_rows(rows: Iterable[Row]) -> str:
-    """Encode rows as one compact JSON array, yielding meanwhile."""
-    parts = batches(yield_between(rows), ROWS_AT_ONCE)
-    return f"[{','.join(json.dumps(part, separators=(',', ':'))[1:-1] for part in parts)}]"
+def _encode_rows(rows: Iterable[Row]) -> Iterator[str]:
+    """Encode rows as compact JSON arrays of about `ENTRY_BYTES` each, yielding meanwhile."""
+    texts: list[str] = []
+    size = 0
+    for row in yield_between(rows):
+        if size >= ENTRY_BYTES:
+            yield f"[{','.join(texts)}]"
+            texts, size = [], 0
+        texts.append(_encode(row))
+        size += len(texts[-1])
+    yield f"[{','.join(texts)}]"
 
 
 def _decode_rows(text: str) -> Iterator[Row]:
@@ -139,29 +150,51 @@ class RedisRoomStore(RoomStore):
         owned = self._owned.get(room.id)
         if owned is None:
             raise RemoteRoomError
-        if owned.entries >= MAX_LOG_ENTRIES or not self._save_changes(room, owned):
+        if owned.entries >= MAX_LOG_ENTRIES:
             self._restart_log(room, owned)
-            self._save_changes(room, owned)
+        while not self._save_changes(room, owned):
+            self._restart_log(room, owned)
 
     def _save_changes(self, room: Room, owned: _Owned) -> bool:
-        """Save the room's changes, if any. Return False if Redis has lost earlier log entries."""
+        """Save the room's changes, if any.
+
+        Return False if the log must be restarted, because Redis has lost entries or the changes
+        need more than one entry.
+        """
         changes = Changes(room, self._saved[room.id])
-        rows = _encode_rows(changes.rows()) if changes.any else ""
+        parts = _encode_rows(changes.rows())
+        rows, staged = next(parts) if changes.any else "", 0
+        for following in parts if changes.any else ():
+            if owned.entries:
+                return False
+            self._stage(room.id, owned, rows, staged)
+            rows, staged = following, staged + 1
         if rows in ("", owned.progress_rows):
             return True
         # Set only after encoding, so that `owns` does not mistake a long log for an outage.
         writing = owned.writing = threading.Event()
         try:
-            if not self._write(room, owned, rows, changes.user_initiated):
+            if not self._write(room, owned, rows, changes.user_initiated, staged):
                 return False
         finally:
             owned.writing = None
             writing.set()
         owned.progress_rows = "" if changes.user_initiated else rows
         if changes.user_initiated:
-            owned.entries += 1
+            owned.entries += staged + 1
             changes.mark_saved()
         return True
+
+    def _stage(self, room_id: str, owned: _Owned, rows: str, position: int) -> None:
+        """Upload one entry of a new log, waiting while Redis is unavailable."""
+        keys = [ROOM + room_id, LOG + room_id]
+        while True:
+            try:
+                self.store.run(redis_scripts.STAGE, keys, owned.fence, rows, position)
+            except RequestError:
+                time.sleep(RETRY_SECONDS)
+            else:
+                return
 
     def _restart_log(self, room: Room, owned: _Owned) -> None:
         """Mark the whole room as unsaved, so that the next write replaces an overlong or incomplete log."""
@@ -170,10 +203,10 @@ class RedisRoomStore(RoomStore):
         for question in room.classroom.questions:
             question.unsaved_voters.update(question.votes)
 
-    def _write(self, room: Room, owned: _Owned, rows: str, append: bool) -> bool:
+    def _write(self, room: Room, owned: _Owned, rows: str, append: bool, staged: int) -> bool:
         events = sum(branch.last - (branch.at or 0) for branch in room.branches)
         seconds = self._seconds if append else ""
-        metadata = [room.classroom.code or "", room.id, owned.entries]
+        metadata = [room.classroom.code or "", room.id, owned.entries, staged]
         values = [owned.fence, rows, events, seconds, *metadata]
         while True:
             try:
@@ -355,15 +388,26 @@ class RedisRoomStore(RoomStore):
         session, log = self.store.execute(
             "HMGET", INITIAL_STATE + (digest or b"").decode(), "session", "log"
         )
-        entries = self.store.execute("XRANGE", LOG + room_id, "-", "+")
-        if not (session and entries):  # Evicted since the claim.
+        length = self.store.execute("XLEN", LOG + room_id)
+        entries = [*self._read_entries(room_id)]
+        if not (session and entries) or len(entries) < length:  # Evicted since the claim.
             raise _room_lost_error(room_id)
         with self.database.write() as connection:
             initial: Row = ("begins", digest.decode(), session, log or None)
             write_rows(connection, [initial, json.loads(new)])
-        rows = (row for _, entry in entries for row in _decode_rows(entry[b"rows"].decode()))
+        rows = (row for entry in entries for row in _decode_rows(entry.decode()))
         write_in_slices(self.database, rows)
         return len(entries)
+
+    def _read_entries(self, room_id: str) -> Iterator[bytes]:
+        """Yield the encoded rows of each entry in a room's log."""
+        start = "-"
+        while page := self.store.execute(
+            "XRANGE", LOG + room_id, start, "+", "COUNT", ENTRIES_AT_ONCE
+        ):
+            yield from (entry[b"rows"] for _, entry in page)
+            milliseconds, sequence = page[-1][0].decode().split("-")
+            start = f"{milliseconds}-{int(sequence) + 1}"
 
     def _clear_scratch(self, room_id: str) -> None:
         """Remove a room from the in-memory database, yielding between parts of its command logs."""

@@ -9,6 +9,8 @@ ROOM = "raftviz:room:"
 """Hash with a room's owner, fencing token and metadata."""
 LOG = "raftviz:log:"
 """Stream with one entry for each user action in a room."""
+STAGED = ":staged"
+"""Suffix of a log that is being uploaded to replace the current one."""
 INITIAL_STATE = "raftviz:begins:"
 """A room's initial state, by digest. Rooms with the same initial state share one key."""
 CODE = "raftviz:code:"
@@ -47,14 +49,36 @@ return {{'ours', tostring(redis.call('HINCRBY', KEYS[1], 'fence', 1))}}
 Playback progress since the last log entry becomes an entry, from which the new owner continues.
 """
 
+STAGE = f"""
+if redis.call('HGET', KEYS[1], 'fence') ~= ARGV[1] then return end
+local staged = KEYS[2] .. '{STAGED}'
+if ARGV[3] == '0' then redis.call('DEL', staged) end
+if redis.call('XLEN', staged) == tonumber(ARGV[3]) then
+  redis.call('XADD', staged, '*', 'rows', ARGV[2])
+  redis.call('EXPIRE', staged, 3600)
+end
+"""
+"""Upload the entry at the given position of a staged log. `SAVE` reports any that is missing."""
+
 SAVE = f"""
 local fence = redis.call('HGET', KEYS[1], 'fence')
 if fence ~= ARGV[1] then return fence and 'elsewhere' or 'lost' end
 local begins = '{INITIAL_STATE}' .. redis.call('HGET', KEYS[1], 'begins')
 if redis.call('EXISTS', begins) == 0 then return 'no initial state' end
 redis.call('HSET', KEYS[1], 'events', ARGV[3])
+local staged = KEYS[2] .. '{STAGED}'
+if ARGV[8] ~= '0' and redis.call('XLEN', staged) ~= tonumber(ARGV[8]) then return 'missing' end
 if ARGV[7] == '0' then redis.call('DEL', KEYS[2]) end
-local missing = tonumber(ARGV[7]) - redis.call('XLEN', KEYS[2])
+if ARGV[8] ~= '0' then
+  if redis.pcall('RENAME', staged, KEYS[2]).err then
+    for _, entry in ipairs(redis.call('XRANGE', staged, '-', '+')) do
+      redis.call('XADD', KEYS[2], '*', unpack(entry[2]))
+    end
+    redis.call('DEL', staged)
+  end
+  redis.call('EXPIRE', KEYS[2], ARGV[4])
+end
+local missing = ARGV[7] + ARGV[8] - redis.call('XLEN', KEYS[2])
 if missing > 0 then return 'missing' end
 if ARGV[4] == '' then
   redis.call('HSET', KEYS[1], 'passing', ARGV[2])
@@ -81,6 +105,9 @@ Playback progress overwrites the previous progress; only user actions extend the
 The owner passes the expected log length, or 0 to restart the log. One extra entry means that the
 owner missed the acknowledgment of its last write. Missing entries mean that Redis has lost data, as
 after a power failure. An evicted join code is restored.
+
+A restarted log begins with the given number of staged entries. They are copied, which is slower, if
+RENAME is not permitted.
 """
 
 RESTORE_INITIAL_STATE = f"""
@@ -98,7 +125,7 @@ if redis.call('HGET', KEYS[1], 'fence') == ARGV[1] then redis.call('HDEL', KEYS[
 _DELETE = f"""
 local code = redis.call('HGET', KEYS[1], 'code') or ''
 if code ~= '' then redis.call('DEL', '{CODE}' .. code) end
-return redis.call('DEL', KEYS[1], KEYS[2])
+return redis.call('DEL', KEYS[1], KEYS[2], KEYS[2] .. '{STAGED}')
 """
 
 DELETE = f"""

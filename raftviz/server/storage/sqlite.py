@@ -16,6 +16,7 @@ from typing import Any
 from raftviz.errors import Error
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.logs import one_line
+from raftviz.utils.yielding import yield_point
 
 SCHEMA_VERSION = 1
 
@@ -117,6 +118,9 @@ SPARE_PAGES = 64
 """Pages by which the file may exceed its limit, so that deletions still succeed."""
 
 _UNLIMITED_PAGES = 2**30
+
+PAGES_AT_ONCE = 500
+"""Number of unused pages that are released between two yield points."""
 
 LOCK_WAIT_SECONDS = 0.5
 """Time to wait for the lock at startup, because another server may be searching the file."""
@@ -305,8 +309,12 @@ class Database:
     def shrink(self) -> None:
         """Return unused pages to the file system, unless the disk is too full even for that."""
         with suppress(sqlite3.OperationalError):
-            # Each step of this statement frees one page, and only `executescript` runs them all.
-            self._connection.executescript("PRAGMA incremental_vacuum")
+            ((free,),) = self.read("PRAGMA freelist_count")
+            for released in range(0, free, PAGES_AT_ONCE):
+                if released:
+                    yield_point()
+                # Each step of this statement frees one page, and only `executescript` runs them all.
+                self._connection.executescript(f"PRAGMA incremental_vacuum({PAGES_AT_ONCE})")
         self.checkpoint()
 
     def checkpoint(self) -> None:

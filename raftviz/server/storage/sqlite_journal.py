@@ -52,13 +52,13 @@ def write_atomically(database: Database, room_id: str, rows: list[Row], durable:
 
     The caller must have called `recover`, and must keep other tasks from reading the room.
     """
-    if next(_split(database, rows), []) == rows:
+    if _fits_one_transaction(database, rows):
         with database.write(durable) as connection:
             write_rows(connection, rows)
         return
     others = [row for row in yield_between(rows) if row[0] not in _LOG_ROWS]
     try:
-        write_in_slices(database, _journal_rows(room_id, rows))
+        write_in_slices(database, _journal_rows(room_id, yield_between(rows)))
         with database.write(durable) as connection:
             write_rows(connection, [*others, _state_row(room_id, _COMMITTED)])
     finally:
@@ -86,6 +86,30 @@ def recover(database: Database, room_id: str) -> None:
     write_in_slices(database, [("branch.gone", room_id, JOURNAL)], capped=False)
 
 
+def clear_long_room(database: Database, room_id: str) -> bool:
+    """Delete a room's branches in slices, if they are too long to be deleted together with it.
+
+    Return whether they were. After the first transaction, the room no longer opens and counts as
+    expired. Raises RequestError if that transaction fails.
+    """
+    branches = database.read("SELECT id FROM branches WHERE room = ?", room_id)
+    rows: list[Row] = [("branch.gone", room_id, name) for (name,) in branches if name != JOURNAL]
+    if len(rows) == len(branches) and _fits_one_transaction(database, rows):
+        return False
+    recover(database, room_id)
+    with database.write(capped=False) as connection:
+        connection.execute("UPDATE rooms SET code = NULL, visited = 0 WHERE id = ?", (room_id,))
+        connection.execute("DELETE FROM questions WHERE room = ?", (room_id,))
+        write_rows(connection, [*_journal_rows(room_id, rows), _state_row(room_id, _COMMITTED)])
+    with suppress(RequestError):  # The rest is deleted with the room.
+        recover(database, room_id)
+    return True
+
+
+def _fits_one_transaction(database: Database, rows: list[Row]) -> bool:
+    return next(_split(database, rows), []) == rows
+
+
 def _state_row(room_id: str, state: str) -> Row:
     return "branch", room_id, JOURNAL, -1, state, None, None, 0
 
@@ -93,7 +117,7 @@ def _state_row(room_id: str, state: str) -> Row:
 def _journal_rows(room_id: str, rows: Iterable[Row]) -> Iterator[Row]:
     """Yield the rows of an incomplete journal that holds the command log changes among `rows`."""
     yield _state_row(room_id, _INCOMPLETE)
-    for position, row in enumerate(yield_between(rows)):
+    for position, row in enumerate(rows):
         if row[0] in _LOG_ROWS:
             yield "done", room_id, JOURNAL, position, json.dumps(row)
 

@@ -20,6 +20,7 @@ from raftviz.engine.journal import CommandLogItem
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.saved_session import branch_collector
 from raftviz.server.core.errors import RequestError
+from raftviz.server.core.jobs import interruptible
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import room_extra
 from raftviz.server.room.branches import Branch
@@ -31,6 +32,7 @@ from raftviz.server.storage.changes import Changes, Row, SavedPlayback, SavedQue
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_journal import (
     ROWS_AT_ONCE,
+    clear_long_room,
     recover,
     write_atomically,
     write_rows,
@@ -40,6 +42,9 @@ from raftviz.session import SavedBranch, redo
 from raftviz.session.schema import BranchDocument
 from raftviz.utils.generators import batches
 from raftviz.utils.yielding import yield_between, yield_point
+
+BUSY_SECONDS = 0.005
+"""Delay before checking again whether another task has finished writing a room."""
 
 DIGEST_CACHE_SIZE = 200
 """Number of initial-state digests to cache."""
@@ -161,6 +166,7 @@ class RoomStore:
         The room's lock is not enough, because a room can be evicted and reopened during a save.
         """
         while room_id in self._busy:
+            time.sleep(BUSY_SECONDS)  # Outside a job, a yield point would not switch tasks.
             yield_point()
         self._busy.add(room_id)
         try:
@@ -186,14 +192,19 @@ class RoomStore:
 
     def delete(self, *room_ids: str) -> None:
         """Delete rooms from the database and reclaim their space."""
-        with self.database.write() as connection:
+        with interruptible(False):
             for room_id in room_ids:
-                self._saved.pop(room_id, None)
-                connection.execute("DELETE FROM rooms WHERE id = ?", (room_id,))
-            connection.execute(
-                "DELETE FROM beginnings WHERE digest NOT IN (SELECT beginning FROM rooms)"
-            )
-        self.database.shrink()
+                with self._exclusive(room_id):
+                    if clear_long_room(self.database, room_id):
+                        self._saved.pop(room_id, None)
+            with self.database.write() as connection:
+                for room_id in room_ids:
+                    self._saved.pop(room_id, None)
+                    connection.execute("DELETE FROM rooms WHERE id = ?", (room_id,))
+                connection.execute(
+                    "DELETE FROM beginnings WHERE digest NOT IN (SELECT beginning FROM rooms)"
+                )
+            self.database.shrink()
 
     def rooms_to_delete(self, before: float, loaded: set[str]) -> list[str]:
         """Return the ids of the rooms to delete, excluding those in `loaded`, which are in memory.
@@ -277,7 +288,7 @@ class RoomStore:
                 room_id,
             )
         ]
-        if not saved:  # Earlier versions could fail between writing a room and its branches.
+        if not saved:  # Its deletion, or its creation by an earlier version, was interrupted.
             return None
         branches: dict[str, Branch] = {}
         known: list[SavedBranch] = []

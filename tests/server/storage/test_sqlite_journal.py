@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from contextlib import closing, contextmanager
+from contextlib import ExitStack, closing, contextmanager
 from itertools import pairwise
 from pathlib import Path
 
@@ -15,9 +15,10 @@ from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.errors import RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.room import Room
-from raftviz.server.storage import Database, sqlite_journal
+from raftviz.server.storage import Database, redis_rooms, redis_scripts, sqlite_journal
 from raftviz.server.storage.changes import Changes, SavedState
 from raftviz.server.wire.requests import Do, Drop, Fork, HistoryPoint
+from raftviz.utils.generators import finish
 from raftviz.utils.yielding import pacer
 from tests.server.redis_helpers import RedisServer
 from tests.server.storage.test_redis_rooms import Process
@@ -180,14 +181,51 @@ def test_load_waits_for_a_save_in_progress(stored: StoredRooms) -> None:
     assert observable_state(loaded[0]) == observable_state(room)
 
 
+def test_long_room_is_deleted_in_slices_and_never_opens_in_part(
+    stored: StoredRooms, tmp_path: Path
+) -> None:
+    room, changed = long_room(stored), []
+
+    def kill(rows: int) -> None:
+        changed.append(rows)
+        with closing(stored.restart_after_kill(tmp_path / str(len(changed))).disk) as disk:
+            assert finish(disk.load(room.id, stored.served)) is None
+            disk.delete(*disk.rooms_to_delete(before=1, loaded=set()))
+            assert room.id not in disk
+
+    with after_each_write(stored.disk.database, kill):
+        stored.disk.delete(room.id)
+    assert max(changed) <= 1.5 * ROWS_AT_ONCE
+
+
 @pytest.mark.integration
-def test_deletion_is_read_from_redis_in_slices(stored: StoredRooms, tmp_path: Path) -> None:
+@pytest.mark.parametrize("right", ["+rename", "-rename"])
+def test_deletion_reaches_redis_in_parts_and_takes_effect_at_once(
+    stored: StoredRooms, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, right: str
+) -> None:
+    monkeypatch.setattr(redis_rooms, "ENTRY_BYTES", 500)
     room = long_room(stored)
-    redis = RedisServer(tmp_path)
-    try:
+    with ExitStack() as stack:
+        redis = RedisServer(tmp_path)
+        stack.callback(redis.stop)
+        redis.client.execute_command("ACL", "SETUSER", "default", right)
         owner, heir = (Process(redis.url, LessonLibrary([])) for _ in range(2))
         owner.disk.add(room)
         stored.request(room, Drop(PARENT))
+        before, run, calls = redis.log(room.id), owner.disk.store.run, []
+
+        def observed(script: str, keys: list[str], *values: object) -> object:
+            assert redis.log(room.id) == before, "a kill here leaves the old room"
+            assert len(str(values)) < 2 * redis_rooms.ENTRY_BYTES
+            calls.append(script)
+            if len(calls) == 3:  # Redis loses the upload, as in a failover.
+                redis.client.delete(keys[1] + redis_scripts.STAGED)
+            return run(script, keys, *values)
+
+        with monkeypatch.context() as patch:
+            patch.setattr(owner.disk.store, "run", observed)
+            owner.disk.save(room)
+        stored.request(room, Do(HEAL, None))
         owner.disk.save(room)
         owner.disk.close()
         changed: list[int] = []
@@ -196,5 +234,3 @@ def test_deletion_is_read_from_redis_in_slices(stored: StoredRooms, tmp_path: Pa
             again = stored.load(room.id)
         assert max(changed) <= 1.5 * ROWS_AT_ONCE
         assert observable_state(again) == observable_state(room)
-    finally:
-        redis.stop()
