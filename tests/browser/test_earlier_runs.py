@@ -1,0 +1,47 @@
+"""Run links and autosaved runs from earlier versions open with the same final state.
+
+`fixtures/browser-runs.json` holds what the pages of those versions wrote and displayed. Never
+regenerate it.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+from playwright.sync_api import Browser
+
+from tests.browser.conftest import create_context
+from tests.browser.room import Room
+from tests.server.process import Server
+
+RUNS = json.loads((Path(__file__).parents[1] / "fixtures" / "browser-runs.json").read_text("utf-8"))
+
+
+def assert_unchanged(room: Room, run: dict[str, Any]) -> None:
+    room.page.evaluate("raftviz.seekSeq(raftviz.last)")
+    room.expect_lines(run["lines"])
+    assert room.model("last") == run["events"]
+
+
+@pytest.mark.parametrize("name", RUNS)
+def test_run_link_opens(name: str, open_room: Callable[..., Room]) -> None:
+    assert_unchanged(open_room(RUNS[name]["link"]), RUNS[name])
+
+
+@pytest.mark.parametrize("name", RUNS)
+def test_autosaved_run_resumes(name: str, browser: Browser, server: Server) -> None:
+    run = RUNS[name]
+    stored = [{"name": key, "value": value} for key, value in run["storage"].items()]
+    state = {"origins": [{"origin": server.url, "localStorage": stored}]}
+    # The `context` fixture would report the closed room's error status as a console error.
+    with create_context(browser, storage_state=state) as context:
+        room = Room(context.new_page())
+        room.page.goto(f"{server.url}/room/{run['room']}")
+        room.page.locator("button.primary").click()
+        room.page.wait_for_url("**/run*")
+        room.wait_until_open()
+        assert_unchanged(room, run)
