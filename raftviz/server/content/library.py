@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from raftviz import lessons
-from raftviz.errors import format_user_value
+from raftviz.errors import LessonError, format_user_value
 from raftviz.lessons import Lesson, Run, Translation
 from raftviz.lessons.translations import localize_sources
 from raftviz.server.content.reload import LessonFiles, edition
@@ -204,9 +204,9 @@ class LessonLibrary:
         Raises RequestError or LessonError.
         """
         start = self.start(lesson_id)
-        if digest(start.branch.simulation) == digest(saved):
+        if _same_run(start.branch.simulation, saved):
             return start
-        run = run_with_legacy_bugs(self.find(lesson_id), saved)
+        run = _rerun_as_saved(self.find(lesson_id), saved)
         return self._room_start(run, shared=False) if run else None
 
     def run(self, lesson_id: str) -> Run:
@@ -272,20 +272,31 @@ def _texts(lesson: Lesson, language: str) -> Lesson | Translation:
     return lesson.texts.get(language, lesson)
 
 
-def run_with_legacy_bugs(lesson: Lesson, saved: Simulation) -> Run | None:
-    """Rerun a lesson with the protocol bugs of the earlier version that saved a run.
+def _same_run(run: Simulation, saved: Simulation) -> bool:
+    """Return whether two runs start and end alike. Different starts can lead to the same end."""
+    return cluster(run).get("given") == cluster(saved).get("given") and digest(run) == digest(saved)
 
-    Return None if the saved run has no such bugs or the rerun differs from it. Raises LessonError.
+
+def _rerun_as_saved(lesson: Lesson, saved: Simulation) -> Run | None:
+    """Rerun a lesson with the protocol bugs and initial state of the version that saved a run.
+
+    Return None if the rerun fails or differs from the saved run.
     """
+    config = cluster(saved)
     lesson_bugs = lesson.cluster.get("options", {}).get("bugs", ())
     legacy_bugs = [
         name
-        for name in cluster(saved)["options"]["bugs"]
+        for name in config["options"]["bugs"]
         if name in CORRECTED[saved.protocol] and name not in lesson_bugs
     ]
-    if saved.start_error is not None:  # Earlier versions did not fill in omitted votes.
-        lesson = replace(lesson, cluster={**lesson.cluster, "allow_unreachable": True})
+    if given := config.get("given"):
+        lesson = replace(
+            lesson, cluster={**lesson.cluster, "given": given, "allow_unreachable": True}
+        )
     elif not legacy_bugs:
         return None
-    run = lessons.run(lessons.with_bugs(lesson, legacy_bugs))
-    return run if digest(run.simulation) == digest(saved) else None
+    try:
+        run = lessons.run(lessons.with_bugs(lesson, legacy_bugs))
+    except LessonError:
+        return None
+    return run if _same_run(run.simulation, saved) else None
