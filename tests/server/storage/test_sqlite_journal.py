@@ -40,13 +40,13 @@ def stored(tmp_path: Path) -> StoredRooms:
     return StoredRooms(tmp_path / "first", LessonLibrary([]))
 
 
-def long_room(stored: StoredRooms, children: int = 2, command: object = HEAL) -> Room:
+def long_room(stored: StoredRooms, children: int = 2) -> Room:
     """Create a room with the long branch `PARENT`, whose children fork near its end."""
     room = stored.rooms.create(start_sandbox({"nodes": 3}, Limits()), "a", 0.0)
     stored.request(room, Fork(HistoryPoint("main", 1)))
     parent = room.active
     for _ in range(COMMANDS):
-        stored.request(room, Do(command, None))
+        stored.request(room, Do(HEAL, None))
     for number in range(1, children + 1):
         stored.request(
             room, Do({"crash": f"node{number}"}, HistoryPoint(PARENT, parent.last - number))
@@ -150,12 +150,13 @@ def test_response_matches_the_stored_room_if_the_disk_fails_midway(
 def test_committed_change_is_applied_beyond_the_size_limit(
     stored: StoredRooms, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    room = long_room(stored, command={"write": {"key": "k", "value": "v" * 200}})
+    room = long_room(stored, children=3)
     with monkeypatch.context() as patch:
         patch.setattr(sqlite_journal, "recover", lambda *_: None)
         stored.request(room, Drop(PARENT))
     database = stored.disk.database
     monkeypatch.setattr("raftviz.server.storage.sqlite.SPARE_PAGES", 0)
+    monkeypatch.setattr(sqlite_journal, "ROWS_AT_ONCE", 1_000)  # No journal page is freed early.
     database.max_bytes = 4096
     database.read("DELETE FROM log WHERE branch = ?", PARENT)
     database.read("VACUUM")

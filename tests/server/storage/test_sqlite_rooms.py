@@ -281,6 +281,6 @@ def test_store_counts_the_events_needed_to_load_a_room(stored: StoredRooms) -> N
 
 
 def test_every_format_has_a_sample() -> None:
-    assert [path.stem for path in SAMPLES.iterdir()] == [
+    assert [path.stem for path in SAMPLES.glob("*.sql")] == [
         f"format-{n + 1}" for n in range(SCHEMA_VERSION)
     ]
