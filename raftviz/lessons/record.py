@@ -315,8 +315,6 @@ class _Recorder:
 def title_of(command: Mapping[str, object], lang: str = "en") -> str:
     """Return a step title in `lang` that describes `command`."""
     title = narrate.text(narrate.describe_command(command), lang)
-    for prefix in ("By command, ", "按命令，"):
-        title = title.removeprefix(prefix)
     first = title.partition(" ")[0]
     capitalized = title if re.search(r"\d", first) else title[:1].upper() + title[1:]
     return capitalized.removesuffix(".").removesuffix("。")[:_MAX_TITLE_LENGTH]

@@ -130,6 +130,7 @@ def _render_page(
     resources = {
         f"/static/words/{language}.json": catalogs.ui_json(language),
         f"/api/phrases/{language}.json": catalogs.narration_json(language),
+        f"/api/glossary/{language}.json": catalogs.glossary_json(language),
     }
     if texts:
         resources["texts"] = json.dumps(texts, ensure_ascii=False)

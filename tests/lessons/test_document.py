@@ -1,4 +1,4 @@
-"""The lessons reproduce the state lines of the reference text, document.txt, verbatim."""
+"""The lessons reproduce the state lines of the partition example, document.txt, verbatim."""
 
 from __future__ import annotations
 
@@ -65,17 +65,11 @@ def test_paper_rules_diverge_from_the_document() -> None:
     assert missing(document_lines(), lesson_lines("partition-paper"))[:1] == [document_lines()[12]]
 
 
-def test_quotations_appear_in_the_document() -> None:
-    normalized = " ".join(DOCUMENT.split())
-    quoted = [
-        " ".join(quote.split())
-        for lesson in lessons.library()
-        for step in lesson.steps
-        if step.differs
-        for quote in re.findall(r"“([^”]*)”", step.differs.document)
-    ]
-    assert len(quoted) >= 10
-    assert [quote for quote in quoted if quote not in normalized] == []
+def test_no_lesson_refers_to_a_text_that_readers_cannot_open() -> None:
+    for lesson in lessons.library():
+        for file in Path(lesson.file).parent.glob(f"{lesson.id}.*yaml"):
+            text = " ".join(file.read_text("utf-8").split())
+            assert not re.search(r'(?i)the document\b|"document:|文档', text), file.name
 
 
 def test_changed_line_is_detected() -> None:

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from raftviz.checks import CHECK_SUITES, LINEARIZABILITY
 from raftviz.i18n import narration
 from raftviz.i18n.catalogs import DEFAULT_LANGUAGE, Template
+from raftviz.lessons.glossary import glossary
 from raftviz.server.http.locale import UI_CATALOG
 
 
@@ -42,6 +43,12 @@ def ui_json(lang: str) -> str:
 def narration_json(lang: str) -> str:
     """Return the body of `/api/phrases/<lang>.json`."""
     return _to_json(narration.catalog(lang))
+
+
+@functools.cache
+def glossary_json(lang: str) -> str:
+    """Return the body of `/api/glossary/<lang>.json`."""
+    return _to_json({"terms": glossary(lang)})
 
 
 def _to_json(catalog: Mapping[str, object]) -> str:

@@ -90,6 +90,12 @@ def blueprint(
             flask.abort(404)
         return _send_catalog(catalogs.ui_json(language), language)
 
+    @api.get("/api/glossary/<language>.json")
+    def glossary(language: str) -> flask.Response:
+        if language not in locale.UI_CATALOG.languages:
+            flask.abort(404)
+        return _send_catalog(catalogs.glossary_json(language), language)
+
     @api.get("/api/commands.json")
     def commands() -> dict[str, object]:
         return {

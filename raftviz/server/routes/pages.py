@@ -1,4 +1,4 @@
-"""HTML pages: home, lessons, worksheets, lectures, sandbox, rooms, saved runs, editor, embeds."""
+"""HTML pages: home, lessons, worksheets, lectures, glossary, sandbox, rooms, editor, embeds."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ import flask
 from raftviz.engine.core.settings import DEFAULT_TIMING
 from raftviz.lessons import Lesson
 from raftviz.server.content.catalog import build_catalog
+from raftviz.server.content.glossary import glossary_by_letter
 from raftviz.server.content.lectures import exercise_cards, find_exercise, translated_plans
 from raftviz.server.content.library import LessonLibrary, lesson_title
 from raftviz.server.content.sandbox import NODE_BOUNDS, SandboxConfig, start_sandbox
@@ -103,6 +104,12 @@ def blueprint(
             exercises={card["id"]: card for card in exercise_cards(language)},
             answers=_wants_answers(),
         )
+
+    @pages.get("/glossary", strict_slashes=False)
+    def glossary() -> str:
+        letters = glossary_by_letter(lesson_library, locale.request_language())
+        title = locale.translate("glossary.title")
+        return flask.render_template("glossary.html", title=title, letters=letters)
 
     @pages.get("/sandbox", strict_slashes=False)
     def sandbox() -> str:

@@ -1,9 +1,11 @@
 /**
- * Searches the lessons and filters them by level. Both settings are stored in the URL, so the result can be shared.
+ * Searches the lessons and the glossary, and filters the lessons by level. Both settings are stored in the URL, so the
+ * result can be shared.
  *
  * @module catalog/finder
  */
 
+import { fetchWhenIdle } from '../lib/idle.js';
 import { hasTranslation, t } from '../lib/i18n.js';
 import { toQueryString, normalizeText, matches, parseQuery, suggestionsFor, wordsOf } from './search.js';
 
@@ -19,8 +21,9 @@ const MAX_SUGGESTIONS = 3;
  * @param {HTMLFormElement} parts.form
  * @param {Element} parts.found The element that shows the number of matching lessons.
  * @param {HTMLElement} parts.nothing The element shown when no lesson matches.
+ * @param {HTMLElement} parts.terms The section that lists matching glossary terms.
  */
-export function createFinder(cards, { form, found, nothing }) {
+export function createFinder(cards, { form, found, nothing, terms }) {
   const field = /** @type {HTMLInputElement} */ (form.elements.namedItem('q'));
   const choices = [...form.querySelectorAll('input[type="radio"]')].map(
     (each) => /** @type {HTMLInputElement} */ (each),
@@ -64,9 +67,21 @@ export function createFinder(cards, { form, found, nothing }) {
       .catch(() => (spellingRequested = false)); // Exact search still works without the spelling module.
   }
 
+  // The glossary is not prefetched, because most visitors never search.
+  const termResults = fetchWhenIdle(
+    async () => (await import('./term_results.js')).loadTermResults(terms),
+    () => {},
+  );
+
   function show() {
     const query = currentQuery();
-    if (wordsOf(query.q).length > 0) loadSpelling();
+    if (wordsOf(query.q).length > 0) {
+      loadSpelling();
+      termResults().then(
+        (list) => list(field.value),
+        () => {}, // The lessons can still be searched, and the next keystroke retries.
+      );
+    } else terms.hidden = true;
     const suggestions = suggest ? suggestionsFor(entries, query, suggest) : {};
     let count = 0;
     for (const entry of entries) {

@@ -41,6 +41,24 @@ export function matches(entry, { q, level }, suggestions = {}) {
   );
 }
 
+/**
+ * @template {{id: string, name: string, forms: string[]}} Term
+ * @param {Term[]} terms
+ * @param {string} typed
+ * @returns {Term[]} The glossary terms whose names contain every search word, shortest name first. A term's id is its
+ *   English name, so English words work in every language.
+ */
+export function matchingTerms(terms, typed) {
+  const words = wordsOf(typed);
+  if (words.length === 0) return [];
+  return terms
+    .filter(({ id, name, forms }) => {
+      const text = normalizeText([id, name, ...forms].join(' '));
+      return words.every((word) => text.includes(word.replace(/(?<=..)s$/, '')));
+    })
+    .sort((a, b) => a.name.length - b.name.length);
+}
+
 /** @typedef {Record<string, string[]>} Suggestion Spelling suggestions, by search word. */
 
 /**

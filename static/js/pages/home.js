@@ -20,17 +20,18 @@ document.getElementById('theme')?.addEventListener('click', theme.flip);
 const pageLanguage = document.documentElement.lang;
 setLanguage(pageLanguage, await fetchTranslations(urlOf(`/static/words/${pageLanguage}.json`)));
 
-const [finder, found, walked, nothing, liveRegion, resume] = [
+const [finder, found, walked, nothing, terms, liveRegion, resume] = [
   'finder-form',
   'found',
   'walked',
   'nothing',
+  'term-results',
   'said',
   'resume',
 ].map((id) => document.getElementById(id));
-if (finder instanceof HTMLFormElement && found && walked && nothing && liveRegion) {
+if (finder instanceof HTMLFormElement && found && walked && nothing && terms && liveRegion) {
   const cards = [...document.querySelectorAll('.card')].map((each) => /** @type {HTMLElement} */ (each));
-  createFinder(cards, { form: finder, found, nothing });
+  createFinder(cards, { form: finder, found, nothing, terms });
   createCards(cards, {
     walked,
     resume: resume instanceof HTMLAnchorElement ? resume : null,

@@ -38,10 +38,9 @@ function validateName(name) {
 function firstCommandText({ parent, lesson, at, last, did }, explain) {
   if (parent === null) return t(lesson ? 'tree.lesson' : 'tree.start');
   if (did) {
-    const narration =
-      explain({ seq: 0, time: 0, kind: did[0], node: null, cause: null, data: {}, changes: [], say: did })?.text ?? '';
-    const command = t('tree.command');
-    return narration.startsWith(command) ? narration.slice(command.length) : narration;
+    return (
+      explain({ seq: 0, time: 0, kind: did[0], node: null, cause: null, data: {}, changes: [], say: did })?.text ?? ''
+    );
   }
   return t(last === at ? 'tree.nothing' : 'tree.time');
 }

@@ -1,6 +1,6 @@
 /**
- * The lesson panel: the current step with Back and Next buttons, its questions, and notes on differences from the
- * paper. Without a lesson, it lists the latest notable events.
+ * The lesson panel: the current step with Back and Next buttons, its questions, and notes on common
+ * misconceptions. Without a lesson, it lists the latest notable events.
  *
  * @module views/lesson
  */
@@ -8,6 +8,7 @@
 import { choiceOrder } from '../lib/choice_order.js';
 import { attr, hide, html, text } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
+import { createWhenIdle } from '../lib/idle.js';
 import { nextButton } from '../lib/next_button.js';
 import { hasLeaders } from '../lib/protocol.js';
 import { urlOf } from '../lib/urls.js';
@@ -16,7 +17,7 @@ import { isWithheld } from '../lib/choice_verdict.js';
 import { createGoal, createSummary, createExperiments } from './parts/lesson_ends.js';
 import {
   comparisonText,
-  createSourceComparison,
+  createMisconception,
   createFailures,
   createHeadlines,
   createQuestion,
@@ -71,13 +72,6 @@ export function createLesson(root, dispatch) {
   const onwardLabel = html('span');
   const onward = html('a', { class: 'button primary lesson-onward', hidden: true }, [onwardLabel]);
   const progress = html('progress', { class: 'lesson-progress', 'aria-label': t('lesson.progress') });
-  const differ = html('button', {
-    class: 'quiet',
-    type: 'button',
-    text: t('lesson.differs'),
-    hidden: true,
-    onclick: () => extra.querySelector('.differs')?.scrollIntoView({ block: 'start' }),
-  });
   const predict = html('button', {
     class: 'predict-toggle',
     type: 'button',
@@ -98,7 +92,6 @@ export function createLesson(root, dispatch) {
     next,
     home,
     onward,
-    differ,
     html('span', { class: 'header-space' }),
     everything,
     pause,
@@ -179,12 +172,27 @@ export function createLesson(root, dispatch) {
     );
   }
 
+  /** @type {{update: (root: Element, earlier: string[], protocol: string) => void}|null} */
+  let definitions = null;
+
+  /** Marks the glossary terms in a lesson's text, once the glossary has loaded. @param {Model} model */
+  function markTerms({ session, step, protocol }) {
+    if (!session.lesson) return;
+    definitions ??= createWhenIdle(
+      async () => ({ update: await (await import('./parts/definitions.js')).loadDefinitions() }),
+      () => false,
+    );
+    const earlier = session.lesson.steps.slice(0, Math.max(0, step)).map((each) => each.html);
+    definitions.update(lessonText, earlier, protocol.name);
+  }
+
   /** @param {string} key @param {() => void} write */
   function renderIfChanged(key, write) {
     if (renderedKey === key) return;
     renderedKey = key;
     if (sources.previousElementSibling !== lessonText) lessonText.after(sources);
     write();
+    if (lastModel) markTerms(lastModel);
     if (scrolled) body.scrollTop = 0; // Touching scrollTop needlessly would force a layout.
   }
   let scrolled = false;
@@ -217,7 +225,6 @@ export function createLesson(root, dispatch) {
     attr(root, 'data-waiting', null);
     hide(pause, true);
     hide(home, true);
-    hide(differ, true);
     hide(back, false);
     back.disabled = false;
     const [nextLesson] = lesson.leads ?? [];
@@ -282,7 +289,7 @@ export function createLesson(root, dispatch) {
         if (step.predict && answer >= 0) {
           extra.querySelector('.question')?.append(createOutcome(model, step.index, step.predict, dispatch));
         }
-        if (step.differs) extra.append(createSourceComparison(step.differs));
+        if (step.differs) extra.append(createMisconception(step.differs));
         // Put the step's content before its references.
         if (step.differs && !question) extra.after(sources);
         if (recorded && step.beside) {
@@ -302,7 +309,6 @@ export function createLesson(root, dispatch) {
     hide(back, false);
     back.disabled = step.index <= 0;
     text(next, t(nextButton(model)));
-    hide(differ, !step.differs);
     hide(progress, false);
     progress.max = lesson.steps.length;
     progress.value = step.index + 1;
@@ -317,7 +323,6 @@ export function createLesson(root, dispatch) {
     hide(progress, true);
     hide(pause, true);
     attr(root, 'data-waiting', null);
-    hide(differ, true);
     hide(actions, false);
     hide(home, !lessonBranch);
     const recent = headlines(model);

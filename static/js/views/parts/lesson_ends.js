@@ -166,6 +166,8 @@ export function createSummary(model, lesson, { tryOut, go: toStep, recorded }) {
       ? null
       : html('p', {}, [
           html('a', { href: urlOf(`/lesson/${encodeURIComponent(lesson.id)}/sheet`), text: t('sheet.title') }),
+          ' · ',
+          html('a', { href: urlOf('/glossary'), text: t('glossary.title') }),
         ]),
     nextLinks.length > 0 && !recorded
       ? section(t('lesson.leads'), [html('ul', { class: 'lesson-leads' }, nextLinks)])

@@ -1,6 +1,6 @@
 /**
- * Parts of the lesson panel: questions with feedback, notes on where a lesson's source differs from the paper, and the
- * list of notable recent events.
+ * Parts of the lesson panel: questions with feedback, notes on common misconceptions, and the list of notable
+ * recent events.
  *
  * @module views/parts/narration
  */
@@ -273,23 +273,18 @@ export function createFailures(failures) {
 }
 
 /**
- * Creates a `<dd>` element with sanitized lesson HTML.
- * @param {string} markup
- */
-function richDefinition(markup) {
-  const element = html('dd');
-  richText(element, markup);
-  return element;
-}
-
-/**
  * @param {{document: string, paper: string}} differs
- * @returns {HTMLElement} A side-by-side comparison of a claim in the lesson's source and what the paper says.
+ * @returns {HTMLElement} A collapsed note with a common misconception and its correction.
  */
-export function createSourceComparison(differs) {
-  return html('dl', { class: 'differs' }, [
-    html('div', {}, [html('dt', { text: t('lesson.document') }), richDefinition(differs.document)]),
-    html('div', {}, [html('dt', { text: t('lesson.paper') }), richDefinition(differs.paper)]),
+export function createMisconception(differs) {
+  const [claim, correction] = [html('blockquote'), html('div')];
+  richText(claim, differs.document);
+  richText(correction, differs.paper);
+  return html('details', { class: 'differs' }, [
+    html('summary', { text: t('lesson.document') }),
+    claim,
+    html('strong', { text: t('lesson.paper') }),
+    correction,
   ]);
 }
 

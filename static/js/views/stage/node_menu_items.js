@@ -5,6 +5,7 @@
  */
 
 import { snapshotIndex } from '../../lib/log.js';
+import { hasLeaders } from '../../lib/protocol.js';
 import { t } from '../../lib/i18n.js';
 import { configurationOf, currentConfiguration, leaderOf, membershipOf } from '../parts/roles.js';
 
@@ -71,7 +72,7 @@ function protocolItems(model, id, down) {
   return [
     {
       group,
-      label: t('verb.timeout'),
+      label: t(hasLeaders(model.protocol) ? 'verb.timeout' : 'act.timeout.ballot'),
       commands: [{ timeout: id }],
       why: down ?? (isLeader ? t('not.follower', { node: id }) : null),
     },

@@ -1,0 +1,766 @@
+# The glossary, in course order. Each term is bold in the lesson step that it names. See glossary.py for the fields.
+
+# What each protocol calls the same concept.
+concepts:
+  cluster: {raft: cluster, paxos: set of acceptors, zab: ensemble}
+  log: {raft: log, paxos: sequence of instances, zab: history}
+  entry: {raft: entry, paxos: value in a slot, zab: transaction}
+  replication: {raft: log replication, paxos: phase 2, zab: broadcast}
+  leader: {raft: leader, paxos: distinguished proposer, zab: leader}
+  follower: {raft: follower, paxos: acceptor, zab: follower}
+  committed: {raft: committed, paxos: chosen, zab: committed}
+  apply: {raft: apply, paxos: execute, zab: deliver}
+  election: {raft: leader election, paxos: phase 1, zab: election and discovery}
+  term: {raft: term, paxos: ballot, zab: epoch}
+  candidate: {raft: candidate, paxos: proposer in phase 1, zab: looking node}
+  vote: {raft: RequestVote, paxos: Prepare, zab: vote notification}
+  append: {raft: AppendEntries, paxos: Accept, zab: Proposal}
+  restriction:
+    raft: election restriction
+    paxos: adopting the values reported in phase 1
+    zab: choosing the most recent history
+  commitIndex: {raft: commitIndex, paxos: end of the chosen prefix, zab: last committed zxid}
+  persistent:
+    raft: term, votedFor and log
+    paxos: promised ballot and accepted values
+    zab: acceptedEpoch, currentEpoch and history
+  snapshot: {raft: InstallSnapshot, paxos: state transfer, zab: SNAP}
+  index: {raft: index, paxos: slot, zab: zxid}
+  promise: {raft: adopting a higher term, paxos: promise, zab: accepting an epoch}
+
+terms:
+  consensus:
+    name: consensus
+    definition: >-
+      The problem of getting several nodes to agree on a value, or on a sequence of values, even when some nodes crash
+      or messages are lost.
+    lesson: what-is-consensus
+    step: 10
+  node:
+    name: node
+    definition: >-
+      One member of a cluster: a process with its own memory, disk and clock. The Raft paper calls it a server.
+    lesson: what-is-consensus
+    step: 1
+  cluster:
+    name: cluster
+    definition: >-
+      A group of nodes that work together to provide one service.
+    lesson: what-is-consensus
+    step: 1
+    concept: cluster
+  replica:
+    name: replica
+    definition: >-
+      One node's copy of the data. To replicate data is to copy it to other nodes.
+    lesson: what-is-consensus
+    step: 1
+  state-machine:
+    name: state machine
+    definition: >-
+      A deterministic program whose state depends only on the commands it has applied and their order. In raftviz, it is
+      a key-value store.
+    lesson: what-is-consensus
+    step: 1
+  replicated-state-machine:
+    name: replicated state machine
+    definition: >-
+      A service in which every node runs the same state machine and applies the same commands in the same order, so all
+      replicas pass through the same states.
+    lesson: what-is-consensus
+    step: 1
+  log:
+    name: log
+    definition: >-
+      The numbered sequence of commands that a node stores. Consensus makes the nodes agree on its contents and order.
+    lesson: what-is-consensus
+    step: 2
+    concept: log
+  entry:
+    name: entry
+    forms: [entries]
+    definition: >-
+      One item in a log. In Raft, it holds a command and the term in which the leader created it, and its position is
+      called its index.
+    lesson: what-is-consensus
+    step: 2
+    concept: entry
+  log-replication:
+    name: log replication
+    definition: >-
+      The process by which the leader copies its log entries to the followers.
+    lesson: what-is-consensus
+    step: 1
+    concept: replication
+  leader:
+    name: leader
+    definition: >-
+      The node that puts client commands in order and replicates them to the other nodes.
+    lesson: what-is-consensus
+    step: 1
+    concept: leader
+  follower:
+    name: follower
+    definition: >-
+      A node that stores the entries that the leader sends and responds to requests for its vote.
+    lesson: what-is-consensus
+    step: 1
+    concept: follower
+  majority:
+    name: majority
+    forms: [majorities]
+    definition: >-
+      More than half of the voting nodes, such as 2 of 3 or 3 of 5. Any two majorities have at least one node in common.
+    lesson: what-is-consensus
+    step: 3
+  quorum:
+    name: quorum
+    definition: >-
+      A set of nodes large enough to make a decision, defined so that any two quorums overlap. In all the protocols
+      here, a quorum is a majority.
+    lesson: what-is-consensus
+    step: 1
+  committed:
+    name: committed
+    definition: >-
+      Final: every future leader will have the entry, so it is safe to apply. A Raft leader commits an entry from its
+      own term once a majority stores it, which also commits all earlier entries.
+    lesson: what-is-consensus
+    step: 3
+    concept: committed
+  uncommitted:
+    name: uncommitted
+    definition: >-
+      Stored in a log but not yet committed. A later leader may either commit the entry or overwrite it.
+    lesson: what-is-consensus
+    step: 1
+  apply:
+    name: apply
+    forms: [applies, applied]
+    definition: >-
+      To execute a committed entry's command on the state machine. Nodes apply entries in log order.
+    lesson: what-is-consensus
+    step: 1
+    concept: apply
+  fault-tolerance:
+    name: fault tolerance
+    forms: [fault-tolerant, fault tolerant]
+    definition: >-
+      The ability to keep working when some nodes fail. A cluster of 2f+1 nodes tolerates f crashes, because the other
+      f+1 still form a quorum.
+    lesson: what-is-consensus
+    step: 1
+  leader-election:
+    name: leader election
+    definition: >-
+      The process by which the nodes choose a leader. In Raft, a candidate wins when a majority votes for it.
+    lesson: election
+    step: 1
+    concept: election
+  term:
+    name: term
+    definition: >-
+      A numbered period that begins with an election and has at most one leader. Terms only increase, so they reveal
+      which information is out of date.
+    lesson: election
+    step: 1
+    concept: term
+  candidate:
+    name: candidate
+    definition: >-
+      A node that has started an election and is asking the other nodes for their votes.
+    lesson: election
+    step: 2
+    concept: candidate
+  election-timeout:
+    name: election timeout
+    definition: >-
+      How long a follower waits without hearing from a leader before it starts an election.
+    lesson: election
+    step: 1
+  voted-for:
+    name: votedFor
+    definition: >-
+      The candidate that a Raft node voted for in its current term, if any. The node persists it so that it cannot vote
+      twice in one term.
+    lesson: election
+    step: 1
+  rpc:
+    name: RPC
+    definition: >-
+      Remote procedure call: a request from one node to another, together with its reply.
+    lesson: election
+    step: 2
+  request-vote:
+    name: RequestVote
+    definition: >-
+      The RPC with which a Raft candidate asks for a vote. It carries the candidate's term and the index and term of its
+      last entry.
+    lesson: election
+    step: 2
+    concept: vote
+  append-entries:
+    name: AppendEntries
+    definition: >-
+      The RPC with which a Raft leader replicates entries. Without entries, it serves as a heartbeat.
+    lesson: election
+    step: 7
+    concept: append
+  heartbeat:
+    name: heartbeat
+    definition: >-
+      A message that the leader sends at regular intervals so that its followers do not time out and start an election.
+    lesson: election
+    step: 7
+  failover:
+    name: failover
+    definition: >-
+      Replacing a failed leader with another node. The cluster cannot commit new writes until the failover is complete.
+    lesson: leader-crash
+    step: 1
+  election-restriction:
+    name: election restriction
+    definition: >-
+      Raft's rule that a node votes only for a candidate whose log is at least as up to date as its own. The later last
+      term wins; if the last terms are equal, the longer log wins.
+    lesson: leader-crash
+    step: 1
+    concept: restriction
+  commit-index:
+    name: commitIndex
+    definition: >-
+      The highest log index that a node knows to be committed. Followers learn it from the leader, so theirs can lag
+      behind.
+    lesson: leader-crash
+    step: 2
+    concept: commitIndex
+  crash-fault:
+    name: crash fault
+    definition: >-
+      A failure in which a node stops and loses its memory, but never sends false messages. It may restart later with
+      the contents of its disk.
+    lesson: leader-crash
+    step: 1
+  split-vote:
+    name: split vote
+    definition: >-
+      An election in which no candidate gets a majority. The term ends without a leader, and the next timeout starts a
+      new election.
+    lesson: split-vote
+    step: 6
+  randomized-timeout:
+    name: randomized timeout
+    forms: [randomized election timeout]
+    definition: >-
+      An election timeout picked at random from a range, so that one node usually times out first and split votes are
+      rare.
+    lesson: split-vote
+    step: 1
+  safety:
+    name: safety
+    definition: >-
+      The guarantee that nothing bad ever happens, such as two leaders in one term. Raft's safety does not depend on
+      timing.
+    lesson: timers
+    step: 1
+  liveness:
+    name: liveness
+    definition: >-
+      The guarantee that something good eventually happens, such as a write being committed. It requires a connected
+      quorum and timely messages.
+    lesson: timers
+    step: 1
+  partial-synchrony:
+    name: partial synchrony
+    forms: [partially synchronous]
+    definition: >-
+      The assumption that messages can be delayed arbitrarily for a while, but that the network eventually delivers them
+      within some time bound.
+    lesson: timers
+    step: 1
+  failure-detector:
+    name: failure detector
+    definition: >-
+      A mechanism that guesses which nodes have crashed, usually from missed heartbeats. It can be wrong, because a slow
+      node looks like a crashed one.
+    lesson: timers
+    step: 1
+  network-partition:
+    name: network partition
+    definition: >-
+      A network fault that splits the nodes into groups that cannot reach one another, although the nodes keep running.
+    lesson: partition
+    step: 1
+  leader-stickiness:
+    name: leader stickiness
+    definition: >-
+      A Raft extension in which a node disregards vote requests while it is hearing from a current leader, so an
+      outsider cannot force an election.
+    lesson: partition
+    step: 1
+  split-brain:
+    name: split brain
+    forms: [split-brain]
+    definition: >-
+      A failure in which two parts of a cluster both commit writes and their data diverges. Quorums prevent it, because
+      at most one side has a majority.
+    lesson: two-sides
+    step: 1
+  cap-theorem:
+    name: CAP theorem
+    forms: [CAP]
+    definition: >-
+      During a network partition, a system cannot be both linearizable and available on every node. Consensus protocols
+      stay consistent, so the minority side cannot serve requests.
+    lesson: two-sides
+    step: 1
+  stale-leader:
+    name: stale leader
+    definition: >-
+      A node that still thinks it is the leader after a new one has been elected. It cannot commit new writes, and it
+      steps down when it sees the higher term.
+    lesson: two-sides
+    step: 1
+  availability:
+    name: availability
+    definition: >-
+      A service's ability to respond to requests. A consensus cluster is available only while a quorum of nodes is
+      running and connected.
+    lesson: two-sides
+    step: 1
+  consistency-check:
+    name: consistency check
+    definition: >-
+      A Raft follower accepts new entries only if its log contains the preceding entry, with the same index and term.
+      Otherwise it rejects them, and the leader retries from an earlier index.
+    lesson: log-repair
+    step: 1
+  next-index:
+    name: nextIndex
+    definition: >-
+      The index of the next entry that a Raft leader will send to a follower. It starts as an optimistic guess and
+      decreases after a rejection.
+    lesson: log-repair
+    step: 4
+  match-index:
+    name: matchIndex
+    definition: >-
+      The highest index up to which a Raft leader knows that a follower's log matches its own. The leader uses it to
+      decide what is committed.
+    lesson: log-repair
+    step: 4
+  log-matching:
+    name: Log Matching
+    definition: >-
+      A Raft safety property: if two logs contain an entry with the same index and term, they are identical up to and
+      including that entry.
+    lesson: possible-logs
+    step: 1
+  persistent-state:
+    name: persistent state
+    definition: >-
+      The state that a node writes to disk before it replies, so that it survives a crash.
+    lesson: lost-vote
+    step: 1
+    concept: persistent
+  volatile-state:
+    name: volatile state
+    definition: >-
+      The state that a node keeps only in memory and rebuilds after a restart, such as its role and commitIndex.
+    lesson: lost-vote
+    step: 1
+  durable:
+    name: durable
+    forms: [durability]
+    definition: >-
+      Stored so that it survives a crash or a power failure. Data is durable only after the disk has finished writing
+      it.
+    lesson: lost-vote
+    step: 1
+  election-safety:
+    name: Election Safety
+    definition: >-
+      A Raft safety property: at most one leader is elected in each term.
+    lesson: lost-vote
+    step: 1
+  leader-completeness:
+    name: Leader Completeness
+    definition: >-
+      A Raft safety property: an entry that is committed in one term is in the log of every leader of a later term.
+    lesson: figure-8
+    step: 13
+  state-machine-safety:
+    name: State Machine Safety
+    definition: >-
+      A Raft safety property: no two nodes ever apply different entries at the same index.
+    lesson: figure-8
+    step: 14
+  no-op-entry:
+    name: no-op entry
+    forms: [no-op entries, no-op]
+    definition: >-
+      An entry that does not change the state machine. A new Raft leader can append one to commit entries from earlier
+      terms, and Multi-Paxos uses them to fill gaps.
+    lesson: figure-8
+    step: 1
+  snapshot:
+    name: snapshot
+    definition: >-
+      A saved copy of the state machine as of some log index. It replaces all the entries up to that index.
+    lesson: snapshots
+    step: 4
+  log-compaction:
+    name: log compaction
+    definition: >-
+      Discarding the entries that a snapshot covers, so that the log does not grow forever.
+    lesson: snapshots
+    step: 1
+  install-snapshot:
+    name: InstallSnapshot
+    definition: >-
+      The RPC with which a Raft leader sends its snapshot to a follower that needs entries the leader has already
+      discarded.
+    lesson: snapshots
+    step: 7
+    concept: snapshot
+  idempotent:
+    name: idempotent
+    forms: [idempotence, idempotency]
+    definition: >-
+      Having the same effect whether it runs once or several times. Setting x to 5 is idempotent; adding 1 to x is not.
+    lesson: the-client
+    step: 1
+  at-least-once:
+    name: at-least-once
+    definition: >-
+      The guarantee that a client gets by retrying until it receives a reply: the command takes effect, but possibly
+      more than once.
+    lesson: the-client
+    step: 1
+  exactly-once:
+    name: exactly-once
+    definition: >-
+      The guarantee that a command takes effect once, however often the client sends it. It combines retries with
+      deduplication.
+    lesson: the-client
+    step: 1
+  deduplication:
+    name: deduplication
+    forms: [deduplicate]
+    definition: >-
+      Recognizing a repeated request by its client id and sequence number, and returning the stored result instead of
+      executing it again.
+    lesson: the-client
+    step: 1
+  client-session:
+    name: client session
+    definition: >-
+      The state machine's record of a client's latest request and its result. It is replicated, so deduplication still
+      works after a failover.
+    lesson: the-client
+    step: 1
+  stale-read:
+    name: stale read
+    definition: >-
+      A read that returns an old value even though a newer write had completed before the read began.
+    lesson: stale-reads
+    step: 1
+  linearizability:
+    name: linearizability
+    forms: [linearizable]
+    definition: >-
+      The guarantee that every operation appears to take effect at one instant between its request and its reply, as if
+      there were a single copy of the data.
+    lesson: stale-reads
+    step: 1
+  read-index:
+    name: ReadIndex
+    definition: >-
+      A way to serve linearizable reads without writing to the log. The leader notes its commitIndex, confirms with a
+      quorum that it is still the leader, and replies once it has applied that index.
+    lesson: stale-reads
+    step: 9
+  lease:
+    name: lease
+    definition: >-
+      A period during which no other leader can be elected, so the leader can serve reads without contacting a quorum.
+      It is safe only if clock drift is bounded.
+    lesson: stale-reads
+    step: 10
+  clock-drift:
+    name: clock drift
+    definition: >-
+      The difference between the rates at which the nodes' clocks run.
+    lesson: stale-reads
+    step: 1
+  read-your-writes:
+    name: read-your-writes
+    definition: >-
+      The guarantee that a client's reads reflect all of its own earlier writes.
+    lesson: own-write
+    step: 1
+  monotonic-reads:
+    name: monotonic reads
+    definition: >-
+      The guarantee that once a client has read a value, it never reads an older one.
+    lesson: own-write
+    step: 1
+  latency:
+    name: latency
+    definition: >-
+      How long one message or operation takes. Committing a write takes at least one round trip from the leader to a
+      quorum.
+    lesson: more-servers
+    step: 1
+  throughput:
+    name: throughput
+    definition: >-
+      The number of operations that a system completes per second. Adding nodes does not raise write throughput, because
+      every node stores every write.
+    lesson: more-servers
+    step: 1
+  batching:
+    name: batching
+    definition: >-
+      Sending or persisting several entries together, so that they share the cost of one message or disk write.
+    lesson: more-servers
+    step: 1
+  sharding:
+    name: sharding
+    definition: >-
+      Splitting the data among several clusters, each with its own log and leader, so that they can handle writes in
+      parallel.
+    lesson: more-servers
+    step: 1
+  pre-vote:
+    name: PreVote
+    definition: >-
+      A Raft extension in which a node asks whether it could win an election before it increments its term. This keeps a
+      rejoining node from disrupting the cluster.
+    lesson: prevote
+    step: 1
+  check-quorum:
+    name: CheckQuorum
+    definition: >-
+      A Raft extension in which a leader steps down if it has not heard from a quorum within an election timeout.
+    lesson: check-quorum
+    step: 6
+  partial-connectivity:
+    name: partial connectivity
+    definition: >-
+      A network fault in which some links fail but the cluster does not split cleanly: two nodes may both reach a third,
+      but not each other.
+    lesson: partial-connectivity
+    step: 1
+  leadership-transfer:
+    name: leadership transfer
+    definition: >-
+      A planned handover in which the leader brings another node's log up to date and then asks that node to start an
+      election immediately.
+    lesson: leadership-transfer
+    step: 1
+  membership-change:
+    name: membership change
+    definition: >-
+      Adding or removing nodes while the cluster is running. It must never allow two quorums that do not overlap.
+    lesson: changing-members
+    step: 1
+  configuration:
+    name: configuration
+    definition: >-
+      The set of nodes that vote and count toward a quorum. Raft stores it in the log, and each node uses the latest one
+      it has, committed or not.
+    lesson: changing-members
+    step: 1
+  learner:
+    name: learner
+    definition: >-
+      In Raft, a node that receives the log but does not vote, usually while it catches up before joining. In Paxos, a
+      learner is any node that finds out which value was chosen.
+    lesson: changing-members
+    step: 3
+    protocols: [raft]
+  joint-consensus:
+    name: joint consensus
+    definition: >-
+      A transitional configuration in which every decision needs a majority of both the old and the new members. It lets
+      several nodes be replaced at once.
+    lesson: joint-consensus
+    step: 1
+  paxos:
+    name: Paxos
+    definition: >-
+      Leslie Lamport's consensus protocol, in which proposers use numbered ballots to get a value accepted by a quorum
+      of acceptors.
+    lesson: one-value
+    step: 1
+  single-decree-paxos:
+    name: single-decree Paxos
+    forms: [single-decree]
+    definition: >-
+      The basic form of Paxos, which chooses one value and never changes it.
+    lesson: one-value
+    step: 1
+  proposer:
+    name: proposer
+    definition: >-
+      A Paxos node that picks a ballot and tries to get a value chosen.
+    lesson: one-value
+    step: 1
+    concept: leader
+  acceptor:
+    name: acceptor
+    definition: >-
+      A Paxos node that responds to proposers. It persists the highest ballot it has promised and the last proposal it
+      has accepted.
+    lesson: one-value
+    step: 1
+    concept: follower
+  ballot:
+    name: ballot
+    forms: [proposal number]
+    definition: >-
+      The number that identifies one attempt by a Paxos proposer, also called the proposal number. A ballot is never
+      reused, even after a restart.
+    lesson: one-value
+    step: 2
+    concept: term
+  phase-1:
+    name: phase 1
+    definition: >-
+      The Prepare phase of Paxos. The proposer collects promises from a quorum and finds out which values those
+      acceptors have already accepted.
+    lesson: one-value
+    step: 1
+    concept: election
+    protocols: [paxos, multipaxos]
+  phase-2:
+    name: phase 2
+    definition: >-
+      The Accept phase of Paxos. The proposer asks the acceptors to accept the value with the highest ballot reported in
+      phase 1, or its own value if none was reported.
+    lesson: one-value
+    step: 1
+    concept: replication
+    protocols: [paxos, multipaxos]
+  chosen:
+    name: chosen
+    definition: >-
+      Accepted by a quorum in the same ballot. A value is chosen at that moment, whether or not any node knows it yet.
+    lesson: one-value
+    step: 10
+    concept: committed
+    protocols: [paxos, multipaxos]
+  agreement:
+    name: agreement
+    definition: >-
+      The consensus requirement that no two nodes decide on different values.
+    lesson: one-value
+    step: 1
+    protocols: [paxos, multipaxos]
+  validity:
+    name: validity
+    definition: >-
+      The consensus requirement that the decided value is one that was actually proposed.
+    lesson: one-value
+    step: 1
+  termination:
+    name: termination
+    definition: >-
+      The consensus requirement that every node that does not fail eventually decides. It is a liveness property.
+    lesson: one-value
+    step: 1
+  promise:
+    name: promise
+    definition: >-
+      An acceptor's commitment to reject all ballots lower than a given one. It is not a vote for any value.
+    lesson: promises
+    step: 1
+    concept: promise
+    protocols: [paxos, multipaxos]
+  livelock:
+    name: livelock
+    definition: >-
+      A state in which nodes keep working but make no progress, as when two proposers repeatedly preempt each other with
+      higher ballots.
+    lesson: duelling-proposers
+    step: 1
+  flp:
+    name: FLP
+    definition: >-
+      The result by Fischer, Lynch and Paterson that no deterministic consensus protocol can guarantee termination in an
+      asynchronous network if even one node may crash.
+    lesson: duelling-proposers
+    step: 1
+  multi-paxos:
+    name: Multi-Paxos
+    definition: >-
+      Paxos run once for each slot of a log. A stable leader runs phase 1 once for all slots, so each new command needs
+      only phase 2.
+    lesson: log-of-decisions
+    step: 1
+  slot:
+    name: slot
+    definition: >-
+      A position in a Multi-Paxos log. Each slot is decided separately, so slots can be chosen out of order.
+    lesson: log-of-decisions
+    step: 1
+    concept: index
+  gap:
+    name: gap
+    definition: >-
+      A Multi-Paxos slot with no known chosen value, followed by one that has a value. Later slots cannot be applied
+      until the gap is filled.
+    lesson: gaps
+    step: 2
+    protocols: [paxos, multipaxos]
+  zab:
+    name: ZAB
+    forms: [Zab]
+    definition: >-
+      ZooKeeper Atomic Broadcast, the protocol that replicates ZooKeeper's data. After an election, it has three phases:
+      discovery, synchronization and broadcast.
+    lesson: four-phases
+    step: 1
+  atomic-broadcast:
+    name: atomic broadcast
+    definition: >-
+      Delivering the same messages to all nodes in the same order. It is equivalent to consensus.
+    lesson: four-phases
+    step: 1
+  epoch:
+    name: epoch
+    definition: >-
+      The number that identifies one ZAB leader's period in office. Each new leader establishes a higher epoch.
+    lesson: four-phases
+    step: 1
+    concept: term
+  zxid:
+    name: zxid
+    definition: >-
+      A ZAB transaction id: the leader's epoch and a counter. Zxids are ordered by epoch first, then by counter.
+    lesson: four-phases
+    step: 1
+    concept: index
+  primary-order:
+    name: primary order
+    definition: >-
+      ZAB's guarantee that a leader's transactions are delivered in the order it proposed them, and after any delivered
+      transactions from earlier epochs.
+    lesson: four-phases
+    step: 1
+  discovery:
+    name: discovery
+    definition: >-
+      The ZAB phase in which a quorum accepts the prospective leader's new epoch and reports how recent its histories
+      are.
+    lesson: four-phases
+    step: 1
+    protocols: [zab]
+  synchronization:
+    name: synchronization
+    definition: >-
+      The ZAB phase in which the new leader makes a quorum's logs match its own before it proposes anything new.
+    lesson: four-phases
+    step: 1
+    protocols: [zab]

@@ -1,0 +1,75 @@
+"""Glossary terms in lessons, on the glossary page and in the home page's search."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from raftviz.lessons.glossary import glossary
+
+pytestmark = pytest.mark.usefixtures("context_pool")
+
+TERMS = {term["id"]: term for term in glossary("en")}
+
+
+def step_url(term_id):
+    return "/lesson/{lesson}?step={step}".format(**TERMS[term_id])
+
+
+def word(page, term_id):
+    return page.locator(f'[data-glossary="{term_id}"]')
+
+
+def test_definition_opens_on_hover_and_focus(open_room):
+    page = open_room(step_url("term")).page
+    tooltip = page.get_by_role("tooltip")
+    word(page, "term").hover()
+    expect(tooltip).to_contain_text(TERMS["term"]["definition"])
+    expect(tooltip).to_contain_text("Paxos: ballot")
+    page.mouse.move(0, 0)
+    expect(tooltip).to_be_hidden()
+
+    word(page, "term").focus()
+    expect(word(page, "term")).to_have_accessible_description(re.compile("numbered period"))
+    page.keyboard.press("Escape")
+    expect(tooltip).to_be_hidden()
+    expect(word(page, "term")).to_be_focused()
+
+
+def test_definition_opens_on_tap_and_fits_a_phone(open_room):
+    phone = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
+    page = open_room(step_url("node"), **phone).page
+    word(page, "node").tap()
+    expect(page.get_by_role("tooltip")).to_be_in_viewport(ratio=1)
+    page.locator(".lesson-title").tap()
+    expect(page.get_by_role("tooltip")).to_be_hidden()
+
+
+def test_only_the_first_use_in_a_lesson_is_marked(open_room):
+    room = open_room("/lesson/election")
+    expect(word(room.page, "leader")).to_have_count(1)
+    word(room.page, "leader").focus()
+    room.page.evaluate("raftviz.dispatch({type: 'lessonStep', index: 1})")
+    expect(word(room.page, "candidate")).to_have_count(1)
+    expect(room.page.locator(".lesson-text")).to_contain_text("leader")
+    expect(word(room.page, "leader")).to_have_count(0)
+    expect(room.page.get_by_role("tooltip")).to_be_hidden()
+
+
+def test_search_leads_to_a_term_and_on_to_its_lesson_step(context, server):
+    page = context().new_page()
+    page.goto(f"{server.url}/?lang=en&q=Split+Brain")
+    results = page.get_by_role("region", name="Glossary terms")
+    results.get_by_role("link", name="split brain").click()
+    entry = page.locator(":target")
+    expect(entry).to_contain_text(TERMS["split-brain"]["definition"])
+    expect(page.locator(".glossary dt")).to_have_count(len(TERMS))
+    entry.get_by_role("link").click()
+    expect(word(page, "split-brain")).to_be_visible()
+
+
+def test_chinese_glossary_gives_the_english_names(context, server):
+    page = context().new_page()
+    page.goto(f"{server.url}/glossary?lang=zh")
+    expect(page.locator("#quorum dt")).to_have_text("法定人数 quorum")
+    expect(page.locator("#term li")).to_have_text(["Raft 任期", "Paxos 提案编号", "ZAB 纪元"])

@@ -1,0 +1,41 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { matchingTerms } from '../../../static/js/catalog/search.js';
+import { createTermFinder } from '../../../static/js/lib/glossary.js';
+
+const term = (id, name, more = {}) => ({ id, name, forms: [], protocols: [], ...more });
+const TERMS = [
+  term('log-compaction', 'log compaction'),
+  term('log', 'log'),
+  term('entry', 'entry', { forms: ['entries'] }),
+  term('promise', 'promise', { protocols: ['paxos'] }),
+  term('leader', '领导者'),
+  term('leader-election', '领导者选举'),
+];
+const found = (text, protocol = 'raft') =>
+  createTermFinder(TERMS, protocol)(text).map(({ term, start, end }) => `${term.id}:${text.slice(start, end)}`);
+
+test('the longest term wins, even across a line break', () => {
+  assert.deepEqual(found('Log\ncompaction shortens a log.'), ['log-compaction:Log\ncompaction', 'log:log']);
+});
+
+test('plurals match, but parts of words do not', () => {
+  assert.deepEqual(found('The logs have entries; a catalog is logical.'), ['log:logs', 'entry:entries']);
+});
+
+test('Chinese terms need no word boundaries', () => {
+  assert.deepEqual(found('领导者选举选出领导者，写入log'), ['leader-election:领导者选举', 'leader:领导者', 'log:log']);
+});
+
+test('an ambiguous word matches only in its own protocol', () => {
+  assert.deepEqual(found('a promise'), []);
+  assert.deepEqual(found('a promise', 'paxos'), ['promise:promise']);
+});
+
+test('a search lists the closest term first and accepts plurals and English ids', () => {
+  const ids = (typed) => matchingTerms(TERMS, typed).map(({ id }) => id);
+  assert.deepEqual(ids('LOGS'), ['log', 'log-compaction']);
+  assert.deepEqual(ids('leader election'), ['leader-election']);
+  assert.deepEqual(ids('  '), []);
+});
