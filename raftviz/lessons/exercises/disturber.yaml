@@ -1,15 +1,16 @@
 id: disturber
-title: A node comes back
-summary: A node that was cut off comes back and deposes a healthy leader.
+title: A disruptive node
+summary: A node rejoins after a partition and deposes a healthy leader.
 needs: [prevote]
 cluster: {nodes: 3, timers: manual, timing: {latency: [12, 12]}}
 steps:
   - title: Your task
     say: |
-      Three nodes, node1 leads. node3 is cut off for a while. When it is
-      back, node1 steps down, although nothing was wrong with it, and
-      nobody leads. (Then write `options: {pre_vote: true}` into
-      `cluster`. Why does node1 go on leading now?)
+      There are three nodes. Make node1 the leader, then isolate node3 for a
+      while. When node3 rejoins, it should force the healthy leader to step
+      down and leave the cluster without a leader. (Then add
+      `options: {pre_vote: true}` to `cluster`. Why does node1 remain the
+      leader now?)
     do:
       - settle: true
     expect:

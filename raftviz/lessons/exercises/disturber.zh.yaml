@@ -1,6 +1,6 @@
-title: 断开的节点回来了
-summary: 断开过的节点回来，让一个好好的领导者下台。
+title: 扰乱集群的节点
+summary: 一个节点在分区后重新连上，迫使正常的领导者退位。
 steps:
   - title: 你的任务
     say: |
-      三个节点，node1 领导。node3 断开了一阵。等它回来，node1 就卸任了，尽管 node1 什么问题也没有；此后没有领导者。（做完后在 `cluster` 里写上 `options: {pre_vote: true}`。为什么这次 node1 一直在领导？）
+      有三个节点。先让 node1 成为领导者，再把 node3 隔离一段时间。node3 重新连上后，应当迫使正常的领导者退位，使集群没有领导者。（做完后在 `cluster` 里加上 `options: {pre_vote: true}`。为什么这次 node1 一直是领导者？）

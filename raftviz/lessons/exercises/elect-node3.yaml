@@ -1,14 +1,14 @@
 id: elect-node3
 title: Make node3 the leader
-summary: node3 leads, with the votes of both others.
+summary: node3 wins an election with votes from both of the other nodes.
 needs: [election]
 cluster: {nodes: 3, timers: manual, timing: {latency: [12, 12]}}
 steps:
   - title: Your task
     say: |
-      Three nodes, no leader. Make node3 the leader of term 1, with the
-      votes of both others. (`timeout` lets a node's election timer run
-      out, and `settle` lets all messages arrive.)
+      There are three nodes and no leader. Make node3 the leader for term 1,
+      with votes from both of the other nodes. (`timeout` fires a node's
+      election timer, and `settle` delivers all messages.)
     do:
       - settle: true
     expect:

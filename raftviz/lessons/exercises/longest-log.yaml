@@ -1,14 +1,15 @@
 id: longest-log
 title: The longest log loses
-summary: The node with the longest log gets no vote but its own.
+summary: The node with the longest log gets only its own vote.
 needs: [log-repair]
 cluster: {nodes: 3, timers: manual, timing: {latency: [12, 12]}}
 steps:
   - title: Your task
     say: |
-      Three nodes. node1's log holds a=1, b=1 and c=1, and both other
-      logs hold only x=2. node1 asks for votes in a newer term than
-      theirs, and both refuse. (What counts besides the length?)
+      There are three nodes. Get a=1, b=1 and c=1 into node1's log, and only
+      x=2 into the other two logs. Then have node1 request votes in a higher
+      term than theirs. Both should deny their votes. (What matters besides
+      a log's length?)
     do:
       - settle: true
     expect:

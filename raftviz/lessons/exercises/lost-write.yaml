@@ -1,14 +1,15 @@
 id: lost-write
 title: A write that disappears
-summary: A write disappears from every log, and no promise is broken.
+summary: A write disappears from every log without a safety violation.
 needs: [log-repair]
 cluster: {nodes: 3, timers: manual, timing: {latency: [12, 12]}}
 steps:
   - title: Your task
     say: |
-      Three nodes. ann writes x=1 to node1, the leader, and the change
-      ends up in no log at all. All three logs hold x=2 from ben
-      instead. No promise may be broken.
+      There are three nodes. Have Ann (`client: ann`) write x=1 to node1,
+      the leader, and make that entry disappear. All three logs should end
+      up with only x=2, written by Ben (`client: ben`). Do not violate any
+      safety property.
     do:
       - settle: true
     expect:

@@ -1,14 +1,14 @@
 id: old-read
-title: An answer that is too old
-summary: A client reads a value that is no longer true.
+title: A stale read
+summary: A client reads a value that has already been overwritten.
 needs: [stale-reads]
 cluster: {nodes: 3, timers: manual, timing: {latency: [12, 12]}}
 steps:
   - title: Your task
     say: |
-      Three nodes, node1 leads. x was 1 and is 2 now, and whoever asks
-      node1 reads 2. But ann asks node3, which answers from its own
-      store (a `read` with `mode: local`), and she still reads 1.
+      There are three nodes. Make node1 the leader, and set x to 1 and then
+      to 2. Now have Ann (`client: ann`) read x from node3's own store (a
+      `read` with `mode: local`). She should still get 1.
     do:
       - settle: true
     expect:

@@ -1,6 +1,6 @@
-title: 过时的答复
-summary: 客户端读到一个已经过时的值。
+title: 一次过期读
+summary: 客户端读到一个已被覆盖的值。
 steps:
   - title: 你的任务
     say: |
-      三个节点，node1 领导。x 原来是 1，现在是 2，问 node1 的都会读到 2。ann 却去问 node3，而 node3 直接用自己的数据答复（`read` 加上 `mode: local`），所以她读到的仍是 1。
+      有三个节点。让 node1 成为领导者，把 x 先设为 1，再设为 2。然后让 Ann（`client: ann`）直接从 node3 的本地存储读取 x（`read` 加上 `mode: local`）。她读到的应当仍是 1。

@@ -1,13 +1,14 @@
 id: split-vote
 title: A term without a leader
-summary: Two candidates get two votes each, and nobody leads.
+summary: Two candidates get two votes each, so neither one wins.
 needs: [split-vote]
 cluster: {nodes: 4, timers: manual, timing: {latency: [12, 12]}}
 steps:
   - title: Your task
     say: |
-      Four nodes. Let node1 and node2 stand against each other in term
-      1. node3 votes for node1 and node4 for node2, so nobody leads.
+      There are four nodes. Make node1 and node2 candidates in term 1. Have
+      node3 vote for node1 and node4 vote for node2, so that the election
+      ends in a split vote.
     do:
       - settle: true
     expect:

@@ -1,13 +1,14 @@
 id: two-leaders
 title: Two leaders at once
-summary: Two nodes lead at the same time, in different terms.
+summary: Two nodes are leaders at the same time, in different terms.
 needs: [two-sides]
 cluster: {nodes: 5, timers: manual, timing: {latency: [12, 12]}}
 steps:
   - title: Your task
     say: |
-      Five nodes. Let node1 lead term 1 and node2 lead term 2, both at
-      the same time. Which of them can still commit a new write?
+      There are five nodes. Make node1 the leader for term 1 and node2 the
+      leader for term 2, both at the same time. Which of them can still
+      commit a new write?
     do:
       - settle: true
     expect:
