@@ -457,7 +457,7 @@
  * @property {string|null} room The room id, for links; null until the room is open.
  * @property {string|null} error The latest error message for the user.
  * @property {string|null} notice An informational message for the user.
- * @property {string|null} stallReason The reason that all rooms have stalled, while that lasts.
+ * @property {string|null} warning A problem that lasts, such as an unsaved room or stalled rooms.
  * @property {Mark[]} marks The timeline marks, sorted by p. The array grows in place, so also compare `last` to detect
  *   changes.
  * @property {number} reveal The furthest event shown so far.
@@ -538,6 +538,7 @@
  *   | {type: 'escape'}
  *   | {type: 'answer', step: number, choice: number}
  *   | {type: 'dismissError'}
+ *   | {type: 'dismissWarning'}
  *   | {type: 'redo'}
  *   | {type: 'rename', id: string, name: string}
  *   | {type: 'outcome', step: number}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import resource
 import signal
 from collections.abc import Callable
 from pathlib import Path
@@ -185,10 +186,13 @@ def test_vote_is_confirmed_only_after_a_killed_server_returns(
     student.wait_for("model.connection !== 'open'")
     student.page.locator(".class-choice").first.click()
     expect(status).to_contain_text("has not been submitted")
+    vote = student.page.locator(".class-choice[data-mine]")
+    expect(vote).to_have_css("border-top-style", "dashed")
     start_server(port=server.port, **settings)
     student.wait_for(
         "Object.keys(model.classroom.votes).length > 0 && !model.classroom.pendingVote"
     )
+    expect(vote).to_have_css("border-top-style", "solid")
     expect(teacher.page.locator(".class-answered")).to_contain_text("1 of 1")
     assert student.model(f"lesson.steps[{step}].predict.answer") is None
 
@@ -219,3 +223,83 @@ def test_student_without_the_teacher_key_gets_feedback(
     room.wait_for("model.aside")
     room.page.reload()
     expect(room.page.locator(".feedback")).to_have_text(feedback)
+
+
+@pytest.mark.slow
+def test_end_dialog_offers_answers_after_a_vote_and_saves_them_once(
+    context: Context, start_server: Callable[..., Server], tmp_path: Path
+) -> None:
+    server = start_server(port=5470, RAFTVIZ_DATA=str(tmp_path))
+    teacher, code = teach(context, server, "/sandbox?nodes=3&play=no")
+    student = join(context().new_page(), server, code)
+    teacher.page.evaluate(
+        "raftviz.dispatch({type: 'askClass', question: {text: 'Which?', choices: ['a', 'b']}})"
+    )
+    teacher.wait_for("model.classroom.question !== null")
+    teacher.page.locator(".class-code").click()
+    teacher.press("End the class and delete the room")
+    dialog = teacher.page.get_by_role("dialog", name="End the class?")
+    expect(dialog).to_contain_text("This deletes the room and its run.")
+    student.page.locator(".class-choice").first.click()
+    expect(dialog).to_contain_text("Save the answers first")
+
+    downloads: list[str] = []
+    teacher.page.on("download", lambda download: downloads.append(download.url))
+    server.stop(signal.SIGKILL)
+    teacher.wait_for("model.connection === 'reconnecting'")
+    for _ in range(3):
+        dialog.get_by_role("button", name="Save all answers").press("Enter")
+    expect(dialog.get_by_role("status")).to_contain_text("Waiting for the server")
+    with teacher.page.expect_download():
+        start_server(port=server.port, RAFTVIZ_DATA=str(tmp_path))
+    expect(dialog.get_by_role("status")).to_contain_text("downloads")
+    teacher.do("crash: 'node1'")  # A round trip, by which any other download has begun.
+    assert len(downloads) == 1
+
+
+@pytest.mark.slow
+def test_sign_in_marks_a_wrong_key_and_survives_a_double_click(
+    context: Context, start_server: Callable[..., Server]
+) -> None:
+    server = start_server(RAFTVIZ_TEACHER_KEY="open sesame")
+    page = context(**PHONE).new_page()
+    rejected = page.request.post(f"{server.url}/teacher", form={"key": "wrong"})
+    assert 'aria-invalid="true"' in rejected.text()
+    for width in (320, 390, 1366):
+        page.set_viewport_size({"width": width, "height": 844})
+        page.goto(f"{server.url}/teacher")
+        page.get_by_label("Teacher key").fill("open sesame")
+        sign_in = page.get_by_role("button", name="Sign in")
+        before = sign_in.bounding_box()
+        sign_in.click()
+        sign_out = page.get_by_role("button", name="Sign out")
+        after = sign_out.bounding_box()
+        assert before and after and after["y"] >= before["y"] + before["height"], width
+        sign_out.click()
+        expect(sign_in).to_be_visible()
+
+
+@pytest.mark.slow
+def test_unsaved_warning_stays_until_the_room_is_saved_or_it_is_dismissed(
+    open_room: Callable[..., Room], start_server: Callable[..., Server], tmp_path: Path
+) -> None:
+    server = start_server(RAFTVIZ_DATA=str(tmp_path))
+    unlimited = resource.RLIM_INFINITY
+    resource.prlimit(server.process.pid, resource.RLIMIT_FSIZE, (1, unlimited))
+    room = open_room("/sandbox?nodes=3", url=server.url, **PHONE)
+    warning = room.page.get_by_role("alert").filter(has_text="not saved yet")
+    expect(warning).to_be_visible()
+    room.do("crash: 'node1'")
+    room.page.evaluate("raftviz.dispatch({type: 'dismissError'})")  # As when a notice times out.
+    room.wait_until_drawn()
+    bar, header = warning.bounding_box(), room.page.get_by_role("banner").bounding_box()
+    assert bar and header and bar["y"] >= header["y"] + header["height"]
+    warning.get_by_role("button", name="Dismiss").click()
+    expect(warning).to_be_hidden()
+
+    room.page.reload()
+    room.wait_until_open()
+    expect(warning).to_be_visible()
+    resource.prlimit(server.process.pid, resource.RLIMIT_FSIZE, (unlimited, unlimited))
+    room.do("restart: 'node1'")
+    expect(warning).to_be_hidden()

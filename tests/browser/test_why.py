@@ -97,3 +97,23 @@ def test_snapshot_shows_its_cause(open_room: Open) -> None:
     expect(room.page.get_by_role("heading", name="Why did this happen?")).to_be_visible()
     expect(chain(room).first).to_contain_text("node1")
     expect(chain(room).filter(has_text="takes a snapshot of its state machine")).to_have_count(1)
+
+
+def test_double_click_runs_one_fix(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=21")
+    room.do("crash: 'node1'")
+    room.page.get_by_role("tab", name="Why?").click()
+    room.press("Nothing happens. Why?")
+    fix = room.button("Do it now").first
+    expect(fix).to_be_visible()
+    last = room.model("last")
+    fix.evaluate("(button) => button.dispatchEvent(new MouseEvent('click', {detail: 2}))")
+    room.do("crash: 'node2'")
+    kinds = room.model(f"events.filter((e) => e.seq > {last}).map((e) => e.kind)")
+    assert kinds.count("command") == 1, "a second click that lands on a new fix is ignored"
+
+
+def test_focus_moves_from_a_log_cell_to_its_explanation(open_room: Open) -> None:
+    room = open_room("/lesson/partition?step=9")
+    room.page.get_by_role("list", name="Log of node1").get_by_role("listitem").first.press("Enter")
+    expect(room.page.get_by_role("group", name="Why?")).to_be_focused()

@@ -6,7 +6,7 @@
  */
 
 import { choiceOrder } from '../lib/choice_order.js';
-import { attr, hide, html, keyed, style, text } from '../lib/dom.js';
+import { attr, firstClickOnly, hide, html, keyed, style, text } from '../lib/dom.js';
 import { gradeChoice } from '../lib/choice_verdict.js';
 import { nextButton } from '../lib/next_button.js';
 import { t } from '../lib/i18n.js';
@@ -104,7 +104,7 @@ export function createQuestionCard(dispatch, save, richText) {
     type: 'button',
     onclick: () => dispatch({ type: 'closeQuestion' }),
   });
-  const table = html('button', { type: 'button', text: t('class.table'), onclick: save });
+  const table = html('button', { type: 'button', text: t('class.table'), onclick: firstClickOnly(save) });
   const away = html('button', {
     type: 'button',
     text: t('class.dismiss'),
@@ -170,6 +170,7 @@ export function createQuestionCard(dispatch, save, richText) {
       attr(button, 'data-mark', mark);
       text(reason, explanation);
       attr(button, 'data-mine', mine);
+      attr(button, 'data-pending', mine && isPending);
       /** @type {HTMLButtonElement} */ (button).disabled = !open || !isViewer;
     },
   );
@@ -208,6 +209,7 @@ export function createQuestionCard(dispatch, save, richText) {
             : t('class.closed', { count: answered })
           : t('class.counts', { count: answered, people: Math.max(people, answered) }),
       );
+      attr(statusText, 'data-unsent', isViewer && question.open && voteStatus(model, question) === 'class.unsent');
       // A question typed by the teacher has no correct answer.
       text(close, t(question.right === undefined && !own ? 'class.close.results' : 'class.close'));
       const offered = buttonsOf(model, question);

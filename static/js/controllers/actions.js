@@ -446,8 +446,10 @@ export function createHandlers({
       uiState.answers = { ...uiState.answers, [step]: choice };
       lessonPlayer.answered(step, now());
     },
+    dismissWarning() {
+      uiState.warning = null;
+    },
     dismissError() {
-      if (!uiState.error && !uiState.notice) uiState.stallReason = null;
       uiState.error = null;
       uiState.notice = null;
     },

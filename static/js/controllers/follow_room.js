@@ -175,7 +175,6 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
   return {
     opened(response, rejoined) {
       uiState.room = response.room;
-      uiState.stallReason = null;
       if (rejoined && !store.lesson()) catchUp(isInSync(lastBeforeDisconnect));
       if (rejoined) onPlaybackChange(response.playing);
       else onFirstOpen(response);
@@ -183,6 +182,8 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     },
     connection(connection, message) {
       uiState.connection = connection;
+      // Do not clear it on joining: a new warning can arrive while the join response is being decompressed.
+      if (connection !== 'open') uiState.warning = null;
       if (connection === 'reconnecting') {
         player.drain();
         wasPlaying = false;
@@ -210,7 +211,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     },
     playing: onPlaybackChange,
     notice(message, lasts) {
-      if (lasts !== undefined) uiState.stallReason = lasts ? message : null;
+      if (lasts !== undefined) uiState.warning = lasts ? message : null;
       if (!lasts) uiState.notice = message;
       changed();
     },

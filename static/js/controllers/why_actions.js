@@ -26,6 +26,7 @@ import { questionSeq, waitsFor } from '../store/waits.js';
 export function createWhyActions({ store, player, lessonPlayer, uiState, room, changed }, gesture) {
   /** Cached diagnosis requests, by moment. @type {Map<string, Promise<Wait[]>>} */
   const cache = new Map();
+  let isApplyingHint = false;
 
   /** @param {Question} question The question. Its answer is discarded if another question is asked in the meantime. */
   function fetchDiagnosis(question) {
@@ -82,13 +83,16 @@ export function createWhyActions({ store, player, lessonPlayer, uiState, room, c
     applyHint({ commands }) {
       const { question } = uiState;
       // A fix suggested for another moment could be harmful at this one.
-      if (!question || questionSeq(question) !== player.seq()) return;
+      if (isApplyingHint || !question || questionSeq(question) !== player.seq()) return;
+      isApplyingHint = true;
       const manualTimers = store.session()?.timers === 'manual';
-      void gesture(manualTimers ? commands.flatMap((command) => [command, { settle: true }]) : commands).then(() => {
-        if (uiState.question === question) {
-          why({ question: /** @type {Question} */ ({ ...question, at: player.journal().last() }) });
-        }
-      });
+      void gesture(manualTimers ? commands.flatMap((command) => [command, { settle: true }]) : commands)
+        .finally(() => (isApplyingHint = false))
+        .then(() => {
+          if (uiState.question === question) {
+            why({ question: /** @type {Question} */ ({ ...question, at: player.journal().last() }) });
+          }
+        });
     },
   };
 }

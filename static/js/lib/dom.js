@@ -196,3 +196,14 @@ export function keyed(parent, keyOf, create, update, { recycle = false } = {}) {
     children = next;
   };
 }
+
+/**
+ * Wraps a click handler so that a double-click or triple-click calls it once.
+ * @param {() => void} handler
+ * @returns {(event: UIEvent) => void}
+ */
+export function firstClickOnly(handler) {
+  return (event) => {
+    if (event.detail <= 1) handler();
+  };
+}

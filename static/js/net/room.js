@@ -44,8 +44,8 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
  * @property {(oldLast: number) => void} grew Called when the active branch has new events or its time has advanced.
  * @property {() => void} switched Called when the active branch changes.
  * @property {(playing: Playing) => void} playing
- * @property {(message: string, lasts?: boolean) => void} notice `lasts` is true when all rooms have stalled, and false
- *   when they resume.
+ * @property {(message: string, lasts?: boolean) => void} notice `lasts` is true when a lasting problem begins, and
+ *   false when it ends.
  */
 
 /**
@@ -68,6 +68,12 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
  * @property {() => void} again Retries immediately, if the server was busy or opening was stopped.
  * @property {(next: JoinOptions) => void} resumeRun Joins a replacement for a room that no longer exists.
  */
+
+/**
+ * The kinds of notice that begin or end a lasting problem but have no `lasts` field.
+ * @type {Record<string, boolean|undefined>}
+ */
+const LASTS = { 'room.unsaved': true, 'room.saved': false };
 
 /** How long a request waits for the room to be joined before it fails as offline, ms. */
 const JOIN_TIMEOUT = 10_000;
@@ -340,7 +346,7 @@ export function createRoom(
     PUSH.role,
     afterJoin(() => listeners.dismissed?.()),
   );
-  link.on(PUSH.notice, (payload) => listeners.notice(describeError(payload), payload.lasts));
+  link.on(PUSH.notice, (payload) => listeners.notice(describeError(payload), payload.lasts ?? LASTS[payload.kind]));
   link.on(PUSH.gone, (payload) => {
     if (payload.kind === 'gone.class') listeners.ended?.();
     finish(describeError(payload));

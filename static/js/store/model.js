@@ -30,7 +30,7 @@ import { createTimeWindows } from './time_window.js';
  *   Model,
  *   (
  *     | 'selection' | 'question' | 'waits' | 'observer' | 'tool' | 'connection' | 'reason' | 'savedRunKind' | 'room'
- *     | 'error' | 'notice' | 'stallReason' | 'compare' | 'toOtherModel' | 'answers' | 'theme' | 'pointed' | 'moments'
+ *     | 'error' | 'notice' | 'warning' | 'compare' | 'toOtherModel' | 'answers' | 'theme' | 'pointed' | 'moments'
  *     | 'classroom' | 'tab' | 'parallelRun'
  *   )
  * > & import('./lesson_screen.js').Reader & {
@@ -70,7 +70,7 @@ export function createUiState() {
     room: null,
     error: null,
     notice: null,
-    stallReason: null,
+    warning: null,
     compare: null,
     toOtherModel: null,
     parallelRun: null,

@@ -94,6 +94,7 @@ export function listenToQuestions(dispatch, page = document) {
   });
   item.addEventListener('click', () => {
     close();
+    opener?.focus();
     dispatch({ type: 'ask', about: topicAt(opener) });
   });
 }

@@ -1,11 +1,11 @@
 /**
- * Error and connection status: a banner for errors and notices, a banner for a lost connection, and an overlay that
- * covers the page when the room is unavailable.
+ * Error and connection status: a banner for errors and notices, a banner for a lost connection, a bar for a lasting
+ * warning, and an overlay that covers the page when the room is unavailable.
  *
  * @module views/status
  */
 
-import { attr, html, text } from '../lib/dom.js';
+import { attr, hide, html, text } from '../lib/dom.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { icon } from './parts/icons.js';
@@ -112,7 +112,25 @@ export function createStatus(root, dispatch) {
       [icon('close')],
     ),
   ]);
+  const warningText = html('p');
+  const warningBar = html('div', { class: 'warning-bar', hidden: true, role: 'alert' }, [
+    warningText,
+    html(
+      'button',
+      {
+        class: 'icon quiet',
+        type: 'button',
+        'aria-label': t('banner.dismiss'),
+        onclick: () => {
+          dismiss(warningBar);
+          dispatch({ type: 'dismissWarning' });
+        },
+      },
+      [icon('close')],
+    ),
+  ]);
   root.append(connectionBanner, banner, overlay);
+  document.querySelector('.desk')?.before(warningBar);
   overlay.addEventListener('keydown', (event) => {
     if (event.key !== 'Escape' || inspectButton.hidden) return;
     event.stopPropagation();
@@ -214,15 +232,13 @@ export function createStatus(root, dispatch) {
         drawOverlay(model);
         drawConnectionBanner(model);
       }
-      if (
-        previous?.error !== model.error ||
-        previous.notice !== model.notice ||
-        previous.stallReason !== model.stallReason
-      ) {
+      hide(warningBar, !model.warning);
+      text(warningText, model.warning ?? '');
+      if (previous?.error !== model.error || previous.notice !== model.notice) {
         clearTimeout(timer);
         if (model.error || model.notice)
           timer = window.setTimeout(() => dispatch({ type: 'dismissError' }), BANNER_DURATION);
-        const bodyText = model.error && isFormOpen() ? null : (model.error ?? model.notice ?? model.stallReason);
+        const bodyText = model.error && isFormOpen() ? null : (model.error ?? model.notice);
         banner.hidden = !bodyText;
         attr(banner, 'data-tone', model.error ? 'bad' : 'info');
         text(message, bodyText ?? '');

@@ -133,9 +133,16 @@ export function createTabs(root, dispatch) {
 
   /** @param {string} id */
   function openTab(id) {
+    const button = buttons[TABS.findIndex(([each]) => each === id)];
+    const focused = document.activeElement;
     selectTab(id);
     sheet.expand();
-    reveal(buttons[TABS.findIndex(([each]) => each === id)]);
+    reveal(button);
+    // Hiding the panel that has focus would drop it to the body.
+    if (focused?.closest('[hidden]')) {
+      const content = document.getElementById(id)?.querySelector('[tabindex="0"]');
+      (content instanceof HTMLElement ? content : button).focus({ preventScroll: true });
+    }
   }
 
   /** @param {HTMLElement} button The tab to center, by scrolling only the tab list. */

@@ -143,6 +143,8 @@ async function pageInRoom(role) {
     rest: () => callbacks.playing({ on: false, rate: RATE, why: 'quiet' }),
     /** Simulates a notice that rooms have stalled or resumed. @param {boolean} lasts */
     still: (lasts) => callbacks.notice({ message: lasts ? 'rooms have stalled' : 'rooms have resumed', lasts }),
+    /** Simulates a notice from the server. @param {string} kind */
+    notify: (kind) => callbacks.notice({ message: kind, kind }),
     /** @param {number} ms */
     async breakFor(ms, meanwhile = () => {}) {
       callbacks.disconnect(null);
@@ -214,16 +216,26 @@ test('shows a notice when the cluster is idle, covering both runs in a compariso
   }
 });
 
+test('warns about an unsaved room until it is saved', async () => {
+  const { notify, uiState } = await pageInRoom('presenter');
+  notify('room.unsaved');
+  assert.deepEqual([uiState.notice, uiState.warning], [null, 'room.unsaved']);
+  notify('another');
+  assert.deepEqual([uiState.notice, uiState.warning], ['another', 'room.unsaved']);
+  notify('room.saved');
+  assert.deepEqual([uiState.notice, uiState.warning], ['room.saved', null]);
+});
+
 test('shows a stall notice until rooms resume or the page reconnects', async () => {
   const page = await pageInRoom('viewer');
-  const messages = () => [page.uiState.notice, page.uiState.stallReason];
+  const messages = () => [page.uiState.notice, page.uiState.warning];
   page.still(true);
   assert.deepEqual(messages(), [null, 'rooms have stalled']);
   page.still(false);
   assert.deepEqual(messages(), ['rooms have resumed', null]);
   page.still(true);
   await page.breakFor(SHORT);
-  assert.equal(page.uiState.stallReason, null);
+  assert.equal(page.uiState.warning, null);
 });
 
 test("after a reconnect, switches to the room's branch unless the user is visiting another", async () => {

@@ -158,6 +158,20 @@ test('runs a suggested fix only at the diagnosed event, then repeats the questio
   assert.deepEqual([uiState.question, open.length], [{ kind: 'client', id: 'ann', at: last }, 2]);
 });
 
+test('ignores a suggested fix while the previous one is running', async () => {
+  const { done, asking, settle, player } = page();
+  const applyHint = () => asking.applyHint({ type: 'applyHint', commands: [{ restart: 'a' }] });
+  asking.why({ type: 'why', question: { kind: 'client', id: 'ann', at: player.seq() } });
+  const count = () => done.filter((each) => typeof each === 'object' && 'restart' in each).length;
+  applyHint();
+  applyHint();
+  await settle();
+  assert.equal(count(), 1);
+  applyHint();
+  await settle();
+  assert.equal(count(), 2, 'accepts the next fix');
+});
+
 test('the overall diagnosis follows the cursor once it stops, while other questions keep their event', async () => {
   const { uiState, open, asking, settle, last, player } = page();
   asking.ask({ type: 'ask', about: whyTopic('all') });

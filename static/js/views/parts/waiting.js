@@ -4,7 +4,7 @@
  * @module views/parts/waiting
  */
 
-import { html } from '../../lib/dom.js';
+import { firstClickOnly, html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { comparisonTable, quorumDots, sourceCitations } from './comparison_table.js';
 
@@ -117,10 +117,11 @@ export function waitingSection(model, wait, at, dispatch) {
           `${explainText(ends)} `,
           canResolve
             ? html('button', {
-                class: 'soft why-help',
+                class: 'primary why-help',
                 type: 'button',
                 text: t('why.help'),
-                onclick: () => dispatch({ type: 'applyHint', commands: helps }),
+                // The next fix may appear under the pointer before a double-click is over.
+                onclick: firstClickOnly(() => dispatch({ type: 'applyHint', commands: helps })),
               })
             : null,
         ])
