@@ -210,6 +210,7 @@ class Classroom:
         }
         if can_control:
             state |= {"code": self.code, "people": viewers, "helpers": len(self.helpers)}
+            state["answered"] = any(each.votes for each in self.questions)
         return state
 
     def take_updates(self, now: float, viewers: int) -> list[RoomMessage]:

@@ -99,6 +99,8 @@ class ClassState(TypedDict):
     code: NotRequired[str | None]
     people: NotRequired[int]
     helpers: NotRequired[int]
+    answered: NotRequired[bool]
+    """Whether any question, including earlier ones, has a vote."""
 
 
 class Notice(SerializedError):

@@ -30,14 +30,6 @@ export const STUDENT_COMMANDS = /** @type {const} */ ([
 const MAX_CHOICES = 6;
 
 /**
- * @param {Model['classroom']} classroom The teacher's class state.
- * @returns {boolean} Whether students may have voted. The page has the counts of the latest question only, so earlier
- *   questions are assumed to have votes.
- */
-const mayHaveAnswers = ({ question }) =>
-  question !== null && (question.id > 1 || (question.counts ?? []).some((count) => count > 0));
-
-/**
  * Creates the teacher's dialog with the join code, student permissions and co-presenter links.
  * @param {{
  *   model: () => Model,
@@ -133,7 +125,7 @@ export function createTeachPanel({ model, dispatch, ask, saveAnswers }) {
 
   function finish() {
     root.close();
-    endDialog.show(mayHaveAnswers(model().classroom));
+    endDialog.show(Boolean(model().classroom.answered));
   }
 
   /** The permissions last rendered. The checkboxes are updated only when these change, so a click is not reverted. */
@@ -166,7 +158,7 @@ export function createTeachPanel({ model, dispatch, ask, saveAnswers }) {
     },
     update(now) {
       if (root.open) draw(now);
-      endDialog.update(mayHaveAnswers(now.classroom));
+      endDialog.update(Boolean(now.classroom.answered));
     },
   };
 }

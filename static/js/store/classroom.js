@@ -46,9 +46,10 @@
  * @property {boolean} away Whether the teacher is away.
  * @property {string[]} acts The commands that students may send.
  * @property {ClassQuestion|null} question
- * @property {string|null} [code] The join code. Like the next two fields, it is sent only to the teacher.
+ * @property {string|null} [code] The join code. Like the next three fields, it is sent only to the teacher.
  * @property {number} [people] The number of viewers.
  * @property {number} [helpers] The number of co-presenter links issued.
+ * @property {boolean} [answered] Whether any question, including earlier ones, has a vote.
  */
 
 /**
