@@ -125,7 +125,7 @@ export function createTeachPanel({ model, dispatch, ask, saveAnswers }) {
 
   function finish() {
     root.close();
-    endDialog.show(model().classroom.question !== null);
+    endDialog.show(Boolean(model().classroom.answered));
   }
 
   /** The permissions last rendered. The checkboxes are updated only when these change, so a click is not reverted. */
@@ -158,6 +158,7 @@ export function createTeachPanel({ model, dispatch, ask, saveAnswers }) {
     },
     update(now) {
       if (root.open) draw(now);
+      endDialog.update(Boolean(now.classroom.answered));
     },
   };
 }
