@@ -287,7 +287,7 @@ def did_you_mean(word: object, names: Iterable[str]) -> str:
     """Return an English hint for a misspelled `word`: the closest name, then all valid names."""
     known = list(names)
     near = nearest(word, known)
-    return (f"did you mean {near!r}? " if near else "") + one_of(known)
+    return (f"did you mean {near!r}? If not, " if near else "") + one_of(known)
 
 
 def choice(names: Iterable[str]) -> dict[str, Any]:

@@ -43,19 +43,19 @@ Nodes = Mapping[str, NodeView]
 ONE_LEADER = Property(
     "One leader in the end",
     Expectation.EVENTUALLY,
-    "Among the servers that are up exactly one leads, and in the highest term.",
+    "Exactly one running node is the leader, and it is in the highest term.",
     "Raft §5.2, §5.6",
 )
 ANSWERED_WRITES_STAY = Property(
     "Answered writes stay",
     Expectation.EVENTUALLY,
-    "What a client was told to be done is in the committed log of the leader.",
+    "Every acknowledged write is in the leader's committed log.",
     "Raft §5.3, §5.4, §8",
 )
 EVERYONE_CATCHES_UP = Property(
     "Everyone catches up",
     Expectation.EVENTUALLY,
-    "Every member that is up has applied all that the leader has committed, with the same result.",
+    "Every running member has applied all of the leader's committed entries, with the same result.",
     "Raft §5.3",
 )
 

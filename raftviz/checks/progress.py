@@ -17,25 +17,25 @@ from raftviz.protocols import event_data as ev
 WRITES_GO_THROUGH = Property(
     "Writes go through",
     Expectation.EVENTUALLY,
-    "Once everything is mended, what a client writes at the leader is committed.",
+    "Once all faults are healed, a write sent to the leader is committed.",
     "Raft §5.3, §5.6",
 )
 FEW_MESSAGES = Property(
     "Few messages",
     Expectation.EVENTUALLY,
-    "A write costs a bounded number of messages, however quickly the writes come.",
+    "A write costs a bounded number of messages, however quickly writes arrive.",
     "Raft §5.3, Fig. 2, Leaders 3",
 )
 CHANGES_END = Property(
     "Changes end",
     Expectation.EVENTUALLY,
-    "A server that can be reached, and that is added, becomes a member.",
+    "A reachable node that is being added eventually becomes a member.",
     "dissertation §4.2.1",
 )
 A_MAJORITY_ELECTS = Property(
     "A majority elects",
     Expectation.EVENTUALLY,
-    "A candidate that has received the votes of a majority in its term leads.",
+    "A candidate that receives votes from a majority in its term becomes the leader.",
     "Raft §5.2, Fig. 2, Candidates 2",
 )
 PROGRESS = (WRITES_GO_THROUGH, FEW_MESSAGES, CHANGES_END, A_MAJORITY_ELECTS)

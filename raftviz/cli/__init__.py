@@ -63,8 +63,8 @@ def main(argv: Sequence[str] | None = None) -> int:
 def _parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(
         prog=program_name(),
-        description="An interactive visualizer of consensus: Raft, Paxos, Multi-Paxos and ZAB. "
-        "Without a command it starts the server.",
+        description="An interactive visualizer for the Raft, Paxos, Multi-Paxos and ZAB consensus "
+        "protocols. With no command, raftviz starts the web server.",
     )
     parser.add_argument("--version", action="version", version=f"raftviz {VERSION}")
     known = parser.add_subparsers(title="commands", required=True, metavar="COMMAND")

@@ -17,17 +17,17 @@ from raftviz.utils import files
 
 def register(commands: Subparsers) -> None:
     """Register the `check` subcommand."""
-    check = commands.add_parser(
-        "check", help="run lessons and check that everything they expect holds"
-    )
+    check = commands.add_parser("check", help="run lessons and check their expectations")
     check.add_argument(
         "paths",
         metavar="PATH",
         nargs="+",
-        help="a lesson: its file, its id, or a folder of lessons",
+        help="a lesson id, a lesson file, or a folder of lessons",
     )
     check.add_argument(
-        "--watch", action="store_true", help="check again whenever a file changes, until Ctrl-C"
+        "--watch",
+        action="store_true",
+        help="check again whenever a file changes (press Ctrl-C to stop)",
     )
     check.set_defaults(run=_check)
 

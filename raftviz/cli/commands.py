@@ -14,10 +14,13 @@ def register(commands: Subparsers) -> None:
     """Register the `commands` subcommand."""
     parser = commands.add_parser(
         "commands",
-        help="describe the commands that a cluster understands, in lessons and from Python",
+        help="print the reference for the cluster commands used in lessons and Python",
     )
     parser.add_argument(
-        "name", metavar="NAME", nargs="?", help="one command, such as crash (default: all)"
+        "name",
+        metavar="NAME",
+        nargs="?",
+        help="the command to describe, such as crash (default: all)",
     )
     parser.set_defaults(run=_commands)
 

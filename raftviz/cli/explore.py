@@ -33,11 +33,11 @@ def register(commands: Subparsers) -> None:
     """Register the `explore` subcommand."""
     parser = commands.add_parser(
         "explore",
-        help="search for a run that breaks a safety property, and write it as a lesson",
+        help="search for a safety violation and save it as a lesson",
         description=_wrapped(
-            "Try random schedules until one breaks a safety property, shorten that one, "
-            "and write it as a lesson. The same seed finds the same, with any number of workers. "
-            "Exit code 0: nothing was found; 1: something was found; 2: the command is wrong."
+            "Run random schedules until one violates a safety property, shrink that schedule, and "
+            "save it as a lesson. The same seed gives the same result with any number of workers. "
+            "Exit status: 0 if no violation was found, 1 if one was found, 2 for a usage error."
         ),
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
@@ -45,55 +45,55 @@ def register(commands: Subparsers) -> None:
         "--protocol",
         choices=tuple(PROTOCOLS),
         default=DEFAULT_PROTOCOL,
-        help=f"the protocol to search (default: {DEFAULT_PROTOCOL})",
+        help=f"the protocol to test (default: {DEFAULT_PROTOCOL})",
     )
     parser.add_argument(
         "--bugs", default="", metavar="NAME,…",
-        help="mistakes to make on purpose",
+        help="bugs to inject",
     )  # fmt: skip
     parser.add_argument(
         "--faults", default="", metavar="NAME,…",
-        help=f"faults that no protocol tolerates, to include: {', '.join(explore.FAULTS)}",
+        help=f"also inject faults that no protocol tolerates: {', '.join(explore.FAULTS)}",
     )  # fmt: skip
     parser.add_argument(
         "--budget", type=_int_in_range(1, MAX_BUDGET), default=DEFAULT_BUDGET, metavar="N",
-        help=f"stop after so many events (default: {DEFAULT_BUDGET:,})",
+        help=f"stop after this many events (default: {DEFAULT_BUDGET:,})",
     )  # fmt: skip
     parser.add_argument(
         "--seed",
         type=_int_in_range(0, 2**53),
         default=1,
         metavar="N",
-        help="where chance begins (default: 1)",
+        help="random seed (default: 1)",
     )
     parser.add_argument(
         "--workers", type=_int_in_range(1, MAX_WORKERS), default=None, metavar="N",
-        help="how many processes search (default: one for each core)",
+        help="number of worker processes (default: one per core)",
     )  # fmt: skip
     parser.add_argument(
         "--nodes",
         type=_int_in_range(2, 7),
         default=None,
         metavar="N",
-        help="how many servers (default: 3 to 5, at random)",
+        help="number of nodes (default: 3 to 5, at random)",
     )
     parser.add_argument(
         "--options",
         default="",
         metavar="NAME=VALUE,…",
-        help="options of the protocol, for all servers",
+        help="protocol options for all nodes",
     )
     parser.add_argument(
         "--property", default=None, metavar="NAME",
-        help="the property to break (default: the one that the mistake breaks, otherwise any)",
+        help="the property to check (default: the one that the injected bug violates, otherwise all)",
     )  # fmt: skip
     parser.add_argument(
         "-o", "--output", default="found.yaml", metavar="FILE",
-        help="where to write the lesson, - for standard output (default: found.yaml)",
+        help="output file for the lesson, or - for standard output (default: found.yaml)",
     )  # fmt: skip
-    parser.add_argument("--force", action="store_true", help="replace a file that exists")
+    parser.add_argument("--force", action="store_true", help="overwrite an existing file")
     for name, protocol in PROTOCOLS.items():
-        parser.add_argument_group(f"mistakes of {name}", _wrapped(", ".join(protocol.bugs)))
+        parser.add_argument_group(f"bugs for {name}", _wrapped(", ".join(protocol.bugs)))
     parser.set_defaults(run=run)
 
 

@@ -19,14 +19,14 @@ from raftviz.utils import files
 def register(commands: Subparsers) -> None:
     """Register the `export` subcommand."""
     export = commands.add_parser(
-        "export", help="write a lesson or a saved session as one HTML file that plays offline"
+        "export", help="export a lesson or a saved session as a single HTML file that works offline"
     )
     export.add_argument(
-        "what", metavar="LESSON", help="the id of a lesson, its file, or a saved session (.json)"
+        "what", metavar="LESSON", help="a lesson id, a lesson file, or a saved session (.json)"
     )
-    add_output(export, "the lesson's id, or the session's name, with .html")
+    add_output(export, "the lesson id or session name, plus .html")
     export.add_argument(
-        "--step", type=int, default=None, help="open the lesson at this step, counted from 1"
+        "--step", type=int, default=None, help="open the lesson at this step, counting from 1"
     )
     add_lang(export)
     export.set_defaults(run=_export)

@@ -13,7 +13,8 @@ def add_lang(command: argparse.ArgumentParser) -> None:
     """Add the `--lang` option to a subcommand."""
     command.add_argument(
         "--lang", default=None, metavar="LANGUAGE",
-        help=f"language: {' or '.join(narrate.languages())} (default: the system's language, or {DEFAULT_LANGUAGE})",
+        help=f"output language: {' or '.join(narrate.languages())} (default: the system language, "
+        f"or {DEFAULT_LANGUAGE})",
     )  # fmt: skip
 
 

@@ -12,7 +12,7 @@ from raftviz.cli.options import Subparsers
 
 def register(commands: Subparsers) -> None:
     """Register the `lessons` subcommand."""
-    listing = commands.add_parser("lessons", help="list the lessons, each with its id and title")
+    listing = commands.add_parser("lessons", help="list the id and title of each lesson")
     add_lang(listing)
     listing.set_defaults(run=_lessons)
 

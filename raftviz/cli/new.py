@@ -19,9 +19,9 @@ from raftviz.utils.program_name import program_name
 
 def register(commands: Subparsers) -> None:
     """Register the `new` subcommand."""
-    new = commands.add_parser("new", help="start a lesson: write a small one that works")
+    new = commands.add_parser("new", help="create a lesson from a small working template")
     new.add_argument(
-        "id", metavar="ID", help="the lesson's id: a-z, 0-9 and hyphens, such as my-lesson"
+        "id", metavar="ID", help="the lesson id, using a-z, 0-9 and hyphens, such as my-lesson"
     )
     add_output(new, "ID.yaml")
     add_lang(new)

@@ -8,6 +8,9 @@ from typing import TypeAlias
 Subparsers: TypeAlias = "argparse._SubParsersAction[argparse.ArgumentParser]"
 """The object that subcommands register their parsers with."""
 
+FORMAT_ALIASES = {"told": "narration", "document": "state-lines"}
+"""Older names that `--format` accepts, with the format that each one selects."""
+
 DEFAULT_MAX_EVENTS = 1_000_000
 """Default limit on the events in a replayed session, which `--max-events` overrides."""
 
@@ -16,14 +19,15 @@ def add_output(command: argparse.ArgumentParser, default: str) -> None:
     """Add the `--output` and `--force` options to a subcommand. `default` describes the default file."""
     command.add_argument(
         "-o", "--output", metavar="FILE", default=None,
-        help=f"where to write, - for standard output (default: {default})",
+        help=f"output file, or - for standard output (default: {default})",
     )  # fmt: skip
-    command.add_argument("--force", action="store_true", help="replace a file that exists")
+    command.add_argument("--force", action="store_true", help="overwrite an existing file")
 
 
 def add_max_events(command: argparse.ArgumentParser) -> None:
     """Add the `--max-events` option, which limits session replay, to a subcommand."""
     command.add_argument(
         "--max-events", type=int, default=DEFAULT_MAX_EVENTS, metavar="N",
-        help=f"refuse a session with more events (default: {DEFAULT_MAX_EVENTS:,}, about a minute)",
+        help=f"reject sessions with more than N events (default: {DEFAULT_MAX_EVENTS:,}, about a "
+        "minute of replay)",
     )  # fmt: skip

@@ -23,11 +23,13 @@ def register(commands: Subparsers) -> None:
     """Register the `record` subcommand."""
     record = commands.add_parser("record", help="turn a saved session into a lesson")
     record.add_argument("file", metavar="FILE", help="a saved session")
-    record.add_argument("--id", default=None, help="the lesson's id (default: made from its title)")
+    record.add_argument(
+        "--id", default=None, help="the lesson id (default: derived from the title)"
+    )
     record.add_argument(
         "--branch",
         default=None,
-        help="the branch to use (default: the one that was on the screen when it was saved)",
+        help="the branch to use (default: the active branch when the session was saved)",
     )
     add_output(record, "ID.yaml")
     add_max_events(record)

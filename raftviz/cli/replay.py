@@ -9,7 +9,7 @@ from collections.abc import Callable
 from raftviz.cli.data_output import print_document, print_events, print_trace
 from raftviz.cli.exit_codes import FAILED, OK
 from raftviz.cli.language import add_lang, diagnostic_language, output_language
-from raftviz.cli.options import Subparsers, add_max_events
+from raftviz.cli.options import FORMAT_ALIASES, Subparsers, add_max_events
 from raftviz.cli.plain_output import print_narration
 from raftviz.cli.saved_session import errors_in_file, open_session
 from raftviz.i18n.console import console_text
@@ -17,8 +17,8 @@ from raftviz.simulation import Simulation
 from raftviz.utils import files
 
 FORMATS: dict[str, Callable[[Simulation, str], None]] = {
-    "told": print_narration,
-    "document": print_document,
+    "narration": print_narration,
+    "state-lines": print_document,
     "events": print_events,
     "trace": print_trace,
 }
@@ -27,16 +27,19 @@ FORMATS: dict[str, Callable[[Simulation, str], None]] = {
 def register(commands: Subparsers) -> None:
     """Register the `replay` subcommand."""
     replay = commands.add_parser(
-        "replay", help="run a saved session again and check that the result is the same"
+        "replay", help="replay a saved session and verify that the result is the same"
     )
     replay.add_argument("file", metavar="FILE", help="a saved session")
     replay.add_argument(
         "--branch",
         default=None,
-        help="the branch to print (default: the one that was on the screen when it was saved)",
+        help="the branch to print (default: the active branch when the session was saved)",
     )
     replay.add_argument(
-        "--format", choices=tuple(FORMATS), default="told", help="as for run (default: told)"
+        "--format",
+        choices=(*FORMATS, *FORMAT_ALIASES),
+        default="narration",
+        help="output format, as for the run command (default: narration)",
     )
     add_max_events(replay)
     add_lang(replay)
@@ -45,13 +48,14 @@ def register(commands: Subparsers) -> None:
 
 def _replay(arguments: argparse.Namespace) -> int:
     """Replay a saved session, print one branch, and return FAILED if the replay diverged."""
-    lang = output_language(arguments, human_readable=arguments.format == "told")
+    output_format = FORMAT_ALIASES.get(arguments.format, arguments.format)
+    lang = output_language(arguments, human_readable=output_format == "narration")
     loaded = open_session(arguments.file, diagnostic_language(arguments), arguments.max_events)
     with errors_in_file(arguments.file):
         line = loaded.line(arguments.branch)
-    if arguments.format != "told":
+    if output_format != "narration":
         files.use_utf8_stdout()
-    FORMATS[arguments.format](line.simulation, lang)
+    FORMATS[output_format](line.simulation, lang)
     for branch in loaded.differs:
         differs = console_text("replay.differs", diagnostic_language(arguments), branch=branch)
         print(f"raftviz: {differs}", file=sys.stderr)

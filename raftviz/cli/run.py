@@ -11,55 +11,58 @@ from raftviz.cli import export, plain_output
 from raftviz.cli.data_output import print_events, print_trace
 from raftviz.cli.exit_codes import FAILED, OK
 from raftviz.cli.language import add_lang, diagnostic_language, output_language
-from raftviz.cli.options import Subparsers
+from raftviz.cli.options import FORMAT_ALIASES, Subparsers
 from raftviz.cli.side_by_side import other_protocols, protocol_name
 from raftviz.i18n.console import console_text
 from raftviz.lessons import Run
 from raftviz.utils import files
 
-FORMAT_NAMES = ("told", "document", "events", "states", "trace", "session", "html")
+FORMAT_NAMES = ("narration", "state-lines", "events", "states", "trace", "session", "html")
 
 
 def register(commands: Subparsers) -> None:
     """Register the `run` subcommand."""
     run = commands.add_parser("run", help="run a lesson and print what happens")
-    run.add_argument("lesson", metavar="LESSON", help="the id of a lesson, or the path of a file")
+    run.add_argument("lesson", metavar="LESSON", help="a lesson id or a lesson file")
     run.add_argument(
         "--format",
-        choices=FORMAT_NAMES,
-        default="told",
-        help="told: a story for people; document: only the state lines; events, states, trace: JSON lines, "
-        "the trace in the words of raft.tla; session: a file that the browser and replay open; "
-        "html: a page that plays offline (default: told)",
+        choices=(*FORMAT_NAMES, *FORMAT_ALIASES),
+        default="narration",
+        help="narration: a readable account of the run; state-lines: only the node states after "
+        "each step; events, states, trace: JSON Lines (trace uses the action names from "
+        "raft.tla); session: a file for the browser or the replay command; html: a page that "
+        "works offline. told and document are aliases for narration and state-lines (default: "
+        "narration)",
     )
     add_lang(run)
     run.add_argument(
         "--color", choices=("auto", "always", "never"), default="auto",
-        help="use colour and drawings (default: auto, which means only on a terminal)",
+        help="use color and diagrams (default: auto, meaning only in a terminal)",
     )  # fmt: skip
     run.set_defaults(run=_run)
 
 
 def _run(arguments: argparse.Namespace) -> int:
-    lang = output_language(arguments, human_readable=arguments.format in ("told", "html"))
-    if arguments.format != "told":
+    output_format = FORMAT_ALIASES.get(arguments.format, arguments.format)
+    lang = output_language(arguments, human_readable=output_format in ("narration", "html"))
+    if output_format != "narration":
         files.use_utf8_stdout()
-    if arguments.format == "html":
+    if output_format == "html":
         print(export.page(arguments.lesson, lang)[0])
         return OK
     show = {
-        "told": _print_in_color if _use_color(arguments.color) else plain_output.print_run,
-        "document": _print_document,
+        "narration": _print_in_color if _use_color(arguments.color) else plain_output.print_run,
+        "state-lines": _print_state_lines,
         "events": lambda run, lang: print_events(run.simulation, lang),
         "states": _print_states,
         "trace": lambda run, lang: print_trace(run.simulation, lang),
         "session": _print_session,
     }
     run, error = lessons.run_until_error(lessons.find(arguments.lesson))
-    if error and arguments.format == "session":
+    if error and output_format == "session":
         raise error  # A partial session would look like a complete one.
-    show[arguments.format](lessons.translate_run(run, lang), lang)
-    if arguments.format != "told" and (others := other_protocols(run)):
+    show[output_format](lessons.translate_run(run, lang), lang)
+    if output_format != "narration" and (others := other_protocols(run)):
         message_lang = diagnostic_language(arguments)
         names = [protocol_name(each, message_lang) for each in (run.simulation.protocol, *others)]
         message = console_text("run.others", message_lang, own=names[0], others=names[1:])
@@ -85,7 +88,7 @@ def _print_in_color(run: Run, lang: str) -> None:
     color_output.print_run(run, lang, Console(force_terminal=True, highlight=False))
 
 
-def _print_document(run: Run, _lang: str) -> None:
+def _print_state_lines(run: Run, _lang: str) -> None:
     """Print the cluster state in state notation, as one block per lesson step."""
     print("\n\n".join("\n".join(step.lines) for step in run.steps))
 

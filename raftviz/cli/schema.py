@@ -14,17 +14,17 @@ from raftviz.utils import files
 
 def register(commands: Subparsers) -> None:
     """Register the `schema` subcommand."""
-    schema = commands.add_parser("schema", help="print a JSON Schema, for editors and programs")
+    schema = commands.add_parser("schema", help="print a JSON Schema for editors and other tools")
     schema.add_argument(
         "of",
         nargs="?",
         choices=("lesson", "session"),
         default="lesson",
-        help="what the schema describes (default: lesson)",
+        help="the schema to print (default: lesson)",
     )
     schema.add_argument(
         "--texts", action="store_true",
-        help="print the schema for a lesson's texts in another language, such as lesson.zh.yaml",
+        help="print the schema for a lesson translation, such as lesson.zh.yaml",
     )  # fmt: skip
     schema.set_defaults(run=_schema)
 

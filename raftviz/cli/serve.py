@@ -17,12 +17,12 @@ OPTIONS = ("--host", "--port", "--lesson")
 
 def register(commands: Subparsers) -> None:
     """Register the `serve` subcommand."""
-    serve = commands.add_parser("serve", help="start the server for browsers")
+    serve = commands.add_parser("serve", help="start the web server")
     serve.add_argument("--host", default=None, help="address to listen on (default: 127.0.0.1)")
     serve.add_argument("--port", type=_port, default=None, help="port to listen on (default: 5000)")
     serve.add_argument(
         "--lesson", action="append", default=[], metavar="FILE",
-        help="also offer this lesson; can be given several times",
+        help="also serve this lesson (can be repeated)",
     )  # fmt: skip
     serve.set_defaults(run=_serve)
 

@@ -19,17 +19,17 @@ from raftviz.simulation import Simulation
 def register(commands: Subparsers) -> None:
     """Register the `why` subcommand."""
     why = commands.add_parser(
-        "why", help="explain what waits in a lesson or a saved session, and for what"
+        "why", help="explain what is blocked in a lesson or a saved session, and why"
     )
     why.add_argument(
-        "what", metavar="LESSON", help="the id of a lesson, its file, or a saved session (.json)"
+        "what", metavar="LESSON", help="a lesson id, a lesson file, or a saved session (.json)"
     )
     moment = why.add_mutually_exclusive_group()
     moment.add_argument(
-        "--step", type=int, help="everything that waits at the end of this step, counted from 1"
+        "--step", type=int, help="explain the state at the end of this step, counting from 1"
     )
     moment.add_argument(
-        "--event", type=int, help="everything that waits after the event with this number"
+        "--event", type=int, help="explain the state after the event with this number"
     )
     add_max_events(why)
     add_lang(why)

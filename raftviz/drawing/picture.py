@@ -56,7 +56,7 @@ def svg(view: Mapping[str, Any], protocol: Description | None = None) -> str:
     height = RING + 30 + ROW * len(names)
     text = "; ".join(_describe_node(name, node, protocol) for name, node in view["nodes"].items())
     sent = in_flight_messages(view)
-    title = f"A cluster of {len(names)} at {view['time'] / 1000:g} ms"
+    title = f"A {len(names)}-node cluster at {view['time'] / 1000:g} ms"
     parts = [
         f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {WIDTH} {height}" width="{WIDTH}"'
         f' height="{height}" role="img" font-family="Inter, system-ui, sans-serif" font-size="12">',

@@ -41,7 +41,7 @@ class EventLog(Sequence[Event]):
             return [event for part in self._parts(first, end) for event in part]
         at = index + len(self) if index < 0 else index
         if not 0 <= at < len(self):
-            raise IndexError(f"there are {len(self)} events, and none at {index}")
+            raise IndexError(f"event index {index} is out of range for {len(self)} events")
         block, before = self._block_with(at)
         return block[at - before]
 

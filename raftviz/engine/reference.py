@@ -12,15 +12,15 @@ from raftviz.validation import Schema, expected_text
 HEAD = """\
 # Commands
 
-Everything that a cluster can be told to do. A lesson writes a command as `do: {crash: node1}`, Python as
-`sim.do({"crash": "node1"})`.
+This page lists every command that a cluster accepts. Write a command as `do: {crash: node1}` in a lesson, or as
+`sim.do({"crash": "node1"})` in Python.
 
-- In place of a node's name, `leader` means whoever leads at that moment.
-- Times are milliseconds of virtual time.
-- Fields in brackets may be left out. A request without `client` comes from a client with the name `client`.
-- [Python](python.md#options) lists the options.
+- Use `leader` in place of a node name to refer to the current leader.
+- Times are in milliseconds of virtual time.
+- Fields in brackets are optional. A request without a `client` field comes from the client named `client`.
+- See [Options](options.md) for the protocol options and bugs.
 
-`raftviz commands` prints this page, and `raftviz commands crash` the part about one command.
+`raftviz commands` prints this page, and `raftviz commands crash` prints the section for one command.
 """
 
 
@@ -33,7 +33,7 @@ def reference(name: str | None = None) -> str:
         index = "\n".join(
             f"| [`{each}`](#{each}) | {spec.help} |" for each, spec in COMMANDS.items()
         )
-        parts = [HEAD, f"| command | what happens |\n|---|---|\n{index}\n"]
+        parts = [HEAD, f"| Command | Description |\n|---|---|\n{index}\n"]
         return "\n".join(parts + [_section(each, spec) for each, spec in COMMANDS.items()])
     if name not in COMMANDS:
         raise UnknownCommandError(
@@ -45,7 +45,7 @@ def reference(name: str | None = None) -> str:
 def _section(name: str, spec: Spec) -> str:
     fields = _fields(spec.argument)
     lines = [f"- `{field}`: {_describe(schema)}" for field, schema in fields.items()]
-    argument = "" if "required" in spec.argument else f"Give {_describe(spec.argument)}.\n"
+    argument = "" if "required" in spec.argument else f"Argument: {_describe(spec.argument)}.\n"
     parts = [
         f"## {name}\n\n{spec.help[0].upper()}{spec.help[1:]}.\n",
         f"    {name}: {_yaml(spec.example)}\n",
@@ -71,11 +71,8 @@ def _describe(schema: Schema) -> str:
     if "anyOf" in schema:
         return ", or ".join(_describe(each) for each in schema["anyOf"])
     if "enum" in schema:
-        return " or ".join(f"`{name}`" for name in schema["enum"])
-    if schema.get("type") == "array":
-        low, high = schema["minItems"], schema["maxItems"]
-        count = f"{low}" if low == high else f"{low} to {high}"
-        return f"a list of {count}, each {_describe(schema['items'])}"
+        *others, last = (f"`{name}`" for name in schema["enum"])
+        return f"{', '.join(others)} or {last}" if others else last
     expected = expected_text(schema)
     return f"`{expected}`" if "const" in schema or expected.startswith("{") else expected
 

@@ -198,7 +198,7 @@ def _run_batch(task: tuple[SearchConfig, int, int]) -> _Batch:
         try:
             trial = explore(number, aim)
         except Exception as error:
-            error.add_note(f"This is schedule {number} of seed {aim.seed}.")
+            error.add_note(f"This is schedule {number} from seed {aim.seed}.")
             raise
         trials.append((trial.events, tuple(trial.reached)))
         if trial.found is not None:

@@ -271,7 +271,7 @@ def _compare_messages(
     unmatched = [i for i in range(len(expected)) if not augment(i, [])]
     extra = [message for j, message in enumerate(got) if j not in owner]
     in_flight = (
-        "; ".join(_message_text(each, term) for each in extra) or "no other message in flight"
+        "; ".join(_message_text(each, term) for each in extra) or "no other messages in flight"
     )
     found = [
         Difference(
@@ -315,7 +315,7 @@ def _compare_events(
 
 def _event_list(same_kind: Sequence[Mapping[str, Any]], events: Sequence[Mapping[str, Any]]) -> str:
     if not events:
-        return "no event in this step"
+        return "no events in this step"
     if not same_kind:
         return "only " + ", ".join(dict.fromkeys(event["kind"] for event in events))
     texts = [f"{e['kind']} {e['node'] or ''} {format_value(e['data'])}" for e in same_kind[:4]]
@@ -333,9 +333,7 @@ def _compare_reply(expected: Fields, events: Sequence[Mapping[str, Any]]) -> lis
         right_outcome = "ok" not in expected or expected["ok"] == (reply["outcome"] == "ok")
         if right_outcome and matches_partially(wanted, reply):
             return []
-    got = (
-        "; ".join(format_value(reply) for reply in replies) or "no answer to a client in this step"
-    )
+    got = "; ".join(format_value(reply) for reply in replies) or "no reply to a client in this step"
     return [Difference(("reply",), None, "reply", format_value(expected), got)]
 
 

@@ -5,31 +5,31 @@ from __future__ import annotations
 _TEXT = """\
 id: {id}
 title: {title}
-summary: One sentence that a card can show.
-goal: You can say in one sentence what this lesson is for.
+summary: A one-sentence summary for the lesson card.
+goal: State in one sentence what students will learn.
 level: beginner                    # beginner, intermediate or advanced
 minutes: 5
 sources: ["Raft §5.2"]
 cluster:
   nodes: 3                         # 1 to 9, or a list of names
-  timers: manual                   # manual: a timer fires when a command says so; auto: by itself
+  timers: manual                   # manual: timers fire only on command; auto: they fire on their own
   timing: {{election_timeout: [150, 300], heartbeat: 50, latency: [10, 10]}}     # milliseconds
 steps:
   - title: Three followers
     say: |
-      Nobody leads yet. Every node is a **follower** of term {{node1.term}}.
+      There is no leader yet. Every node is a **follower** in term {{node1.term}}.
     expect:
       leader: none
 
   - predict:
-      question: node1's timer runs out. Whom does it vote for?
+      question: node1 times out. Which node does it vote for?
       field: node1.votedFor
       after: {{timeout: node1}}
       why: A candidate votes for itself.
 
   - title: node1 wins
     say: |
-      It asks the others, and {{leader}} leads term {{node1.term}}.
+      {{leader}} requests votes from the other nodes and becomes the leader for term {{node1.term}}.
     do:
       - timeout: node1
       - settle: true
@@ -38,23 +38,23 @@ steps:
       node2: {{state: follower, term: 1, votedFor: 1}}
       node3: {{state: follower, term: 1, votedFor: 1}}
 recap: |
-  - What is to be remembered, in a few points.
+  - List the key takeaways here.
 try: |
-  - Something to do in the sandbox from here.
+  - Suggest something to try next in the sandbox.
 """
 
 
 _TEXT_ZH = """\
 id: {id}
 title: {title}
-summary: 一句话，写在课程卡片上。
-goal: 学完之后你能用一句话说清这一课讲什么。
+summary: 显示在课程卡片上的一句话简介。
+goal: 用一句话说明学生将学到什么。
 level: beginner                    # 难度：beginner、intermediate 或 advanced
 minutes: 5
 sources: ["Raft §5.2"]
 cluster:
   nodes: 3                         # 1 到 9，或者节点名的列表
-  timers: manual                   # manual：下命令才到期；auto：自己到期
+  timers: manual                   # manual：定时器只由命令触发；auto：自动触发
   timing: {{election_timeout: [150, 300], heartbeat: 50, latency: [10, 10]}}     # 毫秒
 steps:
   - title: 三个跟随者
@@ -64,14 +64,14 @@ steps:
       leader: none
 
   - predict:
-      question: node1 的定时器到期了。它投票给谁？
+      question: node1 超时了。它会投票给哪个节点？
       field: node1.votedFor
       after: {{timeout: node1}}
       why: 候选人投票给自己。
 
   - title: node1 当选
     say: |
-      它向其他节点请求选票，于是 {{leader}} 成为任期 {{node1.term}} 的领导者。
+      {{leader}} 向其他节点请求选票，并成为任期 {{node1.term}} 的领导者。
     do:
       - timeout: node1
       - settle: true
@@ -80,9 +80,9 @@ steps:
       node2: {{state: follower, term: 1, votedFor: 1}}
       node3: {{state: follower, term: 1, votedFor: 1}}
 recap: |
-  - 用几点写出要记住的内容。
+  - 在这里列出本课要点。
 try: |
-  - 从这里出发，可以在沙盒里做什么。
+  - 建议学生接下来在沙盒里尝试什么。
 """
 
 #: The template and default title for each language.

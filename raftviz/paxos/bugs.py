@@ -29,37 +29,40 @@ STALE_LOCAL_READ: Final = "stale-local-read"
 SINGLE_DECREE_BUGS: Final[BugTable] = {
     FORGET_PROMISE: (
         "Promise kept",
-        "A promise is kept in memory alone, and a restart forgets it (Paxos Made Simple §2.5).",
+        "An acceptor keeps its promise only in memory and forgets it on restart (Paxos Made Simple §2.5).",
     ),
     FORGET_ACCEPTANCE: (
         "Same commands",
-        "The last value is said to be accepted before it is on the disk (Paxos Made Simple §2.5).",
+        "An acceptor acknowledges its latest accepted value before persisting it (Paxos Made "
+        "Simple §2.5).",
     ),
     ACCEPT_BELOW_PROMISE: (
         "Promise kept",
-        "A value is accepted though a higher ballot was promised (Paxos Made Simple §2.2, P1a).",
+        "An acceptor accepts a value even though it has promised a higher ballot (Paxos Made "
+        "Simple §2.2, P1a).",
     ),
     OWN_VALUE_FIRST: (
         "Chosen stays",
-        "A proposer that has a value of its own proposes it, whatever the promises report "
+        "A proposer proposes its own value, ignoring the values reported in the promises "
         "(Paxos Made Simple §2.2, P2c).",
     ),
     MOST_COPIES_WIN: (
         "Chosen stays",
-        "Of the values that are reported, the one with the most copies is proposed, not that of the highest "
-        "ballot (Paxos Made Simple §2.2, P2c).",
+        "A proposer picks the most frequently reported value instead of the one from the "
+        "highest ballot (Paxos Made Simple §2.2, P2c).",
     ),
     SHARED_BALLOTS: (
         "One value per ballot",
-        "All proposers count their ballots alike, so that two may open the same one (Paxos Made Simple §2.5).",
+        "All proposers draw from the same ballot numbers, so two of them can use the same "
+        "ballot (Paxos Made Simple §2.5).",
     ),
     USE_CLOSED_BALLOT: (
         "Promise kept",
-        "Who prepares goes on with its ballot though it has promised a higher one since.",
+        "A proposer in phase 1 continues with its ballot even after it has promised a higher one.",
     ),
     MAJORITY_MINUS_ONE: (
         "Same commands",
-        "One server less than a majority is taken for one.",
+        "The quorum size is one less than a majority.",
     ),
 }
 """Injectable bugs for single-decree Paxos."""
@@ -68,33 +71,34 @@ MULTI_PAXOS_BUGS: Final[BugTable] = {
     **SINGLE_DECREE_BUGS,
     KEEP_LEADING: (
         "One value per ballot",
-        "A leader that hears of a higher ballot goes on leading in it, as if it were its own.",
+        "A leader that sees a higher ballot adopts it as its own instead of stepping down.",
     ),
     TRUST_CHOSEN_INDEX: (
         "Same commands",
-        "A slot that the leader calls chosen counts as such with whatever value it holds, though that was "
-        "accepted in another ballot.",
+        "When the leader reports a slot as chosen, a node treats its own value for that slot "
+        "as chosen, even if it accepted that value in a different ballot.",
     ),
     APPLY_OVER_GAP: (
         "Learned is chosen",
-        "Once a slot is chosen, all before it are applied, chosen or not (Paxos Made Simple §3).",
+        "Once a slot is chosen, a node applies all earlier slots, whether or not they are "
+        "chosen (Paxos Made Simple §3).",
     ),
     DROP_GAP: (
         "Chosen stays",
-        "A new leader moves values up into empty slots, where a no-op belongs (Paxos Made Simple §3).",
+        "A new leader shifts later values into gaps instead of filling the gaps with no-ops "
+        "(Paxos Made Simple §3).",
     ),
     LEAVE_GAP: (
         "Writes go through",
-        "A new leader leaves empty slots empty, so that nothing after them is ever applied "
-        "(Paxos Made Simple §3).",
+        "A new leader leaves gaps unfilled, so later slots are never applied (Paxos Made Simple §3).",
     ),
     RETRY_TWICE: (
         "Linearizability",
-        "A command that a client repeats is executed again.",
+        "A command that a client retries is executed again.",
     ),
     STALE_LOCAL_READ: (
         "Linearizability",
-        "A leader answers reads without asking whether it still leads.",
+        "A leader serves reads without confirming that it is still the leader.",
     ),
 }
 """Injectable bugs for Multi-Paxos."""

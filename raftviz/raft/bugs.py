@@ -35,90 +35,91 @@ EMPTY_LOG_NEVER_JOINS: Final = "empty-log-never-joins"
 BUGS: Final[BugTable] = {
     COMMIT_OLD_TERMS: (
         "Leader Completeness",
-        "A leader commits an entry of an older term by counting its copies (Raft §5.4.2, Fig. 8).",
+        "A leader commits an entry from an earlier term by counting replicas (Raft §5.4.2, Fig. 8).",
     ),
     FORGET_VOTE: (
         "Election Safety",
-        "votedFor is not written to the disk, and a restart forgets it (Fig. 2, State).",
+        "A node does not persist votedFor, so it forgets its vote on restart (Fig. 2, State).",
     ),
     FORGET_LOG_TAIL: (
         "Leader Completeness",
-        "The last entry is acknowledged before it is on the disk (Fig. 2, State; dissertation §3.8).",
+        "A node acknowledges its last entry before persisting it (Fig. 2, State; dissertation §3.8).",
     ),
     VOTE_WITHOUT_LOG_CHECK: (
         "Leader Completeness",
-        "A vote is given whatever the candidate's log holds (Fig. 2, RequestVote receiver 2).",
+        "A node grants its vote without checking the candidate's log (Fig. 2, RequestVote receiver 2).",
     ),
     VOTE_TWICE: (
         "Election Safety",
-        "A server votes for whoever asks, though it has voted in that term (Raft §5.2).",
+        "A node grants its vote even if it has already voted in that term (Raft §5.2).",
     ),
     MAJORITY_MINUS_ONE: (
         "Election Safety",
-        "One server less than a majority is taken for one.",
+        "The quorum size is one less than a majority.",
     ),
     ACCEPT_STALE_TERM: (
         "Leader Append-Only",
-        "AppendEntries of an older term are obeyed (Fig. 2, AppendEntries receiver 1).",
+        "A node accepts AppendEntries from an earlier term (Fig. 2, AppendEntries receiver 1).",
     ),
     TRUNCATE_ALWAYS: (
         "Leader Completeness",
-        "Entries after prevLogIndex are deleted without a conflict, so that an older, shorter "
-        "request takes newer ones away (Fig. 2, AppendEntries receiver 3).",
+        "A follower deletes the entries after prevLogIndex even when there is no conflict, so "
+        "a delayed, shorter request removes newer entries (Fig. 2, AppendEntries receiver 3).",
     ),
     SKIP_PREV_LOG_CHECK: (
         "Log Matching",
-        "Entries are taken though the one before them differs (Fig. 2, AppendEntries receiver 2).",
+        "A follower appends entries even when the consistency check fails (Fig. 2, "
+        "AppendEntries receiver 2).",
     ),
     LEADER_COMMIT_WITHOUT_MIN: (
         "State Machine Safety",
-        "commitIndex follows leaderCommit past the last new entry (Fig. 2, AppendEntries receiver 5). "
-        "Heartbeats carry no entries then, so that it shows.",
+        "A follower advances commitIndex to leaderCommit, past the last new entry (Fig. 2, "
+        "AppendEntries receiver 5). To expose the bug, heartbeats carry no entries.",
     ),
     APPLY_BEFORE_COMMIT: (
         "State Machine Safety",
-        "Entries are applied as soon as they are in the log (Fig. 2, All Servers 1).",
+        "A node applies entries as soon as they are in its log (Fig. 2, All Servers 1).",
     ),
     LONGEST_LOG_WINS: (
         "Leader Completeness",
-        "Logs are compared by their length alone, not by their last terms first (Raft §5.4.1).",
+        "Voters compare logs only by length instead of comparing their last terms first (Raft §5.4.1).",
     ),
     OVERLAPPING_CONFIGURATIONS: (
         "Election Safety",
-        "A change of members begins while another is under way, or before an entry of the leader's "
-        "term is committed (dissertation §4.1, corrected in 2015).",
+        "A leader starts a membership change while another is in progress, or before it has "
+        "committed an entry from its own term (dissertation §4.1, corrected in 2015).",
     ),
     RETRY_TWICE: (
         "Linearizability",
-        "A command that a client repeats is executed again (dissertation §6.3).",
+        "A command that a client retries is executed again (dissertation §6.3).",
     ),
     STALE_LOCAL_READ: (
         "Linearizability",
-        "A leader answers reads without asking whether it still leads (dissertation §6.4).",
+        "A leader serves reads without confirming that it is still the leader (dissertation §6.4).",
     ),
     RESEND_ON_EVERY_ANSWER: (
         "Few messages",
-        "Each answer makes the leader send again what is already under way, so that quick writes "
-        "flood the network (Fig. 2, Leaders 3).",
+        "Every response makes the leader resend entries that are already in flight, so a "
+        "burst of writes floods the network (Fig. 2, Leaders 3).",
     ),
     WAIT_FOR_LOST_PROBE: (
         "Everyone catches up",
-        "Under max_inflight a leader waits for ever for the answer to a request that was lost "
+        "With max_inflight set, a leader waits forever for the response to a lost request "
         "(dissertation §10.2.2).",
     ),
     NEVER_REFILL: (
         "Everyone catches up",
-        "A leader never sends again what a server has once acknowledged, so one that has lost its "
-        "disk stays empty (Fig. 2, Leaders 3).",
+        "A leader never resends entries that a node has acknowledged, so a node that loses "
+        "its disk never catches up (Fig. 2, Leaders 3).",
     ),
     REFUSAL_HIDES_VOTE: (
         "A majority elects",
-        "A late refusal, which answers an older request, makes a candidate ignore the vote that "
+        "A delayed rejection of an earlier request makes a candidate ignore the vote that "
         "follows it (Fig. 2, Candidates 2).",
     ),
     EMPTY_LOG_NEVER_JOINS: (
         "Changes end",
-        "A server that joins before the first entry is written never counts as caught up "
+        "A node that joins while the log is still empty is never considered caught up "
         "(dissertation §4.2.1).",
     ),
 }

@@ -19,9 +19,9 @@ _NUMBERS = {
     "max_inflight": ("requests", 1000),
 }
 SHARED = {
-    "client_sessions": "the state machines would come to differ",
-    "read_mode": "a lease rests on what all servers promise",
-    "membership": "each new leader would change the members in another way",
+    "client_sessions": "the state machines would diverge",
+    "read_mode": "leases depend on every node following the same rules",
+    "membership": "each new leader could handle membership changes differently",
 }
 """Options that must be the same on all nodes, with the reason for each."""
 _CHOICES = {"read_mode": READ_MODES, "membership": MEMBERSHIPS}

@@ -212,7 +212,7 @@ class BoundedListener:
                 if error.errno in _LISTENER_GONE:
                     raise
                 if error.errno in _NO_HANDLE:
-                    self._warn_once("no file handle is left for a new connection")
+                    self._warn_once("cannot accept a connection: out of file descriptors")
                     self._prune_closed()
                     self._close_idle(0.0)
                 if error.errno != errno.ECONNABORTED:
@@ -223,7 +223,9 @@ class BoundedListener:
                     client, self._clock()
                 )
                 return client, address
-            self._warn_once(f"refused a connection: {self._max_connections} are in use")
+            self._warn_once(
+                f"rejected a connection: the limit of {self._max_connections} connections has been reached"
+            )
             self._reject(client)
 
     def wrap_app(self, app: WSGIApplication) -> WSGIApplication:

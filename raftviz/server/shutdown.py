@@ -79,6 +79,8 @@ def close_rooms(socketio: SocketServer, rooms: RoomRegistry) -> None:
     if lost:
         _log.error("%d rooms could not be saved and are lost", lost)
     if kept := len(rooms) - lost:
-        where = "are left to the other processes" if rooms.shared else "are kept for the next start"
+        where = (
+            "were released to other processes" if rooms.shared else "were saved for the next start"
+        )
         _log.info("%d rooms %s", kept, where)
     rooms.disk.close()

@@ -148,12 +148,12 @@ def _floats_to_ints(value: object) -> object:
 def _explain_error(text: str, error: Exception) -> str:
     """Explain a JSON parse error, recognizing empty files, trailing commas and comments."""
     if not text.strip():
-        return "it is empty"
+        return "the file is empty"
     if isinstance(error, json.JSONDecodeError):
         if text[: error.pos].rstrip().endswith(",") and text.startswith(("]", "}"), error.pos):
-            return f"there is a comma after the last item, before line {error.lineno}"
+            return f"there is a trailing comma on or before line {error.lineno}"
         if text[error.pos :].startswith(("//", "/*", "#")):
-            return f"there is a comment in line {error.lineno}"
+            return f"there is a comment on line {error.lineno}"
     return str(error)
 
 

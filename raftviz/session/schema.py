@@ -133,7 +133,7 @@ def session_schema() -> Schema:
     entry["oneOf"] = [{"required": ["command"]}, {"required": ["run_to"]}]
     return {
         "$schema": "https://json-schema.org/draft/2020-12/schema",
-        "title": "A session that raftviz has saved",
+        "title": "A session saved by raftviz",
         **schema,
         "$defs": {"command": json_schema()},
     }

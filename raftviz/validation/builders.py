@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from raftviz.errors import Part
+from raftviz.i18n.errors import error_catalog
 
 Schema = dict[str, Any]
 """A JSON Schema. The type of each value depends on its keyword."""
@@ -81,9 +82,16 @@ def flag() -> Schema:
 
 def list_of(item: Schema, low: int, high: int) -> Schema:
     """Return a schema for a list of `low` to `high` items that each match `item`."""
-    kind = "shape.list" if low == high else "shape.lists"
-    expected = Part(kind, low=str(low), high=str(high), each=expected_text(item))
+    size = str(low) if low == high else Part("shape.range", low=str(low), high=str(high))
+    expected = Part("shape.list", size=size, items=_plural(expected_text(item)))
     return _schema(expected, type="array", items=item, minItems=low, maxItems=high)
+
+
+def _plural(expected: str) -> Part:
+    """Return the phrase for several values of one kind, such as "node names" for "a node name"."""
+    if isinstance(expected, Part) and (kind := f"{expected.kind}.plural") in error_catalog():
+        return Part(kind, **expected.params)
+    return Part("shape.items", each=expected)
 
 
 def of_type(*kinds: str, expected: str = "") -> Schema:

@@ -70,7 +70,7 @@ RULE_SETS: Mapping[str, RuleSet] = MappingProxyType(
         rules.name: rules
         for rules in (
             _rules("paper", "Raft Figure 2"),
-            _rules("document", "document: Scenario 2", leader_stickiness=True),
+            _rules("document", "Raft §6; dissertation §4.2.3", leader_stickiness=True),
             _rules("prevote", "dissertation §9.6", pre_vote=True),
             _rules("checkquorum", "dissertation §6.2", check_quorum=True),
             _rules(

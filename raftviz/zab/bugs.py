@@ -22,36 +22,39 @@ RESYNC_ON_EVERY_PING: Final = "resync-on-every-ping"
 BUGS: Final[BugTable] = {
     SHARE_EPOCH: (
         "Leadership",
-        "A server that has accepted an epoch from one leader counts for another one that opens the same epoch.",
+        "A node that has accepted an epoch from one leader also counts toward the quorum of "
+        "another leader that proposes the same epoch.",
     ),
     CUT_AGAIN: (
         "Total order and agreement",
-        "A server that hears NewLeader twice cuts its history again, and with it what was stored since.",
+        "A node that receives NewLeader twice truncates its history again, losing the "
+        "transactions it stored in between.",
     ),
     STORE_AFTER_GAP: (
         "Stored before acknowledged",
-        "A transaction is stored though the one before it is missing.",
+        "A node stores a transaction even though the previous one is missing.",
     ),
     STORE_TOO_EARLY: (
         "Old epochs are closed",
-        "A server stores what a leader proposes before it has taken over that leader's history.",
+        "A node stores a leader's proposals before it has synchronized with that leader's history.",
     ),
     FORGET_LOG_TAIL: (
         "Stored before acknowledged",
-        "The last transaction is acknowledged before it is on the disk.",
+        "A node acknowledges its last transaction before persisting it.",
     ),
     MAJORITY_MINUS_ONE: (
         "Leadership",
-        "One server less than a majority is taken for one.",
+        "The quorum size is one less than a majority.",
     ),
     STALE_LOCAL_READ: (
         "Linearizability",
-        "A leader answers reads without asking whether it still leads. ZooKeeper reads so on purpose, and promises "
-        "less for it.",
+        "A leader serves reads without confirming that it is still the leader. ZooKeeper does "
+        "this by design and offers a weaker guarantee for reads.",
     ),
     RESYNC_ON_EVERY_PING: (
         "Few messages",
-        "Every Ping restarts the synchronization of a returning node, which gets the same history many times.",
+        "Every Ping restarts synchronization for a rejoining node, so it receives the same "
+        "history many times.",
     ),
 }
 """Mapping from bug name to (the property it violates, a description of the bug)."""

@@ -25,8 +25,8 @@ from raftviz.utils.generators import finish, paced
 LINEARIZABILITY = Property(
     "Linearizability",
     Expectation.ALWAYS,
-    "Every operation of a client seems to take effect at one moment between its request and its "
-    "answer, however often it was sent.",
+    "Every client operation appears to take effect at a single point between its request "
+    "and its response, however many times it was sent.",
     "Herlihy & Wing 1990; Raft §8; dissertation §6.3, §6.4",
 )
 

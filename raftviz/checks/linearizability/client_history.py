@@ -248,7 +248,7 @@ class ClientHistory:
         client, serial = data["client"], data["serial"]
         sent = self._sent.get((client, serial))
         if sent is None:
-            raise ValueError(f"{client} is answered request {serial}, which it never sent")
+            raise ValueError(f"{client} received a reply to request {serial}, which it never sent")
         if self._current[client] != serial:
             return  # The client has abandoned this request.
         now = Instant(event.seq, event.time)

@@ -29,8 +29,9 @@ AGREEMENT = Property(
 SAFE_PROPOSAL = Property(
     "Safe proposal",
     Expectation.ALWAYS,
-    "Who proposes a value has the promises of a majority of which either nobody has accepted anything "
-    "in a lower ballot, or the highest acceptance is of this very value.",
+    "A proposer has promises from a majority, and either none of those acceptors has "
+    "accepted a value in a lower ballot, or it proposes the value from the highest such "
+    "ballot.",
     "Paxos Made Simple §2.2, P2c",
 )
 CHOSEN_STAYS = Property(
@@ -42,32 +43,33 @@ CHOSEN_STAYS = Property(
 PROMISE_KEPT = Property(
     "Promise kept",
     Expectation.ALWAYS,
-    "An acceptor accepts nothing in a ballot lower than one that it has promised, not after a crash either.",
+    "An acceptor never accepts a proposal with a lower ballot than one it has promised, "
+    "even after a crash.",
     "Paxos Made Simple §2.2, P1a; §2.5",
 )
 DURABLE = Property(
     "Durable before told",
     Expectation.ALWAYS,
-    "What an acceptor promises or accepts is on its disk before anybody hears of it.",
+    "An acceptor persists its promises and accepted values before it reports them.",
     "Paxos Made Simple §2.5",
 )
 VALIDITY = Property(
     "Validity",
     Expectation.ALWAYS,
-    "Only what a client has asked for is proposed, or a no-op.",
+    "Only client requests and no-ops are proposed.",
     "Paxos Made Simple §2.1, §3",
 )
 LEARNED = Property(
     "Learned is chosen",
     Expectation.ALWAYS,
-    "A server never takes a value for chosen that is not, and applies them in the order of their slots.",
+    "A node learns only values that were chosen, and applies them in slot order.",
     "Paxos Made Simple §2.1, §3",
 )
 
 SAME_COMMANDS = Property(
     "Same commands",
     Expectation.ALWAYS,
-    "No two servers apply different values for the same slot.",
+    "No two nodes apply different values for the same slot.",
     "Paxos Made Simple §3",
 )
 

@@ -17,20 +17,20 @@ from raftviz.protocols import event_data as ev
 EXACTLY_ONCE = Property(
     "Exactly once",
     Expectation.ALWAYS,
-    "Under sessions a client's command is executed once however often it is sent, and every answer "
-    "to it is the first one.",
+    "With client sessions, a command is executed once however many times it is sent, and "
+    "every reply matches the first.",
     "Raft §8; dissertation §6.3",
 )
 READS_ARE_NOT_STALE = Property(
     "Reads are not stale",
     Expectation.ALWAYS,
-    "A read that is not local shows everything that was committed when the client asked.",
+    "A non-local read reflects everything that was committed when the client sent it.",
     "Raft §8; dissertation §6.4",
 )
 ONE_LEASE = Property(
     "One lease at a time",
     Expectation.ALWAYS,
-    "At most one server holds a lease at any time.",
+    "At most one node holds a lease at any time.",
     "Raft §8; dissertation §6.4.1",
 )
 

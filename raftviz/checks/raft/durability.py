@@ -27,20 +27,20 @@ from raftviz.protocols import event_data as ev
 PERSISTED_BEFORE_ANSWERED = Property(
     "Persisted before answered",
     Expectation.ALWAYS,
-    "A server's term, vote and log are on its disk before a message that speaks of them leaves it.",
+    "A node persists its term, vote and log before it sends a message that depends on them.",
     "Raft Fig. 2, State; dissertation §3.8",
 )
 COMMIT_BY_QUORUM = Property(
     "Commit by quorum",
     Expectation.ALWAYS,
-    "A leader commits by counting copies only an entry of its own term, and only when a majority of "
-    "its configuration, or of both while two are joint, has it on disk.",
+    "A leader commits an entry by counting replicas only if the entry is from its own "
+    "term and a majority has it on disk. A joint configuration needs both majorities.",
     "Raft Fig. 2, Leaders 4; §5.4.2; dissertation §4.3",
 )
 LEADER_KNOWS = Property(
     "Leader knows what it believes",
     Expectation.ALWAYS,
-    "The log on the disk of a follower in the leader's term agrees with the leader's up to matchIndex.",
+    "The persisted log of a follower in the leader's term matches the leader's log up to matchIndex.",
     "Raft Fig. 2, Volatile state on leaders; §5.3",
 )
 

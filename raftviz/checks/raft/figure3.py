@@ -50,8 +50,8 @@ STATE_MACHINE_SAFETY = Property(
 COMMITTED_ENTRIES_STAY = Property(
     "Committed entries stay",
     Expectation.ALWAYS,
-    "A server never removes an entry that is committed anywhere from its log, whether it knows that "
-    "or not.",
+    "A node never removes a committed entry from its log, even if it does not know that "
+    "the entry is committed.",
     "Raft §5.3, §5.4; dissertation §3.6",
 )
 

@@ -19,8 +19,9 @@ from raftviz.protocols import event_data as ev
 ONE_CHANGE_AT_A_TIME = Property(
     "One configuration change at a time",
     Expectation.ALWAYS,
-    "A leader changes the members only when the change before is committed, by one server, after it "
-    "has committed an entry of its own term, or else through a joint configuration.",
+    "A leader starts a membership change only after the previous one is committed. It "
+    "either uses a joint configuration, or adds or removes a single node after committing "
+    "an entry from its own term.",
     "Raft §6; dissertation §4.1 (as corrected in 2015), §4.3",
 )
 

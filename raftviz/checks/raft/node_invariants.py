@@ -20,25 +20,27 @@ from raftviz.protocols import event_data as ev
 TERMS_NEVER_DECREASE = Property(
     "Terms never fall",
     Expectation.ALWAYS,
-    "A server's current term only grows, across crashes too.",
+    "A node's current term never decreases, even across crashes.",
     "Raft Fig. 2, State; §5.1",
 )
 ONE_VOTE_PER_TERM = Property(
     "One vote a term",
     Expectation.ALWAYS,
-    "A server votes for at most one candidate in a term, across crashes too.",
+    "A node votes for at most one candidate per term, even across crashes.",
     "Raft §5.2; Fig. 2, State",
 )
 COMMIT_WITHIN_LOG = Property(
     "commitIndex within the log",
     Expectation.ALWAYS,
-    "lastApplied ≤ commitIndex ≤ the index of the last entry, and neither falls but by a restart.",
+    "lastApplied ≤ commitIndex ≤ the last log index, and neither lastApplied nor "
+    "commitIndex decreases except on restart.",
     "Raft Fig. 2, State",
 )
 ROLE_TRANSITIONS = Property(
     "Role transitions",
     Expectation.ALWAYS,
-    "A follower becomes leader only by way of a candidate, and a leader becomes nothing but a follower.",
+    "A follower must become a candidate before it becomes the leader, and a leader can "
+    "only step down to follower.",
     "Raft Fig. 4; dissertation §9.6",
 )
 

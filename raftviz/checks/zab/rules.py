@@ -24,50 +24,50 @@ LEADERSHIP = Property(
 INTEGRITY = Property(
     "Integrity",
     Expectation.ALWAYS,
-    "A server stores and delivers only what a leader has broadcast.",
+    "A node stores and delivers only transactions that a leader has broadcast.",
     "Zab paper, Integrity",
 )
 TOTAL_ORDER = Property(
     "Total order and agreement",
     Expectation.ALWAYS,
-    "Of what any two servers have delivered, one begins with all of the other, in the same order.",
+    "For any two nodes, one node's sequence of delivered transactions is a prefix of the other's.",
     "Zab paper, Total order, Agreement",
 )
 LOCAL_ORDER = Property(
     "Local primary order",
     Expectation.ALWAYS,
-    "The transactions of one leader are delivered in the order in which it broadcast them, and none is "
-    "left out before a later one.",
+    "A leader's transactions are delivered in the order in which it broadcast them, with no gaps.",
     "Zab paper, Local primary order",
 )
 GLOBAL_ORDER = Property(
     "Global primary order",
     Expectation.ALWAYS,
-    "In a history, nothing of an older epoch comes after something of a newer one.",
+    "In any history, transactions from earlier epochs precede those from later epochs.",
     "Zab paper, Global primary order",
 )
 PRIMARY_INTEGRITY = Property(
     "Primary integrity",
     Expectation.ALWAYS,
-    "Before a leader broadcasts, it has delivered all of older epochs that anybody ever delivers.",
+    "Before a leader broadcasts, it has delivered every transaction from earlier epochs "
+    "that any node ever delivers.",
     "Zab paper, Primary integrity",
 )
 OLD_EPOCHS = Property(
     "Old epochs are closed",
     Expectation.ALWAYS,
-    "Who has accepted a new epoch takes no more proposals from leaders of older ones.",
+    "A node that has accepted an epoch rejects proposals from earlier epochs.",
     "Zab paper, phase 1",
 )
 STORED = Property(
     "Committed is stored",
     Expectation.ALWAYS,
-    "A transaction is committed only when a majority has it, and all before it, on disk.",
+    "A transaction is committed only when a majority has persisted it and all earlier transactions.",
     "ZooKeeper Internals, Atomic Broadcast; Active Messaging",
 )
 ACKNOWLEDGED = Property(
     "Stored before acknowledged",
     Expectation.ALWAYS,
-    "Epochs and transactions are on a server's disk before it acknowledges them.",
+    "A node persists epochs and transactions before it acknowledges them.",
     "ZooKeeper Internals, Atomic Broadcast",
 )
 

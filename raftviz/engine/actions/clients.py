@@ -125,7 +125,7 @@ def retry(cluster: Cluster, argument: RequestArgs, cause: int) -> None:
             **(
                 suggestion_params(client_id, others)
                 if others
-                else {"remedy": "write or read first"}
+                else {"remedy": "send a write or a read first"}
             ),
         )
     to = _client_target(cluster, client_id, argument, "retry")

@@ -80,36 +80,44 @@ class Spec:
 
 
 COMMANDS: dict[str, Spec] = {
-    "timeout": Spec(NODE, "a node's election timer fires now", "node1"),
-    "heartbeat": Spec(NODE, "a leader's heartbeat timer fires now", "node1"),
+    "timeout": Spec(NODE, "fire a node's election timer now", "node1"),
+    "heartbeat": Spec(NODE, "fire a leader's heartbeat timer now", "node1"),
     "timer": Spec(
         fields({"node": NODE, "name": text(Part("shape.name-timer"), 40)}),
-        "another timer of a node fires now",
+        "fire one of a node's timers by name",
         {"node": "node2", "name": "leader_contact"},
     ),
     "duel": Spec(
         PAIR,
-        "two nodes overtake each other in turn: each asks anew before what the other one proposes arrives",
+        "make two proposers duel: each starts a higher ballot before the other's proposal arrives",
         ["node1", "node2"],
     ),
     "deliver": Spec(
-        SELECTOR, "the chosen messages in flight arrive now", {"type": "RequestVote", "to": "node2"}
+        SELECTOR,
+        "deliver the selected in-flight messages now",
+        {"type": "RequestVote", "to": "node2"},
     ),
-    "drop": Spec(SELECTOR, "the chosen messages in flight vanish", {"to": "node1", "reply": True}),
-    "duplicate": Spec(SELECTOR, "the chosen messages in flight are duplicated", "all"),
+    "drop": Spec(SELECTOR, "drop the selected in-flight messages", {"to": "node1", "reply": True}),
+    "duplicate": Spec(SELECTOR, "duplicate the selected in-flight messages", "all"),
     "delay": Spec(
         fields({"messages": SELECTOR, "by": MS}),
-        "the chosen messages arrive later",
+        "delay the selected in-flight messages",
         {"messages": {"to": "node3"}, "by": 50},
     ),
     "inject": Spec(
         MESSAGE,
-        "hand a message to its addressee as if received",
+        "deliver a handwritten message to its recipient",
         {"type": "RequestVote", "from": "node3", "to": "node1", "term": 9},
     ),
-    "settle": Spec(TRUE, "deliver what is in flight, and what that sends; no timer fires", True),
-    "step": Spec(integer(1, 10_000), "the next n occurrences in virtual time", 5),
-    "advance": Spec(MS, "let virtual time pass, in ms", 250),
+    "settle": Spec(
+        TRUE,
+        "deliver all in-flight messages and any that they trigger, without firing timers",
+        True,
+    ),
+    "step": Spec(
+        integer(1, 10_000), "run the next n scheduled items, such as deliveries and timers", 5
+    ),
+    "advance": Spec(MS, "advance virtual time by a number of milliseconds", 250),
     "run_until": Spec(
         fields(
             {},
@@ -123,33 +131,37 @@ COMMANDS: dict[str, Spec] = {
             },
             min_fields=1,
         ),
-        "let virtual time pass until all of this is so, for `within` ms at most (60,000)",
+        "advance virtual time until all the conditions hold, for at most `within` ms (default: 60,000)",
         {"leader": True, "within": 2000},
     ),
     "partition": Spec(
         list_of(list_of(NODE, 1, 9), 1, 9),
-        "only nodes of one group reach each other",
+        "partition the network so that nodes can reach only their own group",
         [["node1", "node2"], ["node3"]],
     ),
     "split": Spec(
         list_of(integer(1, 9), 2, 2),
-        "cut the cluster into two sides with so many nodes each; the leader is on the first side",
+        "partition the cluster into two sides of the given sizes, with the leader on the first side",
         [1, 2],
     ),
-    "isolate": Spec(NODE, "cut all links of a node, both ways", "node1"),
+    "isolate": Spec(NODE, "cut all of a node's links in both directions", "node1"),
     "cut": Spec(
         either(PAIR, ONE_WAY),
-        "cut a link, both ways or one way",
+        "cut a link in one or both directions",
         {"from": "node1", "to": "node3"},
     ),
-    "heal": Spec(either(TRUE, NODE, PAIR, ONE_WAY), "mend all, a node's links, or one link", True),
+    "heal": Spec(
+        either(TRUE, NODE, PAIR, ONE_WAY),
+        "heal the whole network, a node's links, or a single link",
+        True,
+    ),
     "link": Spec(
         fields(
             {"from": NODE, "to": NODE},
             {"latency": list_of(MS, 2, 2), "loss": RATIO, "duplicate": RATIO},
             min_fields=3,
         ),
-        "make a link slow or lossy, one way; its latency is drawn from [lowest, highest]",
+        "make one direction of a link slow or lossy, with latency drawn from [min, max]",
         {"from": "node1", "to": "node2", "latency": [50, 80], "loss": 0.1},
     ),
     "network": Spec(
@@ -162,38 +174,38 @@ COMMANDS: dict[str, Spec] = {
             },
             min_fields=1,
         ),
-        "make all links slow or lossy; a latency of `usual` is that of the cluster",
+        "make all links slow or lossy; a latency of `usual` restores the cluster's default",
         {"latency": [80, 160], "loss": 0.1},
     ),
-    "crash": Spec(NODE, "volatile state is lost, persistent state survives", "node1"),
-    "restart": Spec(NODE, "a crashed node starts with what its disk holds", "node1"),
-    "wipe": Spec(NODE, "a node crashes and loses its disk too", "node1"),
-    "backup": Spec(
-        NODE, "keep a copy of a node's disk as it is now, in place of an earlier one", "node1"
+    "crash": Spec(
+        NODE, "crash a node, which loses its volatile state but keeps its persistent state", "node1"
     ),
-    "restore": Spec(
-        NODE, "a node's disk is set back to its copy, and the node starts with that", "node1"
+    "restart": Spec(NODE, "restart a crashed node from its persistent state", "node1"),
+    "wipe": Spec(NODE, "crash a node and erase its disk", "node1"),
+    "backup": Spec(NODE, "back up a node's disk, replacing any earlier backup", "node1"),
+    "restore": Spec(NODE, "restore a node's disk from its backup and restart the node", "node1"),
+    "pause": Spec(
+        either(NODE, DISK), "pause a node or stall its disk, without losing any state", "node1"
     ),
-    "pause": Spec(either(NODE, DISK), "a node stands still, or its disk; nothing is lost", "node1"),
-    "resume": Spec(either(NODE, DISK), "a paused node goes on, or its disk", {"disk": "node1"}),
+    "resume": Spec(either(NODE, DISK), "resume a paused node or a stalled disk", {"disk": "node1"}),
     "clock": Spec(
         fields({"node": NODE, "rate": number(0.1, 10)}),
-        "a node's clock runs fast (above 1) or slow",
+        "make a node's clock run fast (rate above 1) or slow (rate below 1)",
         {"node": "node2", "rate": 1.5},
     ),
     "write": Spec(
         fields({"key": KEY, "value": scalar()}, {"to": NODE, "client": CLIENT}),
-        "a client sets a key; it asks the leader if `to` is left out",
+        "set a key; the request goes to the leader unless `to` is given",
         {"key": "x", "value": 1},
     ),
     "delete": Spec(
-        fields({"key": KEY}, {"to": NODE, "client": CLIENT}), "a client deletes a key", {"key": "x"}
+        fields({"key": KEY}, {"to": NODE, "client": CLIENT}), "delete a key", {"key": "x"}
     ),
     "cas": Spec(
         fields(
             {"key": KEY, "value": scalar()}, {"expected": scalar(), "to": NODE, "client": CLIENT}
         ),
-        "a client sets a key if it holds what is expected; without `expected`, if it is not there",
+        "set a key if it has the `expected` value, or, without `expected`, if it does not exist",
         {"key": "x", "expected": 1, "value": 2},
     ),
     "read": Spec(
@@ -205,42 +217,43 @@ COMMANDS: dict[str, Spec] = {
                 "mode": choice("linearizable", "lease", "local"),
             },
         ),
-        "a client reads a key",
+        "read a key",
         {"key": "x", "mode": "lease"},
     ),
     "retry": Spec(
         fields({}, {"client": CLIENT, "to": NODE}),
-        "a client sends its last request again, with the same serial number",
+        "resend a client's last request with the same serial number",
         {"client": "ann"},
     ),
     "client": Spec(
         fields({"client": CLIENT}, {"patience": MS, "tries": integer(1, 100)}),
-        "a client acts by itself: it follows redirects, and asks elsewhere after `patience` ms (500), "
-        "`tries` times at most (10)",
+        "make a client follow redirects and try another node after `patience` ms (default: "
+        "500), for at most `tries` attempts (default: 10)",
         {"client": "ann", "patience": 150, "tries": 5},
     ),
     "check": Spec(
         choice("linearizability"),
-        "judge whether what the clients saw is linearizable",
+        "check whether the client history is linearizable",
         "linearizability",
     ),
-    "snapshot": Spec(NODE, "a node compacts its log", "node1"),
-    "add_node": Spec(NODE, "one more member; a new server if there is none of that name", "node4"),
-    "remove_node": Spec(NODE, "one member less", "node3"),
+    "snapshot": Spec(NODE, "take a snapshot and compact a node's log", "node1"),
+    "add_node": Spec(NODE, "add a member, creating the node if it does not exist", "node4"),
+    "remove_node": Spec(NODE, "remove a member", "node3"),
     "reconfigure": Spec(
-        list_of(NODE, 1, 9), "these members and no others", ["node1", "node2", "node4"]
+        list_of(NODE, 1, 9),
+        "change the membership to exactly these nodes",
+        ["node1", "node2", "node4"],
     ),
     "force_new_cluster": Spec(
         NODE,
-        "a server goes on alone with the log that it has, as when a majority is gone for good",
+        "force a node to form a single-node cluster with its current log, as after the "
+        "permanent loss of a majority",
         "node3",
     ),
-    "transfer": Spec(
-        fields({"to": NODE}), "the leader hands its leadership over to a node", {"to": "node2"}
-    ),
+    "transfer": Spec(fields({"to": NODE}), "transfer leadership to another node", {"to": "node2"}),
     "option": Spec(
         any_fields("{name: value}", {"node": NODE}),
-        "change protocol options for all nodes, or with `node` for that one alone",
+        "change protocol options on all nodes, or only on `node`",
         {"pre_vote": True},
     ),
 }

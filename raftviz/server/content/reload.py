@@ -39,9 +39,9 @@ class LessonFiles:
             try:
                 run = lessons.run(lessons.load(file))
             except Error as error:
-                _log.warning("%s. The lesson stays as it was.", one_line(error))
+                _log.warning("%s. Keeping the previous version of the lesson.", one_line(error))
                 continue
-            _log.info("read %s again", one_line(file))
+            _log.info("reloaded %s", one_line(file))
             self.lessons[file] = run.lesson
             yield old_id, run
 

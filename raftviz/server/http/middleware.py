@@ -82,7 +82,7 @@ class SecurityMiddleware:
 
         size = environ.get("CONTENT_LENGTH") or "0"
         if size.isdigit() and int(size) > self._body_bytes:
-            _log.warning("refused a request body of %s bytes", size[:20])
+            _log.warning("rejected a request body of %s bytes", size[:20])
             start(
                 "413 Content Too Large",
                 [("Content-Type", "application/json"), ("Connection", "close")],
@@ -97,7 +97,7 @@ class SecurityMiddleware:
         try:
             return self._inner(environ, start)
         except Exception:
-            _log.exception("a request failed")
+            _log.exception("request failed")
             start("500 Internal Server Error", [("Content-Type", "application/json")])
             return [_error_body(internal_error())]
 

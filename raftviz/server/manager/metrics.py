@@ -52,19 +52,19 @@ class Metrics:
         def counter(name: str, help_text: str, labels: Iterable[str] = ()) -> Counter:
             return Counter(name, help_text, labels, registry=self._registry)
 
-        self._frames = counter("raftviz_frames", "Frames sent, counted for each client")
-        self._bytes = counter("raftviz_frame_bytes", "Bytes of these frames")
-        rejections = counter("raftviz_refusals", "Requests that were refused, by code", ["code"])
+        self._frames = counter("raftviz_frames", "Frames sent, counted once per client")
+        self._bytes = counter("raftviz_frame_bytes", "Total size of the frames sent, in bytes")
+        rejections = counter("raftviz_refusals", "Rejected requests, by error code", ["code"])
         self._rejections = {code: rejections.labels(code.value) for code in ErrorCode}
         self._delay = Histogram(
             "raftviz_frame_delay_seconds",
-            "From the first event of a frame until the frame is on its way to everybody",
+            "Time from a frame's first event until the frame is sent to all clients",
             buckets=DELAY_BUCKETS,
             registry=self._registry,
         )
         self._stalls = Histogram(
             "raftviz_stall_seconds",
-            "How late the event loop ran a timer",
+            "Event loop lag, measured as timer delay",
             buckets=DELAY_BUCKETS,
             registry=self._registry,
         )
@@ -72,7 +72,7 @@ class Metrics:
         self.long_jobs: Callable[[], int] = int
         for name, help_text, read in (
             ("longest_stall_seconds", "Longest stall since startup", lambda: self._longest_stall),
-            ("long_requests", "Long requests that are running", self._count_long_jobs),
+            ("long_requests", "Long-running requests in progress", self._count_long_jobs),
         ):
             Gauge(f"raftviz_{name}", help_text, registry=self._registry).set_function(read)
 
@@ -114,11 +114,15 @@ class _GaugeCollector(Collector):
         unread = self._unread()
         for name, help_text, value in (
             ("rooms", "Rooms in memory", len(self._rooms)),
-            ("rooms_playing", "Rooms in which time goes on", self._rooms.playing),
-            ("viewers", "Clients connected", len(unread)),
-            ("events", "Events kept in memory", self._rooms.server_quota.used),
-            ("requests_waiting", "Requests in the queues of rooms", self._rooms.waiting),
-            ("packets_unread", "Packets that clients have not read yet", sum(unread)),
-            ("packets_unread_most", "The same of the slowest client", max(unread, default=0)),
+            ("rooms_playing", "Rooms that are playing", self._rooms.playing),
+            ("viewers", "Connected clients", len(unread)),
+            ("events", "Events held in memory", self._rooms.server_quota.used),
+            ("requests_waiting", "Requests waiting in room queues", self._rooms.waiting),
+            ("packets_unread", "Packets queued for all clients", sum(unread)),
+            (
+                "packets_unread_most",
+                "Packets queued for the slowest client",
+                max(unread, default=0),
+            ),
         ):
             yield GaugeMetricFamily(f"raftviz_{name}", help_text, value)

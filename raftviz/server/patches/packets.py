@@ -53,7 +53,7 @@ def _guarded(
         try:
             return handle(connection, data)
         except Exception as error:
-            _log.warning("a malformed packet closed its connection: %s", describe_error(error))
+            _log.warning("closed a connection after a malformed packet: %s", describe_error(error))
             client = server.manager.sid_from_eio_sid(connection, "/")
             if client is not None:
                 malformed = Error(kind="packet", why=one_line(error, 100))

@@ -68,7 +68,7 @@ def guarded_websocket(base: Any, limits: Limits) -> type:
                 except Exception as error:
                     # Log an invalid packet as one line instead of a stack trace.
                     _log.warning(
-                        "a malformed frame closed its connection: %s", describe_error(error)
+                        "closed a connection after a malformed frame: %s", describe_error(error)
                     )
                     ws.close(close_data=(1002, "this is not an Engine.IO packet"))
                     connection.close(wait=False, abort=True, reason=server.reason.TRANSPORT_ERROR)
@@ -146,20 +146,20 @@ def bounded(base: Any, limits: Limits, failed: type[Exception]) -> type:
             self.data.clear()
             self.finished = final
             if self.size > limits.discarded_bytes:
-                _log.warning("a message of over %d bytes closed its connection", self.size)
-                raise failed(1009, f"a message holds at most {limits.message_bytes} bytes")
+                _log.warning("closed a connection after a message of more than %d bytes", self.size)
+                raise failed(1009, f"messages are limited to {limits.message_bytes} bytes")
 
         def getvalue(self) -> object:
             if self.size <= limits.message_bytes:
                 try:
                     return super().getvalue()
                 except UnicodeDecodeError:
-                    _log.warning("a frame that is not UTF-8 closed its connection")
+                    _log.warning("closed a connection after a frame with invalid UTF-8")
                     raise failed(1007, "text must be UTF-8") from None
             event = _EVENT.match(self.head)
             if event is None:
-                _log.warning("a frame of %d bytes closed its connection", self.size)
-                raise failed(1009, f"a message holds at most {limits.message_bytes} bytes")
+                _log.warning("closed a connection after an oversized frame of %d bytes", self.size)
+                raise failed(1009, f"messages are limited to {limits.message_bytes} bytes")
             return f'42{event[1].decode()}["{OVERSIZE}",{self.size}]'
 
     return Bounded

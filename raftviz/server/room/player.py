@@ -107,7 +107,7 @@ class RoomPlayer:
             self._stop(None)
             self._outbox.queue_notice("warn", Error(kind="stopped", why=error))
         except Exception:
-            _log.exception("playing failed", extra=room_extra(self._room_id))
+            _log.exception("playback failed", extra=room_extra(self._room_id))
             self._stop(None)
             self._outbox.queue_notice("error", internal_error())
 

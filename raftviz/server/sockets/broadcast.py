@@ -156,7 +156,7 @@ class Broadcaster:
         for sid in timed_out:
             client = self._clients[sid]
             _log.warning(
-                "disconnected a client that does not read what it is sent",
+                "disconnected a client that stopped reading",
                 extra=room_extra(room_id),
             )
             end_connection(self._io.server, client.connection)

@@ -125,7 +125,9 @@ class Dispatcher:
 
     def _connect(self, auth: object = None) -> None:
         if len(self._clients) >= self._limits.clients:
-            _log.warning("refused a connection: %d clients are here", len(self._clients))
+            _log.warning(
+                "rejected a connection: %d clients are already connected", len(self._clients)
+            )
             full = RequestError(ErrorCode.BUSY, kind="full")
             self._metrics.count_rejection(full)
             raise flask_socketio.ConnectionRefusedError(str(full), errors.serialize_error(full))
@@ -218,7 +220,7 @@ class Dispatcher:
             raise
         except Error as error:
             _log.warning(
-                "refused %s: %s",
+                "rejected %s: %s",
                 _loggable_name(name),
                 describe_error(error),
                 extra=self._log_extra(client.sid),
@@ -298,7 +300,7 @@ class Dispatcher:
         error = RequestError(
             ErrorCode.LIMIT, kind="long", bytes=size, most=self._limits.message_bytes
         )
-        _log.warning("refused a message of %d bytes", size)
+        _log.warning("rejected a message of %d bytes", size)
         return self._reject(error)
 
     def _check_rate_limit(self, client: ConnectedClient, name: str) -> RequestError | None:
@@ -319,7 +321,9 @@ class Dispatcher:
         )
         now = self._clock()
         if now >= client.log_quiet_until:
-            _log.warning("refused messages: they come too fast", extra=self._log_extra(client.sid))
+            _log.warning(
+                "rejected messages: rate limit exceeded", extra=self._log_extra(client.sid)
+            )
         client.log_quiet_until = now + LOG_QUIET_SECONDS
         return error
 

@@ -352,7 +352,7 @@ class Relay:
                 self._rpc.fail_pending(self._rpc.pending_processes())
                 redis_down = True
             except Exception:
-                _log.exception("looking after the other processes failed")
+                _log.exception("peer process maintenance failed")
             if self._store.failure_kind != reported:
                 reported = self._store.failure_kind
                 self._announce_outage(bool(reported))

@@ -273,7 +273,7 @@ class RedisRoomStore(RoomStore):
         self._last_eviction = self.date()
         rooms = self._unowned_rooms()
         excess = math.ceil(len(rooms) * (used - LOW_WATERMARK * max_bytes) / used)
-        _log.warning("Redis is nearly full: %d old rooms are deleted", excess)
+        _log.warning("Redis is nearly full: deleted %d old rooms", excess)
         return [room_id for _, room_id in sorted(rooms)[:excess]]
 
     def _unowned_rooms(self) -> list[tuple[int, str]]:
@@ -377,9 +377,7 @@ class RedisRoomStore(RoomStore):
             self._clear_scratch(room_id)
         self._owned[room_id] = _Owned(value.decode(), entries=entries)
         seconds = time.monotonic() - started
-        _log.info(
-            "this process has the room now; that took %.1f s", seconds, extra=room_extra(room_id)
-        )
+        _log.info("took over the room in %.1f s", seconds, extra=room_extra(room_id))
         return stored
 
     def _read(self, room_id: str) -> int:

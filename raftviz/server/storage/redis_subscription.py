@@ -77,7 +77,7 @@ class Subscription:
             remaining = deadline - time.monotonic()
             if remaining <= 0 and not waiting:
                 if not self._store.execute("PUBLISH", echo_channel, ""):
-                    return "the primary does not have it"
+                    return "the primary has no record of the subscription"
                 waiting, deadline = True, time.monotonic() + TIMEOUT_SECONDS
                 continue
             # Read once more after the deadline, in case this process was the one that stalled.

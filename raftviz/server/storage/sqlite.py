@@ -220,7 +220,7 @@ class Database:
         while os.path.exists(backup := f"{self.path}.damaged-{number}"):
             number += 1
         os.replace(self.path, backup)
-        _log.error("%s is damaged (%s) and is now %s", self.path, one_line(error), backup)
+        _log.error("%s is corrupted (%s) and was moved to %s", self.path, one_line(error), backup)
         for suffix in ("-wal", "-shm"):
             if os.path.exists(self.path + suffix):
                 os.replace(self.path + suffix, backup + suffix)
@@ -281,7 +281,7 @@ class Database:
         """Return the error for a failed write, and log it unless the previous write failed likewise."""
         why = one_line(error)
         if why != self._last_failure:
-            _log.error("nothing can be written to %s: %s", self.path, why)
+            _log.error("cannot write to %s: %s", self.path, why)
         self._last_failure = why
         kind = "rooms.full" if error.sqlite_errorname in _NO_SPACE else "rooms.write"
         return RequestError(ErrorCode.BUSY, kind=kind, why=why)

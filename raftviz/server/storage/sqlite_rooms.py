@@ -322,7 +322,9 @@ class RoomStore:
             branch.collect()  # The replay may have fewer events than were saved.
         if differs:
             _log.error(
-                "it goes differently by now on %s", ", ".join(differs), extra=room_extra(room_id)
+                "replay differs from the saved run on these branches: %s",
+                ", ".join(differs),
+                extra=room_extra(room_id),
             )
         first, *others = branches.values()
         first.lesson = log is not None
