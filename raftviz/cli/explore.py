@@ -220,7 +220,7 @@ def _summary_lines(report: Report, seconds: float, lang: str) -> Iterator[str]:
         rate=round(report.events / max(seconds, 0.001)),
     )
     seen = sorted(report.reached.items(), key=lambda pair: -pair[1])
-    goals = [f"{_goal(name, lang)} {count:,}" for name, count in seen]
+    goals = [f"{_goal(name, lang)} ({count:,})" for name, count in seen]
     if goals:
         yield console_text("explore.reached", lang, goals=goals)
     finding = report.finding

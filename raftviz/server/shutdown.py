@@ -77,10 +77,8 @@ def close_rooms(socketio: SocketServer, rooms: RoomRegistry) -> None:
         return
     lost = len(rooms.unsaved())
     if lost:
-        _log.error("%d rooms could not be saved and are lost", lost)
+        _log.error("lost %d room(s) that could not be saved", lost)
     if kept := len(rooms) - lost:
-        where = (
-            "were released to other processes" if rooms.shared else "were saved for the next start"
-        )
-        _log.info("%d rooms %s", kept, where)
+        where = "released to other processes" if rooms.shared else "saved for the next start"
+        _log.info("%d room(s) %s", kept, where)
     rooms.disk.close()
