@@ -1,13 +1,13 @@
-# The document's first scenario: three nodes elect a leader.
+# Three nodes elect their first leader.
 id: election
-title: Electing a leader
-summary: Three nodes start without a leader; node1 asks for votes and wins.
-goal: You can say how nodes without a leader choose one, and why no term can have two.
+title: Leader election
+summary: Three nodes start without a leader. node1 requests votes and wins.
+goal: You can explain how a cluster elects a leader, and why a term never has two.
 level: beginner
 panel: state
 minutes: 6
 hides: nextIndex
-sources: ["document: Initial State, Scenario 1", "Raft §5.1, §5.2"]
+sources: ["Raft §5.1, §5.2"]
 cluster:
   nodes: 3
   seed: 1
@@ -15,16 +15,15 @@ cluster:
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
   options: {leader_stickiness: true}
 steps:
-  - title: Three followers, waiting for a leader
+  - title: Three followers and no leader
     shows: [term, votedFor, state, logs]
     say: |
-      Three nodes will keep a key-value store together. Nobody leads yet: all three are **followers** in **term 0**.
+      These three nodes all start as followers. Before they can accept writes, they must choose a leader. This process
+      is called **leader election**.
 
-      A **term** is a number that only grows, and each term has at most one leader. `votedFor` is the vote that a
-      node gave in its term. `log` is its list of entries.
-
-      This lesson follows a short text about Raft, which we call **the document**.
-    sources: ["document: Initial State", "Raft §5.1", "Figure 2: State"]
+      Raft divides time into numbered **terms**, starting here at 0. Each term has at most one leader. Each node records
+      its vote for the current term in **votedFor**, and its entries in `log`.
+    sources: ["Raft §5.1", "Figure 2: State"]
     expect:
       leader: none
       messages: []
@@ -32,20 +31,20 @@ steps:
       node2: {state: follower, term: 0, votedFor: null, log: [], commitIndex: 0}
       node3: {state: follower, term: 0, votedFor: null, log: [], commitIndex: 0}
     notes: |
-      Let them read one line of state aloud, field by field. Ask: who is in charge here? Nobody, and that is a
-      legal state.
+      Have a student read one node's state aloud, field by field. Ask who is in charge. No node is, and that is a valid
+      state.
     seconds: 40
 
-  - title: node1's timer runs out
+  - title: node1 times out
     shows: [messages, signs]
     mark: node1
     say: |
-      Each follower has an election timer, set to a random time. node1's runs out first.
+      Each follower waits a random time to hear from a leader. This wait is its **election timeout**.
 
-      node1 has heard from no leader, so it starts an election. It becomes a **candidate**, moves to term
-      {node1.term} and votes for itself. Then it asks the other two for their votes, with a request called
-      **RequestVote**. A request and its answer together are an **RPC**.
-    sources: ["document: A timeout occurs on node1", "Raft §5.2", "Figure 2: Followers 2, Candidates 1"]
+      node1 times out first and starts an election. It becomes a **candidate**, moves to term {node1.term} and votes for
+      itself. Then it sends a **RequestVote** message to the other two nodes. A request and its reply make up a remote
+      procedure call, or **RPC**.
+    sources: ["Raft §5.2", "Figure 2: Followers 2, Candidates 1"]
     do:
       - timeout: node1
     expect:
@@ -57,57 +56,58 @@ steps:
         - {type: RequestVote, reply: false, from: node1, to: node2, term: 1, lastLogIndex: 0, lastLogTerm: 0}
         - {type: RequestVote, reply: false, from: node1, to: node3, term: 1, lastLogIndex: 0, lastLogTerm: 0}
     notes: |
-      Ask why the timers are random. Usual mistake: that a node asks for permission before it moves to the new
-      term. It moves first, then asks.
+      Ask why the timeouts are random. Students often think a node needs permission to start a new term. In fact, it
+      increments its term first and asks for votes afterward.
     seconds: 40
 
   - title: How many votes?
     ask:
-      question: node1 has voted for itself. How many votes does it need in total to lead three nodes?
+      question: node1 has voted for itself. How many votes does it need in total to become the leader of this three-node cluster?
       choices: ["1", "2", "3"]
       answer: "2"
       why: |
-        Two of three is a majority. Any two majorities share a node, and that node votes only once in a term. So a
+        Two out of three is a majority. Any two majorities share a node, and that node votes only once per term. So a
         term cannot have two leaders.
       wrong:
-        "1": Every candidate has its own vote. If that were enough, all three nodes could lead in the same term.
+        "1": |
+          Every candidate votes for itself. If one vote were enough, all three nodes could become leaders in the same
+          term.
         "3": |
-          All three would be safe, too. But then a single node that is down would keep the others from ever getting a
-          leader.
+          Requiring all three votes would be safe. But the cluster could not elect a leader while even one node was
+          down.
     sources: ["Raft §5.2"]
     notes: |
-      Many say 3, 'to be sure'. Ask what would then happen if one node is down: nobody could ever lead.
+      Many students say 3, just to be safe. Ask what would happen with one node down: no candidate could win.
     seconds: 30
 
   - title: What will node2 do?
     mark: node2
     predict:
-      question: node1's request reaches node2. Whom does node2 vote for?
+      question: node1's request reaches node2. Which node does node2 vote for?
       field: node2.votedFor
       after: {deliver: {type: RequestVote, to: node2}}
       choices: ["null", "1", "2", "3"]
       why: node2 has not voted in term 1 yet, and node1's log is as up to date as its own.
       wrong:
         "null": |
-          You expect node2 to wait and see who else asks. But a node does not compare candidates: the first one that
-          it may vote for gets its vote.
+          You might expect node2 to wait for other candidates. But a node does not compare candidates. It votes for the
+          first eligible one that asks.
         "2": |
-          A node votes for itself when its own timer runs out and it becomes a candidate. node2's timer is still
-          running.
-        "3": node3 has not asked for votes. A node votes only for a candidate, and node1 is the only one.
+          A node votes for itself only when it times out and becomes a candidate. node2's timer is still running.
+        "3": node3 has not requested any votes. A node votes only for a candidate, and node1 is the only one.
     notes: |
-      Take a show of hands before you go on. Some expect that node2 waits to see who else asks. Raft votes first
-      come, first served.
+      Ask for a show of hands before continuing. Some students expect node2 to wait for other candidates, but voting in
+      Raft is first come, first served.
     seconds: 25
 
   - title: node2 and node3 vote
     mark: [node2, node3]
     say: |
-      The requests arrive. They carry a newer term, so both nodes first move to term {node2.term}. Then both vote for
-      node1. They have not voted in this term yet, and node1's empty log is as up to date as their own.
+      The requests carry a higher term, so both nodes first move to term {node2.term}. Then both vote for node1. Neither
+      has voted in this term yet, and node1's empty log is as up to date as their own.
 
-      node1 does not know this yet. The answers are on their way.
-    sources: ["document: they grant their vote to node1", "Raft §5.2, §5.4.1", "Figure 2: RequestVote receiver 2"]
+      node1 does not know this yet, because the replies are still in flight.
+    sources: ["Raft §5.2, §5.4.1", "Figure 2: RequestVote receiver 2"]
     do:
       - advance: 12
     expect:
@@ -123,25 +123,24 @@ steps:
         - {type: RequestVote, reply: true, from: node3, to: node1, voteGranted: true}
     differs:
       document: |
-        “Their logs are empty and their terms are lower, so they grant their vote to node1 and transition to
-        followers.”
+        A node votes for any candidate whose term is higher than its own.
       paper: |
-        A lower term is no reason to vote for anybody. The nodes first adopt the newer term (§5.1). Then they vote,
-        because they have not voted in it yet and the candidate's log is as up to date as theirs (§5.4.1). And they
-        were followers already.
+        A higher term only makes the node adopt that term (§5.1). Voting is a separate decision. The node must not have
+        voted for another candidate in that term, and the candidate's log must be at least as up to date as its own
+        (§5.4.1).
     notes: |
-      Two moments in one: adopting the term, then voting. Ask which one comes first, and what would go wrong the
-      other way round: the new term would clear the vote, and the node could vote a second time in term 1.
+      Each node adopts the term and then votes. Ask what would go wrong in the opposite order. Adopting the term would
+      clear the vote, so the node could vote twice in term 1.
     seconds: 45
 
-  - title: The first answer makes a leader
+  - title: One reply is enough
     mark: node1
     say: |
-      node2's vote arrives. Together with its own, node1 now has two votes of three. So it **leads term
-      {node1.term}** at once and does not wait for node3's answer.
+      node2's vote arrives. Counting its own, node1 now has two of the three votes. It becomes the leader for term
+      {node1.term} without waiting for node3's reply.
 
-      It tells the others immediately, so that they do not start elections of their own.
-    sources: ["document: Scenario 1: node1 becomes leader", "Raft §5.2", "Figure 2: Candidates 2, Leaders 1"]
+      It notifies the other nodes immediately so that they do not start elections of their own.
+    sources: ["Raft §5.2", "Figure 2: Candidates 2, Leaders 1"]
     do:
       - deliver: {type: RequestVote, reply: true, from: node2}
     expect:
@@ -155,19 +154,20 @@ steps:
         - {type: AppendEntries, reply: false, from: node1, to: node2, entries: []}
         - {type: AppendEntries, reply: false, from: node1, to: node3, entries: []}
     notes: |
-      Point at the vote of node3 that is still in flight while node1 leads already. Usual mistake: that a leader
-      needs all votes, or a confirmation from the others.
+      Point out that node3's vote is still in flight when node1 becomes the leader. Students often think a leader needs
+      every vote, or an extra round of confirmation.
     seconds: 40
 
   - title: Heartbeats
     shows: [time, diagram]
     say: |
-      A leader sends its log entries in requests called **AppendEntries**. One without entries is a **heartbeat**:
-      above all, it says that the leader is still there. Each heartbeat starts a follower's election timer again.
-      While heartbeats arrive in time, no follower starts an election.
+      A leader sends log entries in **AppendEntries** requests. An AppendEntries with no entries is a **heartbeat**,
+      which mainly tells followers that the leader is still there. Each heartbeat resets a follower's election timer. As
+      long as heartbeats arrive on time, no follower starts an election.
 
-      node2 and node3 now know that {node2.leader} leads. (node3's vote has arrived, too. It changes nothing.)
-    sources: ["document: It starts sending AppendEntries heartbeats", "Raft §5.2", "Figure 2: Leaders 1"]
+      node2 and node3 now know that {node2.leader} is the leader. node3's vote has also arrived, but it no longer
+      matters.
+    sources: ["Raft §5.2", "Figure 2: Leaders 1"]
     do:
       - advance: 12
     expect:
@@ -178,20 +178,19 @@ steps:
         - {type: AppendEntries, reply: true, from: node2, to: node1, success: true, matchIndex: 0}
         - {type: AppendEntries, reply: true, from: node3, to: node1, success: true, matchIndex: 0}
     notes: |
-      Ask whether a heartbeat proves that the leader is alive now. It does not: the leader may have crashed after it
-      sent the heartbeat.
+      Ask whether a heartbeat proves that the leader is alive right now. It does not: the leader may have crashed just
+      after sending it.
     seconds: 35
 
   - title: The next round of heartbeats
     shows: everything
     say: |
-      The answers come back. node1 sends the next heartbeats long before a follower's timer can run out: every 50 ms,
-      while the timers are set to 150 to 300 ms.
+      The replies come back. node1 sends heartbeats every 50 ms, well within the election timeout of 150 to 300 ms.
 
-      So a candidate becomes leader with **a new term and the votes of a majority**, and heartbeats keep it in
-      office. One more rule matters once there are entries: a node does not vote for a candidate whose log is behind
-      its own. You will see it in *The leader crashes*.
-    sources: ["document: to maintain its leadership and signal that it's alive", "Raft §5.2, §5.6"]
+      To sum up, a candidate wins by starting a new term and collecting a majority of the votes. Heartbeats then keep it
+      in office. One more rule matters once the logs have entries: a node never votes for a candidate whose log is
+      behind its own. You will see this in *When the leader crashes*.
+    sources: ["Raft §5.2, §5.6"]
     do:
       - advance: 38
       - heartbeat: node1
@@ -204,23 +203,22 @@ steps:
       node2: {state: follower, term: 1, votedFor: 1, log: []}
       node3: {state: follower, term: 1, votedFor: 1, log: []}
     notes: |
-      Good place to stop and let the class say in its own words what each part is for: timer, term, majority,
-      heartbeats, and the check of the log.
+      Pause here and have students explain the purpose of each piece in their own words: timeouts, terms, majorities,
+      heartbeats and the log comparison.
     seconds: 35
 
 recap: |
-  - A follower whose election timer runs out before it hears from a leader becomes a candidate. It moves to the next
-    term, votes for itself and asks for votes.
-  - Each node votes at most once in a term, and a leader needs the votes of a majority. So a term has **one leader or
-    none**.
-  - A node that sees a newer term adopts it. The nodes of this lesson make one exception, which the paper adds in §6:
-    while they hear from a leader, they ignore requests for votes.
-  - A leader stays in office by sending heartbeats before any follower's timer runs out.
+  - A follower that hears from no leader within its election timeout becomes a candidate. It increments its term, votes
+    for itself and sends RequestVote RPCs.
+  - Each node votes at most once per term, and winning takes a majority. So each term has at most one leader.
+  - A node that sees a higher term adopts it. The nodes in this lesson make one exception, from §6 of the paper: they
+    ignore vote requests while they are hearing from a leader.
+  - A leader stays in office by sending heartbeats before any follower times out.
 try: |
-  - Fire node3's timer now, while node1 leads and node2 has just heard from it. What do these two answer, and in which
-    term are they then?
-  - Crash node1, let 150 ms pass, and fire node2's timer until it leads. In which term is that, and with whose votes?
-  - Crash the leader and all followers but one. Fire that follower's timer again and again. What happens to its term?
-    Can it ever lead?
+  - Make node3 time out now, while node1 is the leader and node2 has just heard from it. How do node1 and node2 respond?
+    Do their terms change?
+  - Crash node1, wait 150 ms, and make node2 time out until it wins. In which term does it win, and with whose votes?
+  - Crash every node except one follower, and make that follower time out repeatedly. What happens to its term? Can it
+    ever become the leader?
 needs: [what-is-consensus]
 next: [leader-crash, split-vote]

@@ -1,11 +1,9 @@
-# A leader crashes with one write half way to the others and one that nobody has seen. The first
-# survives, the second does not, and to both clients it looks the same.
+# The leader crashes with one write partly replicated and another only in its own log. The first
+# survives and the second does not, but the two clients cannot tell the difference.
 id: leader-crash
-title: The leader crashes
-summary: |
-  A leader fails while two clients wait for its answer. The cluster elects another one, and one of the two writes
-  survives.
-goal: You can say who may lead after a crash, and what a client that got no answer knows.
+title: When the leader crashes
+summary: The leader crashes while two clients are waiting for replies. The cluster elects a new leader, and only one write survives.
+goal: You can explain which nodes can take over after a crash, and what a client knows when it gets no reply.
 level: beginner
 minutes: 10
 hides: nextIndex
@@ -17,16 +15,14 @@ cluster:
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
   options: {noop_on_election: true}
 steps:
-  - title: A cluster at work
+  - title: A healthy cluster
     shows: [term, votedFor, logs, key-value, messages, signs, time, diagram]
     mark: [node1 1, node1 2]
     say: |
-      node1 leads term {node1.term}. First it wrote an **empty entry**, a no-op, into its log. Each new leader does that
-      here, and you will soon see why. Then a client, carol, wrote x=1. Both entries are committed, and x is 1 on all
-      nodes.
+      node1 is the leader for term {node1.term}. It began by appending a no-op entry, which changes nothing in the
+      store. Every new leader in this lesson does that, and you will soon see why.
 
-      The store of a node is also called its **state machine**: each committed entry takes it from one state to the
-      next.
+      Then a client, Carol, wrote x=1. Both entries are committed, and x is 1 in every node's state machine.
     sources: ["Raft §2, §5.2, §5.3, §8"]
     do:
       - timeout: node1
@@ -44,20 +40,20 @@ steps:
       node2: {state: follower, term: 1, log: ["(no-op)", "(set, x=1)"], commitIndex: 2, stateMachine: {x: 1}}
       node3: {state: follower, term: 1, log: ["(no-op)", "(set, x=1)"], commitIndex: 2, stateMachine: {x: 1}}
     notes: |
-      Only set the scene. Three clients use the store: ann, ben and carol. Tell the class to watch them from now on,
-      not the nodes.
+      This step just sets the scene. There are three clients: Ann, Ben and Carol. Tell the class to keep an eye on the
+      clients rather than the nodes.
     seconds: 25
 
-  - title: ann's write gets half way
+  - title: Ann's write gets halfway
     shows: [commitIndex, state]
     panel: state
     mark: [node1 3, node2 3]
     say: |
-      Another client, ann, asks node1 to set x to 2. The message to node3 gets lost. node2 stores the entry and answers,
-      but its answer is still on the way.
+      Another client, Ann, asks node1 to set x to 2. The message to node3 is lost. node2 stores the entry, but its reply
+      is still in flight. Two of the three nodes have the entry, but node1 does not know that.
 
-      So two of three nodes have the entry, and node1 does not know that. A node's **commitIndex** is the place in the
-      log up to which it knows everything to be committed. node1's is still {node1.commitIndex}, so ann has to wait.
+      An entry's position in the log is its index. A node's **commitIndex** is the highest index it knows to be
+      committed. node1's is still {node1.commitIndex}, so Ann has to wait.
     sources: ["Raft §5.3"]
     do:
       - write: {key: x, value: 2, to: node1, client: ann}
@@ -71,17 +67,18 @@ steps:
       node3: {state: follower, log: ["(no-op)", "(set, x=1)"], commitIndex: 2}
       messages: [{type: AppendEntries, reply: true, from: node2, to: node1, success: true, matchIndex: 3}]
     notes: |
-      Ask: is it committed? By the paper's definition it is: the leader that created it has brought it to a majority,
-      so it will survive. But nobody knows that yet, and so nobody may rely on it.
+      Ask whether the entry is committed. By the paper's definition it is: the leader that created it has replicated it
+      to a majority, so it will survive. But no node knows that yet, so none can rely on it.
     seconds: 40
 
-  - title: ben's write goes nowhere, and node1 crashes
+  - title: Ben's write goes nowhere, and node1 crashes
     mark: node1
     say: |
-      ben asks node1 to set y to 7. node1 writes this into its log too, but both of its messages get lost. Then
-      **node1 crashes**, and the answer from node2 gets lost as well.
+      Ben asks node1 to set y to 7. node1 appends the entry, but both of its messages are lost. Then node1 crashes, so
+      node2's reply is lost as well. This is a **crash fault**: the node simply stops, without sending anything
+      incorrect.
 
-      Now two clients have no answer, ann and ben. To both it looks the same: nothing comes.
+      Ann and Ben now see exactly the same thing: no reply.
     sources: ["dissertation §6.2, §6.3"]
     do:
       - write: {key: y, value: 7, to: node1, client: ben}
@@ -100,40 +97,40 @@ steps:
       node2: {state: follower, term: 1, log: ["(no-op)", "(set, x=1)", "(set, x=2)"], commitIndex: 2}
       node3: {state: follower, term: 1, log: ["(no-op)", "(set, x=1)"], commitIndex: 2}
     notes: |
-      Three logs of three lengths. Let the class say for each entry on how many disks it is: 3, 3, 2 and 1.
+      All three logs have different lengths. Have the class count how many disks hold each entry: 3, 3, 2 and 1.
     seconds: 40
 
-  - title: What can they know?
+  - title: What do the clients know?
     ask:
-      question: ann and ben got no answer. What can each of them say about their own write?
+      question: Neither Ann nor Ben got a reply. What can each of them conclude about their own write?
       choices:
-        - it failed, because no answer came
-        - it is done, because node1 took it
+        - it failed, because there was no reply
+        - it succeeded, because node1 received it
         - it could still go either way
       answer: it could still go either way
       why: |
-        A missing answer proves nothing. One of these two writes will survive and the other will vanish, and neither
-        client can see which is which.
+        A missing reply proves nothing. One of these writes will survive and the other will disappear, but the clients
+        cannot tell which is which.
       wrong:
-        it failed, because no answer came: |
-          It is easy to take a missing answer for a failure. But perhaps only the answer got lost. If you repeat a
-          payment for that reason, you may pay twice.
-        it is done, because node1 took it: |
-          node1 did write both changes into its log. But node1 is down, and the next leader knows only what is in its
-          own log.
+        "it failed, because there was no reply": |
+          It is easy to mistake silence for failure. But the write may have succeeded, with only the reply lost. If you
+          retry a payment on that assumption, you may pay twice.
+        "it succeeded, because node1 received it": |
+          node1 did append both entries to its log. But node1 is down, and the next leader knows only what is in its own
+          log.
     sources: ["Raft §8", "dissertation §6.3"]
     notes: |
-      “Failed” is the tempting answer, as a time-out looks like a failure. Ask what happens to a payment that is sent a
-      second time for that reason.
+      "It failed" is tempting because a timeout looks like a failure. Ask what happens if a client resends a payment on
+      that assumption.
     seconds: 40
 
-  - title: Nobody leads
+  - title: No leader
     mark: [node2 3, node3 2]
     say: |
-      node2 and node3 do not see the crash. They only hear no more heartbeats, and after 150 ms at the earliest a
-      timer runs out. Here it is node3's, so node3 starts an election in term {node3.term}.
+      node2 and node3 cannot see the crash. They just stop receiving heartbeats, and after at least 150 ms, one of them
+      times out. Here it is node3, which starts an election for term {node3.term}.
 
-      Compare the two logs. node3's ends at **index** 2, that is, at the second place. node2's ends at index 3.
+      Compare the two logs: node3's ends at index 2, and node2's ends at index 3.
     sources: ["Raft §5.2", "Figure 2: Followers 2"]
     do:
       - advance: 150
@@ -148,43 +145,43 @@ steps:
         - {type: RequestVote, reply: false, from: node3, to: node1, term: 2, lastLogIndex: 2, lastLogTerm: 1}
         - {type: RequestVote, reply: false, from: node3, to: node2, term: 2, lastLogIndex: 2, lastLogTerm: 1}
     notes: |
-      Between the crash and this moment every client is turned away or waits. That gap is what one pays for having a
-      leader.
+      Since the crash, every client has either been turned away or left waiting. That outage is the price of relying on
+      a leader.
     seconds: 30
 
   - title: Will node2 vote for node3?
     mark: [node2 3, node3 2]
     predict:
       question: |
-        node3 asks for node2's vote and says that its own log ends at index 2. Whom does node2 vote for in this new
-        term?
+        node3 requests node2's vote and reports that its own log ends at index 2. What will node2's votedFor be in the
+        new term?
       field: node2.votedFor
       after: [{advance: 12}]
       choices: ["3", "2", "null"]
       why: |
-        Both logs end with an entry of term 1, and node2's log is longer. So node2 moves to the new term but does not
-        vote for node3. A node votes only for a candidate whose log is at least as up to date as its own.
+        Both logs end with an entry from term 1, and node2's is longer. So node2 adopts the new term but denies its
+        vote. A node votes only for a candidate whose log is at least as up to date as its own.
       wrong:
         "3": |
-          First come, first served: that was right in the last lesson, where all logs were empty. But it only holds
-          for candidates whose log is good enough.
+          First come, first served worked in the last lesson, where every log was empty. But it applies only to
+          candidates whose logs are sufficiently up to date.
         "2": |
-          node2 does have the better log. But it votes for itself only when its own timer runs out and it becomes a
-          candidate.
+          node2's log is more up to date. But node2 votes for itself only when it times out and becomes a candidate.
     sources: ["Raft §5.4.1"]
     notes: |
-      Those who say 3 remember first come, first served from the last lesson. It holds only among candidates whose log
-      is good enough.
+      Students who say 3 are remembering first come, first served from the last lesson. Remind them that the candidate's
+      log has to qualify first.
     seconds: 30
 
-  - title: Not with that log
+  - title: node2 denies its vote
     mark: [node2 3, node3 2]
     say: |
-      node2 moves to term {node2.term} and refuses its vote. If node3 led, it could overwrite ann's entry with one of
-      its own. node2 does not know whether that entry is committed, so it takes no chance.
+      node2 moves to term {node2.term} but denies its vote. As leader, node3 could overwrite Ann's entry, which might be
+      committed for all node2 knows.
 
-      The last entries decide which log is **more up to date**: the one with the later term or, if the terms are
-      equal, the longer log. node3 stays a candidate.
+      This is the **election restriction**: a candidate's log must be at least as up to date as the voter's. The log
+      whose last entry has the higher term is more up to date. If those terms are equal, the longer log is. node3
+      remains a candidate.
     sources: ["Raft §5.4.1", "Figure 2: RequestVote receiver 2"]
     do:
       - advance: 12
@@ -198,18 +195,18 @@ steps:
       node2: {state: follower, term: 2, votedFor: null, log: [1, 1, 1]}
       node3: {state: candidate, term: 2, votedFor: 3, votesGranted: [node3], log: [1, 1]}
     notes: |
-      The rule does not ask what is committed, because a voter does not know. Usual mistake: that the longer log
-      always wins. A later lesson has a shorter one that does.
+      The rule does not mention committed entries, because a voter may not know which ones are committed. Students often
+      think the longer log always wins. A later lesson shows a shorter one winning.
     seconds: 35
 
-  - title: node2 leads
+  - title: node2 takes over
     mark: node2 4
     say: |
-      Now node2's timer runs out, and it asks for votes in term {node2.term}. node3's log is behind, so node3 may
-      vote for node2, and does.
+      Now node2 times out and requests votes for term {node2.term}. Its log is ahead of node3's, so node3 grants its
+      vote. Replacing a failed leader like this is called **failover**.
 
-      node2 leads, and it has ann's entry, although the leader that took it is down. Like each new leader here, node2
-      first adds an empty entry to its log.
+      node2 has Ann's entry, even though the leader that accepted it is down. Like every new leader in this lesson,
+      node2 starts by appending a no-op entry.
     sources: ["Raft §5.2, §5.4.1"]
     do:
       - timeout: node2
@@ -224,18 +221,18 @@ steps:
       node2: {state: leader, term: 3, votedFor: 2, log: [1, 1, 1, 3], nextIndex: {node3: 4}}
       node3: {state: follower, term: 3, votedFor: 2, log: [1, 1]}
     notes: |
-      Ask what would have happened if node1 had crashed before it sent ann's entry to node2. Then both logs would be
-      equal, and either node could lead, without ann's write.
+      Ask what would have happened if node1 had crashed before sending Ann's entry to node2. The two logs would be
+      identical, either node could win, and Ann's write would be lost.
     seconds: 30
 
-  - title: On two nodes, and committed
+  - title: The no-op commits Ann's entry
     mark: [node2 3, node2 4, node3 3, node3 4]
     say: |
-      node3 refuses node2's first message, because ann's entry is missing from its log. So node2 goes back one place
-      and sends both, ann's entry and the empty one. Now two of three nodes have them.
+      node3 rejects node2's first message because it is missing Ann's entry. So node2 backs up one index and sends both
+      Ann's entry and the no-op. Now two of the three nodes have them.
 
-      This is what the empty entry is for. It is the new leader's own, and a majority has it, so it is committed.
-      **Everything before it** is committed too, and ann's entry with it.
+      This is what the no-op is for. It is from the new leader's own term and has reached a majority, so it is
+      committed. That also commits every earlier entry, including Ann's.
     sources: ["Raft §5.3, §8", "Figure 2: Leaders 3 and 4"]
     do:
       - advance: 24
@@ -252,40 +249,39 @@ steps:
       node2: {state: leader, log: ["(no-op)", "(set, x=1)", "(set, x=2)", "(no-op)"], commitIndex: 4, matchIndex: {node1: 0, node3: 4}}
       node3: {state: follower, log: ["(no-op)", "(set, x=1)", "(set, x=2)", "(no-op)"], commitIndex: 2}
     notes: |
-      Ask what node2 knew of ann's entry before: that it has it, but not that it is committed. Without the empty
-      entry it would have to wait for the next write. Why it may not simply count the copies of ann's entry takes
-      longer to explain, and has a lesson of its own, *Why not committed?*.
+      Ask what node2 knew about Ann's entry before this step. It had the entry but did not know it was committed.
+      Without the no-op, it would have to wait for the next write. Why can't it just count replicas of Ann's entry? That
+      question gets its own lesson, *Figure 8: on a majority, but not committed*.
     seconds: 40
 
-  - title: A write of the new term
+  - title: A write in the new term
     mark: node2 4
     predict:
-      question: carol writes z=5 to node2, and node3 stores it. What is node2's commitIndex then?
+      question: Carol writes z=5 to node2, and node3 stores and acknowledges the entry. What will node2's commitIndex be?
       field: node2.commitIndex
       after: [{write: {key: z, value: 5, to: node2, client: carol}}, {advance: 24}]
       choices: ["3", "4", "5"]
       why: |
-        The new entry is at index 5. node2 and node3 have it, and two of three are a majority. So it is committed,
-        and everything before it was committed already.
+        The new entry is at index 5. node2 and node3 both have it, and they form a majority, so it is committed. All
+        earlier entries were already committed.
       wrong:
         "3": |
-          You may have counted the writes: x=1, x=2 and z=5. But the two empty entries take up places in the log as
-          well.
+          You may have counted the writes: x=1, x=2 and z=5. But each of the two no-op entries also takes up an index.
         "4": |
-          That is where it is now. If you think that node1 has to store the entry too: two of three are enough, even
-          while node1 is down.
+          That is its current value. node2 does not have to wait for node1 to store the entry, because two out of three
+          nodes are enough.
     sources: [Raft §5.3]
     notes: |
-      Let them count along the log with a finger. commitIndex is a place in the log, not a number of writes.
+      Have students count the entries one by one. commitIndex is a position in the log, not a count of writes.
     seconds: 25
 
-  - title: ann's write is done after all
+  - title: Ann's write succeeded after all
     panel: key-value
     say: |
-      carol's write is committed, and node2's store is {node2.stateMachine}. Now ann reads x, and gets 2. That is
-      what she wrote herself.
+      Carol's write is committed, and node2's store is now {node2.stateMachine}. Ann reads x and gets 2, the value she
+      wrote.
 
-      She never got an answer to that write. If she had taken the silence for a failure, she would have been wrong.
+      She never got a reply to that write. If she had assumed that it failed, she would have been wrong.
     sources: ["Raft §5.3, §8"]
     do:
       - write: {key: z, value: 5, to: node2, client: carol}
@@ -305,18 +301,18 @@ steps:
       node2: {state: leader, term: 3, log: [1, 1, 1, 3, 3], commitIndex: 5, stateMachine: {x: 2, z: 5}}
       node3: {state: follower, term: 3, log: [1, 1, 1, 3, 3], commitIndex: 5, stateMachine: {x: 2, z: 5}}
     notes: |
-      The read needs a round of messages too, to be sure that node2 still leads. A later lesson is about that.
+      The read also needs a round of messages, to check that node2 is still the leader. *Stale reads* explains why.
     seconds: 35
 
-  - title: ben's is not
+  - title: Ben's write did not
     shows: everything
     mark: node1 4
     say: |
-      node1 comes back, with ben's entry at index 4. node2 has its empty entry there, of a later term. So node1
-      deletes ben's entry and stores what node2 has.
+      node1 restarts with Ben's entry at index 4. At that index, node2 has a no-op from a later term. So node1 deletes
+      Ben's entry and stores node2's entries instead.
 
-      y was never set. ben got no answer either, and his write is **gone**. Still, everything that a client was told
-      is true.
+      y was never set. Like Ann, Ben got no reply, but his write is gone. Even so, everything the cluster told its
+      clients is still true.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 3"]
     do:
       - restart: node1
@@ -334,25 +330,25 @@ steps:
       node2: {state: leader, term: 3, log: ["(no-op)", "(set, x=1)", "(set, x=2)", "(no-op)", "(set, z=5)"], commitIndex: 5, stateMachine: {x: 2, z: 5}}
       node3: {state: follower, term: 3, log: ["(no-op)", "(set, x=1)", "(set, x=2)", "(no-op)", "(set, z=5)"], commitIndex: 5, stateMachine: {x: 2, z: 5}}
     notes: |
-      Ask what ann and ben should do. Send it again, with a number by which the cluster knows it. That is the lesson
-      on clients.
+      Ask what Ann and Ben should do. They should retry, with a serial number that lets the cluster recognize
+      duplicates. *Client retries* covers this.
     seconds: 40
 
 recap: |
-  - Followers do not see a crash. They hear no heartbeats, and then a timer runs out.
-  - A node votes only for a candidate whose log is at least as up to date as its own. So every later leader has what
-    was committed.
-  - A write without an answer may survive a crash or vanish. That depends on who has stored it and who leads next.
-  - For a client, no answer means **unknown**: neither yes nor no.
-  - A new leader can begin with an empty entry, as the leaders do here. Once that is committed, everything before it
-    is committed too.
+  - Followers cannot observe a crash. Failover begins when heartbeats stop and a follower times out.
+  - Under the election restriction, a node votes only for a candidate whose log is at least as up to date as its own. So
+    every later leader has all committed entries.
+  - An unacknowledged write may or may not survive a crash. It depends on which nodes stored it and which node is
+    elected next.
+  - If a client gets no reply, the outcome is unknown.
+  - A new leader can start by appending a no-op entry. Committing it also commits every earlier entry.
 try: |
-  - Crash node2 now, with all logs equal. Fire node3's timer: does it win, and with whose vote?
-  - Restart every node that is down, and turn the option `noop_on_election` off, so that new leaders write no empty entry.
-    Write to the leader, crash it before it can answer, and elect another one. What does the new leader need before it
-    commits that write?
-  - Restart every node that is down, and turn the option on again. Isolate the leader and write to it. When its messages
-    are lost, crash it, mend the links, and elect another leader. Then restart the old one, and let the new one send
+  - Crash node2 now, while all the logs match, and make node3 time out. Does it win? With whose vote?
+  - Restart any crashed nodes and turn off `noop_on_election`, so new leaders do not append a no-op. Write to the
+    leader, crash it before it replies, and elect a new one. What does the new leader need before it can commit that
+    write?
+  - Restart any crashed nodes and turn the option back on. Isolate the leader and write to it. Once its messages are
+    lost, crash it, heal the network and elect a new leader. Then restart the old leader and have the new one send
     heartbeats. Does the write survive?
 needs: [election]
 next: [split-vote, two-sides, the-client]

@@ -1,14 +1,14 @@
-# The same commands as in the lesson "partition", under the rules of Figure 2 alone: no leader
-# stickiness. Where a command is no longer possible the lesson says so and goes on sensibly.
+# The same commands as in the lesson "partition", using only the rules in Figure 2 (no leader
+# stickiness). Where a command no longer applies, the lesson says so and adapts.
 id: partition-paper
-title: The same partition by Figure 2 alone
-summary: By the rules of Figure 2 alone, one node that hears nothing stops the whole cluster again and again.
-goal: You can say why one node that hears nothing stops the whole cluster under Figure 2, and why no data is lost.
+title: The same partition in basic Raft
+summary: With only the rules in Figure 2, one node that cannot receive messages repeatedly stalls the whole cluster.
+goal: You can explain how a node that cannot receive messages disrupts basic Raft, and why no data is lost.
 level: intermediate
 minutes: 9
 picture: 13
 hides: nextIndex
-sources: ["document: Scenario 2", "Raft Figure 2, §5.1, §5.2", "dissertation §4.2.3, §9.6"]
+sources: ["Raft Figure 2, §5.1, §5.2", "dissertation §4.2.3, §9.6"]
 needs: [partition]
 cluster:
   nodes: 3
@@ -19,10 +19,10 @@ cluster:
 steps:
   - title: The same start
     say: |
-      Three followers of term {node1.term}. This lesson begins with the same commands as *A network partition*, and
-      follows the same text about Raft, **the document**. Only the rules differ: these nodes know Figure 2 of the
-      paper and nothing else.
-    sources: ["document: Initial State", "Raft Figure 2"]
+      We start with three followers in term {node1.term} and run the same commands as in *A network partition*. Only the
+      rules differ. These nodes run basic Raft, exactly as summarized in Figure 2 of the paper, without leader
+      stickiness.
+    sources: ["Raft Figure 2"]
     expect:
       leader: none
       messages: []
@@ -30,14 +30,14 @@ steps:
       node2: {state: follower, term: 0, votedFor: null, log: []}
       node3: {state: follower, term: 0, votedFor: null, log: []}
     notes: |
-      Show this lesson directly after the one before: the commands are the same until they cannot be.
+      Teach this right after the previous lesson. It uses the same commands for as long as they apply.
     seconds: 15
 
   - title: node1 starts an election
     mark: node1
     say: |
-      node1 times out, moves to term {node1.term}, votes for itself, and asks the others for their votes.
-    sources: ["document: A timeout occurs on node1", "Raft §5.2"]
+      node1 times out, moves to term {node1.term}, votes for itself and requests votes from the other nodes.
+    sources: ["Raft §5.2"]
     do:
       - timeout: node1
     expect:
@@ -47,11 +47,11 @@ steps:
       node3: {state: follower, term: 0, votedFor: null, log: []}
     seconds: 15
 
-  - title: node1 leads term 1
+  - title: node1 wins term 1
     say: |
-      node1 wins, and sends its first heartbeats. So far nothing differs. No node has heard from a leader yet, so this
-      election goes the same way under both sets of rules.
-    sources: ["document: Scenario 1", "Raft §5.2"]
+      node1 wins and sends its first heartbeats. No node had heard from a leader yet, so this election is the same under
+      both sets of rules.
+    sources: ["Raft §5.2"]
     do:
       - advance: 12
       - advance: 12
@@ -62,12 +62,12 @@ steps:
       node3: {state: follower, term: 1, votedFor: 1, log: []}
     seconds: 20
 
-  - title: node3 goes deaf
+  - title: node3 stops receiving
     mark: node3
     say: |
-      The links from node1 and node2 **to** node3 are cut. node3 still reaches both of them. The next heartbeat
-      arrives at node2, but the one to node3 is lost on the way.
-    sources: ["document: Scenario 2"]
+      The links from node1 and node2 *to* node3 are cut, but node3 can still send to both. The next heartbeat reaches
+      only node2.
+    sources: ["Raft §2, §5.1"]
     do:
       - advance: 24
       - cut: {from: node1, to: node3}
@@ -79,15 +79,15 @@ steps:
       messages: []
       event: {kind: message_dropped, node: node3, type: AppendEntries, why: cut}
     notes: |
-      Remind them: node3 speaks, but does not hear.
+      Remind students that node3 can send but cannot receive.
     seconds: 30
 
   - title: node3 starts a new term
     mark: node3
     say: |
-      node3 hears no heartbeat, times out, and asks for votes in term {node3.term}. So far everything is as in the
-      other lesson.
-    sources: ["document: node3 times out and becomes a candidate for term 2", "Raft §5.2"]
+      With no heartbeats arriving, node3 times out and requests votes for term {node3.term}. So far, everything matches
+      the previous lesson.
+    sources: ["Raft §5.2"]
     do:
       - timeout: node3
     comments: {node3: "Partitioned, starts new term"}
@@ -97,40 +97,39 @@ steps:
       node2: {state: follower, term: 1, votedFor: 1, log: []}
       node3: {state: candidate, term: 2, votedFor: 3, log: []}
     notes: |
-      Ask for a last bet: will it end in the same way, too?
+      Ask for one last prediction: will this run end the same way?
     seconds: 20
 
   - title: What will the leader do now?
     mark: node1
     predict:
-      question: node3's RequestVote of term 2 is about to reach node1, which leads term 1. What will node1 be then?
+      question: node3's RequestVote for term 2 is about to reach node1, the leader for term 1. What state will node1 be in afterward?
       field: node1.state
       after: {deliver: {type: RequestVote, to: node1}}
       choices: [follower, candidate, leader]
       why: |
-        Figure 2 has a rule for all servers: a newer term in any request or answer makes a node a follower. It makes
-        no exception for leaders.
+        Figure 2 has a rule for every node: a higher term in any request or response turns the receiver into a follower.
+        There is no exception for leaders.
       wrong:
         candidate: |
-          You may expect node1 to fight for its place. But a node becomes a candidate only when its own election timer
-          runs out. A newer term makes it a follower.
+          You might expect node1 to fight for its job. But a node becomes a candidate only when its own election timer
+          expires. A higher term makes it a follower.
         leader: |
-          That is what happened in the other lesson. There the nodes ignored requests for votes while they had a
-          leader. Figure 2 has no such rule.
+          That happened in the previous lesson, where leader stickiness made nodes ignore vote requests. Figure 2 has no
+          such rule.
     notes: |
-      Let them read the rule in Figure 2 aloud: it says 'request or response', and it makes no exception for
-      leaders.
+      Have a student read the rule in Figure 2 aloud. It says "request or response" and makes no exception for leaders.
     seconds: 30
 
-  - title: Here the two lessons part
+  - title: The two runs diverge
     mark: [node1, node2]
     say: |
-      Both nodes see term 2 in the request, and Figure 2 leaves them no choice. They adopt term {node1.term}, and
-      node1 **steps down**. Both vote for node3, because its empty log is as up to date as theirs.
+      Both nodes see the higher term, and Figure 2 leaves them no choice. They adopt term {node1.term}, and node1 steps
+      down. Both vote for node3, because its empty log is as up to date as theirs.
 
-      node3 now has all three votes. But it will never know, because the answers are lost at the cut.
+      node3 now has all three votes. But it will never know, because the replies are lost.
 
-      [See both sets of rules side by side](/lesson/partition?step=7&compare=paper)
+      [Compare the two sets of rules side by side](/lesson/partition?step=7&compare=paper)
     sources: ["Raft §5.1, §5.2", "Figure 2: All Servers 2, RequestVote receiver 2"]
     do:
       - advance: 12
@@ -148,24 +147,24 @@ steps:
       node2: {state: follower, term: 2, votedFor: 3}
       node3: {state: candidate, term: 2, votedFor: 3, votesGranted: [node3]}
     differs:
-      document: “Its current term is 1, so it rejects the vote and replies with its current term (1).”
+      document: In basic Raft, a healthy leader can reject a vote request from a higher term and stay in office.
       paper: |
-        “If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower” (Figure
-        2, All Servers). The document compares the terms the wrong way round: only a request with a *lower* term is
-        refused for its term. To refuse is still right, but for a reason that is not in Figure 2. By the last
-        paragraph of §6, nodes ignore requests for votes while they hear from a leader.
+        Under Figure 2, any node that sees a higher term adopts it and becomes a follower. Only a *lower* term makes a
+        request stale. Ignoring the request requires leader stickiness, which the paper adds in the last paragraph of
+        §6.
     notes: |
-      The irony is worth a pause: node3 has every vote there is, and will never learn of it.
+      Pause on the irony: node3 has won every vote and will never find out.
     seconds: 45
 
-  - title: And again
+  - title: node3 tries again
     mark: node3
     say: |
-      In the other lesson node1 sends a heartbeat now. Here it cannot, because it no longer leads. Nobody does.
+      In the previous lesson, node1 sent a heartbeat at this point. Here it cannot, because it has stepped down. The
+      cluster has no leader.
 
-      node3 times out once more. The other two follow it to term {node1.term} and vote for it, and again it does not
-      hear them.
-    sources: ["document: becoming a candidate again for term 3", "Raft §5.2"]
+      node3 times out again. The other two nodes follow it to term {node1.term} and vote for it, and their votes are
+      lost again.
+    sources: ["Raft §5.2"]
     do:
       - timeout: node3
       - advance: 24
@@ -177,17 +176,17 @@ steps:
       node2: {state: follower, term: 3, votedFor: 3, log: []}
       node3: {state: candidate, term: 3, votedFor: 3, log: []}
     notes: |
-      Ask how often node3 tries again. Once per election timeout, so several times a second.
+      Ask how often node3 retries. It tries once per election timeout, which is several times a second.
     seconds: 25
 
   - title: The client is turned away
     mark: node1
     say: |
-      The client sends the same request to node1. But node1 is a {node1.state} now, and knows of no leader to send the
-      client to. The request fails, and nothing is written: node1's log is still `{node1.log}`.
+      The client sends the same request to node1. But node1 is now a {node1.state} and has no leader to redirect the
+      client to. The request fails, and node1's log is still `{node1.log}`.
 
-      In the document, node2 now stores the entry and node1 commits it. Neither can happen here.
-    sources: ["document: node1 (the leader) receives a client request", "dissertation §6.2"]
+      With leader stickiness, node2 stored this entry and node1 committed it. Neither can happen here.
+    sources: ["dissertation §6.2"]
     do:
       - write: {key: key, value: value, to: node1}
     comments: {node3: "Still partitioned"}
@@ -197,18 +196,15 @@ steps:
       messages: []
       node1: {state: follower, log: []}
       node2: {log: []}
-    differs:
-      document: “Meanwhile, node1 (the leader) receives a client request to set key=value.”
-      paper: There is no leader. The document lets node1 refuse node3's request; by Figure 2, that request made it step down.
     notes: |
-      Ask what a good client does now. It tries again, and elsewhere. A refused request is at least a clear answer.
+      Ask what a well-designed client does now. It retries with another node. At least a rejection is a definite answer.
     seconds: 30
 
-  - title: node1 leads again
+  - title: node1 is reelected
     mark: node1
     say: |
-      node1 and node2 hear each other well, so one of them can lead. node1's timer runs out, and it moves to term
-      {node1.term}. node2 votes for it, so node1 leads again. Its messages to node3 are still lost.
+      node1 and node2 can still communicate, so either could win an election. node1 times out, moves to term
+      {node1.term} and wins with node2's vote. Its messages to node3 are still being lost.
     sources: ["Raft §5.2"]
     do:
       - timeout: node1
@@ -224,9 +220,10 @@ steps:
   - title: A write, just in time
     mark: [node1 1, node2 1]
     say: |
-      The client tries again, and this time it works. node1 appends the entry, node2 stores it, and node1 commits it.
+      The client retries, and this time the write succeeds. node1 appends the entry, node2 stores it, and node1 commits
+      it.
 
-      So the cluster can still do its work, but only while node3 leaves it in peace.
+      So the cluster can still make progress, but only between node3's disruptions.
     sources: ["Raft §5.3"]
     do:
       - advance: 24
@@ -241,38 +238,38 @@ steps:
       node2: {state: follower, term: 4, log: [4], commitIndex: 0}
       node3: {state: candidate, term: 3, log: []}
     notes: |
-      Ask whether the cluster is 'healthy' now. It serves clients until node3 starts a term newer than node1's.
+      Ask whether the cluster is healthy now. It can serve clients only until node3 starts a term higher than node1's.
     seconds: 25
 
   - title: How long will that last?
     mark: node3
     ask:
-      question: node3 still hears nothing, and its log is empty. Can it disturb node1, now that node1 and node2 hold an entry?
+      question: node3 still cannot receive messages, and its log is empty. Now that node1 and node2 have an entry, can node3 still disrupt the leader?
       choices:
         - "no, because its log is behind"
-        - "yes, though its log is behind"
-      answer: yes, though its log is behind
+        - yes, even with an empty log
+      answer: yes, even with an empty log
       why: |
-        node1 and node2 will refuse their votes, because node3's log is behind. But they adopt its newer term before
-        they even look at the log. That alone makes the leader step down.
+        node1 and node2 will deny their votes because node3's log is behind. But they adopt its higher term before they
+        even compare logs. That alone makes the leader step down.
       wrong:
         no, because its log is behind: |
-          The log does keep node3 from winning, and that protects the data. It does not protect the leader. A node
-          first adopts the newer term, and only then compares the logs.
+          The election restriction keeps node3 from winning, which protects the data but not the leader. A node adopts
+          the higher term first and compares logs afterward.
     sources: ["Raft §5.1, §5.4.1", "Figure 2: All Servers 2"]
     notes: |
-      The usual answer is no, because the log check protects them. It protects the data, not the leader.
+      Most students say no, because of the election restriction. It protects the data, not the leader.
     seconds: 35
 
-  - title: One deaf node deposes every leader
+  - title: One node deposes every leader
     mark: [node1, node3]
     say: |
-      node3 times out twice. In term 4 both others have voted already, so they refuse, and nothing else happens. In
-      term {node3.term} they refuse because node3's log is behind. But this term is newer than theirs, so node1
-      **steps down** all the same.
+      node3 times out twice. In term 4, the other nodes have already voted, so they deny their votes and nothing
+      changes. In term {node3.term}, they deny their votes because node3's log is behind. But this term is higher than
+      theirs, so node1 steps down anyway.
 
-      While node3 hears nothing, this goes on, with these timers more than once a second. Each time the others have to
-      elect a leader, and until then clients find none.
+      With these timeouts, that happens more than once a second for as long as the partition lasts. Each time, clients
+      must wait for another election.
     sources: ["Raft §5.1, §5.4.1", "dissertation §4.2.3: disruptive servers"]
     do:
       - timeout: node3
@@ -296,26 +293,22 @@ steps:
       node3: {state: candidate, term: 5, votedFor: 3, log: []}
     differs:
       document: |
-        “node3 doesn’t get a majority and times out, becoming a candidate again for term 3.” For node1 and node2
-        nothing changes there.
+        A node that cannot win an election cannot hurt the cluster.
       paper: |
-        By Figure 2 alone, a node that is heard but hears nothing makes every leader step down. No committed entry is
-        lost, but the cluster is often without a leader. That is why real systems add leader stickiness (§6) or
-        PreVote (dissertation §9.6), by which a node first asks whether it could win. CheckQuorum (dissertation §6.2)
-        does not help here. It makes a leader step down when it reaches no majority, but this node
-        does not lead.
+        In basic Raft, a node that can send but not receive deposes every leader. No committed entry is lost, but the
+        cluster is often unavailable. That is why real systems add leader stickiness (§6) or PreVote (dissertation
+        §9.6), where a node first checks whether it could win. CheckQuorum (dissertation §6.2) does not help. It makes a
+        leader step down when it cannot reach a majority, and node3 is not a leader.
     notes: |
-      Distinguish two promises: nothing wrong ever happens (holds), and something good happens in the end (does
-      not).
+      Contrast the two kinds of guarantee. Safety still holds here, but liveness does not.
     seconds: 45
 
-  - title: The links are mended
+  - title: The partition heals
     mark: node1
     say: |
-      node3 can hear again. In the document a heartbeat from node1 would reach it now. Here node1 has none to send,
-      because it does not lead. It has to win an election first. It does, in term {node1.term}, with node2's vote and,
-      this time, node3's too.
-    sources: ["document: When the partition heals", "Raft §5.2"]
+      node3 can receive messages again. In the previous lesson, node1 sent it a heartbeat at this point. Here, node1 has
+      to win an election first. It wins term {node1.term}, this time with votes from both node2 and node3.
+    sources: ["Raft §5.2"]
     do:
       - heal: true
       - timeout: node1
@@ -330,11 +323,11 @@ steps:
   - title: node3 catches up
     mark: node3 1
     say: |
-      As in the other lesson, node3 refuses at first, node1 goes back one entry, and then the entry arrives.
+      As before, node3 rejects the first AppendEntries, so node1 backs up and sends the missing entry.
 
-      One more thing. The entry is of term 4, and node1 now leads term {node1.term}. It knew already that the entry
-      was committed. Otherwise counting copies would not be enough: it could commit this entry only together with a
-      new one of its own term.
+      Notice that the entry is from term 4, while node1 is now the leader for term {node1.term}. node1 already knew that
+      it was committed. Otherwise, counting replicas would not be enough: node1 would have to commit a new entry from
+      its current term first.
     sources: ["Raft §5.3, §5.4.2", "Figure 2: Leaders 3 and 4"]
     do:
       - settle: true
@@ -349,22 +342,22 @@ steps:
       node2: {state: follower, term: 6, log: ["(set, key=value)"], commitIndex: 1, stateMachine: {key: value}}
       node3: {state: follower, term: 6, log: ["(set, key=value)"], commitIndex: 1, stateMachine: {key: value}}
     notes: |
-      The last paragraph opens the door to Figure 8. Do not explain it here; the lesson on Figure 8 does.
+      The last paragraph previews Figure 8. Save the explanation for *Figure 8: on a majority, but not committed*.
     seconds: 40
 
 recap: |
-  - By Figure 2 alone, a newer term in **any** RPC, request or answer, makes a node a follower. Leaders are no
-    exception.
-  - So one node that is heard but hears nothing makes every leader step down, again and again.
-  - Its log is behind, so the nodes that hold the entry never elect it. No data is lost, but clients often find no
+  - In basic Raft, a higher term in any request or response turns the receiver into a follower, even if it is the
     leader.
-  - Two rules keep such a node from disturbing the others: leader stickiness and PreVote. CheckQuorum does not,
-    because it watches leaders.
+  - So a node that can send but not receive deposes one leader after another.
+  - Once its log is behind, the election restriction keeps it from winning. No data is lost, but the cluster is often
+    unavailable.
+  - Leader stickiness and PreVote each prevent this disruption. CheckQuorum does not, because it applies only to
+    leaders.
 try: |
-  - Cut the two links again and turn on the option `leader_stickiness`: a node that hears its leader votes for no other.
-    Let node1 send a heartbeat, and then fire node3's timer. What changes?
-  - Do the same with `pre_vote` instead: before an election, a node asks whether it could win. Which term does node3 have
-    after three timeouts?
-  - Turn both options off, and cut node3 off in **both** directions. Can it still disturb the others while it is away?
-    And when it comes back?
+  - Cut the same two links and turn on `leader_stickiness`. Have node1 send a heartbeat, then make node3 time out. What
+    changes?
+  - Repeat with `pre_vote` instead, so nodes check whether they could win before starting an election. What is node3's
+    term after three timeouts?
+  - Turn off both options and isolate node3 in *both* directions. Can it disrupt the cluster while it is isolated? What
+    about when it rejoins?
 next: [two-sides, prevote]

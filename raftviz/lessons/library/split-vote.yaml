@@ -1,9 +1,9 @@
-# Two candidates of the same term take half the votes each. The way from node1 to node4 is a little
-# longer than the others, so node4 hears node2's request first.
+# Two candidates in the same term each get half the votes. The link from node1 to node4 is slightly
+# slower than the rest, so node2's request reaches node4 first.
 id: split-vote
-title: A split vote
-summary: Two of four nodes start an election at the same moment. Each gets two votes, and nobody wins.
-goal: You can say how an election ends without a winner, and why random timeouts are enough to solve that.
+title: Split votes
+summary: Two of four nodes start an election at the same time. Each gets two votes, so neither wins.
+goal: You can explain how an election can end without a winner, and how randomized timeouts solve the problem.
 level: beginner
 minutes: 7
 hides: nextIndex
@@ -17,8 +17,8 @@ steps:
   - title: Four followers
     mark: [node1, node4]
     say: |
-      Four nodes are in term {node1.term}, and there is no leader. Each message takes 12 ms, with one exception: from
-      node1 to node4 it takes 15 ms. In a real network, links differ too.
+      Four nodes are in term {node1.term}, with no leader. Messages take 12 ms, except from node1 to node4, where they
+      take 15 ms. Delays vary from link to link in real networks, too.
     sources: ["Raft §5.2"]
     do:
       - link: {from: node1, to: node4, latency: [15, 15]}
@@ -30,35 +30,35 @@ steps:
       node3: {state: follower, term: 0, votedFor: null, log: []}
       node4: {state: follower, term: 0, votedFor: null, log: []}
     notes: |
-      Four is an unusual number on purpose: with an even number two candidates can share the votes equally. You can
-      already ask how it is with three; the question comes back at the end.
+      The unusual cluster size is deliberate: with an even number of nodes, two candidates can tie. You can ask now what
+      would happen with three. We return to that question at the end.
     seconds: 30
 
   - title: How many votes?
     ask:
-      question: How many of the four votes does a candidate need to lead?
+      question: How many of the four votes does a candidate need to win?
       choices: ["2", "3", "4"]
       answer: "3"
       why: |
-        A majority is more than half, so it takes three of four. Any two groups of three share a node, and that node
-        votes only once in a term.
+        A majority is more than half, so a candidate needs three of the four votes. Any two groups of three overlap, and
+        each node votes only once per term.
       wrong:
         "2": |
-          You have divided four by two. But half of the votes is not a majority: the other two nodes could elect a
-          second leader in the same term.
-        "4": All four would be safe, but too strict. As soon as one node is down, nobody could become leader any more.
+          Half is not a majority. The other two nodes could elect a second leader in the same term.
+        "4": Requiring all four votes would be safe but too strict. No candidate could win while even one node was down.
     sources: ["Raft §5.2"]
     notes: |
-      Those who say 2 have divided four by two. Let them look for the harm themselves: who else could win with 2?
+      Students who say 2 have divided four by two. Let them find the problem themselves: who else could win with two
+      votes?
     seconds: 25
 
-  - title: Two timers run out together
+  - title: Two nodes time out together
     mark: [node1, node2]
     say: |
-      node1 and node2 have drawn nearly the same time. Both timers run out before either node hears from the other.
-      Each moves to term {node1.term}, votes for itself, and asks all the others for their votes.
+      node1 and node2 happen to pick nearly the same timeout, so both time out before either hears from the other. Each
+      moves to term {node1.term}, votes for itself and requests votes from the other nodes.
 
-      Now there are **two candidates in the same term**. Raft allows that.
+      There are now two candidates in the same term, which Raft allows.
     sources: ["Raft §5.2", "Figure 2: Candidates 1"]
     do:
       - timeout: node1
@@ -77,40 +77,39 @@ steps:
         - {type: RequestVote, reply: false, from: node2, to: node3, term: 1}
         - {type: RequestVote, reply: false, from: node2, to: node4, term: 1}
     notes: |
-      Two candidates of one term are no mistake; two leaders would be. Ask which rule keeps the one from becoming the
-      other.
+      Two candidates in one term are fine, but two leaders would be a bug. Ask which rule keeps both candidates from
+      winning.
     seconds: 35
 
-  - title: Whom will node4 vote for?
+  - title: Who gets node4's vote?
     mark: node4
     predict:
-      question: Both requests are on their way to node4, and all logs are empty. Whom does node4 vote for?
+      question: Both requests are on their way to node4, and all logs are empty. Which node does node4 vote for?
       field: node4.votedFor
       after: [{advance: 15}]
       choices: ["1", "2", "null"]
       why: |
         node2's request takes 12 ms, and node1's takes 15 ms. In each term, a node votes for the first candidate that
-        asks, if that one's log is up to date enough. node1 comes too late.
+        asks, provided its log is sufficiently up to date. node1's request arrives too late.
       wrong:
         "1": |
-          Perhaps you chose node1 because it has the lowest number. But numbers do not matter, only who asks first,
-          and node1's request takes longer.
+          You may have picked node1 because it has the lowest id. But ids do not matter in a Raft election. The first
+          request wins, and node1's takes longer to arrive.
         "null": |
-          You expect node4 to abstain when there are two candidates. But when the first request arrives, node4 cannot
-          know that a second one is on its way.
+          You might expect node4 to abstain when there are two candidates. But when the first request arrives, node4
+          cannot know that a second is on its way.
     sources: ["Raft §5.2"]
     notes: |
-      Some answer nobody: a node that sees two candidates might abstain. It cannot know that a second request is under
-      way.
+      Some students expect node4 to abstain. Point out that it does not know about the second candidate when it votes.
     seconds: 25
 
   - title: First come, first served
     mark: [node3, node4]
     say: |
-      node3 hears from node1 first and votes for node1. node4 hears from node2 first and votes for **node2**. Then
-      the other two requests arrive, and both nodes refuse: they have already voted in term {node3.term}.
+      node3 hears from node1 first and votes for node1. node4 hears from node2 first and votes for node2. Each rejects
+      the second request because it has already voted in term {node3.term}.
 
-      node1 and node2 refuse each other as well. Each has already voted for itself.
+      node1 and node2 also reject each other's requests, because each has voted for itself.
     sources: ["Raft §5.2", "Figure 2: RequestVote receiver 2"]
     do:
       - advance: 15
@@ -128,17 +127,16 @@ steps:
       node3: {state: follower, term: 1, votedFor: 1}
       node4: {state: follower, term: 1, votedFor: 2}
     notes: |
-      Let them count before you go on. Usual mistake: that the candidate with the better address, or the lower number,
-      wins a tie. Raft has no such rank; the authors tried one and found it subtle (paper, end of §5.2).
+      Have students count the votes before you continue. A common misconception is that the lower id or address breaks a
+      tie. Raft does not rank candidates. The authors tried ranking and ran into subtle problems (end of §5.2).
     seconds: 40
 
-  - title: Two and two
+  - title: A two-to-two tie
     say: |
-      All answers are in. node1 has the votes of {node1.votesGranted}, and node2 has those of {node2.votesGranted}.
-      Each would need three.
+      All the replies are in. node1 has votes from {node1.votesGranted}, and node2 has votes from {node2.votesGranted}.
+      Each needs three.
 
-      Nobody leads term 1, and nobody ever will, because all four votes of this term have been given. This is a **split
-      vote**.
+      All four votes have been cast, so term 1 will never have a leader. This is a **split vote**.
     sources: ["Raft §5.2"]
     do:
       - advance: 12
@@ -150,41 +148,40 @@ steps:
       node3: {state: follower, term: 1, votedFor: 1}
       node4: {state: follower, term: 1, votedFor: 2}
     notes: |
-      Say it clearly: a term without a leader is allowed. Election Safety says at most one, not exactly one.
+      Stress that a term can have no leader. Election Safety says at most one, not exactly one.
     seconds: 30
 
-  - title: Change the vote?
+  - title: Can a node change its vote?
     ask:
       question: |
-        To node3 it looks as if node1 cannot win. May node3 take back its vote and give it to node2, in the same
-        term?
+        Suppose node3 suspects that node1 cannot win. Can it take back its vote and give it to node2 in the same term?
       choices:
         - yes, node1 has lost anyway
         - yes, if node1 agrees
-        - "no, never in the same term"
-      answer: "no, never in the same term"
+        - no, not within the same term
+      answer: no, not within the same term
       why: |
-        node1 may have counted this vote already. If nodes could vote again, both candidates could reach a majority,
-        and the term would have two leaders. That is why a node even writes its vote to disk before it answers.
+        node1 may already have counted that vote. If nodes could vote again, both candidates could reach a majority, and
+        the term would have two leaders. That is why a node saves its vote to disk before replying.
       wrong:
         yes, node1 has lost anyway: |
-          You can see that, because you see all the nodes. node3 cannot. For all it knows, a third vote is on its way
+          You know that because you can see every node, but node3 cannot. For all it knows, a third vote is on its way
           to node1 right now.
         yes, if node1 agrees: |
-          That sounds reasonable. But asking takes one more round of messages, and those can get lost too. A new term
-          is simpler: it gives every node a new vote.
+          That sounds reasonable, but asking takes another round of messages, which can also be lost. Starting a new
+          term is simpler, and it gives every node a fresh vote.
     sources: ["Raft §5.2, §5.4", "Figure 2: votedFor is persistent"]
     notes: |
-      “Yes, if node1 agrees” sounds reasonable. Ask what it costs: one more round of messages, and then one has to
-      agree on who agreed.
+      "Yes, if node1 agrees" sounds reasonable. Ask what it would cost: another round of messages, and then the nodes
+      would have to agree on who agreed.
     seconds: 35
 
-  - title: The same again
+  - title: Another tie
     say: |
-      A candidate that neither wins nor hears of a winner waits for its timer, and then tries again in the next term.
-      Suppose both have drawn the same time once more. In term {node1.term} it is two and two again.
+      A candidate that neither wins nor hears from a winner times out and tries again in the next term. Suppose both
+      candidates pick the same timeout again. Term {node1.term} also ends in a tie.
 
-      If all timers always ran for the same time, this could go on forever.
+      If every node always used the same timeout, this could repeat forever.
     sources: ["Raft §5.2", "Figure 2: Candidates 4"]
     do:
       - timeout: node1
@@ -201,41 +198,42 @@ steps:
       node3: {state: follower, term: 2, votedFor: 1}
       node4: {state: follower, term: 2, votedFor: 2}
     notes: |
-      In the paper's test (§9.3) with no randomness at all, elections took more than ten seconds, because votes split
-      again and again.
+      In the paper's experiment with no randomness (§9.3), repeated split votes made elections take more than ten
+      seconds.
     seconds: 30
 
-  - title: One is earlier
+  - title: One node times out first
     mark: node1
     predict:
       question: |
-        This time, node2's timer is set to 60 ms less than node1's. node2's requests arrive and are answered. What is
-        node1 then?
+        This time, node2's timeout is 60 ms shorter than node1's. What state will node1 be in once node2's requests have
+        been answered?
       field: node1.state
       after: [{timeout: node2}, {advance: 24}]
       choices: [leader, candidate, follower]
       why: |
-        node2's requests carry term 3, which is newer than node1's term. So node1 becomes a follower again, and in
-        term 3 it has a new vote to give.
+        node2's requests carry term 3, which is higher than node1's term. So node1 reverts to follower and is free to
+        vote in term 3.
       wrong:
         leader: |
-          node1 got two votes in both terms, so it may seem to be close. But those votes do not count in a new term,
-          and this time node2 asks first.
+          node1 came close, with two votes in each term. But votes do not carry over to a new term, and this time node2
+          asks first.
         candidate: |
-          Within one term you would be right: a candidate does not give way to another one. But node2's term is
-          newer, and every node has to adopt a newer term.
+          Within a single term, you would be right: one candidate does not yield to another. But node2's term is higher,
+          so node1 must adopt it and become a follower.
     sources: ["Raft §5.1, §5.2"]
     notes: |
-      Candidate is the usual answer. That would be right within one term, but node2's term is newer.
+      Most students say candidate. That would be right if the terms were equal, but node2's is higher.
     seconds: 25
 
-  - title: A random timer breaks the tie
+  - title: Randomness breaks the tie
     mark: node2
     say: |
-      node2 moves to term {node2.term} alone. Its requests arrive while node1's timer is still running. So node1
-      adopts the new term, becomes a follower, and votes for node2 like all the others.
+      Each node picks a new random wait for every election. Thanks to these **randomized timeouts**, node2 starts term
+      {node2.term} alone. Its request arrives before node1 times out, so node1 adopts the term, becomes a follower and
+      votes for node2. So do node3 and node4.
 
-      60 ms is more than enough: a request and its answer take 24 ms here, or 27 ms at most.
+      A 60 ms head start is plenty, because a round trip here takes only 24 to 27 ms.
     sources: ["Raft §5.1, §5.2"]
     do:
       - timeout: node2
@@ -254,37 +252,37 @@ steps:
       node3: {state: follower, term: 3, votedFor: 2}
       node4: {state: follower, term: 3, votedFor: 2}
     notes: |
-      What matters is the distance between the earliest timer and the second, measured against one round of messages.
+      What matters is how the gap between the first two timeouts compares with one round trip.
     seconds: 35
 
-  - title: And with three nodes?
+  - title: What about three nodes?
     ask:
       question: |
-        Of three nodes, two are candidates in the same term. All logs are equal, and no message gets lost. Can the
-        vote be split?
+        In a three-node cluster, two nodes are candidates in the same term. All logs are identical, and no messages are
+        lost. Can the vote split?
       choices: ["yes, they get one vote each", "no, one of them gets two"]
       answer: no, one of them gets two
       why: |
-        The third node votes for the candidate that it hears from first, and two of three votes are a majority. With
-        three nodes, it takes more to keep everybody from winning: three candidates at once, a lost message, or two
-        candidates whose logs are behind.
+        The third node votes for whichever candidate it hears from first, and two votes make a majority. A three-node
+        election can still fail, for example if there are three candidates, a message is lost, or both candidates' logs
+        are behind.
       wrong:
         yes, they get one vote each: |
-          That is how it starts, because each candidate votes for itself. But there is a third vote, and the third
-          node gives it to one of them.
+          That is how it starts, because each candidate votes for itself. But the third node then casts the deciding
+          vote.
     sources: ["Raft §5.2"]
     notes: |
-      One more reason for odd numbers, though not the main one. With five nodes and two candidates somebody always
-      wins as well, if all logs are equal and all votes arrive.
+      This is another reason to use an odd number of nodes, though not the main one. With five nodes and two candidates,
+      one always wins, provided the logs are identical and every vote arrives.
     seconds: 30
 
-  - title: Rare and short
+  - title: Rare and brief
     say: |
-      node2's heartbeats arrive, and the followers' timers start again, each with a new random time. Raft does not
-      prevent split votes. It makes them **rare and short**.
+      node2's heartbeats arrive, and each follower resets its timer to a new random value. Raft does not prevent split
+      votes. It makes them rare and resolves them quickly.
 
-      The authors measured this. When timeouts varied by 5 ms, half of the trials had a new leader within 287 ms of a
-      crash. When they varied by 50 ms, the slowest of 1,000 trials took 513 ms.
+      The authors measured this. With just 5 ms of randomness, the median time from a crash to a new leader was 287 ms.
+      With 50 ms, the slowest of 1,000 trials took 513 ms.
     sources: ["Raft §5.2, §9.3"]
     do:
       - advance: 24
@@ -297,22 +295,19 @@ steps:
       node3: {state: follower, term: 3, votedFor: 2, leader: node2, log: []}
       node4: {state: follower, term: 3, votedFor: 2, leader: node2, log: []}
     notes: |
-      The paper measured five servers, with timeouts from 150 ms on. These are times from the crash of a leader to the
-      next one, so the timeout itself is in them.
+      The experiment used five nodes and a minimum timeout of 150 ms. The times run from the crash to the next leader's
+      election, so they include the timeout itself.
     seconds: 35
 
 recap: |
-  - Each node votes at most once in a term, for the first candidate that asks and whose log is up to date enough.
-  - Two candidates in the same term can share the votes, so that neither has a majority. Then that term has **no
-    leader**.
-  - A candidate without a majority waits until its timer runs out, and tries again in the next term.
-  - Timers are set to random times. So soon one of them runs out early enough for its node to win before the next one
-    does.
+  - Each node votes at most once per term, for the first candidate that asks and has a sufficiently up-to-date log.
+  - In a split vote, no candidate gets a majority, and the term has no leader.
+  - A candidate without a majority times out and tries again in the next term.
+  - Randomized timeouts make it likely that one candidate wins before another node times out.
 try: |
-  - Crash node2 and fire the timers of node1 and node3 together. How many votes does each get, and how many does it
-    need?
-  - Crash the leader, if there is one, and restart every node that is down. Now nobody leads. Then fire all four timers
-    at once. How many votes does each candidate have? What happens when only one timer runs out next?
-  - Fire a follower's timer and drop one of its requests. Does it still win?
+  - Crash node2, then make node1 and node3 time out together. How many votes does each get, and how many does it need?
+  - Crash the leader, if there is one, and restart all crashed nodes. Then make all four time out together. How many
+    votes does each candidate get? What happens if only one node times out next?
+  - Make a follower time out, and drop one of its requests. Does it still win?
 needs: [election]
 next: [timers, partition]

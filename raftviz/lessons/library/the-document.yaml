@@ -1,13 +1,11 @@
-# The last part of the document, its general statements, each held against a run; then how Paxos and ZAB do the same
-# thing. The scenarios of the document are in election and partition.
+# Plausible claims about Raft, each tested against one run, followed by a comparison with Paxos and ZAB.
 id: the-document
-title: The document, sentence by sentence
-summary: Seven claims of the text that this course follows, held against the paper and a running cluster, and what Paxos and ZAB do differently.
-goal: You can check claims about Raft, and tell it from Paxos and ZAB.
+title: Common misconceptions
+summary: Test seven plausible claims about Raft on a running cluster, then see what Paxos and ZAB do differently.
+goal: You can test a claim about Raft, and explain how Raft differs from Paxos and ZAB.
 level: advanced
 minutes: 14
 sources:
-  - "document: its last part"
   - "Raft §5.3, §5.4"
   - "L. Lamport: Paxos Made Simple, 2001"
   - "F. Junqueira, B. Reed, M. Serafini: Zab, DSN 2011"
@@ -18,11 +16,13 @@ cluster:
   timers: manual
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
 steps:
-  - title: One log that all agree upon?
+  - title: Are the logs always identical?
     say: |
-      All five nodes have x=1. Then the network splits, and ann's x=2 reaches only node1 and node2. The logs differ now. Is
-      that already a mistake?
-    sources: ["document: a single, ordered log", "Raft §5.3, Figure 3: State Machine Safety"]
+      Claim: *Every node has the same log at all times.*
+
+      All five nodes have x=1. Then the network partitions, and Ann's x=2 reaches only node1 and node2. The logs differ,
+      yet nothing has gone wrong. Nodes agree only on committed entries, which here means index 1.
+    sources: ["Raft §5.3, Figure 3: State Machine Safety"]
     mark: [node1 2, node2 2]
     do:
       - timeout: node1
@@ -42,21 +42,17 @@ steps:
       node3: {log: [1], commitIndex: 1}
       node4: {log: [1], commitIndex: 1}
       node5: {log: [1], commitIndex: 1}
-    differs:
-      document: “They do this by establishing a single, ordered log of operations that all nodes agree upon.”
-      paper: |
-        Sharper: they agree on its **committed** part, here index 1. After that, logs may differ for a while.
     notes: |
-      Hand out the last part of the document, if you can, and let them mark the sentences that they doubt. Compare at the end.
+      Read each claim aloud and have students vote true or false before you discuss it. Keep a tally for the end.
     seconds: 45
 
-  - title: A majority of nodes
+  - title: Must every node have the entry?
     say: |
-      The links change, and node1 reaches node3 as well. Now three of five hold x=2. node1 commits it, and ann is told that it
-      is done.
+      Claim: *A write cannot commit until every node has it.*
 
-      Here the document is right.
-    sources: ["document: The key mechanism", "Raft §5.3, §5.4.2"]
+      The partition shifts, and node1 can now reach node3. Three of the five nodes have x=2, so node1 commits it and
+      replies to Ann. For an entry from the leader's current term, a majority is enough.
+    sources: ["Raft §5.3, §5.4.2"]
     mark: [node1 2, node2 2, node3 2]
     do:
       - partition: [[node1, node2, node3], [node4, node5]]
@@ -74,22 +70,20 @@ steps:
       node3: {log: [1, 1], commitIndex: 2}
       node4: {log: [1]}
       node5: {log: [1]}
-    differs:
-      document: “The key mechanism is that a leader must replicate an entry to a majority of nodes before it can be considered committed.”
-      paper: |
-        Right. For an entry of the leader's own term a majority is also enough. For an older entry it is not (§5.4.2), and
-        you will see that below.
     notes: |
-      Read the sentence exactly: it says what must be so before, not that this is enough. It is easy to take it for both.
+      Separate necessary from sufficient. A majority is always necessary, but for an entry from an earlier term it is
+      not sufficient (§5.4.2). That case comes up later in this lesson.
     seconds: 35
 
-  - title: Never lost, thanks to the majority?
+  - title: Is a majority all it takes?
     say: |
-      node1 is cut off. node5, which lacks x=2, starts an election in term {node5.term}. node4 votes for it. node2 and node3
-      refuse, because their logs are more up to date.
+      Claim: *Storing an entry on a majority is all it takes to keep it safe.*
 
-      Two votes of five: node5 does not win. So x=2 is safe, but what has saved it?
-    sources: ["document: This \"majority\" rule", "Raft §5.4.1"]
+      node1 is cut off. node5, which lacks x=2, starts an election for term {node5.term}. node4 votes for it, but node2
+      and node3 deny their votes because their logs are more up to date.
+
+      node5 loses, so x=2 is safe. But which rule saved it?
+    sources: ["Raft §5.4.1"]
     mark: [node2 2, node3 2, node5 1]
     do:
       - partition: [[node1], [node2, node3, node4, node5]]
@@ -109,46 +103,48 @@ steps:
       node5: {state: candidate, term: 2, log: [1]}
     differs:
       document: |
-        “This "majority" rule is what guarantees that once an entry is committed, it will never be lost, even if the leader
-        fails.”
+        Because any two majorities overlap, a new leader automatically has every committed entry.
       paper: |
-        Half true. The majority makes sure that among the voters there is always one that **has** the entry. But it is the log
-        check of votes (§5.4.1) that makes this voter say no.
+        Overlap only ensures that at least one *voter* has the entry. The election restriction (§5.4.1) is what makes
+        that voter reject a candidate without it.
     notes: |
-      This is the most important correction of the lesson. The next question proves it: the same majority, without the log check.
+      This is the most important misconception in the lesson. The next question tests it with the same majority but no
+      election restriction.
     seconds: 50
 
-  - title: The majority rule alone
+  - title: Without the election restriction
     mark: node5
     predict:
       question: |
-        Suppose the nodes gave their votes without comparing logs. Entries still needed a majority. node5 tries again, in term
-        3. What is it then?
+        Suppose nodes voted without comparing logs, but committing an entry still required a majority. node5 tries again
+        in term 3. What state does it end up in?
       field: node5.state
       after: [{option: {bugs: [vote-without-log-check]}}, {timeout: node5}, {settle: true}]
       choices: [candidate, leader, follower]
       why: |
-        Now node2 and node3 vote for it too. node5 leads without x=2 and can overwrite it, though ann was told that it is
-        done. A majority had stored it, and that did not help.
+        Now node2 and node3 also vote for it. node5 becomes the leader without x=2 and can overwrite it, even though Ann
+        was told that her write succeeded. Storing it on a majority was not enough.
       wrong:
         candidate: |
-          That is what the log check would achieve. Without it nobody has a reason to refuse: each node has a free vote in
-          term 3.
+          That is what happens with the election restriction. Without it, no node has a reason to deny its vote, because
+          none has voted in term 3 yet.
         follower: |
-          node5 would only follow if it heard of a newer term or of a leader in term 3. It starts term 3 itself, and node1 is
-          cut off.
+          node5 would become a follower only if it saw a higher term or a leader for term 3. But it starts term 3
+          itself, and node1 is cut off.
     sources: ["Raft §5.4.1, Figure 3: Leader Completeness"]
     notes: |
-      This happens on a copy of the cluster. In the lesson itself the log check stays.
+      This experiment runs on a copy of the cluster. The lesson's own run keeps the election restriction.
     seconds: 40
 
-  - title: At least one entry?
+  - title: Can a new leader miss committed entries?
     say: |
-      node2 starts an election and wins term **{node2.term}**: its log is as good as any. It has x=1 and x=2, so **both**
-      committed entries.
+      Claim: *A new leader may have only some of the committed entries.*
 
-      Meanwhile node1, which still thinks that it leads, appends ben's x=9.
-    sources: ["document: If a new leader is elected", "Raft §5.4.3, Figure 3: Leader Completeness"]
+      node2's log is as up to date as any, and it wins term {node2.term}. It has both committed entries, x=1 and x=2.
+      Leader Completeness guarantees that it has *all* of them, because any it lacked would be lost.
+
+      Meanwhile, node1 still thinks it is the leader and appends Ben's x=9.
+    sources: ["Raft §5.4.3, Figure 3: Leader Completeness"]
     mark: [node2 1, node2 2, node1 3]
     do:
       - timeout: node2
@@ -165,22 +161,17 @@ steps:
       node3: {log: [1, 1]}
       node4: {log: [1, 1]}
       node5: {log: [1, 1]}
-    differs:
-      document: |
-        “If a new leader is elected, it will have at least one entry from the committed log of the previous leader because it
-        needed a majority to commit it in the first place.”
-      paper: |
-        Too weak. It has **all** committed entries, not just one. The paper calls that Leader Completeness. If one were
-        missing, that one would be lost.
     notes: |
-      Ask what a store would be worth whose new leader has at least one of your payments.
+      Ask students whether they would trust a bank whose new leader remembered only some of their deposits.
     seconds: 40
 
-  - title: What stops the old leader?
+  - title: What stops a stale leader?
     say: |
-      All links work again. The others **refuse** node1's AppendEntries of term 1, which keeps their logs safe. They name
-      term 3, so node1 steps down.
-    sources: ["document: This is the fundamental mechanism", "Raft §5.1", "Figure 2: AppendEntries receiver 1"]
+      Claim: *A stale leader can corrupt other logs until it steps down.*
+
+      The network heals, and node1 sends AppendEntries for term 1. The other nodes reject it because of its stale term,
+      so their logs are safe. Their replies carry term 3, and only then does node1 step down.
+    sources: ["Raft §5.1", "Figure 2: AppendEntries receiver 1"]
     mark: node1
     do:
       - heal: true
@@ -196,22 +187,25 @@ steps:
       node3: {log: [1, 1]}
     differs:
       document: |
-        “When a follower receives an AppendEntries RPC from a leader with a higher term, it must update its own term and become
-        a follower. This is the fundamental mechanism that prevents stale leaders from causing inconsistencies.”
+        A node updates its term only when it receives AppendEntries from a newer leader.
       paper: |
-        True, but only half of it. **Every** node does so, leaders and candidates too, and with every kind of message. And what
-        keeps a stale leader out is the other half: messages of an older term are refused (§5.1).
+        In basic Raft, every node adopts a higher term from any request or response (§5.1). That includes leaders and
+        candidates. Here, node1 learns the new term from a reply.
     notes: |
-      Ask whom the sentence speaks of: a follower that becomes a follower. The interesting case is the leader that steps down.
+      Terms do two jobs here. Ask which one protects the logs: rejecting lower terms or adopting higher ones? Rejection
+      does, even before the stale leader finds out.
     seconds: 45
 
-  - title: The source of truth
+  - title: Is the leader's log final?
     say: |
-      carol sets x to {node2.stateMachine.x} at node2. At index 3 node1 has ben's x=9, of term 1. It gives that up and takes
-      carol's entry.
+      Claim: *Once an entry is in the leader's log, it is permanent.*
 
-      node1 led when it wrote x=9. So a leader's log is not simply the truth.
-    sources: ["document: The leader’s log is the source of truth", "Raft §5.3"]
+      Carol sets x to {node2.stateMachine.x} through node2. node1 has Ben's x=9 at index 3, and replaces it with Carol's
+      entry.
+
+      node1 was a leader when it appended x=9. Followers must match the current leader's log, but a later leader can
+      overwrite any uncommitted entry.
+    sources: ["Raft §5.3"]
     mark: node1 3
     do:
       - write: {key: x, value: 3, to: node2, client: carol}
@@ -229,21 +223,18 @@ steps:
       node3: {log: [1, 1, 3], commitIndex: 3}
       node4: {log: [1, 1, 3], commitIndex: 3}
       node5: {log: [1, 1, 3], commitIndex: 3}
-    differs:
-      document: “The leader’s log is the source of truth, and followers are expected to conform.”
-      paper: |
-        Right for followers: they give up what conflicts with the current leader's log (§5.3). But a leader's own entries are
-        safe only once they are committed. Until then a later leader may replace them.
     notes: |
-      ben was never told that x=9 was done. Ask what he should do now.
+      Ben was never told that x=9 succeeded. Ask what he should do now.
     seconds: 40
 
   - title: An old entry under a new leader
     say: |
-      ann sets x to 4 at node2, but only node3 gets the entry. Then node2 crashes, and the links work again. node3 wins term
-      **{node3.term}** and brings the entry to node1, node4 and node5.
+      Claim: *A leader commits any entry as soon as a majority has it.*
 
-      Now all five have it. Its term is still 3, and it is **not** committed.
+      Ann sets x to 4 through node2, but only node3 receives the entry. Then node2 crashes and the network heals. node3
+      wins term {node3.term} and replicates the entry to node1, node4 and node5.
+
+      All five nodes have it. But it is from term 3, so the leader does not mark it committed yet.
     sources: ["Raft §5.4.2, Figure 8"]
     mark: [node1 4, node3 4, node4 4, node5 4]
     do:
@@ -265,38 +256,43 @@ steps:
       node4: {log: [1, 1, 3, 3], commitIndex: 3}
       node5: {log: [1, 1, 3, 3], commitIndex: 3}
     notes: |
-      The lesson on Figure 8 explains why a leader may not commit an old entry by counting copies. Here we only need
-      that it is so.
+      An entry stored on every node is in fact safe. The paper mentions this case (§5.4.2) but ignores it for
+      simplicity. *Figure 8: on a majority, but not committed* shows why counting replicas of an old entry is unsafe in
+      general.
     seconds: 40
 
   - title: How does it get committed?
     mark: node3 4
     ask:
-      question: node3 leads term 4. The entry at index 4 is of term 3, and all nodes have it. What does it take to commit it?
+      question: node3 is the leader for term 4. Every node has the entry at index 4, which is from term 3. What does node3 need before it marks that entry committed?
       choices:
-        - node3 gives it the term 4
-        - a yes from node2 as well
-        - a later entry of term 4
-      answer: a later entry of term 4
+        - to relabel the entry as term 4
+        - an acknowledgment from node2
+        - a later entry from term 4
+      answer: a later entry from term 4
       why: |
-        In Raft an entry keeps its term for ever. node3 waits for an entry of its own term. As soon as a majority has that one,
-        everything before it is committed too.
+        A Raft entry keeps its original term forever. node3 waits for an entry from its own term. Once a majority has
+        that entry, every earlier entry is committed as well.
       wrong:
-        node3 gives it the term 4: |
-          That is what Paxos does, so it is a good idea, but not Raft's. In Raft a leader never changes an entry in its log.
-        a yes from node2 as well: |
-          More copies do not help, not even five of five. What counts is the term of the entry.
+        to relabel the entry as term 4: |
+          Paxos does essentially that, so the idea is sound. But a Raft leader never modifies an entry in its log.
+        an acknowledgment from node2: |
+          An entry on all five nodes is in fact safe, as §5.4.2 notes. But for simplicity, a Raft leader never commits
+          an entry from an earlier term by counting replicas. Even with five acknowledgments, node3 would wait.
     sources: ["Raft §5.4.2", "Figure 2: Leaders 4"]
     notes: |
-      Those who know Paxos may say that node3 gives it the term 4. Let them explain it; you need it for the next step.
+      Students who know Paxos may suggest changing the entry's term to 4. Have them explain why, because it leads into
+      the next step.
     seconds: 35
 
-  - title: Old entries in Paxos and in Raft
+  - title: Old entries in Raft and Paxos
     say: |
-      carol sets y to {node3.stateMachine.y}, in term 4. With it index 4 is committed, and keeps its term 3.
+      Carol sets y to {node3.stateMachine.y} in term 4. Committing her entry also commits index 4, which keeps its
+      original term, 3.
 
-      **Paxos** goes another way. A new leader proposes old entries again, under its own new number. Once a majority has accepted
-      them under this number, they are decided. It need not wait for a new command.
+      Does every protocol have to wait like this? No. A new Paxos leader proposes old entries again under its own
+      ballot, the Paxos counterpart of a term. Once a majority accepts them in that ballot, they are chosen. No new
+      command is needed.
     sources: ["Raft §5.4.2", "L. Lamport: Paxos Made Simple, 2001", "H. Howard, R. Mortier: Paxos vs Raft, PaPoC 2020"]
     mark: [node3 4, node3 5]
     do:
@@ -314,39 +310,42 @@ steps:
       node4: {log: [1, 1, 3, 3, 4]}
       node5: {log: [1, 1, 3, 3, 4]}
     notes: |
-      Raft pays with a waiting time, which a blank entry at the start of a term makes short. In return an entry looks the same in
-      every log and at any time.
+      Raft's approach costs a delay, which a no-op entry at the start of each term keeps short. In return, an entry has
+      the same term in every log and at all times.
     seconds: 50
 
-  - title: A leader that lacks entries
+  - title: A leader with missing entries
     ask:
-      question: In Paxos any server may become leader, even one that lacks decided entries. What must it do first?
+      question: In Paxos, any node can become the leader, even one that is missing chosen entries. What must it do first?
       choices:
         - ask a majority what it has accepted
-        - wait until another leader fills its log
-        - delete what the other servers do not have
+        - wait for another leader to fill its log
+        - delete any entries the other nodes lack
       answer: ask a majority what it has accepted
       why: |
-        Any majority has a server that accepted the decided entry. So the new leader hears of it, and proposes it again. In Raft
-        nothing needs to be asked: a server that lacks a committed entry is not elected.
+        Every majority includes a node that accepted each chosen entry. So the new leader finds those entries and
+        proposes them again. A Raft leader does not need to ask, because a node that lacks a committed entry cannot be
+        elected.
       wrong:
-        wait until another leader fills its log: |
-          There may be no other leader. In Raft such a server does have to wait, because entries only flow from the leader to the
-          others.
-        delete what the other servers do not have: |
-          That could only remove entries, and this server lacks some. It has to find out what was decided without it.
+        wait for another leader to fill its log: |
+          There may be no other leader. In Raft, such a node does have to wait, because entries flow only from the
+          leader to its followers.
+        delete any entries the other nodes lack: |
+          This node is missing entries, so deleting more would not help. It has to find out what was chosen without it.
     sources: ["L. Lamport: Paxos Made Simple, 2001", "H. Howard, R. Mortier: Paxos vs Raft, PaPoC 2020", "Raft §5.4.1"]
     notes: |
-      The same overlap of two majorities saves both algorithms. Paxos uses it to collect entries, Raft to refuse votes.
+      Both protocols rely on overlapping majorities. Paxos uses the overlap to collect entries, and Raft uses it to deny
+      votes.
     seconds: 40
 
-  - title: Three ways to lead
+  - title: Three ways to choose a leader
     say: |
-      **Raft** elects only a server that has all committed entries. **Paxos** lets any server lead, and it first collects
-      them. With **ZAB**, ZooKeeper elects the server with the latest log, which first brings a majority to it.
+      Raft elects only a node that has every committed entry. Paxos lets any node become the leader and then collect the
+      entries it lacks. ZooKeeper, which uses ZAB, elects the node with the most recent log, which then synchronizes a
+      majority with it.
 
-      node2 is back, and all five logs are equal.
-    sources: ["document: Raft, Paxos, and ZAB", "Raft §1, §5.4.1", "F. Junqueira, B. Reed, M. Serafini: Zab, DSN 2011"]
+      node2 is back, and all five logs match.
+    sources: ["Raft §1, §5.4.1", "F. Junqueira, B. Reed, M. Serafini: Zab, DSN 2011"]
     do:
       - restart: node2
       - heartbeat: node3
@@ -365,27 +364,27 @@ steps:
       node5: {state: follower, term: 4, log: [1, 1, 3, 3, 4], commitIndex: 5, stateMachine: {x: 4, y: 5}}
     differs:
       document: |
-        “Raft is generally considered easier to understand and implement because it separates leadership election from log
-        replication more distinctly than Paxos.”
+        In Raft, leader election is completely independent of log replication.
       paper: |
-        Right: an election in Raft moves no entries, while a new leader in Paxos collects them. But in Raft, too, a vote
-        depends on the log (§5.4.1).
+        A Raft election transfers no entries, whereas a new Paxos leader collects them. But every vote in Raft still
+        depends on the logs, because of the election restriction (§5.4.1).
     notes: |
-      Close with the marked sentences from the beginning. Which were wrong, which only half said? Ask which one would have cost
-      data in a program.
+      Return to the tally. Which claims fooled the most students? Ask which ones would lose data if a programmer relied
+      on them.
     seconds: 60
 
 recap: |
-  - All nodes agree on the **committed** part of the log. After it, logs may differ.
-  - The majority rule alone does not keep entries: it takes the **log check of votes** as well.
-  - A new leader has **all** committed entries, not just one.
-  - Paxos proposes old entries again under a new number. Raft keeps their term, and waits for an entry of the leader's own term.
-  - In Paxos any server may lead. In Raft and in ZooKeeper it is one with an up-to-date log.
+  - Nodes agree on the committed part of the log. Beyond that point, their logs can differ.
+  - Majorities alone do not protect committed entries. Raft also needs the election restriction.
+  - A new Raft leader has every committed entry, not just some of them.
+  - Paxos proposes old entries again under a new ballot. Raft keeps their terms and waits for an entry from the leader's
+    current term.
+  - In Paxos, any node can become the leader. Raft and ZooKeeper elect a node with an up-to-date log.
 try: |
-  - Go back to the step *The majority rule alone*, turn on `vote-without-log-check` and let node5 win. Then write, and see which
-    promises break.
-  - At the step *An old entry under a new leader*, turn on `noop_on_election` and let node1's timer run out. Is the old entry
-    committed now, and which entry made that possible?
-  - Take another text on Raft, choose one sentence, and build a run in the sandbox that confirms or refutes it.
+  - Go back to the step *Without the election restriction*, inject the bug `vote-without-log-check` and get node5
+    elected. Then write to it. Which safety properties are violated?
+  - At the step *An old entry under a new leader*, turn on `noop_on_election` and make node1 time out. Is the old entry
+    committed now? Which entry made that possible?
+  - Pick a claim from any article about Raft, and build a run in the sandbox that confirms or refutes it.
 needs: [figure-8, partition]
 next: [predict-it]

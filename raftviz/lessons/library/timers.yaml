@@ -1,11 +1,9 @@
-# The rules of time (§5.6): broadcast time, election timeout, time between failures. Timers run by
-# themselves, with a fixed seed.
+# The timing requirement (§5.6): broadcast time, election timeout and time between failures. Timers
+# expire automatically, with a fixed seed.
 id: timers
-title: The rules of time
-summary: |
-  Timers run by themselves. First the network is too slow for them, then one clock is too fast. No data is lost
-  either way.
-goal: You can say how to choose an election timeout, what goes wrong with a bad one, and what never does.
+title: Timeouts and liveness
+summary: First the network is too slow for the election timeout, and then a clock runs too fast. Neither problem loses any data.
+goal: You can choose an election timeout, and explain why a bad one hurts liveness but never safety.
 level: intermediate
 minutes: 9
 hides: nextIndex
@@ -18,11 +16,10 @@ cluster:
 steps:
   - title: Three timers
     say: |
-      In this lesson nobody fires a timer by hand. Time passes, and the timers run out by themselves. Each follower
-      has drawn a random time between **150 and 300 ms**. The ring around a node shows how much of its time is left.
-      Now all three rings are full.
+      In this lesson, timers expire on their own as time passes. Each follower has picked a random election timeout
+      between 150 and 300 ms, and all three timers have just started.
 
-      A message takes 12 ms, so a request and its answer take 24 ms.
+      A message takes 12 ms, so a round trip takes 24 ms.
     sources: ["Raft §5.2"]
     expect:
       leader: none
@@ -31,17 +28,17 @@ steps:
       node2: {state: follower, term: 0}
       node3: {state: follower, term: 0}
     notes: |
-      Let them bet which node will be the first to start an election. The rings do not show it yet, because all three
-      are full.
+      Have students guess which node will start the first election. They cannot tell yet, because no time has passed.
     seconds: 30
 
-  - title: The shortest time wins
+  - title: The shortest timeout wins
     mark: node2
     say: |
-      node2's timer was the shortest, about 205 ms. node2 asks for votes, and 24 ms later it leads term {node2.term}.
-      Its requests arrived before the other two timers ran out. A node that gives its vote starts its timer again.
+      node2 has the shortest timeout, about 205 ms. It requests votes, and 24 ms later it is the leader for term
+      {node2.term}. Its requests arrived before the other two nodes timed out, and granting a vote resets a node's
+      timer.
 
-      This is the normal case: **one** timer runs out early enough for its node to win.
+      This is the normal case: one node times out early enough to win unopposed.
     sources: ["Raft §5.2"]
     do:
       - run_until: {leader: true, within: 400}
@@ -52,11 +49,11 @@ steps:
       node2: {state: leader, term: 1, votedFor: 2}
       node3: {state: follower, term: 1, votedFor: 2}
     notes: |
-      Compare the two numbers: a range of 150 ms to draw from, and 24 ms that a candidate needs. The larger the first
-      is against the second, the fewer split votes.
+      Compare two numbers: the timeouts are spread over 150 ms, and a candidate needs 24 ms to win. The larger that
+      ratio, the rarer split votes are.
     seconds: 30
 
-  - title: Why at random?
+  - title: Why randomize?
     ask:
       question: What would happen if all nodes had exactly the same election timeout, say 200 ms?
       choices:
@@ -65,28 +62,27 @@ steps:
         - one term could end up with two leaders
       answer: the votes would split again and again
       why: |
-        All nodes heard the last heartbeat at nearly the same time. So they would all start an election at nearly the
-        same time, each with its own vote. In the authors' test without randomness, elections took more than ten
-        seconds.
+        All nodes receive the last heartbeat at nearly the same time. So they would all time out together, and each
+        would vote for itself. In the authors' experiment without randomness, elections took more than ten seconds.
       wrong:
         "nothing: one node would still be first": |
-          One of them is always a tiny bit earlier, that is true. But its requests also have to reach the others
-          before their timers run out, and a tiny bit is not enough for that.
+          One node is always slightly ahead. But its requests must reach the other nodes before they time out, and a
+          slight head start is not enough.
         one term could end up with two leaders: |
-          Timers can keep a term from getting a leader, but they cannot give it two. Each node still has only one
-          vote in a term.
+          Bad timing can leave a term without a leader, but it cannot produce two. Each node still votes only once per
+          term.
     sources: ["Raft §5.2, §9.3"]
     notes: |
-      Whoever chooses “one term could end up with two leaders” mixes safety with timing. No choice of timers can bring
-      about two leaders of a term.
+      Students who expect two leaders are confusing safety with liveness. No choice of timeouts can produce two leaders
+      in one term.
     seconds: 35
 
-  - title: A pulse
+  - title: A steady heartbeat
     say: |
-      Every 50 ms, a heartbeat fills the followers' rings again, long before they are empty. A follower can miss two
-      heartbeats in a row without starting an election.
+      Every 50 ms, a heartbeat resets the followers' timers, long before they expire. A follower can miss two heartbeats
+      in a row without starting an election.
 
-      Meanwhile a client writes. Nobody starts an election, and the term stays {node1.term}.
+      Meanwhile, a client writes a value. There are no elections, and the term stays at {node1.term}.
     sources: ["Raft §5.2"]
     do:
       - advance: 200
@@ -99,18 +95,18 @@ steps:
       node2: {state: leader, term: 1, log: [1], commitIndex: 1}
       node3: {state: follower, term: 1, log: [1]}
     notes: |
-      The shortest timeout is 150 ms and the pulse 50 ms, so there are two more tries before a lost heartbeat costs an
-      election.
+      The minimum timeout is 150 ms and the heartbeat interval is 50 ms. So after one lost heartbeat, the leader has two
+      more chances to prevent an election.
     seconds: 30
 
-  - title: How long without a leader?
+  - title: How long does failover take?
     mark: node1
     say: |
-      node2 crashes. Its last heartbeat is already on the way and still arrives, but no more follow. About 200 ms after
-      the crash, node1's timer runs out. It needs 24 ms more to win term {node1.term}. So clients found no leader for
-      **222 ms**.
+      node2 crashes, and its last heartbeat arrives just afterward. About 200 ms after the crash, node1 times out.
+      Winning term {node1.term} takes another 24 ms, so the cluster has no leader for 222 ms in all.
 
-      Nearly all of this is waiting, and a shorter timeout would shorten it. So why not take 20 ms?
+      The timeout acts as a **failure detector**: it treats a long silence as a crash. Detection accounts for most of
+      the outage, so why not use a 20 ms timeout?
     sources: ["Raft §5.2, §5.6"]
     do:
       - crash: node2
@@ -125,17 +121,17 @@ steps:
       node2: {crashed: true}
       node3: {state: follower, term: 2, votedFor: 1}
     notes: |
-      Collect the answers to the question, and do not judge them yet. The next steps do the experiment, the other way
-      round: they do not make the timeout shorter but the network slower.
+      Collect answers without commenting yet. The next steps run an equivalent experiment: instead of shortening the
+      timeout, they slow down the network.
     seconds: 35
 
   - title: The network slows down
     mark: node3
     say: |
-      node2 is back, but now each message takes **200 ms** instead of 12 ms. A request and its answer take 400 ms,
-      and no timeout is longer than 300 ms.
+      node2 is back, but each message now takes 200 ms instead of 12 ms. A round trip takes 400 ms, and the longest
+      timeout is 300 ms.
 
-      For a while no heartbeat arrives, and node3's timer runs out.
+      The next heartbeat is late, so node3 times out. Its failure detector cannot tell a slow leader from a crashed one.
     sources: ["Raft §5.6"]
     do:
       - restart: node2
@@ -153,41 +149,42 @@ steps:
       node2: {state: follower, term: 2}
       node3: {state: candidate, term: 3, votedFor: 3}
     notes: |
-      Nothing is lost, and nothing is cut: each message arrives. Ask whether that is enough.
+      No links are cut, and every message arrives. Ask whether that is enough.
     seconds: 30
 
   - title: Two seconds from now
     predict:
       question: |
-        Every message still arrives, 200 ms after it was sent, and no timeout is longer than 300 ms. Who leads the latest
-        term after two more seconds?
+        Every message arrives after 200 ms, and the longest timeout is 300 ms. Two seconds from now, which node will be
+        the leader for the latest term?
       field: leader
       after: [{advance: 2000}]
       choices: [node1, node2, node3, none]
       why: |
-        Votes reach a candidate 400 ms after it asked for them. By then its own timer has run out, and it is in the
-        next term. Votes for an older term no longer count.
+        Votes reach a candidate 400 ms after it requests them. By then, it has timed out and moved to the next term.
+        Votes from an earlier term do not count.
       wrong:
         node1: |
-          node1 leads term 2, and nothing is wrong with it. But soon it hears of node3's newer term, and then it has
-          to step down.
+          node1 is the leader for term 2, and it is healthy. But it will soon see node3's higher term and have to step
+          down.
         node2: |
-          Somebody should win in two seconds, you may think. But node2 waits 300 ms at most before it starts the next
-          term, and votes need 400 ms.
+          Two seconds may seem like plenty of time. But node2 waits at most 300 ms before starting another term, and
+          votes take 400 ms to come back.
         node3: |
-          node3 is the first to ask. But the votes need 400 ms, and its timer runs out after 300 ms at most. Then it
-          is in the next term, where they do not count.
+          node3 asks first. But it times out within 300 ms, and the votes take 400 ms. By the time they arrive, it has
+          moved to the next term.
     sources: ["Raft §5.6"]
     notes: |
-      Most bet on one of the nodes, as something must come of two seconds. Nothing does.
+      Most students pick one of the nodes, assuming that two seconds must be enough. It is not.
     seconds: 25
 
-  - title: Nobody can win
+  - title: No candidate can win
     say: |
-      Two seconds have passed. All three nodes have been candidates, and the latest term is {node3.term}. **Nobody**
-      leads. The nodes work hard and get nowhere.
+      Two seconds later, all three nodes have been candidates, and the latest term is {node3.term}. There is still no
+      leader, but x has kept its value.
 
-      But x has kept its value, and nothing that Raft promises is broken. Bad timing costs time, never data.
+      The cluster has preserved **safety**: nothing bad ever happens, such as losing a committed write. It has lost
+      **liveness**: something good eventually happens, such as electing a leader. Bad timing threatens only liveness.
     sources: ["Raft §5.6"]
     do:
       - advance: 1000
@@ -199,18 +196,19 @@ steps:
       node2: {state: candidate, term: 10, log: [1]}
       node3: {state: candidate, term: 11, log: [1]}
     notes: |
-      Safety must not depend on timing, says the paper; availability must. It is one of the most important sentences
-      of the course.
+      The paper says that safety must not depend on timing, but availability inevitably does. This is one of the most
+      important ideas in the course.
     seconds: 35
 
-  - title: Fast again
+  - title: The network recovers
     mark: node3
     say: |
-      Messages take 12 ms again. Some 60 ms later, node3 leads term {node3.term}, and the elections stop.
+      Messages take 12 ms again. About 60 ms later, node3 wins term {node3.term}, and the elections stop. For liveness,
+      Raft assumes **partial synchrony**: delays can be arbitrary for a while, but eventually they stay within a bound.
 
-      This is the first half of the rule: **broadcast time ≪ election timeout** (much shorter). The broadcast time is
-      how long it takes to ask all nodes and get their answers, disks included. Here it is 24 ms, so a timeout of 20
-      ms would never do.
+      The first half of Raft's timing requirement is *broadcast time ≪ election timeout*, where ≪ means "much less
+      than." Broadcast time is one round trip to all nodes, including disk writes. Here it is 24 ms, so a 20 ms timeout
+      would never work.
     sources: ["Raft §5.6"]
     do:
       - link: {from: node1, to: node2, latency: [12, 12]}
@@ -228,44 +226,44 @@ steps:
       node2: {state: follower, term: 12}
       node3: {state: leader, term: 12}
     notes: |
-      The paper gives 0.5 to 20 ms for a broadcast, depending on the storage, and so 10 to 500 ms for the election
-      timeout. Between continents both must be larger.
+      The paper estimates a broadcast time of 0.5 to 20 ms, depending on the storage, and therefore an election timeout
+      of 10 to 500 ms. Both are higher for a cluster that spans continents.
     seconds: 40
 
-  - title: And the second half?
+  - title: The other half of the requirement
     ask:
       question: |
-        The second half of the rule is: election timeout ≪ MTBF, the mean time between two failures of a server. What
-        would happen otherwise?
+        The second half is *election timeout ≪ MTBF*, the mean time between failures of a single node. What would happen
+        if this did not hold?
       choices:
-        - leaders would fail soon after their election
+        - leaders would fail soon after being elected
         - disks would wear out from too many elections
         - followers could vote twice in the same term
-      answer: leaders would fail soon after their election
+      answer: leaders would fail soon after being elected
       why: |
-        Each time a leader fails, the cluster waits for about one election timeout. If a server fails once in a few
-        months, a few hundred milliseconds are nothing. If every server failed once a second, the
-        cluster would spend a good part of its time without a leader.
+        Each leader failure costs about one election timeout. If a node fails once every few months, a few hundred
+        milliseconds hardly matter. If every node failed once a second, the cluster would spend much of its time without
+        a leader.
       wrong:
         disks would wear out from too many elections: |
-          Elections do write to the disks, because each node saves its term and its vote. But that is next to nothing
-          compared with what clients write.
+          Elections do cause disk writes, because each node saves its term and vote. But those are negligible compared
+          with client writes.
         followers could vote twice in the same term: |
-          Votes do not depend on time. A node saves its vote on its disk, so it remembers it even after a failure.
+          The voting rules do not depend on timing. A node saves its vote to disk, so it remembers the vote even after a
+          crash.
     sources: ["Raft §5.6"]
     notes: |
-      Let them work it out: 0.3 seconds in 90 days is one part in 26 million. In practice this half of the rule takes
-      care of itself; the first half does not.
+      Have students do the math: 0.3 seconds in 90 days is one part in 26 million. In practice, only the first half of
+      the requirement needs attention.
     seconds: 35
 
   - title: A clock that runs too fast
     mark: node1
     say: |
-      From now on, node1's clock runs **five times** as fast as it should. So its election timer runs out after 30 to 60 ms of
-      real time, and a heartbeat comes only every 50 ms. Soon node1 starts an election that nobody needs, and wins it
-      in term {node1.term}.
+      Now node1's clock runs five times too fast. Its election timer expires after 30 to 60 ms of real time, but
+      heartbeats come only every 50 ms. It soon starts an unnecessary election and wins term {node1.term}.
 
-      node3 did nothing wrong. It had to step down because another node's clock is fast.
+      node3 did nothing wrong. It had to step down because of another node's clock.
     sources: ["Raft §5.2, §5.6"]
     do:
       - clock: {node: node1, rate: 5}
@@ -282,17 +280,17 @@ steps:
       node2: {state: follower, term: 13, votedFor: 1}
       node3: {state: follower, term: 13, votedFor: 1}
     notes: |
-      A fast clock makes an impatient follower, and a leader that sends too many heartbeats. Ask what a clock that is
-      too slow would do: as a follower little, as a leader it can lose its office.
+      A fast clock makes a follower time out early and a leader send extra heartbeats. Ask about a slow clock. It
+      matters little on a follower, but it can get a leader replaced.
     seconds: 35
 
-  - title: Wrong clocks break nothing
+  - title: Bad clocks do not violate safety
     say: |
-      node1's clock runs at the right speed again. A client writes, and it works. No rule in Figure 2 of the paper
-      compares two clocks or asks what time it is: a term is a **number**, not a time. So wrong clocks can disturb a
-      cluster, but they break no promise.
+      node1's clock is back to normal, and a client's write succeeds. No rule in Figure 2 of the paper compares clocks
+      or checks the time of day. A term is a counter, not a timestamp. So a bad clock can disrupt a cluster, but it
+      cannot violate safety.
 
-      The exception is an option: reads by **lease** trust the clocks. A later lesson is about them.
+      The exception is lease-based reads, an optional feature that does rely on clocks. *Stale reads* covers them.
     sources: ["Raft §5.1, §5.6", "dissertation §6.4.1"]
     do:
       - clock: {node: node1, rate: 1}
@@ -307,22 +305,22 @@ steps:
       node2: {state: follower, term: 13, votedFor: 1, log: [1, 13], commitIndex: 2, stateMachine: {x: 2}}
       node3: {state: follower, term: 13, votedFor: 1, log: [1, 13], commitIndex: 2, stateMachine: {x: 2}}
     notes: |
-      Close with the rule on the board, in one line: broadcast time ≪ election timeout ≪ MTBF.
+      Finish by writing the timing requirement on the board: broadcast time ≪ election timeout ≪ MTBF.
     seconds: 35
 
 recap: |
-  - Timeouts are random, so that usually one timer runs out well before the second one.
-  - **Broadcast time ≪ election timeout**: votes have to be back long before the candidate's own timer runs out.
-    Heartbeats have to arrive long before the followers' timers run out.
-  - **Election timeout ≪ MTBF**: the time that a failure costs has to be tiny compared with the time between
-    failures.
-  - Safety does not depend on time. Badly chosen timers and wrong clocks only cost availability. (Reads by lease are
-    the exception.)
+  - The election timeout is an imperfect failure detector. Randomizing it usually lets one node time out well before the
+    rest.
+  - Broadcast time ≪ election timeout: votes must return well before a candidate times out, and heartbeats must arrive
+    well before a follower does.
+  - Election timeout ≪ MTBF: failover must be brief compared with the time between failures.
+  - Liveness requires partial synchrony, but safety does not depend on timing. Lease-based reads are the exception.
 try: |
-  - Make all links 100 ms slow now, while there is a leader. Does it last? Then crash it: does another one follow?
-  - Set all links back to 12 ms, restart every node that is down, and wait for a leader. Let its clock run at a fifth of
-    its rate. Who notices, and when?
-  - Crash and restart the leader several times, each time as soon as it is elected. How much of the time can clients
-    write?
+  - Set every link's delay to 100 ms while there is a leader. Does it stay in office? Now crash it. Is a new leader
+    elected?
+  - Set the delays back to 12 ms, restart any crashed nodes and wait for a leader. Slow its clock to one-fifth of normal
+    speed. Which node notices, and when?
+  - Several times in a row, crash and restart each leader as soon as it is elected. What fraction of the time can
+    clients write?
 needs: [split-vote]
 next: [partition, prevote]

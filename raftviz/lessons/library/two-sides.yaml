@@ -1,8 +1,8 @@
-# Five nodes fall into two and three. Both sides have a leader for a while, and both take writes.
+# Five nodes are partitioned into groups of two and three. For a while, each side has a leader that accepts writes.
 id: two-sides
-title: Two sides
-summary: Five nodes are cut into two and three. Both sides take writes, but only one side can commit them.
-goal: You can say why two leaders at once do no harm, and what becomes of the entries of the smaller side.
+title: Avoiding split brain
+summary: Five nodes are partitioned into groups of two and three. Both sides accept writes, but only one can commit them.
+goal: You can explain how Raft avoids split brain even with two leaders, and what happens to the minority's entries.
 level: beginner
 minutes: 9
 hides: nextIndex
@@ -16,8 +16,8 @@ cluster:
 steps:
   - title: Five nodes, one leader
     say: |
-      node1 leads five nodes in term {node1.term}. One write is committed: x is 1 everywhere. A majority of five is
-      **three**.
+      node1 is the leader of a five-node cluster in term {node1.term}. One write has been committed, so x is 1 on every
+      node. With five nodes, a majority is three.
     sources: ["Raft §5.2, §5.3"]
     do:
       - timeout: node1
@@ -37,17 +37,17 @@ steps:
       node4: {state: follower, term: 1, votedFor: 1, log: ["(set, x=1)"], commitIndex: 1, stateMachine: {x: 1}}
       node5: {state: follower, term: 1, votedFor: 1, log: ["(set, x=1)"], commitIndex: 1, stateMachine: {x: 1}}
     notes: |
-      Let them place the five in two data centres, two here and three there. That is how this lesson happens in
+      Have students picture two data centers, one with two nodes and one with three. That is how this scenario arises in
       practice.
     seconds: 25
 
-  - title: The cable between the two sides breaks
+  - title: The network splits
     mark: [node1, node2]
     say: |
-      node1 and node2 now reach only each other. node3, node4 and node5 also reach only each other. Nobody has
-      crashed, and no node can see that a cable is broken. All that a node can notice is that some messages do not come.
+      The network partitions, with node1 and node2 on one side and node3, node4 and node5 on the other. No node has
+      crashed, and none can see the partition. A node can only notice that some messages have stopped arriving.
 
-      The leader is on the smaller side.
+      The leader is on the minority side.
     sources: ["Raft §5.2"]
     do:
       - partition: [[node1, node2], [node3, node4, node5]]
@@ -64,44 +64,44 @@ steps:
       node1: {state: leader, term: 1}
       node2: {state: follower, term: 1, leader: node1}
     notes: |
-      Usual mistake: that the nodes see the cut. Each of them sees only which messages reach it.
+      Students often assume that nodes can see the partition. Each node sees only the messages that reach it.
     seconds: 30
 
-  - title: Which side can go on?
+  - title: Which side can make progress?
     ask:
-      question: On which side can a new write still be committed, now or a little later?
+      question: Which side can commit a new write while the partition lasts?
       choices:
-        - only on the leader's side
-        - only on the side of three
-        - on both sides, separately
-        - on neither of the two sides
-      answer: only on the side of three
+        - only the side with node1
+        - only the three-node side
+        - both sides, independently
+        - neither of the two sides
+      answer: only the three-node side
       why: |
-        Three of five are a majority, so these nodes can elect a leader of their own, and that leader can commit. Two
-        of five are not. Any two majorities share a node, so the two sides can never both go on.
+        Three out of five is a majority, so that side can elect its own leader and commit entries. The other side
+        cannot. Any two majorities overlap, so at most one side can make progress.
       wrong:
-        only on the leader's side: |
-          node1 does go on as if nothing had happened. But to commit an entry it needs three copies, and on its side
-          there are only two nodes.
-        on both sides, separately: |
-          Then the two sides could promise different things to their clients, and one would have to break its promise
-          later. Raft rules that out: only one side can have three of five nodes.
-        on neither of the two sides: |
-          For a short while you are right: the larger side has no leader yet. But its three nodes are enough to elect
+        only the side with node1: |
+          node1 does carry on as if nothing had happened. But committing an entry takes three replicas, and its side has
+          only two nodes.
+        "both sides, independently": |
+          The two sides could then acknowledge conflicting writes, and one would have to be undone later. Raft rules
+          this out, because only one side can have three of the five nodes.
+        neither of the two sides: |
+          That is true for a moment, because the larger side has no leader yet. But its three nodes are enough to elect
           one.
     sources: ["Raft §5.2, §5.3"]
     notes: |
-      Many choose the leader's side: it seems to lead, after all. Leading is a claim; the majority is the fact.
+      Many students pick the side that has the leader. But a leader cannot commit anything without a majority.
     seconds: 35
 
-  - title: Two writes on the small side
+  - title: Two writes on the minority side
     mark: [node1 2, node1 3, node2 2, node2 3]
     say: |
-      ann asks node1 to set x to 2, and dan asks it to set y to 2. node1 appends both entries, and node2 stores them.
-      That makes two copies, on five nodes.
+      Ann asks node1 to set x to 2, and Dan asks it to set y to 2. node1 appends both entries and replicates them to
+      node2.
 
-      node1 needs a third copy, and it never comes. So its commitIndex stays at {node1.commitIndex}, and ann and dan
-      keep waiting.
+      Each entry is on only two of the five nodes, and node1 cannot reach a third. Its commitIndex stays at
+      {node1.commitIndex}, and Ann and Dan keep waiting.
     sources: ["Raft §5.3"]
     do:
       - write: {key: x, value: 2, to: node1, client: ann}
@@ -117,17 +117,17 @@ steps:
       node4: {state: follower, log: ["(set, x=1)"]}
       node5: {state: follower, log: ["(set, x=1)"]}
     notes: |
-      The writes are taken, but not done. A system that answered "done" here would have to break its promise later.
+      The writes have been accepted but not committed. A system that reported success here would have to take it back
+      later.
     seconds: 35
 
   - title: A second leader
     mark: [node1, node3]
     say: |
-      On the other side no heartbeat arrives. node3's timer runs out, and three votes of five make it the leader of
-      term {node3.term}.
+      No heartbeats reach the other side. node3 times out and wins term {node3.term} with three of the five votes.
 
-      node1 still leads term {node1.term}. So there are **two leaders at the same time**, and neither knows of the
-      other.
+      node1 still thinks it is in charge, in term {node1.term}. It is now a **stale leader**: it has been replaced but
+      does not know it. The cluster has two leaders at once, each unaware of the other.
     sources: ["Raft §5.2"]
     do:
       - advance: 100
@@ -144,43 +144,41 @@ steps:
       node4: {state: follower, term: 2, votedFor: 3, log: [1]}
       node5: {state: follower, term: 2, votedFor: 3, log: [1]}
     notes: |
-      Stop here for a moment. Most people think that this must never happen, and that Raft prevents it. Raft does not,
-      and cannot.
+      Pause here. Most students think that this must never happen and that Raft prevents it. Raft does not, and cannot.
     seconds: 35
 
   - title: Is that allowed?
     mark: [node1, node3]
     ask:
-      question: Two nodes are leaders at once. Is a promise of Raft broken?
+      question: Two nodes are acting as leaders at the same time. Does this violate any of Raft's guarantees?
       choices:
         - yes, there are two leaders now
-        - no, they lead different terms
+        - no, their terms are different
         - no, only node3 is a leader now
-      answer: no, they lead different terms
+      answer: no, their terms are different
       why: |
-        Raft promises at most one leader in each term. The paper calls this Election Safety. node1 leads term 1 and
-        node3 leads term 2. node1 does no harm: it reaches only two nodes of five, so it cannot commit what ann and dan
-        wrote.
+        Raft guarantees at most one leader per term, a property called Election Safety. node1 is the leader for term 1,
+        and node3 for term 2. node1 is harmless: without a majority, it cannot commit Ann's or Dan's write.
       wrong:
         yes, there are two leaders now: |
-          It looks like the very thing that Raft should prevent. But Raft promises at most one leader in each term,
-          not at each moment. While the cable is broken, nobody could tell node1 to stop.
+          This looks like exactly what Raft should prevent. But the guarantee is one leader per term, not one leader at
+          a time. During the partition, there is no way to tell node1 to stop.
         no, only node3 is a leader now: |
-          You know that node3 has been elected, but node1 does not. It has not heard of term 2, so it still leads term
-          1, sends heartbeats and takes writes.
+          You know that node3 was elected, but node1 does not. It has not seen term 2, so it still acts as the leader,
+          sending heartbeats and accepting writes.
     sources: ["Raft §5.2, Figure 3"]
     notes: |
-      “No, only node3 is a leader now” is a nice answer to discuss: who should have told node1? Nobody in the cluster
-      sees everything.
+      "Only node3 is a leader now" is worth discussing. Who could have told node1? No node has a global view of the
+      cluster.
     seconds: 30
 
-  - title: A write on the large side
+  - title: A write on the majority side
     mark: [node1 2, node3 2]
     say: |
-      ben asks node3 to set x to 5. node4 and node5 store the entry, so there are three copies on five nodes. node3
-      commits it, and ben has his answer.
+      Ben asks node3 to set x to 5. node4 and node5 store the entry, so node3 commits it and replies to Ben.
 
-      Now the two sides have different entries at index 2. Only one of the two is committed.
+      The two sides now have different entries at index 2. If both could commit, their data would diverge, a failure
+      known as **split brain**. Raft avoids it because only one side has a quorum.
     sources: ["Raft §5.3"]
     do:
       - write: {key: x, value: 5, to: node3, client: ben}
@@ -198,19 +196,20 @@ steps:
       node4: {log: ["(set, x=1)", "(set, x=5)"], commitIndex: 2, stateMachine: {x: 5}}
       node5: {log: ["(set, x=1)", "(set, x=5)"], commitIndex: 2, stateMachine: {x: 5}}
     notes: |
-      Count both sides aloud: the smaller side has the longer log. Ask whether longer means better. Keep the answers
-      for later.
+      Count the entries on each side: the minority has the longer log. Ask whether longer means better, and come back to
+      the answers later.
     seconds: 35
 
-  - title: What does the old leader read?
+  - title: Reading from the stale leader
     mark: node1
     panel: key-value
     say: |
-      carol asks node1 to read x. In node1's own store x is still {node1.stateMachine.x}, which is out of date. But
-      node1 does not answer at once. First it sends AppendEntries to all others, to make sure that a majority still
-      follows it.
+      Carol asks node1 for x. Its own store still says {node1.stateMachine.x}, which is out of date. Before replying,
+      node1 sends AppendEntries to check that a majority still follows it. Only node2 responds, so Carol waits.
 
-      Only node2 answers. So carol has to wait, but she does not read an old value.
+      This side has lost **availability**, the ability to serve requests. The **CAP theorem** says that during a
+      partition, a system cannot guarantee both consistency (up-to-date results) and availability on every node. Raft
+      chooses consistency.
     sources: ["Raft §8", "dissertation §6.4"]
     do:
       - read: {key: x, to: node1, client: carol}
@@ -221,39 +220,40 @@ steps:
       node1: {state: leader, term: 1, commitIndex: 1, stateMachine: {x: 1}}
       node3: {state: leader, term: 2, commitIndex: 2, stateMachine: {x: 5}}
     notes: |
-      A system that answers from its own store here is faster, and wrong. The lesson on stale reads shows that.
+      Answering from the local store would be faster, but the result would be wrong. *Stale reads* demonstrates this. In
+      CAP, consistency means linearizability.
     seconds: 30
 
-  - title: The cable is mended
+  - title: The partition heals
     mark: node1
     predict:
-      question: Next, everybody can reach everybody again, and node1 sends its next AppendEntries. What is node1 once the answers are there?
+      question: Next, the partition heals and node1 sends another round of AppendEntries. What state will node1 be in once the replies arrive?
       field: node1.state
       after: [{heal: true}, {heartbeat: node1}, {advance: 24}]
       choices: [leader, candidate, follower]
       why: |
-        The nodes of the other side refuse a request of term 1, and answer with term 2. A leader that learns of a
-        newer term becomes a follower.
+        The nodes on the majority side reject the request from term 1 and reply with term 2. A leader that sees a higher
+        term becomes a follower.
       wrong:
         leader: |
-          node1 led first, and its log is longer. But neither of these counts here. The others answer with term 2, and
-          a newer term ends the leadership of an older one.
+          node1 was elected first and has the longer log, but neither fact matters here. The replies carry term 2, and a
+          higher term forces a leader to step down.
         candidate: |
-          You expect a contest between the two leaders. But a node becomes a candidate only when its election timer
-          runs out. The newer term alone makes node1 a follower.
+          You might expect a contest between the two leaders. But a node becomes a candidate only when its election
+          timer expires. A higher term makes node1 a follower.
     sources: ["Raft §5.1"]
     notes: |
-      Some expect a contest between the two leaders. There is none: the term decides.
+      Some students expect a contest between the two leaders. There is none, because the higher term settles it.
     seconds: 25
 
-  - title: The old leader steps down
+  - title: The stale leader steps down
     mark: [node1 2, node1 3]
     say: |
-      node1 learns of term {node1.term} and becomes a follower. It still has its two entries: **stepping down deletes
-      nothing**.
+      node1 sees term {node1.term} and becomes a follower. It still has its two uncommitted entries, because stepping
+      down does not delete anything.
 
-      node1 tells ann and dan that the outcome is unknown, because it does not know what is in the new leader's log.
-      It turns carol away. She can simply ask again, as a read changes nothing.
+      node1 does not know what is in the new leader's log, so it tells Ann and Dan that their outcomes are unknown. It
+      rejects Carol's read. She can safely retry, because a read changes nothing.
     sources: ["Raft §5.1", "Figure 2: AppendEntries receiver 1, All Servers 2", "dissertation §6.2"]
     do:
       - heal: true
@@ -272,14 +272,14 @@ steps:
       node2: {state: follower, term: 1, log: ["(set, x=1)", "(set, x=2)", "(set, y=2)"]}
       node3: {state: leader, term: 2, commitIndex: 2}
     notes: |
-      Ask whether node1 should delete its entries now. No: the new leader may have them.
+      Ask whether node1 should delete its entries now. It should not: for all it knows, the new leader has them.
     seconds: 35
 
-  - title: Whose entry stays?
+  - title: Which entries survive?
     mark: [node1 2, node3 2]
     focus: logs
     predict:
-      question: Next, node3 sends AppendEntries to all. node1's log is longer than node3's. What is node1's log afterwards?
+      question: Next, node3 sends AppendEntries to every node. node1's log is longer than node3's. What will node1's log be afterward?
       field: node1.log
       after: [{heartbeat: node3}, {advance: 24}, {advance: 24}]
       choices:
@@ -287,29 +287,29 @@ steps:
         - "[(set, x=1), (set, x=5)]"
         - "[(set, x=1), (set, x=5), (set, y=2)]"
       why: |
-        At index 2 node1 has an entry of term 1, and the leader sends one of term 2. That is a conflict. So node1
-        deletes its own entry and all that follow it, y=2 too, and stores x=5.
+        At index 2, node1 has an entry from term 1, and the leader sends one from term 2. They conflict, so node1
+        deletes its entry and everything after it, including y=2. Then it stores x=5.
       wrong:
         "[(set, x=1), (set, x=2), (set, y=2)]": |
-          A longer log is not a better one. node3 leads, and followers make their logs equal to the leader's, never
-          the other way round.
+          A longer log is not necessarily a better one. node3 is the leader, and followers change their logs to match
+          the leader's, never the other way around.
         "[(set, x=1), (set, x=5), (set, y=2)]": |
-          Nobody contradicts y=2, so it seems a pity to lose it. But a log is one order of all changes, and y=2 was
-          written to follow x=2. When x=2 goes, everything after it goes too.
+          Nothing conflicts with y=2, so it seems a shame to lose it. But a log is a single sequence, and y=2 was
+          appended after x=2. Deleting x=2 also deletes everything after it.
     sources: ["Raft §5.3"]
     notes: |
-      The answer with both x=5 and y=2 is the most interesting one: why not keep y=2, which nobody contradicts? Because
-      a log is an order of all changes, and y=2 came after x=2.
+      The most interesting wrong answer keeps both x=5 and y=2. Why drop a write that conflicts with nothing? Because
+      the log orders all changes, and y=2 came after x=2.
     seconds: 30
 
-  - title: One log again
+  - title: The logs agree again
     mark: [node1 2, node2 2]
     focus: logs
     say: |
-      node1 and node2 have deleted their two entries and stored node3's instead. All five logs are equal.
+      node1 and node2 have replaced their two uncommitted entries with node3's entry. All five logs now match.
 
-      What was committed is still there. The writes of the small side are gone, but no client had been told that they
-      were done.
+      Every committed entry survived. The minority's writes are gone, but no client was ever told that they had
+      succeeded.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 3, 4 and 5"]
     do:
       - heartbeat: node3
@@ -329,21 +329,22 @@ steps:
       node4: {state: follower, term: 2, log: ["(set, x=1)", "(set, x=5)"], commitIndex: 2, stateMachine: {x: 5}}
       node5: {state: follower, term: 2, log: ["(set, x=1)", "(set, x=5)"], commitIndex: 2, stateMachine: {x: 5}}
     notes: |
-      Note that x=2 was never in node1's store. Only the log was undone: what is not committed is not applied.
+      Point out that x=2 never reached node1's store. Only the log had to be rolled back, because uncommitted entries
+      are never applied.
     seconds: 35
 
 recap: |
-  - There can be two leaders at the same time, but only in **different terms**. Only the one that reaches a majority
-    can commit new writes.
-  - The smaller side takes writes, but never reports them as done. Reads there have to wait.
-  - An old leader steps down when it learns of a newer term. Stepping down deletes nothing.
-  - Entries that conflict with the new leader's log are deleted, and so are all that follow them. They were never
+  - Two leaders can exist at once, but only in different terms. Only the one with a quorum can commit new writes, which
+    prevents split brain.
+  - The minority side accepts writes but cannot commit them, and its reads must wait. In CAP terms, Raft gives up
+    availability to preserve consistency.
+  - A stale leader steps down when it sees a higher term. Stepping down does not delete any entries.
+  - Entries that conflict with the new leader's log are deleted, along with everything after them. They were never
     committed.
 try: |
-  - Cut the nodes 2|2|1, and fire the timer of one follower in each group. Can anybody win?
-  - Mend all links. If node3 does not lead, let it win an election. Cut it off together with node4, and let node1 win
-    an election on the other side. Write on both sides. Which side goes on this time? From which index on do the logs
-    differ?
-  - The old leader went on leading its side until it learned of a newer term. How could it notice by itself that most
-    nodes no longer follow it? (The lesson “A leader that hears nobody” has the answer.)
+  - Partition the nodes 2|2|1 and make one follower in each group time out. Can any of them win?
+  - Heal everything and, if necessary, get node3 elected. Partition node3 and node4 from the rest, and get node1 elected
+    on the other side. Write to both leaders. Which side makes progress this time? At which index do the logs diverge?
+  - The stale leader kept going until it saw a higher term. How could it detect on its own that it had lost its
+    majority? *A leader that cannot receive* has the answer.
 next: [log-repair, the-client, check-quorum]

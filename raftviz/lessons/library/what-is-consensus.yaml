@@ -1,9 +1,9 @@
-# The first lesson of all: what the copies, the log and the majority are for. One write that a
-# majority holds and one that a single copy holds, and what a crash does to each.
+# The first lesson: what replicas, the log and majorities are for. One write reaches a majority,
+# another reaches a single node, and the leader crashes after each.
 id: what-is-consensus
 title: What is consensus?
-summary: Three computers keep one small store. They lose one of them, and nothing that they promised is lost.
-goal: You can say why one copy is not enough, why copies come to disagree, and how a log and a majority solve that.
+summary: Three computers share one small key-value store. One of them fails, but no completed write is lost.
+goal: You can explain why one copy is not enough, how replicas diverge, and how a log and a majority keep them consistent.
 level: beginner
 minutes: 10
 hides: nextIndex
@@ -22,11 +22,11 @@ steps:
     shows: []
     mark: node1
     say: |
-      You see three computers, called **nodes**. Together they keep one small store of keys and values. Each node has
-      its own full copy. For now, all copies are empty.
+      Here are three computers, called **nodes**. Together they form a **cluster** that runs a small key-value store.
+      Each node keeps its own full copy, called a **replica**. For now, the store is empty.
 
-      One node is the **leader**, here node1. Clients send their changes to it. The next lesson shows how the nodes
-      choose a leader.
+      Clients send their changes to one node, the **leader**. Here, that is node1. The next lesson shows how it is
+      chosen.
     sources: ["Raft §2, §5.1"]
     expect:
       leader: node1
@@ -35,18 +35,18 @@ steps:
       node2: {state: follower, term: 1, log: [], commitIndex: 0, stateMachine: {}}
       node3: {state: follower, term: 1, log: [], commitIndex: 0, stateMachine: {}}
     notes: |
-      Begin with the question why anybody would want three copies at all. Collect the answers: disks fail, machines
-      restart, cables get pulled. Then ask what is hard about three copies.
+      Start by asking why anyone would want three copies. Collect answers: disks fail, machines restart, cables get
+      unplugged. Then ask what makes three copies hard to manage.
     seconds: 45
 
-  - title: A change goes into a list first
+  - title: Every change goes into a list first
     shows: logs
     mark: node1 1
     say: |
-      A client named ann asks node1 to set x to 1. node1 does not touch its store yet. First it writes the change at
-      the end of a list, its **log**. Then it sends this **entry** of its log to the other nodes.
+      A client named Ann asks node1 to set x to 1. node1 does not update its store yet. First it adds the change to the
+      end of a list, called its **log**. Then it sends this new **entry** to the other two nodes, its **followers**.
 
-      The log says what is to change, **and in which order**. You will soon see why the order matters.
+      The log records both the changes and their order. You will soon see why order matters.
     sources: ["Raft §2, §5.3", "Figure 2: Leaders 2"]
     do:
       - write: {key: x, value: 1, to: node1, client: ann}
@@ -59,18 +59,19 @@ steps:
         - {type: AppendEntries, reply: false, from: node1, to: node2, entries: [{index: 1, term: 1, set: {x: 1}}]}
         - {type: AppendEntries, reply: false, from: node1, to: node3, entries: [{index: 1, term: 1, set: {x: 1}}]}
     notes: |
-      Compare with a bank: first the line in the ledger, then the balance. Ask what one could still work out if the
-      balance were lost, and what if the ledger were lost.
+      Compare this to a bank, which records a transaction in the ledger before updating the balance. Ask what you could
+      reconstruct if you lost the balance. What if you lost the ledger?
     seconds: 40
 
-  - title: Stored by all, known to one
+  - title: Two out of three are enough
     shows: key-value
     mark: [node1 1, node2 1, node3 1]
     say: |
-      The messages arrive. node2 and node3 write the entry into their logs and answer node1.
+      The messages arrive. node2 and node3 add the entry to their logs and reply.
 
-      With the first answer, node1 knows that two of three logs hold the entry. That is a **majority**, so the entry
-      is **committed**: from now on it stays. node1 changes its store and tells ann that it is done.
+      After the first reply, node1 knows that two of the three nodes have the entry. That is a **majority**, so the
+      entry is now permanent, or **committed**. node1 can safely **apply** it: it updates its store and tells Ann that
+      her write succeeded.
     sources: ["Raft §5.3", "Figure 2: Leaders 4"]
     do:
       - advance: 12
@@ -86,17 +87,17 @@ steps:
       node2: {log: ["(set, x=1)"], commitIndex: 0, stateMachine: {}}
       node3: {log: ["(set, x=1)"], commitIndex: 0, stateMachine: {}}
     notes: |
-      Usual mistake: that all three must have it. Ask what the system could still do then when one machine is off.
+      Students often think all three nodes need the entry. Ask what such a system could do with one machine turned off.
     seconds: 45
 
-  - title: The others follow
+  - title: The followers catch up
     mark: [node2 1, node3 1]
     say: |
-      In its next message, the leader says how far the log is committed. Now node2 and node3 change their stores too:
-      x is {node2.stateMachine.x} on both.
+      The leader's next message says how much of the log is committed. Now node2 and node3 apply the entry, so x is
+      {node2.stateMachine.x} on both.
 
-      The same changes in the same order lead to the same store. So the nodes never have to compare their stores. It
-      is enough that their **logs agree**.
+      Each store is a **state machine**: the same changes in the same order always produce the same state. So the nodes
+      only need to agree on the log. This design is called a **replicated state machine**.
     sources: ["Raft §2, §5.3", "Figure 2: AppendEntries receiver 5"]
     do:
       - heartbeat: node1
@@ -108,44 +109,44 @@ steps:
       node2: {log: ["(set, x=1)"], commitIndex: 1, stateMachine: {x: 1}}
       node3: {log: ["(set, x=1)"], commitIndex: 1, stateMachine: {x: 1}}
     notes: |
-      The word for this is replicated state machine. Ask what may not be in a change if this is to work: nothing
-      random, no clock, nothing that differs from node to node.
+      Ask what a change must not depend on for this to work: random numbers, the clock, or anything else that varies
+      between nodes. In other words, it must be deterministic.
     seconds: 35
 
-  - title: Why a list?
+  - title: Why use a log?
     ask:
       question: |
-        Suppose there is no leader and no log: each node makes changes as they arrive. At the same moment, one client
-        sends x=1 to all nodes and another client sends x=2. What is true then?
+        Suppose there is no leader and no log, and each node applies changes as they arrive. One client sends x=1 to
+        every node just as another sends x=2. What happens?
       choices:
         - every node always ends up with the later change
-        - some nodes may keep x=1 and others x=2
-        - the network always puts both in the same order
-      answer: some nodes may keep x=1 and others x=2
+        - some nodes may end up with x=1 and others with x=2
+        - the network delivers them in the same order everywhere
+      answer: some nodes may end up with x=1 and others with x=2
       why: |
-        Each message travels separately, so the two changes can reach the nodes in different orders. Each node keeps
-        what reached it last, and nothing brings the copies together again. A log solves this: it fixes one order for
-        all.
+        Each message travels separately, so the two changes can reach different nodes in different orders. Each node
+        keeps the last value it received, and nothing brings the replicas back in sync. A log solves this by giving
+        every node the same order.
       wrong:
         every node always ends up with the later change: |
-          You expect the newest value to win. But the nodes share no clock, so they cannot tell which change is the
-          later one. Each node only knows which one reached it last.
-        the network always puts both in the same order: |
-          A single connection does keep its messages in order, and you may be thinking of that. But the two clients
-          use different connections, and the network does not put those in order.
+          It is natural to expect the newest value to win. But the nodes do not share a clock, so they cannot tell which
+          change was sent later. Each node knows only which one it received last.
+        the network delivers them in the same order everywhere: |
+          A single connection does keep its messages in order. But the two clients use different connections, and the
+          network does not order messages across connections.
     sources: ["Raft §2"]
     notes: |
-      Play it with three people and two notes on paper, handed round by different ways. It convinces faster than
-      words.
+      Act this out with three students and two slips of paper passed along different routes. It is more convincing than
+      an explanation.
     seconds: 45
 
-  - title: One copy
+  - title: Only one copy
     mark: node1 2
     say: |
-      Now node1 is cut off from the others, and it does not know that. ann asks it to set x to 2. node1 does what it
-      always does: it writes the change into its log and sends it. But both messages get lost.
+      Now node1 is cut off from its followers, but it does not know that. Ann asks it to set x to 2. As usual, node1
+      adds the change to its log and tries to replicate it, that is, copy it to the followers. Both messages are lost.
 
-      The change is in **one** log. ann waits.
+      The entry is in only one log, so it is still **uncommitted**. Ann waits.
     sources: ["Raft §5.3"]
     do:
       - isolate: node1
@@ -162,41 +163,41 @@ steps:
       node2: {log: ["(set, x=1)"], commitIndex: 1, stateMachine: {x: 1}}
       node3: {log: ["(set, x=1)"], commitIndex: 1, stateMachine: {x: 1}}
     notes: |
-      Ask what node1 can know. It sees no difference between two dead nodes, two cut cables and two slow answers.
+      Ask what node1 can know. From its point of view, crashed nodes, cut cables and slow replies all look the same.
     seconds: 35
 
-  - title: May it say yes?
+  - title: Can node1 report success?
     mark: node1 2
     ask:
-      question: node1 has x=2 in its log, and the log is on its disk. May it tell ann that her change is done?
+      question: node1 has x=2 in its log, and the log is saved on disk. Can it safely tell Ann that her write succeeded?
       choices:
         - yes, node1 is the leader
-        - yes, its disk will keep it
+        - yes, the entry is on disk
         - no, one log is not enough
       answer: no, one log is not enough
       why: |
-        Suppose node1 says yes and then breaks down. The others choose a new leader, and that one has never heard of
-        x=2. ann's change would be gone, although node1 told her that it is done. So node1 has to wait for a
-        majority.
+        Suppose node1 reports success and then fails. The other nodes choose a new leader that has never seen x=2. Ann's
+        write would be lost even though she was told it succeeded. That is why node1 must wait for a majority.
       wrong:
         yes, node1 is the leader: |
-          The leader decides about the order, so it seems to decide about this too. But the leader can fail like any
-          other node. The next leader knows only what is in its own log.
-        yes, its disk will keep it: |
-          A database on a single machine says yes at this point. But a disk is no help while nobody can reach it, and
-          the other nodes have to go on without it.
+          The leader does decide the order of changes. But it can fail like any other node, and the next leader knows
+          only what is in its own log.
+        "yes, the entry is on disk": |
+          A single-machine database would report success at this point. But a disk does not help if it is unreachable,
+          and the other nodes have to continue without it.
     sources: ["Raft §5.3", "dissertation §2.1"]
     notes: |
-      The disk is a natural answer: a database on one machine does just that. Ask what that database does when its
-      machine is gone.
+      The disk is a natural answer, because single-machine databases work that way. Ask what happens to such a database
+      when its machine dies.
     seconds: 40
 
   - title: The only copy is gone
     say: |
-      node1 crashes. No other node has x=2, so for now nobody can get at it. With a single copy, one accident is
-      enough to lose it.
+      node1 crashes. No other node has x=2, so that write is out of reach for now. With only one copy, a single failure
+      can destroy your data.
 
-      Still, no promise is broken, because nobody told ann that her change is done. All she knows is: **perhaps**.
+      Still, the cluster has not misled Ann, because it never reported success. As far as she knows, her write may or
+      may not have happened.
     sources: ["dissertation §6.2, §6.3"]
     do:
       - crash: node1
@@ -209,18 +210,18 @@ steps:
       node2: {state: follower, term: 1, log: ["(set, x=1)"]}
       node3: {state: follower, term: 1, log: ["(set, x=1)"]}
     notes: |
-      Perhaps is an honest answer, and clients have to live with it. A later lesson, on clients, comes back to it.
+      "Maybe" is an honest answer, and clients have to cope with it. *Client retries* returns to this problem.
     seconds: 30
 
-  - title: Two of three go on
+  - title: Two nodes keep working
     shows: term
     mark: [node2 2, node3 2]
     say: |
-      node2 and node3 are a majority, so they can choose a new leader: node2. Its **term** is {node2.term}, a number
-      that the next lesson explains. Another client, ben, asks node2 to set x to 3. Two of three logs hold this
-      change, so it is committed, and ben gets his answer.
+      node2 and node3 form a majority, so they can choose a new leader: node2. Its term is {node2.term}, a number that
+      the next lesson explains.
 
-      One of three nodes is down, and the store works.
+      Another client, Ben, sets x to 3. node2 copies the entry to node3, a process called **log replication**. Two of
+      the three nodes now have it, so it is committed and Ben gets a reply. The store works even with one node down.
     sources: ["Raft §5.2, §5.3"]
     do:
       - timeout: node2
@@ -243,19 +244,19 @@ steps:
       node2: {state: leader, term: 2, log: ["(set, x=1)", "(set, x=3)"], commitIndex: 2, stateMachine: {x: 3}}
       node3: {state: follower, term: 2, log: ["(set, x=1)", "(set, x=3)"], commitIndex: 2, stateMachine: {x: 3}}
     notes: |
-      A term is a number for a time of office; it only grows. Do not go into elections here. What matters: the two
-      could choose only because they are two of three.
+      A term is like a numbered term of office, and the number only increases. Save elections for later. The point is
+      that these two nodes could choose a leader only because they form a majority.
     seconds: 45
 
-  - title: The copies disagree
+  - title: The logs disagree
     focus: logs
     mark: [node1 2, node2 2, node3 2]
     say: |
-      node1 starts again and reads its log from its disk. Compare the second entries: node1 has x=2, the others have
-      x=3.
+      node1 restarts and reads its log from disk. Compare the second entry in each log: node1 has x=2, while the other
+      nodes have x=3.
 
-      No node broke a rule, and still the logs disagree. **Consensus** is the answer to this problem: all nodes agree
-      on one list, although nodes fail and messages get lost.
+      Every node followed the rules, yet the logs disagree. This is the problem of **consensus**: getting all nodes to
+      agree on one log, even when nodes fail and messages are lost.
     sources: ["Raft §5.3", "dissertation §2.1"]
     do:
       - heal: true
@@ -268,15 +269,15 @@ steps:
       node2: {state: leader, log: ["(set, x=1)", "(set, x=3)"], commitIndex: 2}
       node3: {state: follower, log: ["(set, x=1)", "(set, x=3)"], commitIndex: 2}
     notes: |
-      node1's store is empty because it no longer knows how far the log was committed. It will hear of it. Ask for
-      votes: which of the two entries must go, and why?
+      node1's store is empty because it has forgotten how much of the log was committed. The leader will tell it. Take a
+      poll: which of the two entries has to go, and why?
     seconds: 40
 
-  - title: Whose entry stays?
+  - title: Which entry survives?
     focus: logs
     mark: node1
     predict:
-      question: The leader, node2, now talks to node1 until the two logs agree. What is node1's log then?
+      question: The leader, node2, now exchanges messages with node1 until their logs match. What will node1's log be?
       field: node1.log
       after: [{heartbeat: node2}, {settle: true}]
       choices:
@@ -285,31 +286,33 @@ steps:
         - "[(set, x=1), (set, x=2), (set, x=3)]"
         - "[(set, x=1), (set, x=3), (set, x=2)]"
       why: |
-        x=3 is committed, and ben was told that it is done. So it has to stay where it is. x=2 was in one log, and
-        nobody was told that it is done.
+        x=3 is committed, and Ben was told that it succeeded, so it must stay where it is. x=2 reached only one log, and
+        Ann was never told that it succeeded.
       wrong:
         "[(set, x=1), (set, x=2)]": |
-          node1 wrote its entry first, so it seems to have the older claim. But ben was told that x=3 is done, and
-          nobody can take that back.
+          node1 wrote its entry first, so it might seem to have priority. But Ben was told that x=3 succeeded, and the
+          cluster cannot take that back.
         "[(set, x=1), (set, x=2), (set, x=3)]": |
-          You want to lose nothing. But then x=3 is the third entry on node1 and the second one on the others. The
-          logs still disagree.
+          This keeps both writes. But x=3 would be the third entry on node1 and the second on the other nodes, so the
+          logs would still disagree.
         "[(set, x=1), (set, x=3), (set, x=2)]": |
-          Now x=3 is in its place, but node1 has one entry more than its leader. In the end x would be 2 on node1 and
-          3 on the others.
+          This puts x=3 in the right position, but node1 would have one more entry than the leader. x would end up as 2
+          on node1 and 3 on the other nodes.
     sources: ["Raft §5.3"]
     notes: |
-      Some want to keep both, so that nothing is lost. Ask at which place, on which node, and what ben reads then.
+      Some students want to keep both writes. Ask where each entry would go on each node, and what Ben would read
+      afterward.
     seconds: 35
 
-  - title: One list again
+  - title: The logs agree again
     focus: logs
     mark: node1 2
     say: |
-      node1 gives up x=2 and takes x=3 in its place. All three logs agree again, and so do the stores.
+      node1 replaces x=2 with x=3. All three logs match again, and so do the stores.
 
-      Why does a majority decide? Because **any two majorities share a node**. Ask any two of these three nodes: at
-      least one of them has everything that was committed.
+      A group of nodes large enough to make a decision is called a **quorum**. Raft, the protocol these nodes run, uses
+      majorities because any two majorities overlap. Pick any two of these three nodes: at least one has every committed
+      entry.
     sources: ["Raft §5.3, §5.4"]
     do:
       - heartbeat: node2
@@ -322,44 +325,45 @@ steps:
       node2: {state: leader, term: 2, log: ["(set, x=1)", "(set, x=3)"], commitIndex: 2, stateMachine: {x: 3}}
       node3: {state: follower, term: 2, log: ["(set, x=1)", "(set, x=3)"], commitIndex: 2, stateMachine: {x: 3}}
     notes: |
-      Draw two circles of two nodes each in a set of three: they overlap, always. This picture carries the whole
-      course.
+      Draw three nodes and circle two different pairs. The circles always overlap. The rest of the course builds on this
+      picture.
     seconds: 40
 
-  - title: How many may fail?
+  - title: How many nodes can fail?
     ask:
       question: |
-        Five nodes keep the store instead of three. What is the largest number of them that can be down without
+        Suppose the cluster has five nodes instead of three. What is the largest number of nodes that can fail without
         stopping it?
       choices: ["1", "2", "3", "4"]
       answer: "2"
       why: |
-        The majority of five is three, so two nodes may be down. The majority of four is three as well, so only one
-        of four may be down: the fourth node gains you nothing. That is why most clusters have three or five nodes.
+        A majority of five is three, so two nodes can fail. A majority of four is also three, so four nodes tolerate
+        only one failure, just as three do. That is why most clusters have three or five nodes.
       wrong:
         "1": |
-          One is right for three nodes, and also for four. Of five nodes, three are left when two are down, and three
-          are a majority.
+          That is the answer for three or four nodes. If two out of five fail, the remaining three still form a
+          majority.
         "3": |
-          Then two nodes are left, and two of five are not a majority. Perhaps the other three are not down at all
-          but cut off, and go on without these two.
+          That leaves two of five nodes, which is not a majority. The other three might just be cut off and still
+          working on their own.
         "4": |
-          The last node has a full copy, so why not? Because it cannot tell whether the other four are down or only
-          cut off. They could be choosing a new leader at this moment.
+          The last node does have a full copy. But it cannot tell whether the other four are down or just unreachable.
+          They could be choosing a new leader right now.
     sources: ["Raft §2"]
     notes: |
-      Ask for six nodes too (majority four, two may fail). The even numbers are the tricky ones.
+      Ask about six nodes as well: a majority is four, so two can fail. Even numbers tend to trip students up.
     seconds: 35
 
-  - title: A promise outlives its leader
+  - title: A committed write outlives its leader
     shows: [time, tools]
     mark: node3
     say: |
-      Now the test: node2, which answered ben, crashes. node3 becomes the leader, in term {node3.term} and with
-      node1's vote. x is still {node3.stateMachine.x}.
+      Now for the real test: node2, which replied to Ben, crashes. With node1's vote, node3 becomes the leader for term
+      {node3.term}. x is still {node3.stateMachine.x}. Raft guarantees that a committed write survives the loss of any
+      one of these nodes.
 
-      This is what Raft promises: when a client is told that a change is done, the change survives the loss of any
-      single node.
+      The ability to keep working despite failures is called **fault tolerance**. To tolerate f failed nodes, a cluster
+      needs 2f+1 nodes.
     sources: ["Raft §5.2, §5.4"]
     do:
       - crash: node2
@@ -375,21 +379,22 @@ steps:
       node2: {crashed: true, term: 2, log: ["(set, x=1)", "(set, x=3)"]}
       node3: {state: leader, term: 3, votedFor: 3, log: ["(set, x=1)", "(set, x=3)"], commitIndex: 2, stateMachine: {x: 3}}
     notes: |
-      Ask what would happen if node3 crashed now as well. Nothing is lost, as the disks hold it, but one node of three
-      cannot go on: it cannot know what the other two are doing.
+      Ask what would happen if node3 also crashed. No data would be lost, because it is on disk. But one node out of
+      three cannot make progress, because it cannot know what the other two are doing.
     seconds: 40
 
 recap: |
-  - With one copy, one accident is enough to lose it. With several copies, you have to keep them equal.
-  - Messages get lost and arrive in different orders, so copies soon disagree. A **log** fixes one order for all.
-  - A change is **committed** once the leader that wrote it down has brought it into a majority of the logs. The
-    leader tells the client as soon as it knows that, and not before.
-  - Any two majorities share a node. So every majority has a node that holds all committed changes.
-  - A client without an answer knows only this: perhaps.
+  - One failure can destroy a single copy. Replicas protect against that, but they must be kept consistent.
+  - Messages can be lost or reordered. A replicated state machine uses a log to apply the same changes in the same order
+    on every node.
+  - An entry is committed once the leader that created it has replicated it to a majority. Only then does the leader
+    report success.
+  - Any two majorities overlap, so every quorum includes a node with all committed entries. A cluster of 2f+1 nodes
+    tolerates f failures.
+  - A client that gets no reply cannot tell whether its write succeeded.
 try: |
-  - Write while only node3 and node1 are up. Then crash node1 and write again. Which of the two writes gets an
-    answer?
-  - Restart every node that is down. Then crash node3 and fire node1's timer. Who leads? Write y=1 to that node. What is
-    x after that?
-  - Cut all links between the nodes and write to the leader. Does anybody tell the client that the write is done?
+  - Send a write while only node1 and node3 are up. Then crash node1 and send another. Which write gets a reply?
+  - Restart any crashed nodes. Then crash node3 and make node1 time out. Which node becomes the leader? Write y=1 to it.
+    What is x now?
+  - Cut every link and write to the leader. Is the client ever told that the write succeeded?
 next: [election, leader-crash]
