@@ -6,7 +6,6 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from raftviz.errors import Part
-from raftviz.i18n.errors import error_catalog
 
 Schema = dict[str, Any]
 """A JSON Schema. The type of each value depends on its keyword."""
@@ -16,6 +15,18 @@ ONE_LINE = "^[^\\u0000-\\u001f\\ud800-\\udfff]*$"
 
 MAX_INTEGER = 2**53
 """Largest integer that all JSON implementations represent exactly."""
+
+_PLURALS = {
+    "message.choice": "message.choice.plural",
+    "message.head": "message.head.plural",
+    "shape.list": "shape.list.plural",
+    "shape.milliseconds": "shape.milliseconds.plural",
+    "shape.name": "shape.name.plural",
+    "shape.name-node": "shape.name-node.plural",
+    "shape.number": "shape.number.plural",
+    "shape.whole": "shape.whole.plural",
+}
+"""Catalog key of the plural for each phrase that can describe the items of a list."""
 
 
 def expected_text(schema: Schema) -> str:
@@ -89,8 +100,8 @@ def list_of(item: Schema, low: int, high: int) -> Schema:
 
 def _plural(expected: str) -> Part:
     """Return the phrase for several values of one kind, such as "node names" for "a node name"."""
-    if isinstance(expected, Part) and (kind := f"{expected.kind}.plural") in error_catalog():
-        return Part(kind, **expected.params)
+    if isinstance(expected, Part) and expected.kind in _PLURALS:
+        return Part(_PLURALS[expected.kind], **expected.params)
     return Part("shape.items", each=expected)
 
 
