@@ -54,7 +54,7 @@ class Server:
         self._ended = False
         self.instances.append(self)
         threading.Thread(target=self._read, daemon=True).start()
-        found = self.wait_for_line(r"raftviz is at (http://\S+)")
+        found = self.wait_for_line(r"raftviz is running at (http://\S+)")
         self.url = found[1]
         self.port = int(self.url.rpartition(":")[2])
 
