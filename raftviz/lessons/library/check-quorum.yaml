@@ -1,10 +1,9 @@
-# A leader that is heard but hears nothing keeps everybody quiet and answers no client: first by
-# Figure 2 alone, then under CheckQuorum.
+# A leader that can send but not receive blocks both elections and clients: first under Figure 2 alone, then with
+# CheckQuorum.
 id: check-quorum
-title: A leader that hears nobody
-summary: A leader that gets no answers can block its cluster for ever, unless it checks whether a majority still
-  answers.
-goal: You can say how a leader that is alive can stop a whole cluster, and how CheckQuorum makes it step down.
+title: A leader that cannot receive
+summary: A leader that gets no replies can block its cluster forever, unless it checks that a majority is still responding.
+goal: You can explain how a running leader can stall a whole cluster, and how CheckQuorum makes it step down.
 level: intermediate
 minutes: 9
 sources: ["dissertation §6.2", "Raft §5.2, §5.3, Figure 2"]
@@ -15,12 +14,12 @@ cluster:
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
   options: {check_quorum: false}
 steps:
-  - title: node1 leads
+  - title: node1 is the leader
     say: |
-      node1 leads term {node1.term}, and one write is committed on all three nodes. These nodes know only the rules of
-      Figure 2.
+      node1 is the leader for term {node1.term}, and one write is committed on all three nodes. The nodes use only the
+      rules in Figure 2.
 
-      In this lesson the leader stays alive and connected, and yet the cluster comes to a stop.
+      In this lesson, the leader keeps running and keeps sending heartbeats, yet the cluster stops making progress.
     sources: ["Raft §5.2, §5.3"]
     do:
       - timeout: node1
@@ -38,16 +37,16 @@ steps:
       node2: {state: follower, term: 1, log: [1], commitIndex: 1, stateMachine: {x: 1}}
       node3: {state: follower, term: 1, log: [1], commitIndex: 1, stateMachine: {x: 1}}
     notes: |
-      In the lesson on the partition by the paper's rules a follower was deaf. Ask what is worse: a deaf follower, or
-      a deaf leader?
+      In *The same partition in basic Raft*, a follower could not receive messages. Ask whether that fault is worse in a
+      follower or in a leader.
     seconds: 20
 
-  - title: The leader goes deaf
+  - title: The leader stops receiving
     say: |
-      Two links break, each in one direction only: **node1** hears nothing from the others any more. Its heartbeats
-      still reach them, and they answer. The answers are lost on the way.
+      Two links fail, each in one direction only: node1 no longer receives anything from its followers. Its heartbeats
+      still reach them, but their replies are lost.
 
-      For node2 and node3 all is well, because they hear their leader.
+      node2 and node3 notice nothing wrong, because they still hear from the leader.
     mark: node1
     sources: ["Raft §5.2"]
     do:
@@ -68,16 +67,16 @@ steps:
       node2: {state: follower, term: 1, leader: node1}
       node3: {state: follower, term: 1, leader: node1}
     notes: |
-      Causes in practice: a firewall rule, a full receive queue, a network card that drops incoming data.
+      Real causes include a firewall rule, a full receive queue and a network card that drops incoming packets.
     seconds: 35
 
-  - title: On three nodes, and node1 does not know
+  - title: Replicated, but node1 cannot tell
     say: |
-      ann sets x to 2. (Clients have links of their own here, so her request gets through.) All **three** logs have
-      the entry, so by the paper's definition it is committed. But node1 learns this only by counting answers, and it
-      gets none. Its commitIndex stays {node1.commitIndex}.
+      Ann sets x to 2. (Clients have their own links in raftviz, so her request gets through.) All three logs have the
+      entry, so by the paper's definition it is committed. But node1 can learn that only by counting acknowledgments,
+      and it gets none. Its commitIndex stays at {node1.commitIndex}.
 
-      ann waits.
+      Ann waits.
     mark: [node1 2, node2 2, node3 2]
     sources: ["Raft §5.3", "Figure 2: Leaders 4"]
     do:
@@ -91,37 +90,40 @@ steps:
       node2: {state: follower, log: ["(set, x=1)", "(set, x=2)"], commitIndex: 1}
       node3: {state: follower, log: ["(set, x=1)", "(set, x=2)"], commitIndex: 1}
     notes: |
-      In practice, too, a node can hear its clients but no other node: the clients may use another network card or
-      another network.
+      A real node can also be reachable by clients but not by its peers. The clients may use a different network card or
+      a different network.
     seconds: 30
 
-  - title: How long?
+  - title: How long will they wait?
     ask:
       question: How long will node2 and node3 wait before one of them starts an election?
       choices:
-        - 300 ms at most, then a timer runs out
-        - until ann asks one of them for help
+        - at most 300 ms, until one of them times out
+        - until Ann asks one of them for help
         - as long as node1's messages arrive
       answer: as long as node1's messages arrive
       why: |
-        Each AppendEntries restarts their election timers, with entries or without. It does not say whether the leader
-        can do its work, and nobody asks. By Figure 2, node1 does not have to check that itself, either.
+        Every AppendEntries resets their election timers, whether or not it carries entries. It does not show whether
+        the leader is making progress. Figure 2 does not require anyone to check that, not even node1.
       wrong:
-        300 ms at most, then a timer runs out: The timeout has always helped so far, but it only notices a leader that
-          is silent. This one speaks, and each of its messages restarts the timers.
-        until ann asks one of them for help: A follower only tells a client who the leader is. A complaint from a
-          client starts no election, and ann would be sent back to node1.
+        "at most 300 ms, until one of them times out": |
+          The election timeout has always rescued us so far, but it detects only a silent leader. This leader keeps
+          sending, and each message resets the timers.
+        until Ann asks one of them for help: |
+          A follower only redirects clients to the leader. A client's complaint does not trigger an election, so Ann
+          would be sent back to node1.
     sources: ["Raft §5.2", "Figure 2: Followers 2"]
     notes: |
-      Many trust the timeout: it has always helped before. It notices a leader that is silent, and this one is not.
+      Many students trust the timeout because it has always worked before. But it detects a silent leader, and this one
+      is not silent.
     seconds: 30
 
   - title: Alive but useless
     say: |
-      One message after another arrives, and nothing else happens. node1 is alive and connected, and yet ann gets no
-      answer.
+      The leader's messages keep arriving, and nothing else happens. node1 is up and running, yet Ann gets no reply.
 
-      The others would soon replace a silent leader. This one is worse, because it **keeps them quiet**.
+      The followers would quickly replace a silent leader. This one is worse, because it prevents them from holding an
+      election.
     mark: node1
     sources: ["dissertation §6.2"]
     do:
@@ -138,17 +140,17 @@ steps:
       node2: {state: follower, term: 1, commitIndex: 1}
       node3: {state: follower, term: 1, commitIndex: 1}
     notes: |
-      Let a few rounds run and say nothing yourself. They should feel how nothing happens.
+      Play a few rounds without saying anything. Give the class time to notice that nothing is happening.
     seconds: 25
 
   - title: CheckQuorum
     say: |
-      We mend the links and turn on `check_quorum`. Once in each election timeout, here 150 ms, a leader now checks
-      whether a **majority has answered** since the last check. If not, it steps down. The rule is in the dissertation
-      (§6.2); implementations such as etcd call it **CheckQuorum**.
+      We heal the links and turn on `check_quorum`. Once per election timeout, 150 ms here, the leader now checks
+      whether a majority has replied since the last check. If not, it steps down. The rule comes from the dissertation
+      (§6.2), and implementations such as etcd call it **CheckQuorum**.
 
-      node2 takes over in term {node2.term}. When it commits a write of its own, it also learns that ann's entry is
-      committed.
+      node2 takes over in term {node2.term}. When it commits an entry from its own term, it learns that Ann's entry is
+      committed as well.
     sources: ["dissertation §6.2", "Raft §5.4.2"]
     do:
       - heal: true
@@ -172,17 +174,17 @@ steps:
       node2: {state: leader, term: 2, log: [1, 1, 2], commitIndex: 3, stateMachine: {x: 2, y: 1}}
       node3: {state: follower, term: 2, log: [1, 1, 2], commitIndex: 3, stateMachine: {x: 2, y: 1}}
     notes: |
-      The dissertation says that a leader steps down if an election timeout passes without a successful round of
-      heartbeats to a majority. Here the leader looks once per minimum election timeout at who has answered since. So
-      it may take up to two of them.
+      In the dissertation, a leader steps down if an election timeout passes without a successful round of heartbeats to
+      a majority. In raftviz, the leader checks once per minimum election timeout, so it can take up to two timeouts to
+      step down.
     seconds: 40
 
-  - title: The check holds
+  - title: The check passes
     say: |
-      The check comes due. Since node2 became leader, node1 and node3 have both answered. With node2 itself, that
-      makes three of three.
+      It is time for the first check. node1 and node3 have both replied since node2 was elected. Counting node2 itself,
+      that makes three out of three.
 
-      So node2 leads on and starts to count again.
+      node2 remains the leader and starts a new count.
     mark: node2
     sources: ["dissertation §6.2"]
     do:
@@ -193,15 +195,15 @@ steps:
       event: {kind: timer_fired, node: node2, name: check_quorum}
       node2: {state: leader, term: 2}
     notes: |
-      Ask how many answers are enough: one of two, since the leader counts itself.
+      Ask how many replies are enough. One of the two will do, because the leader counts itself.
     seconds: 20
 
-  - title: Deaf again
+  - title: The same fault again
     say: |
-      Now node2 hears nothing from the others, just as node1 did before. ben writes z. All three logs have the entry,
-      but no answer comes back, and ben waits.
+      Now node2 stops receiving from its followers, just as node1 did. Ben writes z. All three logs have the entry, but
+      no acknowledgments get through, so Ben waits.
 
-      Only one thing is different: node2 will check.
+      There is only one difference: node2 is running CheckQuorum.
     mark: node2
     sources: ["Raft §5.3"]
     do:
@@ -220,35 +222,38 @@ steps:
       node2: {state: leader, term: 2, log: [1, 1, 2, 2], commitIndex: 3}
       node3: {state: follower, term: 2, log: [1, 1, 2, 2], commitIndex: 3}
     notes: |
-      Compare with the third step: the same situation. Ask what node2 will notice that node1 did not.
+      Compare this with step 3, where the situation was the same. Ask what node2 will notice that node1 did not.
     seconds: 25
 
   - title: What will the check do?
     mark: node2
     predict:
-      question: The check comes due again. No answer has reached node2 since the last one. What is node2 then?
+      question: It is time for the next check. node2 has received no replies since the last one. What state is node2 in afterward?
       field: node2.state
       after: [{timer: {node: node2, name: check_quorum}}]
       choices: [leader, candidate, follower]
       why: |
-        It steps down and becomes a follower. It starts no new term, and it stops sending heartbeats. So the others
-        can elect a leader that hears them.
+        It steps down and becomes a follower, without starting a new term. Its heartbeats stop, so the other nodes can
+        elect a leader that can hear them.
       wrong:
-        leader: By Figure 2 it would lead on, as node1 did. But now it counts the answers, and with its own that is
-          one of three. That is no majority.
-        candidate: A candidate wants to lead. node2 has just found that it hears nobody, so it could not even hear
-          their votes. It steps down and asks for none.
+        leader: |
+          Under Figure 2 it would remain the leader, as node1 did. But now it counts replies, and it can count only
+          itself. One out of three is not a majority.
+        candidate: |
+          A candidate needs votes, and node2 has just discovered that no replies reach it. It steps down without
+          starting an election.
     sources: ["dissertation §6.2"]
     notes: |
-      Candidate is a frequent answer. Ask what a deaf candidate would do to the others.
+      "Candidate" is a common answer. Ask what a candidate that cannot receive would do to the other nodes.
     seconds: 25
 
-  - title: node2 steps down by itself
+  - title: node2 steps down on its own
     say: |
-      node2 is a follower now, **still in term {node2.term}**. No other node made it step down; it found out by itself
-      that it cannot do its work. ben learns that the outcome is unknown, and can ask another node.
+      node2 is now a follower, still in term {node2.term}. No other node forced it to step down. It discovered on its
+      own that it cannot make progress. Ben learns that the outcome of his write is unknown, and he can try another
+      node.
 
-      The heartbeats stop, too. That is what the others need.
+      The heartbeats also stop, which is exactly what the followers need.
     mark: node2
     sources: ["dissertation §6.2"]
     do:
@@ -264,13 +269,15 @@ steps:
       node2: {state: follower, term: 2, votedFor: 2, log: [1, 1, 2, 2], commitIndex: 3}
       node3: {state: follower, term: 2}
     notes: |
-      For clients this is half of the benefit. Without the check ben would wait for as long as the links are broken.
+      For clients, getting a reply is half the benefit. Without the check, Ben would wait for as long as the links were
+      down.
     seconds: 30
 
-  - title: The others go on
+  - title: The cluster recovers
     say: |
-      No heartbeat arrives any more, so after a while node3's timer runs out. node1 votes for it, and it leads term
-      {node3.term}. node3 had stored ben's z. When it commits its own first write, it learns that z is committed too.
+      With no more heartbeats, node3 eventually times out. It wins node1's vote and becomes the leader for term
+      {node3.term}. node3 already has Ben's write to z in its log. When it commits the first entry from its own term, it
+      learns that Ben's entry is committed as well.
     mark: node3
     sources: ["Raft §5.2, §5.4.2"]
     do:
@@ -291,39 +298,40 @@ steps:
       node2: {state: follower, term: 2, log: [1, 1, 2, 2], commitIndex: 3}
       node3: {state: leader, term: 3, log: [1, 1, 2, 2, 3], commitIndex: 5, stateMachine: {x: 3, y: 1, z: 1}}
     notes: |
-      node2 is now a deaf follower, and its own timer will make it a candidate that disturbs the others. CheckQuorum
-      and PreVote belong together: one is for leaders, the other for nodes that want to lead.
+      node2 is now a follower that cannot receive. When it times out, it will become a candidate and disrupt the
+      cluster. CheckQuorum and PreVote belong together: one restrains leaders, and the other restrains would-be leaders.
     seconds: 35
 
   - title: Can the check be wrong?
     ask:
-      question: A leader is well, but for 150 ms all answers are slow and arrive too late for its check. What can that
-        cost?
+      question: The leader is healthy, but for 150 ms every reply is delayed and misses the check. What can this false alarm cost?
       choices:
-        - a committed entry that gets lost
-        - a term that gets two leaders
-        - an election that nobody needed
-      answer: an election that nobody needed
+        - the loss of a committed entry
+        - two leaders in the same term
+        - an unnecessary election
+      answer: an unnecessary election
       why: |
-        A leader that steps down breaks no promise: it keeps its term, its vote and its log. So a check that is too
-        strict costs time, but never data. To keep that rare, a leader should wait at least an election timeout before
-        it gives up.
+        Stepping down never violates safety: the node keeps its term, its vote and its log. An overly strict check costs
+        time, but never data. To keep false alarms rare, a leader should wait at least one election timeout before
+        giving up.
       wrong:
-        a committed entry that gets lost: Stepping down deletes nothing. A majority has the entry, and no node can win
-          an election without a vote from that majority.
-        a term that gets two leaders: The old leader stays in its term as a follower. The next leader needs a new
-          term, and in each term a node votes only once.
+        the loss of a committed entry: |
+          Stepping down deletes nothing. A majority has the entry, and no node can win an election without a vote from
+          that majority.
+        two leaders in the same term: |
+          The old leader stays in its term as a follower. The next leader needs a new term, and each node votes at most
+          once per term.
     sources: ["dissertation §6.2"]
     notes: |
-      This is a good question for every mechanism of this kind: what breaks if it is wrong? Here, only availability.
+      Ask this about any failure detector: what breaks if it is wrong? Here, only availability suffers.
     seconds: 25
 
   - title: node2 rejoins
     say: |
-      The links are mended. node3's AppendEntries reaches node2, which adopts term {node2.term} and catches up.
+      The links heal. node3's AppendEntries reaches node2, which adopts term {node2.term} and catches up.
 
-      No entry was lost. And this time the cluster stood still only until node2's check and the election that
-      followed.
+      No entries were lost. This time the cluster was unavailable only until node2's check failed and a new leader was
+      elected.
     mark: node2
     sources: ["Raft §5.1, §5.3"]
     do:
@@ -340,21 +348,22 @@ steps:
       node2: {state: follower, term: 3, log: [1, 1, 2, 2, 3], commitIndex: 5, stateMachine: {x: 3, y: 1, z: 1}}
       node3: {state: leader, term: 3, log: [1, 1, 2, 2, 3], commitIndex: 5, stateMachine: {x: 3, y: 1, z: 1}}
     notes: |
-      Sum up: the followers' timers notice a silent leader, and the leader's check notices silent followers.
+      To sum up: election timeouts detect a silent leader, and CheckQuorum detects silent followers.
     seconds: 25
 
 recap: |
-  - Heartbeats prove that a leader can speak. They do not prove that it can **hear**.
-  - A leader that hears nobody never learns that its entries are committed, so its clients wait. And its heartbeats
-    keep the others from starting an election.
-  - With **CheckQuorum**, a leader steps down when an election timeout has passed without answers from a majority. It
-    keeps its term.
-  - Stepping down is always safe. If the check was wrong, it costs one election, and the clients have to ask again.
-  - CheckQuorum is for leaders. It does not stop a deaf *follower* from starting elections; PreVote does.
+  - Heartbeats prove that a leader can send. They do not prove that it can receive.
+  - A leader that receives nothing never learns that its entries are committed, so its clients wait. Meanwhile, its
+    heartbeats prevent an election.
+  - With **CheckQuorum**, a leader steps down if an election timeout passes without replies from a majority. Its term
+    does not change.
+  - Stepping down is always safe. A false alarm costs one election, and clients have to retry.
+  - CheckQuorum applies to leaders. It takes PreVote to stop a *follower* that cannot receive from starting elections.
 try: |
-  - Cut only one link, from node1 to the leader. Does the check let it lead on?
-  - Isolate the leader in both directions and write to it. Let its check come due until it steps down. What does the
-    client hear?
-  - At the step *The others go on*, fire node2's timer, twice. What happens to node3? Then try it with `pre_vote`.
+  - Cut just one link, from node1 to the leader. Does the leader still pass the check?
+  - Isolate the leader in both directions and send it a write. Fire its CheckQuorum timer until it steps down. What
+    reply does the client get?
+  - In the step *The cluster recovers*, make node2 time out twice. What happens to node3? Then try the same thing with
+    `pre_vote` on.
 needs: [leader-crash, prevote]
 next: [partial-connectivity, half-dead-switch]

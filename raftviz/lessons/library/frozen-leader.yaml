@@ -1,9 +1,8 @@
-# A leader stands still, as in a long garbage collection, while the others elect. It wakes up as a leader of a term that is over.
+# A leader pauses, as in a long garbage collection, while the other nodes elect a new one. It wakes up as a stale leader.
 id: frozen-leader
 title: A frozen leader
-summary: A leader freezes, and the others elect a new one. When it wakes up, it still believes that it leads.
-goal: You can say why two leaders can exist at once, what stops the older one, and how to protect what lies outside
-  the cluster.
+summary: A leader freezes, and the other nodes elect a new one. When it wakes up, it still thinks it is the leader.
+goal: You can explain why two leaders can coexist, what stops the stale one, and how to protect resources outside the cluster.
 level: intermediate
 minutes: 10
 sources: ["Raft §5.1, §5.2", "dissertation §6.4"]
@@ -14,12 +13,12 @@ cluster:
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
   options: {client_sessions: true}
 steps:
-  - title: ann has the lock
+  - title: Ann holds the lock
     say: |
-      This cluster keeps a `lock`: the key says who holds it. node1 leads term {node1.term}, and ann has taken the
-      lock. That is the entry at index **1**.
+      This cluster implements a lock: the key `lock` records who holds it. node1 is the leader for term {node1.term},
+      and Ann has acquired the lock with the entry at index 1.
 
-      Remember this number. You will need it near the end.
+      Remember that index. You will need it near the end.
     mark: [node1 1, node2 1, node3 1]
     sources: ["Raft §5.2, §5.3"]
     do:
@@ -37,15 +36,15 @@ steps:
       node2: {state: follower, term: 1, log: ["(set, lock=ann)"], commitIndex: 1}
       node3: {state: follower, term: 1, log: ["(set, lock=ann)"], commitIndex: 1}
     notes: |
-      Chubby, etcd and Consul offer such locks. So the last steps matter in practice.
+      Chubby, etcd and Consul all offer locks like this, so the last few steps matter in practice.
     seconds: 25
 
-  - title: node1 stands still
+  - title: node1 freezes
     say: |
-      node1 **freezes**. No message is lost and no link is cut; its program just does not run. That happens during a
-      long garbage collection, or when a virtual machine is moved to another host.
+      node1 freezes. No messages are lost and no links are cut; the process simply stops running. This can happen during
+      a long garbage collection pause, or while a virtual machine migrates to another host.
 
-      carol sends node1 a write of y and waits. node1 does not even notice that time passes.
+      Carol sends node1 a write to y and waits. node1 does not even notice that time is passing.
     mark: node1
     sources: ["Raft §2"]
     do:
@@ -60,15 +59,15 @@ steps:
       node2: {state: follower, term: 1, log: [1]}
       node3: {state: follower, term: 1, log: [1]}
     notes: |
-      This is no crash: after a crash a node starts as a follower. And CheckQuorum is no help, because its timer is
-      frozen, too.
+      This is not a crash: a crashed node restarts as a follower. CheckQuorum does not help either, because its timer is
+      frozen along with everything else.
     seconds: 35
 
   - title: Two leaders
     say: |
-      The others hear nothing. node2's timer runs out, node3 votes for it, and node2 leads term **{node2.term}**.
+      The followers get no heartbeats. node2 times out, wins node3's vote and becomes the leader for term {node2.term}.
 
-      Now there are two leaders: node1 in term {node1.term} and node2 in term {node2.term}. node2's messages to node1
+      There are now two leaders: node1 in term {node1.term} and node2 in term {node2.term}. node2's messages to node1
       pile up unread.
     mark: [node1, node2]
     sources: ["Raft §5.2"]
@@ -84,39 +83,41 @@ steps:
       node2: {state: leader, term: 2, votedFor: 2}
       node3: {state: follower, term: 2, votedFor: 2, leader: node2}
     notes: |
-      Ask which of the two is the real one. The question has no answer: one is the leader of term 1, the other the
-      leader of term 2.
+      Ask which of the two is the real leader. It is a trick question: one is the leader for term 1, and the other is
+      the leader for term 2.
     seconds: 30
 
-  - title: Is a promise broken?
+  - title: Is this a safety violation?
     mark: [node1, node2]
     ask:
-      question: There are two leaders at the same time. Does that break Raft's promise on elections?
+      question: There are two leaders at the same time. Does this violate Raft's guarantee about elections?
       choices:
         - yes, there must be only one leader
-        - no, they lead different terms
+        - no, they are in different terms
         - no, as long as one of them is frozen
-      answer: no, they lead different terms
+      answer: no, they are in different terms
       why: |
-        The promise is called Election Safety: “at most one leader can be elected in a given term”. It says nothing
-        about moments in time. No server can know at once that another one has been elected.
+        Election Safety says that “at most one leader can be elected in a given term”. It says nothing about any given
+        moment. No node can learn instantly that another has been elected.
       wrong:
-        yes, there must be only one leader: That would be nice, but nobody can promise it. node1 cannot know what
-          happens while it is frozen. Raft promises one leader at most for each term.
-        no, as long as one of them is frozen: It does not depend on that. In a moment both will be awake, and still no
-          promise is broken, because they lead different terms.
+        yes, there must be only one leader: |
+          That would be nice, but Raft cannot guarantee it. node1 has no way of knowing what happens while it is frozen.
+          Raft guarantees at most one leader per term.
+        no, as long as one of them is frozen: |
+          Being frozen has nothing to do with it. In a moment both will be running, and there will still be no
+          violation, because their terms differ.
     sources: ["Raft §5.2, Figure 3"]
     notes: |
-      “No, as long as one of them is frozen” is the tempting answer. The next steps show why it is wrong: in a moment
-      both will be awake.
+      “No, as long as one of them is frozen” is the tempting answer. The next steps show why it is wrong: soon both
+      leaders will be running.
     seconds: 30
 
   - title: What a client sees
     say: |
-      ann's lock has expired. ben wants it and asks node1, but gets no answer. After a while he asks node2 and gets
-      the lock. That is the entry at index **2**.
+      Ann's lock has expired. Ben requests it from node1 but gets no reply. After a while, he retries with node2 and
+      acquires the lock with the entry at index 2.
 
-      carol is still waiting. She cannot know whether her write was done.
+      Carol is still waiting. She cannot tell whether her write has taken effect.
     mark: [node2 2, node3 2]
     sources: ["dissertation §6.2", "Raft §8"]
     do:
@@ -134,15 +135,16 @@ steps:
       node2: {state: leader, term: 2, log: ["(set, lock=ann)", "(set, lock=ben)"], commitIndex: 2, stateMachine: {lock: ben}}
       node3: {state: follower, term: 2, log: [1, 2], commitIndex: 2, stateMachine: {lock: ben}}
     notes: |
-      To a client a frozen server and a lost message look the same: silence. So a timeout never means no.
+      To a client, a frozen node and a lost message look the same: there is no reply. A timeout therefore does not mean
+      that the request failed.
     seconds: 35
 
-  - title: node1 will wake up
+  - title: node1 is about to wake up
     mark: [node1, node3 2]
     predict:
       question: |
-        node1 wakes up as the leader of term 1. It finds carol's write and sends it to the others at once. What is in
-        node3's log when all messages have arrived?
+        node1 wakes up as the leader for term 1. It finds Carol's write and immediately sends it to the other nodes.
+        What is in node3's log after all the messages have been delivered?
       field: node3.log
       after: [{resume: node1}, {settle: true}]
       choices:
@@ -150,26 +152,28 @@ steps:
         - "[(set, lock=ann), (set, lock=ben)]"
         - "[(set, lock=ann), (set, lock=ben), (set, y=1)]"
       why: |
-        node3 is in term 2, so it refuses every message from a leader of term 1. It does not have to know that node1
+        node3 is in term 2, so it rejects every request from the leader for term 1. It does not need to know that node1
         was frozen. The term in the message is enough.
       wrong:
-        "[(set, lock=ann), (set, y=1)]": A follower does replace its entries when its leader has others. But node1 is
-          not node3's leader any more. Its message is of term 1, and node3 is in term 2.
-        "[(set, lock=ann), (set, lock=ben), (set, y=1)]": You are right that ben's entry stays, because it is
-          committed. But nobody takes y=1 from node1. It gets into node3's log only if carol asks the new leader.
+        "[(set, lock=ann), (set, y=1)]": |
+          A follower does overwrite entries that conflict with its leader's. But node1 is no longer node3's leader. Its
+          message is from term 1, and node3 is in term 2.
+        "[(set, lock=ann), (set, lock=ben), (set, y=1)]": |
+          You are right that Ben's entry stays, because it is committed. But neither node accepts y=1 from node1. That
+          write reaches node3's log only if Carol retries with the new leader.
     sources: ["Figure 2: AppendEntries receiver 1"]
     notes: |
-      Those who choose all three entries know that nothing committed is lost. But only node1 has y=1, and a node in
-      term 2 takes no entry from a leader of term 1.
+      Students who choose all three entries know that committed entries are never lost. But only node1 has y=1, and a
+      node in term 2 accepts no entries from the leader for term 1.
     seconds: 35
 
-  - title: It wakes up as a leader
+  - title: node1 wakes up as a leader
     say: |
-      For a moment **both** leaders act. node1 believes that no time has passed. It appends carol's write at index 2,
-      in term {node1.term}, and sends it off.
+      For a moment, both leaders are active. node1 thinks that no time has passed. It appends Carol's write at index 2,
+      in term {node1.term}, and sends it to the other nodes.
 
-      Its state machine still says that ann holds the lock, which is no longer true. If node1 answered a read from its
-      own memory now, the answer would be wrong.
+      Its state machine still says that Ann holds the lock, which is no longer true. If node1 served a read from memory
+      now, the result would be stale.
     mark: [node1, node1 2]
     sources: ["Raft §5.2, §5.3"]
     do:
@@ -182,17 +186,17 @@ steps:
       node2: {state: leader, term: 2, log: [1, 2], commitIndex: 2}
       node3: {state: follower, term: 2, log: [1, 2], commitIndex: 2}
     notes: |
-      This is the dangerous moment, so stop here. Ask how node1 could find out before it answers a read. The lesson
-      “Reads that are too old” is about that.
+      This is the dangerous moment, so pause here. Ask how node1 could discover the truth before serving a read. The
+      lesson *Stale reads* covers this.
     seconds: 30
 
-  - title: The term is a fence
+  - title: The term acts as a fence
     say: |
-      node1's message of term 1 reaches node2 and node3. Both are in term {node3.term}, so they **refuse** it. They
-      need no clock, only the comparison: 1 is less than 2.
+      node1's AppendEntries from term 1 reaches node2 and node3. Both are in term {node3.term}, so they reject it. They
+      need no clock, just a comparison: 1 is less than 2.
 
-      So node1 gets no majority for carol's write. It can commit **nothing new**. It could still finish an entry from
-      before the election, but node2 would have that entry, too.
+      Carol's write cannot reach a majority, so node1 can commit nothing new. It could still finish committing an entry
+      from before the election, but node2 would also have that entry.
     mark: [node2, node3]
     sources: ["Raft §5.1", "Figure 2: AppendEntries receiver 1"]
     do:
@@ -206,18 +210,18 @@ steps:
       node2: {state: leader, term: 2, log: [1, 2]}
       node3: {state: follower, term: 2, log: [1, 2]}
     notes: |
-      This is called fencing. A majority has voted in term 2, so it takes nothing more from a leader of term 1. An old
-      leader can still finish an entry from before the election. That is harmless: at least one server first stored the
-      entry and then voted, and it voted only for a node that has the entry, too. The lesson on the old leader's last
-      commit shows it, and so does the third exercise at the end.
+      This is called fencing. A majority has voted in term 2, so it accepts nothing more from the leader for term 1. A
+      stale leader can still finish committing an entry from before the election. That is harmless: at least one voter
+      stored the entry first, and it would vote only for a node that also has it. See *The old leader's last commit* and
+      the third exercise at the end.
     seconds: 35
 
-  - title: It finds out
+  - title: node1 finds out
     say: |
-      Now node1 reads the messages of term 2 that had piled up. It **steps down**, deletes its own entry at index 2,
-      and takes ben's. carol learns that the outcome of her write is unknown.
+      node1 now processes the backlog of messages from term 2. It steps down and replaces its own entry at index 2 with
+      Ben's. Carol learns that the outcome of her write is unknown.
 
-      She asks again, this time node2. Now y is {node2.stateMachine.y}.
+      She retries with node2, and y is now {node2.stateMachine.y}.
     mark: node1 2
     sources: ["Figure 2: All Servers 2", "Raft §5.3", "dissertation §6.2, §6.3"]
     do:
@@ -238,41 +242,44 @@ steps:
       node2: {state: leader, term: 2, log: [1, 2, 2], commitIndex: 3}
       node3: {state: follower, term: 2, log: [1, 2, 2], commitIndex: 2}
     notes: |
-      Unknown is the honest answer: node1 cannot know whether a later leader will keep the entry. Here none does.
+      "Unknown" is the honest reply, because node1 cannot know whether a later leader will keep the entry. In this run,
+      none does.
     seconds: 35
 
-  - title: But ann was frozen too
+  - title: What if Ann freezes?
     ask:
       question: |
-        Now a client freezes. ann holds the lock and is about to write to a disk outside the cluster. While she is
-        frozen, her lock expires, and ben gets it and writes. ann wakes up and writes as well. How can the disk keep
-        her late write out?
+        Clients can freeze too. Suppose Ann holds the lock and freezes just before writing to a disk outside the
+        cluster. Her lock expires, and Ben acquires it and writes to the disk. Then Ann wakes up and sends her write.
+        How can the disk reject it?
       choices:
-        - by a clock that shows when it is late
-        - by asking ann whether she has the lock
-        - by a number that rises with each lock
-      answer: by a number that rises with each lock
+        - use a clock to see that the write is too late
+        - ask Ann whether she still holds the lock
+        - check a number that grows with each lock
+      answer: check a number that grows with each lock
       why: |
-        ann's lock is the entry at index 1, and ben's is the one at index 2. Each sends this number along with a
-        write, and the disk remembers the highest. So it refuses ann's write, just as node3 refused term 1.
+        Ann acquired the lock at index 1, and Ben at index 2. Each client sends its index with every write, and the disk
+        remembers the highest it has seen. It rejects Ann's write, just as node3 rejected term 1. A number used this way
+        is called a fencing token.
       wrong:
-        by a clock that shows when it is late: The disk would have to know when ann's lock ended, and its clock would
-          have to agree with the cluster's. Clocks can be wrong. Two numbers can always be compared.
-        by asking ann whether she has the lock: ann would say yes, and believe it. She does not know that she was
-          frozen, just as node1 did not know it.
+        use a clock to see that the write is too late: |
+          The disk would have to know when Ann's lock expired, and its clock would have to agree with the cluster's.
+          Clocks can be wrong, but comparing two numbers always works.
+        ask Ann whether she still holds the lock: |
+          Ann would say yes, and she would believe it. Like node1, she does not know that she was frozen.
     sources: ["M. Kleppmann, How to do distributed locking, 2016", "M. Burrows, The Chubby lock service, OSDI 2006, §2.4"]
     notes: |
-      Such a number is called a fencing token; Chubby calls it a sequencer. ann cannot check it herself, because she
-      may freeze between the check and the write.
+      Chubby calls a fencing token a sequencer. Ann cannot do the check herself, because she could freeze between the
+      check and the write.
     seconds: 50
 
   - title: One history
     say: |
-      All three nodes hold the same again: {node1.stateMachine.lock} has the lock, and y is {node1.stateMachine.y}. No
-      client was told anything that contradicts this.
+      All three nodes agree again: `lock` is {node1.stateMachine.lock}, and y is {node1.stateMachine.y}. No client
+      received a reply that contradicts this.
 
-      The term protects what is **inside** the cluster. Anything outside, like ann's disk, has to check such a number
-      itself.
+      Terms protect only the state inside the cluster. An external resource, such as Ann's disk, has to check a fencing
+      token itself.
     panel: key-value
     sources: ["Raft §5.1, Figure 3"]
     do:
@@ -287,27 +294,27 @@ steps:
       node2: {state: leader, term: 2, log: ["(set, lock=ann)", "(set, lock=ben)", "(set, y=1)"], commitIndex: 3, stateMachine: {lock: ben, y: 1}}
       node3: {state: follower, term: 2, log: ["(set, lock=ann)", "(set, lock=ben)", "(set, y=1)"], commitIndex: 3, stateMachine: {lock: ben, y: 1}}
     notes: |
-      Ask for three numbers that only rose in this lesson: the term, the commitIndex, and the token that is made from
-      the index.
+      Ask for three numbers that never decreased in this lesson: the term, the commitIndex and the fencing token derived
+      from the log index.
     seconds: 30
 
 recap: |
-  - A frozen leader does not know that it was frozen. The others elect a new one, so for a while there are **two
-    leaders**. That breaks no promise, because each term has at most one.
-  - The older leader can commit nothing new, because a majority is in the newer term and **refuses** its messages.
-  - It can still finish an entry that a majority stored before hearing of the newer term. That is harmless, because the
-    new leader has that entry, too.
-  - A client hears nothing, or learns that the outcome is unknown. Then it asks another node.
-  - Anything outside the cluster has to check a rising number itself: a fencing token.
+  - A frozen leader does not know that it was frozen. The other nodes elect a new one, so for a while there are two
+    leaders. This is safe, because each term has at most one.
+  - The stale leader can commit nothing new, because a majority is in a higher term and rejects its requests.
+  - It can still finish committing an entry that a majority stored before seeing the higher term. That is harmless,
+    because the new leader also has that entry.
+  - A client either gets no reply or learns that the outcome is unknown. It then retries with another node.
+  - A resource outside the cluster has to check an increasing number itself: a **fencing token**.
 try: |
-  - In the step “It wakes up as a leader”, read `lock` at node1, once with `mode: local` and once without. Which
-    answer is wrong, and what becomes of the other read?
-  - Go back to the first step, and freeze node1's disk instead of node1, with `pause: {disk: node1}`. Can node1 still
-    send heartbeats? Can it commit a write?
-  - Go back to the first step and write y at node1. Freeze node1 when the others have stored the entry but their
-    answers have not arrived. Elect node2, then let node1 go on. What does the old leader commit, and why is that
+  - In the step *node1 wakes up as a leader*, read `lock` from node1 with and without `mode: local`. Which read returns
+    a stale value, and what happens to the other?
+  - Go back to the first step and stall only node1's disk, with `pause: {disk: node1}`. Can node1 still send heartbeats?
+    Can it commit a write?
+  - Go back to the first step and send node1 a write to y. Pause node1 after the followers have stored the entry but
+    before their replies arrive. Elect node2, then resume node1. What does the old leader commit, and why is that
     harmless?
-  - Turn `check_quorum` on, and let node1 win an election. Then cut it off instead of freezing it, and give the command
-    `timer: {node: node1, name: check_quorum}` twice. Does it still believe that it leads?
+  - Turn `check_quorum` on and have node1 win an election. Then isolate it instead of pausing it, and run
+    `timer: {node: node1, name: check_quorum}` twice. Does it still think it is the leader?
 needs: [stale-reads, late-commit]
 next: [leadership-transfer, predict-it]

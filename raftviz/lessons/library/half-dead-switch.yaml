@@ -1,9 +1,9 @@
-# After the public post-mortem of an incident at Cloudflare on 2 November 2020: three etcd nodes, a switch
-# that worked by half, and no stable leader. Timers run by themselves here, with a fixed seed.
+# Based on Cloudflare's public postmortem of an incident on November 2, 2020: three etcd nodes, a partially failed
+# switch and no stable leader. Timers run automatically, with a fixed seed.
 id: half-dead-switch
-title: A half-dead switch
-summary: One link between two of three nodes breaks, and no leader lasts. After a real incident of November 2020.
-goal: You can say how a single broken link can keep a cluster without a stable leader, and what stops that.
+title: A faulty switch
+summary: One link fails in a three-node cluster, and no leader lasts. Based on a real incident in November 2020.
+goal: You can explain how a single failed link can leave a cluster without a stable leader, and how to prevent that.
 level: advanced
 minutes: 11
 sources:
@@ -18,13 +18,13 @@ cluster:
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
   options: {pre_vote: false}
 steps:
-  - title: Three nodes that others rely on
+  - title: Three nodes that other systems rely on
     say: |
-      Three nodes elect node3. In the incident they ran etcd, a store built on Raft. A program that manages databases
-      kept a note there: **which database is the primary**, the one that takes the writes. Here that is the key
-      `primary`, with the value {node3.stateMachine.primary}.
+      Three nodes elect node3 as their leader. In the real incident, they ran etcd, a key-value store built on Raft. A
+      database manager used it to record which database was the primary, the one that accepts writes. Here that is the
+      key `primary`, with the value {node3.stateMachine.primary}.
 
-      In this lesson the timers run out by themselves.
+      In this lesson, the timers run automatically.
     mark: node3
     sources: ["Cloudflare 2020", "Raft §5.2"]
     do:
@@ -39,16 +39,16 @@ steps:
       node2: {state: follower, term: 1, votedFor: 3, log: ["(set, primary=db1)"]}
       node3: {state: leader, term: 1, log: ["(set, primary=db1)"], commitIndex: 1}
     notes: |
-      Say what depends on this store. If it cannot be written, other systems begin to act on their own. That is how a
-      network fault of six minutes became an incident of hours.
+      Explain what depends on this store. When it stops accepting writes, other systems start taking action on their
+      own. That is how a six-minute network fault turned into an incident lasting hours.
     seconds: 40
 
-  - title: The switch half fails
+  - title: The switch partially fails
     say: |
-      A switch fails, but not completely. node1 and the leader, **node3**, cannot reach each other any more. node2
-      still reaches both.
+      A switch fails, but not completely. node1 and the leader, node3, can no longer reach each other. node2 can still
+      reach both.
 
-      No machine is reported as down. But the next heartbeat reaches only node2.
+      No machine is reported as down, but the next heartbeat reaches only node2.
     mark: [node1, node3]
     sources: ["Cloudflare 2020"]
     do:
@@ -63,35 +63,38 @@ steps:
       node2: {state: follower, term: 1, leader: node3}
       node3: {state: leader, term: 1}
     notes: |
-      In the incident the switch lost traffic while its control protocols still said that all was well. So nothing was
-      taken out of service. We model only the result for the three nodes: one link is cut.
+      In the incident, the switch dropped traffic while its control protocols still reported it as healthy, so it was
+      not taken out of service. We model only the effect on the three nodes: one link is cut.
     seconds: 35
 
   - title: Is there a majority?
     ask:
-      question: With this one link cut, which nodes could lead? Count only the nodes that each of them reaches.
-      choices: [only node2, "node2, node3", each of them, none of them]
-      answer: each of them
+      question: With this link cut, which nodes could serve as the leader? Consider only which nodes each one can reach.
+      choices: [only node2, node2 and node3, any of them, none of them]
+      answer: any of them
       why: |
-        A leader of three needs only one other node. node1 and node3 each reach node2, and node2 reaches both. So
-        there is no lack of majorities. The trouble is that node1 and node3 can each have one.
+        In a three-node cluster, the leader needs only one other node. node1 and node3 can each reach node2, and node2
+        can reach both. There is no shortage of majorities. The trouble is that node1 and node3 can each form one.
       wrong:
-        only node2: node2 is the best choice, because it reaches everybody. But a leader does not have to reach
-          everybody. Two of three are enough, and node1 and node3 each have that with node2.
-        "node2, node3": node1 has lost only the leader. It still reaches node2, and together they are two of three.
-        none of them: That would be so if all three links were cut. With one link cut, every node still reaches at
-          least one other, and two of three are a majority.
+        only node2: |
+          node2 is the best choice, because it can reach every node. But a leader needs only two nodes out of three, and
+          node1 and node3 can each get there with node2.
+        node2 and node3: |
+          node1 has lost contact only with the leader. It can still reach node2, and together they form a majority.
+        none of them: |
+          That would be true if all three links were cut. With one link cut, every node can still reach at least one
+          other, and two out of three is a majority.
     sources: ["Raft §5.2"]
     notes: |
-      Many say only node2. That is the best one, but not the only one. Come back to the best one near the end.
+      Many students say "only node2". It is the best choice, but not the only one. Come back to this near the end.
     seconds: 30
 
   - title: node1 starts an election
     say: |
-      node1 hears no leader, so it starts an election, in term {node1.term}. From where it is, that is right: its
-      leader seems to be gone.
+      node1 gets no heartbeats, so it starts an election for term {node1.term}. From its point of view, that is the
+      right thing to do: the leader appears to be gone.
 
-      node2 and node3 know that the leader is fine. **Each node sees something different, and each acts correctly.**
+      node2 and node3 know that the leader is fine. Each node sees something different, and each behaves correctly.
     mark: node1
     sources: ["Raft §5.2", "Cloudflare 2020"]
     do:
@@ -102,39 +105,38 @@ steps:
       node2: {state: follower, term: 1, leader: node3}
       node3: {state: leader, term: 1}
     notes: |
-      The post-mortem calls this a Byzantine fault, because the nodes saw different things. Strictly speaking it is
-      not one: messages were lost, but no node lied. Raft is not made for nodes that lie.
+      The postmortem calls this a Byzantine fault, because the nodes saw different things. Strictly speaking, it is an
+      omission fault: messages were lost, but no node lied. Raft is not designed to tolerate nodes that lie.
     seconds: 30
 
   - title: Will node2 vote for it?
     mark: node2
     predict:
-      question: node2 has just heard from node3. Now it gets node1's request for a vote in term 2. By Figure 2 alone,
-        for whom has it voted after that?
+      question: node2 has just heard from node3. Now it receives node1's RequestVote for term 2. Under Figure 2 alone, what is node2's votedFor afterward?
       field: node2.votedFor
       after: [{advance: 12}]
       choices: ["1", "3", "null"]
       why: |
-        Figure 2 does not ask whether there is a leader. Term 2 is newer, node2 has not voted in it yet, and node1's
-        log is as good as its own. So node1 gets the vote.
+        Figure 2 does not check whether there is already a leader. Term 2 is higher, node2 has not voted in it, and
+        node1's log is as up to date as its own. node2 grants the vote.
       wrong:
-        "3": That was its vote in term 1. With a newer term, a node gets a new vote. And node3 has not asked for one.
-        "null": You may expect node2 to ignore the request, because it hears a leader. Raft has such a rule (§6 of the
-          paper), and implementations call it leader stickiness. But it is not in Figure 2, and these nodes do not use
-          it.
+        "3": That was its vote in term 1. A node gets a new vote in each term, and node3 has not asked for this one.
+        "null": |
+          You might expect node2 to ignore the request because it has just heard from a leader. That rule is leader
+          stickiness (§6 of the paper). It is not part of Figure 2, and these nodes do not use it.
     sources: ["Raft §5.1, §5.2", "Figure 2: RequestVote receiver 2"]
     notes: |
-      The post-mortem tells it differently: node2 went on voting for node3, which it could reach, and votes were tied.
-      The last step but one speaks of that.
+      The postmortem tells it differently: node2 kept voting for node3, which it could still reach, and the votes were
+      tied. The second-to-last step comes back to this.
     seconds: 30
 
-  - title: A leader that does not know
+  - title: Deposed without knowing it
     say: |
-      node1 leads term {node1.term} with node2's vote. node3 does not know that yet. The manager asks node3 which
-      database is the primary. Before it answers, node3 has to ask the others whether it still leads. But node2 has
-      already refused an earlier heartbeat. This refusal arrives now, with a newer term, so node3 steps down.
+      With node2's vote, node1 becomes the leader for term {node1.term}. node3 does not know this yet. The manager asks
+      node3 which database is the primary, and node3 must confirm its leadership before replying. But node2 has already
+      rejected an earlier heartbeat. That rejection now arrives with a higher term, so node3 steps down.
 
-      The manager gets no answer to its question.
+      The manager's read fails.
     mark: [node1, node3]
     sources: ["Raft §5.1, §8", "dissertation §6.4"]
     do:
@@ -151,13 +153,13 @@ steps:
       node2: {state: follower, term: 2, votedFor: 1}
       node3: {state: follower, term: 2, votedFor: null}
     notes: |
-      A clear refusal is the good case. With a write, the manager would not know whether it was done.
+      A clear rejection is the good case. Had this been a write, the manager would not know whether it had taken effect.
     seconds: 35
 
   - title: And back again
     say: |
-      Now node3 hears no leader, because node1's heartbeats do not reach it. So it starts an election, and node2 votes
-      for it. node3 leads term {node3.term}. node1 learns of that term from node2 and steps down.
+      Now node3 is the one without heartbeats, because node1 cannot reach it. It starts an election, wins node2's vote
+      and becomes the leader for term {node3.term}. node1 sees that term in node2's next reply and steps down.
     mark: [node3, node1]
     sources: ["Raft §5.1, §5.2"]
     do:
@@ -172,16 +174,16 @@ steps:
       node2: {state: follower, term: 3, votedFor: 3}
       node3: {state: leader, term: 3}
     notes: |
-      Before you go on, ask what comes next. The whole room will know.
+      Before you continue, ask what happens next. The whole room will know.
     seconds: 25
 
   - title: Two seconds later
     say: |
-      Two more seconds have passed. Nothing was repaired, and nothing else broke. But the term is now
-      **{node2.term}**: there were seven more elections, and node1 and node3 won them in turn.
+      Two more seconds have passed. Nothing has been repaired, and nothing else has failed. But the term is now
+      {node2.term}: there have been seven more elections, won alternately by node1 and node3.
 
-      No safety property is broken. But every few hundred milliseconds the leader changes, and requests made at that
-      moment can fail.
+      No safety property has been violated. But the leader changes every few hundred milliseconds, and requests can fail
+      each time it does.
     mark: [node1, node3]
     sources: ["Raft §5.2", "Howard and Abraham 2020"]
     do:
@@ -194,60 +196,64 @@ steps:
       node2: {state: follower, term: 10, votedFor: 1, log: [1]}
       node3: {state: follower, term: 10, log: [1]}
     notes: |
-      Play this at high speed, and the leadership jumps to and fro. It is the chained case of the lesson before, with
-      timers that run by themselves.
+      Play this at high speed to show leadership bouncing back and forth. It is the chained case from the previous
+      lesson, with automatic timers.
     seconds: 40
 
   - title: Which leader would last?
     ask:
-      question: The link stays cut, and these nodes follow Figure 2 only. Which of them would have to lead for the
-        changes to end?
+      question: The link stays down, and the nodes use only Figure 2. Which node would have to become the leader for the elections to stop?
       choices: [node1, node2, node3, any node]
       answer: node2
       why: |
-        Only node2 reaches both others, so with node2 as leader nobody would miss its heartbeats. But its timer rarely
-        runs out: it hears every leader, and each vote that it gives restarts its timer.
+        Only node2 can reach both of the other nodes, so only its heartbeats would reach everyone. But node2 rarely
+        times out. It hears from every leader, and each vote it grants resets its election timer.
       wrong:
-        node1: node3 would not hear it, so node3 would start the next election. That is what you have been watching.
-        node3: node1 would not hear it, so node1 would start the next election. That is how it all began.
-        any node: Compare what the nodes hear. With node1 or node3 as leader, one node gets no heartbeats and starts
-          an election. With node2, everybody gets them.
+        node1: node3 would get no heartbeats, so it would start the next election. That is what you have been watching.
+        node3: node1 would get no heartbeats, so it would start the next election. That is how this all began.
+        any node: |
+          If node1 or node3 is the leader, one node gets no heartbeats and starts an election. If node2 is the leader,
+          both followers get them.
     sources: ["Raft §5.2", "Howard and Abraham 2020"]
     notes: |
-      Luck can bring it about. If a write reaches only one side, the log of the other side is too old to win, and then
-      node2 may be next. Let them try it in the sandbox.
+      This can happen by luck. If a write reaches only one side, the node on the other side falls behind and cannot win,
+      so node2 may be elected next. Have the class try it in the sandbox.
     seconds: 30
 
   - title: With PreVote
     mark: node2
     predict:
-      question: Next, PreVote is switched on, and another second passes, with the link still cut. In which term is
-        node2 then?
+      question: We turn on PreVote and run for another second with the link still down. What term is node2 in afterward?
       field: node2.term
       after: [{option: {pre_vote: true}}, {advance: 1000}]
       choices: ["10", "12", "14", "20"]
       why: |
-        A node that hears no leader now asks node2 first. node2 hears the leader and says no. So nobody starts a new
-        term.
+        A node that gets no heartbeats must now ask node2 for a pre-vote. node2 is hearing from the leader, so it says
+        no, and no new term begins.
       wrong:
-        "12": You expect fewer elections. But there is none at all, because each of them would need a yes from node2,
-          and node2 hears the leader.
-        "14": You kept the old rate of three or four elections a second. That was good arithmetic, but with PreVote a
-          node may not start an election without a yes from node2.
-        "20": Ten more terms in one second would be even faster than before. PreVote slows things down, and here it
-          stops them, because node2 says no.
+        "12": |
+          You might expect fewer elections, but there are none at all. Each would need a pre-vote from node2, which is
+          hearing from the leader.
+        "14": |
+          That would match the old rate of three or four elections per second. But with PreVote, neither node can start
+          an election unless node2 says yes.
+        "20": |
+          Ten more terms in one second would be even faster than before. PreVote makes elections rarer, and here it
+          stops them entirely, because node2 says no.
     sources: ["dissertation §9.6"]
     notes: |
-      Many take the old rate, three or four elections a second. The arithmetic is right, but the rule has changed.
+      Many students extrapolate from the old rate of three or four elections per second. The arithmetic is right, but
+      the rules have changed.
     seconds: 25
 
-  - title: One leader, one that waits
+  - title: A stable leader, and one node left out
     say: |
-      A second has passed, and the term is still {node2.term}. node1 leads, and node2 follows. node3 is a
-      precandidate: it asks, hears no, and asks again.
+      A second later, the term is still {node2.term}. node1 is the leader, and node2 is its follower. node3 is a
+      precandidate: it keeps asking for pre-votes and keeps being turned down.
 
-      The manager's write succeeds. node3 does not get it, and cannot even **tell clients who leads**. With node2 as
-      leader, all three could work. But PreVote only keeps the leader that there is; it does not look for the best one.
+      The manager's write succeeds. node3 does not receive it and cannot even redirect clients to the leader. If node2
+      were the leader, all three nodes could take part. But PreVote only protects the current leader; it does not look
+      for the best one.
     mark: [node1, node3]
     sources: ["dissertation §9.6"]
     do:
@@ -264,18 +270,18 @@ steps:
       node2: {state: follower, term: 10, log: [1, 10], commitIndex: 2, stateMachine: {primary: db2}}
       node3: {state: precandidate, term: 10, log: [1], commitIndex: 1}
     notes: |
-      Jensen, Howard and Mortier write that PreVote might have prevented the outage. Might is their word: an outage is
-      more than its model.
+      Jensen, Howard and Mortier write that PreVote might have prevented the outage. Stress the word "might": a real
+      outage involves more than any model of it.
     seconds: 35
 
-  - title: What is known, and what is simplified
+  - title: What we know and what we simplified
     say: |
-      **Known**, from the post-mortem: node1 could not reach the leader, node3, and node2 reached both. etcd took no
-      writes until the switch recovered, six minutes after it had failed. Other systems reacted, and copies of databases
-      had to be rebuilt. API and dashboard suffered for 6 hours and 33 minutes.
+      According to the postmortem, node1 could not reach the leader, node3, while node2 could reach both. etcd accepted
+      no writes until the switch recovered six minutes later. Other systems reacted, and database replicas had to be
+      rebuilt. The API and dashboard were degraded for 6 hours and 33 minutes.
 
-      **Simplified**: one clean cut, and Figure 2 only. The post-mortem speaks of tied votes, which you did not see
-      here. A later study found that etcd itself behaves differently from such a model.
+      Our simulation is simpler: it has one cleanly cut link and only the rules in Figure 2. The postmortem describes
+      tied votes, which did not occur here. A later study found that etcd itself behaves differently from such a model.
     sources: ["Cloudflare 2020", "Jensen, Howard and Mortier 2021"]
     expect:
       leader: node1
@@ -283,16 +289,16 @@ steps:
       node2: {state: follower, term: 10}
       node3: {state: precandidate, term: 10}
     notes: |
-      Most of the six and a half hours had nothing to do with Raft any more. Say so. The missing leader was only the
-      first link of a chain.
+      Point out that most of those six and a half hours had nothing to do with Raft. Losing the leader only set off the
+      chain of events.
     seconds: 60
 
   - title: The switch recovers
     say: |
-      The link works again. In the incident, the switch recovered by itself after six minutes.
+      The link heals. In the real incident, the switch recovered on its own after six minutes.
 
-      node1's AppendEntries reaches node3, which follows and catches up. It takes no election, and the term is still
-      {node3.term}.
+      node1's AppendEntries reaches node3, which becomes a follower and catches up. No election is needed, and the term
+      is still {node3.term}.
     mark: node3
     sources: ["Raft §5.3", "dissertation §9.6"]
     do:
@@ -307,22 +313,23 @@ steps:
       node2: {state: follower, term: 10, log: [1, 10], commitIndex: 2, stateMachine: {primary: db2}}
       node3: {state: follower, term: 10, log: [1, 10], commitIndex: 2, stateMachine: {primary: db2}}
     notes: |
-      Close with a question: what should you test in a system of your own? Not only nodes that are down, but also
-      links that fail one by one, and in one direction.
+      Close by asking what students should test in their own systems. Crashing nodes is not enough: they should also cut
+      individual links, including in just one direction.
     seconds: 30
 
 recap: |
-  - With one link cut, each of the three nodes can still have a majority. The two that cannot hear each other keep
-    deposing one another, by way of the third.
-  - No promise of Raft is broken. It promises safety always, but progress only while a leader lasts.
-  - **PreVote** ends it: the node in the middle hears the leader and says no.
-  - The real incident was larger. Other systems reacted to the missing leader, and they took hours to recover.
+  - With one link cut, each of the three nodes can still form a majority. The two that cannot reach each other keep
+    deposing each other through the third.
+  - None of Raft's guarantees is violated. Raft is always safe, but it makes progress only while it has a stable leader.
+  - **PreVote** stops the cycle: the node in the middle is hearing from the leader, so it denies every pre-vote.
+  - The real incident went beyond Raft. Other systems reacted to the loss of the leader and took hours to recover.
 try: |
-  - Turn `pre_vote` off and cut the link again. This time write a value every second. Which node leads after a while,
-    and why does it stay?
-  - Turn `pre_vote` off and mend all links. Then cut one in one direction only, from the leader to one follower. Do the
-    changes come to an end now?
-  - Mend all links, and use `leader_stickiness` in place of `pre_vote`: a node that hears its leader votes for no other.
-    Then cut the link between the leader and one follower, both ways. Whose term rises, and does the leader stay?
+  - Turn `pre_vote` off and cut the link again. This time, write a value every second. Which node ends up as the leader,
+    and why does it last?
+  - Turn `pre_vote` off and heal all links. Then cut a link in one direction only, from the leader to a follower. Does
+    the leadership settle down now?
+  - Heal all links and use `leader_stickiness` instead of `pre_vote`, so that a node that is hearing from a leader
+    ignores vote requests. Then cut the link between the leader and one follower in both directions. Whose term
+    increases, and does the leader survive?
 needs: [prevote, partial-connectivity]
 next: [frozen-leader]

@@ -1,8 +1,8 @@
-# A leader hands over to a follower that is behind; then once more, and the signal to take over comes too late.
+# A leader transfers leadership to a lagging follower. In a second transfer, TimeoutNow arrives too late.
 id: leadership-transfer
-title: Handing leadership over
-summary: A leader that has to go brings a follower up to date, then asks it to start an election at once.
-goal: You can say how a leader hands over, why its successor must be up to date first, and what it costs if it fails.
+title: Leadership transfer
+summary: A leader that has to shut down brings a follower up to date, then tells it to start an election immediately.
+goal: You can explain how leadership is transferred, why the successor must catch up first, and what a failed transfer costs.
 level: intermediate
 minutes: 8
 sources: ["dissertation §3.10, §4.2.3", "Raft §5.4.1"]
@@ -13,13 +13,13 @@ cluster:
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
   options: {leader_stickiness: true}
 steps:
-  - title: node1 has to go
+  - title: node1 needs a reboot
     say: |
-      node1 leads, and its machine needs a new kernel. If you just switch it off, nobody leads until a timer runs out.
-      The timers are set to 150 to 300 ms, and no client is served meanwhile. After a failure that is fine. But this is
-      no failure: node1 **knows** that it will go.
+      node1 is the leader, and its machine needs a kernel upgrade. If you just shut it down, clients must wait for a
+      follower's election timeout, which is 150 to 300 ms. That is acceptable after a crash, but this shutdown is
+      planned. node1 can hand its role to another node first, which is called **leadership transfer**.
 
-      You want node3 to take over. Look at its log. It was cut off for a while, and two entries are missing.
+      You want node3 to take over. But it was cut off for a while, and its log is missing two entries.
     sources: ["dissertation §3.10"]
     mark: [node1 3, node3 1]
     do:
@@ -40,38 +40,39 @@ steps:
       node2: {state: follower, term: 1, log: [1, 1, 1]}
       node3: {state: follower, term: 1, log: [1]}
     notes: |
-      The dissertation gives two reasons to hand over: maintenance, and another server that is better placed to lead.
+      The dissertation gives two reasons to transfer leadership: the leader needs maintenance, or another node is better
+      suited to the role.
     seconds: 35
 
-  - title: How could it hand over?
+  - title: How can node1 hand off?
     ask:
-      question: node1 wants node3 to take its place, with no pause in between. What can it do?
+      question: node1 wants node3 to take over without waiting for a timeout. What can it do?
       choices:
-        - tell everybody that node3 leads from now on
+        - announce that node3 is the leader from now on
         - ask node3 to start an election right now
         - stop its heartbeats until node3 takes over
       answer: ask node3 to start an election right now
       why: |
-        Only votes make a leader, and only in a new term. So node1 asks for an ordinary election; it just begins
-        without the wait. node3 still needs the votes of a majority, so Raft keeps all its promises.
+        A node becomes the leader only by winning votes in a new term. node1 therefore triggers an ordinary election,
+        just without the wait. node3 still needs votes from a majority, so all of Raft's guarantees hold.
       wrong:
-        tell everybody that node3 leads from now on: |
-          It sounds natural, because the leader decides everything else. But its word is not a vote. If it could
-          appoint somebody, node2 might win an election at the same time, and then one term would have two leaders.
+        announce that node3 is the leader from now on: |
+          This sounds natural, because the leader decides everything else. But an announcement is not a vote. If node1
+          could appoint a successor, node2 might win an election at the same time, and one term could have two leaders.
         stop its heartbeats until node3 takes over: |
-          That does end in an election, but only after a timer has run out. That is the pause you wanted to avoid. And
-          the first timer may be node2's.
+          That does lead to an election, but only after a timeout, which is the delay you wanted to avoid. Besides,
+          node2 might time out first.
     sources: ["dissertation §3.10"]
     notes: |
-      If node1 only stops its heartbeats, node3 cannot win at all while its log is behind.
+      If node1 simply stops sending heartbeats, node3 cannot win at all while its log is behind.
     seconds: 30
 
-  - title: First, no more writes
+  - title: First, stop accepting writes
     say: |
-      The order is given, and node1 takes **no new requests**. ben wants to write; node1 refuses and sends him to
-      {node1.transferTo}. With new entries arriving all the time, node3 might never catch up.
+      You start the transfer, and node1 stops accepting requests. It rejects Ben's write and redirects him to
+      {node1.transferTo}. If new entries kept arriving, node3 might never catch up.
 
-      node1 also sends node3 the entries that it lacks. It has not asked it to take over yet.
+      node1 also sends node3 the missing entries. It has not asked node3 to take over yet.
     sources: ["dissertation §3.10"]
     mark: node1
     do:
@@ -84,14 +85,15 @@ steps:
       node1: {state: leader, term: 1, transferTo: node3, log: [1, 1, 1]}
       node3: {state: follower, term: 1, log: [1]}
     notes: |
-      ben has to wait 60 ms, until node3 leads. Let them compare that with 150 to 300.
+      Ben has to wait 60 ms for node3 to become the leader. Have the class compare that with an election timeout of 150
+      to 300 ms.
     seconds: 30
 
-  - title: Why not at once?
+  - title: Why not right away?
     predict:
       question: |
-        Suppose node1 did not wait, and asked node3 right now to start its election, with two entries missing. Suppose
-        also that nobody ignores node3's requests for votes. Who leads after that election?
+        Suppose node1 told node3 to start an election right now, with two entries still missing. Assume that neither
+        node ignores node3's vote requests. Who is the leader after that election?
       field: leader
       after:
         - drop: all
@@ -99,28 +101,28 @@ steps:
         - advance: 24
       choices: [node1, node3, none]
       why: |
-        node3 goes to term 2 and asks for votes. node1 and node2 refuse, because its log is behind. But its term is
-        newer, so node1 steps down all the same. Now nobody leads, which is just what you wanted to avoid.
+        node3 moves to term 2 and requests votes. node1 and node2 deny them, because its log is behind. But its term is
+        higher, so node1 steps down anyway. Now there is no leader, which is exactly what you wanted to avoid.
       wrong:
         node1: |
-          node1 does win the argument about the log, and refuses its vote. But node3's request carries term 2. A leader
-          that sees a newer term steps down, whatever it thinks of the candidate.
+          node1 does have the more up-to-date log, and it denies its vote. But node3's request carries term 2. A leader
+          that sees a higher term steps down, even if the candidate cannot win.
         node3: |
-          node1 wants it to lead, but nobody counts wishes. node1 and node2 compare logs, as in every election. node3
-          lacks two entries, so it gets no vote but its own.
+          node1 wants node3 to win, but the election restriction still applies. node1 and node2 compare logs as usual.
+          node3 is missing two entries, so it gets only its own vote.
     sources: ["Raft §5.1, §5.4.1", "dissertation §3.10"]
     focus: logs
     notes: |
-      Nothing unsafe happens even then. The successor must be up to date for the sake of availability: it has to be an
-      election that it can win.
+      Even this is safe. The successor has to catch up for the sake of availability: it needs to be able to win the
+      election.
     seconds: 35
 
-  - title: "Up to date: go!"
+  - title: node3 has caught up
     say: |
-      node3 has stored the missing entries and said so. Now node1 knows that node3 has its whole log: matchIndex for
-      node3 is {node1.matchIndex.node3}, and that is node1's last index.
+      node3 has stored and acknowledged the missing entries. node1 now knows that node3 has its entire log: node3's
+      matchIndex is {node1.matchIndex.node3}, which is node1's last index.
 
-      So it sends **TimeoutNow**. It means: act as if your election timer had run out.
+      node1 sends a TimeoutNow message, which tells node3 to act as if its election timer had expired.
     sources: ["dissertation §3.10"]
     mark: [node1, node3]
     do:
@@ -135,42 +137,42 @@ steps:
       node1: {state: leader, term: 1, matchIndex: {node3: 3}}
       node3: {state: follower, term: 1, log: [1, 1, 1]}
     notes: |
-      nextIndex would not do, because it is only a guess. matchIndex says what the follower has confirmed.
+      Checking nextIndex would not be enough, because it is only a guess. matchIndex records what the follower has
+      acknowledged.
     seconds: 25
 
   - title: Will node2 vote?
     predict:
       question: |
-        node3 goes to term 2 and asks node2 for its vote. In this cluster, a server that has heard from its leader
-        within the last 150 ms ignores such requests. A last heartbeat reaches node2 just before. Whom has it voted for
-        in the end?
+        node3 moves to term 2 and requests node2's vote. This cluster uses leader stickiness: a node ignores vote
+        requests for 150 ms after hearing from the leader. One last heartbeat reaches node2 just before the request.
+        What is node2's votedFor afterward?
       field: node2.votedFor
       after: [{heartbeat: node1}, {advance: 24}]
       choices: ["1", "3", "null"]
       why: |
-        This RequestVote says that the leader itself asked for the election. There is no leader to protect from it, so
-        node2 votes by the usual rules.
+        This RequestVote carries a flag saying that the leader itself asked for the election. The leader does not need
+        protecting, so node2 votes by the usual rules.
       wrong:
         "1": |
-          For any other request you would be right: node2 would ignore it, stay in term 1, and keep its vote for node1.
-          This one carries a flag that says the leader wants the election. Without the flag, this rule would make
-          transfers fail.
+          For any other request, you would be right: node2 would ignore it and stay in term 1, where it voted for node1.
+          But this request is flagged as part of a transfer. Without that flag, leader stickiness would block transfers.
         "null": |
-          node2 does go to term 2, and at first it has voted for nobody there. But node3 asks for that vote, and its log
-          is up to date. So node2 has no reason to refuse.
+          node2 does move to term 2, which clears its vote. But node3 is asking for that vote and has an up-to-date log,
+          so node2 has no reason to deny it.
     sources: ["dissertation §3.10, §4.2.3"]
     mark: node2
     notes: |
-      Implementations call the rule leader stickiness. PreVote is left out for the same reason: everybody would answer
-      that there is a leader.
+      A transfer bypasses leader stickiness, and it skips PreVote for the same reason: the other nodes would reply that
+      there is already a leader.
     seconds: 35
 
   - title: 36 milliseconds
     say: |
-      node3 leads term {node3.term}. From TimeoutNow to the majority, three messages had to travel one after another.
-      That took 36 ms. node1 has already stepped down: it did so when node3 asked for its vote.
+      node3 is the leader for term {node3.term}. It took three consecutive messages, or 36 ms, to get from TimeoutNow to
+      a majority. node1 stepped down as soon as node3 requested its vote.
 
-      ben asks node3, as he was told, and his write succeeds.
+      Ben follows the redirect to node3, and his write succeeds.
     sources: ["dissertation §3.10"]
     mark: node3
     do:
@@ -193,13 +195,13 @@ steps:
       node2: {state: follower, term: 2, votedFor: 3, log: [1, 1, 1, 2], stateMachine: {x: 3, y: 7}}
       node3: {state: leader, term: 2, log: [1, 1, 1, 2], commitIndex: 4, stateMachine: {x: 3, y: 7}}
     notes: |
-      Count the three on the diagram: TimeoutNow, RequestVote, and the vote.
+      Count the three messages in the diagram: TimeoutNow, RequestVote and the reply.
     seconds: 35
 
-  - title: node1 is switched off
+  - title: node1 shuts down
     say: |
-      Now you can switch node1 off. No election timer runs out, no new term begins, and ann's write goes through as if
-      nothing had happened. After the update node1 comes back as a follower.
+      Now you can shut node1 down. No node times out, no new term begins, and Ann's write succeeds as if nothing had
+      happened. After the upgrade, node1 rejoins as a follower.
     sources: ["dissertation §3.10"]
     mark: node1
     do:
@@ -219,17 +221,17 @@ steps:
       node2: {state: follower, term: 2, log: [1, 1, 1, 2, 2], commitIndex: 5}
       node3: {state: leader, term: 2, log: [1, 1, 1, 2, 2], commitIndex: 5}
     notes: |
-      This is how you restart a whole cluster for an update: the followers one by one, and the leader last, after it
-      has handed over.
+      This is how a rolling upgrade works: restart the followers one at a time, then transfer leadership and restart the
+      old leader.
     seconds: 25
 
-  - title: And if nobody takes over?
+  - title: What if no one takes over?
     say: |
-      Next, node3 is to hand over to node2, which has all entries. So node3 sends TimeoutNow at once, but the network
-      **delays it**.
+      Next, node3 starts a transfer to node2. node2 is up to date, so node3 sends TimeoutNow immediately, but the
+      network delays it.
 
-      node3 still leads, and it turns every client away. It sends ben to node2. But node2 does not know that it was
-      chosen, and sends him back.
+      node3 is still the leader, and it is rejecting every client request. It redirects Ben to node2. But node2 does not
+      know about the transfer and sends him back.
     sources: ["dissertation §3.10"]
     mark: [node2, node3]
     do:
@@ -246,38 +248,38 @@ steps:
       node3: {state: leader, term: 2, transferTo: node2}
       node2: {state: follower, term: 2}
     notes: |
-      For a client this is as bad as having no leader at all. It must not last.
+      For a client, this is as bad as having no leader at all, so it cannot be allowed to continue.
     seconds: 30
 
   - title: How does it end?
     ask:
-      question: node3 waits, and node2 does not take over. What should node3 do?
+      question: node3 is waiting, but node2 does not take over. What should node3 do?
       choices:
-        - keep waiting until node2 answers
-        - give up and serve clients again
-        - step down and let others lead
-      answer: give up and serve clients again
+        - keep waiting until node2 responds
+        - abort and serve clients again
+        - step down and wait for an election
+      answer: abort and serve clients again
       why: |
-        node3 is still the leader, so it can simply carry on. It gives the transfer about one election timeout. So a
-        client waits about as long as it would after a crash.
+        node3 is still the leader, so it can simply resume work. It aborts the transfer after about one election
+        timeout, so clients wait about as long as they would after a crash.
       wrong:
-        keep waiting until node2 answers: |
-          Waiting seems safe, since node2 may take over at any moment. But node2 may also be down, and then clients
-          would be turned away until somebody repairs it.
-        step down and let others lead: |
-          That ends the waiting, but then nobody leads until a timer runs out. It brings back the very pause that a
-          transfer is meant to avoid.
+        keep waiting until node2 responds: |
+          Waiting seems safe, because node2 could take over at any moment. But node2 could also be down, and then
+          clients would be rejected until it was repaired.
+        step down and wait for an election: |
+          That ends the wait for node2, but it leaves the cluster without a leader until a node times out. A transfer is
+          meant to avoid exactly that delay.
     sources: ["dissertation §3.10"]
     notes: |
-      Ask what could go wrong if node3 carries on and node2 takes over after all. The next steps show it.
+      Ask what could go wrong if node3 resumes work and node2 takes over after all. The next steps show what happens.
     seconds: 30
 
-  - title: node3 goes on
+  - title: node3 aborts the transfer
     say: |
-      An election timeout has passed. node3 gives up the transfer, and when ben tries again, his write succeeds:
+      After one election timeout, node3 aborts the transfer. Ben retries, and his write succeeds:
       y={node3.stateMachine.y}.
 
-      The late TimeoutNow is still on its way.
+      The delayed TimeoutNow is still in flight.
     sources: ["dissertation §3.10"]
     do:
       - advance: 150
@@ -295,17 +297,17 @@ steps:
       node2: {state: follower, term: 2, commitIndex: 6}
       node3: {state: leader, term: 2, transferTo: null, commitIndex: 6, stateMachine: {x: 4, y: 8}}
     notes: |
-      After it has sent TimeoutNow, a leader must not answer reads by its lease for the rest of its term, even if it
-      gives the transfer up. The message may still arrive, and the election that follows does not wait until the lease
-      has expired.
+      Once a leader has sent TimeoutNow, it must not serve lease reads for the rest of its term, even if it aborts the
+      transfer. The message may still arrive, and the resulting election will not wait for the lease to expire.
     seconds: 25
 
-  - title: The signal arrives late
+  - title: TimeoutNow arrives late
     say: |
-      TimeoutNow arrives after all, and node2 starts an election in term {node2.term}. node3 hears of the newer term and
+      TimeoutNow finally arrives, and node2 starts an election for term {node2.term}. node3 sees the higher term and
       steps down. node2's log is up to date, so it wins.
 
-      No entry is lost, and no rule is broken. The failed transfer has cost some time, and **one election too many**.
+      No entry is lost, and no safety property is violated. The failed transfer cost only some time and one extra
+      election.
     sources: ["dissertation §3.10"]
     mark: node2
     do:
@@ -328,22 +330,23 @@ steps:
       node2: {state: leader, term: 3, votedFor: 2, log: [1, 1, 1, 2, 2, 2, 3], commitIndex: 7, stateMachine: {x: 5, y: 8}}
       node3: {state: follower, term: 3, votedFor: 2, log: [1, 1, 1, 2, 2, 2, 3], commitIndex: 7, stateMachine: {x: 5, y: 8}}
     notes: |
-      Close by asking what had to change in Raft for all this: one more message, one flag in RequestVote, and a leader
-      that takes no requests for up to an election timeout.
+      Close by asking what all this adds to Raft: one new message, one flag in RequestVote, and a leader that rejects
+      requests for up to an election timeout.
     seconds: 35
 
 recap: |
-  - A leader cannot appoint a successor. It asks a follower to **start an election at once**, with TimeoutNow.
-  - Before that it stops taking requests and brings the follower **up to date**. Otherwise the follower could lose, and
-    then nobody would lead.
-  - Servers that protect their leader still vote, because the request says that the leader wants this election.
-  - If nobody takes over within an election timeout, the old leader carries on. A failed transfer costs time, and
-    perhaps one election too many, but no committed entry.
+  - A leader cannot appoint its successor. In a **leadership transfer**, it sends TimeoutNow to make a follower start an
+    election immediately.
+  - First, it stops accepting requests and brings that follower up to date. Otherwise the follower could lose, leaving
+    the cluster without a leader.
+  - Nodes vote despite leader stickiness, because the request says that the leader asked for this election.
+  - If no node takes over within an election timeout, the old leader resumes work. A failed transfer costs time and
+    perhaps an extra election, but never a committed entry.
 try: |
-  - Crash the leader without handing over. With leader stickiness on, how long must the others wait before one of them
-    can be elected?
-  - Restart every node that is down, and elect a leader if there is none. Then hand over to a node that is cut off. What
-    do clients hear? Which timer has to run out before the leader serves them again?
-  - Mend all links, turn on `pre_vote` and hand over. Is there a PreVote before the election?
+  - Crash the leader without transferring leadership. With leader stickiness on, how long must the followers wait before
+    one of them can be elected?
+  - Restart any crashed nodes, and elect a leader if there is none. Then transfer leadership to an isolated node. What
+    replies do clients get? Which timer has to expire before the leader serves them again?
+  - Heal all links, turn on `pre_vote` and transfer leadership. Is there a PreVote round before the election?
 needs: [election, log-repair]
 next: [changing-members]

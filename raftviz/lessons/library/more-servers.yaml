@@ -1,9 +1,9 @@
-# The same write with three, five and nine servers: more messages, and no sooner an answer. Then what more servers are
-# good for, and what one slow link costs when just a majority is left.
+# The same write on three, five and nine nodes: more messages, same latency. Then what extra nodes are good for,
+# and what one slow link costs when only a bare majority is left.
 id: more-servers
-title: Are more servers faster?
-summary: One write in a cluster of three, of five and of nine. The messages grow in number, and the answer comes no sooner.
-goal: You can say what a write costs in a larger cluster, what more servers are good for, and how large stores get faster.
+title: Are more nodes faster?
+summary: We time one write on three, five and nine nodes. The message count grows, but the reply comes no sooner.
+goal: You can explain what a write costs in a larger cluster, what extra nodes are good for, and how large systems scale.
 level: beginner
 minutes: 7
 sources: ["Raft §5.1, §5.3", "dissertation §10.2, §10.3"]
@@ -14,12 +14,12 @@ cluster:
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
   options: {noop_on_election: true, membership: joint}
 steps:
-  - title: A shop with three servers
+  - title: A store with three nodes
     say: |
-      ann sells lamps on the web, and a cluster of three counts how many are `sold`. node1 leads.
+      Ann sells lamps online, and a three-node cluster counts how many she has `sold`. node1 is the leader.
 
-      Somebody buys the first lamp. node1 writes that into its log and sends it to the other two. These **two messages**
-      are on their way now. Each one takes 12 ms.
+      A customer buys the first lamp. node1 appends the write to its log and sends it to both followers. Those two
+      messages are now in flight, and each takes 12 ms to arrive.
     sources: ["Raft §5.3"]
     mark: node1
     do:
@@ -37,14 +37,15 @@ steps:
       node2: {state: follower, log: [1], commitIndex: 1}
       node3: {state: follower, log: [1], commitIndex: 1}
     notes: |
-      Draw a table with three columns: servers, messages, time. It gets three rows in this lesson.
+      Draw a table with three columns: nodes, messages and time. You will fill in three rows during this lesson.
     seconds: 30
 
   - title: 24 ms later
     say: |
-      12 ms there, 12 ms back: after **24 ms** node1 knows that a majority has the entry, and ann has her answer.
+      The round trip takes 12 ms each way. After 24 ms, node1 knows that a majority has the entry, and it replies to
+      Ann. The time from request to reply is the write's **latency**.
 
-      That took four messages, two requests and two answers. Business is good, and soon there will be many more orders.
+      The write took four messages: two requests and two replies. Business is good, and Ann expects many more orders.
     sources: ["Raft §5.3", "dissertation §10.2"]
     do:
       - advance: 24
@@ -54,40 +55,40 @@ steps:
       reply: {client: ann, ok: true, value: 1}
       node1: {log: [1, 1], commitIndex: 2, stateMachine: {sold: 1}}
     notes: |
-      Real servers also write to disk, which this program does in no time. That comes on top, for three servers and for
-      nine.
+      Real nodes also have to write to disk, which takes no time in this run. That adds to the latency whether there are
+      three nodes or nine.
     seconds: 25
 
-  - title: Two more servers?
+  - title: What if we add two nodes?
     ask:
-      question: ann buys two more servers, so that five can work on her orders. How long will one write take then?
+      question: Ann adds two nodes so that five can work on her orders. How long will one write take now?
       choices:
-        - about 14 ms, as five share the work
-        - 24 ms, as node1 asks all at once
-        - about 48 ms, as node1 asks twice as many
-      answer: 24 ms, as node1 asks all at once
+        - about 14 ms, because five nodes share the work
+        - 24 ms, because node1 sends in parallel
+        - about 48 ms, because there are twice as many followers
+      answer: 24 ms, because node1 sends in parallel
       why: |
-        node1 sends the entry to all four followers at the same moment, and the messages travel side by side. It still
-        has to wait for one journey there and one back.
+        node1 sends the entry to all four followers at the same time, and the messages travel in parallel. It still has
+        to wait for one round trip.
       wrong:
-        about 14 ms, as five share the work: |
-          In a supermarket five tills are faster than three, because each customer goes to only one of them. Here,
-          nothing is shared out: every server stores every write.
-        about 48 ms, as node1 asks twice as many: |
-          It would take that long if node1 asked one server after the other. But it does not wait for node2 before it
-          asks node3.
+        "about 14 ms, because five nodes share the work": |
+          In a supermarket, five checkout lanes are faster than three, because each customer uses only one. Here the
+          work is not divided: every node stores every write.
+        "about 48 ms, because there are twice as many followers": |
+          The time would grow with the number of followers if node1 contacted them one at a time. But it does not wait
+          for node2's reply before sending to node3.
     sources: ["Raft §5.3"]
     notes: |
-      Let them vote before anybody explains. More machines, more speed: that is true for web servers, and so most people
-      expect it here.
+      Take a vote before anyone explains. Adding machines speeds up a pool of web servers, so most people expect the
+      same here.
     seconds: 35
 
-  - title: Five servers
+  - title: Five nodes
     say: |
-      node4 and node5 have joined, and the next lamp is sold. node1 needs three of five now, and ann has her answer
-      after **24 ms**, as before.
+      node4 and node5 have joined, and Ann sells another lamp. node1 now needs three nodes out of five. The latency is
+      still 24 ms.
 
-      But the write took **eight** messages. Every follower gets every entry.
+      But this write took eight messages, because every follower receives every entry.
     sources: ["Raft §5.3", "dissertation §10.3"]
     mark: [node4, node5]
     do:
@@ -105,16 +106,17 @@ steps:
       node4: {log: [1, 1, 1, 1, 1]}
       node5: {log: [1, 1, 1, 1, 1]}
     notes: |
-      Entries 3 and 4 record who belongs to the cluster; the lessons on members explain them. Here they only make room
-      for the new servers.
+      Entries 3 and 4 record the cluster's membership. The lessons on membership changes explain them. Here they just
+      add the new nodes.
     seconds: 35
 
-  - title: Nine servers
+  - title: Nine nodes
     say: |
-      ann does not give up: now there are nine. One more lamp is sold, and you see what node1 has to do for it:
-      **eight** requests at once. If all answer, that makes sixteen messages.
+      Ann is undeterred and grows the cluster to nine nodes. For the next sale, node1 has to send eight requests. With
+      the replies, that makes sixteen messages.
 
-      All this goes through one server. So a larger cluster usually manages **fewer** writes per second, and not more.
+      The number of writes a system completes per second is its **throughput**. Because every message goes through the
+      leader, a larger cluster usually has *lower* throughput.
     sources: ["dissertation §10.3"]
     mark: node1
     do:
@@ -137,36 +139,36 @@ steps:
       node1: {commitIndex: 7, log: [1, 1, 1, 1, 1, 1, 1, 1]}
       node9: {commitIndex: 7, log: [1, 1, 1, 1, 1, 1, 1]}
     notes: |
-      One of the two authors of Raft measured it with LogCabin, his own program. One write took about 1 ms with two to
-      five servers. Three servers did about 19,500 writes per second, and larger clusters did fewer.
+      Diego Ongaro, one of Raft's authors, measured this with his implementation, LogCabin. A write took about 1 ms on
+      two to five nodes. Three nodes handled about 19,500 writes per second, and larger clusters handled fewer.
     seconds: 40
 
-  - title: Four fail at once
+  - title: Four nodes fail at once
     mark: [node6, node7, node8, node9]
     predict:
       question: |
-        At this very moment a power cut stops node6, node7, node8 and node9. The new entry has index 8. Up to which index
-        has node1 committed 24 ms later?
+        At this moment, a power outage takes down node6, node7, node8 and node9. The new entry is at index 8. What is
+        node1's commitIndex 24 ms later?
       field: node1.commitIndex
       after: [{crash: node6}, {crash: node7}, {crash: node8}, {crash: node9}, {advance: 24}]
       choices: ["7", "8"]
       why: |
-        Five are left: node1 and the four that answer it. Five of nine are a majority, so the entry is committed.
+        Five nodes are left: node1 and four followers. Five out of nine is a majority, so the entry is committed.
       wrong:
         "7": |
-          Four failures at once sound like the end, and a cluster of five would stop. But nine servers need only five,
-          and exactly five are left.
+          Four simultaneous failures sound fatal, and they would stop a five-node cluster. But a nine-node cluster needs
+          only five nodes, and exactly five are left.
     sources: ["Raft §5.1"]
     notes: |
-      Ask next what would happen with a fifth failure: nothing is lost, but nothing can be written until one returns.
+      Ask what a fifth failure would do. No data would be lost, but no write could be committed until a node came back.
     seconds: 30
 
-  - title: What more servers are good for
+  - title: What extra nodes are good for
     say: |
-      ann has her answer, after 24 ms, with nearly half of her servers down. Customers notice nothing.
+      Ann gets her reply after 24 ms, even with nearly half of her nodes down. Her customers notice nothing.
 
-      **That** is what more servers buy: not speed, but failures that you survive. Three servers can lose one, five can
-      lose two, and nine can lose four.
+      Extra nodes buy fault tolerance, not speed. Three nodes tolerate one failure, five tolerate two, and nine tolerate
+      four.
     sources: ["Raft §5.1"]
     do:
       - crash: node6
@@ -182,34 +184,38 @@ steps:
       node1: {commitIndex: 8, stateMachine: {sold: 3}}
       node9: {crashed: true, log: [1, 1, 1, 1, 1, 1, 1]}
     notes: |
-      Most clusters have three or five servers. Five let you take one down for an update, and still survive a failure.
+      Most clusters have three or five nodes. With five, you can take one down for an upgrade and still survive a
+      failure.
     seconds: 30
 
-  - title: One more than three
+  - title: What about four nodes?
     ask:
-      question: Another shop has three servers and buys a fourth. How many of the four can fail without stopping the writes?
+      question: Another store has three nodes and adds a fourth. How many of the four can fail without blocking writes?
       choices: [none, one, two]
       answer: one
       why: |
-        A majority of four is three, so one can fail. That is no more than with three servers. This is why most clusters
-        have an odd number of them.
+        A majority of four is three, so one node can fail. That is no better than with three nodes, which is why most
+        clusters have an odd number.
       wrong:
         none: |
-          You may think that all have to answer. A majority is enough, and when one of four fails, three are left.
+          The leader does not need every node to reply. A majority is enough, and if one node out of four fails, three
+          are left.
         two: |
-          Two of four are only half. If half were enough, the other half could decide something else at the same time.
+          Two out of four is only half. If half were enough, the other half could commit something different at the same
+          time.
     sources: ["Raft §5.1"]
     notes: |
-      A fourth server even has a disadvantage: it is one more machine that can fail, and you may still lose only one.
+      A fourth node even has a downside: there is one more machine that can fail, and the cluster still tolerates only
+      one failure.
     seconds: 30
 
   - title: The slowest of five
     say: |
-      Back to ann. The link to node5 becomes slow: 100 ms in place of 12. Then a lamp is sold. All five servers that are
-      left are needed, so everybody waits for node5, and ann waits **112 ms**.
+      Back to Ann. Messages from node1 to node5 now take 100 ms instead of 12. She sells another lamp. The majority
+      needs all five remaining nodes, so node1 has to wait for node5, and the latency rises to 112 ms.
 
-      A leader waits for its fastest majority. If all nine servers were up, one slow follower would not matter, because
-      enough others would answer sooner.
+      A leader waits for the fastest majority. If all nine nodes were up, one slow follower would not matter, because
+      enough other followers would reply sooner.
     sources: ["dissertation §10.2", "Raft §5.3"]
     mark: node5
     do:
@@ -226,16 +232,17 @@ steps:
         - {kind: index_changed, node: node1, what: commitIndex, from: 8, to: 9, why: majority}
       node1: {commitIndex: 9, stateMachine: {sold: 4}}
     notes: |
-      In a cluster of three, node1 would have waited only for the faster of two followers. That is an advantage of
-      majorities: one slow server does not matter, as long as enough others answer.
+      In a three-node cluster, node1 would wait only for the faster of its two followers. This is an advantage of
+      majorities: one slow node does not matter as long as enough others reply.
     seconds: 40
 
-  - title: How large shops do it
+  - title: How large systems scale
     say: |
-      The four are back, the link is fast, and all logs are equal. But what if one leader cannot keep up with the orders?
+      The four nodes are back, the link is fast again, and all logs match. But what if one leader cannot keep up with
+      the orders? First, it can send many entries in each message. This is called **batching**.
 
-      Then split the **data**. One cluster of three counts the lamps, and another one counts the chairs. Each has a leader
-      of its own, and they work at the same time.
+      Beyond that, split the data: one three-node cluster counts lamps, and another counts chairs. Each has its own
+      leader, so they work in parallel. This is called **sharding**.
     sources: ["dissertation §2.2, §10.2.2"]
     do:
       - link: {from: node1, to: node5, latency: [12, 12]}
@@ -262,22 +269,23 @@ steps:
       node8: {state: follower, commitIndex: 9, stateMachine: {sold: 4}}
       node9: {state: follower, commitIndex: 9, stateMachine: {sold: 4}}
     notes: |
-      Spanner and other large stores work like this, with a great many small clusters. Before that, there is a simpler
-      way: the leader sends many entries in one message.
+      Spanner and other large data stores are sharded across many small consensus groups. Batching is simpler, so try it
+      first.
     seconds: 35
 
 recap: |
-  - Every server stores every write. So more servers do not share the work: one write takes **more messages**, and its
-    answer comes **no sooner**.
-  - More servers survive **more failures**: three can lose one, five can lose two, nine can lose four. A fourth server
-    does not help.
-  - The leader waits for its fastest majority. One slow follower matters only if there is no majority without it.
-  - To write faster, put many entries into one message, or split the data among several clusters.
+  - Every node stores every write, so extra nodes do not share the work. **Latency** does not improve, and
+    **throughput** usually drops.
+  - Extra nodes add fault tolerance: three tolerate one failure, five tolerate two, and nine tolerate four. Four nodes
+    are no better than three.
+  - The leader waits for the fastest majority. A slow follower matters only if the majority needs it.
+  - To increase throughput, put many entries in one message (**batching**) or split the data across clusters
+    (**sharding**).
 try: |
-  - Go back to the step “A shop with three servers”, and make the link to node3 slow. Does ann have to wait longer?
-  - At the end, crash five of the nine, but not the leader. What happens to the next write? Then restart one of the five,
-    and let the leader send heartbeats. What happens now?
-  - Restart every node that is down. Cut the links from node1 to all nodes except node2, node3, node4 and node5. Is a
-    write any slower? Which nodes hear nothing, and what will they do if the timers run by themselves?
+  - Go back to the step *A store with three nodes* and slow down the link to node3. Does Ann have to wait longer?
+  - At the end, crash five of the nine nodes, but not the leader. What happens to the next write? Then restart one of
+    the five and have the leader send heartbeats. What happens now?
+  - Restart any crashed nodes. Cut the links from node1 to every node except node2, node3, node4 and node5. Are writes
+    any slower? Which nodes get no heartbeats, and what will they do if the timers run automatically?
 needs: [leader-crash]
 next: [prevote, changing-members]

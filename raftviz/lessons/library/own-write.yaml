@@ -1,9 +1,9 @@
-# A client reads from a follower what it has just written, and sees the old value. Then three ways that help: by way of
-# the leader, a follower that first asks how far it must be, and a number that the client remembers.
+# A client reads from a follower right after writing and sees the old value. There are three fixes: read through the
+# leader, have the follower ask for a read index, or have the client remember an index. Only the first is simulated.
 id: own-write
-title: Reading your own write
-summary: ann is told that her write is done, reads from another server, and sees the old value. Three ways to prevent that.
-goal: You can say what “done” promises, why a follower may still show the old value, and how a read from a follower becomes safe.
+title: Reading your own writes
+summary: Ann's write succeeds, but she reads from another node and sees the old value. There are three ways to prevent this.
+goal: You can explain what a successful write guarantees, why a follower can return an old value, and how to make its reads safe.
 level: intermediate
 minutes: 8
 sources: ["dissertation §6.4, §6.4.1"]
@@ -14,12 +14,12 @@ cluster:
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
   options: {noop_on_election: true}
 steps:
-  - title: A page with a photo
+  - title: A profile photo
     say: |
-      ann has a page on the web. Its `photo` shows a **cat**, and all three nodes have stored that.
+      Ann has a profile page. Her `photo` shows a cat, and all three nodes have stored that value.
 
-      node1 leads, so writes go to node1. But most visitors only read. To spare the leader, the website sends all reads
-      to **node2**. That sounds sensible.
+      node1 is the leader, so it handles the writes. But most visitors only read. To take load off the leader, the
+      website sends all reads to node2. That sounds reasonable.
     sources: ["dissertation §6.4"]
     panel: key-value
     do:
@@ -37,34 +37,35 @@ steps:
       node2: {state: follower, term: 1, log: [1, 1], commitIndex: 2, stateMachine: {photo: cat}}
       node3: {state: follower, term: 1, log: [1, 1], commitIndex: 2, stateMachine: {photo: cat}}
     notes: |
-      Ask who has saved a form, reloaded the page, and found the old text. This lesson shows one reason.
+      Ask who has ever saved a form, reloaded the page and seen the old text. This lesson shows one way that happens.
     seconds: 30
 
   - title: Done, but where?
     mark: node2
     predict:
-      question: ann changes her photo to a dog. node1 answers that it is done. What is in node2's store at that moment?
+      question: Ann changes her photo to a dog, and node1 replies that the write is done. What is in node2's state machine at that moment?
       field: node2.stateMachine
       after: [{write: {key: photo, value: dog, to: node1, client: ann}}, {advance: 24}]
       choices: ["{photo: cat}", "{photo: dog}"]
       why: |
-        Done means that the entry is committed, and that node1 has applied it. node2 has the entry in its log. But only
-        node1's next message will tell it that the entry is committed.
+        "Done" means that the entry is committed and node1 has applied it. node2 has the entry in its log, but it will
+        not learn that the entry is committed until node1's next message.
       wrong:
         "{photo: dog}": |
-          You take done to mean done everywhere. node2 does have the new entry in its log. But a node applies an entry
+          "Done" does not mean done everywhere. node2 does have the new entry in its log. But a node applies an entry
           only when it knows that the entry is committed, and node2 does not know that yet.
     sources: ["Raft §5.3", "Figure 2: All Servers 1"]
     notes: |
-      Let those who say dog explain why. They are right about the log, and wrong about the store.
+      Ask the students who chose the dog to explain. They are right about the log but wrong about the state machine.
     seconds: 35
 
-  - title: ann reloads her page
+  - title: Ann reloads her page
     say: |
-      ann has her answer and reloads the page at once. The website asks node2, and she sees the **cat**. Her change
-      seems to be lost.
+      Ann gets her reply and immediately reloads the page. The website reads from node2, and she sees the cat. The dog
+      is in node2's log at index 3, but node2's commitIndex is still {node2.commitIndex}.
 
-      Look at node2. The dog is in its log, at index 3. But its commitIndex is still {node2.commitIndex}.
+      A client expects its reads to reflect its own completed writes. This guarantee is called **read-your-writes**, and
+      the website has just violated it.
     sources: ["dissertation §6.4"]
     mark: node2 3
     do:
@@ -81,42 +82,43 @@ steps:
       node2: {log: [1, 1, 1], commitIndex: 2, stateMachine: {photo: cat}}
       node3: {log: [1, 1, 1], commitIndex: 2, stateMachine: {photo: cat}}
     notes: |
-      The read has `mode: local`: node2 answers at once with what it has. Raft itself does not have such reads, but many
-      systems offer them, because they are fast.
+      The read uses `mode: local`, so node2 immediately returns whatever it has. Raft itself does not define such reads,
+      but many systems offer them because they are fast.
     seconds: 35
 
-  - title: Just wait a little?
+  - title: Why not just wait?
     ask:
       question: |
-        The programmers have an idea: after each write, the page waits 100 ms before it reads from node2. Is ann now
-        sure to see her dog?
+        The developers have an idea: after each write, the page waits 100 ms before reading from node2. Is Ann now
+        guaranteed to see the dog?
       choices:
-        - yes, as node2 has it in its log
-        - yes, as heartbeats come every 50 ms
-        - no, as node2 may be cut off just then
-      answer: no, as node2 may be cut off just then
+        - yes, node2 has the entry in its log
+        - yes, heartbeats go out every 50 ms
+        - no, node2 could be cut off
+      answer: no, node2 could be cut off
       why: |
-        Waiting helps as long as nothing breaks. But Raft does not promise when a follower learns something. If a node
-        is cut off, it stays behind until the link is mended.
+        Waiting helps as long as nothing fails. But Raft puts no bound on how far a follower can lag. A node that is cut
+        off stays behind until its links heal.
       wrong:
-        yes, as node2 has it in its log: |
-          It has, and it will apply the entry as soon as it learns that it is committed. But when will that be? If node2
-          is cut off now, not before it is connected again.
-        yes, as heartbeats come every 50 ms: |
-          They are sent every 50 ms, and usually the first one is enough. But heartbeats can get lost, like all
-          messages. A node that gets none still answers local reads.
+        "yes, node2 has the entry in its log": |
+          It does, and it will apply the entry as soon as it learns that the entry is committed. But if node2 is cut off
+          now, that will not happen until it reconnects.
+        "yes, heartbeats go out every 50 ms": |
+          They do, and one heartbeat is usually enough. But heartbeats can be lost like any other message, and a node
+          that misses them still serves local reads.
     sources: ["dissertation §6.4"]
     mark: node2
     notes: |
-      Such a waiting time makes the mistake rare, and so hard to find.
+      A delay like this only makes the bug rarer, and therefore harder to find.
     seconds: 35
 
   - title: 100 ms later
     say: |
-      The links of node2 break. node1 sends two heartbeats, and both are lost on the way to node2. After 100 ms ann
-      reads, and sees the **cat** again.
+      node2 is cut off and misses two heartbeats. After 100 ms, Ann reads and sees the cat again. node2 has done nothing
+      wrong: a local read asks for the value it has, not the latest one.
 
-      node2 has done nothing wrong. It was asked for the value that it has, and not for the newest one.
+      Meanwhile, node3 has applied the dog. A visitor who read from node3 and then from node2 would see the photo change
+      back. The guarantee that a client's reads never go back in time is called **monotonic reads**.
     sources: ["dissertation §6.4"]
     mark: node2
     do:
@@ -137,16 +139,17 @@ steps:
       node2: {commitIndex: 2, stateMachine: {photo: cat}}
       node3: {commitIndex: 3, stateMachine: {photo: dog}}
     notes: |
-      Visitors who read from node3 see the dog by now. Somebody who is sent to node3 first and to node2 next sees the
-      photo change back.
+      Contrast the two guarantees. Read-your-writes relates a client's reads to its own writes. Monotonic reads relates
+      them to its earlier reads, so it matters even to visitors who never write.
     seconds: 35
 
-  - title: By way of the leader
+  - title: Reading through the leader
     say: |
-      Now ann asks for the **newest** value. node2 cannot know it, so it sends her to node1. node1 first asks the others
-      whether it still leads. node3 says yes, and two of three are enough. ann sees the **{node1.stateMachine.photo}**.
+      Now Ann asks for the latest value. node2 cannot be sure it has that value, so it redirects her to node1. node1
+      first checks that it is still the leader. node3 acknowledges, and two out of three is a majority. Ann sees the
+      {node1.stateMachine.photo}.
 
-      This is ReadIndex, from the lesson “Reads that are too old”. It works although node2 is cut off.
+      This is ReadIndex, from the lesson *Stale reads*. It works even though node2 is cut off.
     sources: ["dissertation §6.4, steps 1 to 5"]
     mark: node1
     do:
@@ -164,44 +167,46 @@ steps:
       node1: {state: leader, commitIndex: 3, stateMachine: {photo: dog}}
       node2: {commitIndex: 2, stateMachine: {photo: cat}}
     notes: |
-      If somebody remembers the four conditions of ReadIndex, let them name them here. The price is one round of messages
-      for each read, or for each bundle of reads.
+      See whether anyone can name the four conditions of ReadIndex. The cost is one round trip per read, or per batch of
+      reads.
     seconds: 35
 
-  - title: May a follower help?
+  - title: Can a follower help?
     ask:
       question: |
-        node2 is to answer reads again, but never with an old value. So it first asks the leader: up to which entry must
-        I have applied my log? node1 confirms that it still leads, and says 3. node2 has entry 3 in its log, but has
-        applied its log only up to entry 2. What should it do?
+        Suppose we want node2 to serve reads, but never stale ones. It could first ask the leader how much of the log it
+        needs to have applied. node1 confirms its leadership and replies with index 3. node2 has entry 3 in its log but
+        has applied only up to entry 2. What should it do?
       choices:
         - wait until it has applied entry 3
-        - answer, as entry 3 is in its log
-        - send ann to node1, as it is behind
+        - reply now, because entry 3 is in its log
+        - redirect Ann to node1, because it is behind
       answer: wait until it has applied entry 3
       why: |
-        The leader's answer says which state is new enough for this read. Once node2 has applied entry 3, it can answer
-        this reader, and all others who were already waiting when it asked the leader.
+        The leader's reply says how fresh the state must be for this read. Once node2 has applied entry 3, it can serve
+        Ann, along with any other readers who were already waiting when it asked the leader.
       wrong:
-        answer, as entry 3 is in its log: |
-          A read is answered from the store, and not from the log. The store still has the cat, so ann would see her old
-          photo again.
-        send ann to node1, as it is behind: |
-          That is safe, and node2 did just that a moment ago. But then the leader has all the work again. node2 knows
-          exactly what it lacks, so it only has to wait for that.
+        "reply now, because entry 3 is in its log": |
+          Reads are served from the state machine, not the log. The state machine still has the cat, so Ann would see
+          her old photo again.
+        "redirect Ann to node1, because it is behind": |
+          That is safe, and it is what node2 did a moment ago. But it puts all the load back on the leader. node2 knows
+          exactly which entry it needs, so it only has to wait.
     sources: ["dissertation §6.4"]
     mark: [node1 3, node2 3]
     notes: |
-      The leader still has to confirm that it leads. What the follower takes over is the work of reading and sending the
-      data, and one question serves many readers.
+      The leader still has to confirm its leadership. The follower takes over the work of reading and sending the data,
+      and one request to the leader can cover many reads.
     seconds: 45
 
-  - title: First up to date, then an answer
+  - title: Catch up, then reply
     say: |
-      The links work again. ann's friend bob reads from node1, so node1 sends a round of heartbeats, and a majority
-      confirms that it leads. The same heartbeat tells node2 that entry 3 is committed.
+      raftviz does not simulate these follower reads: node2 never asks the leader and never waits. Instead, we stage the
+      same sequence by hand.
 
-      node2 applies it, and only then answers ann: **{node2.stateMachine.photo}**.
+      The links heal, and Ann's friend Bob reads from node1. node1 confirms its leadership with a round of heartbeats,
+      which also tells node2 that entry 3 is committed. After node2 applies it, we send Ann's ordinary local read, and
+      she sees the {node2.stateMachine.photo}. A real follower read would enforce this order itself.
     sources: ["dissertation §6.4"]
     mark: node2 3
     do:
@@ -220,40 +225,41 @@ steps:
       node2: {commitIndex: 3, lastApplied: 3, stateMachine: {photo: dog}}
       node3: {commitIndex: 3}
     notes: |
-      The nodes of this program do not ask the leader by themselves, so the step plays it by hand. A read by bob makes
-      node1 confirm that it leads; ann reads from node2 after that. Followers of etcd do ask.
+      Bob's read stands in for node2's request to the leader. Ann's read is fresh only because the script sends it
+      afterward. In etcd, followers do ask the leader for a read index and wait until they have applied it.
     seconds: 35
 
-  - title: ann remembers a number
+  - title: Ann remembers an index
     mark: node2 3
     predict:
       question: |
-        There is a way without the leader, if ann only wants to see her own writes. She changes the photo to a fish, and
-        the answer says: done, at index 4. With her next read she sends this number along. Up to which index has node2
-        applied its log at that moment?
+        If Ann only needs read-your-writes, her reads can bypass the leader. She changes her photo to a fish. Suppose
+        the reply includes the entry's index, 4, and she immediately sends a read with that index to node2. What is
+        node2's lastApplied at that moment?
       field: node2.lastApplied
       after: [{write: {key: photo, value: fish, to: node1, client: ann}}, {advance: 24}]
       choices: ["3", "4"]
       why: |
-        3 is less than 4, so node2 can tell by itself that its store is too old for ann. It lets her wait until it has
-        applied entry 4.
+        Because 3 is less than 4, node2 could tell on its own that its state is too old for Ann. It would make her wait
+        until it had applied entry 4. raftviz does not simulate this: its reads carry no index, and local reads never
+        wait.
       wrong:
         "4": |
-          Entry 4 is in node2's log by now, as the dog was before. But node2 has not heard yet that it is committed, so it
-          has not applied it.
+          Entry 4 is in node2's log, just as the dog was earlier. But node2 does not yet know that the entry is
+          committed, so it has not applied it.
     sources: ["dissertation §6.4.1, last paragraph"]
     notes: |
-      In the dissertation, each answer says how far the server had applied its log. The client remembers the highest
-      number that it has seen. So it never goes back in time, whichever server it asks.
+      In the dissertation, each reply includes the node's last applied index, and the client remembers the highest index
+      it has seen. That also gives monotonic reads, whichever node the client contacts.
     seconds: 40
 
-  - title: The number helps only ann
+  - title: The index protects only Ann
     say: |
-      ann changes her photo to the fish, and then calls bob: look at my new photo! bob has no number. He reads from
-      node2, and still sees the **{node2.stateMachine.photo}**.
+      Ann changes her photo to the fish and calls Bob to tell him. Bob does not have her index. He reads from node2 and
+      still sees the {node2.stateMachine.photo}.
 
-      ann's number protects ann. If **everybody** has to see the newest value, node2 must ask the leader first, or the
-      reader must go there.
+      Remembering an index would give Ann read-your-writes, but that is weaker than linearizability. If *every* client
+      must see the latest value, node2 has to check with the leader first or redirect the client there.
     sources: ["dissertation §6.4, §6.4.1"]
     mark: node2
     do:
@@ -271,22 +277,24 @@ steps:
       node2: {state: follower, term: 1, log: [1, 1, 1, 1], commitIndex: 3, lastApplied: 3, stateMachine: {photo: dog}}
       node3: {state: follower, term: 1, log: [1, 1, 1, 1], commitIndex: 3, lastApplied: 3, stateMachine: {photo: dog}}
     notes: |
-      Let the class sort examples. Who needs the newest value of all, and who only their own writes? A bank balance, a
-      seat in a theatre, a profile photo, a draft of a letter.
+      Have the class classify some examples: a bank balance, a theater seat, a profile photo, a draft email. Which need
+      linearizability, and which need only read-your-writes?
     seconds: 40
 
 recap: |
-  - **Done** means committed, and applied by the leader. The followers apply the entry a little later, and a node that
-    is cut off much later.
-  - So a read that a follower answers at once can miss **your own write**. Waiting makes that rare, but not impossible.
-  - A read is safe if the leader answers it by **ReadIndex**. A follower can also ask the leader which entry it needs,
-    wait until it has applied that one, and then answer.
-  - If you only need to see your own writes, it is enough to remember an index, and to send it with each read.
+  - A successful write has been committed and applied on the leader. Followers apply it a little later, or much later if
+    they are cut off.
+  - Local reads from followers can therefore violate **read-your-writes** and **monotonic reads**. Waiting makes this
+    rare, but not impossible.
+  - A read is linearizable if the leader serves it with ReadIndex. A follower can also get the index from the leader and
+    reply once it has applied that entry.
+  - For read-your-writes alone, a client can remember the index of its last write and send it with each read. raftviz
+    simulates neither this technique nor follower reads that consult the leader.
 try: |
-  - Go back to the step “ann reloads her page”. Send a heartbeat, and let her read again. What does she see now?
-  - In the step “100 ms later”, let ann read from node3 first and then from node2, both with `mode: local`. In which order
+  - Go back to the step *Ann reloads her page*. Send a heartbeat and have her read again. What does she see now?
+  - In the step *100 ms later*, have Ann read from node3 and then from node2, both with `mode: local`. In what order
     does she see the photos?
-  - At the end, crash node1 and let node2's timer run out, but deliver only the requests for votes and the votes. What
-    does node2 answer now, with `mode: local` and without?
+  - At the end, crash node1 and make node2 time out, but deliver only the RequestVote messages and their replies. How
+    does node2 respond to a read now, with and without `mode: local`?
 needs: [stale-reads]
 next: [more-servers, frozen-leader]

@@ -1,11 +1,10 @@
-# The three cases of partial connectivity that the Omni-Paxos paper names (Ng, Haridi, Carbone,
-# EuroSys 2023): quorum loss, constrained election, chained. The paper draws the last one with three
-# nodes; here one link among five nodes is cut, which does the same.
+# The three cases of partial connectivity from the Omni-Paxos paper (Ng, Haridi, Carbone, EuroSys 2023): quorum loss,
+# constrained election and chained. The paper shows the last with three nodes; cutting one link among five nodes has
+# the same effect.
 id: partial-connectivity
-title: When only some links work
-summary: Five nodes lose some of their links, but not all. Three cases show when Raft's safeguards help, and when none
-  does.
-goal: You can say which safeguard helps when nodes can reach some of the others but not all, and when none helps.
+title: Partial connectivity
+summary: Five nodes lose some of their links, but not all. Three cases show when Raft's safeguards help and when they do not.
+goal: You can explain which safeguard helps when nodes can reach only some of their peers, and when no safeguard helps.
 level: advanced
 minutes: 14
 sources: ["Omni-Paxos, EuroSys 2023, §2: partial connectivity", "dissertation §6.2, §9.6", "Raft §5.4.1"]
@@ -22,12 +21,13 @@ given:
   D: {term: 1, votedFor: C, leader: C, log: [{term: 1, set: {x: 1}}], commitIndex: 1}
   E: {term: 1, votedFor: C, leader: C, log: [{term: 1, set: {x: 1}}], commitIndex: 1}
 steps:
-  - title: Five nodes, all links
+  - title: Five fully connected nodes
     say: |
-      C leads term {C.term}. PreVote and CheckQuorum are on. Not every network fault splits a cluster into clean
-      groups. Sometimes two nodes cannot reach each other, but **a third one reaches both**.
+      C is the leader for term {C.term}, and PreVote and CheckQuorum are both on. Not every network fault splits a
+      cluster into clean groups. Sometimes two nodes cannot reach each other, but a third node can reach both. This is
+      called **partial connectivity**.
 
-      The authors of Omni-Paxos, another consensus algorithm, describe three such cases. We try them one by one. This
+      The authors of Omni-Paxos, another consensus algorithm, describe three such cases. We will try each in turn. This
       lesson is hard, so take your time.
     sources: ["Omni-Paxos §2", "dissertation §6.2, §9.6"]
     expect:
@@ -39,15 +39,15 @@ steps:
       D: {state: follower, term: 1, log: [1], commitIndex: 1}
       E: {state: follower, term: 1, log: [1], commitIndex: 1}
     notes: |
-      Draw a pentagon with all its ten links, and rub them out as they are cut. The ring on the screen shows the same.
+      Draw five nodes with all ten links, and erase each link as it is cut. The class can follow along on the screen.
     seconds: 35
 
-  - title: "Case 1, quorum loss: only A's links are left"
+  - title: "Case 1, quorum loss: only A's links remain"
     say: |
-      Six links break. B, C, D and E cannot reach each other any more, but each of them still reaches **A**.
+      Six links fail. B, C, D and E can no longer reach one another, but each of them can still reach A.
 
-      C still leads, but it reaches only one follower. It writes x=2, and the entry gets to A and nowhere else: two
-      logs of five.
+      C is still the leader, but it can reach only one follower. It appends x=2 and replicates the entry to A alone.
+      That makes two logs out of five.
     mark: [A, C 2, A 2]
     sources: ["Omni-Paxos §2: quorum-loss scenario"]
     do:
@@ -71,36 +71,38 @@ steps:
       D: {state: follower, term: 1, log: [1]}
       E: {state: follower, term: 1, log: [1]}
     notes: |
-      It looks like a star. Ask whether this is a partition. It is not: from every node there is a way to every other,
-      through A. But Raft does not pass messages on.
+      The network is now a star. Ask whether it is partitioned. It is not, because every node has a path to every other
+      node through A. But Raft nodes do not forward messages.
     seconds: 40
 
-  - title: Who could lead?
+  - title: Which node could make progress?
     ask:
-      question: With only A's links left, which nodes could commit entries if they were leader?
+      question: With only A's links left, which nodes could commit entries as the leader?
       choices: [only A, "A and C", all five, no node]
       answer: only A
       why: |
-        A leader must reach a majority itself: three of five, counting itself. A reaches all five. Each of the others
-        reaches only A and itself, which makes two.
+        A leader must reach a majority directly: three out of five, including itself. A can reach every node. Each of
+        the others can count only A and itself, which makes two.
       wrong:
-        A and C: C is still the leader, but that does not help it. It reaches only A, so it can never count more than
-          two logs of five.
-        all five: There is a way from every node to every other, through A. But Raft does not pass messages on. A
-          leader has to reach a majority itself.
-        no node: Six links are gone, but four are left, and all of them end at A. So A still reaches everybody.
+        A and C: |
+          C is still the leader, but that does not help. It can reach only A, so its new entries never get into more
+          than two of the five logs.
+        all five: |
+          Every node has a path to every other node through A. But Raft nodes do not forward messages, so a leader has
+          to reach a majority directly.
+        no node: Six links are down, but the remaining four all connect to A. A can still reach every node.
     sources: ["Omni-Paxos §2", "Raft §5.3"]
     notes: |
-      The Omni-Paxos paper calls such a node quorum-connected. Keep the word. In each case, ask whether there is such
-      a node, and whether it can win.
+      The Omni-Paxos paper calls such a node *quorum-connected*. Keep using the term. In each case, ask whether there is
+      a quorum-connected node and whether it can win.
     seconds: 30
 
-  - title: PreVote alone is stuck
+  - title: PreVote alone gets stuck
     say: |
-      B, D and E hear no leader, so they ask A whether it would vote for them. But A **has** a leader: it hears C's
-      heartbeats. So it says no to all three. For the same reason A starts no election itself.
+      B, D and E get no heartbeats, so they ask A for pre-votes. But A still receives C's heartbeats, so it denies all
+      three requests. For the same reason, A never starts an election itself.
 
-      A is the only node that could do the work, and C, which cannot, keeps it quiet.
+      A is the only node that could make progress as the leader. C cannot, yet it keeps A from taking over.
     mark: [A, C]
     sources: ["dissertation §9.6", "Omni-Paxos §2: quorum-loss scenario"]
     do:
@@ -124,35 +126,36 @@ steps:
       D: {state: precandidate, term: 1, votesGranted: [D]}
       E: {state: precandidate, term: 1, votesGranted: [E]}
     notes: |
-      By Figure 2 alone this case would end well: B's newer term would reach A and depose C, and then A could win. A
-      safeguard against one fault can prolong another.
+      Under Figure 2 alone, this case would resolve itself: B's higher term would reach A and depose C, and then A could
+      win. A safeguard against one fault can prolong another.
     seconds: 45
 
-  - title: The check comes due
+  - title: Time for C's check
     mark: C
     predict:
-      question: Now C's CheckQuorum timer runs out. So far only A has answered it. What is C then?
+      question: C's CheckQuorum timer now expires. So far, only A has replied to C. What state is C in afterward?
       field: C.state
       after: [{timer: {node: C, name: check_quorum}}]
       choices: [leader, candidate, follower]
       why: |
-        A majority is three, and C counts only two: itself and A. So it steps down and becomes a follower, and its
-        heartbeats stop.
+        A majority is three, and C counts only two nodes: itself and A. It steps down to follower, and its heartbeats
+        stop.
       wrong:
-        leader: One follower does answer. But a majority of five is three, and with itself C counts only two.
-        candidate: CheckQuorum starts no election. C has just found that it cannot reach a majority, so it gives up
-          its place and asks for no votes.
+        leader: One follower does reply. But a majority of five is three, and C counts only two nodes, including itself.
+        candidate: |
+          CheckQuorum does not start an election. C has just discovered that it cannot reach a majority, so it steps
+          down without requesting votes.
     sources: ["dissertation §6.2"]
     notes: |
-      With automatic timers the check would have come by now; we held it back to see what PreVote does by itself.
+      With automatic timers, the check would already have run. We held it back to show what PreVote does on its own.
     seconds: 25
 
   - title: With CheckQuorum, A wins
     say: |
-      C steps down. For 150 ms A hears from no leader. Then its own timer runs out, and it asks the others. All say
-      yes, and then all vote for it: A leads term {A.term}.
+      C steps down, and A gets no heartbeats for 150 ms. Then A times out and asks for pre-votes. Every node says yes
+      and then grants its real vote, so A becomes the leader for term {A.term}.
 
-      With PreVote on, case 1 needs CheckQuorum **as well**.
+      With PreVote on, recovering from case 1 also requires CheckQuorum.
     mark: A
     sources: ["dissertation §6.2, §9.6", "Omni-Paxos §2"]
     do:
@@ -174,14 +177,13 @@ steps:
       D: {state: follower, term: 2, votedFor: A}
       E: {state: follower, term: 2, votedFor: A}
     notes: |
-      No other node could have won in A's place: each of them reaches only one other node, and two votes of five are
-      not enough.
+      No other node could have won. Each of them can reach only A, and two votes out of five are not enough.
     seconds: 40
 
-  - title: A commits, and hands over to C
+  - title: A commits, then hands off to C
     say: |
-      A brings all logs up to date and commits a write. Then all links are mended, and A hands its leadership over to
-      C, which now leads term {C.term}. The next case starts from here.
+      A brings every log up to date and commits a write. Then all links heal, and A transfers leadership to C, which
+      becomes the leader for term {C.term}. The next case starts here.
     sources: ["Raft §5.3, §5.4.2", "dissertation §3.10"]
     do:
       - advance: 24
@@ -203,15 +205,15 @@ steps:
       D: {state: follower, term: 3, log: [1, 1, 2]}
       E: {state: follower, term: 3, log: [1, 1, 2]}
     notes: |
-      Go quickly. Only the new start matters: five equal logs, C leads.
+      Move through this step quickly. Only the new starting point matters: five identical logs, with C as the leader.
     seconds: 20
 
-  - title: "Case 2, constrained election: A lacks an entry"
+  - title: "Case 2, constrained election: A is missing an entry"
     say: |
-      First C loses its links to A and D. Its next entry reaches B and E. That makes three logs of five, so C
-      **commits** it. Then C is cut off completely, and of the other links only A's are left.
+      First, C loses its links to A and D. Its next entry reaches B and E. That makes three logs out of five, so C
+      commits it. Then C is cut off completely, and the other four nodes are left with only their links to A.
 
-      A reaches B, D and E. But B and E have an entry that A lacks.
+      A can reach B, D and E. But B and E have an entry that A is missing.
     mark: [B 4, C 4, E 4]
     sources: ["Omni-Paxos §2: constrained election scenario", "Raft §5.4.1"]
     do:
@@ -235,36 +237,37 @@ steps:
       D: {state: follower, term: 3, log: [1, 1, 2]}
       E: {state: follower, term: 3, log: [1, 1, 2, 3]}
     notes: |
-      Let them write the five logs down. ben has his answer, so this entry must not be lost, whatever happens.
+      Have the class write down the five logs. Ben has been told that his write succeeded, so this entry must survive no
+      matter what.
     seconds: 40
 
   - title: Who can win now?
     ask:
-      question: C is away. A reaches B, D and E, and these three reach only A. A and D lack the last entry. Who can
-        get three votes?
-      choices: [A, B or E, D, nobody]
-      answer: nobody
+      question: C is cut off. A can reach B, D and E, and those three can reach only A. A and D are missing the last entry. Which node can get three votes?
+      choices: [A, B or E, D, none]
+      answer: none
       why: |
-        Three votes take two things: links to two other nodes, and a log that they accept. A has the links but not the
-        entry. B and E have the entry but not the links. D has neither.
+        To get three votes, a node needs links to two other nodes and a log at least as up to date as theirs. A has the
+        links but not the entry. B and E have the entry but not the links. D has neither.
       wrong:
-        A: A reaches enough nodes. But B and E have an entry that A lacks, so they refuse. A gets only its own vote
-          and D's.
-        B or E: Their logs are good enough for everybody. But each of them reaches only A, and that makes two votes.
-        D: D reaches only A. A votes for it, because their logs are equal, but that makes two votes.
+        A: |
+          A can reach enough nodes. But B and E have an entry that A is missing, so they deny their votes. A gets only
+          its own vote and D's.
+        B or E: Their logs are up to date. But each of them can reach only A, so each gets at most two votes.
+        D: D can reach only A. A would vote for it, because their logs are identical, but that makes only two votes.
     sources: ["Raft §5.4.1"]
     notes: |
-      Let four people play the nodes. Each counts the nodes that it reaches and the votes that it would get. Nobody
-      gets three votes.
+      Have four students play the nodes. Each counts the nodes they can reach and the votes they would get. No one gets
+      to three.
     seconds: 40
 
-  - title: Nobody can lead
+  - title: No node can win
     say: |
-      All four ask. A and D say yes to each other, and A says yes to B and E. Each gets two of the three that it
-      needs.
+      All four nodes ask for pre-votes. A and D say yes to each other, and A says yes to B and E. Each node gets two of
+      the three it needs.
 
-      **Raft is stuck here**, with or without its safeguards. Nothing is lost, but nothing can be written either, as
-      long as no link is mended.
+      Raft is stuck here, with or without its safeguards. No data is lost, but no write can be committed until a link
+      heals.
     mark: [A, B, D, E]
     sources: ["Raft §5.4.1", "Omni-Paxos §2: constrained election scenario"]
     do:
@@ -289,16 +292,17 @@ steps:
       D: {state: precandidate, term: 3, votesGranted: [A, D]}
       E: {state: precandidate, term: 3, votesGranted: [A, E]}
     notes: |
-      Omni-Paxos elects a leader by its links alone, and lets it fetch the entries that it lacks. In Raft entries flow
-      only from the leader, so the log decides who may lead. That keeps Raft simple, and this is the price.
+      Omni-Paxos elects a leader based on connectivity alone, and that leader then fetches any entries it is missing. In
+      Raft, entries flow only from the leader, so a node's log determines whether it can be elected. That keeps Raft
+      simple, and this case is the price.
     seconds: 45
 
   - title: One link is enough
     say: |
-      The link between B and E is mended. Now B reaches A and E, so it can get three votes, and it has the entry. It
-      leads term {B.term} and sends the entry to A.
+      The link between B and E heals. B has the entry and can now reach both A and E, so it gets three votes. It becomes
+      the leader for term {B.term} and replicates the entry to A.
 
-      Then all links are mended, for the last case.
+      Then we heal all the links to set up the last case.
     mark: B
     sources: ["Raft §5.2, §5.3"]
     do:
@@ -324,16 +328,17 @@ steps:
       D: {state: follower, term: 4, log: [1, 1, 2, 3, 4], commitIndex: 5}
       E: {state: follower, term: 4, log: [1, 1, 2, 3, 4], commitIndex: 5}
     notes: |
-      C still led term 3 until now, alone, because we held back its check.
+      Until now, C still thought it was the leader for term 3, because we held back its check.
     seconds: 30
 
-  - title: "Case 3, chained: one link, and no end"
+  - title: "Case 3, chained: one bad link, endless elections"
     say: |
-      Both safeguards are off, and only the link between B and C breaks. C hears no leader and starts an election. A,
-      D and E vote for it. Now B hears no leader, starts an election, and leads again, in term {B.term}.
+      We turn off both safeguards and cut only the link between B and C. C gets no heartbeats, starts an election and
+      wins the votes of A, D and E. Now B gets no heartbeats, so it starts an election and becomes the leader again, for
+      term {B.term}.
 
-      This can go on and on. B and C never hear each other, but each learns of the other's newer term from the nodes
-      between them, and steps down.
+      This can repeat indefinitely. B and C never hear from each other, but each sees the other's higher term through
+      the nodes in between and steps down.
     mark: [B, C]
     sources: ["Omni-Paxos §2: chained scenario", "Raft §5.1, §5.2"]
     do:
@@ -363,37 +368,39 @@ steps:
       D: {state: follower, term: 6, votedFor: B}
       E: {state: follower, term: 6, votedFor: B}
     notes: |
-      There is a leader most of the time, but never for long. Each change costs the clients an election. A switch that
-      half failed in 2020 did something like this to a real cluster; the next lesson is about that.
+      There is a leader most of the time, but never for long, and clients have to wait out every election. In 2020, a
+      partially failed switch did something similar to a real cluster. The next lesson tells that story.
     seconds: 45
 
-  - title: And with PreVote?
+  - title: What about PreVote?
     mark: [B, C]
     predict:
-      question: Next, PreVote is switched on again. B sends its heartbeat, and right after it C's timer runs out. What
-        is B, the leader, after that?
+      question: We turn PreVote back on. The leader, B, sends a heartbeat, and C times out right afterward. What state does B end up in?
       field: B.state
       after: [{option: {pre_vote: true}}, {heartbeat: B}, {advance: 24}, {timeout: C}, {advance: 24}]
       choices: [leader, candidate, follower]
       why: |
-        C asks A, D and E first. All three have just heard from B and say no. So C starts no new term, and B leads on.
+        C first asks A, D and E for pre-votes. All three have just heard from B, so they say no. C does not start a new
+        term, and B remains the leader.
       wrong:
-        candidate: B would start an election only if its own election timer ran out. It is the leader, and nothing has
-          made it step down.
-        follower: That happened before, when C entered a newer term at once. Now C has to ask first, and A, D and E
-          say no. So there is no newer term.
+        candidate: |
+          B would start an election only if its own election timer expired. But B is the leader, and nothing has made it
+          step down.
+        follower: |
+          That happened before, when C incremented its term right away. Now C has to ask first, and A, D and E say no.
+          There is no higher term to depose B.
     sources: ["dissertation §9.6"]
     notes: |
-      In case 1 this refusal was the trouble. In case 3 it is the cure.
+      In case 1, denying pre-votes was the problem. In case 3, it is the cure.
     seconds: 30
 
-  - title: One leader that lasts
+  - title: A stable leader
     say: |
-      C stays a precandidate. As long as B leads and their link is cut, C gets no new entries. But the other four work
-      on under B, in term {B.term}.
+      C remains a precandidate. It gets no new entries as long as B is the leader and their link is down. But the other
+      four nodes keep making progress in term {B.term}.
 
-      PreVote ends the chained case. After a quorum loss, CheckQuorum is needed as well. In a constrained election
-      **neither helps**: a link has to come back.
+      PreVote solves the chained case. Quorum loss also requires CheckQuorum. In a constrained election, neither helps:
+      the cluster has to wait for a link to heal.
     mark: [B, C]
     sources: ["dissertation §6.2, §9.6", "Omni-Paxos §2"]
     do:
@@ -422,20 +429,23 @@ steps:
       D: {state: follower, term: 6, log: [1, 1, 2, 3, 4, 6], commitIndex: 6, stateMachine: {x: 6}}
       E: {state: follower, term: 6, log: [1, 1, 2, 3, 4, 6], commitIndex: 6, stateMachine: {x: 6}}
     notes: |
-      Close with the three pictures side by side. Ask which node is quorum-connected in each, and whether it can win.
+      Finish with the three diagrams side by side. For each, ask which nodes are quorum-connected and whether they can
+      win.
     seconds: 40
 
 recap: |
-  - A leader must reach a majority **itself**. Raft does not pass messages on.
-  - Quorum loss: the only node that could lead still hears the old leader, so with PreVote alone nobody moves. With
-    CheckQuorum the old leader steps down.
-  - Constrained election: the node with the links lacks an entry, and the nodes with the entry lack the links. As long
-    as no link is mended, Raft has to wait.
-  - Chained: two nodes that cannot reach each other keep deposing one another. PreVote ends that.
-  - In all three cases no committed entry is lost. But clients may have to wait.
+  - A leader must reach a majority directly, because Raft nodes do not forward messages.
+  - Quorum loss: the only viable leader still hears from the old one, so PreVote alone gets stuck. CheckQuorum makes the
+    old leader step down.
+  - Constrained election: the node with the links is missing an entry, and the nodes with the entry are missing the
+    links. Raft has to wait until a link heals.
+  - Chained: two nodes that cannot reach each other take turns deposing each other. PreVote stops this.
+  - In all three cases, **partial connectivity** threatens liveness, not safety. Clients may have to wait, but no
+    committed entry is lost.
 try: |
-  - Do case 1 with both options off. After how many elections does A lead?
-  - In case 2, mend the link between A and C instead of B–E. Who can lead then? What does A have to get first?
-  - After the last step, crash B. Can C lead now? If not, who can, and why?
+  - Replay case 1 with both options off. How many elections does it take for A to become the leader?
+  - In case 2, heal the link between A and C instead of the one between B and E. Which node can become the leader now?
+    What does A need first?
+  - After the last step, crash B. Can C become the leader? If not, which nodes can, and why?
 needs: [prevote, check-quorum]
 next: [half-dead-switch]

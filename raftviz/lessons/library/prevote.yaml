@@ -1,12 +1,11 @@
-# The same absence twice: first by Figure 2 alone, then, with one option changed, under PreVote.
+# The same node is isolated twice: first under Figure 2 alone, then with PreVote.
 id: prevote
-title: A node comes back, with and without PreVote
-summary: A node that was cut off makes the leader step down when it comes back, unless it first asks whether it could
-  win.
-goal: You can say why a node that comes back disturbs the others, and how asking first prevents it.
+title: Rejoining with and without PreVote
+summary: A node that rejoins after a partition forces the leader to step down, unless it first checks whether it could win.
+goal: You can explain why a rejoining node disrupts the cluster, and how PreVote prevents the disruption.
 level: intermediate
 minutes: 9
-sources: ["document: Scenario 2", "Raft Figure 2, §5.1, §5.2", "dissertation §9.6"]
+sources: ["Raft Figure 2, §5.1, §5.2", "dissertation §9.6"]
 cluster:
   nodes: 3
   seed: 7
@@ -14,12 +13,12 @@ cluster:
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
   options: {pre_vote: false}
 steps:
-  - title: node1 leads, and all is well
+  - title: A healthy cluster
     say: |
-      node1 has won the election of term {node1.term}, and the others follow it. For now, these nodes know only the
-      rules of Figure 2 in the Raft paper.
+      node1 has won the election for term {node1.term}, and the other two nodes are its followers. For now, they use
+      only the rules in Figure 2 of the Raft paper.
 
-      One node will be cut off for a while and then come back. What does its return cost the others?
+      We will cut off one node for a while and then reconnect it. What will its return cost the cluster?
     sources: ["Raft §5.2", "Raft Figure 2"]
     do:
       - timeout: node1
@@ -32,17 +31,17 @@ steps:
       node2: {state: follower, term: 1, votedFor: 1, log: []}
       node3: {state: follower, term: 1, votedFor: 1, log: []}
     notes: |
-      Ask who has seen a cluster hiccup when the network of one machine came back. This is one reason.
+      Ask who has seen a cluster hiccup just as one machine's network came back. This lesson shows one cause.
     seconds: 20
 
   - title: node3 is cut off
     say: |
-      Nothing reaches node3 any more, and nothing it sends arrives. Meanwhile a client writes x=1. node1 and node2 are
-      a majority, so node1 can commit the entry without node3.
+      node3 can no longer send or receive messages. Meanwhile, a client writes x=1. node1 and node2 form a majority, so
+      node1 commits the entry without node3.
 
-      node3's log is now **behind**. Remember this: until it catches up, neither of the others will vote for it.
+      node3's log is now behind. Keep this in mind: until it catches up, neither of the other nodes will vote for it.
     mark: [node1 1, node2 1, node3]
-    sources: ["document: Scenario 2", "Raft §5.3, §5.4.1"]
+    sources: ["Raft §5.3, §5.4.1"]
     do:
       - isolate: node3
       - write: {key: x, value: 1, to: node1}
@@ -56,19 +55,19 @@ steps:
       node2: {state: follower, term: 1, log: [1]}
       node3: {state: follower, term: 1, log: []}
     notes: |
-      Write node3's log on the board, one entry short. Come back to it when node3 returns: the missing entry keeps it
+      Write node3's log on the board, one entry short. Come back to it when node3 rejoins: the missing entry keeps it
       from winning, but not from deposing the leader.
     seconds: 30
 
   - title: Three timeouts, three terms
     say: |
-      node3 hears no leader. When its timer runs out, it moves to the next term, votes for itself and asks for votes.
-      No answer comes, so it does the same again, and again. It is in term **{node3.term}** now, and the others are
-      still in term {node1.term}.
+      node3 gets no heartbeats. When it times out, it increments its term, votes for itself and requests votes. No
+      replies arrive, so it tries again, and then again. It is now in term {node3.term}, while the other nodes are still
+      in term {node1.term}.
 
-      The longer it is away, the higher its term climbs. No rule of Figure 2 stops it.
+      The longer it is cut off, the higher its term climbs. Nothing in Figure 2 prevents this.
     mark: node3
-    sources: ["document: node3 times out and becomes a candidate for term 2", "Raft §5.2, Figure 2: Candidates 4"]
+    sources: ["Raft §5.2, Figure 2: Candidates 4"]
     do:
       - timeout: node3
       - advance: 12
@@ -84,37 +83,38 @@ steps:
       node2: {state: follower, term: 1}
       node3: {state: candidate, term: 4, votedFor: 3, log: []}
     notes: |
-      Ask for node3's term after ten minutes. With one timeout every 225 ms or so, it is above 2,500.
+      Ask what node3's term would be after ten minutes. With a timeout every 225 ms or so, it would be over 2,500.
     seconds: 30
 
-  - title: What will its return do?
+  - title: What happens when it rejoins?
     mark: node1
     predict:
-      question: Next, the links are mended. node1 sends its next AppendEntries, and node3 answers. What is node1 once it
-        has the answer?
+      question: The links heal. node1 sends its next AppendEntries, and node3 replies. What state is node1 in after it receives the reply?
       field: node1.state
       after: [{heal: true}, {heartbeat: node1}, {advance: 24}]
       choices: [leader, candidate, follower]
       why: |
-        node3 refuses the request, because its term is old, and answers with its own term, 4. A leader that sees a
-        newer term becomes a follower.
+        node3 rejects the request because it comes from an old term, and replies with its own term, 4. A leader that
+        sees a higher term becomes a follower.
       wrong:
-        leader: You are right that node3 cannot win, because its log is behind. But it does not have to win. A newer
-          term is enough to make a leader step down, without a single vote.
-        candidate: A node becomes a candidate when its own election timer runs out. node1 only reads an answer with a
-          newer term, and that makes it a follower.
+        leader: |
+          It is true that node3 cannot win, because its log is behind. But it does not have to win. A higher term is
+          enough to make a leader step down, without a single vote.
+        candidate: |
+          A node becomes a candidate when its own election timer expires. node1 has only received a reply with a higher
+          term, which makes it a follower.
     notes: |
-      Usual answer: leader, because node3's log is behind and nobody votes for it. No vote is needed to depose a
-      leader.
+      The usual answer is "leader", because node3's log is behind and no one will vote for it. But deposing a leader
+      takes no votes.
     seconds: 30
 
-  - title: One answer deposes the leader
+  - title: One reply deposes the leader
     say: |
-      node3 did not even ask for a vote. It refused an AppendEntries of term 1, as it must, and gave its own term,
-      {node3.term}. node1 adopts that term and **steps down**.
+      node3 did not even request a vote. It rejected an AppendEntries from term 1, as it must, and included its own
+      term, {node3.term}, in the reply. node1 adopts that term and steps down.
 
-      Raft also has a rule that a server ignores requests for votes while it hears from a leader (§6 of the paper).
-      Implementations call it leader stickiness. It would not help here, because node3's message was no such request.
+      Leader stickiness (§6 of the paper) makes a node ignore vote requests while it is hearing from a leader. That
+      would not help here, because node3's message was not a vote request.
     mark: [node1, node3]
     sources: ["Raft §5.1", "Figure 2: AppendEntries receiver 1, All Servers 2", "dissertation §4.2.3"]
     do:
@@ -131,16 +131,16 @@ steps:
       node2: {state: follower, term: 1, votedFor: 1}
       node3: {state: candidate, term: 4, votedFor: 3}
     notes: |
-      Point out the direction: the leader called, node3 only answered.
+      Point out the direction: the leader sent the request, and node3 only replied.
     seconds: 40
 
-  - title: An election that nobody needed
+  - title: An unnecessary election
     say: |
-      There is no leader now, so a client that comes at this moment is turned away. Then node1's timer runs out, and
-      it wins again, in term {node1.term}. It brings node3's log up to date.
+      There is no leader now, so a client's write is rejected. Then node1 times out and wins again, in term
+      {node1.term}. It brings node3's log up to date.
 
-      No data was lost. But node1 had been fine all the time. Clients were turned away only because another node came
-      back.
+      No data was lost. But node1 was healthy the whole time. The cluster became unavailable only because another node
+      rejoined.
     sources: ["Raft §5.2, §5.3", "dissertation §6.2, §9.6"]
     do:
       - write: {key: x, value: 2, to: node1}
@@ -154,16 +154,17 @@ steps:
       node2: {state: follower, term: 5, votedFor: 1, log: [1], commitIndex: 1}
       node3: {state: follower, term: 5, votedFor: 1, log: [1], commitIndex: 1}
     notes: |
-      Count the cost: about one election timeout without a leader, and all for nothing.
+      Add up the cost: about one election timeout without a leader, all for nothing.
     seconds: 35
 
   - title: Now with PreVote
     say: |
-      We turn on `pre_vote` on all nodes. A node whose timer runs out now asks the others first: *would* you vote for
-      me in the next term? It enters that term only if a majority says yes, counting itself.
+      We turn on `pre_vote` on every node. A node that times out now starts by asking: *would* you vote for me in the
+      next term? It increments its term only if a majority, including itself, says yes. This trial round is called
+      **PreVote**.
 
-      A node says no if it would refuse the real vote. It also says no if it heard from a leader within the minimum
-      election timeout, here 150 ms. Nobody changes its term or its vote by asking or answering.
+      A node says no if it would deny the real vote. It also says no if it has heard from a leader within the minimum
+      election timeout, 150 ms here. Neither asking nor replying changes a node's term or vote.
     sources: ["dissertation §9.6"]
     do:
       - option: {pre_vote: true}
@@ -177,16 +178,16 @@ steps:
       node2: {state: follower, term: 5, leader: node1}
       node3: {state: follower, term: 5, leader: node1}
     notes: |
-      Put it in everyday words: would you vote for me if I ran? The answer binds nobody.
+      PreVote is a straw poll: would you vote for me if I ran? The answer is not binding.
     seconds: 40
 
-  - title: The same absence, but nothing climbs
+  - title: Three timeouts, same term
     say: |
-      The same story again: node3 is cut off, the client writes, and node3's timer runs out three times. Look at
-      node3's term. It is still {node3.term}.
+      We repeat the experiment: node3 is cut off, the client writes, and node3 times out three times. This time its term
+      is still {node3.term}.
 
-      node3 is now what implementations call a **precandidate**: it asks, hears nothing, and asks again. It has not
-      voted for itself either. Its vote in term 5 is still the one for node1.
+      node3 is now what implementations call a *precandidate*: it asks for pre-votes, gets no replies and asks again. It
+      has not cast a real vote for itself, either. Its vote in term 5 is still for node1.
     mark: node3
     sources: ["dissertation §9.6"]
     do:
@@ -213,43 +214,45 @@ steps:
       node2: {state: follower, term: 5, log: [1, 5]}
       node3: {state: precandidate, term: 5, votedFor: 1, log: [1], votesGranted: [node3]}
     differs:
-      document: “node3 doesn’t get a majority and times out, becoming a candidate again for term 3.”
+      document: An isolated node has to increment its term every time it times out.
       paper: |
-        Figure 2 says the same: each timeout starts an election, and each election starts a new term. PreVote comes
-        from the dissertation (§9.6): a node first finds out whether it could win.
+        That is true under Figure 2, where every timeout starts an election in a new term. With PreVote (dissertation
+        §9.6), a node first checks whether it could win, so an isolated node's term does not change.
     notes: |
-      Compare with the third step: the same three timeouts. Ask which number has not changed this time.
+      Compare this with step 3, which had the same three timeouts. Ask which number has not changed this time.
     seconds: 35
 
-  - title: What may node1 do?
+  - title: How does node1 respond?
     mark: [node1, node3]
     ask:
-      question: "node3 is back and asks node1, the leader of term 5: would you vote for me in term 6? What does node1
-        do?"
+      question: node3 reconnects and asks node1, the leader for term 5, for a pre-vote for term 6. What does node1 do?
       choices:
-        - step down and go to term 6
-        - lead on, but now in term 6
-        - answer and stay in term 5
-      answer: answer and stay in term 5
-      why: No node is in term 6 yet, not even node3. A question about a later term is not a message of that term, so
-        nobody has to step down.
+        - step down and move to term 6
+        - remain the leader, but in term 6
+        - reply and stay in term 5
+      answer: reply and stay in term 5
+      why: |
+        No node is in term 6 yet, not even node3. A PreVote request only asks about that term, so node1 has no reason to
+        step down.
       wrong:
-        step down and go to term 6: A real request for votes in term 6 would do that. But node3 is still in term 5. It
-          only asks what would happen if it ran.
-        lead on, but now in term 6: A leader leads only the term in which it was elected. To lead term 6, node1 would
-          have to win a new election.
+        step down and move to term 6: |
+          A real RequestVote for term 6 would have that effect. But node3 is still in term 5. It is only asking what
+          would happen if it ran.
+        "remain the leader, but in term 6": |
+          A node is the leader only for the term in which it was elected. To be the leader for term 6, node1 would have
+          to win a new election.
     sources: ["dissertation §9.6"]
     notes: |
-      Many think that node1 'moves along' to term 6. Nobody is in term 6; only a question speaks of it.
+      Many students expect node1 to move up to term 6. But no node is in term 6; the request only mentions it.
     seconds: 30
 
   - title: Both say no
     say: |
-      node3 is back and asks at once. node1 says no, because it leads. node2 says no, because it has just heard from
-      node1. node3 has its own yes and needs only one more, so it takes **both** refusals to stop it.
+      node3 reconnects and immediately asks for pre-votes. node1 says no because it is the leader. node2 says no because
+      it has just heard from node1. node3 counts itself and needs only one more yes, so *both* nodes have to say no.
 
-      node3's log is behind, too. It was behind the first time as well. That did not help, because it took no vote to
-      depose node1.
+      node3's log is also behind, just as it was the first time. That did not protect node1 then, because deposing it
+      took no votes.
     mark: node3
     sources: ["dissertation §9.6"]
     do:
@@ -269,16 +272,16 @@ steps:
       node2: {state: follower, term: 5, votedFor: 1, leader: node1}
       node3: {state: precandidate, term: 5, votedFor: 1, votesGranted: [node3]}
     notes: |
-      There are two reasons to say no: a leader is alive, and the log is behind. Ask which of them still helps when
-      the log of the node that comes back is not behind.
+      There are two reasons to say no: the leader is alive, and the requester's log is behind. Ask which reason still
+      applies if the rejoining node's log is up to date.
     seconds: 30
 
-  - title: The leader finds it
+  - title: node3 rejoins quietly
     say: |
-      node1's next AppendEntries has the same term as node3, so node3 has no reason to refuse it. It stops asking,
-      follows again, and gets the entry that it missed.
+      node1's next AppendEntries carries the same term as node3's, so node3 recognizes node1 as the leader. It becomes a
+      follower again and receives the entry it missed.
 
-      node1 has led term {node1.term} all along. This time no client was turned away.
+      node1 has been the leader for term {node1.term} throughout. This time, no client request was rejected.
     sources: ["Raft §5.2, §5.3", "dissertation §9.6"]
     do:
       - heartbeat: node1
@@ -292,16 +295,16 @@ steps:
       node2: {state: follower, term: 5, log: [1, 5], commitIndex: 2, stateMachine: {x: 2}}
       node3: {state: follower, term: 5, log: [1, 5], commitIndex: 2, stateMachine: {x: 2}}
     notes: |
-      Ask the clients: what did they notice in the first half, and what in the second?
+      Ask what the clients noticed in the first half of the lesson, and what they noticed in the second.
     seconds: 25
 
   - title: When the leader is really gone
     say: |
-      The nodes must still elect a leader when they need one. node1 crashes. 150 ms later, neither of the others has
-      heard from a leader. So node3 says yes to node2, which then wins a real election, in term {node2.term}.
+      The cluster must still be able to elect a leader when it needs one. node1 crashes, and the followers hear nothing
+      for 150 ms. node3 therefore grants node2 a pre-vote, and node2 wins the real election for term {node2.term}.
 
-      PreVote costs one more round of messages before each election. In return, a node that a majority would refuse
-      does not start one.
+      PreVote adds one round trip to every election. In return, a node that a majority would turn down does not start
+      one.
     sources: ["dissertation §9.6", "Raft §5.2"]
     do:
       - crash: node1
@@ -321,22 +324,24 @@ steps:
       node2: {state: leader, term: 6, votedFor: 2}
       node3: {state: follower, term: 6, votedFor: 2}
     notes: |
-      Test every safeguard the other way round, too: do the nodes still elect a leader when they must? Note the 150 ms
-      that have to pass first.
+      Test every safeguard from the other side as well: can the nodes still elect a leader when they need to? Point out
+      the 150 ms that must pass first.
     seconds: 45
 
 recap: |
-  - A node that is cut off starts an election at every timeout, so its term climbs. When it comes back, that term
-    makes the leader step down.
-  - With **PreVote** a node first asks whether it could win. Nobody changes its term or its vote by asking or answering.
-  - Nodes say no while they hear from a leader. If a majority does, a node that comes back disturbs nobody.
-  - The price is one more round of messages before each election.
+  - An isolated node starts an election at every timeout, so its term climbs. When it rejoins, that term forces the
+    leader to step down.
+  - With **PreVote**, a node first checks whether it could win. Neither asking nor replying changes a node's term or
+    vote.
+  - Nodes deny pre-votes while they are hearing from a leader. If a majority does so, a rejoining node causes no
+    disruption.
+  - The cost is one extra round trip per election.
 try: |
-  - Restart node1 and let it catch up. Turn `pre_vote` off and isolate node1, fire its timer twice, and heal. Let the
-    leader send heartbeats. What does node1's return cost now?
-  - Turn `pre_vote` on, and elect a leader if there is none. Isolate the leader and write to it. Does it step down,
-    though nobody answers it? The next lesson adds the rule that it lacks.
-  - Restart every node that is down, mend all links, and let the leader send heartbeats. Then cut only the link from the
-    leader to one follower, and fire that follower's timer, with `pre_vote` on. Who says no to it, and why?
+  - Restart node1 and let it catch up. Turn `pre_vote` off, isolate node1, make it time out twice, and heal the links.
+    Have the leader send heartbeats. What does node1's return cost now?
+  - Turn `pre_vote` on, and elect a leader if there is none. Isolate the leader and send it a write. Does it step down
+    when it gets no replies? The next lesson adds the missing rule.
+  - Restart any crashed nodes, heal all links, and have the leader send heartbeats. With `pre_vote` on, cut only the
+    link from the leader to one follower, and make that follower time out. Which nodes deny it a pre-vote, and why?
 needs: [election, partition]
 next: [check-quorum, partial-connectivity]

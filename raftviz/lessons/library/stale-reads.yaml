@@ -1,8 +1,8 @@
-# Three ways to answer a read: at once, after a round of heartbeats, and by lease; and what each of them rests on.
+# Three ways to serve a read (from memory, with ReadIndex and under a lease), and what each one assumes.
 id: stale-reads
-title: Reads that are too old
-summary: A leader that was replaced without noticing answers a read; a round of heartbeats prevents that, or a lease and good clocks.
-goal: You can say why a leader may not simply answer a read, and how a round of heartbeats or a lease makes reads safe.
+title: Stale reads
+summary: A deposed leader serves an outdated value. A round of heartbeats prevents this, and so does a lease with good clocks.
+goal: You can explain why a leader cannot simply read from memory, and how a round of heartbeats or a lease makes reads safe.
 level: intermediate
 minutes: 11
 sources: ["Raft §8", "dissertation §6.4, §6.4.1"]
@@ -13,13 +13,13 @@ cluster:
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
   options: {noop_on_election: true}
 steps:
-  - title: One seat is free
+  - title: One seat left
     say: |
-      A theatre uses this cluster to store how many `seats` are free. node1 leads, and all nodes have stored the number:
-      **one**.
+      A theater uses this cluster to track how many `seats` are available. node1 is the leader, and every node has the
+      same count: one.
 
-      Many people want to know that number, and few want to change it. So reads should be fast. node1 has the value in
-      its memory. Why doesn't it just answer?
+      Many people check that number and few change it, so reads should be fast. node1 already has the value in memory.
+      Why not just return it?
     sources: ["dissertation §6.4"]
     panel: key-value
     do:
@@ -37,16 +37,16 @@ steps:
       node2: {state: follower, term: 1, log: [1, 1], commitIndex: 2, stateMachine: {seats: 1}}
       node3: {state: follower, term: 1, log: [1, 1], commitIndex: 2, stateMachine: {seats: 1}}
     notes: |
-      A read that goes through the log would be safe: append it, commit it, answer. But it costs as much as a write,
-      because a majority has to write to disk.
+      Sending a read through the log would be safe: append it, commit it, then reply. But it would cost as much as a
+      write, because a majority would have to write to disk.
     seconds: 30
 
   - title: The seat is sold elsewhere
     say: |
-      node1 is cut off. node2 wins term {node2.term}, and ann buys the seat there. She hears that it is done. From now
-      on, nobody should see a free seat.
+      node1 is cut off. node2 wins the election for term {node2.term}, and Ann buys the seat through node2. Her purchase
+      succeeds, so from now on no one should see an available seat.
 
-      But look at node1. It has heard nothing of this, and still believes that it leads, in term {node1.term}.
+      But node1 knows nothing about this. It is still in term {node1.term} and still thinks it is the leader.
     sources: ["Raft §5.2, §8"]
     mark: node1
     do:
@@ -64,41 +64,43 @@ steps:
       node2: {state: leader, term: 2, log: [1, 1, 2, 2], commitIndex: 4, stateMachine: {seats: 0}}
       node3: {state: follower, term: 2, log: [1, 1, 2, 2]}
     notes: |
-      Two leaders in two terms do not break any rule. Raft promises at most one leader in each term, and not one leader
-      at a time.
+      Two leaders in different terms do not violate any rule. Raft guarantees at most one leader per term, not one
+      leader at a time.
     seconds: 35
 
-  - title: May node1 answer?
+  - title: Can node1 serve the read?
     ask:
-      question: bob asks node1 how many seats are free. As far as node1 knows, it leads. May it answer from its memory?
+      question: Bob asks node1 how many seats are left. As far as node1 knows, it is the leader. Can it safely reply from memory?
       choices:
         - yes, a leader has every committed entry
-        - no, it must first check that it still leads
-        - yes, as long as it has heard of no newer term
-      answer: no, it must first check that it still leads
+        - no, it must confirm that it is still the leader
+        - yes, as long as it has not yet seen a higher term
+      answer: no, it must confirm that it is still the leader
       why: |
-        Since its election, another leader may have been elected and may have committed more. A leader that is cut off
-        does not hear of that.
+        Since node1's election, another leader may have been elected and committed more entries. A leader that is cut
+        off has no way of knowing.
       wrong:
         yes, a leader has every committed entry: |
-          You are thinking of Leader Completeness. It says that a leader has every entry that was committed in earlier
-          terms. It says nothing about later terms, and here node2 has committed more in term 2.
-        yes, as long as it has heard of no newer term: |
-          node1 has heard of none, and yet there is one. It is cut off, so the news cannot reach it. Silence does not
-          prove that nothing has happened.
+          You are thinking of Leader Completeness, which says that a leader has every entry committed in earlier terms.
+          It says nothing about later terms, and node2 has committed more entries in term 2.
+        "yes, as long as it has not yet seen a higher term": |
+          node1 has not seen a higher term, yet one exists. node1 is cut off, so the news cannot reach it. Silence does
+          not prove that nothing has happened.
     sources: ["Raft §8", "dissertation §6.4"]
     mark: node1
     notes: |
-      It is a true sentence of the paper that a leader has every committed entry. Ask what it is about: a leader's log
-      at its election, and the terms before.
+      The paper does say that a leader has every committed entry. Ask what that statement covers: the leader's log when
+      it is elected, and the entries committed in earlier terms.
     seconds: 35
 
-  - title: A seat that is gone
+  - title: The seat is already taken
     say: |
-      Suppose that node1 answers anyway. bob asks, and node1 says at once: **1**. bob goes to the theatre and finds
-      somebody in his seat.
+      Suppose node1 replies anyway and tells Bob that 1 seat is left. Bob goes to the theater and finds Ann sitting in
+      it. A read that misses an earlier, completed write is a **stale read**.
 
-      What ann and bob were told cannot both be true. The seat was sold before bob asked.
+      Clients expect each operation to take effect at a single instant between its request and its reply, as if there
+      were only one copy of the data. This guarantee is called **linearizability**. Bob's read violates it, because the
+      seat was sold before he asked.
     sources: ["dissertation §6.4"]
     mark: node1
     do:
@@ -113,22 +115,22 @@ steps:
       node1: {state: leader, term: 1, stateMachine: {seats: 1}}
     differs:
       document: |
-        (The document is the short text on Raft that this course follows.) On followers that adopt a newer term, it
-        says: “This is the fundamental mechanism that prevents stale leaders from causing inconsistencies.”
+        Nodes reject messages from older terms, so a stale leader cannot do any harm.
       paper: |
-        This mechanism stops what an old leader **writes**, because other nodes refuse it. But an old leader that is cut
-        off does not hear of the newer term. Its reads need another safeguard (§8; dissertation §6.4).
+        Terms stop a stale leader's writes, because a write needs other nodes to accept it. A read from memory involves
+        no other node, so a leader that is cut off can still return old data. Reads need their own safeguard (§8;
+        dissertation §6.4).
     notes: |
-      This read was asked for as `mode: local`, which promises nothing. Many stores offer such reads for people who can
-      live with an old value. That is fine for a news page, but not for a ticket office.
+      This read uses `mode: local`, which makes no guarantee of freshness. Many data stores offer such reads to
+      applications that can tolerate stale values. That is fine for a news page, but not for a box office.
     seconds: 35
 
-  - title: First ask, then answer
+  - title: Check first, then reply
     say: |
-      bob asks again, and this time he wants a value that is right. node1 notes its commitIndex and sends a round of
-      **heartbeats**. They ask: am I still your leader? node1 will answer bob only when a majority has said yes.
+      Bob tries again, and this time he asks for a linearizable read. node1 records its commitIndex and sends a round of
+      heartbeats to check that it is still the leader. It will reply to Bob only after a majority has acknowledged them.
 
-      No node hears it, so bob gets no answer. That is a pity, but it is not wrong.
+      The heartbeats never arrive, so Bob gets no reply. That is inconvenient, but it is not incorrect.
     sources: ["dissertation §6.4, steps 2 and 3"]
     mark: node1
     do:
@@ -143,17 +145,18 @@ steps:
         - {kind: message_dropped, type: AppendEntries, from: node1, to: node3, why: cut}
       node1: {state: leader, term: 1}
     notes: |
-      The dissertation calls the noted commitIndex the readIndex. The round has to begin after the request has come in.
-      Answers to an earlier heartbeat prove nothing about now.
+      The dissertation calls the recorded commitIndex the readIndex. The round must start after the request arrives.
+      Replies to an earlier heartbeat prove nothing about the present.
     seconds: 35
 
-  - title: Found out
+  - title: node1 finds out
     say: |
-      The links are mended. The others refuse node1's heartbeat and tell it about term {node2.term}. It steps down and
-      sends bob away, and he asks node2.
+      The links heal. The other nodes reject node1's heartbeat and report term {node2.term}. node1 steps down and
+      rejects Bob's read, so he tries node2.
 
-      node2 does the same: it notes commitIndex {node2.commitIndex}, sends one round, and a majority says yes. bob reads
-      **{node2.stateMachine.seats}**. Such a read needs one round of messages, and no write to disk.
+      node2 follows the same procedure. It records commitIndex {node2.commitIndex}, sends a round of heartbeats and
+      hears back from a majority. Bob reads {node2.stateMachine.seats}. This read costs one round trip and no disk
+      writes.
     sources: ["dissertation §6.4, steps 2 to 4"]
     mark: node2
     do:
@@ -174,37 +177,37 @@ steps:
       node2: {state: leader, term: 2, log: [1, 1, 2, 2], commitIndex: 4}
       node3: {state: follower, term: 2, log: [1, 1, 2, 2], commitIndex: 4}
     notes: |
-      Several reads can share one round. That keeps the cost low when there are many.
+      Several reads can share one round of heartbeats, which keeps the cost low under heavy load.
     seconds: 40
 
   - title: What does a new leader know?
     predict:
       question: |
-        ann gives the seat back, so seats is 1 again. node2 commits that, answers ann, and crashes at once. node3 has
-        stored the entry and wins the election. What is in its state machine at that moment?
+        Ann returns her ticket, so seats is 1 again. node2 commits the write, replies to Ann and immediately crashes.
+        node3 has stored the entry and wins the election. What is in its state machine at that moment?
       field: node3.stateMachine
       after: [{write: {key: seats, value: 1, to: node2, client: ann}}, {advance: 24}, {crash: node2}, {timeout: node3}, {advance: 24}]
       choices: ["{seats: 0}", "{seats: 1}"]
       why: |
-        node3 has the entry in its log, but does not know yet that it is committed. A new leader finds that out only
-        when it has committed an entry of its own term.
+        node3 has the entry in its log but does not yet know that it is committed. A new leader finds out only after it
+        commits an entry from its own term.
       wrong:
         "{seats: 1}": |
-          The new value is in node3's log, so you expect it in the store as well. But a node applies only what it knows
-          to be committed, and node2 crashed before it could tell node3.
+          The new value is in node3's log, so you might expect it in the state machine as well. But a node applies only
+          entries that it knows are committed, and node2 crashed before it could tell node3.
     sources: ["dissertation §6.4, step 1"]
     mark: node3
     notes: |
-      A round of heartbeats would succeed here, because node3 does lead. And still its value is too old.
+      A round of heartbeats would succeed here, because node3 really is the leader. Even so, its value is stale.
     seconds: 40
 
   - title: The first read of a term
     say: |
-      This is what happens. node3 leads term {node3.term}, and its store still says **{node3.stateMachine.seats}**,
-      although ann was told 1. Just now, bob asks.
+      node3 is now the leader for term {node3.term}. Its state machine still says {node3.stateMachine.seats}, even
+      though Ann's write of 1 has completed. At this moment, Bob sends a read.
 
-      node3 has appended a blank entry of its own term. It waits until that is committed, and bob has to wait too. This
-      is the first of the rules for reads in Raft.
+      node3 has appended a no-op entry from its own term, and it makes Bob wait until that entry is committed. This is
+      Raft's first rule for reads.
     sources: ["dissertation §6.4, step 1", "Raft §8"]
     mark: node3 6
     do:
@@ -223,22 +226,25 @@ steps:
       node3: {state: leader, term: 3, log: [1, 1, 2, 2, 2, 3], commitIndex: 4, stateMachine: {seats: 0}}
     differs:
       document: |
-        “If a new leader is elected, it will have at least one entry from the committed log of the previous leader
-        because it needed a majority to commit it in the first place.”
+        A new leader has every committed entry, so it can serve reads as soon as it is elected.
       paper: |
-        A new leader has **all** committed entries (Leader Completeness, §5.4). What it does not know is which of its
-        entries are committed.
+        It does have every committed entry (Leader Completeness, §5.4), but it may not know which of its entries are
+        committed. Its state machine can lag behind until it commits an entry from its own term.
     notes: |
-      Without `noop_on_election`, the read would wait until some client writes.
+      Without `noop_on_election`, the read would have to wait for the next client write.
     seconds: 35
 
-  - title: Four conditions, one answer
+  - title: Four conditions for a safe read
     say: |
-      The blank entry is committed. So node3 now knows that ann's entry is committed too, and applies it. Then comes the
-      round of heartbeats, and then the answer: bob reads **{node3.stateMachine.seats}**.
+      The no-op entry is committed, so node3 knows that Ann's entry is committed and applies it. After a round of
+      heartbeats, Bob reads {node3.stateMachine.seats}.
 
-      So there are four conditions. An entry of my term is committed. I have noted my commitIndex. A majority confirms
-      that I lead. I have applied my log up to that index. Implementations call this **ReadIndex**.
+      This procedure is known as **ReadIndex**. Before it replies, the leader must:
+
+      1. Commit an entry from its own term.
+      2. Record its commitIndex.
+      3. Confirm with a majority that it is still the leader.
+      4. Apply its log up to the recorded index.
     sources: ["dissertation §6.4, steps 1 to 4"]
     mark: [node3 5, node3 6]
     do:
@@ -257,16 +263,16 @@ steps:
         - {kind: client_reply, node: node3, client: bob, outcome: ok, value: 1, why: read_index}
       node3: {state: leader, term: 3, commitIndex: 6, stateMachine: {seats: 1}}
     notes: |
-      Let the class write down the four conditions.
+      Have the class write down the four conditions.
     seconds: 35
 
   - title: A lease
     say: |
-      Can a leader do without the round? Suppose that all followers promise: for 150 ms after we hear from a leader, we
-      vote for no other node. Then a leader that has just heard from a majority can answer reads alone, for almost that
-      long. That is a **lease**.
+      Can the leader skip the round trip? Suppose that followers refuse to vote for 150 ms after hearing from the
+      leader. A leader that has just heard back from a majority can then serve reads on its own for almost that long.
+      This time-limited right is called a **lease**.
 
-      bob asks, and gets his answer at once. No message was needed.
+      Bob's read returns immediately, without any messages between nodes.
     sources: ["dissertation §6.4.1, §4.2.3"]
     mark: node3
     do:
@@ -282,40 +288,41 @@ steps:
         - {kind: client_reply, node: node3, client: bob, outcome: ok, value: 1, why: lease}
       node3: {state: leader, term: 3, lease: true}
     notes: |
-      The lease counts from the moment when the heartbeat was **sent**, and not from the answer. The follower may have
-      started to count at once. Here it lasts 135 ms, nine tenths of the promise, because clocks may differ a little.
+      The lease starts when the heartbeat is *sent*, not when the reply arrives, because a follower may have started
+      counting right away. Here the lease lasts 135 ms, or 90% of the followers' 150 ms, to allow for small differences
+      in clock speed.
     seconds: 35
 
-  - title: Could another one be elected?
+  - title: Can another node be elected?
     predict:
-      question: Next, node3 sends one more round of heartbeats, and is then cut off. node2's timer runs out at once, and it asks node1 for its vote. What becomes of node2?
+      question: node3 sends one more round of heartbeats and is then cut off. node2 times out immediately and asks node1 for its vote. What state does node2 end up in?
       field: node2.state
       after: [{heartbeat: node3}, {advance: 24}, {isolate: node3}, {timeout: node2}, {advance: 24}]
       choices: [leader, candidate, follower]
       why: |
-        node1 heard from its leader less than 150 ms ago, so it ignores the request. Implementations call this leader
-        stickiness. While the lease lasts, no other node can win, so no other node can commit anything.
+        node1 heard from the leader less than 150 ms ago, so it ignores the request. This is leader stickiness. While
+        the lease lasts, no other node can win an election, so no other node can commit anything.
       wrong:
         leader: |
-          node2 needs only one more vote, and its log is good enough. By Figure 2 alone, node1 would say yes. But here
-          node1 keeps its promise: it has just heard from a leader, so it does not vote.
+          node2 needs only one more vote, and its log is up to date. Under Figure 2 alone, node1 would grant that vote.
+          But here node1 has just heard from the leader, so it ignores the request.
         follower: |
-          You expect node2 to give up when it gets no vote. But a candidate stays a candidate until it wins, hears from
-          a leader, or learns of a newer term.
+          You might expect node2 to give up when it gets no votes. But a candidate remains a candidate until it wins,
+          hears from a leader or sees a higher term.
     sources: ["dissertation §4.2.3, §6.4.1"]
     mark: [node1, node2]
     notes: |
-      A lease is a promise of the followers. Without stickiness there is no promise, so raftviz does not let you turn on
-      leases.
+      A lease depends on the followers withholding their votes. That is why raftviz does not allow leases without leader
+      stickiness.
     seconds: 35
 
-  - title: The lease runs out first
+  - title: The lease expires first
     say: |
-      node3 is cut off, but it still has its lease. So bob gets **1** from it, and that is right: nobody can have sold
-      the seat.
+      node3 is cut off, but its lease is still valid. It tells Bob that 1 seat is left, which is correct: no other node
+      could have sold it.
 
-      150 ms later, the lease has ended. bob asks again, and node3 does not answer. Only now does node1 vote for node2,
-      which leads term {node2.term}. ann buys the seat there.
+      After 150 ms, the lease has expired. Bob asks again, and node3 does not reply. Only now does node1 vote for node2,
+      which becomes the leader for term {node2.term}. Ann buys the seat through node2.
     sources: ["dissertation §6.4.1"]
     mark: node3
     do:
@@ -341,17 +348,18 @@ steps:
       node2: {state: leader, term: 4, stateMachine: {seats: 0}}
       node3: {state: leader, term: 3, lease: false, stateMachine: {seats: 1}}
     notes: |
-      bob's second question has to wait, because node3 goes back to a round of heartbeats and reaches nobody. What
-      matters is the order: the lease ends before another leader can be elected.
+      Bob's second read has to wait, because node3 falls back on a round of heartbeats and cannot reach anyone. The
+      order is what matters: the lease expires before another leader can be elected.
     seconds: 40
 
-  - title: A clock that is too slow
+  - title: A slow clock
     say: |
-      The links are mended, node2 leads, and ann gives the seat back. Then node2's **clock** slows down to a tenth of
-      its speed, and node2 is cut off. After 150 ms, node1 is elected, and ann buys the seat.
+      The links heal, and Ann returns her ticket. Then the leader, node2, is cut off, and its clock runs at a tenth of
+      normal speed. Such a difference in clock rates is called **clock drift**. After 150 ms, node1 is elected and Ann
+      buys the seat.
 
-      On node2's clock, only 15 of these 150 ms have passed. So node2 still trusts its lease and tells bob **1**, but
-      the seat is sold. A lease is only as good as the clocks.
+      By node2's clock, only 15 of those 150 ms have passed. node2 still trusts its lease and tells Bob that 1 seat is
+      left. That is a stale read. A lease is only as good as the clocks.
     sources: ["dissertation §6.4.1"]
     mark: node2
     do:
@@ -386,24 +394,23 @@ steps:
       node2: {state: leader, term: 4, votedFor: 2, log: [1, 1, 2, 2, 2, 3, 4, 4, 4], commitIndex: 9, stateMachine: {seats: 1}, lease: true, clock: 0.1}
       node3: {state: follower, term: 5, votedFor: 1, log: [1, 1, 2, 2, 2, 3, 4, 4, 4, 5, 5], commitIndex: 10}
     notes: |
-      Systems with leases assume that clocks differ by no more than a certain bound, and shorten the lease by that much.
-      If clocks differ more, a read can return an old value, and no server notices. A round of heartbeats needs no
-      clock.
+      Systems that use leases assume a bound on clock drift and shorten the lease accordingly. If the drift exceeds that
+      bound, a read can return a stale value without any node noticing. ReadIndex does not depend on clocks.
     seconds: 50
 
 recap: |
-  - A leader may have been replaced without noticing. If it answers reads from memory, the values may be **too old**.
-  - With **ReadIndex**, it answers only when four things hold: an entry of its own term is committed, it has noted its
-    commitIndex, a majority has confirmed that it leads, and it has applied its log up to the noted index.
-  - A **lease** saves the round of heartbeats: followers promise not to vote for another node for a while. It depends on
-    clocks.
-  - A node that cannot be sure does not answer. No answer is better than a wrong one.
+  - A leader can be replaced without noticing. If it serves reads from memory, it can return **stale reads**, which
+    violate **linearizability**.
+  - With **ReadIndex**, the leader first commits an entry from its own term. For each read, it records its commitIndex,
+    confirms its leadership with a majority and applies its log up to that index.
+  - A **lease** avoids the round of heartbeats, because followers withhold their votes for a while. It is safe only if
+    clock drift is bounded.
+  - A node that cannot be sure does not reply. It is better to give no answer than a wrong one.
 try: |
-  - Let bob read from a follower with `mode: local`, before and after a heartbeat. How old can the value be?
-  - Set the option `read_mode` back to linearizable, and read from node2 while it is cut off. Does its slow clock still
-    matter?
-  - Set `read_mode` to lease and node2's clock right, mend the links, and let node3's clock run ten times too fast. Then
-    let node1 renew its lease with a heartbeat, cut it off, and let node2's timer run out. What does node3's early vote
-    do to the lease?
+  - Have Bob read from a follower with `mode: local`, before and after a heartbeat. How stale can the value be?
+  - Set `read_mode` back to linearizable, and read from node2 while it is cut off. Does its slow clock still matter?
+  - Set `read_mode` to lease, reset node2's clock rate and heal the links. Make node3's clock run ten times too fast.
+    Renew node1's lease with a heartbeat, isolate node1, and make node2 time out. What does node3's early vote do to the
+    lease?
 needs: [the-client]
 next: [own-write, frozen-leader, check-quorum]

@@ -1,8 +1,8 @@
-# The same mishap twice: no answer comes and the client asks again, first without sessions, then with them.
+# A client gets no reply and retries. The same failure runs twice: first without sessions, then with them.
 id: the-client
-title: The client asks again
-summary: A client gets no answer and asks again, and its command is executed twice; numbers on commands prevent that.
-goal: You can say why a command that is sent again may be executed twice, and how a session makes sure that it happens once.
+title: Client retries
+summary: A client gets no reply and retries, so its command is executed twice. Serial numbers on commands prevent this.
+goal: You can explain why a retried command may be executed twice, and how a client session makes it take effect only once.
 level: intermediate
 minutes: 10
 sources: ["Raft §8", "dissertation §6.2, §6.3, §6.4"]
@@ -13,12 +13,12 @@ cluster:
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
   options: {noop_on_election: true}
 steps:
-  - title: ann asks the wrong node
+  - title: Ann contacts the wrong node
     say: |
-      node1 leads. The cluster stores one thing for ann and bob: whether the `door` is open.
+      node1 is the leader. The cluster stores a single value for Ann and Bob: whether the `door` is open or closed.
 
-      ann wants it closed, and asks **node3**. A client does not know which node leads, so it tries one. node3 writes
-      nothing. It refuses, and names the leader that it knows.
+      Ann wants to close it. She does not know which node is the leader, so she tries node3. node3 appends nothing. It
+      rejects the request and redirects her to the leader it knows about.
     sources: ["Raft §8", "dissertation §6.2"]
     mark: node3
     do:
@@ -32,16 +32,16 @@ steps:
       node1: {state: leader, term: 1, log: [1], commitIndex: 1}
       node3: {state: follower, term: 1, log: [1], leader: node1}
     notes: |
-      The entry at index 1 is blank. This cluster uses `noop_on_election`: a new leader first appends a blank entry of
-      its own term, so that it can commit the entries before it. That will matter in a moment.
+      Index 1 holds a no-op entry. This cluster uses `noop_on_election`: a new leader starts by appending a no-op entry
+      from its own term, so that it can commit all earlier entries. This will matter in a moment.
     seconds: 35
 
-  - title: She goes where she is sent
+  - title: Ann follows the redirect
     say: |
-      ann sends the same request to node1. node1 appends it, a majority stores it, and node1 commits and applies it.
-      Only then does ann hear that it is done. The door is {node1.stateMachine.door}.
+      Ann sends the same request to node1. node1 appends it, replicates it to a majority, commits it and applies it.
+      Only then does Ann get a reply. The door is {node1.stateMachine.door}.
 
-      As long as nothing breaks, that is all there is to it.
+      As long as nothing fails, that is all there is to it.
     sources: ["Raft §8", "Figure 2: Leaders 2"]
     mark: node1
     do:
@@ -57,16 +57,16 @@ steps:
       node2: {log: [1, 1], commitIndex: 2, stateMachine: {door: closed}}
       node3: {log: [1, 1], commitIndex: 2, stateMachine: {door: closed}}
     notes: |
-      In some systems, the follower passes the request on to the leader. The dissertation names both ways, and
-      recommends sending the client there (§6.2).
+      In some systems, the follower forwards the request to the leader. The dissertation describes both options and
+      recommends redirecting the client (§6.2).
     seconds: 25
 
-  - title: No answer
+  - title: No reply
     say: |
-      ann wants the door open. node1 appends that at index 3. node2 stores it, but the message to node3 is lost. Before
-      node2's answer is back, node1 **crashes**, and ann's connection breaks.
+      Now Ann wants to open the door. node1 appends her command at index 3. node2 stores it, but the message to node3 is
+      lost. Before node2's acknowledgment arrives, node1 crashes and Ann's connection drops.
 
-      Look at index 3 of node2. You can see it, but ann cannot.
+      Look at index 3 in node2's log. You can see the entry, but Ann cannot.
     sources: ["Raft §8", "dissertation §6.3"]
     mark: node2 3
     do:
@@ -83,40 +83,40 @@ steps:
       node2: {log: [1, 1, 1], commitIndex: 2, stateMachine: {door: closed}}
       node3: {log: [1, 1], commitIndex: 2}
     notes: |
-      Cover the screen and let the class be ann. What do you know? That you sent something, and nothing else. In the
-      paper's example the leader crashes just after it has committed the entry. To ann, that looks the same.
+      Cover the screen and have the class play Ann. What do they know? Only that they sent a request. In the paper's
+      example, the leader crashes just after committing the entry. Ann cannot tell the two cases apart.
     seconds: 35
 
-  - title: What does ann know?
+  - title: What does Ann know?
     ask:
-      question: ann gets no answer. What does that tell her about her request?
+      question: Ann gets no reply. What does that tell her about her request?
       choices:
-        - it failed, or she would have an answer
-        - it will happen, as the leader took it
-        - nothing, it may happen or may not
-      answer: nothing, it may happen or may not
+        - it failed, or she would have had a reply
+        - it will succeed, because the leader accepted it
+        - nothing, it may or may not take effect
+      answer: nothing, it may or may not take effect
       why: |
-        The entry may be on a majority, on one disk, or nowhere, and ann cannot see which. It is sure to
-        survive only if a majority has it. So no answer means unknown.
+        The entry could be on a majority, on a single disk or nowhere at all, and Ann cannot tell which. It is
+        guaranteed to survive only if it was committed. No reply means that the outcome is unknown.
       wrong:
-        it failed, or she would have an answer: |
-          Most programs treat a time-out as a failure, and so do most people. But node2 has already stored ann's entry.
-          The next leader may still commit it.
-        it will happen, as the leader took it: |
-          The leader did take it, but that alone promises nothing. If only node1 had stored the entry, the next leader
-          might not have it, and could put another one in its place.
+        "it failed, or she would have had a reply": |
+          Most programs treat a timeout as a failure, and so do most people. But node2 has already stored Ann's entry,
+          and the next leader may still commit it.
+        "it will succeed, because the leader accepted it": |
+          The leader did accept it, but that alone guarantees nothing. If only node1 had stored the entry, the next
+          leader might not have it and could overwrite it.
     sources: ["dissertation §6.3"]
     notes: |
-      Programs that treat a time-out as a failure charge some customers twice.
+      Programs that treat a timeout as a failure end up charging some customers twice.
     seconds: 30
 
-  - title: It was carried out
+  - title: The write took effect
     say: |
-      node2's log is more up to date than node3's, so node3 votes for it, and it leads term {node2.term}. It appends a
-      blank entry and commits that, and with it everything before it. ann's entry is committed too, and the door is
-      **{node2.stateMachine.door}**.
+      node2's log is more up to date than node3's, so node3 votes for it. node2 becomes the leader for term {node2.term}
+      and commits a no-op entry. That commits all earlier entries, including Ann's, so the door is
+      {node2.stateMachine.door}.
 
-      ann does not hear about it. The node that she asked is down.
+      Ann does not find out, because the node she contacted is down.
     sources: ["Raft §5.4.2, §8"]
     mark: [node2 3, node3 3]
     do:
@@ -136,17 +136,18 @@ steps:
       node2: {state: leader, term: 2, log: [1, 1, 1, 2], commitIndex: 4, stateMachine: {door: open}}
       node3: {log: [1, 1, 1, 2], commitIndex: 4, stateMachine: {door: open}}
     notes: |
-      Could node3 have won instead, without the entry? No: node2 would not have voted for it, and one vote of three is
-      no majority. If only node1 had stored the entry, it would be lost by now, with another one committed at index 3.
-      ann gets no answer in either case.
+      Could node3 have won instead, without the entry? No. node2 would have denied its vote, and one vote out of three
+      is not a majority. If only node1 had stored the entry, it would now be lost, and a different entry would be
+      committed at index 3. Ann gets no reply either way.
     seconds: 35
 
-  - title: bob looks, and closes the door
+  - title: Bob closes the door
     say: |
-      bob asks node2, and the door is open. So he closes it, and hears that it is done. Anyone who reads the door now gets
-      **{node2.stateMachine.door}**.
+      Bob reads from node2 and sees that the door is open. He closes it, and his write succeeds. Anyone who reads `door`
+      now gets {node2.stateMachine.door}.
 
-      ann is still waiting. She decides to send her request again.
+      Ann is still waiting, so she decides to retry. Resending a request until a reply arrives gives **at-least-once**
+      semantics: the command is executed, but possibly more than once.
     sources: ["dissertation §6.3, §6.4"]
     panel: key-value
     do:
@@ -167,36 +168,37 @@ steps:
       node2: {log: [1, 1, 1, 2, 2], commitIndex: 5, stateMachine: {door: closed}}
       node3: {log: [1, 1, 1, 2, 2], commitIndex: 5, stateMachine: {door: closed}}
     notes: |
-      Keep the order on the board: ann opens, bob sees it, bob closes. This order is settled now, because bob has seen it.
+      Write the order on the board: Ann opens the door, Bob sees it open, Bob closes it. This order is now fixed,
+      because Bob has observed it.
     seconds: 30
 
-  - title: Once more
+  - title: Ann retries
     predict:
-      question: ann sends node2 the same request as before, to open the door. This time nothing goes wrong. What does node2 store then?
+      question: Ann resends her request to open the door, this time to node2. Nothing goes wrong. What is in node2's state machine afterward?
       field: node2.stateMachine
       after: [{retry: {client: ann, to: node2}}, {settle: true}]
       choices: ["{door: open}", "{door: closed}"]
       why: |
-        To node2, this is a command like any other. It becomes a new entry, which is committed and applied. Nothing says
-        that the same request was already carried out, before bob's.
+        To node2, this is a command like any other. It becomes a new entry, which is committed and applied. Nothing
+        indicates that the same request was already executed before Bob's.
       wrong:
         "{door: closed}": |
-          You expect node2 to notice that this is the old request. But how could it? The entry says what to do, and not
-          who asked for it or when. The rest of this lesson is about that.
+          You might expect node2 to recognize the old request. But how could it? An entry records what to do, not who
+          asked for it or when. The rest of this lesson fixes that.
     sources: ["dissertation §6.3"]
     mark: node2
     notes: |
-      Ask those who chose closed how node2 could know. That question leads to the rest of the lesson.
+      Ask the students who chose "closed" how node2 could know. That question motivates the rest of the lesson.
     seconds: 30
 
   - title: Executed twice
     say: |
-      Now ann has her answer: done. But her one request is in the log **twice**, at index 3 and at index 6. The second
-      time, it undid what bob had done.
+      Ann finally gets her reply. But her one request is in the log twice, at indexes 3 and 6, and the duplicate has
+      undone Bob's write. Bob finds the door open again, which is impossible if each request takes effect once. We say
+      that this history is not linearizable.
 
-      bob looks again, and the door is open. But ann wanted one opening, and bob had seen that one before he closed the
-      door. If each request took effect just once, he could not see this now. Such a history is called **not
-      linearizable**.
+      A command is **idempotent** if executing it twice in a row has the same effect as executing it once. Opening the
+      door is idempotent, but even that is not enough when another write comes in between.
     sources: ["dissertation §6.3"]
     focus: logs
     mark: [node2 3, node2 6]
@@ -220,19 +222,19 @@ steps:
         - {kind: checked, ok: false}
       node2: {log: [1, 1, 1, 2, 2, 2], commitIndex: 6, stateMachine: {door: open}}
     notes: |
-      No order of one opening and one closing explains what bob saw. Let the class try. Raft did nothing wrong: all logs
-      agree, and all entries are committed. The mistake is where commands come in. With money instead of a door, this is
-      a payment made twice.
+      No ordering of one open and one close explains what Bob saw. Have the class look for one. Raft did nothing wrong:
+      the logs agree, and every entry is committed. The bug is in how commands enter the log. Replace the door with a
+      bank account, and you have a double payment. The next lesson defines linearizability.
     seconds: 45
 
-  - title: Commands get numbers
+  - title: Commands get serial numbers
     say: |
-      We turn on `client_sessions`. Now each entry says which client sent the command, and gives the command a
-      **number**. When a client sends a command again, it keeps its number.
+      We turn on `client_sessions`. Each entry now records which client sent the command, along with a serial number. A
+      retry carries the same number as the original.
 
-      Every node remembers each client's latest number and the answer to it. This record is called a **session**, and it
-      is part of the state machine. ann closes the door with her command number {node2.sessions.ann}, and all nodes note
-      that.
+      Every node remembers each client's latest serial number and the response to that command. This record is called a
+      **client session**, and it is part of the state machine. Ann closes the door with command number
+      {node2.sessions.ann}, and every node records it.
     sources: ["Raft §8", "dissertation §6.3"]
     do:
       - restart: node1
@@ -249,16 +251,16 @@ steps:
       node2: {log: [1, 1, 1, 2, 2, 2, 2], sessions: {ann: 3}, stateMachine: {door: closed}}
       node3: {log: [1, 1, 1, 2, 2, 2, 2], sessions: {ann: 3}, stateMachine: {door: closed}}
     notes: |
-      In the dissertation, a client first registers and gets an id (RegisterClient). Sessions expire by a rule that all
-      nodes apply in the same way. Here a client's name is its id, and sessions do not expire.
+      In the dissertation, a client first registers to get an ID (RegisterClient), and sessions expire under a
+      deterministic rule that every node applies. In raftviz, a client's name is its ID, and sessions never expire.
     seconds: 45
 
-  - title: The same mishap
+  - title: The same failure again
     say: |
-      The same accident again. ann opens the door, and node3 stores the entry. The leader, **node2, crashes** before it
-      can answer. node3 leads term {node3.term} and commits the entry. bob sees the door open and closes it.
+      We repeat the experiment. Ann opens the door, and node3 stores the entry. The leader, node2, crashes before it can
+      reply. node3 becomes the leader for term {node3.term} and commits the entry. Bob sees the door open and closes it.
 
-      bob's entry is at index 10, and the door is {node3.stateMachine.door}. Now ann is about to ask again.
+      Bob's entry is at index 10, and the door is {node3.stateMachine.door}. Ann is about to retry.
     sources: ["Raft §8", "dissertation §6.3"]
     mark: node3 10
     do:
@@ -284,43 +286,42 @@ steps:
       node2: {crashed: true}
       node3: {state: leader, term: 3, log: [1, 1, 1, 2, 2, 2, 2, 2, 3, 3], commitIndex: 10, stateMachine: {door: closed}, sessions: {ann: 4, bob: 5}}
     notes: |
-      Let the class say each line before it happens. It is the same story as before.
+      Have the class call out each event before it happens. The story is the same as before.
     seconds: 35
 
-  - title: Who can know?
+  - title: Can the new leader tell?
     ask:
       question: |
-        ann sends her request to node3. The first time, she sent it to node2. Can node3 know that it was already
+        Ann originally sent her request to node2. Now she resends it to node3. Can node3 tell that it has already been
         executed?
       choices:
-        - no, only node2 knows of it, and node2 is down
-        - yes, it applied the entry and noted its number
-        - only if node2 told it so before the crash
-      answer: yes, it applied the entry and noted its number
+        - no, only node2 knows about it, and node2 is down
+        - yes, it applied the entry and recorded its number
+        - only if node2 sent it a separate notice before crashing
+      answer: yes, it applied the entry and recorded its number
       why: |
-        All nodes apply the same log, so all nodes have the same sessions. ann's name and her number are in the entry
-        itself.
+        Every node applies the same log, so every node builds the same sessions. Ann's name and serial number are in the
+        entry itself.
       wrong:
-        no, only node2 knows of it, and node2 is down: |
-          That would be true if the leader kept its list of clients only in its own memory. Then the list would be lost
-          just when it is needed. But here, the number is in the log.
-        only if node2 told it so before the crash: |
-          It takes no extra message. The entry that node3 stored already contains ann's name and her number, and node3
-          has applied it.
+        "no, only node2 knows about it, and node2 is down": |
+          That would be true if the leader tracked clients only in its own memory. The table would then be lost exactly
+          when it was needed. But here the serial number is in the log.
+        only if node2 sent it a separate notice before crashing: |
+          No extra message is needed. The entry already contains Ann's name and serial number, and node3 has applied it.
     sources: ["dissertation §6.3"]
     mark: node3
     notes: |
-      Most people first think of a table in the leader's memory. That helps when an answer is lost or late, or when the
-      network delivers a request twice. It does not help after a crash, because the next leader does not have the table.
+      Most people first think of a table in the leader's memory. That handles a lost or late reply, or a request that
+      the network delivers twice. It does not handle a crash, because the next leader does not have the table.
     seconds: 35
 
   - title: Executed once
     say: |
-      node3 looks up ann's session: number {node3.sessions.ann} is done already. So it appends **nothing**, and gives
-      her the answer that is noted there.
+      node3 checks Ann's session and finds that command {node3.sessions.ann} has already been executed. It appends
+      nothing and returns the saved response. Filtering out repeated requests like this is called **deduplication**.
 
-      bob looks, and the door is as he left it: {node3.stateMachine.door}. ann's request was carried out once, before
-      bob's.
+      Bob finds the door as he left it: {node3.stateMachine.door}. Ann's command took effect once, before Bob's.
+      Together, retries and deduplication give **exactly-once** semantics.
     sources: ["Raft §8", "dissertation §6.3"]
     mark: node3
     do:
@@ -337,18 +338,18 @@ steps:
         - {kind: client_reply, client: bob, outcome: ok, value: closed}
       node3: {log: [1, 1, 1, 2, 2, 2, 2, 2, 3, 3], commitIndex: 10, stateMachine: {door: closed}}
     notes: |
-      ann hears "open", although the door is closed by now. That is right: it is the answer to her command, from the
-      time when it was executed.
+      Ann's reply says "open", even though the door is now closed. That is correct: it is the result her command had
+      when it was executed.
     seconds: 35
 
-  - title: Twice in the log, and still once
+  - title: Logged twice, executed once
     say: |
-      One more case. ann writes again, node1 stores the entry, and node3 crashes. node1 is elected, and ann asks it
-      **before** it has applied her entry. Its session does not know the number yet, so node1 appends the command a
-      second time.
+      There is one more case. Ann writes again, node1 stores the entry, and node3 crashes. node1 is elected, and Ann's
+      retry reaches it *before* it has applied her entry. Her session does not show the new serial number yet, so node1
+      appends the command a second time.
 
-      Both entries are committed, but only the first is executed. When the second one's turn comes, the session knows
-      its number.
+      Both entries are committed, but only the first is executed. By the time the second is applied, its number is in
+      the session, so it is skipped.
     sources: ["dissertation §6.3"]
     focus: logs
     mark: [node1 11, node1 13]
@@ -385,23 +386,24 @@ steps:
       node2: {state: follower, term: 4, votedFor: 1, log: [1, 1, 1, 2, 2, 2, 2, 2, 3, 3, 3, 4, 4], commitIndex: 13, stateMachine: {door: open}, sessions: {ann: 5, bob: 5}}
       node3: {state: follower, term: 4, votedFor: null, log: [1, 1, 1, 2, 2, 2, 2, 2, 3, 3, 3, 4, 4], commitIndex: 13, stateMachine: {door: open}, sessions: {ann: 5, bob: 5}}
     notes: |
-      So there are two places to check. Checking when the command comes in saves an entry. Checking when it is applied
-      makes the result right.
+      There are two places to check for duplicates. Checking when a request arrives saves a log entry. Checking when an
+      entry is applied is what guarantees correctness.
     seconds: 45
 
 recap: |
-  - A node that does not lead refuses a request, and names the leader that it knows. The client goes there.
-  - No answer means **unknown**: the command may be carried out or not.
-  - So a client asks again. Without further care, its command may be executed **twice**.
-  - With **sessions**, each command has a number. Every node keeps each client's latest number and answer in its state
-    machine. When a number comes again, the node gives the answer it kept and does not execute the command.
+  - A node that is not the leader rejects a request and redirects the client to the leader it knows about.
+  - No reply means that the outcome is unknown: the command may or may not have been executed.
+  - Retrying gives **at-least-once** semantics, so a command may be executed twice. Even an idempotent command can then
+    undo another client's write.
+  - A **client session** stores a client's latest serial number and response in the state machine. A duplicate gets the
+    saved response and is not executed again. This gives **exactly-once** semantics.
 try: |
-  - Turn `client_sessions` off again and isolate the leader. Let ann write, crash the leader, elect another one, and let
-    ann retry. How often is her command executed? What if a follower has stored it before the crash?
-  - Restart every node that is down, and mend all links. Let a client act by itself (`client`), crash the leader while
-    it waits, and watch which node it asks next.
-  - Restart every node that is down, and elect a leader if there is none. Let bob take a key only if it is free, with a
-    compare-and-set. When the others have stored the entry, crash the leader before it can answer, and elect another
-    one. What does bob hear when he asks again, with sessions and without?
+  - Turn `client_sessions` off again and isolate the leader. Send a write from Ann, crash the leader, elect a new one,
+    and have Ann retry. How many times is her command executed? What if a follower stored it before the crash?
+  - Restart any crashed nodes and heal all links. Start an automatic client (`client`), and crash the leader while the
+    client is waiting. Which node does it try next?
+  - Restart any crashed nodes, and elect a leader if there is none. Have Bob claim a free key with a compare-and-set.
+    Once the followers have stored the entry, crash the leader before it can reply, and elect a new one. What reply does
+    Bob get when he retries, with and without sessions?
 needs: [leader-crash]
 next: [stale-reads, frozen-leader]
