@@ -239,12 +239,12 @@ steps:
       The no-op entry is committed, so node3 knows that Ann's entry is committed and applies it. After a round of
       heartbeats, Bob reads {node3.stateMachine.seats}.
 
-      This procedure is known as **ReadIndex**. Before it replies, the leader must:
+      This procedure is known as **ReadIndex**. Before it replies, the leader must, in order:
 
-      1. Commit an entry from its own term.
-      2. Record its commitIndex.
-      3. Confirm with a majority that it is still the leader.
-      4. Apply its log up to the recorded index.
+      - Commit an entry from its own term.
+      - Record its commitIndex.
+      - Confirm with a majority that it is still the leader.
+      - Apply its log up to the recorded index.
     sources: ["dissertation §6.4, steps 1 to 4"]
     mark: [node3 5, node3 6]
     do:
