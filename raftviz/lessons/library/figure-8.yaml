@@ -1,9 +1,9 @@
-# Figure 8 of the paper. The first run follows the figure to (c), asks for (d) on a fork, and ends as (e).
-# The second run goes the same way with the deliberate mistake commit-old-terms, and ends as (d).
+# Figure 8 of the paper. The first run follows the figure to (c), tries (d) on a branch, and ends with (e).
+# The second run repeats it with the injected bug commit-old-terms, and ends with (d).
 id: figure-8
-title: Why not committed?
-summary: "A majority holds an entry, and it can still be lost: both endings of the paper's Figure 8, and what happens without its rule."
-goal: You can say why a leader may not commit an entry of an older term by counting copies, and what it does instead.
+title: "Figure 8: on a majority, but not committed"
+summary: An entry can be stored on a majority and still be lost. See both endings of the paper's Figure 8, and what happens without its commit rule.
+goal: You can explain why a leader must not commit an entry from an older term by counting replicas, and what it does instead.
 level: advanced
 minutes: 16
 sources: ["Raft §5.4.2, Figure 8, Figure 3", "Figure 2: Leaders 4", "dissertation §3.6.2"]
@@ -19,14 +19,15 @@ given:
   S4: {term: 1, log: [{term: 1, set: {x: 1}}], commitIndex: 1}
   S5: {term: 1, log: [{term: 1, set: {x: 1}}], commitIndex: 1}
 steps:
-  - title: Five servers, one entry
+  - title: Five nodes, one entry
     panel: logs
     say: |
-      You see five servers, named as in Figure 8 of the Raft paper. Each holds one committed entry of term 1: x is 1.
+      These five nodes have the same names as in Figure 8 of the Raft paper. Each has one committed entry from term 1,
+      which sets x to 1.
 
-      Usually a leader commits an entry as soon as a majority holds it. But in *A log repaired* you saw a leader that did
-      not. Here you find out when a majority is **not enough**, and why. It is the hardest case in the paper, so take your
-      time.
+      A leader normally commits an entry as soon as it is stored on a majority. But in *Repairing logs*, you saw a
+      leader that did not. This lesson shows when a majority is not enough, and why. It is the hardest case in the
+      paper, so take your time.
     sources: ["Raft §5.4.2, Figure 8"]
     expect:
       leader: none
@@ -37,16 +38,16 @@ steps:
       S4: {state: follower, term: 1, log: ["(set, x=1)"], commitIndex: 1}
       S5: {state: follower, term: 1, log: ["(set, x=1)"], commitIndex: 1}
     notes: |
-      Draw the five logs on the board and keep them up to date by hand. The class has to remember them through six terms,
-      and this helps.
+      Draw the five logs on the board and update them as you go. It helps the class keep track of them through six
+      terms.
     seconds: 30
 
-  - title: "(a) S1 leads term 2, and reaches only S2"
+  - title: (a) S1 wins term 2 but reaches only S2
     say: |
-      S1 leads term {S1.term}. Then the network splits, with S1 and S2 on one side. A client sets x to 2. S1 appends the
-      entry at index 2, and S2 stores it.
+      S1 becomes the leader for term {S1.term}. Then the network partitions, leaving S1 and S2 on one side. A client
+      sets x to 2. S1 appends the entry at index 2 and replicates it to S2.
 
-      Two of five servers hold the entry, so it is not committed.
+      Only two of the five nodes have the entry, so it is not committed.
     sources: ["Raft Figure 8 (a)"]
     mark: [S1 2, S2 2]
     do:
@@ -66,15 +67,15 @@ steps:
       S4: {state: follower, term: 2, log: ["(set, x=1)"]}
       S5: {state: follower, term: 2, log: ["(set, x=1)"]}
     notes: |
-      Point at the term of the new entry: 2. From now on, name every entry by its term and not by its value.
+      Point out that the new entry is from term 2. From now on, refer to each entry by its term rather than its value.
     seconds: 40
 
-  - title: "(b) S5 leads term 3, and reaches nobody"
+  - title: (b) S5 wins term 3 and is cut off
     say: |
-      S1 crashes. S5 wins term {S5.term} with the votes of S3 and S4, whose logs are the same as its own. Then it is cut
-      off. It appends x=3 at index 2, but the entry reaches nobody.
+      S1 crashes. S5 wins term {S5.term} with votes from S3 and S4, whose logs match its own. Then S5 is cut off. It
+      appends x=3 at index 2, but cannot replicate the entry.
 
-      Now there are two different entries at index 2: one of term 2 on S1 and S2, and one of term 3 on S5.
+      There are now two different entries at index 2: one from term 2 on S1 and S2, and one from term 3 on S5.
     sources: ["Raft Figure 8 (b)"]
     mark: [S1 2, S2 2, S5 2]
     do:
@@ -99,17 +100,17 @@ steps:
       S4: {state: follower, term: 3, votedFor: S5, log: ["(set, x=1)"]}
       S5: {state: leader, term: 3, log: ["(set, x=1)", "(set, x=3)"], commitIndex: 1}
     notes: |
-      Ask whether S2 would have voted for S5. It would not: S2's log ends with term 2, and S5's ended with term 1 at that
-      time. Remember that S3 and S4 have used their votes in term 3.
+      Ask whether S2 would have voted for S5. It would not have, because its log ends in term 2 and S5's ended in term 1
+      at the time. Note that S3 and S4 have now used their votes for term 3.
     seconds: 45
 
-  - title: "(c) S1 comes back and leads term 4"
+  - title: (c) S1 restarts and wins term 4
     say: |
-      S5 crashes, S1 restarts, and all links work again. S1 first tries term 3 and fails: S3 and S4 gave that vote to
-      S5. Then it wins term **{S1.term}**.
+      S5 crashes, S1 restarts, and the network heals. S1 loses an election for term 3, because S3 and S4 already voted
+      for S5 in that term. It tries again and wins term {S1.term}.
 
-      S1 still has its entry of term 2. But its commitIndex is {S1.commitIndex}: that number is not kept on disk, so S1
-      has to learn it again after the restart.
+      S1 still has its entry from term 2, but its commitIndex is {S1.commitIndex}. That is because commitIndex is
+      volatile state, which S1 has to relearn after a restart.
     sources: ["Raft §5.2, Figure 8 (c)"]
     mark: S1 2
     do:
@@ -134,16 +135,17 @@ steps:
       S4: {state: follower, term: 4, votedFor: S1, log: [1]}
       S5: {crashed: true, term: 3, log: [1, 3]}
     notes: |
-      The figure does not show the failed try. S1 could not win term 3, because S5 had won it with these two votes.
+      The figure does not show the failed attempt. S1 could not win term 3, because S5 had already won it with those two
+      votes.
     seconds: 40
 
   - title: On a majority
     say: |
-      The network splits, and S4 is on the other side. So only S3 gets the entry of term 2. S1, S2 and S3 hold it
-      now: **three of five**. S1 knows that, and still does not commit the entry.
+      The network partitions again, with S4 on the far side, so only S3 receives the entry from term 2. It is now on S1,
+      S2 and S3, which is three nodes out of five. S1 knows this, yet it does not commit the entry.
 
-      Its commitIndex is {S1.commitIndex} only because S1 has restarted. Without the restart it would be 1. It would not
-      be 2, and that is the puzzle.
+      S1's commitIndex is {S1.commitIndex} only because it restarted. Otherwise it would be 1. The puzzle is why it
+      would not be 2.
     sources: ["Raft §5.4.2, Figure 8 (c)", "Figure 2: Leaders 4"]
     focus: logs
     mark: [S1 2, S2 2, S3 2]
@@ -162,42 +164,42 @@ steps:
       S4: {log: [1]}
       S5: {crashed: true, log: [1, 3]}
     notes: |
-      Stop here. Many texts say: an entry must be on a majority before it can be considered committed. That is true. But
-      is it enough?
+      Stop here. Everyone knows that an entry has to be on a majority to be committed. That condition is necessary, but
+      is it sufficient?
     seconds: 40
 
-  - title: Why does it not commit?
+  - title: Why doesn't S1 commit?
     ask:
-      question: S1, the leader, knows that three of five hold the entry at index 2. Why may it not commit that entry?
+      question: S1 is the leader and knows that three of the five nodes have the entry at index 2. Why is it not allowed to commit that entry?
       choices:
         - because four of the five must store it first
         - because the entry is from an older term
-        - because S5 has not confirmed it yet
+        - because S5 has not acknowledged it yet
       answer: because the entry is from an older term
       why: |
-        A leader counts copies only for entries of its own term. S1 leads term 4, and this entry is from term 2. Copies
-        of an older entry prove less: another server may have an entry of a later term at that index, and still win an
-        election.
+        A leader counts replicas only for entries from its own term. S1 is the leader for term 4, and this entry is from
+        term 2. For an older entry, a majority is not enough. Another node could have an entry from a later term at that
+        index and still win an election.
       wrong:
         because four of the five must store it first: |
-          One more copy sounds safer. But S5's log would still end with a later term than theirs, and all four could
-          vote for it. Even four copies of this entry can be overwritten.
-        because S5 has not confirmed it yet: |
-          You are right to worry about S5, which holds a different entry at index 2. But S5 is down, and a leader never
-          waits for one particular server. It never waits for more than a majority.
+          One more replica sounds safer. But S5's log would still end in a later term than the other four, so they could
+          all vote for it. This entry can be overwritten even with four replicas.
+        because S5 has not acknowledged it yet: |
+          You are right to worry about S5, which has a different entry at index 2. But S5 is down, and a leader never
+          waits for one particular node. It never needs more than a majority.
     sources: ["Raft §5.4.2", "Figure 2: Leaders 4"]
     focus: logs
     mark: [S1 2, S2 2, S3 2]
     notes: |
-      Many people know the rule, and few know the reason. Do not accept the rule as a reason. Ask which server could
-      still win.
+      Many people know the rule, but few know the reason for it. If a student just recites the rule, ask which node
+      could still win an election.
     seconds: 35
 
   - title: "(d) What if S1 crashed now?"
     predict:
       question: |
-        Suppose S1 crashes. S5 comes back, all links work, and S5 starts elections until it leads. What is S3's log in the
-        end?
+        Suppose S1 crashes, S5 restarts, and the network heals. S5 keeps starting elections until it wins. What ends up
+        in S3's log?
       field: S3.log
       after: [{crash: S1}, {restart: S5}, {heal: true}, {timeout: S5}, {advance: 24}, {timeout: S5}, {advance: 24}, {advance: 24}, {advance: 24}]
       choices:
@@ -205,29 +207,30 @@ steps:
         - "[(set, x=1), (set, x=3)]"
         - "[(set, x=1), (set, x=2), (set, x=3)]"
       why: |
-        S5's last entry is of term 3, which is later than term 2. So S2, S3 and S4 may vote for it, and it overwrites an
-        entry that a majority held. That is ending (d) of the figure. S1 was right not to commit the entry.
+        S5's last entry is from term 3, which is later than term 2. So S2, S3 and S4 can vote for it, and it overwrites
+        an entry that was stored on a majority. This is ending (d) in the figure. S1 was right not to commit the entry.
       wrong:
         "[(set, x=1), (set, x=2)]": |
-          A majority held x=2, so it looks safe. But voters only compare how the logs end. S5's log ends with term 3,
-          and those of S2, S3 and S4 end with older terms. So they vote for S5, and it replaces x=2.
+          The entry x=2 was on a majority, so it looks safe. But voters compare only the last entries. S5's log ends in
+          term 3, while the logs of S2, S3 and S4 end in older terms. They elect S5, and it overwrites x=2.
         "[(set, x=1), (set, x=2), (set, x=3)]": |
-          You keep both entries, as if S5 only added its own. But both have index 2, and only one can be there. When the
-          terms differ, a follower deletes its own entry and stores the leader's.
+          That would keep both entries, as if S5 simply appended its own. But both belong at index 2, which can hold
+          only one. When the terms differ, a follower deletes its own entry and stores the leader's.
     sources: ["Raft §5.4.1, Figure 8 (d)"]
     focus: logs
     mark: [S3 2, S5 2]
     notes: |
-      This happens on a copy of the cluster; the lesson goes on with the other ending. Branch off here afterwards and do
-      it by hand. It is worth the minute.
+      This runs on a copy of the cluster, and the lesson continues with the other ending. It is worth taking a minute
+      afterward to branch here and run it by hand.
     seconds: 50
 
-  - title: "(e) An entry of S1's own term"
+  - title: (e) An entry from S1's own term
     say: |
-      But S1 does not crash. A client sets x to 4, and S1 sends that entry to S2 and S3. It is from **S1's own term
-      {S1.term}**, so now S1 may count copies.
+      In this ending, S1 does not crash. A client sets x to 4, and S1 replicates the entry to S2 and S3. It is from term
+      {S1.term}, S1's own term, so S1 can count replicas.
 
-      It commits index 3, and index 2 along with it: everything before a committed entry is committed too.
+      S1 commits index 3, and index 2 along with it. Committing an entry also commits everything before it. To avoid
+      waiting for a client, many systems have a new leader append a **no-op entry**, which carries no command.
     sources: ["Raft §5.4.2, Figure 8 (e)", "Figure 2: Leaders 4"]
     focus: logs
     mark: [S1 3, S2 3, S3 3]
@@ -246,17 +249,18 @@ steps:
       S4: {log: ["(set, x=1)"]}
       S5: {crashed: true, log: [1, 3]}
     notes: |
-      In the figure, S1 has its entry of term 4 already at (c); here the client comes a little later. Ask what has
-      changed. It is not the number of copies of index 2, but the term at the end of three logs.
+      In the figure, S1 already has its entry from term 4 at (c). Here, the client arrives a little later. Ask what has
+      changed. Index 2 has as many replicas as before, but three logs now end in term 4.
     seconds: 40
 
-  - title: S5 cannot win any more
+  - title: S5 can no longer win
     say: |
-      Let's test that. S1 crashes and S5 comes back. It cannot win term 4, where S1 has the votes. In term {S5.term}, S2
-      and S3 refuse: their logs end with term 4, and S5's ends with term 3. Only S4 votes for it.
+      Let's test that. S1 crashes and S5 restarts. S5 cannot win term 4, because those votes went to S1. In term
+      {S5.term}, S2 and S3 deny their votes, because their logs end in term 4 and S5's ends in term 3. Only S4 votes for
+      it.
 
-      A majority holds the entry of term 4, and no log holds a newer term yet. So no server without this entry can win,
-      and only a winner writes entries of a newer term. **Now** index 2 is safe.
+      The entry from term 4 is on a majority, and no log contains a later term yet. So a node without that entry cannot
+      win, and only a winner can create entries in a later term. Now index 2 is safe.
     sources: ["Raft §5.4.1, §5.4.2, Figure 8 (e)"]
     mark: [S2 3, S3 3, S5 2]
     do:
@@ -280,17 +284,17 @@ steps:
       S4: {state: follower, term: 5, votedFor: S5, log: [1]}
       S5: {state: candidate, term: 5, votesGranted: [S5, S4], log: [1, 3]}
     notes: |
-      This is the point of the whole lesson, so say it twice. An old entry is not safe just because a majority holds it.
-      An entry of the leader's own term on a majority protects itself and everything before it.
+      This is the point of the whole lesson, so say it twice. An old entry is not safe just because it is on a majority.
+      But once an entry from the leader's own term is on a majority, it protects itself and everything before it.
     seconds: 45
 
-  - title: One log again
+  - title: The logs converge
     panel: logs
     say: |
-      S2 wins term {S2.term} and makes all logs equal, including S1's, which is back. x=3 is gone. That is fine, because
-      no client was ever told that it had succeeded.
+      S1 restarts. S2 wins term {S2.term} and brings every log into line with its own. The entry x=3 is gone, which is
+      fine because no client was told that it succeeded.
 
-      That was the rule at work. Next, you see the same story **without it**.
+      That is how the commit rule works. Next, we replay the same scenario without it.
     sources: ["Raft §5.3"]
     do:
       - restart: S1
@@ -314,17 +318,17 @@ steps:
       S4: {state: follower, term: 6, log: [1, 2, 4, 6], commitIndex: 4, stateMachine: {x: 4, y: 1}}
       S5: {state: follower, term: 6, log: [1, 2, 4, 6], commitIndex: 4, stateMachine: {x: 4, y: 1}}
     notes: |
-      The write of y only brings all servers to the same point, so that the second run starts like the first. Erase the
-      board.
+      The write to y only brings all the nodes to the same point, so that the second run starts like the first. Erase
+      the board.
     seconds: 30
 
-  - title: The same again, with a mistake
+  - title: The same scenario, with a bug
     say: |
-      We switch on a deliberate mistake: a leader now commits **any** entry that a majority holds. Then (a) and (b)
-      happen again.
+      We inject a bug: a leader now commits any entry that is on a majority, whatever its term. Then we repeat (a) and
+      (b).
 
-      S1 leads term 7, and its entry x=5 reaches only S2. S1 crashes. S5 leads term {S5.term} and writes x=6 into its
-      own log only.
+      S1 wins term 7, and its entry x=5 reaches only S2. S1 crashes. S5 wins term {S5.term} and appends x=6, which
+      reaches no other node.
     sources: ["Raft Figure 8 (a), (b)", "option: bugs, commit-old-terms"]
     mark: [S1 5, S2 5, S5 5]
     do:
@@ -354,15 +358,16 @@ steps:
       S4: {term: 8, log: [1, 2, 4, 6]}
       S5: {state: leader, term: 8, log: [1, 2, 4, 6, 8], commitIndex: 4}
     notes: |
-      Do not explain it again. Only name the two entries at index 5: term 7 on S1 and S2, term 8 on S5.
+      There is no need to explain it again. Just point out the two entries at index 5: term 7 on S1 and S2, and term 8
+      on S5.
     seconds: 40
 
-  - title: S1 counts, and commits
+  - title: S1 counts replicas and commits
     say: |
-      Now (c) again. S1 comes back, leads term {S1.term}, and sends its entry of term 7 to S3. That makes three of five.
-      Because of the mistake, S1 commits the entry and applies it: x is {S1.stateMachine.x} on S1.
+      Now we repeat (c). S1 restarts, wins term {S1.term}, and replicates its entry from term 7 to S3. That makes three
+      out of five. Because of the bug, S1 commits the entry and applies it, so x is {S1.stateMachine.x} on S1.
 
-      The checker reports the broken rule. No data is lost yet.
+      The safety checker reports a violation, although no data has been lost yet.
     sources: ["Raft §5.4.2, Figure 8 (c)", "Figure 2: Leaders 4"]
     focus: logs
     mark: [S1 5, S2 5, S3 5]
@@ -392,16 +397,16 @@ steps:
       S4: {log: [1, 2, 4, 6]}
       S5: {crashed: true, log: [1, 2, 4, 6, 8]}
     notes: |
-      A test that looks only at the data finds nothing wrong here. That is why this mistake is easy to ship.
+      A test that checks only the data would find nothing wrong here. That is why this bug is easy to ship.
     seconds: 40
 
-  - title: "(d) S5 leads without the entry"
+  - title: (d) S5 wins without the entry
     say: |
-      S1 crashes and S5 comes back. Its log ends with term 8, which is later than term 7, so S2, S3 and S4 vote for it.
-      It leads term {S5.term}.
+      S1 crashes and S5 restarts. S5's log ends in term 8, which is later than term 7, so S2, S3 and S4 vote for it. It
+      becomes the leader for term {S5.term}.
 
-      But S1 had committed an entry that S5 does not have. Every new leader must have all committed entries. The paper
-      calls this **Leader Completeness**, and it is broken.
+      But S1 committed an entry that S5 does not have. Raft guarantees that a committed entry is in the log of every
+      leader of a later term. This property is called **Leader Completeness**, and the bug has violated it.
     sources: ["Raft §5.4.1, Figure 8 (d)", "Figure 3: Leader Completeness"]
     mark: [S1 5, S5 5]
     do:
@@ -426,17 +431,17 @@ steps:
       S3: {term: 10, votedFor: S5, log: [1, 2, 4, 6, 7]}
       S5: {state: leader, term: 10, log: [1, 2, 4, 6, 8]}
     notes: |
-      All these votes are right. The voters did nothing wrong, and neither did S5. The mistake came earlier, when S1
-      counted.
+      All of these votes are correct. Neither the voters nor S5 did anything wrong. The error came earlier, when S1
+      counted replicas.
     seconds: 40
 
   - title: Two values at one index
     say: |
-      S5 overwrites index 5 on S2 and S3, and commits its own entry there. S1 had applied x=5 at that index. The others
-      apply x={S5.stateMachine.x}.
+      S5 overwrites index 5 on S2 and S3 and commits its own entry there. S1 already applied x=5 at that index, but the
+      other nodes apply x={S5.stateMachine.x}.
 
-      Two servers have applied different commands at the same index. That breaks **State Machine Safety**, the one
-      promise that all the others exist to protect.
+      No two nodes may ever apply different commands at the same index. This is **State Machine Safety**, the guarantee
+      that all the other properties exist to protect. It has now been violated too.
     sources: ["Raft Figure 3: State Machine Safety, Figure 8 (d)"]
     focus: logs
     mark: [S1 5, S2 5, S3 5, S4 5, S5 5]
@@ -460,22 +465,26 @@ steps:
       S4: {term: 10, log: [1, 2, 4, 6, 8], commitIndex: 5, stateMachine: {x: 6, y: 1}}
       S5: {state: leader, term: 10, log: [1, 2, 4, 6, 8], commitIndex: 5, stateMachine: {x: 6, y: 1}}
     notes: |
-      Close with a question: could a client notice? Not here. S1 and S5 answer a usual read only after they
-      have committed an entry of their own term. A read with `mode: local` gets 5 from S1 and later 6 from S5, as if ben
-      had simply written after ann. If the two writes had been to different keys, a value that was read would be gone.
+      Close by asking whether a client could notice. In this run, it could not. S1 and S5 serve a normal read only after
+      committing an entry from their own term. A read with `mode: local` gets 5 from S1 and later 6 from S5, as if Ben
+      had simply written after Ann. If they had written to different keys, a value that a client had already read would
+      disappear.
     seconds: 45
 
 recap: |
-  - A majority may hold an entry of an **older** term, and it can still be overwritten. Another server may have an
-    entry of a later term at that index, and win an election.
-  - So a leader counts copies only for entries of **its own term**. Older entries are committed along with them.
-  - Once a leader has an entry of its own term on a majority, no server without that entry can win an election.
-  - Many systems let a new leader append a blank entry at once. Otherwise old entries wait until a client writes.
+  - An entry from an older term can be overwritten even when it is on a majority. Another node could have an entry from
+    a later term at that index and win an election.
+  - So a leader counts replicas only for entries from its own term. Older entries are committed along with them.
+  - Once a leader has replicated an entry from its own term to a majority, no node without that entry can win. This
+    preserves **Leader Completeness**, and with it **State Machine Safety**.
+  - In many systems, a new leader immediately appends a **no-op entry**. Otherwise, older entries have to wait for the
+    next client write.
 try: |
-  - Go back to the step *(d) What if S1 crashed now?* and do it by hand: crash S1, restart S5, mend the links, and let
-    S5's timer run out twice.
-  - In the same place, before S1 crashes, turn on `noop_on_election`, so that a new leader writes an empty entry at once.
-    Let S2's timer run out. Is the entry of term 2 committed now? Which entry made that possible?
-  - At the step *One log again*, let S4's timer run out before you go on. Can S4 win now? Could it at the step before?
+  - Go back to the step *(d) What if S1 crashed now?* and run it by hand. Crash S1, restart S5, heal the network, and
+    make S5 time out twice.
+  - At the same step, before S1 crashes, turn on `noop_on_election` so that a new leader immediately appends a no-op
+    entry. Make S2 time out. Is the entry from term 2 committed now? Which entry made that possible?
+  - At the step *The logs converge*, make S4 time out before you continue. Can S4 win now? Could it have won in the
+    previous step?
 needs: [log-repair]
 next: [late-commit, snapshots, check-quorum]

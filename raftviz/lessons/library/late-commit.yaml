@@ -1,9 +1,9 @@
-# Question 7 of the quiz in the Raft user study: can an old leader still complete an old entry? First node2 had the
-# entry before it voted for itself, so it can, and the new leader has the entry too. Then node3 voted first, so it cannot.
+# Question 7 from the Raft user study's quiz: can an old leader still commit an old entry? In the first run it can,
+# because node2 stored the entry before becoming the new leader. In the second it cannot, because node3 voted first.
 id: late-commit
 title: The old leader's last commit
-summary: An old leader commits a write although a new one already leads; the second time it fails, and no confirmed write is lost either time.
-goal: You can say when a leader that has been replaced can still commit an entry, and why that never does harm.
+summary: An old leader commits a write after its successor has been elected. A second attempt fails, and no committed write is lost either time.
+goal: You can explain when a deposed leader can still commit an entry, and why that is always safe.
 level: advanced
 minutes: 9
 sources: ["Raft §5.4.3, Figure 9", "dissertation §3.6.3", "Raft user study, dissertation appendix A, CC-BY 4.0"]
@@ -15,10 +15,10 @@ cluster:
 steps:
   - title: A write that gets stuck
     say: |
-      node1 leads term {node1.term}. The network splits, and only node2 is left on node1's side. ann sets x to 1: node1 and
-      node2 store it.
+      node1 is the leader for term {node1.term}. The network partitions, leaving only node2 on node1's side. Ann sets x
+      to 1, and node1 and node2 store the entry.
 
-      Two of five is not a majority. The entry is not committed, and ann waits.
+      Two out of five is not a majority. The entry stays uncommitted, and Ann has to wait.
     sources: ["Raft §5.3"]
     mark: [node1 1, node2 1]
     do:
@@ -36,16 +36,16 @@ steps:
       node4: {log: []}
       node5: {log: []}
     notes: |
-      Write the five names on the board, and a cross under each server that has the entry. You will need the crosses in
-      every step.
+      Write the five names on the board and put a check mark under each node that has the entry. You will need the marks
+      in every step.
     seconds: 30
 
-  - title: node2 leads term 2
+  - title: node2 wins term 2
     say: |
-      The links change: node1 now reaches only node3, and node2 reaches node4 and node5. node2's timer runs out. It wins term
-      **{node2.term}** with three votes of five.
+      The partition shifts. Now node1 can reach only node3, and node2 can reach node4 and node5. node2 times out and
+      wins term {node2.term} with three votes out of five.
 
-      node1 has heard nothing of that. It still leads term {node1.term}.
+      node1 knows nothing about this. It still acts as the leader for term {node1.term}.
     sources: ["Raft §5.2"]
     mark: [node1, node2]
     do:
@@ -65,35 +65,36 @@ steps:
       node4: {state: follower, term: 2, votedFor: 2}
       node5: {state: follower, term: 2, votedFor: 2}
     notes: |
-      Two leaders at once are nothing new: they lead different terms. The new question is what the older one can still do.
+      We have already seen two leaders at once in different terms. The new question is what the older one can still do.
     seconds: 35
 
   - title: Can node1 still commit?
     mark: [node1 1, node3]
     predict:
       question: |
-        Two of five store the entry, as far as node1 knows. It sends the entry again, and this time node3 gets it. Both are
-        in term 1. What is node1's commitIndex after that?
+        As far as node1 knows, two of the five nodes have the entry. It resends the entry, and this time node3 receives
+        it. Both are still in term 1. What is node1's commitIndex afterward?
       field: node1.commitIndex
       after: [{heartbeat: node1}, {settle: true}]
       choices: ["0", "1"]
       why: |
-        node3 is in term 1 too, so it obeys node1 and stores the entry. node1 counts itself, node2 and node3: three of five,
-        and an entry of its own term. By the rules it may commit.
+        node3 is also in term 1, so it accepts the entry. node1 counts itself, node2 and node3. An entry from its own
+        term is now on three nodes out of five, so the rules allow it to commit.
       wrong:
         "0": |
-          You may think that a newer leader stops the older one at once. But node1 cannot know of it, and node3 does not
-          either. A newer term only stops those who hear of it.
+          You might think that electing a new leader immediately stops the old one. But neither node1 nor node3 knows
+          about the election. A higher term affects only the nodes that have seen it.
     sources: ["Raft §5.3, §5.4.2", "Figure 2: Leaders 4"]
     notes: |
-      0 is the tempting answer. Do not correct it, let the run do that.
+      The tempting answer is 0. Do not correct it. Let the simulation do that.
     seconds: 35
 
   - title: Committed in term 1, during term 2
     say: |
-      node1 commits the entry, and ann is told that it is done. All this time node2 has been leading term {node2.term}.
+      node1 commits the entry and tells Ann that her write succeeded. Meanwhile, node2 is already the leader for term
+      {node2.term}.
 
-      Look at the safety panel: no promise is broken.
+      Check the Safety tab: no property has been violated.
     sources: ["Raft §5.4.3", "dissertation §3.6.3"]
     panel: safety
     mark: [node1 1, node2 1, node3 1]
@@ -110,41 +111,43 @@ steps:
       node2: {state: leader, term: 2, log: ["(set, x=1)"], commitIndex: 0}
       node3: {state: follower, term: 1, log: ["(set, x=1)"]}
     notes: |
-      The question is from the quiz of the Raft user study. Give them time to feel uneasy, then ask what would have to
-      happen for ann's write to be lost.
+      This question comes from the quiz in the Raft user study. Give the class a moment to feel uneasy, and then ask
+      what would have to happen for Ann's write to be lost.
     seconds: 30
 
   - title: Why is that harmless?
     panel: logs
     ask:
-      question: A leader of term 1 has committed an entry, and term 2 has a leader already. Why is nothing lost?
+      question: The leader for term 1 committed an entry after term 2 already had a leader. Why is nothing lost?
       choices:
         - node1's commit does not count
         - node2 fetches it from node1 later
         - node2 has had this entry all along
       answer: node2 has had this entry all along
       why: |
-        node2 stored the entry before it started its election. So the entry is in the new leader's log, and node2 brings it to
-        all the others.
+        node2 stored the entry before it started its election. So the entry is in the new leader's log, and node2 will
+        replicate it to the other nodes.
       wrong:
         node2 fetches it from node1 later: |
-          A leader never takes entries from others, and never changes what is in its own log. If it lacked a committed entry,
+          A leader never fetches entries from other nodes or overwrites its own. If it were missing a committed entry,
           that entry could be lost.
         node1's commit does not count: |
-          It does: ann has been told, and node1 has applied the entry. Nobody can take that back, so the next leaders must
-          keep it.
+          It does count. Ann has her reply, and node1 has applied the entry. Neither can be undone, so every future
+          leader must keep the entry.
     sources: ["Raft §5.4.3, Figure 3: Leader Completeness"]
     notes: |
-      If somebody calls it luck that node2 had the entry, say that this is the right question, and go on.
+      If a student asks whether node2 was just lucky to have the entry, say that this is exactly the right question, and
+      continue.
     seconds: 35
 
-  - title: node2 commits it as well
+  - title: node2 commits it too
     mark: [node2 1, node2 2]
     say: |
-      ben sets y to 2 at node2. With this entry of its own term, node2 commits index 1 too. The links are mended, node1 steps
-      down, and all five logs are equal.
+      Ben sends y=2 to node2. That entry is from node2's own term, so committing it also commits index 1. The network
+      heals, node1 steps down, and all five logs match.
 
-      Was it luck that the new leader had ann's entry? Let us try to get a leader **without** such an entry.
+      Was it just luck that the new leader had Ann's entry? Let's try again, this time with a new leader that is missing
+      the pending entry.
     sources: ["Raft §5.3, §5.4.2"]
     do:
       - write: {key: y, value: 2, to: node2, client: ben}
@@ -168,15 +171,15 @@ steps:
       node4: {log: [1, 2], commitIndex: 2}
       node5: {log: [1, 2], commitIndex: 2}
     notes: |
-      Wipe the crosses off the board. The second run begins like the first, with node2 in the role of node1.
+      Erase the check marks. The second run starts like the first, with node2 playing node1's role.
     seconds: 35
 
   - title: A new leader without the entry
     say: |
-      Now node2 is the leader that gets stuck: ann sets x to 3, and only node1 and node2 store it. On the other side node4
-      wins term **{node4.term}**, with the votes of node3 and node5.
+      This time node2 is the leader that gets stuck. Ann sets x to 3, and only node1 and node2 store the entry. On the
+      other side of the partition, node4 wins term {node4.term} with votes from node3 and node5.
 
-      None of these three has the entry. Can node2 still finish it?
+      None of those three nodes has the entry. Can node2 still commit it?
     sources: ["Raft §5.4.1"]
     mark: [node1 3, node2 3, node4]
     do:
@@ -197,43 +200,41 @@ steps:
       node4: {state: leader, term: 3, log: [1, 2]}
       node5: {state: follower, term: 3, votedFor: 4, log: [1, 2]}
     notes: |
-      Let them find what differs from the first run: this new leader has never stored the entry, and node3 has voted for
-      it.
+      Ask what is different from the first run. This new leader never stored the entry, and node3 voted for it.
     seconds: 35
 
-  - title: One more server would do
+  - title: One replica short
     mark: [node2, node3]
     predict:
       question: |
-        Next, the links change again: node2 reaches node1 and node3. It needs just one more copy, and sends the entry to
-        node3, which has voted in term 3. What is node2 after that?
+        The partition shifts again, so node2 can reach node1 and node3. It needs just one more replica and sends the
+        entry to node3, which has voted in term 3. What is node2's role afterward?
       field: node2.state
       after: [{partition: [[node1, node2, node3], [node4, node5]]}, {heartbeat: node2}, {settle: true}]
       choices: [leader, follower, candidate]
       why: |
-        With its vote node3 moved to term 3. It refuses what comes from term 2, and its answer names term 3. So node2 learns
-        of the newer term and steps down.
+        node3 moved to term 3 when it voted. It rejects any request from term 2 and includes term 3 in its reply. node2
+        sees the higher term and steps down.
       wrong:
         leader: |
-          In the first run node3 obeyed the older leader, because it was still in term 1. This time it has voted in term 3,
-          and a server never goes back to an older term.
+          In the first run, node3 accepted the old leader's entry because it was still in term 1. This time it has voted
+          in term 3, and a node never returns to an earlier term.
         candidate: |
-          A leader that learns of a newer term becomes a follower. It starts an election only if its timer runs out after
-          that.
+          A leader that sees a higher term becomes a follower. It starts an election only if it times out later.
     sources: ["Raft §5.1, §5.4.3", "Figure 2: AppendEntries receiver 1, All Servers 2"]
     notes: |
-      Compare node3 with the first run. There it stored the entry, here it refuses. Ask why: its term is newer than
-      node2's.
+      Compare node3 in the two runs. It stored the entry the first time, but now rejects it. Ask why. Its term is now
+      higher than node2's.
     seconds: 40
 
   - title: Too late
     say: |
-      node3 refuses, and node2 steps down. x=3 stays on two of five, and is **not** committed.
+      node3 rejects the entry, and node2 steps down. The entry x=3 is still on only two nodes, so it is not committed.
 
-      Take an entry of the old leader's own term. A majority that stores it and a majority that votes always share a
-      server. If that server voted first, it refuses the entry. If it stored first, it votes only for a candidate whose
-      log is at least as up to date as its own. Then the next leader has the entry, because its log cannot end with a
-      newer term yet.
+      Consider any entry from the old leader's own term. A majority that stores it always overlaps with the majority
+      that elects the next leader. If a node in the overlap voted first, it rejects the entry. If it stored the entry
+      first, it votes only for a candidate whose log is at least as up to date. That candidate must have the entry,
+      because its log cannot end in a later term yet.
     sources: ["Raft §5.4.3, Figure 9", "dissertation §3.6.3"]
     mark: [node1 3, node2 3, node3]
     do:
@@ -251,16 +252,16 @@ steps:
       node2: {state: follower, term: 3, log: [1, 2, 2], commitIndex: 2}
       node3: {state: follower, term: 3, log: [1, 2]}
     notes: |
-      This is the heart of the proof in the paper: the voter must have accepted the entry before it voted, or it would have
-      refused it. Say it slowly, with the two runs as examples.
+      This is the heart of the paper's proof. The voter must have accepted the entry before voting, because it would
+      have rejected the entry afterward. Go through it slowly, using the two runs as examples.
     seconds: 50
 
-  - title: One log again
+  - title: The logs converge
     say: |
-      All links work. ben sets y to {node4.stateMachine.y} at node4, and its entry replaces x=3 on node1 and node2. ann was never
-      told that x=3 was done.
+      The network heals. Ben sends y={node4.stateMachine.y} to node4, and the new entry overwrites x=3 on node1 and
+      node2. Ann was never told that x=3 succeeded.
 
-      So an old leader can finish an entry only if the new leader has it too. Otherwise it comes too late.
+      So an old leader can commit an entry only if the new leader has it too. Otherwise, it is too late.
     sources: ["Raft §5.3, §5.4.3"]
     mark: [node1 3, node2 3]
     do:
@@ -284,20 +285,23 @@ steps:
       node4: {state: leader, term: 3, log: [1, 2, 3], commitIndex: 3, stateMachine: {x: 1, y: 4}}
       node5: {state: follower, term: 3, log: [1, 2, 3], commitIndex: 3, stateMachine: {x: 1, y: 4}}
     notes: |
-      Ask what ann should do now. She does not know whether x=3 was done, so she asks again; the lesson on the client is about
-      that.
+      Ask what Ann should do now. She does not know whether x=3 took effect, so she retries. That is the subject of
+      *Client retries*.
     seconds: 35
 
 recap: |
-  - A leader that has been replaced can still **commit an entry of its own term**. The servers that store the entry only have to
-    do so before they hear of the newer term.
-  - That is harmless: then the new leader has the entry in its log as well.
-  - If the new leader lacks the entry, a majority moved to a newer term before the entry reached them. They refuse it now.
-  - The server that both majorities share decides it: which came first, the entry or the vote?
+  - A deposed leader can still commit an entry from its own term, as long as a majority stores it before seeing the
+    newer term.
+  - That is safe, because in that case the new leader has the entry too.
+  - If the new leader does not have the entry, a majority moved to the newer term before receiving it. Those nodes now
+    reject it.
+  - The outcome depends on the node that belongs to both majorities. Did it store the entry first, or vote first?
 try: |
-  - Go back to the first step. Change the links as in the second step, but let node5's timer run out, not node2's. Who refuses,
-    and can node5 win?
-  - Do the same with the mistake `vote-without-log-check`, and then send node1's heartbeat. Which promise breaks now, and why?
-  - After *Committed in term 1, during term 2*, read x at node1. It could commit; why can it not answer a read?
+  - Go back to the first step. Change the partition as in the second step, but make node5 time out instead of node2.
+    Which node denies its vote, and can node5 win?
+  - Do the same with the bug `vote-without-log-check`, and then have node1 send a heartbeat. Which safety property is
+    violated, and why?
+  - After the step *Committed in term 1, during term 2*, read x from node1. It was able to commit a write, so why can't
+    it serve a read?
 needs: [figure-8, two-sides]
 next: [snapshots, frozen-leader]

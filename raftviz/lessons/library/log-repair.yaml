@@ -1,9 +1,9 @@
-# Figure 7 of the paper, entry by entry. The leader has no name there; here it is L. Entries are blank:
-# like the figure, the lesson knows of their terms only.
+# Figure 7 of the paper, entry by entry. The figure does not name the leader; here it is L. The entries are no-ops
+# because, like the figure, the lesson uses only their terms.
 id: log-repair
-title: A log repaired
-summary: The leader of the paper's Figure 7 finds six logs that all differ from its own, and makes them equal.
-goal: You can say how a leader finds the place where two logs part, what a follower deletes, and when.
+title: Repairing logs
+summary: The leader in the paper's Figure 7 finds six logs that all differ from its own, and brings them into line.
+goal: You can explain how a leader finds the point where two logs diverge, and which entries a follower deletes and when.
 level: intermediate
 minutes: 12
 focus: logs
@@ -25,11 +25,11 @@ given:
 steps:
   - title: Seven logs
     say: |
-      These seven servers hold the logs of the paper's Figure 7. They have just started, and nobody leads yet. The
-      entries are blank, shown as *no-op*. Each stands for any command you like: only its **term** matters here.
+      These seven nodes have the logs shown in Figure 7 of the Raft paper. They have just started, and there is no
+      leader yet. The entries are labeled *no-op* because their commands do not matter here. Only their terms do.
 
-      Compare each log with L's. a and b are too short. c and d are too long. e and f lack some of L's entries and
-      hold others in their place.
+      Compare each log with L's. Nodes a and b are missing entries, and c and d have extra ones. Nodes e and f lack some
+      of L's entries and have others instead.
     sources: ["Raft §5.3, Figure 7"]
     expect:
       leader: none
@@ -42,15 +42,15 @@ steps:
       e: {state: follower, term: 4, log: [1, 1, 1, 4, 4, 4, 4]}
       f: {state: follower, term: 3, log: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]}
     notes: |
-      Let them tell f's story: leader of term 2, three entries, a crash before any was committed; leader again in term
-      3, five entries, another crash; then down for a long time. The figure gives the logs, and says that L
-      leads term 8. The terms in which the servers start are our choice.
+      Ask the class to reconstruct f's history. It was the leader for term 2, appended three entries, and crashed before
+      committing any. It won term 3, appended five more, crashed again, and stayed down for a long time. The figure
+      gives the logs and makes L the leader for term 8. We chose the nodes' starting terms ourselves.
     seconds: 60
 
-  - title: Who may vote for L?
+  - title: Who can vote for L?
     mark: L 10
     ask:
-      question: L wants to lead term 8. Its log ends with term 6, at index 10. Which of the others can vote for it?
+      question: L wants to be the leader for term 8. Its last entry is at index 10, from term 6. Which of the other nodes can vote for it?
       choices:
         - only a and b
         - a, b, e and f
@@ -58,31 +58,32 @@ steps:
         - all six of them
       answer: a, b, e and f
       why: |
-        A node votes only if the candidate's log is at least as up to date as its own. The last terms decide; if they
-        are equal, the length does. a ends with term 6 too, but one entry earlier. b and e end with term 4, f with
-        term 3.
+        A node grants its vote only if the candidate's log is at least as up to date as its own. It compares the last
+        terms first and uses length to break a tie. Node a's log also ends in term 6, but is one entry shorter. The logs
+        of b and e end in term 4, and f's ends in term 3.
       wrong:
         only a and b: |
-          These two logs are the beginning of L's, so they look like the only ones that fit. But a voter compares no
-          more than the ends of the logs. e and f end with older terms than L, so they can vote for it.
+          These are the only two logs that are prefixes of L's. But a voter compares only the last entries. The logs of
+          e and f end in older terms than L's, so they can vote for L too.
         a, b, c, e and f: |
-          Look at c again. It ends with term 6, just like L, so now the length decides: eleven entries against ten.
-          c's log is more up to date, and c refuses.
+          Look at c again. Its log ends in term 6, just like L's, so length breaks the tie: eleven entries to ten. That
+          makes c's log more up to date, so c denies its vote.
         all six of them: |
-          The new term does give all six a fresh vote. But each of them also compares the logs, and those of c and d
-          are more up to date than L's.
+          All six do get a fresh vote in the new term. But each one also compares logs, and c and d have logs that are
+          more up to date than L's.
     sources: ["Raft §5.4.1"]
     notes: |
-      f is what they argue about: eleven entries, more than L has. But its last term is 3, and that decides.
+      Students usually argue about f, because its eleven entries outnumber L's. But its last term is 3, and that settles
+      it.
     seconds: 45
 
-  - title: L asks, and four say yes
+  - title: Four nodes vote for L
     mark: [c, d]
     say: |
-      L moves to term {L.term} and asks all six for their votes. a, b, e and f vote for it. c and d refuse, because
-      their logs are more up to date.
+      L moves to term {L.term} and requests votes from the other six nodes. It gets votes from a, b, e and f. Nodes c
+      and d deny theirs because their logs are more up to date.
 
-      With L's own vote that makes five of seven. Four would be enough.
+      Counting its own vote, L has five out of seven. It needed only four.
     sources: ["Raft §5.2, §5.4.1", "Figure 2: RequestVote receiver 2"]
     do:
       - timeout: L
@@ -104,18 +105,18 @@ steps:
       e: {term: 8, votedFor: L}
       f: {term: 8, votedFor: L}
     notes: |
-      Ask whether d, which has the latest entries, should lead instead. It could. But any candidate that a majority
-      votes for may lead. d's last two entries are on one server only, so no client was told that they are done.
+      Ask whether d should be the leader instead, since it has the newest entries. It could be, but so can any candidate
+      that wins a majority. No other node has d's last two entries, so no client was told that they succeeded.
     seconds: 35
 
-  - title: L leads, and guesses
+  - title: L starts with a guess
     say: |
-      L leads term {L.term}. For each follower it keeps **nextIndex**, the index of the next entry to send. L cannot
-      see the other logs, so it starts with a guess: everybody has what it has. That makes {L.nextIndex.a} for all of
-      them.
+      L is now the leader for term {L.term}. For each follower it tracks **nextIndex**, the index of the next entry to
+      send. L cannot see the other logs, so it optimistically assumes that they match its own. Every nextIndex starts at
+      {L.nextIndex.a}.
 
-      **matchIndex** is what L knows for certain: up to there, the follower's log agrees with its own. It starts at
-      {L.matchIndex.a}.
+      L also tracks **matchIndex**, the highest index at which it knows the follower's log matches its own. Every
+      matchIndex starts at {L.matchIndex.a}.
     sources: ["Raft §5.3", "Figure 2: nextIndex, matchIndex"]
     do:
       - advance: 12
@@ -131,18 +132,19 @@ steps:
         - {type: AppendEntries, reply: false, to: f, prevLogIndex: 10, prevLogTerm: 6, entries: []}
       event: {kind: role_changed, node: L, to: leader, term: 8, why: majority}
     notes: |
-      nextIndex is a guess, matchIndex a fact. Committing counts matchIndex only; mixing the two up is a classic
-      mistake.
+      nextIndex is a guess, and matchIndex is a fact. Only matchIndex counts toward committing an entry. Confusing the
+      two is a classic bug.
     seconds: 35
 
-  - title: The first heartbeat finds out
+  - title: The consistency check
     mark: [L 10, c 10, d 10, f 10]
     say: |
-      Every AppendEntries names the entry just before the ones that it carries, and so does a heartbeat, which carries
-      none. Here it is index 10, term 6. a, b and e have no entry there, and f has one of term 3. They **refuse**, and
-      L goes back one place for each.
+      Every AppendEntries, even a heartbeat, includes the index and term of the entry that precedes the new ones. A
+      follower rejects the request unless it has that entry. This is the **consistency check**.
 
-      c and d have exactly that entry. So L now knows that they agree with it up to index {L.matchIndex.c}.
+      Here the preceding entry is index 10, term 6. Nodes a, b and e have nothing at that index, and f has an entry from
+      term 3. All four reject the heartbeat, so L decrements their nextIndex. Nodes c and d pass the check, so L knows
+      that their logs match its own through index {L.matchIndex.c}.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 2, Leaders 3"]
     do:
       - advance: 24
@@ -157,18 +159,18 @@ steps:
         - {kind: message_sent, type: AppendEntries, reply: true, from: d, success: true, matchIndex: 10}
       L: {nextIndex: {a: 10, b: 10, c: 11, d: 11, e: 10, f: 10}, matchIndex: {a: 0, b: 0, c: 10, d: 10, e: 0, f: 0}}
     notes: |
-      A heartbeat is an ordinary AppendEntries with the same check. Usual mistake in programs: to say yes to every
+      A heartbeat is an ordinary AppendEntries and goes through the same check. A common bug is to accept every
       heartbeat without looking at the log.
     seconds: 45
 
-  - title: a is one entry short
+  - title: Node a is one entry short
     mark: [a 9, a 10]
     say: |
-      The next message to a names index 9, term 6. a has that entry, so it appends the one that it lacked, and its log
-      is complete. b, e and f refuse again.
+      The next request to a specifies index 9, term 6. Node a has that entry, so it appends the one it was missing and
+      is now caught up. Nodes b, e and f fail the consistency check again.
 
-      One match was enough for a. If two logs agree in the index and term of **one** entry, they agree in all entries
-      before it, too.
+      A single match is enough. If two logs have an entry with the same index and term, all the entries before it are
+      identical too.
     sources: ["Raft §5.3: Log Matching"]
     do:
       - advance: 24
@@ -182,41 +184,41 @@ steps:
       L: {nextIndex: {a: 11, b: 9, e: 9, f: 9}, matchIndex: {a: 10}}
       a: {log: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]}
     notes: |
-      Ask why one comparison is enough. A follower appends entries only if the same check succeeds for the entry just
-      before them, and so on down to index 0: a proof by induction in one sentence.
+      Ask why one comparison is enough. A follower appends an entry only if the previous one passes the same check, and
+      so on back to index 0. That is a proof by induction in one sentence.
     seconds: 40
 
   - title: How far back for f?
     mark: f
     predict:
-      question: L goes back for f one place at a time, until f accepts. Where does nextIndex for f stop?
+      question: L backs up one index at a time until f accepts a request. How low does nextIndex for f go?
       field: L.nextIndex.f
       after: [{advance: 120}]
       choices: ["1", "4", "7", "9"]
       why: |
-        The last entry that L and f share is at index 3, of term 1. So L has to send everything from index 4 on. f's
-        log is long, but nothing in it agrees with L's from there on.
+        The last entry that L and f share is at index 3, from term 1. So L has to send everything from index 4 onward.
+        Although f's log is long, none of the rest of it matches L's.
       wrong:
         "1": |
-          That would be right if the two logs had nothing in common. But both begin with the same three entries of
+          That would be right if the two logs had nothing in common. But both start with the same three entries from
           term 1, and L stops at the first match.
         "7": |
-          f's entries of term 3 begin there, but the ones of term 2 before them are not in L's log either. At index 6,
-          f has term 2 and L has term 5, so f refuses.
+          That is where f's entries from term 3 start, but its entries from term 2 are not in L's log either. At index
+          6, f has term 2 and L has term 5, so the check fails.
         "9": |
-          That is where L is now, and f will refuse again. At index 8, f has term 3 and L has term 6.
+          That is the current value, and f will reject the next request too. At index 8, f has term 3 and L has term 6.
     sources: ["Raft §5.3, Figure 7"]
     notes: |
-      Let them lay the two logs one above the other and put a finger on the last place that agrees.
+      Have students line up the two logs and point to the last index where they match.
     seconds: 30
 
-  - title: Step by step
+  - title: One index at a time
     mark: [b, e, f]
     say: |
-      Each refusal moves nextIndex back by one. For b, e and f it is now {L.nextIndex.f}. The messages grow, because L
-      sends every entry from there on.
+      Each rejection lowers nextIndex by one. For b, e and f, it is now {L.nextIndex.f}. The requests keep getting
+      longer, because L sends every entry from nextIndex onward.
 
-      No follower asks for anything. It only says no, and the leader does the searching.
+      Followers never ask for entries. They simply reject requests, and the leader does the searching.
     sources: ["Raft §5.3", "Figure 2: Leaders 3"]
     do:
       - advance: 48
@@ -227,18 +229,18 @@ steps:
       e: {log: [1, 1, 1, 4, 4, 4, 4]}
       f: {log: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]}
     notes: |
-      The paper mentions a shortcut (§5.3, end): a follower that refuses may name the term of the conflicting entry
-      and the first index of that term. With it, no follower here refuses more than twice. The option is called
-      `conflict_hints`.
+      The end of §5.3 describes an optimization. A rejection can include the term of the conflicting entry and the
+      follower's first index for that term. With it, no follower here rejects more than two requests. In raftviz, the
+      option is `conflict_hints`.
     seconds: 30
 
-  - title: e gives up two entries
+  - title: Node e deletes two entries
     mark: [e 6, e 7]
     say: |
-      At index 5, L and e agree: both have term 4. At index 6, e had term 4 and L has term 5. That is a **conflict**:
-      the same index, but different terms. So e deleted its entries 6 and 7, and stored what L sent.
+      L and e match at index 5, where both have term 4. At index 6, e had term 4 and L has term 5. Two entries with the
+      same index but different terms are in **conflict**. So e deleted entries 6 and 7 and stored the ones L sent.
 
-      A follower deletes only from the first conflict on. Entries that agree stay.
+      A follower truncates its log at the first conflict. It keeps the entries that match.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 3 and 4"]
     do:
       - advance: 48
@@ -250,17 +252,17 @@ steps:
       L: {nextIndex: {b: 5, e: 11, f: 5}, matchIndex: {e: 10}}
       e: {log: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]}
     notes: |
-      Ask whether the two deleted entries could have been committed. No: L was elected, so its log holds everything
-      that was ever committed, and it has other entries in these two places.
+      Ask whether the two deleted entries could have been committed. They could not. L won the election, so it has every
+      committed entry, and its entries at those two indexes are different.
     seconds: 40
 
-  - title: b and f follow
+  - title: Nodes b and f catch up
     mark: [b, f]
     say: |
-      b agrees with L up to index 4 and appends six entries. f agrees only up to index 3. It deletes **eight**
-      entries, of terms 2 and 3, and appends seven.
+      Node b matches L through index 4 and appends six entries. Node f matches only through index 3. It deletes eight
+      entries from terms 2 and 3, and then appends seven.
 
-      None of those eight was ever committed, so no client was ever told that its write was done.
+      None of those eight entries was committed, so no client was told that any of them succeeded.
     sources: ["Raft §5.3, Figure 7"]
     do:
       - advance: 24
@@ -276,65 +278,64 @@ steps:
       b: {log: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]}
       f: {log: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]}
     notes: |
-      Count the refusals: a one, e five, b six, f seven. None from c and d.
+      Count the rejections: one from a, five from e, six from b and seven from f. There were none from c or d.
     seconds: 40
 
   - title: What about c and d?
     mark: [c 11, d 11, d 12]
     ask:
-      question: c has one entry that L lacks, and d has two. L sends another heartbeat, without entries. What do c and d do with these?
+      question: Node c has one extra entry, and d has two. L sends another heartbeat. What do c and d do with their extra entries?
       choices:
-        - delete them, as L lacks them
-        - keep them, as nothing conflicts
+        - delete them, because L lacks them
+        - keep them, because none conflict
         - send them to L, which lacks them
-      answer: keep them, as nothing conflicts
+      answer: keep them, because none conflict
       why: |
-        A follower deletes entries only when the leader sends a different one for the same index. A heartbeat carries
-        no entries, so nothing conflicts.
+        A follower deletes entries only when the leader sends a different entry for the same index. A heartbeat carries
+        no entries, so there is no conflict.
       wrong:
-        delete them, as L lacks them: |
-          Many programs do this, and lose data. The heartbeat may be an old one that arrives late. Then the extra
-          entries may be newer ones from the same leader, and even committed.
-        send them to L, which lacks them: |
-          It sounds helpful, but entries travel one way only: from the leader to its followers. L never changes or
-          deletes what is in its own log; it only appends.
+        "delete them, because L lacks them": |
+          Many implementations do this, and they lose data. The heartbeat could be an old one that was delayed. In that
+          case, the extra entries could be newer ones from the same leader, and they might even be committed.
+        "send them to L, which lacks them": |
+          That sounds helpful, but entries flow in only one direction, from the leader to its followers. A leader never
+          overwrites or deletes entries in its own log. It only appends.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 3"]
     notes: |
-      To delete them is an easy mistake to program. The lesson on reordered messages shows how that loses a committed
-      entry.
+      Deleting them is an easy bug to write. The lesson *Reordered messages* shows how it can lose a committed entry.
     seconds: 40
 
   - title: Committed?
     predict:
-      question: All seven servers hold L's ten entries now. L sends one more heartbeat, and all say yes. What is L's commitIndex then?
+      question: All seven nodes now have L's ten entries. L sends one more heartbeat, and every follower accepts it. What is L's commitIndex?
       field: L.commitIndex
       after: [{heartbeat: L}, {advance: 24}]
       choices: ["0", "3", "10"]
       why: |
-        A leader counts copies only for entries of its own term. L leads term 8, and all ten entries are older, so not
-        even seven of seven are enough. L does not know either how far earlier leaders had committed: no server saves
-        that on disk, so after the start it is 0.
+        A leader counts replicas only for entries from its own term. L is the leader for term 8 and all ten entries are
+        older, so even seven out of seven is not enough. L also does not know what earlier leaders committed. Nodes do
+        not save commitIndex to disk, so it starts at 0.
       wrong:
         "3": |
-          The three entries of term 1 have been in every log from the start, so they look safest. They may well be
-          committed. But L does not count their copies: it counts copies only for entries of its own term, 8.
+          The three entries from term 1 have been in every log all along, so they look the safest. They may well be
+          committed. But L counts replicas only for entries from its own term, which is 8.
         "10": |
-          You are right that nothing can replace an entry that all servers hold; the paper says so, too. But Raft keeps
-          to one simple rule: L counts copies only for entries of its own term, 8. The lesson on the paper's Figure 8
+          You are right that an entry stored on every node can never be overwritten, and the paper says so too. But Raft
+          sticks to one simple rule: a leader counts replicas only for entries from its own term. The lesson on Figure 8
           shows why a majority would not be enough.
     sources: ["Raft §5.4.2", "Figure 2: Leaders 4, commitIndex"]
     notes: |
-      10 is the tempting answer. Let it stand for a moment; the next step shows what L is waiting for.
+      The tempting answer is 10. Let it stand for a moment, because the next step shows what L is waiting for.
     seconds: 30
 
-  - title: One entry of L's own term
+  - title: An entry from L's own term
     mark: [L 11, c 11, d 11]
     say: |
-      A client writes. L appends the entry at index 11, with its own term, {L.term}. At c and d this entry
-      **conflicts** with what they have there. Only now do they delete their extra entries.
+      A client sends a write, and L appends it at index 11 in term {L.term}. The new entry conflicts with what c and d
+      have at that index. Only now do they delete their extra entries.
 
-      A majority stores the new entry, and it is of L's own term. So L commits it, and with it the ten entries before
-      it.
+      The new entry is from L's own term, and a majority has stored it. So L commits it, along with the ten entries
+      before it.
     sources: ["Raft §5.3, §5.4.2", "Figure 2: AppendEntries receiver 3, Leaders 4"]
     do:
       - write: {key: x, value: 1, to: L}
@@ -358,20 +359,22 @@ steps:
       e: {state: follower, term: 8, log: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8], commitIndex: 11, stateMachine: {x: 1}}
       f: {state: follower, term: 8, log: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8], commitIndex: 11, stateMachine: {x: 1}}
     notes: |
-      In many systems a new leader appends such an entry at once, a blank one, instead of waiting for a client. The
-      option is called `noop_on_election`.
+      In many systems, a new leader does not wait for a client. It immediately appends an entry with no command, called
+      a no-op. In raftviz, the option is `noop_on_election`.
     seconds: 50
 
 recap: |
-  - A leader guesses where each follower's log ends (nextIndex). At each refusal it goes back one place, until the two
-    logs agree.
-  - If two logs agree in the index and term of one entry, they agree in everything before it, too.
-  - A follower deletes from the first **conflict** on, and never an entry that agrees. Extra entries stay until one of
-    the leader's entries conflicts with them.
-  - What a follower has to delete was never committed. Otherwise a leader without it could not have been elected.
+  - A leader guesses where each follower's log ends (nextIndex). Each time the **consistency check** fails, it backs up
+    one index, until the logs match.
+  - If two logs have an entry with the same index and term, all the entries before it are identical too.
+  - A follower truncates its log at the first **conflict** and never deletes a matching entry. Extra entries stay until
+    one of the leader's entries conflicts with them.
+  - The entries that a follower deletes were never committed. If they had been, a node without them could not have been
+    elected.
 try: |
-  - Go back to the first step and fire d's timer instead. Does it win? Whose log does everybody have in the end?
-  - Turn on `conflict_hints` at the step *L leads, and guesses*. When f refuses, it then also says at which index the
-    term of its own entry begins. How often does f refuse now?
-  - At the first step, fire f's timer, and let the answers arrive. Who votes for it, and in which term is it then?
+  - Go back to the first step and make d time out instead. Does it win? Whose log does the cluster end up with?
+  - At the step *L starts with a guess*, turn on `conflict_hints`. Each rejection from f now reports where the
+    conflicting term starts in its log. How many requests does f reject this time?
+  - At the first step, make f time out and wait for the replies. Which nodes vote for it, and what term does it end up
+    in?
 next: [possible-logs, reordered-appends, figure-8]

@@ -1,8 +1,8 @@
-# The same election twice: the voter crashes in between. First its vote is on its disk, then, by mistake, only in memory.
+# The same election twice, with the voter crashing partway through. First its vote is durable; then, with a bug, it is not.
 id: lost-vote
-title: The vote that was forgotten
-summary: A node votes, crashes and votes again in the same term; there are two leaders of one term, and nothing repairs the damage.
-goal: You can say why a vote must be on disk before the node answers, and what two leaders of one term destroy.
+title: The forgotten vote
+summary: A node votes, crashes, and votes again in the same term. The term gets two leaders, and the damage is permanent.
+goal: You can explain why a node must save its vote to disk before replying, and what goes wrong when a term has two leaders.
 level: intermediate
 minutes: 9
 sources: ["Raft §5.2, Figure 2: State, Figure 3: Election Safety", "dissertation §3.8"]
@@ -12,12 +12,13 @@ cluster:
   timers: manual
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
 steps:
-  - title: A vote is a promise
+  - title: A vote is binding
     say: |
-      The link between node1 and node3 is broken, but both can talk to node2. node1's timer runs out, and node2 votes
-      for it in term {node2.term}. This vote is a promise: **no other node gets my vote in this term**.
+      The link between node1 and node3 is down, but both can reach node2. node1 times out, and node2 votes for it in
+      term {node2.term}. The vote is binding: node2 must not vote for any other node in this term.
 
-      node2 writes the promise to its disk first, and only then sends its answer. The answer is still on its way.
+      So node2 first writes the vote to disk, where it will survive a crash. Only once the vote is **durable** does
+      node2 send its reply, which is now in flight.
     sources: ["Raft §5.2", "Figure 2: Persistent state on all servers"]
     mark: node2
     do:
@@ -34,13 +35,17 @@ steps:
       node2: {state: follower, term: 1, votedFor: 1, disk: {term: 1, votedFor: 1}}
       node3: {state: follower, term: 0, votedFor: null}
     notes: |
-      Point at the order in the event list: voted, persisted, message sent. It must never be the other way round.
+      Point out the order of the events: node2 votes, persists the vote, and then sends the reply. The reply must never
+      go out before the write.
     seconds: 35
 
-  - title: node2 crashes and comes back
+  - title: node2 crashes and restarts
     say: |
-      node2 crashes. It loses everything that was in its memory, such as its role and its timers. Then it restarts and
-      reads its disk: term **{node2.disk.term}**, vote for **{node2.disk.votedFor}**. The promise has survived.
+      node2 crashes and loses its **volatile state**: everything it kept only in memory, such as its role and its
+      timers.
+
+      When it restarts, it reloads its **persistent state** from disk: its current term, its vote and its log. The disk
+      says term {node2.disk.term}, with a vote for {node2.disk.votedFor}. The vote has survived.
     sources: ["Figure 2: Persistent state on all servers", "dissertation §3.8"]
     mark: node2
     do:
@@ -51,37 +56,37 @@ steps:
       messages: [{type: RequestVote, reply: true, from: node2, to: node1, voteGranted: true}]
       node2: {state: follower, term: 1, votedFor: 1, disk: {term: 1, votedFor: 1}}
     notes: |
-      Three things are on disk: currentTerm, votedFor and the log. Ask what each of them protects.
+      The paper calls the three persistent fields currentTerm, votedFor and log. Ask what each one protects.
     seconds: 20
 
   - title: A second candidate
     predict:
-      question: node3 has heard nothing of this election. Its timer runs out, it starts term 1 too, and asks node2 for its vote. For which node has node2 voted after that?
+      question: node3 knows nothing about this election. It times out, also starts term 1, and requests node2's vote. What is node2's votedFor afterward?
       field: node2.votedFor
       after: [{timeout: node3}, {deliver: {type: RequestVote, reply: false, to: node2}}]
       choices: ["1", "3", "null"]
       why: |
-        node2 has given away its vote of term 1, and its disk says so. The crash in between changes nothing.
+        node2 has already cast its vote for term 1, and that vote is on its disk. The crash makes no difference.
       wrong:
         "3": |
-          node3 is the one that asks now, and its log is good enough. But node2 has only one vote in term 1, and node1
-          has it. A node cannot take its vote back.
+          node3 is the one asking now, and its log is up to date. But node2 has only one vote in term 1, and it went to
+          node1. A node cannot take back its vote.
         "null": |
-          You expect a restart to clear the vote. That would happen if the vote were only in memory. But node2 reads it
-          from its disk: it is the same node, with the same promises.
+          A restart would clear the vote if it were kept only in memory. But votedFor is persistent state. node2 reloads
+          it from disk and is still bound by it.
     sources: ["Raft §5.2", "Figure 2: RequestVote receiver 2"]
     mark: [node2, node3]
     notes: |
-      Some expect nobody, as if a restarted node began from scratch. Ask them what a disk is for.
+      Some students expect null, as if a restarted node started from scratch. Ask them what the disk is for.
     seconds: 25
 
   - title: One leader
     say: |
-      node2 refuses. Its first vote reaches node1, which now has two of three and leads term {node1.term}. The link is
-      mended, and node3 follows. A client sets x=0.
+      node2 denies the request. Its original vote reaches node1, which now has two out of three and becomes the leader
+      for term {node1.term}. The link is restored, node3 becomes a follower, and a client sets x=0.
 
-      Each node has one vote in a term, and any two majorities share a node. So a term has **at most one leader**. The
-      paper calls this Election Safety.
+      Each node votes at most once per term, and any two majorities have a node in common. So a term has at most one
+      leader. This property is called **Election Safety**.
     sources: ["Raft §5.2, Figure 3: Election Safety"]
     mark: node1
     do:
@@ -108,44 +113,44 @@ steps:
       node3: {state: follower, term: 1, log: ["(set, x=0)"], commitIndex: 1}
     differs:
       document: |
-        (The document is the short text on Raft that this course follows.) “If a node receives a vote request for a term
-        it has already seen a leader for, it will reject the vote.”
+        A node denies a vote request because it already knows of a leader for that term.
       paper: |
-        What counts is not whether the node has seen a leader, but whether it has **voted** in that term (§5.2). Here,
-        term 1 had no leader yet when node2 refused.
+        What matters is whether the node has already voted in that term (§5.2). Here, term 1 had no leader yet when
+        node2 denied node3's request.
     notes: |
-      Draw two majorities of three nodes. However you draw them, one node is in both. The whole proof rests on that node.
+      Draw two majorities in a three-node cluster. However you choose them, at least one node is in both. The whole
+      proof rests on that node.
     seconds: 40
 
-  - title: A little faster?
+  - title: Could it be faster?
     ask:
-      question: Someone wants node2 to be faster. It now answers at once, and writes its vote to disk a little later. What can go wrong?
+      question: To speed things up, a developer makes node2 reply immediately and write its vote to disk a little later. What can go wrong?
       choices:
-        - nothing, the write follows in any case
-        - it may crash in between and vote again
-        - the candidate may count the vote twice
-      answer: it may crash in between and vote again
+        - nothing, because the vote still gets written
+        - it could crash in between and vote again
+        - the candidate could count the vote twice
+      answer: it could crash in between and vote again
       why: |
-        The answer has been sent, but the promise is not on disk yet. If node2 crashes now, it restarts without knowing
-        that it has promised anything.
+        The reply has been sent, but the vote is not yet durable. If node2 crashes now, it restarts with no record of
+        having voted.
       wrong:
-        nothing, the write follows in any case: |
-          It does follow, unless node2 crashes first. A crash can come between any two steps of a program. Then the
-          answer is out and the vote is lost.
-        the candidate may count the vote twice: |
-          A candidate remembers which nodes voted for it, so a second answer from node2 adds nothing. The danger is a
+        "nothing, because the vote still gets written": |
+          It gets written only if node2 does not crash first. A crash can strike between any two steps of a program. The
+          reply would already be out, and the vote would be lost.
+        the candidate could count the vote twice: |
+          A candidate tracks which nodes have voted for it, so a second reply from node2 adds nothing. The danger is a
           second vote for a different candidate.
     sources: ["dissertation §3.8", "Figure 2: Persistent state on all servers"]
     notes: |
-      The paper says it in brackets in Figure 2: updated on stable storage before responding to RPCs.
+      Figure 2 states this rule in parentheses: persistent state is updated on stable storage before responding to RPCs.
     seconds: 30
 
-  - title: Now with the mistake
+  - title: Now with a bug
     say: |
-      Now all nodes go even further. We switch on the mistake `forget-vote`: votedFor is never written to disk. A client
+      Let's go one step further and inject the bug `forget-vote`. Now no node ever writes votedFor to disk. A client
       sets y=1, and everything works.
 
-      The mistake does no harm until a node crashes.
+      The bug does no harm until a node crashes.
     sources: ["Figure 2: Persistent state on all servers"]
     do:
       - option: {bugs: [forget-vote]}
@@ -162,17 +167,17 @@ steps:
       node2: {log: [1, 1], commitIndex: 2}
       node3: {log: [1, 1], commitIndex: 2}
     notes: |
-      Ask which test would show the harm. It must crash a node that has voted, for another or for itself.
-      After that, another candidate must ask this node for its vote in the same term.
+      Ask what kind of test would expose the damage. It has to crash a node that has voted, either for itself or for
+      another node. Then a different candidate has to request that node's vote in the same term.
     seconds: 25
 
   - title: The same election
     say: |
-      node1 crashes, comes back, and starts an election in term {node1.term}. Its link to node3 is broken again. node2
-      votes for it. Then node2 crashes and restarts.
+      node1 crashes, restarts, and starts an election for term {node1.term}. Its link to node3 is down again. node2
+      votes for it, and then crashes and restarts.
 
-      Look at node2's vote: **{node2.votedFor}**. Its disk has kept the term, but not the vote. No harm shows yet, but
-      one rule is already broken: node2 answered without saving its vote.
+      Now node2's votedFor is {node2.votedFor}. Its disk kept the term but not the vote. There is no visible damage yet,
+      but node2 has already violated one rule: it replied without saving its vote.
     sources: ["Raft §5.2", "Figure 2: Persistent state on all servers"]
     mark: node2
     do:
@@ -195,38 +200,39 @@ steps:
       node2: {state: follower, term: 2, votedFor: null, disk: {term: 2, votedFor: null}}
       node3: {state: follower, term: 1}
     notes: |
-      The broken rule is about a single server. It reveals the mistake before any harm is done.
+      This rule involves only a single node, so checking it exposes the bug before any damage is done.
     seconds: 35
 
-  - title: And the second candidate
+  - title: The second candidate again
     predict:
-      question: node1 receives node2's vote and leads term 2. Now node3's timer runs out. It starts term 2 as well and asks node2 for its vote. What is node3 in the end?
+      question: node1 receives node2's vote and becomes the leader for term 2. Then node3 times out, also starts term 2, and requests node2's vote. What role does node3 end up in?
       field: node3.state
       after: [{deliver: {type: RequestVote, reply: true, to: node1}}, {timeout: node3}, {deliver: {type: RequestVote, reply: false, to: node2}}, {deliver: {type: RequestVote, reply: true, to: node3}}]
       choices: [leader, candidate, follower]
       why: |
-        node2 knows of no vote in term 2, and node3's log is as up to date as its own. So node2 votes again, and node3
-        has two of three as well.
+        node2 has no record of voting in term 2, and node3's log is as up to date as its own. So node2 votes again, and
+        node3 also has two votes out of three.
       wrong:
         candidate: |
-          You expect node2 to refuse, as it did in the first half. But this time it has forgotten its vote. It sees a
-          candidate with a good log and a vote to give, so by the rules it says yes.
+          node2 denied the request last time, but now it has forgotten its vote. It sees an up-to-date candidate and
+          believes it has not voted, so the rules tell it to grant the request.
         follower: |
-          node1 leads term 2, so you expect node3 to follow it. A candidate does that as soon as it hears from the
-          leader of its term. But the link between node1 and node3 is broken.
+          A candidate does step down as soon as it hears from the leader for its term. But node3 cannot hear from node1,
+          because the link between them is down.
     sources: ["Raft §5.2"]
     mark: [node2, node3]
     notes: |
-      Let the class say first what node2 sees: term 2, no vote given, a candidate with a good log. By the rules it must
-      say yes.
+      First have the class describe node2's view: it is in term 2, it has not voted, and the candidate's log is up to
+      date. The rules require it to grant the vote.
     seconds: 30
 
-  - title: Two leaders of one term
+  - title: Two leaders in one term
     say: |
-      node1 leads term {node1.term}. node3 leads term {node3.term}. Each was elected by two of three nodes.
+      node1 is the leader for term {node1.term}, and node3 is also the leader for term {node3.term}. Each was elected by
+      two of the three nodes.
 
-      Two leaders of **different** terms cannot damage the logs: nodes that know the newer term refuse the older leader.
-      Two leaders of the **same** term look equally right to everyone. Election Safety is broken.
+      Two leaders in *different* terms cannot corrupt the logs, because nodes that have seen the newer term reject the
+      older leader. But two leaders in the *same* term look equally legitimate. Election Safety has been violated.
     sources: ["Raft §5.2, Figure 3: Election Safety"]
     mark: [node1, node3]
     do:
@@ -248,14 +254,15 @@ steps:
       node2: {state: follower, term: 2, votedFor: 3, log: [1, 1]}
       node3: {state: leader, term: 2, log: [1, 1]}
     notes: |
-      Remind the class of the lesson *Two sides*: two leaders at once, and no harm. Ask what is different now.
+      Remind the class of *Avoiding split brain*, where two leaders existed at once and did no harm. Ask what is
+      different now.
     seconds: 40
 
   - title: Two writes
     predict:
       question: |
-        ann sets x=1 at node1, and node2 stores it at index 3, in term 2. Then bob sets x=2 at node3. node3 sends node2
-        its own entry for index 3, also of term 2. What is node2's log in the end?
+        Ann sends x=1 to node1, and node2 stores it at index 3 in term 2. Then Bob sends x=2 to node3, which sends node2
+        its own entry for index 3, also from term 2. What ends up in node2's log?
       field: node2.log
       after: [{write: {key: x, value: 1, to: node1, client: ann}}, {settle: true}, {write: {key: x, value: 2, to: node3, client: bob}}, {settle: true}]
       choices:
@@ -263,29 +270,29 @@ steps:
         - "[(set, x=0), (set, y=1), (set, x=2)]"
         - "[(set, x=0), (set, y=1), (set, x=1), (set, x=2)]"
       why: |
-        A follower compares entries by index and term. node2 already has an entry of term 2 at index 3, so it takes the
-        new one for the same entry. It appends nothing, deletes nothing, and says yes.
+        A follower compares entries by index and term. node2 already has an entry from term 2 at index 3, so it assumes
+        that the new one is a duplicate. It leaves its log unchanged and replies with success.
       wrong:
         "[(set, x=0), (set, y=1), (set, x=2)]": |
-          You expect the later write to replace the earlier one. But a follower replaces an entry only if the terms
-          differ. Here both are of term 2, so node2 sees no conflict.
+          You might expect the later write to replace the earlier one. But a follower replaces an entry only if the
+          terms differ. Both entries are from term 2, so node2 sees no conflict.
         "[(set, x=0), (set, y=1), (set, x=1), (set, x=2)]": |
-          You expect the new entry to go behind the old one. But node3 sends it for index 3, not for index 4. That place
-          is taken, by an entry of the same term.
+          You might expect the new entry to go after the old one. But node3 sends it for index 3, not index 4, and index
+          3 already holds an entry from the same term.
     sources: ["Raft §5.3, Figure 3: Log Matching", "Figure 2: AppendEntries receiver 3 and 4"]
     mark: node2 3
     notes: |
-      Log Matching says: same index and same term, same entry. Its proof needs at most one leader in each term, and here
-      there were two.
+      Log Matching says that an index and a term identify a single entry. Its proof assumes at most one leader per term,
+      and this term had two.
     seconds: 40
 
-  - title: Both are told that it is done
+  - title: Both writes succeed
     say: |
-      node1 commits x=**{node1.stateMachine.x}**, because node2 has it. node3 commits x=**{node3.stateMachine.x}**,
-      because node2 said yes. ann and bob are both told that their write is done.
+      node1 commits x={node1.stateMachine.x} because node2 stored it. node3 commits x={node3.stateMachine.x} because
+      node2 acknowledged it. Ann and Bob are both told that their writes succeeded.
 
-      Two nodes have applied different values at the same index. That breaks **State Machine Safety**, the one promise
-      that all the others exist to protect.
+      Two nodes have now applied different values at the same index. That violates State Machine Safety, the guarantee
+      that all the other properties exist to protect.
     sources: ["Raft Figure 3: Log Matching, State Machine Safety"]
     focus: logs
     mark: [node1 3, node2 3, node3 3]
@@ -315,16 +322,17 @@ steps:
       node2: {log: ["(set, x=0)", "(set, y=1)", "(set, x=1)"]}
       node3: {state: leader, term: 2, log: ["(set, x=0)", "(set, y=1)", "(set, x=2)"], commitIndex: 3, stateMachine: {x: 2, y: 1}}
     notes: |
-      Pause here. Every node has followed every rule but one: to write one number to its disk.
+      Pause here. The nodes followed every rule except one: they did not write a single number to disk.
     seconds: 35
 
-  - title: And nothing repairs it
+  - title: The damage is permanent
     say: |
-      The mistake is switched off and the link is mended. node2 wins term {node2.term}, and a client sets z=1. All logs
-      now have four entries with the same terms, all committed.
+      We turn off the bug and restore the link. node2 wins term {node2.term}, and a client sets z=1. Every log now has
+      four committed entries with the same terms.
 
-      But x is {node2.stateMachine.x} on node1 and node2, and {node3.stateMachine.x} on node3. Raft compares only index
-      and term, and these agree. bob was told that his 2 was stored, and he reads {node2.stateMachine.x}.
+      But x is {node2.stateMachine.x} on node1 and node2, and {node3.stateMachine.x} on node3. Raft cannot detect this,
+      because it compares only indexes and terms. Bob was told that his write of 2 succeeded, yet he reads
+      {node2.stateMachine.x}.
     sources: ["Raft §5.3, Figure 3"]
     focus: logs
     panel: key-value
@@ -359,21 +367,22 @@ steps:
       node2: {state: leader, term: 3, votedFor: 2, log: ["(set, x=0)", "(set, y=1)", "(set, x=1)", "(set, z=1)"], commitIndex: 4, stateMachine: {x: 1, y: 1, z: 1}}
       node3: {state: follower, term: 3, votedFor: 2, log: ["(set, x=0)", "(set, y=1)", "(set, x=2)", "(set, z=1)"], commitIndex: 4, stateMachine: {x: 2, y: 1, z: 1}}
     notes: |
-      Close by comparing the two halves. What makes the difference is one write to disk, of one number.
+      Close by comparing the two halves of the lesson. The only difference is whether one number was written to disk.
     seconds: 45
 
 recap: |
-  - A vote is a promise for one term. It must be on **disk** before the answer is sent.
-  - Any two majorities share a node. If that node forgets its vote, both candidates can win, and there are **two leaders
-    of one term**.
-  - Then index and term no longer identify one entry. Every check that compares logs by them finds no difference.
-  - The damage stays. The next leader does not find it, because all indexes and terms agree.
+  - A vote is binding for the whole term. It is **persistent state**, and it must be **durable** before the node
+    replies.
+  - Any two majorities have a node in common. If that node forgets its vote, two candidates can win the same term, which
+    violates **Election Safety**.
+  - Then an index and a term no longer identify a single entry, and the consistency check cannot tell the logs apart.
+  - The damage is permanent. Later leaders cannot detect it, because all the indexes and terms match.
 try: |
-  - Go back to the step *The same election*, and leave out node2's crash. Which promise is broken all the same, and
-    which ones hold?
-  - Use the mistake `vote-twice` instead of this one. Does it need a crash?
-  - Go back to the step *One leader* and turn on `forget-log-tail`: a node confirms its last entry before it is on disk.
-    Isolate node3 and write to node1. Let node2 crash and restart after its yes. Then crash node1, mend the links, and
-    let node2's timer run out. Which promises are broken?
+  - Go back to the step *The same election* and skip node2's crash. Which safety property is still violated, and which
+    ones hold?
+  - Inject the bug `vote-twice` instead. Does it need a crash to cause harm?
+  - Go back to the step *One leader* and inject `forget-log-tail`, which makes a node acknowledge its last entry before
+    it is durable. Isolate node3 and write to node1. Crash and restart node2 after it replies. Then crash node1, heal
+    the network, and make node2 time out. Which properties are violated?
 needs: [election, log-repair]
 next: [replaced-disk, figure-8]

@@ -1,9 +1,9 @@
-# Questions 1, 3 and 4 of the quiz in the Raft user study: which logs can exist, alone and side by side, and what a
-# wrong nextIndex does. node3 gets its strange log as f does in Figure 7: it leads twice, alone both times.
+# Questions 1, 3 and 4 from the Raft user study's quiz: which logs can exist, alone and together, and what a wrong
+# nextIndex does. Like f in Figure 7, node3 gets its strange log by being elected twice and isolated both times.
 id: possible-logs
 title: Can this log exist?
-summary: Some logs look broken and are fine, others look fine and can never exist; a few rules tell them apart.
-goal: You can look at logs and say whether they can exist, how they came about, and why a wrong nextIndex does no harm.
+summary: Some logs look broken but are fine, while others look fine but can never exist. A few rules tell them apart.
+goal: You can tell whether a set of logs is possible, explain how it arose, and say why a wrong nextIndex is harmless.
 level: intermediate
 minutes: 10
 focus: logs
@@ -16,10 +16,10 @@ cluster:
 steps:
   - title: An entry has an index and a term
     say: |
-      node1 leads term {node1.term}, and all three logs hold one entry. Its place in the log is its **index**. The number on it
-      is its **term**: the term of the leader that wrote it.
+      node1 is the leader for term {node1.term}, and all three logs contain one entry. An entry's index is its position
+      in the log. Its term is the term of the leader that created it.
 
-      In this lesson we write a log as its terms. These three logs are all *1*.
+      In this lesson, we write a log as the sequence of its entries' terms. All three of these logs are *1*.
     sources: ["Raft §5.3, Figure 6"]
     do:
       - timeout: node1
@@ -35,37 +35,38 @@ steps:
       node2: {log: [1], commitIndex: 1}
       node3: {log: [1], commitIndex: 1}
     notes: |
-      The values in the entries do not matter here. If somebody asks: what counts is who wrote an entry, and that is what its
-      term says.
+      The values in the entries do not matter here. If a student asks, explain that what matters is which leader created
+      an entry, and the term tells us that.
     seconds: 25
 
-  - title: One log alone
+  - title: A single log
     ask:
-      question: Here are four logs, each written as the terms of its entries. Which one can no server ever have?
+      question: Here are four logs, each written as a sequence of terms. Which one is impossible?
       choices: ["1 1 4 4", "1 2 3 4", "1 3 2 4", "2 2 2 5"]
       answer: "1 3 2 4"
       why: |
-        A leader writes its current term on each new entry, and that term is never older than any entry in its log. So terms
-        never fall along a log. Here a 2 comes after a 3.
+        A leader tags each new entry with its current term, which is never lower than any term already in its log. So
+        terms never decrease along a log. Here, a 2 follows a 3.
       wrong:
         "1 1 4 4": |
-          The gap between 1 and 4 looks odd, but it is allowed. In terms 2 and 3 perhaps nobody won, or the leader wrote
-          nothing that got here.
+          The jump from 1 to 4 looks odd, but it is legal. Perhaps terms 2 and 3 had no leader, or none of their entries
+          reached this node.
         "2 2 2 5": |
-          A log need not begin with term 1. Perhaps nobody won term 1, or its leader had no writes.
+          A log does not have to start with term 1. Perhaps term 1 had no leader, or its leader received no writes.
         "1 2 3 4": |
-          A new leader for each entry is unusual, but allowed. Terms may rise as often as they like.
+          A new leader for every entry is unusual, but legal. There is no limit on how often the term can increase.
     sources: ["Raft §5.3, §5.4.1", "Figure 2: AppendEntries receiver 2"]
     notes: |
-      From the quiz of the Raft user study. Gaps in the terms worry many people; gaps in the indexes should.
+      This question comes from the quiz in the Raft user study. Many students worry about skipped terms, but only a
+      skipped index would be a problem.
     seconds: 40
 
-  - title: node3 leads, alone
+  - title: An isolated leader
     say: |
-      node3 wins term {node3.term}. Then its links fail, before its first heartbeat arrives. A client does not know that and
-      sends two writes, which node3 appends.
+      node3 wins term {node3.term}, but its links fail before its first heartbeat arrives. A client that is unaware of
+      the failure sends it two writes, and node3 appends them.
 
-      Nobody else has them. A log can hold entries of a term that no other log knows.
+      No other node has these entries. A term can appear in one log and in none of the others.
     sources: ["Raft §5.3, Figure 7"]
     mark: [node3 2, node3 3]
     do:
@@ -84,40 +85,41 @@ steps:
       node2: {state: follower, term: 2, votedFor: 3, log: [1]}
       node3: {state: leader, term: 2, log: [1, 2, 2], commitIndex: 1}
     notes: |
-      This is how server f in Figure 7 of the paper came to its odd log. We build the same thing, only smaller.
+      This is how node f got its strange log in Figure 7 of the paper. We are building a smaller version of the same
+      thing.
     seconds: 35
 
   - title: Can it win again?
     mark: node3
     predict:
       question: |
-        Next, node3 crashes and comes back, and its links work. Its timer runs out. It still has two entries that nobody else
-        has. What is it after the votes?
+        Next, node3 crashes and restarts, and its links are restored. It times out while it still has two entries that
+        no other node has. What is its role once the votes are in?
       field: node3.state
       after: [{crash: node3}, {restart: node3}, {heal: true}, {timeout: node3}, {advance: 24}]
       choices: [leader, follower, candidate]
       why: |
-        The others vote for a candidate whose log is at least as up to date as their own. node3's log ends with term 2, theirs
-        with term 1. Extra entries are no obstacle.
+        Nodes vote for a candidate whose log is at least as up to date as their own. node3's log ends in term 2, and
+        theirs end in term 1. The extra entries do not count against it.
       wrong:
         follower: |
-          The two entries look like a mistake that must be cleaned up first. They are not: entries that are not committed
-          may go or stay, and no rule punishes a server for having them.
+          The two entries may look like an error that has to be cleaned up first, but they are not. Uncommitted entries
+          may or may not survive, and no rule penalizes a node for having them.
         candidate: |
-          It would stay a candidate if the others refused. In a new term they refuse only if their own log is more up to
-          date, and here it is the other way round.
+          It would remain a candidate if the other nodes denied their votes. In a new term, they do that only if their
+          own logs are more up to date. Here, node3's log is the most up to date.
     sources: ["Raft §5.4.1"]
     notes: |
-      The two entries may even be committed in the end, if node3 gets them to a majority and adds one of term 3. Nothing is
-      decided about them yet.
+      The two entries could even end up committed, if node3 replicates them to a majority along with an entry from
+      term 3. Their fate is still open.
     seconds: 35
 
-  - title: Alone once more
+  - title: Isolated again
     say: |
-      node3 wins term {node3.term}, and its links fail again, just as early. A client writes once more. node3's log is now
-      *1 2 2 3*.
+      node3 wins term {node3.term}, and once again its links fail right away. The client sends one more write, so
+      node3's log is now *1 2 2 3*.
 
-      Three terms, and only index 1 is known to anybody else. No rule was broken.
+      That log spans three terms, yet the other nodes have only its first entry. No rule has been violated.
     sources: ["Raft §5.3, Figure 7"]
     mark: [node3 2, node3 3, node3 4]
     do:
@@ -139,16 +141,16 @@ steps:
       node2: {state: follower, term: 3, log: [1]}
       node3: {state: leader, term: 3, log: [1, 2, 2, 3]}
     notes: |
-      Ask what ben knows about his three writes. Nothing: no answer came.
+      Ask what Ben knows about his three writes. He knows nothing, because he never got a reply.
     seconds: 25
 
   - title: Side by side
     say: |
-      node1 wins term {node1.term} with node2's vote, and both store two new entries. Compare the logs: *1 4 4*, *1 4 4* and
-      *1 2 2 3*.
+      node1 wins term {node1.term} with node2's vote, and both store two new entries. Compare the logs: *1 4 4*, *1 4 4*
+      and *1 2 2 3*. There are two different entries at index 2, which is legal because their terms differ.
 
-      At index 2 there are two different entries, of term 4 and of term 2. That is allowed. node1 and
-      node2 agree, and they are a majority.
+      But if two logs have an entry with the same index and term, they must be identical up to that entry. This property
+      is called **Log Matching**. You can see it in node1 and node2, which agree and form a majority.
     sources: ["Raft §5.3"]
     mark: [node1 2, node2 2, node3 2]
     do:
@@ -169,63 +171,67 @@ steps:
       node2: {term: 4, log: [1, 4, 4], commitIndex: 3}
       node3: {state: leader, term: 3, log: [1, 2, 2, 3]}
     notes: |
-      node3's log is the longest, and its last three entries will be lost. Length counts only between logs that end with the
+      node3 has the longest log, yet its last three entries will be lost. Length matters only when two logs end in the
       same term.
     seconds: 35
 
-  - title: Two logs together
+  - title: Two logs at once
     ask:
-      question: One server has the log 1 4 4. Which log can no other server have at the same time?
+      question: One node has the log 1 4 4. Which of these logs is impossible for another node to have at the same time?
       choices: ["1 1 1", "1 2 2", "1 4 5", "1 2 4"]
       answer: "1 2 4"
       why: |
-        Both have an entry of term 4 at index 3, so that is the same entry. Then everything before it is the same as well. But
-        here index 2 differs. The paper calls this rule Log Matching.
+        Both logs have an entry from term 4 at index 3. By Log Matching, they must be identical up to that point, but
+        they differ at index 2.
 
-        You can also look at where a term begins. The leader of term 4 wrote its first entry at index 2. So in every log that
-        has entries of term 4, they begin there.
+        You can also check where a term starts. The leader for term 4 created its first entry at index 2. So in any log
+        that has entries from term 4, they must start at index 2.
       wrong:
         "1 2 2": |
-          This is what node3 has at its first three places. The logs differ at index 2 and at index 3: that is allowed.
+          These are node3's first three entries. The logs differ at both index 2 and index 3, which is legal.
         "1 4 5": |
-          They agree up to index 2. Then a leader of term 5, which did not have the second 4, wrote its own entry there.
+          The logs match through index 2. The leader for term 5 never received the second 4, so it created its own entry
+          at index 3.
         "1 1 1": |
-          A leader of term 1 may have gone on writing alone, for example behind a broken link. The logs
-          agree at index 1 and differ after it.
+          The leader for term 1 could have kept appending entries while it was isolated. The logs match at index 1 and
+          diverge after that.
     sources: ["Raft §5.3, Figure 3: Log Matching"]
     notes: |
-      A method: find the last place where index and term agree. Up to there everything must agree. Then compare where each
-      term begins. *1 4* beside *1 1 4* passes the first test, and fails the second.
+      Give the class a method. First, find the last index where the terms match, and check that everything before it
+      matches too. Then compare where each term starts. The pair *1 4* and *1 1 4* passes the first test but fails the
+      second.
     seconds: 45
 
   - title: A hole in the log?
     ask:
-      question: A follower has entries 1 and 2. The message with entry 3 is lost, and the one with entry 4 arrives. What does it do?
+      question: A follower has entries 1 and 2. The message carrying entry 3 is lost, and the one carrying entry 4 arrives. What does the follower do?
       choices:
         - it stores 4 and waits for 3
-        - it refuses entry 4
+        - it rejects entry 4
         - it puts 4 in place of 3
-      answer: it refuses entry 4
+      answer: it rejects entry 4
       why: |
-        Each message names the entry just before the new ones. The follower does not have it, so it says no, and the leader
-        sends again from an earlier place. That is why a log in Raft never has holes.
+        Entry 4 fails the consistency check, because the follower does not have the entry before it. The follower
+        rejects the request, and the leader retries from an earlier index. That is why a Raft log never has holes.
       wrong:
         it stores 4 and waits for 3: |
-          That sounds practical, and some other algorithms do it. But a Raft log with a hole could not be compared by its
-          last entry, and both votes and Log Matching rely on that.
+          That sounds practical, and some other algorithms do it. But if logs could have holes, you could not compare
+          them by their last entries. Both voting and Log Matching rely on that comparison.
         it puts 4 in place of 3: |
-          Then entry 4 would be at index 3 here and at index 4 elsewhere. An entry keeps its index for ever.
+          Then the same entry would be at index 3 on this node and at index 4 on the others. An entry's index never
+          changes.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 2"]
     notes: |
-      Paxos, for example, decides each place by itself, so there holes are normal for a while.
+      Paxos, for example, decides each position in the log independently, so temporary holes are normal.
     seconds: 40
 
   - title: A guess that is too high
     say: |
-      node3 is back, and node2 wins term {node2.term}. For each follower it keeps **nextIndex**, the next entry to send. It
-      begins with a guess: 4, for everybody. For node3 that is too high.
+      node3 rejoins, and node2 wins term {node2.term}. As the new leader, node2 guesses a nextIndex of 4 for both
+      followers. That is too high for node3.
 
-      node3 refuses twice, and nextIndex goes down to 2. From there on the entries fit. node3 gives up its own three.
+      node3 rejects two requests, and its nextIndex drops to 2. Now the consistency check passes, and node3 replaces its
+      last three entries with the leader's entries.
     sources: ["Raft §5.3", "Figure 2: nextIndex, Leaders 3"]
     mark: node3
     do:
@@ -244,38 +250,41 @@ steps:
       node2: {state: leader, term: 5, log: [1, 4, 4], nextIndex: {node1: 4, node3: 4}}
       node3: {state: follower, term: 5, log: [1, 4, 4]}
     notes: |
-      Too high costs some messages, no more. The check of the entry before is what makes the guess harmless.
+      Guessing too high costs only a few messages. The consistency check is what makes it safe to guess.
     seconds: 40
 
-  - title: And one that is too low?
+  - title: What if the guess is too low?
     ask:
-      question: By mistake a leader believes that node3 has nothing, and sends it the whole log. What does node3 do with the entries that it already has?
+      question: A leader wrongly believes that node3's log is empty and sends it every entry. What does node3 do with the entries it already has?
       choices:
         - it appends them a second time
         - it deletes and rewrites them
         - it leaves them as they are
       answer: it leaves them as they are
       why: |
-        node3 compares index and term. Where they agree it has the entry already, and there is nothing to do. It answers yes,
-        and the leader knows the truth again.
+        node3 compares each entry's index and term with its own log. If they match, it already has the entry and has
+        nothing to do. It replies with success, which corrects the leader's guess.
       wrong:
         it appends them a second time: |
-          An entry comes with its index. It belongs at that place, and there it already is. So nothing can double.
+          Every entry is sent with its index and can be stored only at that index. node3 already has it there, so no
+          duplicate is created.
         it deletes and rewrites them: |
-          A follower deletes only from the first entry that conflicts. Here nothing does. To delete first would be
-          dangerous: a crash in between could lose committed entries.
+          A follower deletes entries only when there is a conflict, and there is none here. Deleting first would be
+          dangerous, because a crash before the rewrite could lose committed entries.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 3 and 4"]
     notes: |
-      Question 4 of the quiz: is it dangerous if nextIndex is damaged? No. Ask about matchIndex then. Yes: it is used to
-      count, and a wrong one can commit what no majority has.
+      Question 4 of the user study's quiz asks whether a corrupted nextIndex is dangerous. It is not. Now ask about
+      matchIndex. The leader uses it to count replicas, so a wrong value could commit an entry that is not on a
+      majority.
     seconds: 40
 
-  - title: Nothing breaks
+  - title: No harm done
     say: |
-      We try it. node1 wins term {node1.term}, and we hand it a refusal that node3 never sent. So nextIndex for node3 falls to
-      1, and node1 sends all entries again.
+      Let's try it. node1 wins term {node1.term}, and we hand it a rejection that node3 never sent. Its nextIndex for
+      node3 drops to 1, so it resends every entry.
 
-      node3 has them all and says yes. One message was longer than necessary. Then ann writes, and all logs are *1 4 4 6*.
+      node3 already has them all and replies with success. The only cost was one oversized message. Then Ann sends a
+      write, and all three logs become *1 4 4 6*.
     sources: ["Raft §5.3", "Figure 2: nextIndex, matchIndex"]
     mark: node3
     do:
@@ -300,22 +309,23 @@ steps:
       node2: {log: [1, 4, 4, 6], commitIndex: 4}
       node3: {log: [1, 4, 4, 6], commitIndex: 4}
     notes: |
-      Show the long message in the list of events.
+      Point out the long message in the Events tab.
     seconds: 40
 
 recap: |
-  - Terms never **fall** along a log. They may jump, and a log need not begin with term 1.
-  - A log has no **holes**: a follower refuses what does not follow on its own entries.
-  - If two logs agree in index and term at **one** place, they agree at all places before it.
-  - A term has at most one leader, and it only appends. So the entries of a term **begin at the same index** in every log
+  - Terms never decrease along a log. They can skip values, and a log does not have to start with term 1.
+  - A log has no holes, because a follower rejects entries that fail the consistency check.
+  - **Log Matching**: if two logs have an entry with the same index and term, they are identical up to that entry.
+  - A term has at most one leader, and a leader only appends. So a term's entries start at the same index in every log
     that has any of them.
-  - nextIndex is only a guess. Too high costs refusals, too low costs a longer message. Neither breaks anything.
+  - nextIndex is only a guess. Guessing too high causes rejections, and guessing too low causes a longer message.
+    Neither affects safety.
 try: |
-  - At the step *Side by side*, crash and restart node3, mend the links and let its timer run out twice. Can it win, with the
-    longest log?
-  - At the step *Alone once more*, mend the links and send node3's heartbeat. What becomes of its entries of
+  - At the step *Side by side*, crash and restart node3, heal the network, and make node3 time out twice. It has the
+    longest log. Can it win?
+  - At the step *Isolated again*, heal the network and have node3 send a heartbeat. What happens to its entries from
     term 2 now?
-  - Go back to the first step, and make two logs of your own: *1 1 1* on one server and *1 2* on the others. How many
-    more elections do you need?
+  - Go back to the first step and build two logs yourself: *1 1 1* on one node and *1 2* on the others. How many more
+    elections do you need?
 needs: [log-repair]
 next: [reordered-appends, figure-8]

@@ -1,9 +1,9 @@
-# A quiz: each step sets a scene and asks what comes next; the answer is found by doing it on a copy. The questions are our
-# own; the idea of asking about concrete logs and moments comes from the quiz of the Raft user study (CC-BY 4.0).
+# A quiz: each step sets up a scenario and asks what happens next, and the answer is checked on a copy of the cluster.
+# The questions are our own; the idea of asking about concrete logs comes from the Raft user study's quiz (CC-BY 4.0).
 id: predict-it
-title: Predict it
-summary: A quiz over the whole course. The cluster itself answers most questions, by trying them on a copy.
-goal: You can say what a Raft cluster will do next, and name the rule that decides it.
+title: Predict what happens
+summary: A quiz on the whole course. Most answers are checked by running the scenario on a copy of the cluster.
+goal: You can predict what a Raft cluster will do next, and name the rule behind it.
 level: advanced
 minutes: 13
 sources:
@@ -23,23 +23,23 @@ given:
 steps:
   - title: The longest log
     say: |
-      This quiz is inspired by that of the Raft user study (Ongaro's dissertation, appendix A, CC-BY 4.0). Here are
-      five servers and no leader. S1 and S2 have the longest logs.
+      This quiz is inspired by the one in the Raft user study (Ongaro's dissertation, appendix A, CC-BY 4.0). We start
+      with five nodes and no leader. S1 and S2 have the longest logs.
     predict:
-      question: S3's timer runs out, and all its messages arrive. Who leads then?
+      question: S3 times out, and all its messages are delivered. Which node becomes the leader?
       field: leader
       after: [{timeout: S3}, {advance: 24}]
       choices: [S1, S3, none]
       why: |
-        Everybody votes for S3, even S1 and S2. S3's last entry is of term 3, and theirs are of term 2. The last term
-        decides. Length counts only where the last terms are equal.
+        Every node votes for S3, even S1 and S2. S3's last entry is from term 3, and theirs are from term 2. Voters
+        compare the last terms first and use length only to break a tie.
       wrong:
         S1: |
-          S1 has the longest log, but length comes second. Besides, S1 has not started an election. Only S3 asks for
-          votes.
+          S1's log is longer, but length is only a tiebreaker. Besides, S1 has not started an election. S3 is the only
+          candidate.
         none: |
-          You may have thought that S1 and S2 refuse. Even so, S3, S4 and S5 would be three of five. But nobody
-          refuses, because S3's last term is the newest.
+          You might expect S1 and S2 to deny their votes. Even if they did, S3, S4 and S5 would be a majority. In fact,
+          every node grants its vote, because no log ends in a later term than S3's.
     sources: ["Raft §5.4.1"]
     focus: logs
     expect:
@@ -51,14 +51,14 @@ steps:
       S4: {state: follower, term: 3, log: [1, 1, 3]}
       S5: {state: follower, term: 3, log: [1, 1]}
     notes: |
-      Fourteen questions. Before each answer, let the room vote by a show of hands, and count. The best moment is when
-      two people disagree and have to argue.
+      There are fourteen questions. Take a show of hands before you reveal each answer. The best moments come when two
+      students disagree and have to argue it out.
     seconds: 60
 
-  - title: Four entries, and three
-    say: There is a leader of term {S3.term} now. Its log is shorter than S1's.
+  - title: Four entries versus three
+    say: Term {S3.term} now has a leader, and its log is shorter than S1's.
     predict:
-      question: The leader and S1 exchange messages until their logs agree. What is in S1's log then?
+      question: The leader and S1 exchange messages until their logs match. What ends up in S1's log?
       field: S1.log
       after: [{settle: true}]
       choices:
@@ -66,15 +66,15 @@ steps:
         - "[(set, x=1), (set, x=2), (set, y=5)]"
         - "[(set, x=1), (set, x=2), (set, y=5), (set, x=4)]"
       why: |
-        At index 3 the terms differ. S1 deletes that entry and all that follow, then takes the leader's. x=3 and x=4
-        were on two of five servers, and no client had heard that they were done.
+        The logs conflict at index 3. S1 deletes that entry and everything after it, and then stores the leader's entry.
+        The writes x=3 and x=4 were on only two of the five nodes, and no client was told that they succeeded.
       wrong:
         "[(set, x=1), (set, x=2), (set, x=3), (set, x=4)]": |
-          S1 would keep its log only if it agreed with the leader's. A leader never deletes anything from its own log,
-          so the follower has to give way.
+          S1 would keep its log only if it had no conflict with the leader's. A leader never deletes its own entries, so
+          the follower has to give way.
         "[(set, x=1), (set, x=2), (set, y=5), (set, x=4)]": |
-          You replaced one entry and kept the next. But x=4 came after x=3. With y=5 before it, this would be a log
-          that no leader ever had, and Log Matching would be broken.
+          That replaces one entry and keeps the next. But x=4 was appended after x=3. No leader ever had a log with x=4
+          after y=5, so this would violate Log Matching.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 3, 4"]
     focus: logs
     mark: [S1 3, S3 3]
@@ -86,24 +86,26 @@ steps:
       S1: {state: follower, term: 4, votedFor: S3, log: [1, 1, 2, 2]}
       S3: {state: leader, term: 4, log: [1, 1, 3]}
     notes: |
-      The log with x=4 after y=5 is what one gets by writing over a single place. It would break Log Matching.
+      You get x=4 after y=5 if you overwrite a single entry instead of truncating the log. That would violate Log
+      Matching.
     seconds: 50
 
-  - title: On every server
-    say: All five logs are equal now. S3 leads term {S3.term}, and the last entry is of an older term.
+  - title: On every node
+    say: All five logs now match. S3 is the leader for term {S3.term}, and the last entry is from an older term.
     predict:
       question: |
-        S3 knows that all five have the entry, and it sends another heartbeat. What is its commitIndex after that?
+        S3 knows that all five nodes have the entry, and it sends another heartbeat. What is its commitIndex afterward?
       field: S3.commitIndex
       after: [{heartbeat: S3}, {settle: true}]
       choices: ["2", "3"]
       why: |
-        A leader counts copies only for entries of its own term. Even five copies out of five are not enough for an
-        older one. An entry of term 4 has to come first, and then both are committed.
+        A leader counts replicas only for entries from its own term. It does not mark an older entry committed, even
+        with five replicas out of five. It first has to replicate an entry from term 4, and then it commits both.
       wrong:
         "3": |
-          All five have it, so what could go wrong? Here, nothing. But copies of an old entry are not always safe, as
-          Figure 8 shows. So Raft has one rule for all cases, and waits for an entry of term 4.
+          All five nodes have it, so what could go wrong? In this case, nothing. But Figure 8 shows that counting
+          replicas of an old entry is not always safe. Raft uses one rule for every case, so S3 waits for an entry from
+          term 4.
     sources: ["Raft §5.4.2, Figure 8"]
     mark: [S1 3, S2 3, S3 3, S4 3, S5 3]
     do:
@@ -117,47 +119,51 @@ steps:
       S4: {log: [1, 1, 3], commitIndex: 2}
       S5: {log: [1, 1, 3], commitIndex: 2}
     notes: |
-      Those who say 3 have understood majorities, but not yet Figure 8. They should go back to that lesson.
+      Students who answer 3 understand majorities but not yet Figure 8. They should review that lesson.
     seconds: 45
 
-  - title: Answered
-    say: ann will write z to S3. S3 reaches all servers, and no message is lost.
+  - title: The client gets a reply
+    say: Ann is about to send S3 a write to z. S3 can reach every node, and no messages are lost.
     predict:
-      question: ann hears that her write is done. What is S5's commitIndex at that moment?
+      question: Ann learns that her write succeeded. What is S5's commitIndex at that moment?
       field: S5.commitIndex
       after: [{write: {key: z, value: 1, to: S3, client: ann}}, {advance: 24}]
       choices: ["2", "3", "4"]
       why: |
-        S5 has the entry, but does not know yet that it is committed. The leader knows first. Its next message tells
-        the others.
+        S5 has the entry but does not yet know that it is committed. The leader finds out first and informs the
+        followers in its next message.
       wrong:
-        "3": Index 3 is committed together with index 4, so S5 learns of both at once. So far it has heard of neither.
+        "3": |
+          Index 3 is committed together with index 4, so S5 will learn about both at the same time. So far, it does not
+          know that either is committed.
         "4": |
-          On S3 it is 4. But S3 found that out only when the answers came in, and S5 hears of it with the next message.
+          That is S3's commitIndex. But S3 advanced it only when the replies came in, and S5 will not find out until the
+          next message.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 5"]
     mark: S5 3
     expect: {leader: S3, messages: []}
     notes: |
-      Stored, committed, answered, and known everywhere: these are four moments.
+      There are four distinct moments: the entry is stored, it is committed, the client gets a reply, and every node
+      learns of the commit.
     seconds: 45
 
   - title: Off and on again
-    say: That is what happened. S3's commitIndex is {S3.commitIndex}, and z is in its state machine.
+    say: The write has gone through. S3's commitIndex is {S3.commitIndex}, and z is in its state machine.
     predict:
-      question: S3 crashes and restarts at once. What is its commitIndex then?
+      question: S3 crashes and immediately restarts. What is its commitIndex now?
       field: S3.commitIndex
       after: [{crash: S3}, {restart: S3}]
       choices: ["0", "2", "4"]
       why: |
-        Term, vote and log are on the disk, but commitIndex is not. S3 has to find it out again, and then applies its
+        The term, the vote and the log are persistent, but commitIndex is not. S3 has to relearn it and then replay its
         log from the beginning.
       wrong:
         "2": |
-          That is what the others know at the moment. But nobody has told S3 anything since it restarted, and its own
-          disk does not say.
+          That is the other nodes' commitIndex right now. But S3 has not received any messages since it restarted, and
+          the value is not on its disk.
         "4": |
-          The entries are still there, all four. What S3 has lost is the knowledge that they are committed. Figure 2
-          lists commitIndex as volatile state.
+          All four entries are still there, but S3 has forgotten that they are committed. Figure 2 lists commitIndex as
+          volatile state.
     sources: ["Figure 2: State"]
     mark: S3 4
     do:
@@ -170,25 +176,25 @@ steps:
       S3: {log: [1, 1, 3, 4], commitIndex: 4, stateMachine: {x: 2, y: 5, z: 1}}
       S5: {log: [1, 1, 3, 4], commitIndex: 2}
     notes: |
-      Nothing is lost by that. Ask why commitIndex need not be on the disk: every leader can find it out again.
+      No data is lost. Ask why commitIndex does not have to be on disk. Any leader can work it out again.
     seconds: 45
 
-  - title: The smaller side
-    say: S3 and S5 are cut off from the other three. There S1 has won term {S1.term}.
+  - title: The minority side
+    say: S3 and S5 are cut off from the other three nodes. On the majority side, S1 has won term {S1.term}.
     predict:
-      question: For a whole second S3 hears nothing from the three. What is it then, by Figure 2 alone?
+      question: S3 hears nothing from those three nodes for a full second. Under the rules in Figure 2 alone, what is its role now?
       field: S3.state
       after: [{heartbeat: S3}, {advance: 1000}]
       choices: [follower, candidate, leader]
       why: |
-        By Figure 2 a leader steps down only when it sees a newer term, and none reaches S3. With CheckQuorum it would
-        step down by itself.
+        Under Figure 2, a leader steps down only when it sees a higher term, and S3 has not seen one. With CheckQuorum,
+        it would step down on its own.
       wrong:
         follower: |
-          That would be sensible, and with CheckQuorum it happens. But in Figure 2 a leader does not count who answers.
-          Only a newer term makes it step down.
+          That would be sensible, and it is what CheckQuorum does. But in Figure 2, a leader does not check whether a
+          majority is still responding. Only a higher term makes it step down.
         candidate: |
-          A follower that hears nothing becomes a candidate. A leader has no election timer that could run out.
+          A follower becomes a candidate when it stops hearing from the leader. But a leader has no election timeout.
     sources: ["Raft §5.2", "dissertation §6.2"]
     mark: S3
     do:
@@ -203,28 +209,29 @@ steps:
       S1: {state: leader, term: 5, log: [1, 1, 3, 4]}
       S3: {state: leader, term: 4, log: [1, 1, 3, 4]}
     notes: |
-      Ask what harm it could do meanwhile. It can confirm no new write. But it could answer a read from its memory, and
-      that answer may be old.
+      Ask what harm S3 could do in the meantime. It cannot commit new writes. But it could serve a read from its local
+      state, and that read might be stale.
     seconds: 45
 
-  - title: What to tell ben
-    say: ben writes to S3, which reaches only S5. carol writes to S1, and hears that it is done.
+  - title: What to tell Ben
+    say: Ben sends a write to S3, which can reach only S5. Carol sends a write to S1 and is told that it succeeded.
     ask:
-      question: The links work again. S3 hears of term 5 and steps down. What does it answer ben?
+      question: The network heals. S3 sees term 5 and steps down. What outcome does it report to Ben?
       choices:
-        - done
-        - failed
+        - success
+        - failure
         - unknown
       answer: unknown
       why: |
-        A later leader could still commit the entry, if it had it. Here it will be lost, but S3 cannot know that. So
-        the only honest answer is that the outcome is unknown.
+        A later leader that had the entry could still commit it. In this run the entry will be lost, but S3 cannot know
+        that. The only honest reply is that the outcome is unknown.
       wrong:
-        done: |
-          Only two of five have ben's entry. If S3 said “done”, ben would rely on a write that is about to disappear.
-        failed: |
-          It will fail, and you can see that because you see all five logs. S3 sees only its own. If it says “failed”
-          and the entry is committed after all, ben writes twice.
+        success: |
+          Only two of the five nodes have Ben's entry. If S3 reported success, Ben would rely on a write that is about
+          to disappear.
+        failure: |
+          The write will fail, but you know that only because you can see all five logs. S3 sees only its own. If it
+          reported failure and the entry were committed after all, Ben's retry would apply the write twice.
     sources: ["dissertation §6.2", "Raft §8"]
     mark: [S3 5, S1 5]
     do:
@@ -239,27 +246,27 @@ steps:
       S3: {log: [1, 1, 3, 4, 4], commitIndex: 4}
       S5: {log: [1, 1, 3, 4, 4]}
     notes: |
-      “Failed” is the most tempting choice. A client that hears it does the write again.
+      Failure is the most tempting choice. A client that gets that reply will send the write again.
     seconds: 50
 
-  - title: Once more, please
+  - title: Ann retries
     say: |
-      ann asked S1 to open the door. S1 crashed before it answered. Now S4 leads term {S4.term}. Then ben closed the
-      door, and with his entry ann's was committed too. The door is {S4.stateMachine.door} now.
+      Ann asked S1 to open the door, but S1 crashed before replying. S4 became the leader for term {S4.term}. Then Ben
+      closed the door, and committing his entry also committed Ann's. The door is now {S4.stateMachine.door}.
     predict:
       question: |
-        ann got no answer, so she sends the same request again, to S4. There are no client sessions. What is the door
-        then?
+        Ann never got a reply, so she sends the same request to S4. Client sessions are off. What state does the door
+        end up in?
       field: S4.stateMachine.door
       after: [{retry: {client: ann, to: S4}}, {settle: true}]
       choices: [closed, open]
       why: |
-        Nobody remembers that this request was already done. S4 appends it again and executes it again. With sessions
-        S4 would have told ann the result, and not executed it again.
+        The cluster has no record that this request was already executed, so S4 appends it and executes it again. With
+        client sessions, S4 would detect the duplicate and simply return the original result.
       wrong:
         closed: |
-          That is what ann and ben would wish for, since her request came before his. But to S4 it looks like a new
-          one. It would need a serial number to recognise it.
+          That is what Ann and Ben would want, since her request came before his. But the retry looks like a new request
+          to S4. It would need a serial number to recognize the duplicate.
     sources: ["dissertation §6.3", "Raft §8"]
     panel: key-value
     mark: S4
@@ -289,25 +296,27 @@ steps:
       S4: {state: leader, term: 6, log: [1, 1, 3, 4, 5, 5, 6], commitIndex: 7}
       S5: {log: [1, 1, 3, 4, 5, 5, 6]}
     notes: |
-      Ask the question behind it: how could S4 know? By a number that the client sends, and that the state machine
-      keeps.
+      Ask the underlying question: how could S4 know? The client would have to send a serial number, and the state
+      machine would have to remember it.
     seconds: 60
 
-  - title: Alone, and polite
-    say: "`pre_vote` is on now, and S2 is cut off from all others. It is in term {S2.term}."
+  - title: Isolated, with PreVote
+    say: Now `pre_vote` is on, and S2 is cut off from every other node. It is in term {S2.term}.
     predict:
-      question: S2's timer runs out twice. What is its term then?
+      question: S2 times out twice. What is its term afterward?
       field: S2.term
       after: [{timeout: S2}, {advance: 12}, {timeout: S2}, {advance: 12}]
       choices: ["6", "7", "8"]
       why: |
-        S2 asks whether it could win, hears nothing, and asks again. With PreVote a new term begins only when a
-        majority has said yes.
+        S2 asks whether it could win, gets no replies, and asks again. With PreVote, a node increments its term only
+        after a majority says yes.
       wrong:
         "7": |
-          That would be one new term for two elections. But S2 has not started any election yet. It only asks whether
-          it would win one.
-        "8": Without PreVote, it would be 8, one term for each timeout. PreVote exists to prevent just that.
+          That would mean one new term for two elections. But S2 has not started an election at all. It has only asked
+          whether it could win one.
+        "8": |
+          Without PreVote, it would be 8, because each timeout would start a new term. That is exactly what PreVote
+          prevents.
     sources: ["dissertation §9.6"]
     mark: S2
     do:
@@ -323,11 +332,11 @@ steps:
 
   - title: Too far behind
     say: |
-      S2 missed an entry. Meanwhile S4 has taken a snapshot up to index {S4.commitIndex}, and deleted its log up to
-      there.
+      S2 missed an entry. In the meantime, S4 has taken a snapshot through index {S4.commitIndex} and discarded the
+      entries it covers.
     predict:
       question: |
-        The links work again. Next, S4's heartbeat timer runs out, and all messages arrive. What is in S2's log then?
+        The network has healed. S4 sends its next heartbeat, and all messages are delivered. What ends up in S2's log?
       field: S2.log
       after: [{heartbeat: S4}, {settle: true}]
       choices:
@@ -335,15 +344,15 @@ steps:
         - "[(set, z=4)]"
         - "[]"
       why: |
-        S4 cannot send the entry, because it no longer has it. It sends the snapshot, which replaces S2's whole log.
-        S2's state is complete, and its log begins after the snapshot.
+        S4 no longer has the missing entry. It sends its snapshot instead, which replaces S2's entire log. S2's state is
+        now up to date, and its log starts after the snapshot.
       wrong:
         "[(set, x=1), …, (set, door=closed), (set, z=4)]": |
-          That would be the usual repair, and S2 does end with the same state. But the leader has deleted these
-          entries, so it cannot send the missing one.
+          That is how a log is normally repaired, and S2 does end up in the same state. But the leader has discarded
+          these entries, so it cannot send the missing one.
         "[(set, z=4)]": |
-          It is the only thing that S2 lacks. But S4 has deleted this entry too. It can only send the result of all
-          entries, and that is the snapshot.
+          That is the only entry S2 is missing, but S4 has discarded it along with the rest. All S4 can send is the
+          snapshot, which holds the result of applying them.
     sources: ["Raft §7", "dissertation §5.1"]
     focus: logs
     mark: [S2, S4]
@@ -360,20 +369,23 @@ steps:
       S4: {log: [], commitIndex: 8, snapshot: {index: 8, term: 6}}
     seconds: 50
 
-  - title: Dismissed
-    say: "`pre_vote` is off again. S5 has been removed: S4 counts {S4.members}. Nobody has told S5."
+  - title: A removed node
+    say: |
+      Now `pre_vote` is off again. S5 has been removed, so S4's configuration is {S4.members}. S5 does not know that it
+      was removed.
     predict:
-      question: S5 gets no heartbeats, and its timer runs out. What is S4 after that?
+      question: S5 stops getting heartbeats and times out. What is S4's role afterward?
       field: S4.state
       after: [{timeout: S5}, {settle: true}]
       choices: [leader, follower]
       why: |
-        Nobody votes for S5. But S5 sends a newer term, and by Figure 2 that counts whether the sender is a member or
-        not. So S4 steps down. That is why servers that hear from a leader should ignore such requests.
+        S5 gets no votes from the members, but its requests carry a higher term. Under Figure 2, that term counts
+        whether or not the sender is a member, so S4 steps down. This is why nodes that are hearing from a leader should
+        ignore vote requests.
       wrong:
         leader: |
-          S5 is no member and cannot win, so it ought to be harmless. But the term in its request counts before anybody
-          looks at its log. And nobody looks at the list of members at all.
+          S5 is not a member and cannot win, so it seems harmless. But nodes act on the term in its request before they
+          compare logs, and they never check whether the sender is a member.
     sources: ["Raft §6", "dissertation §4.2.3"]
     mark: [S4, S5]
     do:
@@ -391,70 +403,72 @@ steps:
       S4: {state: leader, term: 6, commitIndex: 9, members: [S1, S2, S3, S4]}
       S5: {members: [S1, S2, S3, S4, S5]}
     notes: |
-      It was removed, and still does damage. A member that was cut off for a while would do the same.
+      S5 can disrupt the cluster even after it has been removed. A member that had been cut off for a while would do the
+      same.
     seconds: 50
 
-  - title: Two and two
-    say: There are four members now, and S4's commitIndex is {S4.commitIndex}.
+  - title: An even split
+    say: The cluster now has four members, and S4's commitIndex is {S4.commitIndex}.
     predict:
       question: |
-        Next, S4 and S1 are cut off from S2 and S3. A client writes to S4, and S1 stores the entry. What is S4's
-        commitIndex then?
+        Next, S4 and S1 are cut off from S2 and S3. A client sends a write to S4, and S1 stores the entry. What is S4's
+        commitIndex afterward?
       field: S4.commitIndex
       after: [{partition: [[S4, S1], [S2, S3], [S5]]}, {write: {key: z, value: 5, to: S4, client: carol}}, {settle: true}]
       choices: ["9", "10"]
       why: |
-        Half is not more than half. Four members need three, so they can do without one, just as three members can.
+        Exactly half is not a majority. A four-node cluster needs a quorum of three, so it tolerates only one failure,
+        just like a three-node cluster.
       wrong:
         "10": |
-          Two would be enough if there were three members. If two of four could decide, the other two could decide as
-          well, and something else.
+          Two would be enough in a three-node cluster. But if two nodes out of four could commit an entry, the other two
+          could commit a conflicting one.
     sources: ["Raft §5.1, §5.3"]
     mark: [S1, S4]
     expect: {leader: S4, messages: []}
     seconds: 40
 
   - title: Sound asleep
-    say: All links work. S4 leads term {S4.term}.
+    say: The network is healthy, and S4 is the leader for term {S4.term}.
     predict:
       question: |
-        S4 freezes, and S1 wins an election with S2 and S3. No message has reached S4's program yet. What is S4 then?
+        S4 freezes, and S1 wins an election with votes from S2 and S3. S4 has not processed any messages since it froze.
+        What is its role?
       field: S4.state
       after: [{pause: S4}, {timeout: S1}, {settle: true}]
       choices: [follower, leader]
       why: |
-        S4 cannot notice anything. There are two leaders now, in two terms, and only the newer one has a majority
-        behind it.
+        S4 cannot notice anything while it is frozen. There are now two leaders in different terms, and only the newer
+        one has a majority behind it.
       wrong:
         follower: |
-          It will be one as soon as it wakes up and reads its messages. Until then nothing can change its state. Others
-          cannot make it step down. They can only send it the news.
+          It will become a follower as soon as it wakes up and processes its messages. Until then, its state cannot
+          change. Other nodes cannot force it to step down. They can only send it messages.
     sources: ["Raft §5.2, Figure 3"]
     mark: S4
     expect: {leader: S4, messages: []}
     seconds: 40
 
-  - title: The last one
+  - title: Last question
     say: |
-      All four members hold the same state: x is {S4.stateMachine.x}, y is {S4.stateMachine.y}, z is
+      All four members have the same state: x is {S4.stateMachine.x}, y is {S4.stateMachine.y}, and z is
       {S4.stateMachine.z}.
     ask:
-      question: A server keeps running. It does not crash, and takes no snapshot. What can still become smaller there?
+      question: A node keeps running without crashing or taking a snapshot. Which of these values can still decrease?
       choices:
         - its currentTerm
         - its commitIndex
         - its last index
       answer: its last index
       why: |
-        A follower deletes entries that contradict its leader's, so its log can become shorter. These entries were
-        never committed. The term and commitIndex only rise.
+        A follower deletes entries that conflict with the leader's, so its log can get shorter. Those entries were never
+        committed. Its term and commitIndex only increase.
       wrong:
         its currentTerm: |
-          A server never forgets its term, not even in a crash. If the term could fall, the server could vote twice in
-          one term.
+          A node never forgets its term, even in a crash. If its term could decrease, it could vote twice in the same
+          term.
         its commitIndex: |
-          It does start from 0 again after a crash. But this server keeps running, and what is committed stays
-          committed.
+          It does reset to 0 after a crash. But this node keeps running, and a committed entry stays committed.
     sources: ["Raft §5.3, Figure 3"]
     expect:
       leader: S4
@@ -467,20 +481,23 @@ steps:
       S4: {state: leader, term: 6, commitIndex: 9, stateMachine: {x: 2, y: 5, z: 4, door: closed}, members: [S1, S2, S3, S4]}
       S5: {state: follower, term: 6, commitIndex: 8, stateMachine: {x: 2, y: 5, z: 4, door: closed}, members: [S1, S2, S3, S4, S5]}
     notes: |
-      Those who had twelve or more right can explain Raft to the others. The next quiz asks what can happen at all.
+      Anyone who got twelve or more right is ready to explain Raft to the rest of the class. The next quiz asks which
+      situations are possible.
     seconds: 50
 
 recap: |
-  - The last **term** decides which log is newer. Length counts only where the last terms are equal.
-  - Stored, **committed**, answered, and known everywhere: these are four different moments.
-  - A leader counts only entries of its own term, only on members, and it needs more than half of them.
-  - By Figure 2 only a newer term deposes a leader. It does not matter which node sends it, or whether that node could
-    win. A leader also steps down under CheckQuorum, and when it has been removed from the members.
-  - Where a server cannot know what became of a request, the honest answer is “unknown”.
+  - The last term determines which log is more up to date. Length only breaks ties.
+  - Storing an entry, committing it, replying to the client and informing the followers are four separate events.
+  - A leader counts replicas only for entries from its own term, and only on members. It needs more than half of the
+    members.
+  - Under Figure 2, only a higher term deposes a leader, no matter which node sends it or whether that node could win. A
+    leader also steps down under CheckQuorum, or after it is removed from the cluster.
+  - When a node cannot know what happened to a request, the honest reply is that the outcome is unknown.
 try: |
-  - Take a question that you got wrong, go to its step, and do by hand what it asks about.
-  - Answer “Once more, please” again with `client_sessions` on from the beginning: fork at the first step, and send the
-    same writes.
-  - Make a question of your own. Bring the cluster to a moment where two good guesses differ, and ask somebody.
+  - Pick a question you got wrong, go to its step, and run the scenario by hand.
+  - Answer *Ann retries* again with `client_sessions` on from the start. Branch at the first step and send the same
+    writes.
+  - Write a question of your own. Put the cluster in a state where two different predictions are plausible, and ask a
+    classmate.
 needs: [figure-8, changing-members]
 next: [course-quiz]

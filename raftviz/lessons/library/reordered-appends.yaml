@@ -1,8 +1,8 @@
-# Two AppendEntries change places under way. First node2 deletes only on a conflict; then, by mistake, always.
+# Two AppendEntries requests are reordered in flight. First node2 truncates only on a conflict; then, with a bug, always.
 id: reordered-appends
-title: The older message arrives last
-summary: One AppendEntries overtakes another, and a follower that deletes what the older one does not mention loses a committed entry.
-goal: You can say why a follower deletes entries only on a conflict, and what is lost if it always does.
+title: Reordered messages
+summary: One AppendEntries overtakes another. A follower that truncates its log to match the older one loses a committed entry.
+goal: You can explain why a follower deletes entries only on a conflict, and what goes wrong if it always truncates.
 level: advanced
 minutes: 8
 sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 3 and 4", "Figure 3: Leader Completeness"]
@@ -14,11 +14,11 @@ cluster:
 steps:
   - title: Two writes, two messages
     say: |
-      node1 leads. node3 is down, so node1 needs node2's answer to commit anything. ann sets apples=5, and node1 sends
-      the entry to node2. The network delays that message.
+      node1 is the leader. node3 is down, so node1 cannot commit anything without node2. Ann sets apples=5, and node1
+      sends the entry to node2, but the network delays the message.
 
-      Before an answer is back, ben sets pears=7. node1 sends **everything that node2 has not confirmed yet**: both
-      entries. Look at the two messages on their way to node2.
+      Before node2 replies, Ben sets pears=7. node1 sends every entry that node2 has not yet acknowledged, so the second
+      message carries both. Two messages are now in flight to node2.
     sources: ["Raft §5.3", "Figure 2: Leaders 3"]
     mark: node2
     do:
@@ -40,17 +40,17 @@ steps:
       node2: {state: follower, term: 1, log: []}
       node3: {crashed: true}
     notes: |
-      On one TCP connection, messages keep their order. But connections break and are opened again, and Raft is written
-      for networks that promise no order.
+      A single TCP connection delivers messages in order. But connections drop and get reopened, and Raft is designed
+      for networks that do not guarantee ordering.
     seconds: 35
 
-  - title: The later one overtakes
+  - title: The newer message arrives first
     say: |
-      The message with both entries arrives first. node2 stores them and confirms everything up to index
-      {node1.matchIndex.node2}. node1 notes that number as its **matchIndex** for node2, and commits both entries. **ann
-      and ben are told that their writes are done.**
+      The message with both entries arrives first. node2 stores them and acknowledges everything through index
+      {node1.matchIndex.node2}. node1 records that as its matchIndex for node2 and commits both entries. Ann and Ben are
+      told that their writes succeeded.
 
-      The older message is still on its way.
+      The older message is still in flight.
     sources: ["Raft §5.3"]
     mark: [node1 1, node1 2, node2 1, node2 2]
     do:
@@ -66,62 +66,64 @@ steps:
       node1: {commitIndex: 2, matchIndex: {node2: 2}}
       node2: {log: ["(set, apples=5)", "(set, pears=7)"]}
     notes: |
-      From here on, there is a promise to keep: both entries are committed.
+      Both entries are committed, so from now on the cluster must never lose them.
     seconds: 25
 
   - title: What should node2 do?
     ask:
-      question: Now the older message arrives. It says that index 1 is apples=5, and nothing more. node2 has entries at index 1 and 2. What should it do?
+      question: Now the older message arrives. All it says is that index 1 holds apples=5. node2 has entries at indexes 1 and 2. What should it do?
       choices:
         - delete index 2, because it is not mentioned
-        - keep both, because nothing contradicts them
-        - refuse, because the message is an old one
-      answer: keep both, because nothing contradicts them
+        - keep both, because nothing conflicts
+        - reject the message, because it is old
+      answer: keep both, because nothing conflicts
       why: |
-        The message says what is at index 1, and node2 has just that. It does not say that there is nothing at index 2.
+        The message says what belongs at index 1, and node2 already has that entry. It does not say that index 2 is
+        empty.
       wrong:
         delete index 2, because it is not mentioned: |
-          You want node2's log to be an exact copy of the leader's. But this message only shows a part of that log, as
-          it was a moment ago. What it leaves out may still be there, and here it is even committed.
-        refuse, because the message is an old one: |
-          It is old, but the message does not say so. It has the current term and a correct entry, just like a new one.
+          It is natural to want node2's log to mirror the leader's. But this message shows only part of that log, as it
+          was a moment ago. Entries that it omits may still be there, and this one is already committed.
+        "reject the message, because it is old": |
+          It is old, but nothing in the message says so. It has the current term and a valid entry, just as a new
+          message would.
     sources: ["Figure 2: AppendEntries receiver 3"]
     mark: [node2 1, node2 2]
     notes: |
-      Many programs cut off the log behind what they have just stored, because that is one line less. The Students'
-      Guide to Raft lists this among the usual mistakes.
+      Many implementations truncate the log after the entries they just stored, because it saves a line of code. The
+      Students' Guide to Raft lists this as a common bug.
     seconds: 35
 
-  - title: And node1?
+  - title: What about node1?
     predict:
-      question: node2 keeps both entries and answers the older message, too. This answer confirms the log up to index 1 only. What is node1's matchIndex for node2 after that?
+      question: node2 keeps both entries and replies to the older message. This reply acknowledges only index 1. What is node1's matchIndex for node2 after it arrives?
       field: node1.matchIndex.node2
       after: [{advance: 100}]
       choices: ["0", "1", "2"]
       why: |
-        The answer belongs to the older message. node1 already knows that node2 has stored index 2, and a late answer
-        does not change that. Figure 2 says that matchIndex only goes up.
+        This is the reply to the older request. node1 already knows that node2 has stored index 2, and a late reply does
+        not change that. Figure 2 says that matchIndex only increases.
       wrong:
         "0": |
-          You take the late answer for a failure that sends node1 back to the start. But node2 said yes, and it has lost
+          A late reply is not a failure, so node1 has no reason to start over. node2 reported success and has lost
           nothing.
         "1": |
-          You believe the answer that came last. But it answers the message that was sent first. node2 still has index 2.
+          This reply arrived last, but it belongs to the request that was sent first. node2 still has index 2.
     sources: ["Figure 2: Leaders 3, matchIndex"]
     mark: [node1, node2 1, node2 2]
     notes: |
-      A leader that believes the latest answer makes the same mistake from the other side. In Figure 2 the answer only
-      says success, and the leader works out the index from what it had sent. In this program the answer names the
+      A leader that trusts the most recent reply has the mirror image of the follower's bug. In Figure 2, the reply
+      reports only success, and the leader works out the index from what it sent. In raftviz, the reply includes the
       index.
     seconds: 30
 
   - title: Nothing happens
     say: |
-      node2 finds that its entry at index 1 has the same term as the one in the message. There is **no conflict, so it
-      deletes nothing and stores nothing**. It says yes, and node1 learns nothing new.
+      node2 sees that its entry at index 1 has the same term as the one in the message. There is no conflict, so it
+      leaves its log alone. It replies with success, and node1 learns nothing new.
 
-      That is the whole rule: a follower deletes entries only if one has a different term than the leader's entry at the
-      same index. Then node3 comes back and catches up.
+      The rule is simple: a follower deletes entries only when its entry and the leader's have the same index but
+      different terms. Afterward, node3 restarts and catches up.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 3 and 4"]
     mark: node2 1
     do:
@@ -141,24 +143,25 @@ steps:
       node3: {log: [1, 1], commitIndex: 2, stateMachine: {apples: 5, pears: 7}}
     differs:
       document: |
-        (The document is the short text on Raft that this course follows.) “A follower whose log doesn’t match the
-        leader’s will simply have entries deleted from its log until it is consistent with the leader’s.”
+        A follower deletes any entries that go beyond what the leader just sent, so that the two logs match exactly.
       paper: |
-        A follower deletes an entry only if the leader has one of another term at that index, and then everything after it,
-        too (Figure 2: AppendEntries receiver 3). Without such a conflict, entries that a message does not mention stay.
+        A follower deletes an entry, and everything after it, only if the leader sends an entry with the same index and
+        a different term (Figure 2: AppendEntries receiver 3). Otherwise, it keeps the entries that the message does not
+        mention.
     notes: |
-      Read receiver 3 aloud, and stress the first word: **if** an existing entry conflicts with a new one.
+      Read receiver rule 3 aloud and stress the first word: *if* an existing entry conflicts with a new one.
     seconds: 35
 
-  - title: Now with the mistake
+  - title: Now with a bug
     say: |
-      We switch on the mistake `truncate-always`. Every AppendEntries names the entry just before the ones that it carries.
-      A follower now deletes everything after that entry, conflict or not, and then stores what the message carries.
+      We inject the bug `truncate-always`. Once a request passes the consistency check, the follower now deletes
+      everything after the matching entry, even without a conflict. Then it appends the entries in the request.
 
-      node3 is cut off, and the same story repeats. The message with apples=6, index 3, is delayed. The next one, with
-      index 3 and 4, overtakes it.
+      node3 is cut off, and we repeat the scenario. The message carrying index 3 (apples=6) is delayed. The next one,
+      carrying indexes 3 and 4, overtakes it.
 
-      As long as messages arrive in order, no committed entry is lost: the message that deletes it also brings it back.
+      As long as messages arrive in order, no committed entry is lost, because the message that deletes it also restores
+      it.
     sources: ["Figure 2: AppendEntries receiver 3"]
     mark: [node2 3, node2 4]
     do:
@@ -180,12 +183,12 @@ steps:
       node2: {log: [1, 1, 1, 1], commitIndex: 2}
       node3: {log: [1, 1]}
     notes: |
-      node2's commitIndex is 2. It does not know yet that index 3 and 4 are committed.
+      node2's commitIndex is 2. It does not yet know that indexes 3 and 4 are committed.
     seconds: 35
 
-  - title: The older one, again
+  - title: The older message arrives
     predict:
-      question: The message with index 3 alone arrives at node2, which holds index 1 to 4. What is node2's log after that?
+      question: node2 has indexes 1 through 4 when the message carrying only index 3 arrives. What does its log look like afterward?
       field: node2.log
       after: [{advance: 88}]
       choices:
@@ -193,24 +196,25 @@ steps:
         - "[(set, apples=5), (set, pears=7), (set, apples=6)]"
         - "[(set, apples=5), (set, pears=7)]"
       why: |
-        The message's entry follows index 2. So node2 deletes everything after index 2, and then stores index 3 again.
-        Index 4 is not in this message.
+        The entry in the message follows index 2. So node2 deletes everything after index 2 and then stores index 3
+        again. The message does not contain index 4.
       wrong:
         "[(set, apples=5), (set, pears=7), (set, apples=6), (set, pears=8)]": |
-          That is what a correct follower does: no conflict, nothing to delete. But with the mistake, node2 deletes
-          first and never looks for a conflict.
+          A correct follower would do that, because there is no conflict. But with this bug, node2 truncates its log
+          without checking for one.
         "[(set, apples=5), (set, pears=7)]": |
-          You have deleted what the mistake deletes. But the message also brings an entry, index 3, and node2 stores it
+          That is the log right after the truncation. But the message also carries index 3, so node2 stores that entry
           again.
     focus: logs
     mark: [node2 3, node2 4]
     notes: |
-      Let them do it with their fingers on the log: delete, then store.
+      Have students trace the two operations on the log: first truncate, then append.
     seconds: 25
 
   - title: A committed entry is gone
     say: |
-      node2's log now ends at index 3. Index 4 was committed, and ben was told so. Now it is on **node1 alone**.
+      node2's log now ends at index 3. Index 4 was committed, and Ben was told that his write succeeded. Now that entry
+      exists only on node1.
 
       node1 has not noticed. Its matchIndex for node2 is still {node1.matchIndex.node2}.
     sources: ["Raft §5.3, §5.4"]
@@ -229,12 +233,13 @@ steps:
       node1: {commitIndex: 4, matchIndex: {node2: 4}}
       node2: {log: ["(set, apples=5)", "(set, pears=7)", "(set, apples=6)"]}
     notes: |
-      A committed entry must never disappear. Here no disk failed and no server crashed. One message was late.
+      A committed entry must never disappear. This one did without any disk failure or crash. All it took was one late
+      message.
     seconds: 30
 
   - title: Will it be repaired?
     predict:
-      question: Suppose node1 keeps running and sends one more heartbeat. What is node2's log once all answers have arrived?
+      question: Suppose node1 stays up and sends one more heartbeat. What is in node2's log once all the replies have arrived?
       field: node2.log
       after: [{heartbeat: node1}, {settle: true}]
       choices:
@@ -242,32 +247,33 @@ steps:
         - "[(set, apples=5), (set, pears=7), (set, apples=6)]"
         - "[(set, apples=5), (set, pears=7)]"
       why: |
-        The heartbeat says that it follows index 4. node2 has nothing there and refuses. By Figure 2, node1 now lowers
-        nextIndex to 4 and sends that entry again. This program is more careful than Figure 2: node2 had confirmed index
-        4 before, so the refusal could be an old one. It asks once more, and goes back after the second refusal.
+        The heartbeat fails the consistency check, because node2 has nothing at index 4. Under Figure 2, node1 would
+        immediately lower nextIndex to 4 and resend the entry. raftviz is more cautious: node2 has already acknowledged
+        index 4, so the rejection might be stale. node1 tries once more and backs up after the second rejection.
       wrong:
         "[(set, apples=5), (set, pears=7), (set, apples=6)]": |
-          node1 thinks that node2 has index 4, so you expect it never to send that entry again. But each heartbeat names
-          the entry before it. node2 refuses, and so node1 finds out.
+          node1 believes that node2 has index 4, so you might expect it never to resend that entry. But every heartbeat
+          goes through the consistency check. When node2 rejects it, node1 finds out.
         "[(set, apples=5), (set, pears=7)]": |
-          You expect the mistake to delete even more. But node2 refuses the heartbeat before it touches its log. Then
-          node1 sends what is missing.
+          You might expect the bug to delete even more. But node2 rejects the heartbeat before it touches its log, and
+          then node1 sends the missing entry.
     sources: ["Raft §5.3", "Figure 2: Leaders 3"]
     focus: logs
     mark: [node1 4, node2]
     notes: |
-      So the mistake hides well: the next heartbeat repairs it. It does harm only if another leader is elected before
-      that. Some implementations never go back below matchIndex. They rely on followers that keep what they have
-      confirmed. There, node2 would stay without index 4 for as long as node1 leads.
+      This bug is hard to catch, because the next heartbeat repairs the damage. Data is lost only if another leader is
+      elected first. Some implementations trust followers to keep what they have acknowledged, and never back up past
+      matchIndex. In those, node2 would be missing index 4 for as long as node1 remained the leader.
     seconds: 35
 
   - title: But node1 crashes first
     say: |
-      This time, node1 crashes before its next heartbeat. node3 can be reached again, and node2 starts an election. Its
-      log is longer than node3's, so node3 votes for it. It leads term **{node2.term}**.
+      This time, node1 crashes before its next heartbeat. node3 is reachable again, and node2 starts an election. Both
+      logs end in the same term and node2's is longer, so node3 votes for it. node2 becomes the leader for term
+      {node2.term}.
 
-      A new leader must have every committed entry; the paper calls this Leader Completeness. node2 does not have index
-      4, so the promise is broken.
+      A new leader must have every committed entry, a property that the paper calls Leader Completeness. node2 is
+      missing index 4, so the property is violated.
     sources: ["Raft §5.4.1, Figure 3: Leader Completeness"]
     mark: [node1 4, node2]
     do:
@@ -288,16 +294,16 @@ steps:
       node2: {state: leader, term: 2, log: [1, 1, 1]}
       node3: {state: follower, term: 2, votedFor: 2, log: [1, 1, 1]}
     notes: |
-      The proof of Leader Completeness relies on a voter that still has the entry. node2 did have it, and threw it away.
+      The proof of Leader Completeness relies on a voter that still has the entry. node2 had it, but threw it away.
     seconds: 30
 
-  - title: What ben was told
+  - title: Ben's write is lost
     say: |
-      carol sets plums=1, which becomes index 4 of term {node2.term}. ben reads pears and gets
-      **{node2.stateMachine.pears}**, although he was told that his 8 was stored.
+      Carol sets plums=1, which goes into index 4 in term {node2.term}. Ben reads pears and gets
+      {node2.stateMachine.pears}, even though he was told that his write of 8 succeeded.
 
-      node1 comes back. Its index 4 is of an older term, so this time there is a real conflict. node1 deletes it, and
-      with it the last copy of ben's write.
+      node1 restarts. Its entry at index 4 is from an older term, so this time the conflict is real. node1 deletes the
+      entry, which was the last copy of Ben's write.
     sources: ["Raft §5.3, Figure 3: State Machine Safety"]
     mark: [node1 4, node2 4, node3 4]
     do:
@@ -323,21 +329,22 @@ steps:
       node2: {state: leader, term: 2, votedFor: 2, log: [1, 1, 1, 2], commitIndex: 4, stateMachine: {apples: 6, pears: 7, plums: 1}}
       node3: {state: follower, term: 2, votedFor: 2, log: [1, 1, 1, 2], commitIndex: 4, stateMachine: {apples: 6, pears: 7, plums: 1}}
     notes: |
-      State Machine Safety is broken as well: node1 had applied pears=8 at index 4, and the others apply plums=1 there.
+      State Machine Safety is also violated. node1 applied pears=8 at index 4, and the other nodes apply plums=1 at the
+      same index.
     seconds: 40
 
 recap: |
-  - Messages may arrive late, twice, or out of order. An old AppendEntries of the current term looks just like a new one.
-  - A message says what **is** at some places in the log. It never says that nothing comes after them.
-  - So a follower deletes only on a **conflict**: if the leader has an entry of another term at an index, the follower's
-    own entry there goes, and everything after it.
-  - A leader never lowers a follower's matchIndex because of a late answer.
+  - Messages can be delayed, duplicated or reordered. An old AppendEntries from the current term looks just like a new
+    one.
+  - A request says what belongs at certain indexes. It never says that the log ends there.
+  - So a follower deletes only on a **conflict**. If the leader sends an entry with the same index but a different term,
+    the follower deletes its own entry and everything after it.
+  - A leader never lowers a follower's matchIndex because of a late reply.
 try: |
-  - Go back to *Now with the mistake*. Mend node3's links and let node1 send a heartbeat, before the older message
-    arrives. Is index 4 still lost when node1 crashes?
-  - Go back to *The later one overtakes*, where the mistake is still off. Let the older message arrive **twice**
-    (`duplicate`). Does anything change?
-  - With the mistake, delay a heartbeat that carries no entries, write something, and let the heartbeat arrive. How much
-    is lost now?
+  - Go back to *Now with a bug*. Before the older message arrives, heal node3's links and have node1 send a heartbeat.
+    Is index 4 still lost when node1 crashes?
+  - Go back to *The newer message arrives first*, where the bug is still off. Use `duplicate` to deliver the older
+    message twice. Does anything change?
+  - With the bug on, delay a heartbeat, write something, and then deliver the heartbeat. How much is lost now?
 needs: [log-repair]
 next: [lost-vote, prevote]

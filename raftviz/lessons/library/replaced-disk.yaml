@@ -1,10 +1,9 @@
-# A disk is lost three times. First a new member takes the server's place, as it should be. Then somebody takes a
-# shortcut, which goes well once and loses a confirmed write the second time. No option and no mistake of the program
-# is at work.
+# A disk is lost three times. The first time, a new member correctly replaces the node. Then an operator takes a
+# shortcut, which works once and then loses a committed write. No options or injected bugs are involved.
 id: replaced-disk
-title: A new disk, and an old name
-summary: A server loses its disk and comes back empty under its old name; the first time that goes well, the second time a confirmed write is gone.
-goal: You can say why a server that has lost its disk must come back under a new name, and what can vanish if it does not.
+title: Replacing a disk
+summary: A node loses its disk and rejoins empty under its old name. The first time it gets away with it, but the second time a committed write is lost.
+goal: You can explain why a node that has lost its disk must rejoin under a new name, and what can be lost if it does not.
 level: intermediate
 minutes: 9
 sources: ["dissertation §3.8, §4.1", "Raft §5.2, §5.4.1, §6"]
@@ -16,10 +15,11 @@ cluster:
 steps:
   - title: node2's disk fails
     say: |
-      node1 leads, and all three servers hold x=1. Then node2's disk fails. Its log is gone, and so are its term and its
-      vote.
+      node1 is the leader, and all three nodes have x=1. Then node2's disk fails, taking its log, its term and its vote
+      with it.
 
-      node1 and node3 are still a majority, so the cluster goes on. Somebody puts a new, empty disk into node2's machine.
+      node1 and node3 still form a majority, so the cluster keeps working. An operator installs a new, empty disk in
+      node2's machine.
     sources: ["Figure 2: Persistent state on all servers"]
     mark: [node1 1, node2, node3 1]
     do:
@@ -40,40 +40,42 @@ steps:
       node2: {crashed: true, log: [], disk: {term: 0, votedFor: null, lastIndex: 0}}
       node3: {state: follower, term: 1, log: ["(set, x=1)"], commitIndex: 1}
     notes: |
-      Ask who has replaced a disk, or a virtual machine whose disk went with it, and what they did next. Most people
-      start the server again and let it fill up.
+      Ask who has replaced a disk, or a virtual machine along with its disk, and what they did next. Most people just
+      restart the node and let it catch up.
     seconds: 35
 
-  - title: How should it come back?
+  - title: How should it rejoin?
     ask:
-      question: The machine works again, but its disk is empty. How should it come back into the cluster?
+      question: The machine is working again, but its disk is empty. How should it rejoin the cluster?
       choices:
         - as node2, with an empty disk
         - as node4, a new member
         - as node2, with node3's data
       answer: as node4, a new member
       why: |
-        node2 had made promises: it had voted, and it had told leaders which entries it holds. Those promises were on the
-        disk, and nobody can bring them back. A server with a new name has promised nothing yet, so it can break nothing.
+        node2 cast votes and acknowledged entries, and the other nodes rely on it to remember them. That persistent
+        state is gone and cannot be recovered. A node with a new name has no past votes or acknowledgments to
+        contradict.
       wrong:
         as node2, with an empty disk: |
-          It looks harmless, because a leader fills empty logs anyway. But the leader may come too late, and it cannot
-          bring back the vote. You will see what that can cost.
+          This looks harmless, because the leader will refill an empty log anyway. But the leader might not get there in
+          time, and it cannot restore the vote. You will soon see what that can cost.
         as node2, with node3's data: |
-          That saves the log that node3 has. But node2 may have voted for somebody else, and may have confirmed entries
-          that node3 never got. A copy holds node3's promises, not those of node2.
+          That recovers the entries that node3 has. But node2 may have voted for a different candidate, or acknowledged
+          entries that node3 never received. The copy records node3's history, not node2's.
     sources: ["dissertation §3.8"]
     notes: |
-      The dissertation says it in one sentence: a server that loses any of its persistent state cannot safely rejoin
-      with its prior identity. Let them find out what identity means here: the name that others count.
+      The dissertation puts it in one sentence: a server that loses any of its persistent state cannot safely rejoin
+      with its prior identity. Ask what identity means here. It is the name under which the other nodes count its votes
+      and replicas.
     seconds: 45
 
-  - title: First, node2 is removed
+  - title: First, remove node2
     say: |
-      A leader can change who belongs to the cluster. The change is an entry in the log, like a write. node1 removes node2,
-      and now counts {node1.members}.
+      A leader can change the cluster's membership. The change goes into the log, just like a write. node1 removes
+      node2, so the members are now {node1.members}.
 
-      Is a cluster of two weaker? No: one more failure would have stopped it before, too.
+      Does that make the cluster more fragile? No. With node2 down, one more failure would have stopped it anyway.
     sources: ["dissertation §3.8, §4.1", "Raft §6"]
     mark: [node1 2, node3 2]
     do:
@@ -91,16 +93,16 @@ steps:
       node2: {crashed: true}
       node3: {log: ["(set, x=1)", "(members, node1 node3)"], commitIndex: 2, members: [node1, node3]}
     notes: |
-      Three members with one down: two must answer. Two members: two must answer. The lesson on changing members tells the
-      rules for such changes; here one sentence is enough.
+      With three members and one down, both remaining nodes must respond. With two members, the same is true. The lesson
+      *Membership changes* covers the rules, so one sentence is enough here.
     seconds: 35
 
   - title: Then node4 joins
     say: |
-      The same machine starts with the new name node4. node1 first sends it the whole log. After that, node4
-      becomes a member and may vote: the members are {node1.members}.
+      The same machine starts up under a new name, node4. First, node1 sends it the whole log. Only then does node4
+      become a voting member. The members are now {node1.members}.
 
-      There are three full copies again, and node4 had no vote while it was empty.
+      The cluster has three complete replicas again, and node4 could not vote while its log was empty.
     sources: ["dissertation §4.2.1", "Raft §6"]
     mark: node4
     do:
@@ -119,15 +121,16 @@ steps:
       node3: {log: [1, 1, 1], commitIndex: 3, members: [node1, node3, node4]}
       node4: {state: follower, log: [1, 1, 1], commitIndex: 3, stateMachine: {x: 1}, members: [node1, node3, node4]}
     notes: |
-      The last sentence is the point of the whole procedure. Write it on the board and come back to it at the end.
+      That last sentence is the point of the whole procedure. Write it on the board and come back to it at the end.
     seconds: 35
 
-  - title: A year later, somebody is in a hurry
+  - title: A year later, someone is in a hurry
     say: |
-      Now node4's disk fails. This time somebody takes the shortcut: an empty disk, the old name, start.
+      Now node4's disk fails. This time the operator takes a shortcut and restarts the node with an empty disk under its
+      old name. In raftviz, this usually appears to work, although a real system such as etcd can panic instead.
 
-      The next heartbeat finds node4's log too short, and node1 sends everything again. A moment later all three copies are
-      complete. Was all that care for nothing?
+      The next heartbeat reveals that node4 is missing entries, so node1 resends them all. Every replica is complete
+      again. Was all that care unnecessary?
     sources: ["Raft §5.3", "Figure 2: Leaders 3"]
     mark: node4 3
     do:
@@ -150,43 +153,42 @@ steps:
       node3: {log: [1, 1, 1], commitIndex: 3}
       node4: {state: follower, log: [1, 1, 1], commitIndex: 3, stateMachine: {x: 1}}
     notes: |
-      This is why the shortcut is so widespread: it nearly always works. Let somebody defend it.
+      The shortcut is tempting because here it usually appears to work. Ask a student to defend it.
     seconds: 35
 
-  - title: Why did it go well?
+  - title: Why did it work?
     ask:
-      question: For a moment node4 was empty, and still had its vote. Why did no candidate get that vote?
+      question: For a moment, node4 had an empty log but was still allowed to vote. Why did no candidate get its vote?
       choices:
         - node1 got there first
-        - empty servers cannot vote
+        - empty nodes cannot vote
         - its disk still held the vote
       answer: node1 got there first
       why: |
-        The leader was alive, could reach node4 and filled its log before anybody asked it for a vote. That was luck: no
-        rule makes the leader come first.
+        The leader was up and could reach node4, so it refilled the log before any candidate asked for a vote. That was
+        luck. No rule guarantees that the leader gets there first.
 
-        This time, even a vote for node3 would have lost nothing, because node3 had every entry, too. That is not always
-        so.
+        This time, even a vote for node3 would have been harmless, because node3 had every entry. That will not always
+        be true.
       wrong:
         its disk still held the vote: |
-          The vote is on the same disk as the log, and that disk was replaced. node4 came back in term 0, without a vote
-          and without a log.
-        empty servers cannot vote: |
-          They can, and they must: a new cluster consists of empty servers only. Nobody can tell from an empty log whether
-          it was always empty.
+          The vote was on the same disk as the log, and that disk was replaced. node4 came back in term 0 with no vote
+          and no log.
+        empty nodes cannot vote: |
+          They can, and they have to, because every node in a new cluster is empty. There is no way to tell from an
+          empty log whether it has always been empty.
     sources: ["dissertation §3.8", "Figure 2: RequestVote receiver 2"]
     notes: |
-      Ask them to build the unlucky case before you show it. It takes two things: an entry that only two servers have, and a
-      leader that comes too late.
+      Ask the class to construct the unlucky case before you show it. It takes an entry that only two nodes have and a
+      leader that does not get there in time.
     seconds: 35
 
   - title: The same shortcut on a bad day
     say: |
-      node3 is cut off for a while. ann sets rent to **{node1.stateMachine.rent}**. node1 and node4 store it, two of three, and
-      ann is told that it is done.
+      node3 is cut off for a while. Ann sets rent to *{node1.stateMachine.rent}*. node1 and node4 store the entry and
+      form a majority, so Ann is told that her write succeeded.
 
-      Then node4 loses its disk again, and starts empty. At the same moment node1 loses its network, and node3 gets its own
-      back.
+      Then node4 loses its disk again and restarts empty. At the same moment, node1 is cut off and node3 reconnects.
     sources: ["Raft §5.3"]
     mark: [node1 4, node4]
     do:
@@ -211,41 +213,42 @@ steps:
       node3: {state: follower, term: 1, log: [1, 1, 1], commitIndex: 3, stateMachine: {x: 1}}
       node4: {state: follower, term: 0, votedFor: null, log: []}
     notes: |
-      Count the copies of rent aloud: two of three, then one of three. The write was committed, and rightly so.
+      Count the replicas of Ann's entry aloud: first two out of three, then only one. The leader was right to commit the
+      write.
     seconds: 45
 
   - title: node3 asks for a vote
     mark: [node3, node4]
     predict:
       question: |
-        node3 lacks ann's write. It hears no leader, so its timer runs out, and it asks node4 for its vote. What is node3
-        after that?
+        node3 is missing Ann's write. It gets no heartbeats, so it times out and requests node4's vote. What is node3's
+        role afterward?
       field: node3.state
       after: [{timeout: node3}, {settle: true}]
       choices: [candidate, leader, follower]
       why: |
-        node4 compares the logs, as it should. node3's log has three entries, its own has none. So node4 votes for node3,
-        which has two votes of three.
+        node4 compares the logs, as it should. node3's log has three entries and its own has none. So node4 grants its
+        vote, which gives node3 two out of three.
       wrong:
         candidate: |
-          That would be right if node4 still had its old disk: it held ann's write, and would have refused. Now it has
-          nothing to compare with.
+          That would be right if node4 still had its old disk. It would have had Ann's write and denied the vote. Now it
+          has nothing to compare against.
         follower: |
-          node3 would follow if somebody with a newer term spoke up. But nobody has one: node3 asks in term 2, node1 is
-          still in term 1, and node4 has started again in term 0.
+          node3 would step down if it saw a higher term, but no node has one. node3 is in term 2, node1 is still in term
+          1, and node4 has started over in term 0.
     sources: ["Raft §5.4.1", "Figure 2: RequestVote receiver 2"]
     notes: |
-      Let them first say what node4 would have answered with its old disk. The log check is still there, but it has
-      nothing to check against.
+      First ask how node4 would have replied with its old disk. The election restriction is still enforced, but there is
+      no log left to check against.
     seconds: 35
 
   - title: A leader without the write
     say: |
-      node3 leads term {node3.term}, and has never heard of the rent. **Leader Completeness** is broken: a leader must have
-      every committed entry.
+      node3 is now the leader for term {node3.term}, and it has never seen Ann's write. That violates Leader
+      Completeness, which says that a leader must have every committed entry.
 
-      Normally any two majorities share a server that remembers. Here node4 was that server, and its memory went with the
-      disk.
+      Any two majorities have a node in common, and Raft relies on that node to remember. Here it was node4, which
+      forgot everything when it lost its disk.
     sources: ["Raft §5.4.1, §5.4.3, Figure 3: Leader Completeness", "dissertation §3.8"]
     mark: [node1 4, node3 3, node4 3]
     do:
@@ -265,16 +268,17 @@ steps:
       node3: {state: leader, term: 2, log: [1, 1, 1]}
       node4: {state: follower, term: 2, votedFor: node3, log: [1, 1, 1]}
     notes: |
-      Draw the two majorities: node1 and node4 stored the write, node3 and node4 elected the leader. The proof of Raft
-      rests on the server in both.
+      Draw the two majorities. node1 and node4 stored the write, and node3 and node4 elected the new leader. Raft's
+      safety proof rests on the node that is in both.
     seconds: 40
 
-  - title: The rent is gone
+  - title: The rent payment is gone
     say: |
-      ben sets x to {node3.stateMachine.x}, and node3 commits it at index 4, where node1 has ann's write. Then ann reads her
-      rent. The answer: there is no such key.
+      Ben sets x to {node3.stateMachine.x}, and node3 commits that at index 4, where node1 has Ann's write. Then Ann
+      reads rent and is told that the key does not exist.
 
-      She had been told that it was done. Every server followed its rules. The mistake was to start node4 under its old name.
+      Her write had been acknowledged, and every node followed the protocol. The only error was restarting node4 under
+      its old name.
     sources: ["Raft Figure 3: State Machine Safety", "dissertation §3.8"]
     mark: [node1 4, node3 4, node4 4]
     do:
@@ -297,23 +301,23 @@ steps:
       node3: {state: leader, term: 2, log: [1, 1, 1, 2], commitIndex: 4, stateMachine: {x: 2}}
       node4: {state: follower, term: 2, log: [1, 1, 1, 2], commitIndex: 4, stateMachine: {x: 2}}
     notes: |
-      Go back to the sentence on the board: node4 had no vote while it was empty. Ask what happens to ann's entry
-      when node1 is back: node3 overwrites it.
+      Return to the sentence on the board: node4 could not vote while its log was empty. Ask what happens to Ann's entry
+      when node1 reconnects. node3 overwrites it.
     seconds: 45
 
 recap: |
-  - A server's disk holds its **promises**: its term, its vote, and the entries that it has confirmed.
-  - If any of these is lost, the server must not come back under its old name. **Remove** it, and **add** a new member.
-  - The shortcut mostly works, because a leader fills the empty log before anybody asks for a vote. No rule ensures that,
-    and nobody can restore the lost vote.
-  - If a majority loses its disks, committed entries can be lost for good: the servers that are left may never have
-    had them.
+  - A node's disk holds its **persistent state**: its term, its vote and the entries it has acknowledged.
+  - A node that loses any of this state must not rejoin under its old name. Remove it and add a new member.
+  - Here the shortcut usually appears to work, because the leader refills the log before the next election. Nothing
+    guarantees that, and the lost vote cannot be restored.
+  - If a majority of the nodes lose their disks, committed entries can be lost permanently, because the remaining nodes
+    may never have had them.
 try: |
-  - Go back to the step *The same shortcut on a bad day*. Mend node1's links and send a heartbeat before node3's timer runs
-    out. Is the rent safe then?
-  - Go back to the same step again, and leave node4 switched off: crash it, and let node3's timer run out. Can node3 win?
-    Which is better, no leader or this one?
-  - Go back to the step *Then node4 joins*. Make a `backup` of node4, write twice, and `restore` it. Which promises does an
-    old copy of a disk forget?
+  - Go back to the step *The same shortcut on a bad day*. Heal node1's links and send a heartbeat before node3 times
+    out. Is Ann's write safe now?
+  - Return to the same step, but this time crash node4 and leave it down. Make node3 time out. Can it win? Which is
+    better, this leader or none at all?
+  - Go back to the step *Then node4 joins*. Take a `backup` of node4, write twice, and then `restore` the backup. What
+    has node4 forgotten?
 needs: [lost-vote]
 next: [figure-8, changing-members]

@@ -1,8 +1,8 @@
-# A log is compacted, and a follower that needs what is gone gets a snapshot; a late copy of it does no harm.
+# A log is compacted, and a follower that needs the discarded entries gets a snapshot. A late duplicate is harmless.
 id: snapshots
-title: A log that does not grow for ever
-summary: Nodes throw away old entries and keep a snapshot of the result; a follower that is too far behind gets the snapshot.
-goal: You can say what a node may throw away from its log, and how a follower that still needs it catches up.
+title: Snapshots and log compaction
+summary: Nodes discard old entries and keep a snapshot of the resulting state. A follower that falls too far behind receives the snapshot instead.
+goal: You can explain which entries a node can discard, and how a follower that still needs them catches up.
 level: intermediate
 minutes: 9
 sources: ["Raft §7, Figure 12, Figure 13", "dissertation §5.1, Figure 5.3"]
@@ -15,11 +15,11 @@ steps:
   - title: Three entries for one number
     mark: [node1 1, node1 2, node1 3]
     say: |
-      A game keeps its `score` in this cluster. node3 leads. The players have scored three points, so each log has three
-      entries. But the state machine holds one number: **{node1.stateMachine.score}**.
+      A game stores its `score` in this cluster, and node3 is the leader. The players have scored three points, so each
+      log has three entries. But the state machine holds just one number: {node1.stateMachine.score}.
 
-      After a million points, the log has a million entries. The disk fills up, and a node that restarts has to go
-      through all of them.
+      After a million points, the log would have a million entries. The disk would fill up, and a restarting node would
+      have to replay them all.
     sources: ["Raft §7"]
     do:
       - timeout: node3
@@ -39,15 +39,16 @@ steps:
       node2: {log: [1, 1, 1], commitIndex: 3, stateMachine: {score: 3}, snapshot: null}
       node3: {state: leader, term: 1, log: [1, 1, 1], commitIndex: 3, stateMachine: {score: 3}, snapshot: null}
     notes: |
-      Ask what they would keep of a chess game: all moves, or the position? The position is enough to go on playing.
+      Ask what students would save from a chess game: every move, or the current position? The position is enough to
+      keep playing.
     seconds: 30
 
-  - title: Two sides
+  - title: A partition
     say: |
-      node3 is cut off. It still accepts two writes, at index 4 and 5, but it cannot commit them. The others elect
-      node1, which commits two different writes at the same places. The score is {node1.stateMachine.score}.
+      node3 is cut off. It still accepts two writes, at indexes 4 and 5, but cannot commit them. The other two nodes
+      elect node1, which commits two different writes at the same indexes. The score is now {node1.stateMachine.score}.
 
-      Remember node3's log: its index 4 and 5 are of **term 1**. The others have term 2 there.
+      Keep node3's log in mind. Its entries at indexes 4 and 5 are from term 1, while the other nodes' are from term 2.
     sources: ["Raft §5.3"]
     mark: [node3 4, node3 5]
     do:
@@ -71,41 +72,42 @@ steps:
       node2: {log: [1, 1, 1, 2, 2], commitIndex: 5, stateMachine: {score: 5}}
       node3: {state: leader, term: 1, log: [1, 1, 1, 1, 1], commitIndex: 3, stateMachine: {score: 3}}
     notes: |
-      This is the story of the lesson *Two sides* again. Only the next steps are new.
+      So far, this is the scenario from *Avoiding split brain*. The new material starts with the next step.
     seconds: 30
 
-  - title: What may go?
+  - title: What can be discarded?
     panel: logs
     ask:
-      question: A node keeps its state machine and throws entries away. Which entries may it throw away?
+      question: A node saves its state machine and wants to shorten its log. Which entries can it discard?
       choices:
-        - those that it has applied
-        - all those in its own log
-        - those that all nodes have
-      answer: those that it has applied
+        - the ones it has applied
+        - every entry in its log
+        - only the ones all nodes have
+      answer: the ones it has applied
       why: |
-        An applied entry is committed, and its effect is in the state machine. So the node does not need the entry any
-        more. Other nodes may still need it, but they can get the result instead.
+        An applied entry is committed, and its effect is already in the state machine, so this node no longer needs it.
+        Other nodes might still need it, but they can be sent the resulting state instead.
       wrong:
-        all those in its own log: |
-          The state machine only contains what has been applied. An entry that is not applied yet is nowhere else on
-          this node. Without it, a write could be lost that the node has already confirmed.
-        those that all nodes have: |
-          That sounds careful. But then one node that is down for a week would keep every other log growing. It is not
-          necessary either: a node that is behind can get the result instead of the entries.
+        every entry in its log: |
+          The state machine reflects only the entries that have been applied. An unapplied entry exists nowhere else on
+          this node. Discarding it could lose a write that the node has already acknowledged.
+        only the ones all nodes have: |
+          That sounds prudent, but if one node were down for a week, every other log would keep growing. It is also
+          unnecessary, because a lagging node can be sent the resulting state instead of the entries.
     sources: ["Raft §7"]
     notes: |
-      Careful people choose *those that all nodes have*. Ask them what happens when one node stays down for a week.
+      Cautious students pick *only the ones all nodes have*. Ask them what happens when one node stays down for a week.
     seconds: 30
 
   - title: node1 takes a snapshot
     panel: logs
     say: |
-      node1 writes a **snapshot** to its disk: its state machine, score={node1.stateMachine.score}, and the index and
-      the term of the last entry in it, **{node1.snapshot.index}** and **{node1.snapshot.term}**. Then it throws the
-      entries away. Its log is empty.
+      node1 writes a **snapshot** to disk. It contains the current state, score={node1.stateMachine.score}, plus the
+      index ({node1.snapshot.index}) and term ({node1.snapshot.term}) of the last entry it covers. Then node1 discards
+      those entries, which leaves its log empty. Shrinking the log this way is called **log compaction**.
 
-      It did not ask any other node. node2 keeps its entries; each node decides for itself when to do this.
+      node1 did not consult any other node, and node2 still has all its entries. Each node decides for itself when to
+      compact its log.
     sources: ["Raft §7, Figure 12"]
     mark: node1
     do:
@@ -118,15 +120,16 @@ steps:
       node1: {log: [], snapshot: {index: 5, term: 2}, commitIndex: 5, stateMachine: {score: 5}, disk: {snapshotIndex: 5, lastIndex: 5}}
       node2: {log: [1, 1, 1, 2, 2], snapshot: null}
     notes: |
-      Does that not break the rule that only the leader decides? The paper answers: these entries are agreed already, so
-      no decision can conflict. The snapshot also holds the list of members, and what the nodes remember about clients.
+      Doesn't this violate the principle that only the leader makes decisions? The paper's answer is that these entries
+      have already been agreed on, so no decisions can conflict. The snapshot also includes the cluster membership and
+      what the node remembers about its clients.
     seconds: 40
 
-  - title: The numbers go on
+  - title: The numbering continues
     say: |
-      The next point gets index 6, not index 1. When node1 sends it, it names the entry before it, as always: index 5,
-      term 2. That entry is gone, but the snapshot has kept its index and its term. So node2 can still check that the
-      logs agree.
+      The next point goes into index 6, not index 1. As always, node1's request identifies the preceding entry: index 5,
+      term 2. That entry is gone, but the snapshot records its index and term, so node2 can still run the consistency
+      check.
     sources: ["Raft §7, Figure 12", "Figure 2: AppendEntries receiver 2"]
     mark: [node1 6, node2 5, node2 6]
     do:
@@ -141,41 +144,42 @@ steps:
       node1: {log: [{index: 6, term: 2, set: {score: 6}}], commitIndex: 6}
       node2: {log: [1, 1, 1, 2, 2, 2]}
     notes: |
-      People often forget to save the term of the snapshot's last entry. Without it, followers cannot check the first
-      message after a snapshot.
+      Implementers often forget to save the term of the snapshot's last entry. Without it, the consistency check cannot
+      work for the first entry after the snapshot.
     seconds: 30
 
   - title: What can node1 send?
     ask:
-      question: Next, node3 can be reached again. node1's nextIndex for it is 4. What can node1 send to bring it up to date?
+      question: Next, node3 becomes reachable again. node1's nextIndex for node3 is 4. What can node1 send to bring it up to date?
       choices:
-        - the entries from index 4 on
-        - the entry at index 6 alone
-        - the snapshot that it took
-      answer: the snapshot that it took
+        - the entries from index 4 onward
+        - just the entry at index 6
+        - its latest snapshot
+      answer: its latest snapshot
       why: |
-        node1 no longer has the entries at index 4 and 5. Their effect is in the snapshot, together with everything
-        before them.
+        node1 no longer has the entries at indexes 4 and 5. The snapshot captures their effect, along with that of every
+        earlier entry.
       wrong:
-        the entries from index 4 on: |
-          That is what a leader normally does, and what nextIndex asks for. But node1 threw away everything up to index
-          5 when it took its snapshot.
-        the entry at index 6 alone: |
-          It is the only entry that node1 still has. But a log has no gaps. node3 would refuse index 6, because the
-          entry before it has to be of term 2, and node3 has one of term 1 there.
+        the entries from index 4 onward: |
+          That is what a leader would normally send, given this nextIndex. But node1 discarded everything through index
+          5 when it took the snapshot.
+        just the entry at index 6: |
+          That is the only entry node1 still has, but a log cannot have holes. The request would fail the consistency
+          check, because node3's entry at index 5 is from term 1, not term 2.
     sources: ["Raft §7"]
     mark: [node1, node3]
     notes: |
-      Someone will suggest asking node2, which still has all entries. That would be possible, but Raft does not do it.
-      Entries come only from the leader, and node2 might have thrown them away, too.
+      Someone will suggest asking node2, which still has every entry. That could work, but Raft does not do it. Entries
+      come only from the leader, and node2 might have discarded them too.
     seconds: 30
 
   - title: Too far behind
     say: |
-      node1 sends **InstallSnapshot**: the state, index {node1.snapshot.index} and term {node1.snapshot.term}. The
-      network delays this message. At the next heartbeat, node1 still has no answer, so it sends the snapshot again.
+      node1 sends its snapshot in an **InstallSnapshot** RPC, which carries the state, index {node1.snapshot.index} and
+      term {node1.snapshot.term}. The network delays the message. By the next heartbeat there is still no reply, so
+      node1 sends the snapshot again.
 
-      Now two copies are on their way to node3. Watch the slow one.
+      Two copies are now in flight to node3. Keep an eye on the slow one.
     sources: ["Raft §7, Figure 13"]
     mark: node3
     do:
@@ -192,12 +196,12 @@ steps:
         - {type: AppendEntries, to: node2}
       node3: {state: leader, term: 1, log: [1, 1, 1, 1, 1]}
     notes: |
-      In the paper, a large snapshot is sent in pieces (offset, data, done). Here it is one message.
+      In the paper, a large snapshot is sent in chunks (offset, data, done). raftviz sends it as a single message.
     seconds: 30
 
-  - title: And node3's own log?
+  - title: What happens to node3's log?
     predict:
-      question: The second copy arrives first. node3 has five entries, and its index 5 is of term 1. The snapshot ends with index 5 of term 2. What is left of node3's log?
+      question: The second copy arrives first. node3 has five entries, and the one at index 5 is from term 1. The snapshot ends at index 5, term 2. What is left of node3's log?
       field: node3.log
       after: [{advance: 12}]
       choices:
@@ -205,28 +209,28 @@ steps:
         - "[(set, score=1), (set, score=2), (set, score=3)]"
         - "[(set, score=98), (set, score=99)]"
       why: |
-        At the snapshot's last index, node3 has an entry of another term. So its log took a different path, and node3
-        throws all of it away. The part that was right, index 1 to 3, is in the snapshot.
+        node3's entry at the snapshot's last index is from a different term. That means its log has diverged, so node3
+        discards all of it. The valid part, indexes 1 through 3, is covered by the snapshot.
       wrong:
         "[(set, score=1), (set, score=2), (set, score=3)]": |
-          These three entries are right, so you want to keep them. But the snapshot already contains their effect. A log
-          starts after its snapshot, and this one covers everything up to index 5.
+          These three entries are valid, so it is tempting to keep them. But the snapshot already includes their effect.
+          The log starts where the snapshot ends, and this snapshot covers everything through index 5.
         "[(set, score=98), (set, score=99)]": |
-          You keep what the snapshot does not contain. But these two entries were never committed. Other entries were
-          committed at index 4 and 5, and they are in the snapshot.
+          The snapshot does not include these two entries, but that is because they were never committed. Different
+          entries were committed at indexes 4 and 5, and the snapshot covers those.
     sources: ["Raft Figure 13: InstallSnapshot receiver 6 and 7"]
     focus: logs
     mark: [node3 4, node3 5]
     notes: |
-      zoe and zac, who wrote the entries at index 4 and 5 of node3's log, are told that the outcome is unknown.
+      Zoe and Zac sent the writes at indexes 4 and 5 of node3's log. They are told that the outcome is unknown.
     seconds: 35
 
-  - title: Installed
+  - title: node3 installs the snapshot
     say: |
-      node3 steps down, throws its log away, and takes over the state from the snapshot. It has never seen the entries
-      of term 2 at index 4 and 5, and its state is right all the same.
+      node3 steps down, discards its log, and loads the state from the snapshot. It never saw the entries from term 2 at
+      indexes 4 and 5, yet its state is correct.
 
-      From here on, everything works as usual. Index 6 arrives in an AppendEntries, and the score is
+      From here on, replication works as usual. Index 6 arrives in an AppendEntries request, and the score becomes
       {node3.stateMachine.score}.
     sources: ["Raft §7, Figure 13: InstallSnapshot receiver 7 and 8"]
     mark: [node3, node3 6]
@@ -244,38 +248,38 @@ steps:
         - {type: AppendEntries, reply: true, from: node3, success: true, matchIndex: 6}
       node3: {state: follower, term: 2, log: [{index: 6, term: 2, set: {score: 6}}], snapshot: {index: 5, term: 2}, commitIndex: 6, stateMachine: {score: 6}}
     notes: |
-      Point at the state machine. It is replaced as a whole, and no entry is applied twice.
+      Point out that the state machine is replaced wholesale, so no entry is applied twice.
     seconds: 30
 
   - title: The slow copy
     predict:
-      question: Now the slow copy of the snapshot arrives. It ends at index 5, and node3 has already applied index 6. What is in node3's state machine after that?
+      question: Now the slow copy of the snapshot arrives. It ends at index 5, and node3 has already applied index 6. What is in node3's state machine afterward?
       field: node3.stateMachine
       after: [{advance: 100}]
       choices: ["{score: 5}", "{score: 6}", "{}"]
       why: |
-        The snapshot contains nothing that node3 does not have. So node3 says yes and changes nothing.
+        The snapshot contains nothing new, so node3 acknowledges it and changes nothing.
       wrong:
         "{score: 5}": |
-          The snapshot says 5, so you expect node3 to take that over. But it is an older state. node3 would lose index
+          That is the score in the snapshot, but the snapshot is older than node3's state. Loading it would undo index
           6, which is committed.
         "{}": |
-          You expect node3 to clear its state and start again. It only replaces its state when a snapshot brings
-          something new, and then it has the new state at once.
+          node3 does not clear its state and start over. It replaces its state only when a snapshot contains something
+          new, and then it switches directly to the new state.
     sources: ["Raft §7, Figure 13: InstallSnapshot receiver 6"]
     mark: node3 6
     notes: |
-      The lesson on the older message taught the same: any message may arrive late.
+      The lesson *Reordered messages* made the same point: any message can arrive late.
     seconds: 30
 
   - title: After a restart
     panel: logs
     say: |
-      The slow copy changed nothing. Then node1 and node2 crash and restart, and you see another use of a snapshot.
+      The slow copy had no effect. Now node1 and node2 crash and restart, which shows another benefit of snapshots.
 
-      node1 starts where its snapshot ends: commitIndex **{node1.commitIndex}**, score {node1.stateMachine.score}. node2
-      has no snapshot. It starts with commitIndex **{node2.commitIndex}** and an empty state machine, and has to apply
-      all six entries again.
+      node1 picks up where its snapshot ends, with commitIndex {node1.commitIndex} and a score of
+      {node1.stateMachine.score}. node2 has no snapshot. It starts with commitIndex {node2.commitIndex} and an empty
+      state machine, and it has to replay all six entries.
     sources: ["Raft §7", "Figure 2: commitIndex, lastApplied"]
     mark: [node1, node2]
     do:
@@ -291,17 +295,19 @@ steps:
       node2: {state: follower, term: 2, log: [1, 1, 1, 2, 2, 2], commitIndex: 0, stateMachine: {}}
       node3: {state: follower, term: 2, log: [2], commitIndex: 6, stateMachine: {score: 6}}
     notes: |
-      node2 has lost nothing. The entries are on its disk, and the next leader will tell it what is committed.
+      node2 has not lost anything. The entries are on its disk, and the next leader will tell it which ones are
+      committed.
     seconds: 35
 
-  - title: Each for itself
+  - title: Each node compacts on its own
     say: |
-      From now on, each node takes a snapshot by itself as soon as it has applied two or more entries since its last one
-      (`snapshot_threshold`; real systems wait for thousands). node1 leads term {node1.term}, and there are two more
-      points.
+      From now on, a node takes a snapshot automatically once it has applied at least two entries since its last one
+      (`snapshot_threshold`). Real systems wait for thousands. node1 wins term {node1.term}, and the players score two
+      more points.
 
-      The events show that node2 takes two snapshots, up to index 5 and up to {node2.snapshot.index}. The others take
-      only the second one. That does no harm: all state machines are equal, with score {node3.stateMachine.score}.
+      The Events tab shows that node2 takes two snapshots, at index 5 and index {node2.snapshot.index}. The other nodes
+      take only the second. That is harmless, because every state machine ends up with the same score,
+      {node3.stateMachine.score}.
     sources: ["Raft §7", "dissertation §5.1"]
     panel: events
     do:
@@ -328,23 +334,24 @@ steps:
       node2: {state: follower, term: 3, votedFor: 1, log: [3], snapshot: {index: 7, term: 3}, commitIndex: 8, stateMachine: {score: 8}}
       node3: {state: follower, term: 3, votedFor: 1, log: [3], snapshot: {index: 7, term: 3}, commitIndex: 8, stateMachine: {score: 8}}
     notes: |
-      The paper suggests a snapshot whenever the log reaches a fixed size. Too many snapshots cost disk writes. Too few
-      cost space, and time at a restart.
+      The paper suggests taking a snapshot whenever the log reaches a fixed size. Frequent snapshots waste disk
+      bandwidth, while infrequent ones waste space and slow down restarts.
     seconds: 40
 
 recap: |
-  - A node may throw away entries that it has **applied**, if it keeps a snapshot of its state machine. It needs no
-    permission.
-  - The snapshot includes the index and the term of its last entry, so that followers can check the next AppendEntries.
-  - A follower that needs entries which are gone gets **InstallSnapshot**. If its log disagrees with the snapshot's last
-    entry, it throws away the whole log. If it agrees, it keeps what comes after.
-  - A snapshot that brings nothing new changes nothing.
+  - In **log compaction**, a node saves a **snapshot** of its state machine and discards the entries it has applied. It
+    does not need the leader's permission.
+  - The snapshot records the index and term of its last entry, so the consistency check still works for the next
+    AppendEntries.
+  - A follower that needs discarded entries receives **InstallSnapshot**. If its log has the snapshot's last entry, it
+    keeps the entries after that. Otherwise, it discards its whole log.
+  - A snapshot that contains nothing new has no effect.
 try: |
-  - Isolate node2, make three points, mend the links, and let node1 send a heartbeat. Does node2 get entries or a
-    snapshot? What if you set `snapshot_threshold` to 100 first?
-  - Turn on `client_sessions`, so that no command is executed twice. Isolate node2, and let ann write three times. Mend
-    the links, and let node1 send a heartbeat. Does node2 know the number of her latest command?
-  - Set `snapshot_threshold` to 1, let a client write, and let node1 send a heartbeat. Then crash node1, and let node3's
-    timer run out. Its log is empty. Can it win?
+  - Isolate node2, score three points, heal the network, and have node1 send a heartbeat. Does node2 receive entries or
+    a snapshot? What if you set `snapshot_threshold` to 100 first?
+  - Turn on `client_sessions` so that no command is executed twice. Isolate node2 and have Ann write three times. Heal
+    the network and have node1 send a heartbeat. Does node2 know the serial number of her latest command?
+  - Set `snapshot_threshold` to 1, send a write, and have node1 send a heartbeat. Then crash node1 and make node3 time
+    out. Can node3 win with an empty log?
 needs: [log-repair]
 next: [the-client, leadership-transfer]

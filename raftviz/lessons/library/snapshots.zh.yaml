@@ -1,23 +1,23 @@
 # The texts of snapshots.yaml in Chinese.
-title: 不会永远增长的日志
+title: 快照与日志压缩
 summary: 节点丢弃旧条目，保留结果的快照；落后太多的跟随者会收到快照。
 goal: 你能说出节点可以从日志里丢弃什么，以及仍需要这些条目的跟随者如何赶上。
 steps:
   - title: 一个数，三个条目
     say: |
-      一个游戏用这个集群记录得分（`score`）。node3 领导，已得了三分，所以每份日志有三个条目。但状态机里只有一个数：**{node1.stateMachine.score}**。
+      一个游戏用这个集群记录得分（`score`）。node3 是领导者。玩家已得了三分，所以每份日志有三个条目。但状态机里只有一个数：{node1.stateMachine.score}。
 
       得了一百万分之后，日志就有一百万个条目。磁盘会写满，重启的节点还得把它们全部过一遍。
     notes: |
       问一问：一盘棋他们会保存什么，是所有的走法，还是当前的局面？要接着下，有局面就够了。
 
-  - title: 分成两边
+  - title: 网络分区
     say: |
       node3 被切断。它仍接受了两次写入，在索引 4 和 5，但无法提交。其他节点选出 node1，它在同样的位置提交了另外两次写入。得分是 {node1.stateMachine.score}。
 
-      请记住 node3 的日志：它的索引 4 和 5 属于**任期 1**。其他节点那里是任期 2。
+      请记住 node3 的日志：它的索引 4 和 5 属于任期 1。其他节点那里是任期 2。
     notes: |
-      这又是《分成两侧》那一课的故事。只有后面的几步是新的。
+      这又是《避免脑裂》那一课的故事。只有后面的几步是新的。
 
   - title: 什么可以丢弃？
     ask:
@@ -36,7 +36,7 @@ steps:
 
   - title: node1 制作快照
     say: |
-      node1 把**快照**写入磁盘：状态机 score={node1.stateMachine.score}，以及其中最后一个条目的索引和任期，**{node1.snapshot.index}** 和 **{node1.snapshot.term}**。然后丢弃这些条目。它的日志空了。
+      node1 把**快照**写入磁盘：状态机 score={node1.stateMachine.score}，以及其中最后一个条目的索引和任期，{node1.snapshot.index} 和 {node1.snapshot.term}。然后丢弃这些条目。它的日志空了。这样缩短日志的做法叫作**日志压缩**。
 
       它没有问过任何别的节点。node2 保留着自己的条目；什么时候做快照，每个节点自己决定。
     notes: |
@@ -44,7 +44,7 @@ steps:
 
   - title: 编号接着走
     say: |
-      下一分是索引 6，不是索引 1。node1 发送它时，照例说明前一个条目：索引 5，任期 2。那个条目已经没有了，但快照保存了它的索引和任期。所以 node2 仍能核对两份日志是否一致。
+      下一分是索引 6，不是索引 1。node1 发送它时，照例说明前一个条目：索引 5，任期 2。那个条目已经没有了，但快照保存了它的索引和任期。所以 node2 仍能进行一致性检查。
     notes: |
       人们常常忘记保存快照最后一个条目的任期。没有它，跟随者就无法核对快照之后的第一条消息。
 
@@ -65,7 +65,7 @@ steps:
 
   - title: 落后太多
     say: |
-      node1 发送 **InstallSnapshot**：状态、索引 {node1.snapshot.index} 和任期 {node1.snapshot.term}。这条消息在网络中延迟了。到下一次心跳时 node1 仍没有得到答复，于是再发一次快照。
+      node1 发送 **InstallSnapshot**：状态、索引 {node1.snapshot.index} 和任期 {node1.snapshot.term}。这条消息在网络中延迟了。到下一次心跳时 node1 仍没有得到回复，于是再发一次快照。
 
       现在有两份正在发往 node3 的途中。请留意慢的那一份。
     notes: |
@@ -79,9 +79,9 @@ steps:
         "[(set, score=1), (set, score=2), (set, score=3)]": 这三个条目是对的，所以你想保留它们。但快照里已有它们的结果。日志从快照之后开始，而这份快照覆盖了到索引 5 为止的一切。
         "[(set, score=98), (set, score=99)]": 你保留了快照里没有的东西。但这两个条目从未提交。在索引 4 和 5 提交的是另外两个条目，它们已在快照里。
     notes: |
-      node3 日志中索引 4 和 5 的条目是 zoe 和 zac 写入的，他们得到的答复是：结果未知。
+      node3 日志中索引 4 和 5 的条目是 Zoe 和 Zac 写入的，他们得到的回复是：结果未知。
 
-  - title: 已采用
+  - title: node3 安装快照
     say: |
       node3 卸任，丢弃自己的日志，采用快照中的状态。索引 4 和 5 处任期 2 的条目，它从未见过，但它的状态照样正确。
 
@@ -92,35 +92,35 @@ steps:
   - title: 慢的那一份
     predict:
       question: 现在慢的那份快照到达。它到索引 5 为止，而 node3 已应用了索引 6。此后 node3 的状态机里是什么？
-      why: 快照里没有什么是 node3 所缺的。所以 node3 答复成功，什么也不改变。
+      why: 快照里没有什么是 node3 所缺的。所以 node3 回复成功，什么也不改变。
       wrong:
         "{score: 5}": 快照说是 5，所以你以为 node3 会采用它。但这是较旧的状态。若采用它，node3 就会丢失已提交的索引 6。
         "{}": 你以为 node3 会清空状态，从头开始。只有快照带来新内容时，它才替换状态，而且马上就有新的状态。
     notes: |
-      讲较旧消息的那一课说的是同一个道理：任何消息都可能迟到。
+      《消息乱序》一课说的是同一个道理：任何消息都可能迟到。
 
   - title: 重启之后
     say: |
       慢的那一份什么也没有改变。然后 node1 和 node2 崩溃并重启，你会看到快照的另一个用处。
 
-      node1 从快照的末尾开始：commitIndex 为 **{node1.commitIndex}**，得分 {node1.stateMachine.score}。node2 没有快照。它从 commitIndex **{node2.commitIndex}** 和空的状态机开始，六个条目都得重新应用。
+      node1 从快照的末尾开始：commitIndex 为 {node1.commitIndex}，得分 {node1.stateMachine.score}。node2 没有快照。它从 commitIndex {node2.commitIndex} 和空的状态机开始，六个条目都得重新应用。
     notes: |
       node2 什么也没有丢。条目都在它的磁盘上，下一个领导者会告诉它哪些已提交。
 
-  - title: 各做各的
+  - title: 各节点自行压缩
     say: |
-      从现在起，每个节点自上次快照以来只要又应用了两个或更多条目，就自行制作快照（`snapshot_threshold`；真实系统要等到成千上万个）。node1 领导任期 {node1.term}，又得了两分。
+      从现在起，每个节点自上次快照以来只要又应用了两个或更多条目，就自行制作快照（`snapshot_threshold`；真实系统要等到成千上万个）。node1 赢得任期 {node1.term}，又得了两分。
 
       从事件中可以看到，node2 做了两次快照，一次到索引 5，一次到 {node2.snapshot.index}。其他节点只做了第二次。这没有害处：所有状态机都相等，得分是 {node3.stateMachine.score}。
     notes: |
       论文建议每当日志达到固定的大小，就制作一次快照。快照太多，磁盘写入就多；太少，就占空间，重启也慢。
 
 recap: |
-  - 节点可以丢弃已**应用**的条目，只要保留状态机的快照。它不需要谁的许可。
+  - **日志压缩**是指节点保存状态机的**快照**，并丢弃已应用的条目。这不需要领导者许可。
   - 快照里带着最后一个条目的索引和任期，好让跟随者能够核对下一条 AppendEntries。
   - 跟随者需要的条目已被丢弃时，会收到 **InstallSnapshot**。如果它的日志与快照的最后一个条目不一致，就丢弃整份日志；若一致，就保留其后的条目。
   - 没有带来新东西的快照什么也不改变。
 try: |
   - 隔离 node2，得三分，恢复链路，再让 node1 发送一次心跳。node2 得到的是条目还是快照？如果先把 `snapshot_threshold` 设为 100 呢？
-  - 打开 `client_sessions`，使每条命令只执行一次。隔离 node2，让 ann 写入三次。恢复链路，再让 node1 发送一次心跳。node2 知道她最新命令的编号吗？
-  - 把 `snapshot_threshold` 设为 1，让客户端写入，让 node1 发送一次心跳。然后让 node1 崩溃，让 node3 的定时器到期。它的日志是空的。它能赢吗？
+  - 打开 `client_sessions`，使每条命令只执行一次。隔离 node2，让 Ann 写入三次。恢复链路，再让 node1 发送一次心跳。node2 知道她最新命令的编号吗？
+  - 把 `snapshot_threshold` 设为 1，让客户端写入，让 node1 发送一次心跳。然后让 node1 崩溃，让 node3 超时。它的日志是空的。它能赢吗？
