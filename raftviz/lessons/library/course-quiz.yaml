@@ -201,8 +201,8 @@ steps:
       200 ms. Election timeouts are still 150 to 300 ms.
     predict:
       question: |
-        After the move, S1 crashes. S2 times out three times, 290 ms apart, and no other node starts an election. What
-        is S2's role 290 ms after the third timeout?
+        Suppose the nodes have moved and S1 crashes. S2 times out three times, 290 ms apart, and no other node starts an
+        election. What is S2's role 290 ms after the third timeout?
       field: S2.state
       after: [{network: {latency: [200, 200]}}, {crash: S1}, {timeout: S2}, {advance: 290}, {timeout: S2}, {advance: 290}, {timeout: S2}, {advance: 290}]
       choices: [follower, candidate, leader]

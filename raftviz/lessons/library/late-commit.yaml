@@ -207,8 +207,8 @@ steps:
     mark: [node2, node3]
     predict:
       question: |
-        The partition shifts again, so node2 can reach node1 and node3. It needs just one more replica and sends the
-        entry to node3, which has voted in term 3. What is node2's role afterward?
+        Next, the partition shifts again so that node2 can reach node1 and node3. It needs just one more replica and
+        sends the entry to node3, which has voted in term 3. What is node2's role afterward?
       field: node2.state
       after: [{partition: [[node1, node2, node3], [node4, node5]]}, {heartbeat: node2}, {settle: true}]
       choices: [leader, follower, candidate]
