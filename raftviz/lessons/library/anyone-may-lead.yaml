@@ -1,8 +1,8 @@
-# A node with an empty log leads, and gets the log with the promises.
+# A node with an empty log becomes the leader and learns the log from the promises.
 id: anyone-may-lead
-title: Anyone may lead
-summary: A node with an empty log becomes the leader, and no write is lost by that.
-goal: You can say why Paxos lets every node lead, why Raft does not, and what each of them pays for its choice.
+title: Any node can become leader
+summary: A node with an empty log becomes the leader, yet no writes are lost.
+goal: You can explain why Paxos lets any node become the leader, why Raft does not, and what each approach costs.
 level: advanced
 minutes: 9
 panel: state
@@ -17,10 +17,10 @@ steps:
   - title: Two writes without node3
     mark: [node1 2, node2 2, node3]
     say: |
-      node1 leads ballot {node1.ballot}. node3 is cut off, so it misses two writes. Both are chosen by node1 and node2, and
-      Ann and Bob have their answers.
+      node1 is the leader for ballot {node1.ballot}. node3 is cut off and misses two writes. node1 and node2 accept
+      both, so both are chosen, and Ann and Bob get their replies.
 
-      node2 has heard so far that slot 1 is chosen. node3's log is empty.
+      So far, node2 knows only that slot 1 is chosen. node3's log is empty.
     sources: ["Paxos Made Simple §3"]
     do:
       - timeout: node1
@@ -39,14 +39,14 @@ steps:
       node2: {state: follower, log: [11, 11], commitIndex: 1}
       node3: {state: follower, ballot: 11, log: []}
     notes: |
-      Everything here could be Raft. Let somebody tell it once with terms and AppendEntries.
+      The same thing could happen in Raft. Ask a student to retell it using terms and AppendEntries.
     seconds: 30
 
-  - title: The leader is gone
+  - title: The leader crashes
     mark: [node2, node3]
     say: |
-      node1 crashes, and node3 is reachable again. Two nodes are left, which is a majority. One of them has every write, the
-      other has none.
+      node1 crashes, and node3 reconnects. The two remaining nodes still form a majority. One of them has both writes,
+      and the other has neither.
     sources: ["Paxos Made Simple §3"]
     do:
       - crash: node1
@@ -58,57 +58,56 @@ steps:
       node2: {log: ["(set, x=1)", "(set, y=2)"]}
       node3: {log: []}
     notes: |
-      Ask which of the two should lead. node2 is the natural answer. Then ask what happens if node3's timer runs out
+      Ask which node should become the leader. The natural answer is node2. Then ask what happens if node3 times out
       first.
     seconds: 20
 
-  - title: First in Raft
+  - title: What would Raft do?
     mark: [node2 2, node3]
     ask:
-      question: If this were a Raft cluster with these logs, which of the two could be elected?
+      question: If this were a Raft cluster with the same logs, which node could be elected?
       choices: [only node2, only node3, node2 or node3]
       answer: only node2
       why: |
-        A Raft node votes only for a candidate whose log is at least as up to date as its own. node2 would refuse node3, and
-        node3 needs that vote.
+        A Raft node votes only for a candidate whose log is at least as up to date as its own. node3 needs node2's vote,
+        and node2 would deny it.
       wrong:
         only node3: |
-          node3 could ask first, but node2 would not vote for it: node2 has two entries that node3 lacks.
+          node3 could ask first, but node2 would deny the vote because it has two entries that node3 lacks.
         node2 or node3: |
-          node2 would get node3's vote. node3 would not get node2's, as its log is behind.
+          node2 would get node3's vote, but node3 would not get node2's, because node3's log is behind.
     sources: ["Raft §5.4.1"]
     notes: |
-      This is the check of the log from “The leader crashes”. Paxos has no such check.
+      This is the election restriction from *When the leader crashes*. Paxos has no such rule.
     seconds: 25
 
-  - title: Now in Paxos
+  - title: What does Paxos do?
     mark: node3
     predict:
-      question: node3's timer runs out first, with its empty log. What is node3 24 ms later?
+      question: node3, whose log is empty, times out first. What state is it in 24 ms later?
       field: node3.state
       after: [{timeout: node3}, {advance: 24}]
       choices: [follower, preparing, leader]
       why: |
-        node2 has promised nothing above ballot 13, so it promises. It does not compare the logs. Two promises of three make
-        node3 the leader.
+        node2 has not seen a ballot higher than 13, so it promises without comparing logs. With two promises out of
+        three, node3 becomes the leader.
       wrong:
         follower: |
-          You expect node2 to refuse, as it would in Raft. But an acceptor refuses only a ballot that is lower than one it has
-          promised.
+          In Raft, node2 would say no. But an acceptor rejects a ballot only if it has already promised a higher one.
         preparing: |
-          node3 would go on asking if nobody answered. But node2 is up, and its promise is all that node3 needs.
+          node3 would stay in phase 1 if no node replied. But node2 is running, and its promise is all that node3 needs.
     sources: ["Paxos Made Simple §2.2, §3"]
     notes: |
-      If somebody protests that the writes are lost now: good. Keep the question for the next step.
+      If a student objects that the writes are now lost, good. The next step addresses that.
     seconds: 30
 
-  - title: The promise brings the log along
+  - title: The promise carries the log
     mark: [node2 1, node2 2]
     say: |
-      node3 has asked for promises from slot 1 on. node2's answer reports **all that it has accepted** from there: x=1 and y=2.
-      It also says that slot 1 is known to be chosen.
+      node3's Prepare covers slot 1 onward. node2's promise reports everything it has accepted in those slots: x=1 and
+      y=2. It also reports that slot 1 is known to be chosen.
 
-      The answer is still on its way, and node3's log is empty.
+      The promise is still in flight, so node3's log is still empty.
     sources: ["Paxos Made Simple §2.2, §3"]
     do:
       - timeout: node3
@@ -120,16 +119,17 @@ steps:
       messages:
         - {type: Prepare, reply: true, from: node2, to: node3, promised: true, chosen: 1, entries: [{index: 1, ballot: 11}, {index: 2, ballot: 11}]}
     notes: |
-      Open the message with a click and read it aloud. In Raft the answer to RequestVote is just yes or no, and a term.
+      Click the message and read it aloud. In Raft, a RequestVote reply contains only a term and a yes or no.
     seconds: 35
 
-  - title: node3 leads with a full log
+  - title: node3 catches up
     mark: [node3 1, node3 2]
     say: |
-      node3 has its majority. It takes over slot 1, which is chosen, and proposes y=2 again in ballot {node3.ballot}. New
-      writes will go into the slots after these.
+      node3 now has promises from a majority. It records the chosen value in slot 1 and re-proposes y=2 in ballot
+      {node3.ballot}. New writes will go in later slots.
 
-      So it does not matter how little a node knows when it wants to lead. It learns the rest **before it acts**.
+      It does not matter how little a node knows when it starts phase 1. It learns what it needs before it proposes
+      anything.
     sources: ["Paxos Made Simple §3"]
     do: {advance: 12}
     comments: {node1: Down}
@@ -138,39 +138,40 @@ steps:
       node3: {state: leader, ballot: 13, log: [11, 13], commitIndex: 1, stateMachine: {x: 1}}
       node2: {state: follower, log: [11, 11]}
     notes: |
-      Write both ways on the board. Raft: choose somebody who has all that is committed. Paxos: choose anybody, and let it
-      catch up.
+      Write both strategies on the board. Raft elects a node that already has every committed entry. Paxos elects any
+      node and lets it catch up.
     seconds: 35
 
-  - title: What if node2 had nothing, either?
+  - title: Could node3 miss a write?
     ask:
-      question: Could node3 lead without ever hearing of a write that was chosen?
+      question: Could node3 become the leader without finding out about a chosen write?
       choices:
-        - yes, if it asks only nodes that lack it
-        - no, as any majority has a node with it
-        - no, as node1 would tell it before that
-      answer: no, as any majority has a node with it
+        - yes, if it asks only nodes that lack the write
+        - no, some node in every majority has it
+        - no, node1 would send it the write first
+      answer: no, some node in every majority has it
       why: |
-        A chosen write was accepted by a majority, and node3 needs the promises of a majority. The two share at least one
-        node, and that node reports the write.
+        A chosen write was accepted by a majority, and node3 needs promises from a majority. The two majorities share at
+        least one node, and that node reports the write.
       wrong:
-        yes, if it asks only nodes that lack it: |
-          There are too few of them. Two of three nodes have accepted the write, so at most one lacks it, and one node is no
-          majority.
-        no, as node1 would tell it before that: |
-          node1 is down, and nobody can rely on it. The write is safe because another node has it, too.
+        "yes, if it asks only nodes that lack the write": |
+          There are not enough of those nodes. Two of the three accepted the write, so at most one lacks it, and one
+          node is not a majority.
+        "no, node1 would send it the write first": |
+          node1 is down, so node3 cannot rely on it. The write is safe because another node also has it.
     sources: ["Paxos Made Simple §2.2"]
     notes: |
-      The same overlap protects Raft. There it shows in the votes, here in the promises.
+      The same quorum overlap protects Raft. Raft uses it when counting votes, and Paxos uses it when collecting
+      promises.
     seconds: 35
 
   - title: Slot 2 is accepted again
     mark: [node3 2, node2 2]
     focus: logs
     say: |
-      node2 accepts y=2 in ballot 13. Now node3 knows that slot 2 is chosen, too, and applies it.
+      node2 accepts y=2 in ballot 13. node3 now knows that slot 2 is also chosen, and applies it.
 
-      In Raft a new leader has every committed entry from the start. So there, entries flow in **one direction only**, from
+      A new Raft leader has every committed entry from the start. So in Raft, entries flow in only one direction: from
       the leader to the followers.
     sources: ["Paxos Made Simple §3", "Raft §5.4.1"]
     do: {advance: 24}
@@ -180,16 +181,16 @@ steps:
       node3: {state: leader, log: [11, 13], commitIndex: 2, stateMachine: {x: 1, y: 2}}
       node2: {state: follower, log: [11, 13]}
     notes: |
-      With two entries this is nothing. Ask what it would cost with a million entries that node3 lacks.
+      With two entries, catching up is cheap. Ask what it would cost if node3 were missing a million entries.
     seconds: 30
 
-  - title: Two ways to the same promise
+  - title: Two routes to the same guarantee
     mark: node1
     say: |
-      node1 comes back and learns what is chosen. All three agree, and no answer to a client was wrong.
+      node1 restarts and learns the chosen values. All three nodes agree, and every reply to a client was correct.
 
-      **Raft** pays at the election: some nodes cannot win, even if they are the first to notice. **Paxos** pays with longer
-      answers: the promises may have to bring many entries along.
+      Raft pays for this guarantee by restricting elections: some nodes cannot win, even if they detect the failure
+      first. Paxos pays with larger messages: a promise may have to carry many entries.
     sources: ["Raft §5.4", "Howard and Mortier: Paxos vs Raft (2020)"]
     do:
       - restart: node1
@@ -204,19 +205,21 @@ steps:
       node2: {state: follower, ballot: 13, log: [11, 13], commitIndex: 2, stateMachine: {x: 1, y: 2}}
       node3: {state: leader, ballot: 13, log: [11, 13], commitIndex: 2, stateMachine: {x: 1, y: 2}}
     notes: |
-      Heidi Howard and Richard Mortier compare the two in a short paper, and find that they differ mainly in this one
-      point. It is good reading after this chapter.
+      Heidi Howard and Richard Mortier compare the two protocols in a short paper and conclude that this is the main
+      difference. It makes good reading after this chapter.
     seconds: 40
 
 recap: |
-  - In Paxos every node can lead, also one with an empty log. It needs the promises of a majority.
-  - The promises report what was accepted, so the new leader learns of everything that may be chosen **before** it proposes.
-  - In Raft a node votes only for a log that is at least as up to date as its own. So a new leader has every committed entry
-    from the start.
+  - In Paxos, any node can become the leader, even one with an empty log. It only needs promises from a majority.
+  - Promises report accepted values, so a new leader learns everything that might be chosen before it proposes anything.
+  - In Raft, a node votes only for a candidate whose log is at least as up to date as its own. So a new leader has every
+    committed entry from the start.
 try: |
-  - Cut off node2, write twice, and mend the links. Then fire node2's timer. Does it lead, and what is in its log?
-  - Do the same in a sandbox with Raft: cut off a follower, write twice, mend the links, and fire the follower's timer at
-    once. What do the others answer?
-  - Back here, crash node2 and node3, and fire node1's timer. Why does it not lead, though anyone may?
+  - Isolate node2, write twice, and heal the network. Then make node2 time out. Does it become the leader? What is in
+    its log?
+  - Try the same thing in a Raft sandbox: isolate a follower, write twice, heal the network, and immediately make that
+    follower time out. How do the other nodes respond?
+  - Back in this lesson, crash node2 and node3, then make node1 time out. If any node can become the leader, why can't
+    node1?
 needs: [log-of-decisions]
 next: [four-phases]

@@ -1,9 +1,9 @@
-# Members are added and removed one at a time. The first half keeps all the rules, the one of 2015 too; the second half goes
-# the same way with the deliberate mistake overlapping-configurations, and loses a confirmed entry.
+# Single-node membership changes. The first half follows every rule, including the 2015 fix. The second half injects
+# the overlapping-configurations bug and loses an acknowledged write.
 id: changing-members
-title: Changing the members
-summary: Servers join and leave one at a time. A rule was missing until 2015, and a removed server disturbs the others.
-goal: You can say why members change one at a time, what a leader must commit before it may begin, and how a removed server is kept quiet.
+title: Membership changes
+summary: Nodes join and leave one at a time. See the rule that was missing until 2015, and how a removed node can disrupt the cluster.
+goal: You can explain why nodes join and leave one at a time, what a leader must commit first, and how to stop a removed node from disrupting the cluster.
 level: advanced
 minutes: 14
 sources: ["dissertation §4.1, §4.2", "raft-dev, 10 July 2015: bug in single-server membership changes"]
@@ -15,11 +15,11 @@ cluster:
 steps:
   - title: Three members
     say: |
-      node1 leads term {node1.term}. The list of the servers whose votes count is called the **configuration**. It also
-      decides how many make a majority. Here it is {node1.members}.
+      node1 is the leader for term {node1.term}. The set of voting nodes is called the **configuration**, and it
+      determines what counts as a majority. Here it is {node1.members}.
 
-      Each server has its own copy of this list. So the list cannot change everywhere at the same moment, and that is
-      what makes this lesson hard.
+      Adding or removing a node is a **membership change**. The difficulty is that each node keeps its own copy of the
+      configuration, and the copies cannot all change at once.
     sources: ["dissertation §4.1"]
     do:
       - timeout: node1
@@ -36,43 +36,43 @@ steps:
       node2: {state: follower, term: 1, log: ["(set, x=1)"], commitIndex: 1, members: [node1, node2, node3]}
       node3: {state: follower, term: 1, log: ["(set, x=1)"], commitIndex: 1, members: [node1, node2, node3]}
     notes: |
-      In practice you replace a broken machine, or go from three servers to five. Ask who would simply edit a file on
-      each machine and restart.
+      In practice, you might replace a failed machine or grow from three nodes to five. Ask who would just edit a file
+      on each machine and restart it.
     seconds: 30
 
-  - title: Two more at once?
+  - title: Add two at once?
     ask:
       question: |
-        node4 and node5 are to join at the same time. node3, node4 and node5 have heard of it and count five members.
-        node1 and node2 still count three. What can happen?
+        Suppose node4 and node5 join at the same time. node3, node4 and node5 switch to the five-node configuration,
+        while node1 and node2 still use the old one. What can happen?
       choices:
-        - nothing bad, as all need a majority
-        - there are two leaders in one term
-        - nobody leads until all have heard
-      answer: there are two leaders in one term
+        - "nothing bad: every leader needs a majority"
+        - two leaders are elected in one term
+        - elections stop until all nodes switch
+      answer: two leaders are elected in one term
       why: |
-        node1 and node2 are two of three. node3, node4 and node5 are three of five. Both are majorities, and they have
-        no server in common. If only one server joins, any two majorities share one.
+        node1 and node2 are two out of three. node3, node4 and node5 are three out of five. Both groups are majorities,
+        yet they have no node in common. If only one node joins, the old and new majorities always overlap.
       wrong:
-        nothing bad, as all need a majority: |
-          Usually that is the whole argument, but it needs one list. Two majorities of the same members always share a
-          server. Here the two sides count different members.
-        nobody leads until all have heard: |
-          That would at least be safe. But nobody checks whether all servers have the same list. Each side counts by
+        "nothing bad: every leader needs a majority": |
+          That argument assumes a single configuration. Two majorities of the same set of nodes always overlap, but
+          these two groups are using different sets.
+        elections stop until all nodes switch: |
+          That would at least be safe, but nothing checks that all nodes have the same configuration. Each group uses
           its own, and each finds a majority.
     sources: ["Raft §6, Figure 10", "dissertation §4.1, Figures 4.2 and 4.3"]
     notes: |
-      Let them draw it, three circles and then five. The rule is quickly tried out. A majority of three and a majority
-      of four always meet, and so do those of four and five.
+      Have students draw three circles and then five. The rule is easy to check: a majority of three always overlaps a
+      majority of four, and the same holds for four and five.
     seconds: 40
 
-  - title: The newcomer learns first
+  - title: The new node catches up first
     say: |
-      So node4 joins alone. Its log is empty. If it counted at once, new entries might have to wait until it has all
-      the old ones.
+      So node4 joins on its own. Its log is empty. If it counted toward the majority right away, new entries might have
+      to wait for it to catch up.
 
-      That is why node1 first sends it entries without counting it. The dissertation calls such a server a non-voting
-      member; etcd and others call it a **learner**. The members are still {node1.members}.
+      Instead, node1 first replicates entries to node4 without counting it. Ongaro's dissertation calls such a node a
+      non-voting member; etcd and other systems call it a **learner**. The configuration is still {node1.members}.
     sources: ["dissertation §4.2.1"]
     mark: node4
     do:
@@ -86,39 +86,39 @@ steps:
       node3: {log: [1], members: [node1, node2, node3]}
       node4: {state: follower, term: 1, log: [], members: []}
     notes: |
-      Catching up goes in rounds. The first round sends the whole log, and each later one sends what came in during the
-      one before. node1 is content when a round takes less than an election timeout.
+      A learner catches up in rounds. The first round sends the whole log, and each later round sends the entries that
+      arrived during the previous one. node1 considers it caught up when a round takes less than an election timeout.
     seconds: 35
 
-  - title: Does its copy count?
+  - title: Does a learner's replica count?
     predict:
       question: |
-        Suppose that node2 and node3 cannot be reached now. A client writes to node1, and node4 stores the entry. Up to
-        which index has node1 committed then?
+        Suppose node2 and node3 become unreachable. A client sends node1 a write, and node4 stores the entry. What is
+        node1's commitIndex afterward?
       field: node1.commitIndex
       after: [{cut: [node1, node2]}, {cut: [node1, node3]}, {write: {key: y, value: 1, to: node1, client: ben}}, {advance: 36}]
       choices: ["1", "2"]
       why: |
-        When node4 stores the entry, it is still a learner. Of the three members only node1 has it, and one of three is
-        no majority.
+        node4 is still a learner when it stores the entry. Of the three voting members, only node1 has it, and one out
+        of three is not a majority.
       wrong:
         "2": |
-          You counted copies, and there are two. But only members count towards a majority, and node4 is a learner when
-          it stores the entry. Of node1, node2 and node3 only node1 has it.
+          There are two replicas, but only voting members count toward a majority, and node4 is still a learner. Neither
+          node2 nor node3 has the entry.
     sources: ["dissertation §4.2.1"]
     mark: [node1, node4]
     notes: |
-      That is the point of a learner: however slow it is, no write waits for it. The question is played on a copy of the
-      cluster. There node4 becomes a member as soon as it has confirmed the entry, but two of four are no majority
+      That is the point of a learner: no write has to wait for it, however slow it is. The prediction runs on a copy of
+      the cluster. There, node4 becomes a member once it acknowledges the entry, but two out of four is not a majority
       either.
     seconds: 30
 
-  - title: In force as soon as it is in the log
+  - title: Effective as soon as it is appended
     say: |
-      node4 has caught up. node1 appends an entry that names the new members: {node1.members}. Each server follows it
-      **as soon as it is in its log**, committed or not.
+      node4 has caught up, so node1 appends an entry with the new configuration: {node1.members}. Each node uses a
+      configuration as soon as it is in its log, whether or not it is committed.
 
-      So even this entry itself needs three of four. It has them, and node4 is a member.
+      So committing this very entry takes three of the four nodes. It reaches them, and node4 is now a full member.
     sources: ["dissertation §4.1"]
     mark: [node1 2, node2 2, node3 2, node4 2]
     do:
@@ -137,16 +137,16 @@ steps:
       node3: {log: [1, 1], commitIndex: 2, members: [node1, node2, node3, node4]}
       node4: {log: [1, 1], commitIndex: 2, members: [node1, node2, node3, node4]}
     notes: |
-      Every other kind of entry takes effect when it is committed. This kind is the exception; write that down.
+      Every other kind of entry takes effect only after it is committed. Have students write down this exception.
     seconds: 40
 
   - title: A change gets stuck
     say: |
-      node1 adds node5, and in the middle of this the network cuts both off from the others. Only node1 and node5 know
-      of five members.
+      node1 starts adding node5, but a partition cuts both of them off midway. Only those two have the five-node
+      configuration.
 
-      Meanwhile node2 wins term {node2.term} with node3 and node4. That is three of the **four** members that it knows.
-      It has never heard of node5.
+      Meanwhile, node2 wins the election for term {node2.term} with votes from node3 and node4. That is three of the
+      four members in its configuration. It knows nothing about node5.
     sources: ["dissertation §4.1", "Raft §5.2"]
     mark: [node1 3, node5 3]
     do:
@@ -168,44 +168,44 @@ steps:
       node4: {term: 2, votedFor: 2, log: [1, 1], members: [node1, node2, node3, node4]}
       node5: {term: 1, log: [1, 1, 1], members: [node1, node2, node3, node4, node5]}
     notes: |
-      Nothing is wrong so far. A majority of four and a majority of five share a server. Keep both lists of members on
-      the board.
+      Nothing has gone wrong so far, because a majority of four always overlaps a majority of five. Keep both
+      configurations on the board.
     seconds: 40
 
-  - title: May node2 begin a change?
+  - title: Can node2 start a change?
     ask:
       question: |
-        You tell node2 to remove node1, which does not answer. The last change of members in node2's log, the one that
-        added node4, is committed. May node2 begin?
+        node1 is not responding, so you ask node2 to remove it. The last membership change in node2's log, which added
+        node4, is committed. Can node2 proceed?
       choices:
         - yes, the last change in its log is committed
-        - no, node1 itself has to agree to it first
-        - no, it must commit an entry of term 2 first
-      answer: no, it must commit an entry of term 2 first
+        - no, node1 has to agree to its own removal
+        - no, it must first commit an entry from term 2
+      answer: no, it must first commit an entry from term 2
       why: |
-        There is a change that node2 cannot see: node1's. node1 could still win an election and complete its change,
-        but not once node2 has committed an entry of its own term. The dissertation of 2014 lacks this rule; its author
-        added it in 2015.
+        node1 has started a change that node2 cannot see. Until node2 commits an entry from its own term, node1 could
+        still win an election and complete that change. This rule is missing from the 2014 dissertation; Ongaro added it
+        in 2015.
       wrong:
         yes, the last change in its log is committed: |
-          The dissertation says so. But node2 sees only its own log. In node1's log a change is under way, and node1 may
-          still find a majority for it.
-        no, node1 itself has to agree to it first: |
-          That sounds polite, but node1 may be broken for good, and then you could never remove it. Members do not
-          agree to their removal. A majority decides.
+          That is the rule in the dissertation, but node2 can see only its own log. node1's log holds an unfinished
+          change that could still reach a majority.
+        "no, node1 has to agree to its own removal": |
+          That sounds polite, but if node1 had failed permanently, you could never remove it. A removal needs a
+          majority, not the removed node's consent.
     sources: ["raft-dev, 10 July 2015", "dissertation §4.1"]
     mark: [node1 3, node2 2]
     notes: |
-      Ask who could still give node1 a majority of its five: node5 and one of the others.
+      Ask which nodes could still give node1 three votes out of five: node5 and any one of the others.
     seconds: 45
 
-  - title: First an entry of its own
+  - title: Commit an entry first
     say: |
-      node2 commits x={node2.stateMachine.x} in its own term, on three of four. Their logs now end with term 2. node1's
-      log ends with term 1, so none of the three will vote for it.
+      node2 commits x={node2.stateMachine.x} in its own term, on three of the four nodes. Their logs now end in term 2.
+      node1's log ends in term 1, so none of them will vote for it.
 
-      node1's change can no longer succeed, though node1 does not know it. **Now** node2 removes node1:
-      {node2.members}.
+      node1's change can no longer succeed, although node1 does not know that. Now node2 can safely remove node1,
+      leaving {node2.members}.
     sources: ["raft-dev, 10 July 2015", "dissertation §4.1", "Raft §5.4.1"]
     mark: [node2 3, node3 3, node4 3]
     do:
@@ -228,17 +228,17 @@ steps:
       node4: {log: [1, 1, 2, 2], commitIndex: 4, members: [node2, node3, node4]}
       node5: {log: [1, 1, 1], members: [node1, node2, node3, node4, node5]}
     notes: |
-      In many systems each new leader appends a blank entry at once; they need it for reads anyway. Then the rule is
-      satisfied a moment later.
+      In many systems, a new leader immediately appends a no-op entry, which it needs for reads anyway. That satisfies
+      the rule a moment later.
     seconds: 40
 
-  - title: The removed server comes back
+  - title: The removed node comes back
     say: |
-      The links work again. node1 learns of term 2 and steps down. Nobody sends it heartbeats, because it is no longer
-      a member. But it does not know that. So its timer runs out, and it starts an election.
+      The partition heals. node1 sees term 2 and steps down. It gets no heartbeats because it is no longer a member, but
+      it does not know that. So it times out and starts an election.
 
-      It cannot win. Still, its new term **deposes node2**, and the cluster has to elect again. This can go on until
-      somebody switches node1 off.
+      It cannot win, but its higher term forces node2 to step down, and the cluster needs another election. This can
+      repeat until you shut node1 down.
     sources: ["dissertation §4.2.3", "Raft §6", "Figure 2: All Servers 2"]
     mark: [node1, node2]
     do:
@@ -265,39 +265,40 @@ steps:
       node4: {state: follower, term: 4, votedFor: 2}
       node5: {state: follower, term: 3, votedFor: 1}
     notes: |
-      Ask why node2 does not simply tell it. When the change is committed, the removed server may be off or out of
-      reach, and the leader cannot wait for it.
+      Ask why node2 does not simply notify node1. The removed node may be down or unreachable when the change commits,
+      and the leader cannot wait for it.
     seconds: 45
 
-  - title: Would it help not to listen?
+  - title: What if the members ignore it?
     predict:
       question: |
-        Next, all servers follow one more rule, from the last paragraph of §6: if you have heard from a leader within
-        the minimum election timeout, ignore any RequestVote and its term. node2 sends heartbeats, then node1 starts two
-        elections, up to term 5. What is node2 then?
+        Next, we turn on leader stickiness (Raft paper, end of §6). A node that has heard from a leader within the
+        minimum election timeout ignores any RequestVote, including its term. node2 sends heartbeats, and then node1
+        starts two elections, reaching term 5. What state is node2 in?
       field: node2.state
       after: [{option: {leader_stickiness: true}}, {heartbeat: node2}, {settle: true}, {timeout: node1}, {settle: true}, {timeout: node1}, {settle: true}]
       choices: [leader, follower]
       why: |
-        node3 and node4 have just heard from node2, and node2 itself leads. None of them looks at node1's term. A
-        server that gets heartbeats has no reason to vote for somebody else.
+        node3 and node4 have just heard from node2, and node2 is the leader itself, so all three ignore node1's term. A
+        node that is receiving heartbeats has no reason to vote for a new leader.
       wrong:
         follower: |
-          That is what happened a moment ago, and by Figure 2 it would happen again, because every newer term counts
-          there. By this rule the whole request is ignored, and its term with it.
+          That is what just happened, and it would happen again under Figure 2 alone, where a higher term always takes
+          precedence. With leader stickiness, the entire request is ignored, including its term.
     sources: ["Raft §6", "dissertation §4.2.3"]
     mark: [node1, node2]
     notes: |
-      Is it enough to compare logs first, as PreVote does? No, says §4.2.3. Until the removal is committed, the log of
-      the server that has to go can be as good as those of a majority. What helps is to ask whether a leader is alive.
+      Would it be enough to compare logs first, as PreVote does? Section 4.2.3 of the dissertation says no. Until the
+      removal is committed, the departing node's log can be as up to date as a majority's. What works is checking
+      whether a leader is alive.
     seconds: 40
 
-  - title: Nobody listens
+  - title: The members ignore node1
     say: |
-      node1 starts an election in term {node1.term}, and all members ignore it. node2 still leads, in term
-      {node2.term}. Only node5 votes for node1. It hears from no leader, because it is not a member either.
+      node1 starts an election for term {node1.term}, and every member ignores it. node2 remains the leader for term
+      {node2.term}. Only node5 votes for node1, because node5 is not a member either and gets no heartbeats.
 
-      So a removed server does no harm, even if nobody switches it off yet.
+      A removed node now does no harm, even if it keeps running.
     sources: ["dissertation §4.2.3"]
     mark: [node1, node2]
     do:
@@ -322,17 +323,17 @@ steps:
       node4: {state: follower, term: 4}
       node5: {state: follower, term: 5, votedFor: 1}
     notes: |
-      This protection has a price. A leader that hands over must be able to say that its successor may disturb. The
-      flag in a leadership transfer is there for that.
+      This protection has a cost. During a leadership transfer, the successor must be allowed to disrupt a live leader.
+      That is why its RequestVote carries a special flag.
     seconds: 35
 
-  - title: Back to the start, without the rule
+  - title: Replay without the 2015 rule
     say: |
-      Now the same story with the mistake from before 2015. node1 has joined again, and leads four members in term
-      {node1.term}. It adds node5 and is cut off, so only these two count five members. The
-      other three count four, and node2 leads term {node2.term}.
+      Now we replay the story with the pre-2015 bug injected. node1 has rejoined and is the leader of four members in
+      term {node1.term}. It adds node5 and is cut off, so only those two have the five-node configuration. The other
+      three still use the four-node one, and node2 is their leader for term {node2.term}.
 
-      This is the situation in which node2 had to wait.
+      Last time, node2 had to wait at this point.
     sources: ["raft-dev, 10 July 2015", "option: bugs, overlapping-configurations"]
     mark: [node1 8, node5 8]
     do:
@@ -372,16 +373,18 @@ steps:
       node4: {state: follower, term: 7, log: [1, 1, 2, 2, 5, 5, 6], members: [node1, node2, node3, node4]}
       node5: {state: follower, term: 6, log: [1, 1, 2, 2, 5, 5, 6, 6], members: [node1, node2, node3, node4, node5]}
     notes: |
-      Go through this one quickly. When node1 came back, its old change was removed from its log, and the list of five
-      members with it.
+      Go through this step quickly. When node1 rejoined, its unfinished change was truncated from its log, and the
+      five-node configuration went with it.
     seconds: 35
 
   - title: node2 does not wait
     say: |
-      node2 removes node1 at once, without an entry of its own first. Its members are now {node2.members}, so **two**
-      make a majority. node3 stores the change. node4 cannot be reached, and still counts four.
+      node2 removes node1 without first committing an entry from its own term. Its configuration is now {node2.members},
+      so two nodes make a majority. node3 stores the change. node4 is unreachable and still has the four-node
+      configuration.
 
-      Two of three: node2 counts this as committed. ann sets x to {node2.stateMachine.x}, and hears that it is done.
+      With two out of three, node2 considers the change committed. Ann sets x to {node2.stateMachine.x} and is told that
+      her write succeeded.
     sources: ["raft-dev, 10 July 2015", "dissertation §4.1"]
     mark: [node2 8, node3 8]
     do:
@@ -406,16 +409,17 @@ steps:
       node4: {log: [1, 1, 2, 2, 5, 5, 6], members: [node1, node2, node3, node4]}
       node5: {log: [1, 1, 2, 2, 5, 5, 6, 6], members: [node1, node2, node3, node4, node5]}
     notes: |
-      Two changes begin from the same four members: one adds node5, the other removes node1. Let them look for a
-      majority of the five and one of the three that do not meet.
+      Two changes start from the same four-node configuration: one adds node5, and the other removes node1. Have
+      students find a majority of the five and a majority of the three that do not overlap.
     seconds: 40
 
-  - title: And node1 does not know
+  - title: node1 wins without Ann's write
     say: |
-      The links change: node1 reaches node4 and node5. It wins term {node1.term} with both, three of the **five**
-      members that it knows. Their logs are no newer than its own.
+      The partition shifts, and node1 can now reach node4 and node5. Their logs are no more up to date than its own, so
+      it wins term {node1.term} with three of the five members in its configuration.
 
-      But ann was told that x=5 is done, and this leader does not have it. **Leader Completeness** is broken.
+      But Ann was told that x=5 succeeded, and the new leader does not have that entry. This violates Leader
+      Completeness.
     sources: ["raft-dev, 10 July 2015", "Raft Figure 3"]
     mark: [node1, node2 9]
     do:
@@ -439,17 +443,17 @@ steps:
       node4: {term: 8, votedFor: 1, log: [1, 1, 2, 2, 5, 5, 6, 6]}
       node5: {term: 8, votedFor: 1, log: [1, 1, 2, 2, 5, 5, 6, 6]}
     notes: |
-      Each vote follows the rules, and each majority is one. The mistake happened earlier, when a second change began
+      Every vote follows the rules, and every majority is genuine. The error came earlier, when a second change started
       from the same configuration.
     seconds: 40
 
   - title: Two clusters
     say: |
-      ben sets x to {node1.stateMachine.x} at node1, and hears that it is done. After that carol reads x at node2,
-      which first asks a majority. She still gets **{node2.stateMachine.x}**.
+      Ben sets x to {node1.stateMachine.x} through node1 and is told that his write succeeded. Then Carol reads x from
+      node2. Even though node2 checks with a majority first, she still gets {node2.stateMachine.x}.
 
-      There are two clusters now, each with its own leader and majority. If node2 had first committed one entry of its
-      own term, this could not have happened.
+      This is split brain: two clusters, each with its own leader and majority. It could not have happened if node2 had
+      first committed an entry from its own term.
     sources: ["raft-dev, 10 July 2015", "Raft Figure 3"]
     mark: [node1 9, node2 9]
     do:
@@ -473,24 +477,23 @@ steps:
       node4: {state: follower, term: 8, log: [1, 1, 2, 2, 5, 5, 6, 6, 8], members: [node1, node2, node3, node4, node5]}
       node5: {state: follower, term: 8, log: [1, 1, 2, 2, 5, 5, 6, 6, 8], members: [node1, node2, node3, node4, node5]}
     notes: |
-      End with the dates. The dissertation is from 2014, and this hole in it was found in 2015. Each detail looked right
-      by itself. The joint consensus of the paper does not have this hole.
+      Close with the dates. The dissertation was published in 2014, and this bug was found in 2015. Every detail looked
+      correct in isolation. Joint consensus, the method in the Raft paper, does not have this bug.
     seconds: 45
 
 recap: |
-  - Members join and leave **one at a time**, so that any majority of the old members shares a server with any majority
-    of the new ones.
-  - A newcomer is a **learner** until it has caught up. A server follows a new configuration as soon as it is in its
-    log.
-  - A leader begins a change only when the previous one is committed **and** an entry of its own term is, too. That
-    second half was missing until 2015.
-  - A removed server may not know that it was removed, so it starts elections. Servers that hear from a leader ignore
-    it.
+  - Nodes join and leave one at a time so that every majority of the old **configuration** overlaps every majority of
+    the new one.
+  - A new node is a **learner** until it has caught up. A node uses a new configuration as soon as it is in its log.
+  - Before starting a change, a leader must commit both the previous change and an entry from its own term. The second
+    condition was missing until 2015.
+  - A removed node may not know that it was removed and may start elections. With leader stickiness, nodes that are
+    hearing from a leader ignore it.
 try: |
-  - Go back to the step “May node2 begin a change?”, and remove node1 there. What does the cluster say, and what does
+  - Go back to the step “Can node2 start a change?” and try to remove node1. How does the cluster respond, and what does
     it ask you to do first?
-  - At that same step turn on `noop_on_election`, and let node3's timer run out. May node3 remove node1 now?
-  - Go back to the step “First an entry of its own”. Turn on `pre_vote`, mend the links, and let node1 send a heartbeat.
-    Then let its timer run out. Who stops it, and why?
+  - At the same step, turn on `noop_on_election` and make node3 time out. Can node3 remove node1 now?
+  - Go back to the step “Commit an entry first.” Turn on `pre_vote`, heal the network, and have node1 send a heartbeat.
+    Then make node1 time out. Which nodes stop it, and why?
 needs: [figure-8, partition]
 next: [left-too-early, joint-consensus]

@@ -1,8 +1,8 @@
-# Two proposers overtake each other: nothing wrong is chosen, and nothing at all.
+# Two proposers preempt each other: safety holds, but no value is chosen until one of them waits.
 id: duelling-proposers
-title: Duelling proposers
-summary: Two nodes keep overtaking each other. Nothing goes wrong, and nothing gets done.
-goal: You can say why Paxos can go on for ever without a decision, and what a leader is good for.
+title: Dueling proposers
+summary: Two proposers keep preempting each other. Nothing goes wrong, but nothing gets done.
+goal: You can explain why Paxos can run forever without reaching a decision and how a leader helps.
 level: intermediate
 minutes: 9
 panel: state
@@ -17,8 +17,8 @@ steps:
   - title: Ann asks node1
     mark: node1
     say: |
-      Ann wants tea. node1 opens ballot {node1.ballot}, and both others have just promised it. Their answers need another
-      moment to reach node1.
+      Ann wants tea. node1 has started ballot {node1.ballot}, and the other two nodes have just sent their promises.
+      These are still in flight.
     sources: ["Paxos Made Simple §2.2"]
     do:
       - write: {key: drink, value: tea, to: node1, client: ann}
@@ -31,17 +31,18 @@ steps:
         - {type: Prepare, reply: true, from: node2, to: node1}
         - {type: Prepare, reply: true, from: node3, to: node1}
     notes: |
-      A message takes 12 ms here, so a ballot needs 48 ms from Prepare to the last answer. We will interrupt the first four.
+      Each message takes 12 ms here, so a ballot needs 48 ms from the Prepare to the last reply. We will interrupt the
+      first four ballots.
     seconds: 25
 
   - title: Bob asks node2
     mark: node2
     say: |
-      Bob wants coffee, and node2 opens ballot {node2.ballot}. Meanwhile node1 gets its promises, accepts tea and asks the
-      others to accept it.
+      Bob wants coffee, so node2 starts ballot {node2.ballot}. Meanwhile, node1 receives its promises, accepts tea and
+      sends its Accept requests.
 
-      But its requests come too late: node2 and node3 have promised ballot 12 by then, and refuse. Ballot 11 has come to
-      nothing.
+      They arrive too late. node2 and node3 have already promised ballot 12, so they reject the requests. Ballot 11 has
+      been preempted.
     sources: ["Paxos Made Simple §2.4"]
     do:
       - write: {key: drink, value: coffee, to: node2, client: bob}
@@ -54,38 +55,37 @@ steps:
         - {kind: accepted, node: node1, ballot: 11}
         - {kind: message_sent, type: Accept, reply: true, from: node3, to: node1, accepted: false}
     notes: |
-      So far this is the lesson on promises. There node1 gave in. Here it tries again.
+      So far, this repeats *Promises are not votes*. In that lesson, node1 gave way. This time, it retries.
     seconds: 35
 
   - title: node1 tries again
     mark: node2
     predict:
-      question: The promises for node2 are almost there, but now node1 opens ballot 21. What is node2 doing 18 ms later?
+      question: node2's promises are about to arrive when node1 starts ballot 21. What state is node2 in 18 ms later?
       field: node2.state
       after: [{timeout: node1}, {advance: 18}]
       choices: [acceptor, preparing, proposing]
       why: |
-        node2 gets its promises and proposes. But node1's Prepare arrives next, with a higher ballot. node2 promises it,
-        and so gives up its own ballot.
+        node2 receives its promises and proposes a value. Then node1's Prepare arrives with a higher ballot. node2
+        promises that ballot and abandons its own.
       wrong:
         preparing: |
-          node2 does not wait for promises any more: they have arrived, and it has proposed a value. What it lacks is the
-          time to get that value accepted.
+          node2 is no longer waiting for promises. It received them and proposed a value, but it ran out of time to get
+          that value accepted.
         proposing: |
-          node2 does propose, for a few milliseconds. But then it promises ballot 21, and with that its own ballot 12 is
-          over.
+          node2 is in that state for only a few milliseconds. Then it promises ballot 21, which ends its own ballot 12.
     sources: ["Paxos Made Simple §2.2, §2.4"]
     notes: |
-      Draw two columns, one for each node, and write the ballots into them: 11, 12, 21, and so on.
+      Draw a column for each proposer and list the ballots as they start: 11, 12, 21 and so on.
     seconds: 30
 
   - title: Now ballot 12 fails
     mark: [node1 1, node2 1]
     say: |
-      node2 had its promises, and node1's promise reported tea. So node2 had to propose **tea**, not Bob's coffee. But all
-      three nodes had promised ballot {node1.ballot} before anybody else could accept it.
+      node1's promise reported tea, so node2 had to propose tea instead of Bob's coffee. But all three nodes promised
+      ballot {node1.ballot} before any other node could accept that proposal.
 
-      Now node1 is about to get its promises, and Bob still has no answer.
+      Now node1 is about to receive its promises, and Bob is still waiting.
     sources: ["Paxos Made Simple §2.2, §2.4"]
     do:
       - timeout: node1
@@ -96,39 +96,39 @@ steps:
       node3: {state: acceptor, ballot: 21, log: []}
       event: {kind: accepted, node: node2, ballot: 12, why: reported}
     notes: |
-      Tea is on two of three nodes now, and it is not chosen: node1 accepted it in ballot 11, node2 in ballot 12.
+      Two of the three nodes now hold tea, yet it is not chosen: node1 accepted it in ballot 11, and node2 accepted it
+      in ballot 12.
     seconds: 40
 
   - title: Does that end the duel?
     mark: [node1, node2]
     ask:
-      question: From now on both nodes propose tea. Will a value be chosen soon, if they go on at this pace?
+      question: From now on, both nodes propose tea. If they keep retrying at this pace, will a value be chosen soon?
       choices:
-        - yes, as they agree on tea now
-        - yes, as tea is on two nodes now
-        - no, as each still stops the other
-      answer: no, as each still stops the other
+        - yes, they now agree on the same value
+        - yes, two nodes have now accepted tea
+        - no, they still preempt each other
+      answer: no, they still preempt each other
       why: |
-        A value is chosen when a majority accepts it in one ballot. Each new Prepare closes the ballot before it, whatever
-        value it was about.
+        A value is chosen only when a majority accepts it in the same ballot. Each new Prepare preempts the previous
+        ballot, whatever its value.
       wrong:
-        yes, as they agree on tea now: |
-          Two proposers that want the same thing should get along. But they do not fight about the value. They take each
-          other's ballots away.
-        yes, as tea is on two nodes now: |
-          The two copies are from different ballots, 11 and 12. They do not add up.
+        "yes, they now agree on the same value": |
+          You might expect two proposers with the same value to get along. But the conflict is over ballots, not values.
+        "yes, two nodes have now accepted tea": |
+          They accepted it in different ballots, 11 and 12, so the acceptances do not add up.
     sources: ["Paxos Made Simple §2.4"]
     notes: |
-      It is easy to think that a duel is about two values. It is only about ballots.
+      Students often assume that a duel needs two values. It only needs two proposers with competing ballots.
     seconds: 35
 
   - title: And so on
     mark: [node1, node2]
     say: |
-      node2 opens ballot 22 before ballot 21 is done. Then node1 opens ballot {node1.ballot} before 22 is done. Each of them
-      follows the rules exactly.
+      node2 starts ballot 22 before 21 can finish. Then node1 starts ballot {node1.ballot} before 22 can finish. Both
+      follow the rules exactly.
 
-      Nothing is chosen, and at this pace nothing ever will be.
+      The nodes stay busy, but at this pace they will never choose a value. This is called **livelock**.
     sources: ["Paxos Made Simple §2.4"]
     do:
       - timeout: node2
@@ -141,39 +141,42 @@ steps:
       node2: {state: acceptor, ballot: 31, commitIndex: 0}
       node3: {state: acceptor, ballot: 31, log: [], commitIndex: 0}
     notes: |
-      Ask what an observer would see: two busy nodes, many messages, and no result. This is called a livelock.
+      Ask what an observer would see: two busy nodes, plenty of messages and no result. Contrast this with deadlock, in
+      which the nodes would sit idle.
     seconds: 30
 
-  - title: What is broken?
+  - title: What went wrong?
     ask:
-      question: Four ballots in a row have come to nothing. What does that say about Paxos?
+      question: Four ballots in a row have failed. What does that tell you about Paxos?
       choices:
-        - it is safe, but may take very long
-        - it may choose two values in the end
+        - it is safe, but it may never finish
+        - it may eventually choose two values
         - it needs a leader in order to be safe
-      answer: it is safe, but may take very long
+      answer: it is safe, but it may never finish
       why: |
-        Paxos never lets a second value be chosen, however messages are timed. That some value is chosen at all depends on
-        timing.
+        Paxos never chooses two different values, no matter when messages arrive. But whether it chooses a value at all
+        depends on timing.
       wrong:
-        it may choose two values in the end: |
-          It looks like chaos, but every proposer still looks back at what was accepted before. A duel cannot change that.
+        it may eventually choose two values: |
+          The run looks chaotic, but every proposer still checks what was accepted earlier. A duel does not change that.
         it needs a leader in order to be safe: |
-          A leader would end this duel, so it helps Paxos to get on. But nothing unsafe has happened without one.
+          A leader would end the duel and help Paxos make progress. But nothing unsafe has happened without one.
     sources: ["Paxos Made Simple §2.2, §2.4"]
     notes: |
-      No algorithm gets around this entirely. Fischer, Lynch and Paterson proved in 1985: if messages can take any time and
-      one process may crash, no deterministic algorithm is sure to decide.
+      No algorithm avoids this problem entirely. The next step introduces the result that Fischer, Lynch and Paterson
+      proved in 1985.
     seconds: 35
 
-  - title: Somebody has to wait
+  - title: One proposer has to wait
     mark: node1
     say: |
-      This time nobody interrupts node1. It gets its promises, proposes tea, and tea is chosen in ballot {node1.ballot}.
+      This time, node1 is not interrupted. It completes both phases, and tea is chosen in ballot {node1.ballot}.
 
-      We have fired the timers at the worst moments on purpose. When timers run by themselves, a node waits 150 to 300 ms
-      at random before it tries again. A ballot takes 48 ms, so one of the two nodes is most likely left
-      in peace.
+      We deliberately triggered the timeouts at the worst moments. Normally, a raftviz node waits a random 150 to 300 ms
+      before retrying. A ballot takes only 48 ms, so one proposer will probably finish.
+
+      “Probably” is the best we can do. Fischer, Lynch and Paterson proved the **FLP** result: if message delays are
+      unbounded and even one node can crash, no deterministic consensus algorithm can guarantee termination.
     sources: ["Paxos Made Simple §2.4"]
     do: {settle: true}
     expect:
@@ -186,38 +189,40 @@ steps:
       node2: {state: acceptor, ballot: 31, commitIndex: 1, stateMachine: {drink: tea}}
       node3: {state: acceptor, ballot: 31, commitIndex: 1, stateMachine: {drink: tea}}
     notes: |
-      Raft has the same trouble and the same remedy: candidates that split the votes, and random election timers.
+      Raft has the same problem, split votes, and the same remedy, randomized timeouts.
     seconds: 40
 
-  - title: One proposer for all
+  - title: A single proposer
     mark: [node1, node2, node3]
     say: |
-      The surer way is to let **one node** propose for everybody. The paper calls it the distinguished proposer, and
-      later also the leader. Bob's wish would go to that node, too.
+      A more reliable approach is to let one node make all the proposals. The paper calls it the distinguished proposer,
+      or leader. Bob's request would go to that node as well.
 
-      The nodes may be wrong about who leads. Then two proposers can get in each other's way, as here. That costs time, but
-      never a second value.
+      The nodes may disagree about which one is the leader, and then two proposers can still duel. That delays the
+      decision, but it never violates agreement.
     sources: ["Paxos Made Simple §2.4, §2.5"]
     expect:
       node1: {ballot: 31, log: ["(set, drink=tea)"]}
       node2: {ballot: 31, log: ["(set, drink=tea)"]}
       node3: {ballot: 31, log: ["(set, drink=tea)"]}
     notes: |
-      In Raft only a leader may write, so its safety rests on how leaders are elected. In Paxos a leader only
-      helps to get on.
+      In Raft, only the leader creates entries, so safety depends on how leaders are elected. Paxos needs a leader only
+      for liveness.
     seconds: 35
 
 recap: |
-  - Two proposers can close each other's ballots again and again. Then nothing is chosen, though every node follows the
-    rules.
-  - A duel is about ballots, not about values. It can go on even if both propose the same.
-  - Random waiting ends a duel soon, and a leader avoids most of them.
-  - **Safety** never depends on timing or on a leader. **Progress** does.
+  - Two proposers can preempt each other indefinitely. In this **livelock**, every node follows the rules, but no value
+    is chosen.
+  - A duel is about ballots, not values. It can continue even when both proposers have the same value.
+  - Randomized timeouts usually end a duel quickly, and a leader prevents most duels.
+  - Safety never depends on timing or on having a leader. Liveness does, and **FLP** shows that no deterministic
+    algorithm can guarantee it when delays are unbounded and a node can crash.
 try: |
-  - Go back to the step “Now ballot 12 fails”, and let time pass without firing a timer by hand. Which value is chosen,
-    and in which ballot?
-  - Go back to the step “Bob asks node2”. Fire node1's timer and let 18 ms pass, then fire node2's and let 18 ms pass. How
-    long can you keep the duel going?
-  - Then end the duel: fire only one of the two timers, and let 48 ms pass. What is chosen, and why are 48 ms enough?
+  - Go back to the step “Now ballot 12 fails” and let time pass without triggering a timeout. Which value is chosen, and
+    in which ballot?
+  - Go back to the step “Bob asks node2.” Make node1 time out and advance 18 ms, then do the same for node2. How long
+    can you keep the duel going?
+  - Now end the duel: make just one proposer time out, and advance 48 ms. Which value is chosen, and why is 48 ms
+    enough?
 needs: [promises]
 next: [log-of-decisions]

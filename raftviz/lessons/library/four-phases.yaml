@@ -1,8 +1,8 @@
-# ZAB: to be elected is not yet to lead, and the node that asks for the election need not win it.
+# ZAB: an election is followed by discovery, synchronization and broadcast.
 id: four-phases
-title: Four phases of ZAB
-summary: Votes alone make nobody a leader in ZAB, and the node that asks first does not always win.
-goal: You can name the four phases of ZAB, and say what has to happen between an election and the first write.
+title: The phases of ZAB
+summary: In ZAB, winning the vote does not yet make a node the leader, and the node that starts an election may not win it.
+goal: You can name the phases of ZAB and say what must happen between an election and the first write.
 level: intermediate
 minutes: 10
 panel: state
@@ -14,12 +14,14 @@ cluster:
   timers: manual
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
 steps:
-  - title: Everybody is looking
+  - title: Looking for a leader
     say: |
-      **ZAB** is the protocol of ZooKeeper, a store that many systems keep their settings in. Like Raft it has a leader
-      and a log, which it calls the **history**. An entry is a **transaction**, and a term is an **epoch**.
+      **ZAB** is the protocol behind ZooKeeper, a coordination service. It provides **atomic broadcast**: all nodes
+      deliver the same updates in the same order. ZAB calls a log a history, an entry a transaction, and a term an
+      **epoch**.
 
-      Nobody leads yet. A node that has no leader is not a follower here: it is **looking** for one.
+      The Zab paper describes three phases: discovery, synchronization and broadcast. Leader election comes before them
+      and is often called phase 0. There is no leader yet, so every node is in the looking state.
     sources: ["ZooKeeper Internals, Atomic Broadcast"]
     expect:
       leader: none
@@ -28,16 +30,16 @@ steps:
       node2: {state: looking, epoch: 0, vote: null, log: []}
       node3: {state: looking, epoch: 0, vote: null, log: []}
     notes: |
-      Let somebody find the pairs in Raft: history and log, transaction and entry, epoch and term.
+      Ask students for the Raft equivalents: a history is a log, a transaction is an entry, and an epoch is a term.
     seconds: 30
 
-  - title: "Election: who should lead?"
+  - title: "Election: picking a leader"
     mark: [node2, node3]
     say: |
-      node1's timer runs out. It votes for itself and tells the others. All histories are equal, so the numbers decide:
-      in this program the lowest wins, in ZooKeeper the highest. node2 and node3 vote for node1, too.
+      node1 times out, votes for itself and notifies the other nodes. All histories are equal, so node IDs break the
+      tie. The lowest ID wins in raftviz, and the highest wins in ZooKeeper. node2 and node3 also vote for node1.
 
-      Each node tells **all** others whom it votes for. In Raft a vote goes only to the candidate.
+      Each node sends its vote to every other node. In Raft, a vote goes only to the candidate.
     sources: ["ZooKeeper, FastLeaderElection"]
     do:
       - timeout: node1
@@ -53,13 +55,13 @@ steps:
         - {type: Notification, from: node3, to: node1}
         - {type: Notification, from: node3, to: node2}
     notes: |
-      Ask who would win here if node3's timer ran out first. It is node1 again.
+      Ask which node would win if node3 timed out first. It would still be node1.
     seconds: 30
 
   - title: Three votes
     mark: node1
     say: |
-      The votes have arrived: all three nodes vote for node1.
+      The votes arrive. All three nodes have voted for node1.
     do: {advance: 12}
     expect:
       leader: none
@@ -67,34 +69,36 @@ steps:
       node2: {state: looking, phase: discovery}
       node3: {state: looking, phase: discovery}
     ask:
-      question: May node1 take a write from a client now?
+      question: Can node1 accept a client's write now?
       choices:
         - yes, it has a majority
         - no, votes are not enough
         - no, they must vote again
       answer: no, votes are not enough
       why: |
-        So far the nodes agree only on a name. Before node1 leads, a majority has to accept a new epoch, and has to hold
-        node1's whole history.
+        So far, the nodes have only agreed on a prospective leader. Before node1 can take writes, a majority must accept
+        a new epoch and store node1's entire history.
       wrong:
         yes, it has a majority: |
-          In Raft this would be right: a candidate with the votes of a majority leads at once. In ZAB two phases come
-          first.
+          That would be true in Raft, where a candidate becomes the leader as soon as it has a majority. In ZAB, two
+          more phases come first.
         no, they must vote again: |
-          The election is over, and nobody has to vote again. What is missing is a new epoch, and answers from a
-          majority that it has node1's history.
+          The election is over, and no further vote is needed. node1 still needs a new epoch and acknowledgments that a
+          majority has its history.
     sources: ["ZooKeeper Internals, Leader Activation"]
     notes: |
-      Those who know Raft may say yes. Ask what a vote in Raft checks at the same time: the term and the log.
+      Students who know Raft may say yes. Ask what a Raft voter checks before granting its vote: the term and the log.
     seconds: 30
 
   - title: "Discovery: a new epoch"
     mark: [node2, node3]
     say: |
-      node2 and node3 tell node1 which epoch they have accepted last: none. So node1 takes **epoch 1** and asks them to
-      accept it. They do.
+      In **discovery**, node2 and node3 report the last epoch they accepted, which is none. node1 picks epoch 1, and
+      both accept it. Much like a Paxos promise, this rules out leaders from earlier epochs.
 
-      From now on they follow no leader of an older epoch. That is much like a promise in Paxos.
+      In the Zab paper, the followers also send their histories, and the new leader adopts the most recent one. In
+      ZooKeeper and raftviz, they report only where their histories end, because the election already favors the most
+      recent history.
     sources: ["Zab paper, phase 1"]
     do: {advance: 24}
     expect:
@@ -106,16 +110,16 @@ steps:
       node2: {state: looking, epoch: 0, acceptedEpoch: 1}
       node3: {state: looking, epoch: 0, acceptedEpoch: 1}
     notes: |
-      The state lines still say epoch 0. A node first accepts an epoch, and enters it later, with the history.
+      The nodes still show epoch 0. A node accepts an epoch first and enters it only after it has the leader's history.
     seconds: 35
 
   - title: "Synchronization: one history"
     mark: node1
     say: |
-      node1 now sends each node what it lacks of node1's history. This time that is nothing. The others have everything on
-      disk, enter epoch 1 and say so.
+      In **synchronization**, node1 sends each node the part of its history that the node is missing. This time, nothing
+      is missing. The other nodes enter epoch 1 and acknowledge that they have the history on disk.
 
-      **Only now node1 leads.** That took 84 ms. A Raft leader would have been ready after 24.
+      Only now does node1 become the leader. That took 84 ms, whereas a Raft leader would have been ready in 24 ms.
     sources: ["Zab paper, phase 2", "ZooKeeper Internals, Leader Activation"]
     do: {advance: 36}
     expect:
@@ -124,16 +128,18 @@ steps:
       node2: {state: looking, epoch: 1}
       node3: {state: looking, epoch: 1}
     notes: |
-      Ask what the time buys. The answer comes a few steps later: old transactions are committed on the way.
+      Ask what the extra time buys. The answer comes in a few steps: synchronization also commits transactions from
+      earlier epochs.
     seconds: 35
 
   - title: "Broadcast: Ann's write"
     mark: [node1 1, node2 1, node3 1]
     say: |
-      The last phase is the daily work. node1 numbers Ann's write **1-1**: epoch 1, first transaction. It proposes it, and
-      when a majority has it on disk, node1 commits it and answers Ann.
+      Broadcast is normal operation. node1 labels Ann's write with a transaction ID, or **zxid**, made up of the epoch
+      and a counter: 1-1. It proposes the transaction, commits it once a majority has it on disk, and replies to Ann.
 
-      The others hear of that at once, by a **Commit** message. A Raft follower waits for the next AppendEntries.
+      node1 also sends the followers a Commit message immediately. A Raft follower has to wait for the next
+      AppendEntries.
     sources: ["Zab paper, phase 3"]
     do:
       - settle: true
@@ -147,14 +153,14 @@ steps:
       node2: {state: follower, epoch: 1, log: ["(set, x=1)"], commitIndex: 1}
       node3: {state: follower, epoch: 1, log: ["(set, x=1)"], commitIndex: 1}
     notes: |
-      One round trip, as in Raft and in Multi-Paxos with a leader.
+      A write takes one round trip, just as it does in Raft and in Multi-Paxos with a stable leader.
     seconds: 35
 
   - title: The leader crashes
     mark: [node1 2, node3 2]
     say: |
-      Bob writes y=2, which becomes transaction 1-2. node3 stores it, but the proposal to node2 is lost. Then node1
-      crashes, and Bob has no answer.
+      Bob writes y=2, which gets zxid 1-2. node3 stores it, but the proposal to node2 is lost. Then node1 crashes, and
+      Bob gets no reply.
     sources: ["Zab paper, phase 3"]
     do:
       - write: {key: y, value: 2, client: bob}
@@ -170,36 +176,38 @@ steps:
       node2: {state: follower, log: ["(set, x=1)"]}
       node3: {state: follower, log: ["(set, x=1)", "(set, y=2)"], commitIndex: 1}
     notes: |
-      Two of three disks have 1-2: those of node1 and node3.
+      Transaction 1-2 is on two of the three disks: node1's and node3's.
     seconds: 25
 
-  - title: node2 asks first
+  - title: node2 times out first
     mark: [node2, node3]
     predict:
-      question: node2's timer runs out first, and 12 ms later node3's. Who leads in the end?
+      question: node2 times out first, and node3 times out 12 ms later. Which node ends up as the leader?
       field: leader
       after: [{timeout: node2}, {advance: 12}, {timeout: node3}, {settle: true}]
       choices: [node2, node3, none]
       why: |
-        node3's history ends with 1-2, and node2's with 1-1. When node2 hears that, it votes for node3 instead of itself.
+        node3's history ends at 1-2, while node2's ends at 1-1. When node2 finds that out, it switches its vote to
+        node3.
       wrong:
         node2: |
-          It asks first, but that does not count. During the election the nodes look for the best history.
+          Starting first gives node2 no advantage. The nodes vote for the most recent history.
         none: |
-          You may think of a split vote, where each keeps the vote for itself. In ZAB a node may change its vote during
-          the election.
+          You may be expecting a split vote, with each node voting for itself. But in ZooKeeper's election, a node can
+          change its vote.
     sources: ["ZooKeeper, FastLeaderElection"]
     notes: |
-      In Raft node2 could not win either. But it could not help node3 in the same term: its vote would be gone.
+      node2 could not win in Raft either. But it also could not help node3 in the same term, because it would already
+      have used its vote.
     seconds: 30
 
   - title: node2 changes its vote
     mark: node2
     say: |
-      node2 voted for itself. Then it hears from node3, whose history is better: it ends with 1-2. So node2 **changes its
-      vote**, and tells everybody.
+      node2 votes for itself at first. Then it hears from node3, whose history is more recent because it ends at 1-2. So
+      node2 changes its vote and notifies the other nodes.
 
-      The node that asks first does not have to win.
+      The node that starts an election does not necessarily win it.
     sources: ["ZooKeeper, FastLeaderElection"]
     do:
       - timeout: node2
@@ -213,17 +221,18 @@ steps:
       node2: {state: looking, epoch: 1, vote: 3}
       node3: {state: looking, epoch: 1, vote: 3}
     notes: |
-      The epoch is still 1. An election has rounds of its own, and only discovery takes a new epoch.
+      The epoch is still 1. Elections have their own round numbers, and the new epoch is not picked until discovery.
     seconds: 30
 
   - title: Bob's write is committed
     mark: [node2 2, node3 2]
     focus: logs
     say: |
-      node3 goes through all phases and leads epoch 2. In the synchronization node2 takes over node3's whole history, 1-2
-      included. So a majority has it, and node3 **commits it at once**.
+      node3 completes discovery and synchronization for epoch 2. node2 adopts its entire history, including 1-2, so
+      node3 commits that transaction immediately. A new Raft leader would first need an entry from its own term.
 
-      No new write was needed. A new Raft leader commits older entries only together with one of its own term.
+      This is how ZAB preserves **primary order**: a leader's transactions are delivered in the order it proposed them,
+      and never after those of a later leader.
     sources: ["Zab paper, phase 2", "Raft §5.4.2"]
     do: {settle: true}
     comments: {node1: Down}
@@ -233,14 +242,15 @@ steps:
       node2: {state: follower, epoch: 2, log: ["(set, x=1)", "(set, y=2)"], commitIndex: 2}
       node3: {state: leader, epoch: 2, log: ["(set, x=1)", "(set, y=2)"], commitIndex: 2, stateMachine: {x: 1, y: 2}}
     notes: |
-      This is what the extra phase buys. The number of the transaction stays 1-2, though epoch 2 has begun.
+      This is the payoff for the extra phase. The transaction keeps zxid 1-2 even though epoch 2 has begun. Primary
+      order matters because each ZooKeeper transaction is a state change that depends on the previous one.
     seconds: 35
 
   - title: node1 comes back
     mark: node1
     say: |
-      node1 is up again and looks for a leader. It hears from node3 and joins: it accepts epoch 2, makes sure that it has
-      node3's history, and follows. There is no new election.
+      node1 restarts and looks for a leader. When it hears from node3, it accepts epoch 2, synchronizes its history with
+      node3's, and becomes a follower. No new election is needed.
     sources: ["Zab paper, phase 1", "Zab paper, phase 2"]
     do:
       - restart: node1
@@ -254,20 +264,22 @@ steps:
       node2: {state: follower, epoch: 2}
       node3: {state: leader, epoch: 2}
     notes: |
-      Bob never got an answer, though his write is committed. No answer means unknown, in ZAB as in Raft.
+      Bob never got a reply, even though his write is committed. In ZAB, as in Raft, no reply means that the outcome is
+      unknown.
     seconds: 25
 
 recap: |
-  - **Election**: a majority votes for the same node. A node that hears of a better history changes its vote.
-  - **Discovery**: a majority accepts a new epoch, and follows no older leader any more.
-  - **Synchronization**: a majority takes over the history of the new leader. Then it leads, and that history is
-    committed.
-  - **Broadcast**: each write takes one round trip, and a Commit tells the followers.
+  - **Election**, often called phase 0: a majority votes for the same node. In ZooKeeper, a node changes its vote when
+    it sees a more recent history.
+  - **Discovery**: a majority accepts a new epoch, reports its histories and stops following earlier leaders.
+  - **Synchronization**: a majority adopts the new leader's history. That commits the history and establishes the
+    leader.
+  - **Broadcast**: each write takes one round trip, and a Commit message notifies the followers.
 try: |
-  - Cut off node1, fire its timer twice, and mend the links. Let node3 send a heartbeat, and let all messages arrive. Does
-    the epoch change? What would have happened in Raft?
-  - Crash node3. Fire node1's timer, then node2's, and let all messages arrive. Both have the same history. Who leads, and
-    in which epoch?
-  - Restart node3 after that, and let the leader send a heartbeat. Does node3 lead again?
+  - Isolate node1, make it time out twice, and heal the network. Have node3 send a heartbeat, and deliver all messages.
+    Does the epoch change? What would have happened in Raft?
+  - Crash node3. Make node1 time out, then node2, and deliver all messages. Both have the same history. Which one
+    becomes the leader, and in which epoch?
+  - Then restart node3 and have the leader send a heartbeat. Does node3 become the leader again?
 needs: [log-of-decisions]
 next: [last-write]

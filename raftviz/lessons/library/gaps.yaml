@@ -1,8 +1,8 @@
-# A later slot may be chosen before an earlier one, but nothing is applied out of order.
+# A later slot can be chosen before an earlier one, but commands are applied in order.
 id: gaps
-title: Gaps
-summary: The second write is chosen before the first one, and has to wait for it.
-goal: You can say how a gap gets into a Paxos log, what it holds up, and how a new leader fills it.
+title: Gaps in the log
+summary: The second write is chosen before the first but has to wait for it.
+goal: You can explain how a gap forms in a Paxos log, what it delays and how a new leader fills it.
 level: advanced
 minutes: 10
 focus: logs
@@ -18,8 +18,9 @@ steps:
     focus: cluster
     mark: node1
     say: |
-      node1 leads ballot {node1.ballot}. It may propose a value for slot 2 while slot 1 is still undecided, as the two are
-      separate decisions. That saves time: the second write can start before the first one is done.
+      node1 is the leader for ballot {node1.ballot}. Slots are decided independently, so it can propose a value for slot
+      2 while slot 1 is still undecided. This saves time, because the second write can start before the first one
+      finishes.
     sources: ["Paxos Made Simple §3"]
     do:
       - timeout: node1
@@ -31,16 +32,17 @@ steps:
       node2: {state: follower, ballot: 11}
       node3: {state: follower, ballot: 11}
     notes: |
-      A Raft leader does not wait either. The difference is in what followers accept, and that comes next.
+      A Raft leader does not wait either. The difference lies in what the followers accept, as the next step shows.
     seconds: 25
 
   - title: The first request is lost
     mark: [node2 2, node3 2]
     say: |
-      Ann writes x=1, and node1 puts it into slot 1. But both requests to accept it are lost. Bob writes y=2, and that reaches
-      everybody.
+      Ann writes x=1, and node1 puts it in slot 1, but both Accept requests are lost. Then Bob writes y=2, and that
+      write reaches every node.
 
-      Now node2 and node3 hold something in slot 2 and nothing in slot 1. That is a **gap**.
+      node2 and node3 now have a value in slot 2 but nothing in slot 1. An empty slot before a filled one is called a
+      **gap**.
     sources: ["Paxos Made Simple §3"]
     do:
       - write: {key: x, value: 1, client: ann}
@@ -55,35 +57,39 @@ steps:
         - {type: Accept, reply: true, from: node2, to: node1, slots: [2]}
         - {type: Accept, reply: true, from: node3, to: node1, slots: [2]}
     notes: |
-      A Raft follower would refuse the second entry, as the one before it is missing. So a Raft log has no gaps.
+      A Raft follower would reject the second entry because it fails the consistency check. That is why a Raft log never
+      has gaps.
     seconds: 35
 
-  - title: How far is the log decided?
+  - title: How much of the log is decided?
     mark: [node1 1, node1 2]
     predict:
-      question: The answers for slot 2 reach node1. What is its commitIndex then?
+      question: The replies for slot 2 reach node1. What is its commitIndex now?
       field: node1.commitIndex
       after: {advance: 12}
       choices: [0, 1, 2]
       why: |
-        y=2 is chosen now. But commitIndex says up to where every slot is known to be chosen, and slot 1 is still open.
+        y=2 is chosen. But commitIndex advances to a slot only when that slot and all earlier ones are known to be
+        chosen, and slot 1 is still undecided.
       wrong:
         1: |
-          One slot is chosen, that is true. But commitIndex is no count. It would say that slot 1 is decided, and only node1
-          has accepted x=1.
+          One slot is chosen, but commitIndex is not a count. A value of 1 would mean that slot 1 is decided, and only
+          node1 has accepted x=1.
         2: |
-          Slot 2 is chosen. But a commitIndex of 2 would include slot 1, which has no majority yet.
+          Slot 2 is chosen, but a commitIndex of 2 would also cover slot 1, which a majority has not yet accepted.
     sources: ["Paxos Made Simple §3"]
     notes: |
-      Let them say it in their own words: chosen is a fact about one slot, commitIndex is about a whole beginning of the log.
+      Have students explain the difference in their own words. “Chosen” describes one slot, while commitIndex describes
+      a prefix of the log.
     seconds: 30
 
   - title: Chosen, but not applied
     mark: [node1 2, node2 2, node3 2]
     say: |
-      y=2 is chosen, for good. Still, no node applies it, and Bob has to wait.
+      y=2 is chosen and can never change. Even so, no node applies it, and Bob has to wait.
 
-      Every node must apply the same changes **in the same order**. Whatever ends up in slot 1 comes before y=2.
+      Every replica must apply the same commands in the same order. Whatever ends up in slot 1 has to be applied before
+      y=2.
     sources: ["Paxos Made Simple §3"]
     do: {advance: 12}
     expect:
@@ -93,15 +99,15 @@ steps:
       node2: {commitIndex: 0, stateMachine: {}}
       node3: {commitIndex: 0, stateMachine: {}}
     notes: |
-      Ask for two writes whose order matters: x=1 and x=2. Then ask how a node should know that the order of x=1
+      Ask for two writes whose order matters, such as x=1 and x=2. Then ask how a node could know that the order of x=1
       and y=2 does not matter.
     seconds: 30
 
-  - title: The gap is closed
+  - title: The gap is filled
     mark: [node2 1, node3 1]
     say: |
-      When its heartbeat timer runs out, node1 sends again what the others have not confirmed yet. Now slot 1 is chosen,
-      too. node1 applies both in their order, and Ann and Bob get their answers at the same time.
+      When its heartbeat timer expires, node1 resends everything that the followers have not acknowledged. Now slot 1 is
+      chosen too. node1 applies both writes in order, and Ann and Bob get their replies at the same time.
     sources: ["Paxos Made Simple §3"]
     do:
       - heartbeat: node1
@@ -115,16 +121,16 @@ steps:
       node2: {log: ["(set, x=1)", "(set, y=2)"]}
       node3: {log: ["(set, x=1)", "(set, y=2)"]}
     notes: |
-      Two lost messages have held up two clients. A gap costs time, never safety.
+      Two lost messages delayed two clients. A gap costs time, but it never threatens safety.
     seconds: 25
 
   - title: Another gap, and a crash
     mark: [node1 3, node2 4, node3 4]
     say: |
-      It happens again. Ann's x=5 is for slot 3, and its requests are lost. Bob's y=6 is for slot 4, and arrives. But this
-      time node1 **crashes** before it can repeat anything.
+      The same thing happens again. Ann's x=5 goes in slot 3, and its Accept requests are lost. Bob's y=6 goes in slot 4
+      and reaches both followers. But this time, node1 crashes before it can resend anything.
 
-      Only node1's disk knows of x=5.
+      x=5 exists only on node1's disk.
     sources: ["Paxos Made Simple §3"]
     do:
       - heartbeat: node1
@@ -142,13 +148,13 @@ steps:
       node2: {log: [11, 11, gap, 11], commitIndex: 2}
       node3: {log: [11, 11, gap, 11], commitIndex: 2}
     notes: |
-      Ask what is chosen now. Slots 1, 2 and 4. Slot 3 is open.
+      Ask which slots are chosen now. Slots 1, 2 and 4 are chosen, and slot 3 is undecided.
     seconds: 35
 
-  - title: What goes into slot 3?
+  - title: What goes in slot 3?
     mark: [node2 3, node2 4]
     predict:
-      question: node2 opens ballot 12, and node3 promises it. What is in node2's log when it leads?
+      question: node2 starts ballot 12 and gets node3's promise. What is in node2's log when it becomes the leader?
       field: node2.log
       after: [{timeout: node2}, {advance: 24}]
       choices:
@@ -156,25 +162,28 @@ steps:
         - "[(set, x=1), (set, y=2), (no-op), (set, y=6)]"
         - "[(set, x=1), (set, y=2), –, (set, y=6)]"
       why: |
-        Neither of the two has accepted anything for slot 3, so node2 is free to choose. It proposes a no-op, a command that
-        changes nothing. Then slot 4 can be applied.
+        Neither node has accepted a value for slot 3, so node2 can propose anything. It proposes a no-op, a command that
+        changes nothing. Once that is chosen, slot 4 can be applied.
       wrong:
         "[(set, x=1), (set, y=2), (set, y=6)]": |
-          Moving y=6 forward would close the gap, too. But y=6 may be chosen for slot 4, and it is. Then it would be in the
-          log twice, or in different slots on different nodes.
+          Moving y=6 to slot 3 would close the gap, but y=6 might be chosen in slot 4. In fact, it is. It would end up
+          in the log twice, or in different slots on different nodes.
         "[(set, x=1), (set, y=2), –, (set, y=6)]": |
-          node2 could leave the gap and wait for a new command. But until one came, y=6 could not be applied anywhere.
+          node2 could leave the gap for the next client command to fill. But until one arrived, no node could apply y=6.
     sources: ["Paxos Made Simple §3"]
     notes: |
-      The paper says: a new leader could fill gaps with the next commands of clients, but fills them at once with no-ops
-      instead.
+      The paper notes that a new leader could fill gaps with the next client commands. It uses no-ops instead so that it
+      can fill them immediately.
     seconds: 40
 
   - title: A command that does nothing
     mark: [node2 3, node3 3]
     say: |
-      node2 proposes the **no-op** for slot 3, and y=6 again for slot 4, both in ballot {node2.ballot}. node3 accepts. Now
-      everything up to slot 4 is chosen, and node2 applies it.
+      In ballot {node2.ballot}, node2 proposes the no-op for slot 3 and re-proposes y=6 for slot 4. node3 accepts both,
+      and node2 applies them.
+
+      If node2 had known that slot 4 was chosen, it could have left that slot at ballot 11. So ballots can decrease
+      along a Multi-Paxos log, whereas terms in a Raft log never do.
     sources: ["Paxos Made Simple §3"]
     do:
       - timeout: node2
@@ -186,38 +195,39 @@ steps:
       node2: {state: leader, ballot: 12, log: [11, 11, 12, 12], commitIndex: 4, stateMachine: {x: 1, y: 6}}
       node3: {log: [11, 11, {noop: true}, "(set, y=6)"]}
     notes: |
-      Some Raft leaders write a no-op as well, when they are elected. There it serves to commit older entries.
+      Many Raft leaders also append a no-op entry when they are elected. In Raft, its purpose is to commit entries from
+      earlier terms.
     seconds: 30
 
-  - title: What becomes of x=5?
+  - title: What happens to x=5?
     mark: node1 3
     ask:
-      question: node1 comes back, with x=5 in slot 3 on its disk. What becomes of this write?
+      question: node1 restarts with x=5 still in slot 3 on its disk. What happens to that write?
       choices:
-        - node1 proposes it again for slot 5
-        - the no-op takes its place on node1
-        - node1 keeps it, the others do not
-      answer: the no-op takes its place on node1
+        - node1 proposes it again in slot 5
+        - node1 replaces it with the no-op
+        - node1 keeps it in its own log
+      answer: node1 replaces it with the no-op
       why: |
-        The no-op is chosen for slot 3, so every node has to have it there. x=5 was accepted by node1 alone, and no client
-        was told that it is done.
+        The no-op was chosen for slot 3, so every node must end up with it there. Only node1 accepted x=5, and Ann was
+        never told that it succeeded.
       wrong:
-        node1 proposes it again for slot 5: |
-          That would be kind to Ann. But node1 does not lead any more, and after its crash it does not know that she is
-          waiting. If she still wants it, she has to ask again.
-        node1 keeps it, the others do not: |
-          Then node1 would apply something in slot 3 that the others do not have, and the copies would differ.
+        node1 proposes it again in slot 5: |
+          That would help Ann, but node1 is no longer the leader, and the crash erased its record of her request. If she
+          still wants the write, she has to retry.
+        node1 keeps it in its own log: |
+          Then node1 would apply a different command in slot 3 than the other nodes, and the replicas would diverge.
     sources: ["Paxos Made Simple §2.3, §3"]
     notes: |
-      Ann has no answer. For her the outcome is unknown.
+      Ann never gets a reply. From her point of view, the outcome is unknown.
     seconds: 35
 
-  - title: One log again
+  - title: The logs agree again
     mark: node1 3
     say: |
-      node1 learns what was chosen. All three logs are equal, with the no-op where the gap was.
+      node1 learns the chosen values. All three logs now match, with the no-op where the gap was.
 
-      Slots may be **chosen in any order**. They are **applied in one order only**.
+      Slots can be chosen in any order, but they must be applied in log order.
     sources: ["Paxos Made Simple §2.3, §3"]
     do:
       - restart: node1
@@ -231,20 +241,19 @@ steps:
       node2: {state: leader, log: [11, 11, {noop: true}, "(set, y=6)"], commitIndex: 4, stateMachine: {x: 1, y: 6}}
       node3: {state: follower, log: [11, 11, {noop: true}, "(set, y=6)"], commitIndex: 4, stateMachine: {x: 1, y: 6}}
     notes: |
-      Compare the price: Raft refuses an entry after a gap and sends it again later. Paxos takes it at once and has to clean
-      up afterwards.
+      Compare the costs. A Raft follower rejects an entry that would leave a gap, so the leader has to resend it. A
+      Paxos acceptor takes it immediately, and the leader has to fill the gap later.
     seconds: 30
 
 recap: |
-  - In Paxos a later slot can be chosen before an earlier one. So a log can have **gaps** for a while.
-  - Nothing is applied after a gap, as all nodes must apply the same changes in the same order.
-  - A leader sends again what is missing. A new leader puts a **no-op** into a gap for which no promise reports a value.
-  - Raft allows no gaps: a follower refuses an entry if it lacks the one before.
+  - In Multi-Paxos, a later slot can be chosen before an earlier one, so a log can have temporary **gaps**.
+  - Nothing after a gap is applied, because all replicas must apply the same commands in the same order.
+  - A leader resends missing values. A new leader fills a gap with a no-op if no promise reports a value for it.
+  - Raft does not allow gaps: a follower rejects an entry if it lacks the previous one.
 try: |
-  - Write a=1 and drop all messages. Then write b=2, let all messages arrive, and read a. When does the reader get an
-    answer?
-  - Close the gap: let the leader send heartbeats. In which order do the clients get their answers?
-  - Make a new gap in the same way. Then crash node1 and let node3 lead, with the promise of the old leader. Does node3
-    put a no-op into the gap? Why not?
+  - Write a=1 and drop all messages. Then write b=2, deliver all messages, and read a. When does the read return?
+  - Fill the gap by having the leader send a heartbeat. In what order do the clients get their replies?
+  - Create another gap the same way. Then crash node1 and make node3 the leader, using the old leader's promise. Why
+    doesn't node3 fill this gap with a no-op?
 needs: [log-of-decisions]
 next: [anyone-may-lead]

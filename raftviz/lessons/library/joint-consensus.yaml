@@ -1,8 +1,8 @@
-# Two of three machines are replaced in one change, by C_old,new and then C_new; the leader is one of those that leave.
+# One membership change (C_old,new, then C_new) replaces two of three nodes, including the leader.
 id: joint-consensus
 title: Joint consensus
-summary: Two of three servers are replaced in one change. For a while two majorities must agree, and the leader itself leaves.
-goal: You can say who must agree while two configurations are joint, why neither side can decide alone, and when a leader that leaves steps down.
+summary: One membership change replaces two of three nodes, including the leader. For a while, every decision needs two majorities.
+goal: You can say which nodes must agree during joint consensus, why neither configuration can decide alone, and when a departing leader steps down.
 level: advanced
 minutes: 12
 sources: ["Raft §6, Figure 11", "dissertation §4.3, §4.2.2"]
@@ -15,10 +15,11 @@ cluster:
 steps:
   - title: Two machines have to go
     say: |
-      node1 leads {node1.members}. You want to switch off the machines of node1 and node2, and put two new ones, node4
-      and node5, in their place.
+      node1 is the leader of {node1.members}. You want to retire node1 and node2 and replace them with two new machines,
+      node4 and node5.
 
-      One at a time, that would be four changes. The paper does it in **one**, and calls its method joint consensus.
+      Going one node at a time would take four changes. The Raft paper does it in one, using a transition in which the
+      old and new configurations must both agree. This is called **joint consensus**.
     sources: ["Raft §6", "dissertation §4.3"]
     do:
       - timeout: node1
@@ -35,16 +36,16 @@ steps:
       node2: {state: follower, term: 1, log: ["(set, x=1)"], commitIndex: 1, members: [node1, node2, node3]}
       node3: {state: follower, term: 1, log: ["(set, x=1)"], commitIndex: 1, members: [node1, node2, node3]}
     notes: |
-      Write two lists on the board: old 1 2 3, new 3 4 5. Only node3 is in both. If servers switch from one list to the
-      other at different moments, two majorities may not meet.
+      Write both configurations on the board: old is 1, 2, 3, and new is 3, 4, 5. Only node3 is in both. If nodes
+      switched directly at different times, two majorities might not overlap.
     seconds: 35
 
-  - title: The new ones catch up
+  - title: The new nodes catch up
     say: |
-      You tell node1 that the members are to be node3, node4 and node5. First the new servers receive the entries as
-      **learners**: {node1.learners}.
+      You ask node1 to change the configuration to node3, node4 and node5. First, the new nodes catch up as learners:
+      {node1.learners}.
 
-      Only the members count, and they are still {node1.members}.
+      Only voting members count toward a majority, and those are still {node1.members}.
     sources: ["Raft §6", "dissertation §4.2.1"]
     mark: [node4, node5]
     do:
@@ -59,15 +60,15 @@ steps:
       node4: {state: follower, term: 1, log: [1], members: []}
       node5: {state: follower, term: 1, log: [1], members: []}
     notes: |
-      This is the same as with single changes. Clients notice nothing, which is the point.
+      This works just as it does for single-node changes. Clients notice nothing, which is the point.
     seconds: 25
 
   - title: Two configurations at once
     say: |
-      The new ones have caught up. node1 appends an entry that names **both** lists. The paper calls it C_old,new, and
-      node1 follows it at once.
+      The new nodes have caught up. node1 appends an entry that contains both configurations and starts using it
+      immediately. The paper calls this entry C_old,new.
 
-      From now on node1 needs two majorities for each decision: one of {node1.oldMembers}, and one of {node1.members}.
+      node1 now needs two majorities for every decision: one from {node1.oldMembers} and one from {node1.members}.
     sources: ["Raft §6, Figure 11", "dissertation §4.3"]
     mark: node1 2
     do:
@@ -83,61 +84,62 @@ steps:
       node4: {log: [1], members: []}
       node5: {log: [1], members: []}
     notes: |
-      Both means both: for a vote, for an entry, for a read. A server that is in both lists, like node3, counts in
-      both.
+      Both majorities are required for everything: elections, commits and reads. A node that is in both configurations,
+      like node3, counts toward both.
     seconds: 35
 
-  - title: Three of five
+  - title: Three out of five
     predict:
       question: |
-        The network has split, and node1 reaches only node4 and node5. Next, both store C_old,new, so three of all five
-        servers have it. Up to which index has node1 committed then?
+        The network has partitioned, and node1 can reach only node4 and node5. Both store C_old,new, so three of the
+        five nodes have it. What is node1's commitIndex afterward?
       field: node1.commitIndex
       after: [{advance: 24}]
       choices: ["1", "2"]
       why: |
-        Among the new members, node4 and node5 have it, and that is a majority. Among the old ones only node1 has it.
-        Each list is counted by itself.
+        Each configuration is counted separately. node4 and node5 form a majority of the new one, but node1 is the only
+        old member with the entry.
       wrong:
         "2": |
-          You counted three of five. But there is no list of five. Of the old members, node1, node2 and node3, only one
-          has the entry.
+          Three out of five looks like a majority, but there is no five-node configuration. Only one of the three old
+          members has the entry.
     sources: ["Raft §6"]
     mark: [node1 2, node4, node5]
     notes: |
-      Ask for the two lists, and count each by itself.
+      Have students name both configurations and count each one separately.
     seconds: 35
 
-  - title: Could the new ones decide now?
+  - title: Can the new nodes decide alone?
     predict:
       question: |
-        Suppose that node4 and node5 store it, and then node1 crashes. node4 starts an election, and node5 votes for
-        it. That is a majority of the new members. What is node4 then?
+        Suppose node4 and node5 store the entry, and then node1 crashes. node4 starts an election and gets node5's vote,
+        which gives it a majority of the new members. What state is node4 in?
       field: node4.state
       after: [{advance: 24}, {crash: node1}, {timeout: node4}, {advance: 24}]
       choices: [leader, candidate]
       why: |
-        node4 has C_old,new in its log, so it also needs two of node1, node2 and node3. Meanwhile node2 and node3 can
-        still elect one of themselves by the old list. If node4 could win as well, there might be two leaders in one
-        term.
+        node4 has C_old,new in its log, so it also needs two votes from node1, node2 and node3. Meanwhile, node2 and
+        node3 can still elect a leader under the old configuration. If node4 could win too, one term might have two
+        leaders.
       wrong:
         leader: |
-          It does have two of the three new members. But C_old,new asks for a majority of the old ones too, and not one
-          of them has voted for node4.
+          node4 does have two of the three new members. But C_old,new also requires a majority of the old members, and
+          none of them has voted for node4.
     sources: ["Raft §6", "dissertation §4.3"]
     mark: [node4, node5]
     notes: |
-      This picture holds the first half of the proof. A server that knows only C_old needs a majority of the old members.
-      One that knows C_old,new needs it too. Two majorities of the same three share a server. The second half is that
-      C_new comes only after C_old,new is committed. From then on no server that knows only C_old can win.
+      This is the first half of the safety argument. A node needs a majority of the old members whether it has C_old or
+      C_old,new, and any two such majorities overlap. The second half is that C_new is appended only after C_old,new is
+      committed. From then on, a node that has only C_old cannot win.
     seconds: 40
 
-  - title: Both have agreed
+  - title: Both majorities agree
     say: |
-      node1 does not crash. It reaches node2 again and sends it the entry. Now node1 and node2 have it from the old
-      list, node4 and node5 from the new one. So C_old,new is **committed**, and node3 has not even heard of it.
+      In the actual run, node1 does not crash. It reconnects to node2 and replicates the entry. Now two old members,
+      node1 and node2, have it, and so do two new members, node4 and node5. So C_old,new is committed, even though node3
+      has never seen it.
 
-      At once node1 appends the second entry, **C_new**: {node1.members}, and nobody else.
+      node1 immediately appends a second entry, C_new, which contains only {node1.members}.
     sources: ["Raft §6, Figure 11"]
     mark: [node1 2, node2 2, node4 2, node5 2]
     do:
@@ -158,59 +160,61 @@ steps:
       node4: {log: [1, 1], members: [node3, node4, node5], oldMembers: [node1, node2, node3]}
       node5: {log: [1, 1], members: [node3, node4, node5], oldMembers: [node1, node2, node3]}
     notes: |
-      Ask what would happen if node1 crashed here. From now on every leader has C_old,new in its log, and finishes the
-      change. There is no way back.
+      Ask what would happen if node1 crashed now. Every future leader will have C_old,new in its log and will finish the
+      change. There is no going back.
     seconds: 45
 
-  - title: When does node1 go?
+  - title: When does node1 step down?
     ask:
-      question: node1 still leads, and its own log says that it is no longer a member. When does it step down?
+      question: node1 is still the leader, but its own log says that it is no longer a member. When does it step down?
       choices:
-        - at once, as it is no member
+        - immediately, because it is not a member
         - when C_new is committed
-        - when others have a new leader
+        - when a new leader is elected
       answer: when C_new is committed
       why: |
-        Only from that moment on can the new members always elect a leader among themselves. Before it, perhaps only a
-        server of the old list can win. So for a while the cluster has a leader that is not one of its members.
+        Only then can the new members always elect a leader on their own. Before that, an old member may be the only
+        node that can win. So for a while, the cluster has a leader that is not one of its members.
       wrong:
-        at once, as it is no member: |
-          It sounds consistent, because a configuration counts as soon as it is in the log. But so far only node1 has
-          C_new. If it steps down now and another server is down, perhaps only node1 itself can win the next election.
-        when others have a new leader: |
-          They will not elect anybody while node1 leads and its heartbeats arrive. Each would wait for the other.
+        "immediately, because it is not a member": |
+          That sounds logical, because a configuration takes effect as soon as it is appended. But so far, only node1
+          has C_new. If it steps down while another node is down, it may be the only node that can win the next
+          election.
+        when a new leader is elected: |
+          The other nodes will not start an election while node1's heartbeats keep arriving. Each side would wait for
+          the other forever.
     sources: ["Raft §6", "dissertation §4.2.2"]
     mark: node1 3
     notes: |
-      Let somebody defend “at once, as it is no member”. It is consistent with all that they have learned about
-      configurations so far.
+      Ask a student to argue for stepping down immediately. That answer is consistent with everything they have learned
+      about configurations so far.
     seconds: 35
 
-  - title: Does it count itself?
+  - title: Does node1 count itself?
     predict:
       question: |
-        Next, the links change. node1 reaches only node3, and node3 stores C_old,new and C_new. Now node1 and node3
-        both have C_new, and two of three make a majority. Up to which index has node1 committed then?
+        Next, the partition shifts so that node1 can reach only node3. node3 stores C_old,new and C_new, so two nodes
+        have C_new, a configuration with three members. What is node1's commitIndex afterward?
       field: node1.commitIndex
       after: [{partition: [[node1, node3], [node2], [node4, node5]]}, {heartbeat: node1}, {settle: true}]
       choices: ["2", "3"]
       why: |
-        node1 is not a member in C_new, so its own copy does not count. Of node3, node4 and node5 only one has the
+        node1 is not a member of C_new, so its own replica does not count. Of node3, node4 and node5, only one has the
         entry.
       wrong:
         "3": |
-          Two servers have the entry, and two of three would be enough. But three of which? In C_new they are node3,
-          node4 and node5, and node1 is not among them.
+          Two out of three would be enough, but which three? The members of C_new are node3, node4 and node5, and node1
+          is not among them.
     sources: ["Raft §6", "dissertation §4.2.2"]
     mark: [node1 3, node3]
     notes: |
-      It is an easy mistake to make in a program: count the others, and add one for yourself.
+      This is an easy bug to write: count the followers, then add one for the leader.
     seconds: 35
 
-  - title: One copy that counts
+  - title: Only one replica counts
     say: |
-      node3 has both entries now. Before, it had heard of neither. One message takes it from the old list to the new
-      one. That is fine.
+      node3 now has both entries. A single message took it from the old configuration to the new one, which is perfectly
+      safe.
 
       node1's commitIndex is still {node1.commitIndex}.
     sources: ["Raft §6", "dissertation §4.2.2"]
@@ -232,16 +236,15 @@ steps:
       node4: {log: [1, 1], oldMembers: [node1, node2, node3]}
       node5: {log: [1, 1], oldMembers: [node1, node2, node3]}
     notes: |
-      node2 gets nothing more from node1, because it is not a member in C_new. So node2 keeps C_old,new.
+      node2 is not a member of C_new, so node1 stops replicating to it. node2 therefore stays at C_old,new.
     seconds: 30
 
   - title: The leader leaves
     say: |
-      The links work again. node4 and node5 store C_new, so all three members have it. It is **committed**, and node1
-      steps down. It does so in the middle of its term {node1.term}, though it is healthy and has heard of no other
-      leader.
+      The partition heals. node4 and node5 store C_new, so all three members have it and it is committed. node1 steps
+      down in the middle of term {node1.term}, even though it is healthy and has not seen another leader.
 
-      With its last messages it tells the three members that C_new is committed.
+      Its final messages tell the three members that C_new is committed.
     sources: ["Raft §6", "dissertation §4.2.2"]
     mark: node1
     do:
@@ -261,15 +264,16 @@ steps:
       node4: {state: follower, term: 1, log: [1, 1, 1], commitIndex: 3, members: [node3, node4, node5]}
       node5: {state: follower, term: 1, log: [1, 1, 1], commitIndex: 3, members: [node3, node4, node5]}
     notes: |
-      To avoid the gap that follows, node1 can hand over first, by a leadership transfer. Then the new leader removes
-      it.
+      The cluster is now briefly without a leader. To avoid that, node1 could transfer leadership first and let the new
+      leader remove it.
     seconds: 35
 
-  - title: The new ones elect
+  - title: The new members elect a leader
     say: |
-      node3's timer runs out. It asks node4 and node5, and nobody else. Both vote for it, and it leads term {node3.term}.
+      node3 times out and requests votes from only node4 and node5. Both grant them, and node3 becomes the leader for
+      term {node3.term}.
 
-      Nobody asked node1 or node2, so now you can switch them off.
+      node1 and node2 played no part in the election, so you can now shut them down.
     sources: ["Raft §5.2, §6"]
     mark: node3
     do:
@@ -290,16 +294,16 @@ steps:
       node4: {state: follower, term: 2, votedFor: 3}
       node5: {state: follower, term: 2, votedFor: 3}
     notes: |
-      If node2 stayed on, it might disturb the others. It only knows C_old,new, and believes that it is a member.
-      Leader stickiness protects against it, as in the lesson on changing members.
+      If node2 kept running, it could disrupt the cluster. It has only C_old,new, so it still thinks it is a member.
+      Leader stickiness guards against this, as in *Membership changes*.
     seconds: 30
 
-  - title: Another cluster, the same data
+  - title: New machines, same data
     say: |
-      ann writes x={node3.stateMachine.x}, and all three members store it. You have replaced two machines, and the
-      entry that ann wrote on the old ones is still at index 1.
+      Ann writes x={node3.stateMachine.x}, and all three members store it. You have replaced two machines, and the entry
+      that Ann wrote to the old cluster is still at index 1.
 
-      At no moment could two groups decide without each other.
+      At no point could two groups of nodes make decisions independently.
     sources: ["Raft §6"]
     mark: [node3 1, node4 1, node5 1]
     do:
@@ -320,24 +324,22 @@ steps:
       node4: {state: follower, term: 2, log: [1, 1, 1, 2], commitIndex: 4, members: [node3, node4, node5], stateMachine: {x: 2}}
       node5: {state: follower, term: 2, log: [1, 1, 1, 2], commitIndex: 4, members: [node3, node4, node5], stateMachine: {x: 2}}
     notes: |
-      The dissertation prefers single changes, because they are simpler. Joint consensus makes any change in one go.
-      The Raft library of etcd can do both.
+      The dissertation prefers single-node changes because they are simpler. Joint consensus can handle an arbitrary
+      change in one operation. etcd's Raft library supports both.
     seconds: 35
 
 recap: |
-  - **C_old,new** names both lists. While it is the latest configuration in a server's log, that server needs two
-    majorities for each decision: one of the old members **and** one of the new.
-  - Once C_old,new is committed, the leader appends **C_new**. There is no way back.
-  - A leader that is not in C_new keeps leading until C_new is committed. It does not count itself, and then it steps
-    down.
-  - At no time can the old members and the new members each decide on their own.
+  - **C_old,new** contains both configurations. While it is the latest configuration in a node's log, that node needs a
+    majority of the old members and a majority of the new members for every decision.
+  - Once C_old,new is committed, the leader appends **C_new**, and there is no going back.
+  - A leader that is not in C_new stays on, without counting itself, until C_new is committed. Then it steps down.
+  - There is never a time when the old and new configurations can both make decisions on their own.
 try: |
-  - Go back to the step “Could the new ones decide now?”. Crash node1, and let node2's timer run out. Does it win?
-    Which configuration does it use?
-  - After the step “Both have agreed” crash node1, mend all links, and let the messages arrive that are on their way.
-    Who can lead now, node2 or node4? And who completes the change?
-  - Go to the last step and restart node2. Let node3 send a heartbeat, then let node2's timer run out twice. What
-    happens to node3? Go to the last step again and repeat this, with `leader_stickiness` turned on before the
-    heartbeat.
+  - Go back to the step “Can the new nodes decide alone?” Crash node1 and make node2 time out. Does it win? Which
+    configuration does it use?
+  - After the step “Both majorities agree,” crash node1, heal the network, and deliver the in-flight messages. Which
+    node can become the leader now, node2 or node4? Which one completes the change?
+  - Go to the last step and restart node2. Have node3 send a heartbeat, then make node2 time out twice. What happens to
+    node3? Return to the last step and try again, turning on `leader_stickiness` before the heartbeat.
 needs: [changing-members]
 next: [the-document, predict-it]

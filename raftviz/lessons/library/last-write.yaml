@@ -1,8 +1,8 @@
-# Raft's run, with Multi-Paxos and ZAB beside it: what each does with a write that only the old leader has, or one more node.
+# Raft compared with Multi-Paxos and ZAB: first a write that only the old leader has, then one that reached a follower.
 id: last-write
-title: What becomes of the old leader's last write
-summary: An old leader has a write that others lack, and three protocols deal with it, each in its own way.
-goal: You can say what Raft, Multi-Paxos and ZAB do with a write that the old leader left behind, and what its client knows.
+title: The old leader's last write
+summary: An old leader holds a write that other nodes lack. Each of the three protocols handles it differently.
+goal: You can say what Raft, Multi-Paxos and ZAB do with a write left behind by an old leader, and what the client knows.
 level: advanced
 minutes: 12
 sources: ["Raft §5.3, §5.4", "Paxos Made Simple §3", "Zab paper"]
@@ -12,12 +12,13 @@ cluster:
   timers: manual
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
 steps:
-  - title: Only node1 has it
+  - title: Only node1 has the write
     mark: node1 2
     say: |
-      This is **Raft**. node1 leads, and everybody has x=1. Then node1 is cut off, and Bob asks it for y=2.
+      We start with Raft. node1 is the leader, and every node has x=1. Then node1 is cut off, and Bob sends it the write
+      y=2.
 
-      node1 writes that into its log, but nobody else hears of it.
+      node1 appends the write to its log but cannot replicate it.
     sources: ["Raft §5.3"]
     do:
       - timeout: node1
@@ -35,16 +36,16 @@ steps:
       node2: {state: follower, term: 1, log: ["(set, x=1)"], commitIndex: 1}
       node3: {state: follower, term: 1, log: ["(set, x=1)"], commitIndex: 1}
     notes: |
-      Later steps show the same commands under Multi-Paxos and under ZAB.
+      Later steps run the same commands under Multi-Paxos and ZAB.
     seconds: 30
 
-  - title: The others go on
+  - title: The majority moves on
     mark: [node2 2, node3 2]
     say: |
-      First node3's timer runs out, then node2's. In the end node2 leads. Cara writes z=3. node3 stores it, too, so node2
-      commits it.
+      node3 times out, then node2 does, and node2 ends up as the leader. Cara writes z=3, and node2 commits it once
+      node3 has stored it.
 
-      Now two writes claim the **same place** in the log: y=2 on node1, and z=3 on the others.
+      Two writes now occupy the same log index: y=2 on node1 and z=3 on the other nodes.
     sources: ["Raft §5.2, §5.3"]
     do:
       - timeout: node3
@@ -61,15 +62,16 @@ steps:
       node2: {state: leader, term: 3, log: ["(set, x=1)", "(set, z=3)"], commitIndex: 2}
       node3: {state: follower, term: 3, log: ["(set, x=1)", "(set, z=3)"]}
     notes: |
-      In Raft one time-out would do. ZAB needs both: a node that still follows takes no part in an election there.
+      One timeout would be enough in Raft. ZAB needs both, because a node that is still following a leader does not take
+      part in an election.
     seconds: 30
 
-  - title: The links are mended
+  - title: The partition heals
     mark: [node1 2, node2 2]
     predict:
       question: |
-        Next, the links are mended. node2's heartbeat timer runs out, and all messages arrive. What is in node1's log
-        then?
+        Next, the partition heals, node2 sends a heartbeat, and all messages are delivered. What is in node1's log
+        afterward?
       field: node1.log
       after: [{heal: true}, {heartbeat: node2}, {settle: true}]
       choices:
@@ -77,26 +79,27 @@ steps:
         - "[(set, x=1), (set, z=3)]"
         - "[(set, x=1), (set, y=2), (set, z=3)]"
       why: |
-        z=3 is committed at index 2, so no other entry can stay there. y=2 was never committed, so it may go.
+        z=3 is committed at index 2, so no other entry can remain there. y=2 was never committed, so it is safe to
+        discard.
       wrong:
         "[(set, x=1), (set, y=2)]": |
-          node1 was the leader when it wrote that. But it has no majority behind it, and a newer term has a committed
-          entry at this place.
+          node1 was the leader when it appended y=2, but the entry never reached a majority. An entry from a later term
+          is now committed at that index.
         "[(set, x=1), (set, y=2), (set, z=3)]": |
-          Then z=3 would be at index 3 on node1, and at index 2 on the others. The logs would not agree.
+          Then z=3 would be at index 3 on node1 but at index 2 on the other nodes, and the logs would disagree.
     sources: ["Raft §5.3"]
     notes: |
-      All three protocols come to the same log here. The way there differs, and that is what the next steps show.
+      All three protocols end up with the same log. The next steps show how each one gets there.
     seconds: 30
 
   - title: Raft deletes it
     mark: [node1 2]
     focus: logs
     say: |
-      node2's message carries z=3 and says that it comes after x=1. node1 has x=1, but after it an entry of another term.
-      So it **deletes** y=2 and takes z=3.
+      node2's AppendEntries places z=3 right after x=1. node1 has x=1, but its next entry is from a different term. So
+      it deletes y=2 and appends z=3.
 
-      In Raft the follower itself finds the entry that does not fit.
+      In Raft, the follower detects the conflicting entry itself.
     sources: ["Raft §5.3"]
     do:
       - heal: true
@@ -112,71 +115,75 @@ steps:
       node2: {log: ["(set, x=1)", "(set, z=3)"]}
       node3: {log: ["(set, x=1)", "(set, z=3)"]}
     notes: |
-      This step and the next two show the same moment, each time with another protocol.
+      This step and the next two show the same moment under each of the three protocols.
     seconds: 30
 
-  - title: Multi-Paxos writes over it
+  - title: Multi-Paxos overwrites it
     focus: cluster
     beside: multipaxos
     say: |
-      On the right the same commands ran under **Multi-Paxos**. node1 heard that slot 2 is chosen. But its y=2 was
-      accepted in an older ballot, so it could not tell whether that was meant. node2 sent it z=3, and node1 **wrote that
-      over** y=2.
+      The second cluster ran the same commands under Multi-Paxos. node1 learned that slot 2 was chosen. But it had
+      accepted y=2 in an earlier ballot, so it could not tell whether that was the chosen value. node2 sent it z=3,
+      which overwrote y=2.
 
-      y=2 was accepted by one node alone. That is no decision, so it may be replaced.
+      Only one node ever accepted y=2, so it was not chosen and could be replaced.
     sources: ["Paxos Made Simple §2.3, §3"]
     expect:
       node1: {log: ["(set, x=1)", "(set, z=3)"]}
     notes: |
-      Below the two clusters are the counts of both runs. “Entries repaired” is 1 on both sides: index 2, where y=2 was.
+      Point out the counters for the two runs. Each run has repaired one entry: index 2, which used to hold y=2.
     seconds: 35
 
-  - title: ZAB cuts it off
+  - title: ZAB truncates it
     beside: zab
     say: |
-      On the right is **ZAB** now. node1 told node2 how its history ends: with transaction 1-2, which is y=2. node2's
-      history has no such transaction. So it told node1 to **cut off** everything after 1-1, and sent z=3.
+      Now the second cluster runs ZAB. node1 reported its last zxid, 1-2, which is y=2. That transaction is not in
+      node2's history. So node2 told node1 to truncate everything after 1-1, and then sent it z=3.
 
-      Here the leader decides what has to go, before the follower may follow.
+      In ZAB, the leader decides what to discard before the node can become a follower. ZooKeeper 3.8 gets the same
+      result here by sending a snapshot.
     sources: ["Zab paper, phase 2", "ZooKeeper Internals, Leader Activation"]
     expect:
       node1: {log: ["(set, x=1)", "(set, z=3)"]}
     notes: |
-      ZooKeeper calls this message TRUNC, but version 3.8 would send a snapshot here, because it does not truncate across
-      epochs: node1's history ends in epoch 1, and node2 has already committed a transaction in epoch 2. A follower that
-      only lags gets a DIFF, or a snapshot if it is far behind.
+      ZooKeeper calls the truncation message TRUNC. Version 3.8 sends a snapshot instead in this situation, because it
+      never truncates across epochs. node1's history ends in epoch 1, and node2 has already committed a transaction in
+      epoch 2.
+
+      A follower that is merely lagging gets a DIFF, or a snapshot if it is far behind. ZooKeeper also sends a snapshot
+      to a node with an empty disk, where raftviz sends a DIFF.
     seconds: 35
 
-  - title: What did Bob hear?
+  - title: What was Bob told?
     beside: zab
     ask:
-      question: When node1 stopped leading, it answered Bob. What did it say about y=2?
+      question: When node1 stepped down, it replied to Bob. What did it say about y=2?
       choices:
-        - that it is lost
-        - that it is saved
-        - that it does not know
-      answer: that it does not know
+        - the write was discarded
+        - the write was committed
+        - the outcome is unknown
+      answer: the outcome is unknown
       why: |
-        node1 had no answer from a majority. But another node could have had y=2, and then a new leader could have
-        committed it. All three protocols answer Bob like that.
+        node1 had no acknowledgment from a majority. But for all it knew, another node had stored y=2 and a new leader
+        would commit it. Bob gets the same reply under all three protocols.
       wrong:
-        that it is lost: |
-          It is lost, as you have seen. But node1 answered as soon as it heard of a newer leader, before anything was
-          deleted.
-        that it is saved: |
-          That takes a majority. Here nobody but node1 had stored it.
+        the write was discarded: |
+          It was, as you have seen. But node1 replied as soon as it discovered the new leader, before it had deleted
+          anything.
+        the write was committed: |
+          Committing requires a majority, and only node1 had stored the write.
     sources: ["Raft §8"]
     notes: |
-      The next steps show the other case: again the client does not know, but the write survives.
+      The next steps show the opposite case. The client again does not know the outcome, but the write survives.
     seconds: 30
 
-  - title: This time node3 has it, too
+  - title: This time, node3 has the write too
     mark: [node2 3, node3 3]
     say: |
-      Dan asks node2 for w=4. node3 stores it, but the message to node1 is lost. Then node2 crashes, before it hears from
-      node3.
+      Dan sends node2 the write w=4. node3 stores it, but the message to node1 is lost. Then node2 crashes before
+      node3's acknowledgment arrives.
 
-      Two of three nodes have w=4. But the only node that counted is down.
+      Two of the three nodes have w=4, but the only node that was counting replicas is down.
     sources: ["Raft §5.3"]
     do:
       - write: {key: w, value: 4, client: dan, to: node2}
@@ -192,38 +199,41 @@ steps:
       node2: {crashed: true}
       node3: {log: ["(set, x=1)", "(set, z=3)", "(set, w=4)"], commitIndex: 2}
     notes: |
-      Ask whether w=4 can still be lost. It cannot, in any of the three: node2 wrote it and brought it to a majority
-      in the same term, ballot or epoch. But no node that is up knows that.
+      Ask whether w=4 can still be lost. It cannot, under any of the three protocols: node2 created it and replicated it
+      to a majority within one term, ballot or epoch. But no running node knows that.
     seconds: 30
 
-  - title: node1 wants to lead
+  - title: node1 tries to take over
     mark: [node1, node3]
     ask:
-      question: node1's timer runs out first, and it lacks w=4. In which protocol does it lead next?
+      question: node1, which lacks w=4, times out first. In which protocol does it become the next leader?
       choices: [in Raft, in Multi-Paxos, in ZAB, in none of them]
       answer: in Multi-Paxos
       why: |
-        There everybody may lead, and the promises tell a new leader what was accepted. In Raft and in ZAB node3 has the
-        better log, so node1 cannot win.
+        In Multi-Paxos, any node can become the leader and learn the accepted values from the promises. In Raft and in
+        ZooKeeper's election, node1 cannot win, because node3's log is more up to date.
       wrong:
         in Raft: |
-          node3 votes only for a log that is at least as up to date as its own. node1 lacks an entry.
+          node3 votes only for a candidate whose log is at least as up to date as its own, and node1 is missing an
+          entry.
         in ZAB: |
-          During the election node1 would hear of node3's better history, and vote for node3.
+          raftviz uses ZooKeeper's election, in which node1 would see node3's more recent history and vote for node3.
+          The Zab paper allows any node to be elected; that node then adopts the most recent history during discovery.
         in none of them: |
-          That is right for Raft and for ZAB. But in Multi-Paxos node3 promises without comparing logs.
+          node1 does lose in Raft and in ZooKeeper's election. But in Multi-Paxos, node3 promises without comparing
+          logs.
     sources: ["Raft §5.4.1", "Paxos Made Simple §3", "ZooKeeper, FastLeaderElection"]
     notes: |
-      Let them answer for each protocol in turn before they choose.
+      Have students work through each protocol before they answer.
     seconds: 35
 
-  - title: One leads, and one does not
+  - title: Two different outcomes
     beside: multipaxos
     say: |
-      In **Raft**, on the left, node3 does not vote for node1, which stays a candidate.
+      In Raft, node3 denies its vote, so node1 remains a candidate.
 
-      In **Multi-Paxos** node3 promises, and its promise brings w=4 along. node1 leads, has w=4 accepted once more, and
-      knows now that it is chosen.
+      In Multi-Paxos, node3 replies with a promise that reports w=4. node1 becomes the leader, gets w=4 accepted again,
+      and now knows that it is chosen.
     sources: ["Raft §5.4.1", "Paxos Made Simple §3"]
     do:
       - timeout: node1
@@ -236,14 +246,14 @@ steps:
       node3: {state: follower, term: 4}
     seconds: 35
 
-  - title: node3 leads
+  - title: node3 becomes the leader
     beside: zab
     say: |
-      Now node3's timer runs out, too. It leads in both runs, and node1 gets w=4 from it.
+      Now node3 times out as well. It becomes the leader in both runs and replicates w=4 to node1.
 
-      Look at commitIndex. In **ZAB** it is 3: a new leader commits its whole history as soon as a majority has taken it
-      over. In **Raft** it is still 2. w=4 is of an older term, so node3 commits it only together with an entry of its own
-      term.
+      Compare the commitIndex values. In ZAB, it is 3, because a new leader commits its entire history as soon as a
+      majority has adopted it. In Raft, it is still 2. w=4 is from an earlier term, so node3 can commit it only along
+      with an entry from its own term.
     sources: ["Raft §5.4.2", "Zab paper, phase 2"]
     do:
       - timeout: node3
@@ -255,17 +265,18 @@ steps:
       node1: {state: follower, term: 5, log: ["(set, x=1)", "(set, z=3)", "(set, w=4)"], commitIndex: 2}
       node3: {state: leader, term: 5, log: ["(set, x=1)", "(set, z=3)", "(set, w=4)"], commitIndex: 2}
     notes: |
-      Figure 8 of the Raft paper shows why. Many Raft servers write an empty entry when they begin to lead, so that older
-      entries do not have to wait for the next write.
+      Figure 8 in the Raft paper shows why. Many Raft implementations append a no-op entry after an election so that
+      earlier entries do not have to wait for the next write.
     seconds: 35
 
-  - title: Three ways, one log
+  - title: Three protocols, one log
     beside: zab
     say: |
-      Eve writes v=5, and with it Raft commits w=4. node2 comes back and gets what it lacks. Now all logs and values are
-      the same, on both sides.
+      Eve writes v=5, and Raft commits w=4 along with it. node2 restarts and catches up. Both runs now have the same
+      logs and the same data.
 
-      What only the old leader had is gone. What one more node had is still there. No client was told anything false.
+      The write that only the old leader held is gone. The write that reached one more node has survived. No client was
+      told anything false.
     sources: ["Raft §5.4", "Zab paper"]
     do:
       - write: {key: v, value: 5, client: eve, to: node3}
@@ -285,23 +296,24 @@ steps:
       node2: {commitIndex: 4, stateMachine: {x: 1, z: 3, w: 4, v: 5}}
       node3: {commitIndex: 4, stateMachine: {x: 1, z: 3, w: 4, v: 5}}
     notes: |
-      Bob heard “unknown”, and Dan heard nothing, as node2 crashed. One write is lost, the other is saved, and neither
-      client knows what became of its own.
+      Bob was told that the outcome was unknown, and Dan got no reply because node2 crashed. One write was lost and the
+      other survived, but neither client knows what happened.
     seconds: 35
 
 recap: |
-  - A write that **only the old leader** has is lost when others commit something in its place: Raft deletes it, and
-    Multi-Paxos writes over it. ZAB cuts it off as soon as the old leader follows a new one, even if nothing takes its
-    place.
-  - What a leader writes and brings to **a majority** in the same term, ballot or epoch survives, even if nobody has
-    counted. In Raft and ZAB only a node that has it can be the next leader. In Multi-Paxos a new leader that lacks it
-    finds it in the promises.
-  - In all three, a client without a clear answer has to ask again or read.
+  - A write held only by the old leader is lost once another write is committed at its index. Raft deletes it, and
+    Multi-Paxos overwrites it. ZAB truncates it as soon as the old leader follows a new one, even if nothing replaces
+    it.
+  - A write survives if a leader creates it and replicates it to a majority within one term, ballot or epoch. This holds
+    even if the acknowledgments never arrive.
+  - In Raft and in ZooKeeper, only a node that has such a write can become the next leader. In Multi-Paxos, a new leader
+    that lacks it finds it in the promises.
+  - In all three protocols, a client without a definite reply has to retry or read the value back.
 try: |
-  - Cut off node3 and write to it. Fire node1's timer, and let all messages arrive. Write to node1, and mend the links.
-    Let node1 send a heartbeat, and let all messages arrive. Which of the two writes is left?
-  - Crash a follower, write to the leader, and let all messages arrive. Then crash the leader, restart the follower, and
-    fire its timer. Does it lead?
-  - Press *Compare* and choose Multi-Paxos. Do the two runs differ now, and why?
+  - Isolate node3 and send it a write. Make node1 time out, and deliver all messages. Send node1 a write and heal the
+    network. Have node1 send a heartbeat, and deliver all messages. Which write survives?
+  - Crash a follower, send the leader a write, and deliver all messages. Then crash the leader, restart the follower,
+    and make it time out. Does it become the leader?
+  - Open *Compare* and choose Multi-Paxos. Do the two runs differ now? Why?
 needs: [four-phases]
 next: [same-partition]

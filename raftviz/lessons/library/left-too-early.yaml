@@ -1,9 +1,9 @@
-# Figure 4.6 of the dissertation, and question 8 of the quiz in its user study: the leader of two servers is removed, and
-# steps down before the other one has heard of that. Then the same removal with patience.
+# Figure 4.6 of the dissertation and question 8 of its user study quiz: the leader of a two-node cluster removes itself
+# and steps down before the other node has the change. The lesson then repeats the removal correctly.
 id: left-too-early
 title: The leader that left too early
-summary: A leader removes itself from a cluster of two, and steps down at once. Now only the removed server can lead.
-goal: You can say when a removed leader may step down, why it may still be needed before that, and when you can switch it off.
+summary: A leader removes itself from a two-node cluster and steps down immediately. Now only the removed node can be elected.
+goal: You can say when a removed leader can step down, why it is still needed until then, and when it is safe to shut it down.
 level: advanced
 minutes: 8
 sources: ["dissertation §4.2.2, Figure 4.6", "Raft user study, dissertation appendix A, CC-BY 4.0"]
@@ -17,11 +17,11 @@ steps:
   - title: The leader has to go
     mark: [node1 1, node1 2]
     say: |
-      A cluster has only two servers, and node1 leads. Its machine is old, and you want to switch it off for good. node2
-      is to go on alone.
+      This cluster has only two nodes, and node1 is the leader. Its machine is old, so you want to retire it and let
+      node2 continue alone.
 
-      Two servers are not many, but they show best what can go wrong. The entry at index 1 is blank, and the one at
-      index 2 is ann's.
+      Two nodes make an unusual cluster, but they show the problem most clearly. Index 1 holds a no-op entry, and index
+      2 holds Ann's write.
     sources: ["dissertation §4.2.2, Figure 4.6"]
     do:
       - timeout: node1
@@ -37,16 +37,16 @@ steps:
       node1: {state: leader, term: 1, log: [1, 1], commitIndex: 2, members: [node1, node2]}
       node2: {state: follower, term: 1, log: [1, 1], commitIndex: 2, members: [node1, node2]}
     notes: |
-      The easy way is to hand leadership over first, and to let node2 do the removal. The dissertation names both ways. This
-      lesson is about a leader that removes itself.
+      The easy approach is to transfer leadership first and let node2 perform the removal. The dissertation describes
+      both approaches. This lesson covers a leader that removes itself.
     seconds: 30
 
   - title: node1 removes itself
     say: |
-      You tell node1 to remove itself. It appends the new configuration and follows it at once: its only member is
-      {node1.members}.
+      You ask node1 to remove itself. It appends the new configuration, which contains only {node1.members}, and starts
+      using it immediately.
 
-      But the message to node2 is lost. So node2 still has the old list: {node2.members}.
+      But the message to node2 is lost, so node2 still has the old configuration: {node2.members}.
     sources: ["dissertation §4.1, §4.2.2"]
     mark: node1 3
     do:
@@ -61,39 +61,39 @@ steps:
       node1: {state: leader, term: 1, log: [1, 1, "(members, node2)"], commitIndex: 2, members: [node2]}
       node2: {state: follower, term: 1, log: [1, 1], commitIndex: 2, members: [node1, node2]}
     notes: |
-      Write both lists on the board. Everything that follows comes from the difference between them.
+      Write both configurations on the board. Everything that follows comes from the difference between them.
     seconds: 30
 
-  - title: Who could lead next?
+  - title: Which node could be elected?
     ask:
-      question: node1 is no longer a member by its own list. Suppose that it steps down right now. Who can lead next?
+      question: According to its own configuration, node1 is no longer a member. If it steps down right now, which node can be elected?
       choices:
-        - node1, the removed one
-        - node2, the only member
-        - neither of the two
-      answer: node1, the removed one
+        - node1, the removed node
+        - node2, the only member left
+        - neither node
+      answer: node1, the removed node
       why: |
-        node2 still counts two members, so it needs node1's vote. node1 refuses, because node2's log is behind its own.
-        The other way round it works: node2 votes for node1.
+        node2's configuration still has two members, so it needs node1's vote. node1 denies it because node2's log is
+        behind. node2, however, will vote for node1.
       wrong:
-        node2, the only member: |
-          By node1's list you are right: node2 is the whole cluster. But node2 has never received that list. It counts
-          two members, and needs two votes.
-        neither of the two: |
-          node2 cannot win, that is true. But Raft lets a server start an election even if it is not in its own
-          configuration. This case is the reason.
+        "node2, the only member left": |
+          In node1's configuration, node2 is indeed the whole cluster. But node2 never received that configuration, so
+          it still needs two votes.
+        neither node: |
+          It is true that node2 cannot win. But Raft lets a node start an election even when it is not in its own
+          configuration, precisely to handle this case.
     sources: ["dissertation §4.2.2, Figure 4.6"]
     mark: [node1 3, node2]
     notes: |
-      node2 is the tempting answer. Do not explain yet; the next steps do.
+      node2 is the tempting answer. Hold off on explaining, because the next steps do that.
     seconds: 40
 
   - title: node2 tries
     say: |
-      node1 steps down too early. (We play that with a restart, after which it is a follower.)
+      node1 steps down too early. We simulate this by restarting it, which makes it a follower.
 
-      node2's timer runs out, and it asks node1 for its vote. But node1 has an entry that node2 lacks, so it **refuses**.
-      However often node2 tries, it cannot win.
+      node2 times out and requests node1's vote. But node1 has an entry that node2 lacks, so it denies the vote. node2
+      cannot win, no matter how often it tries.
     sources: ["dissertation §4.2.2", "Raft §5.4.1"]
     mark: [node1 3, node2 2]
     do:
@@ -108,38 +108,38 @@ steps:
       node1: {state: follower, term: 2, log: [1, 1, 1], members: [node2]}
       node2: {state: candidate, term: 2, log: [1, 1], members: [node1, node2]}
     notes: |
-      The check that refuses node2 is the one that protects committed entries. It only compares the logs, and does not
-      ask whether this entry is committed.
+      node2 is blocked by the election restriction, which exists to protect committed entries. The check only compares
+      logs; it does not ask whether the extra entry is committed.
     seconds: 35
 
-  - title: The removed server tries
+  - title: The removed node tries
     mark: node1
     predict:
-      question: Next, node1's timer runs out, and it asks node2 for its vote. What is node1 after node2 has answered?
+      question: Next, node1 times out and requests node2's vote. What state is node1 in after node2 replies?
       field: node1.state
       after: [{timeout: node1}, {advance: 24}]
       choices: [leader, candidate, follower]
       why: |
-        node1's log is ahead, so node2 votes for it. Each server counts by its own list, and node1's names only node2. So
-        this one vote is enough. node1's own vote does not count, because it is not a member.
+        node1's log is ahead, so node2 votes for it. A candidate counts votes using its own configuration, and node1's
+        contains only node2, so that vote is enough. node1's own vote does not count, because it is not a member.
       wrong:
         candidate: |
-          You may think that a server that is not a member can never win. But it counts the votes of the members, and the
-          only member has voted for it.
+          You might think that a nonmember can never win. But a candidate needs a majority of the members, and the only
+          member has voted for node1.
         follower: |
-          It would be tidy if a removed server kept quiet. But then nobody could finish the removal, and this cluster
-          would never have a leader again.
+          It would be simpler if a removed node stayed quiet. But then no node could finish the removal, and this
+          cluster would never have a leader again.
     sources: ["dissertation §4.2.2"]
     notes: |
-      Ask why its own vote must not count. If it did, node1 could win alone, without asking node2.
+      Ask why node1's own vote must not count. If it did, node1 could win without asking node2 at all.
     seconds: 35
 
-  - title: Leader again, to leave properly
+  - title: Reelected to finish the job
     say: |
-      node1 leads term 3, although its own list says that it is not a member. It sends node2 the new configuration and a blank
-      entry of its own term.
+      node1 becomes the leader for term 3, even though it is not in its own configuration. It sends node2 the new
+      configuration and a no-op entry from its own term.
 
-      node2 stores both. So the new configuration is **committed**, and now node1 steps down for good.
+      node2 stores both, so the new configuration is committed. Now node1 can safely step down.
     sources: ["dissertation §4.2.2"]
     mark: [node2 3, node2 4]
     do:
@@ -158,16 +158,16 @@ steps:
       node1: {state: follower, term: 3, log: [1, 1, 1, 3], commitIndex: 4, members: [node2]}
       node2: {state: follower, term: 3, log: [1, 1, 1, 3], commitIndex: 4, members: [node2]}
     notes: |
-      The blank entry is needed because of the rule from Figure 8: a leader commits an entry of an older term only
-      together with one of its own.
+      The no-op is needed because of the Figure 8 rule: a leader commits an entry from an earlier term only along with
+      one from its own term.
     seconds: 35
 
   - title: node2 alone
     say: |
-      node2's timer runs out once more. Its list has one name on it, its own, so it leads term {node2.term} at once. ann
-      sets x to {node2.stateMachine.x}.
+      node2 times out again. It is now the only member of its configuration, so it immediately becomes the leader for
+      term {node2.term}. Ann sets x to {node2.stateMachine.x}.
 
-      Nothing is lost. But it took **three** elections until node2 could lead alone.
+      No data was lost, but it took three elections for node2 to take over.
     sources: ["dissertation §4.2.2"]
     mark: node2
     do:
@@ -183,15 +183,15 @@ steps:
       node1: {state: follower, term: 3, log: [1, 1, 1, 3]}
       node2: {state: leader, term: 4, log: [1, 1, 1, 3, 4, 4], commitIndex: 6, stateMachine: {x: 2}}
     notes: |
-      Count the elections with the class: term 2 was node2's attempt, term 3 was node1's, and in term 4 node2 leads.
+      Count the elections with the class. node2 failed in term 2, node1 won term 3, and node2 won term 4.
     seconds: 30
 
   - title: The same situation again
     say: |
-      Let us play it again. node1 joins once more, and node2 hands leadership over to it. Then you tell node1 to remove
-      itself, and again the message is lost.
+      Let's try that again. node1 rejoins, and node2 transfers leadership to it. You ask node1 to remove itself, and
+      once again the message is lost.
 
-      node1 has the new list, {node1.members}. node2 has the old one, with both.
+      node1 has the new configuration, {node1.members}. node2 still has the old one, which contains both nodes.
     sources: ["dissertation §4.2.2"]
     mark: node1 9
     do:
@@ -214,37 +214,36 @@ steps:
       node1: {state: leader, term: 5, log: [1, 1, 1, 3, 4, 4, 4, 5, 5], commitIndex: 8, members: [node2]}
       node2: {state: follower, term: 5, log: [1, 1, 1, 3, 4, 4, 4, 5], commitIndex: 8, members: [node1, node2]}
     notes: |
-      Go through this one quickly. What matters is that the two lists differ again.
+      Go through this step quickly. What matters is that the two configurations differ again.
     seconds: 25
 
   - title: You pull the plug
     mark: node2
     predict:
       question: |
-        Suppose that you switch off node1's machine now. You did remove it, after all. node2's timer runs out, and then a
-        second time. What is node2 after that?
+        Suppose you shut node1 down now. After all, you did remove it. node2 then times out twice. What state is it in?
       field: node2.state
       after: [{crash: node1}, {timeout: node2}, {settle: true}, {timeout: node2}, {settle: true}]
       choices: [leader, candidate]
       why: |
-        node2 needs two votes, and there is nobody left to ask. It has all of ann's data and is in good order, but
-        the cluster has no leader until node1 comes back.
+        node2 needs two votes, and there is no other node to ask. It is healthy and has all of Ann's data, but the
+        cluster has no leader until node1 comes back.
       wrong:
         leader: |
-          You expect node2 to know that it is alone. Only node1 knew it, and node1 is off. The removal had begun, but it
-          was not committed.
+          node2 does not know that it is the only member. Only node1 knew that, and node1 is down. The removal was
+          started but never committed.
     sources: ["dissertation §4.2.2, Figure 4.6"]
     notes: |
-      This happens in practice: somebody removes a server and switches it off in the same minute. Some systems have an
-      emergency command for it, which makes a server go on alone with what it has.
+      This happens in practice when an operator removes a node and shuts it down right away. Some systems provide an
+      emergency command that forces a node to continue alone with the data it has.
     seconds: 35
 
-  - title: First committed, then off
+  - title: Commit first, then shut down
     say: |
-      This time node1 stays in office, and you leave it on. Its next message brings node2 the entry. The new
-      configuration is **committed**, and only then does node1 step down.
+      This time, you leave node1 running, and it remains the leader. Its next AppendEntries delivers the entry to node2.
+      node1 steps down only after the new configuration is committed.
 
-      One election later node2 leads alone, and you switch node1 off. ann sets x to {node2.stateMachine.x}.
+      After a single election, node2 is the leader, and you shut node1 down. Ann sets x to {node2.stateMachine.x}.
     sources: ["dissertation §4.2.2"]
     mark: node2
     do:
@@ -269,22 +268,24 @@ steps:
       node1: {crashed: true, log: [1, 1, 1, 3, 4, 4, 4, 5, 5]}
       node2: {state: leader, term: 6, log: [1, 1, 1, 3, 4, 4, 4, 5, 5, 6, 6], commitIndex: 11, members: [node2], stateMachine: {x: 3}}
     notes: |
-      From the commit on, the new members can always elect a leader among themselves. That is why this is the right
-      moment, and the first one.
+      Once the configuration is committed, the new members can always elect a leader on their own. That makes it the
+      earliest safe moment to step down.
     seconds: 40
 
 recap: |
-  - A leader that removes itself steps down only when the new configuration is **committed**.
-  - Before that, the others may not know the new configuration. Then perhaps only the **removed server** can win an
-    election.
-  - So a server may start elections even if it is not in its own configuration. Its own vote does not count then.
-  - Switch a removed server off only when its removal is committed. Otherwise the rest may never have a leader again.
+  - A leader that removes itself steps down only after the new configuration is committed.
+  - Until then, the other nodes may not have the new configuration, and the removed node may be the only one that can
+    win an election.
+  - So a node can start an election even when it is not in its own configuration. In that case, its own vote does not
+    count.
+  - Shut down a removed node only after its removal is committed. Otherwise, the remaining nodes may never elect another
+    leader.
 try: |
-  - After the step “The same situation again”, crash node1, let node2 try an election, and restart node1. Then let node1's
-    timer run out twice. Does it win, and what becomes of the removal?
-  - Play it in a sandbox with three servers: write something, remove the leader, lose all its messages, and crash it. Can
-    the other two elect a leader? Is the old leader still a member for them?
-  - After the step “The leader has to go”, hand leadership over to node2 first, and let node2 remove node1. How many
-    elections does that take?
+  - After the step “The same situation again,” crash node1, have node2 start an election, and restart node1. Then make
+    node1 time out twice. Does it win? What happens to the removal?
+  - Try it in a three-node sandbox: write a value, remove the leader, drop all of its messages, and crash it. Can the
+    other two nodes elect a leader? Is the old leader still in their configuration?
+  - After the step “The leader has to go,” transfer leadership to node2 and have node2 remove node1. How many elections
+    does that take?
 needs: [changing-members]
 next: [joint-consensus]

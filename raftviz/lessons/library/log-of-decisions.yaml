@@ -1,8 +1,8 @@
-# Multi-Paxos: a decision for each place in a log, and phase 1 only once for each leader.
+# Multi-Paxos: one decision per log slot, with phase 1 run only once per leader.
 id: log-of-decisions
-title: A log of decisions
-summary: Many decisions in a row make a log, and with one leader it soon looks like Raft.
-goal: You can say why a leader needs only one round trip for a write, and what it does with its predecessor's entries.
+title: "Multi-Paxos: a log of decisions"
+summary: A sequence of Paxos decisions forms a log. Add a leader, and the result looks a lot like Raft.
+goal: You can explain why a leader needs only one round trip per write and how it handles its predecessor's entries.
 level: intermediate
 minutes: 10
 panel: state
@@ -14,13 +14,14 @@ cluster:
   timers: manual
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
 steps:
-  - title: One decision for each slot
+  - title: One decision per slot
     mark: node1 1
     say: |
-      So far Paxos has settled one question. A key-value store needs many: which change comes first, which second, and so on.
-      So each node now has a log, and every place in it, called a **slot**, is a decision of its own.
+      So far, Paxos has made a single decision. A key-value store needs many: which command comes first, which comes
+      second, and so on. So each node now keeps a log. Each position in the log is called a **slot** and is decided
+      separately.
 
-      This is usually called **Multi-Paxos**. The nodes are followers until one of them leads.
+      This protocol is known as **Multi-Paxos**. All nodes start as followers.
     sources: ["Paxos Made Simple §3"]
     expect:
       leader: none
@@ -29,15 +30,15 @@ steps:
       node2: {state: follower, ballot: 0, log: []}
       node3: {state: follower, ballot: 0, log: []}
     notes: |
-      The paper says instance of Paxos where we say slot, and describes all this in three pages. Each product fills in the
-      rest in its own way, so details differ.
+      The paper calls each slot an instance of Paxos and covers all of this in three pages. Every implementation fills
+      in the details differently.
     seconds: 35
 
   - title: One Prepare for all slots
     mark: node1
     say: |
-      node1's timer runs out, and it wants to lead. It opens ballot {node1.ballot} for **all slots at once**, also for those
-      that are still empty. One short message does that, and one short answer.
+      node1 times out and tries to become the leader. It runs phase 1 of ballot {node1.ballot} for all slots at once,
+      including the empty ones. That takes just one short request and one short reply per acceptor.
     sources: ["Paxos Made Simple §3"]
     do:
       - timeout: node1
@@ -50,16 +51,17 @@ steps:
         - {type: Prepare, reply: true, from: node2, to: node1, promised: true, entries: []}
         - {type: Prepare, reply: true, from: node3, to: node1, promised: true, entries: []}
     notes: |
-      An answer is short only while there is little to report. A lesson further on shows one that brings a log along.
+      The reply is short only when there is little to report. In *Any node can become leader*, a reply carries a whole
+      log.
     seconds: 30
 
-  - title: node1 leads
+  - title: node1 becomes the leader
     mark: node1
     say: |
-      A majority has promised, so node1 is the leader. It tells the others with an **Accept** that carries no values. That is
-      its heartbeat.
+      A majority has promised, so node1 is the leader. It announces this with an empty Accept, which serves as its
+      heartbeat.
 
-      The first phase is done, and it stays done for as long as nobody opens a higher ballot.
+      Phase 1 is complete. node1 does not need to repeat it unless another node starts a higher ballot.
     sources: ["Paxos Made Simple §2.4, §3"]
     do:
       - advance: 12
@@ -71,7 +73,7 @@ steps:
       node2: {state: follower, ballot: 11, leader: node1}
       node3: {state: follower, ballot: 11, leader: node1}
     notes: |
-      Ask which moment of Raft this looks like: a candidate that has its votes and sends the first heartbeats.
+      Ask for the equivalent moment in Raft: a candidate wins the election and sends its first heartbeats.
     seconds: 25
 
   - title: What does a write need?
@@ -80,27 +82,29 @@ steps:
       question: Ann asks node1 to set x to 1. What does node1 have to do first?
       choices:
         - collect promises for slot 1
-        - open a new ballot for slot 1
-        - just ask for acceptance
-      answer: just ask for acceptance
+        - start a new ballot for slot 1
+        - send its Accept requests
+      answer: send its Accept requests
       why: |
-        The promises of ballot 11 hold for every slot, and nobody reported a value for slot 1. So node1 can propose Ann's
-        write at once.
+        The promises for ballot 11 cover every slot, and none of them reported a value for slot 1. So node1 can go
+        straight to phase 2.
       wrong:
         collect promises for slot 1: |
-          A single decision begins like that. But the others have promised ballot 11 for all slots already.
-        open a new ballot for slot 1: |
-          One ballot is enough for many slots. A new one is needed only when a node wants to become the leader.
+          That is how single-decree Paxos starts. But these acceptors have already promised ballot 11 for every slot.
+        start a new ballot for slot 1: |
+          One ballot can cover many slots. A node needs a new ballot only when it tries to become the leader.
     sources: ["Paxos Made Simple §3"]
     notes: |
-      It is easy to think that Paxos takes two round trips for each write. That is true only without a lasting leader.
+      A common misconception is that Paxos needs two round trips for every write. That is true only without a stable
+      leader.
     seconds: 30
 
   - title: One round trip
     mark: [node1 1, node2 1, node3 1]
     say: |
-      node1 puts Ann's write into slot 1 and asks the others to accept it. As soon as one of them has accepted, a
-      majority has x=1 in ballot 11, and it is chosen. node1 hears of that, applies it and tells Ann, 24 ms after she asked.
+      node1 puts Ann's write in slot 1 and sends Accept requests. As soon as one follower accepts, a majority holds x=1
+      in ballot 11, so the write is chosen. When the reply arrives, node1 applies the write and responds to Ann, 24 ms
+      after her request.
     sources: ["Paxos Made Simple §3"]
     do:
       - write: {key: x, value: 1, client: ann}
@@ -111,16 +115,17 @@ steps:
       node2: {log: ["(set, x=1)"], commitIndex: 0}
       node3: {log: ["(set, x=1)"], commitIndex: 0}
     notes: |
-      Count the messages: two requests and two answers, exactly as in Raft with three nodes.
+      Count the messages: two requests and two replies, exactly as in a three-node Raft cluster.
     seconds: 30
 
   - title: It looks like Raft
     mark: [node2 1, node3 1]
     say: |
-      The next heartbeat says that everything up to slot 1 is chosen, and the followers apply it.
+      The next heartbeat announces that slot 1 is chosen, and the followers apply it.
 
-      You know all this from Raft under other names. A ballot is much like a **term**, Prepare like **RequestVote**, Accept
-      like **AppendEntries**, and chosen like **committed**. A big difference shows when the leader changes.
+      You have seen all of this in Raft under different names. A ballot is much like a term, Prepare is like
+      RequestVote, Accept is like AppendEntries, and chosen is like committed. The main difference appears when the
+      leader changes.
     sources: ["Paxos Made Simple §3", "Raft §5"]
     do:
       - heartbeat: node1
@@ -131,17 +136,18 @@ steps:
       node2: {commitIndex: 1, stateMachine: {x: 1}}
       node3: {commitIndex: 1, stateMachine: {x: 1}}
     notes: |
-      Let them find the pairs before you show them. “Much like” is meant: a term can have several candidates, a ballot
-      belongs to one node.
+      Have students match the names before you show them. The match is not exact: a term can have several candidates,
+      but a ballot belongs to one node.
     seconds: 35
 
   - title: The leader crashes
     mark: [node1 2, node2 2]
     say: |
-      Bob asks for y=2. node2 accepts it, and the request to node3 is lost. Then node1 crashes, before node2's answer arrives.
+      Bob writes y=2. node2 accepts it, but the request to node3 is lost. Then node1 crashes before node2's reply
+      arrives.
 
-      Two nodes of three have accepted y=2 in ballot 11, so it **is chosen**. But node1, which was counting, is down, and Bob
-      has no answer.
+      Two of the three nodes have accepted y=2 in ballot 11, so it is chosen. But node1 was the one counting the
+      replies, so no node knows that, and Bob gets no response.
     sources: ["Paxos Made Simple §2.3, §3"]
     do:
       - write: {key: y, value: 2, client: bob}
@@ -156,38 +162,38 @@ steps:
       node2: {state: follower, log: [11, 11], commitIndex: 1}
       node3: {state: follower, log: [11], commitIndex: 1}
     notes: |
-      Ask what must never happen now: another value in slot 2.
+      Ask what must never happen now. Slot 2 must never be decided with a different value.
     seconds: 35
 
   - title: node2 takes over
     mark: [node2 1, node2 2]
     predict:
-      question: node2 opens ballot 12, gets its promises and leads. What is its commitIndex at that moment?
+      question: node2 starts ballot 12, collects its promises and becomes the leader. What is its commitIndex at that moment?
       field: node2.commitIndex
       after: [{timeout: node2}, {advance: 24}]
       choices: [0, 1, 2]
       why: |
-        Slot 1 is known to be chosen. Slot 2 is chosen, too, but nobody has told node2. So it has y=2 accepted once more, in
-        its own ballot, and counts that.
+        node2 knows that slot 1 is chosen. Slot 2 is also chosen, but node2 was never told. It has to propose y=2 again
+        in its own ballot and wait for a majority.
       wrong:
         0: |
-          A new ballot does not take anything back. What node2 knew to be chosen stays chosen.
+          A new ballot does not undo any decisions. node2 still knows that slot 1 is chosen.
         2: |
-          You are right that y=2 is chosen. But node2 does not try to work that out from what the promises report. It
-          proposes the value once more instead.
+          You are right that y=2 is chosen, but node2 does not try to deduce that from the promises. It simply proposes
+          the value again.
     sources: ["Paxos Made Simple §3"]
     notes: |
-      Chosen, and known to be chosen: the old distinction, now in a log.
+      This is the familiar distinction between chosen and known to be chosen, now applied to a log.
     seconds: 35
 
-  - title: The same value, in a new ballot
+  - title: Same value, new ballot
     mark: [node2 2, node3 2]
     focus: logs
     say: |
-      node2 proposes y=2 again, in **ballot 12**. node3 accepts it, and so slot 2 is known to be chosen.
+      node2 proposes y=2 again in ballot 12. Once node3 accepts it, node2 knows that slot 2 is chosen.
 
-      Look at the number beside the entry: it was 11, and now it is 12. In Raft an entry keeps the term in which it was
-      written, for ever.
+      Notice that the entry's ballot has changed from 11 to 12. In Raft, an entry always keeps the term in which it was
+      created.
     sources: ["Paxos Made Simple §3", "Raft §5.4.2"]
     do:
       - timeout: node2
@@ -199,39 +205,39 @@ steps:
       node2: {state: leader, ballot: 12, log: [11, 12], commitIndex: 2, stateMachine: {x: 1, y: 2}}
       node3: {state: follower, ballot: 12, log: [11, 12], commitIndex: 1}
     notes: |
-      This is why Multi-Paxos needs no rule like the one of Figure 8 in the Raft paper. There a leader must not count copies
-      of an older term. Here an entry on its way to being chosen always has the leader's own ballot.
+      This is why Multi-Paxos does not need Raft's Figure 8 rule. A Raft leader must not commit an entry from an earlier
+      term by counting replicas. A Multi-Paxos leader only ever counts acceptances in its own ballot.
     seconds: 40
 
   - title: Why is slot 1 still in ballot 11?
     mark: [node2 1, node2 2]
     focus: logs
     ask:
-      question: node2 had slot 2 accepted again in ballot 12. Why did it leave slot 1 alone?
+      question: node2 proposed slot 2 again in ballot 12. Why did it leave slot 1 alone?
       choices:
-        - it knew that slot 1 is chosen
-        - old slots are never written again
+        - it knew that slot 1 was chosen
+        - old slots are never proposed again
         - node3 had not accepted slot 1
-      answer: it knew that slot 1 is chosen
+      answer: it knew that slot 1 was chosen
       why: |
-        What is chosen is settled, whatever its ballot. Only slots that a new leader does not know to be chosen need its
-        attention.
+        A chosen value is final, whatever its ballot. A new leader needs to revisit only the slots that it does not know
+        to be chosen.
       wrong:
-        old slots are never written again: |
-          It is not about age. If neither node2 nor node3 had known that slot 1 is chosen, node2 would have proposed that
-          one again, too.
+        old slots are never proposed again: |
+          A slot's age does not matter. If neither node2 nor node3 had known that slot 1 was chosen, node2 would have
+          proposed it again as well.
         node3 had not accepted slot 1: |
-          It had: both followers hold x=1. And a slot that a node lacks would be a reason to send it, not to leave it out.
+          It had: both followers hold x=1. Besides, a missing slot would be a reason to send the value, not to skip it.
     sources: ["Paxos Made Simple §3"]
     notes: |
-      The paper's example is a new leader that knows slots 1 to 134, 138 and 139. It runs phase 1 for all others.
+      In the paper's example, a new leader knows slots 1 through 134, 138 and 139. It runs phase 1 for all the others.
     seconds: 30
 
   - title: Back to work
     mark: node1
     say: |
-      Cara writes z=3, again with one round trip. node1 comes back as a follower. It does not know which of its entries were
-      chosen, so node2 sends it the chosen values in a **Learn** message.
+      Cara writes z=3, which again takes one round trip. Then node1 restarts as a follower. It does not know which of
+      its entries were chosen, so node2 sends it the chosen values in a Learn message.
     sources: ["Paxos Made Simple §2.3, §3"]
     do:
       - write: {key: z, value: 3, client: cara}
@@ -248,19 +254,21 @@ steps:
       node2: {state: leader, ballot: 12, log: [11, 12, 12], commitIndex: 3, stateMachine: {x: 1, y: 2, z: 3}}
       node3: {state: follower, ballot: 12, log: [11, 12, 12], commitIndex: 3, stateMachine: {x: 1, y: 2, z: 3}}
     notes: |
-      Bob never got an answer, though his write is in the store. It is the same in Raft: no answer means unknown, not lost.
+      Bob never got a response, even though his write is in the store. As in Raft, no response means that the outcome is
+      unknown, not that the write was lost.
     seconds: 35
 
 recap: |
-  - Each slot of the log is a decision of its own, made by the rules of Paxos.
-  - A leader asks for promises **once**, for all slots. After that a write takes one round trip.
-  - A new leader proposes again, under its own ballot, what it does not know to be chosen. So the number beside an entry can
+  - Each **slot** in the log is decided by a separate instance of Paxos.
+  - A leader runs phase 1 once for all slots. After that, each write takes one round trip.
+  - A new leader uses its own ballot to re-propose any entry that it does not know to be chosen. An entry's ballot can
     change, but a chosen value cannot.
 try: |
-  - Write something to node2 and count the messages until the client has its answer. How many more would it take with five
+  - Send a write to node2 and count the messages until the client gets a response. How many more would it take with five
     nodes?
-  - Fire node3's timer and let all messages arrive. Who leads now? Which entries keep their number, and why?
-  - Let a client write to the new leader, and crash the leader at once. Its messages are still on their way. Let another
-    node lead. What became of the write, and what does the client know?
+  - Make node3 time out and deliver all messages. Which node is the leader now? Which entries keep their ballots, and
+    why?
+  - Send a write to the new leader and crash it immediately, while its messages are still in flight. Then make another
+    node the leader. What happened to the write, and what does the client know?
 needs: [duelling-proposers]
 next: [gaps]

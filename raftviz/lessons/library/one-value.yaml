@@ -1,8 +1,8 @@
-# A single decision by Paxos: whoever comes later finishes what was begun.
+# Single-decree Paxos: a later proposer must finish the decision that an earlier one started.
 id: one-value
-title: One value, for good
-summary: Ann wants tea, Bob wants coffee, and three nodes settle on one of the two for ever.
-goal: You can say when a value is chosen in Paxos, and why nobody can change it afterwards.
+title: Choosing a single value
+summary: Ann wants tea, Bob wants coffee, and three nodes must settle on one of the two, once and for all.
+goal: You can say when a value is chosen in Paxos and why it can never change afterward.
 level: intermediate
 minutes: 9
 panel: state
@@ -16,11 +16,11 @@ cluster:
 steps:
   - title: One question, one answer
     say: |
-      Raft keeps a long log. Basic **Paxos** does less: the cluster settles a single question, once. So the log of each
-      node has one place.
+      Raft maintains a whole log. **Paxos**, in its basic form, decides just one value, so each node's log has room for
+      one entry. This form is called **single-decree Paxos**.
 
-      There is no leader here. Each node can suggest a value, as a **proposer**. And each node can accept or refuse what
-      others suggest, as an **acceptor**.
+      There is no leader. A node acts as a **proposer** when it suggests a value, and as an **acceptor** when it accepts
+      or rejects a proposal. Here every node plays both roles.
     sources: ["Paxos Made Simple §2.1, §2.2"]
     expect:
       leader: none
@@ -29,18 +29,19 @@ steps:
       node2: {state: acceptor, ballot: 0, log: []}
       node3: {state: acceptor, ballot: 0, log: []}
     notes: |
-      Ask where one single decision is useful: who holds a lock, which server is the master. A log is then many such
-      decisions, one after the other. A later lesson gets there.
+      Ask where a single decision is useful: which client holds a lock, or which node is the primary. A log is a
+      sequence of such decisions, as a later lesson shows.
     seconds: 35
 
   - title: Ann asks for tea
     mark: node1
     say: |
-      node3 is cut off for now. Ann asks node1 for tea. node1 opens a **ballot**, a numbered attempt to get a value
-      chosen, and asks the others to take part. This request is called **Prepare**.
+      node3 is cut off for now. Ann asks node1 for tea. node1 starts a **ballot**, a numbered attempt to get a value
+      chosen. The number is also called the proposal number. In **phase 1**, node1 sends it to the acceptors in a
+      Prepare request.
 
-      Here a ballot's number is ten times its round, plus the place of its node. So node1 opens 11, 21, 31, and node3
-      opens 13, 23, 33. No two nodes ever use the same number.
+      In raftviz, node1 uses 11, 21, 31 and so on, while node3 uses 13, 23, 33. No two proposers share a ballot, and a
+      proposer must never reuse one, even after a restart. Otherwise, one ballot could carry two values.
     sources: ["Paxos Made Simple §2.2, §2.5"]
     do:
       - isolate: node3
@@ -52,17 +53,18 @@ steps:
         - {type: Prepare, reply: false, from: node1, to: node2, ballot: 11}
         - {type: Prepare, reply: false, from: node1, to: node3, ballot: 11}
     notes: |
-      “Paxos Made Simple” says proposal number where we say ballot. The word ballot is from Lamport's first paper on
-      Paxos. A ballot does for Paxos what a term does for Raft, but each number belongs to one node.
+      “Paxos Made Simple” says “proposal number”; “ballot” comes from Lamport's first Paxos paper. A ballot plays the
+      role of a Raft term, but each ballot belongs to one node. In raftviz, it is ten times the round plus the node's
+      position in the cluster.
     seconds: 45
 
   - title: node2 promises
     mark: node2
     say: |
-      node2 has seen no higher ballot, so it answers with a **promise**: from now on it refuses every ballot below 11.
-      It also reports what it has accepted so far, which is nothing.
+      node2 has not seen a higher ballot, so it replies with a promise: from now on, it will reject every ballot
+      below 11. It also reports what it has accepted so far, which is nothing.
 
-      With its own promise, node1 will have two of three. That is a majority.
+      Counting its own promise, node1 will have two out of three, a majority.
     sources: ["Paxos Made Simple §2.2"]
     do: {advance: 12}
     expect:
@@ -71,14 +73,16 @@ steps:
       node3: {ballot: 0}
       messages: [{type: Prepare, reply: true, from: node2, to: node1, promised: true, entries: []}]
     notes: |
-      The next lesson is all about promises. Here it is enough that a majority of them comes first, and the value second.
+      The next lesson covers promises in detail. For now, students only need the order: first a majority of promises,
+      then the value.
     seconds: 35
 
   - title: node1 proposes tea
     mark: node1
     say: |
-      The promise arrives. Neither node1 nor node2 has accepted anything before, so node1 is free to choose the value,
-      and it takes Ann's. It accepts tea itself and asks the others to do the same. This request is called **Accept**.
+      The promise arrives. Neither node1 nor node2 has accepted a value yet, so node1 is free to propose Ann's.
+
+      This starts **phase 2**. node1 accepts tea itself and sends the other acceptors an Accept request.
     sources: ["Paxos Made Simple §2.2"]
     do: {advance: 12}
     expect:
@@ -88,14 +92,15 @@ steps:
         - {type: Accept, reply: false, from: node1, to: node2, ballot: 11}
         - {type: Accept, reply: false, from: node1, to: node3, ballot: 11}
     notes: |
-      Two round trips, so two phases: first the promises, then the value. Write both on the board.
+      Each phase takes one round trip. Write both on the board: phase 1 collects promises, and phase 2 gets a value
+      accepted.
     seconds: 30
 
   - title: node2 accepts
     mark: [node1 1, node2 1]
     say: |
-      node2 accepts tea, as it has promised nothing higher than 11. Now two nodes of three have accepted tea in ballot
-      11. node2's answer is on its way to node1.
+      node2 has not promised a ballot higher than 11, so it accepts tea. Two of the three nodes have now accepted tea in
+      ballot 11. node2's reply is on its way to node1.
     sources: ["Paxos Made Simple §2.2"]
     do: {advance: 12}
     expect:
@@ -103,40 +108,42 @@ steps:
       node2: {state: acceptor, ballot: 11, log: ["(set, drink=tea)"], commitIndex: 0}
       messages: [{type: Accept, reply: true, from: node2, to: node1, accepted: true}]
     notes: |
-      Stop at this moment. No client has an answer yet, and each node has only done its own part. The question is next.
+      Pause here. No client has received a reply, and each node has only done its own part. The next step asks whether
+      that is enough.
     seconds: 25
 
   - title: Is tea chosen?
     mark: [node1 1, node2 1]
     ask:
-      question: node2's answer is still on its way. Is tea chosen at this moment?
+      question: node2's reply is still in flight. Has tea been chosen?
       choices:
-        - no, node1 does not know it yet
-        - yes, as two nodes have accepted it
+        - no, node1 has not heard back yet
+        - yes, two nodes have accepted it
         - no, node3 has not accepted it
-      answer: yes, as two nodes have accepted it
+      answer: yes, two nodes have accepted it
       why: |
-        A value is chosen as soon as a majority of the nodes has accepted it in the same ballot. That is a fact about
-        the whole cluster, whether or not a node has noticed it yet.
+        A value is chosen the moment a majority has accepted it in the same ballot. That is a fact about the whole
+        cluster, whether or not any node knows it yet.
       wrong:
-        no, node1 does not know it yet: |
-          Knowing comes later than being chosen. If the answer were lost now, tea would still be the only value that can
-          ever win.
+        "no, node1 has not heard back yet": |
+          A value is chosen first, and the nodes find out later. Even if this reply were lost, no value other than tea
+          could ever be chosen.
         no, node3 has not accepted it: |
-          All three would be too much to ask: one node that is down would stop every decision. Two of three are enough.
+          If all three nodes had to accept, a single crash would block every decision. Two out of three are enough.
     sources: ["Paxos Made Simple §2.2, §2.3"]
     notes: |
-      The most useful distinction in all of Paxos: chosen, and known to be chosen. In Raft it is the same with
-      committed.
+      This is the most useful distinction in Paxos: chosen versus known to be chosen. The same distinction applies to
+      committed entries in Raft.
     seconds: 40
 
-  - title: Ann has her answer
+  - title: Ann gets her reply
     mark: node1
     say: |
-      node2's answer arrives. Now node1 knows that tea is chosen and tells Ann. It also tells the other nodes, with a
-      message called **Learn**. node3 does not hear it.
+      Tea was **chosen** as soon as a majority had accepted it in the same ballot. When node2's reply arrives, node1
+      finds that out and replies to Ann. It also announces the decision in a Learn message, which node3 does not
+      receive.
 
-      commitIndex {node1.commitIndex} means that node1 knows the decision.
+      A commitIndex of {node1.commitIndex} means that node1 knows the decision.
     sources: ["Paxos Made Simple §2.3"]
     do: [{advance: 12}, {advance: 12}]
     expect:
@@ -145,14 +152,15 @@ steps:
       node2: {state: acceptor, commitIndex: 1, stateMachine: {drink: tea}}
       node3: {state: acceptor, ballot: 0, log: [], commitIndex: 0}
     notes: |
-      Learning is the third role in the paper: learners find out what was chosen. Here every node is a learner as well.
+      The paper has a third role, which it calls the learner: a process that finds out which value was chosen. Here
+      every node plays that role as well.
     seconds: 30
 
   - title: Bob asks for coffee
     mark: node3
     say: |
-      node3 is back. It has missed everything, and Bob asks it for coffee. So it opens a ballot of its own, with the
-      number {node3.ballot}. That is higher than 11.
+      node3 reconnects, having missed everything. Bob asks it for coffee, so it starts ballot {node3.ballot}, which is
+      higher than 11.
     sources: ["Paxos Made Simple §2.2"]
     do:
       - heal: true
@@ -161,39 +169,39 @@ steps:
       node3: {state: preparing, ballot: 13, log: []}
       event: {kind: client_request, client: bob, node: node3}
     notes: |
-      Ask for predictions before you go on. It is tempting to think that the higher number wins.
+      Ask for predictions before you continue. It is tempting to think that the higher ballot gets its way.
     seconds: 25
 
   - title: What will node3 propose?
     mark: node3
     predict:
-      question: node1 and node2 answer with their promises. Which value does node3 then propose?
+      question: node1 and node2 reply with promises. Which value does node3 propose?
       field: node3.log
       after: [{advance: 24}]
       choices: ["[(set, drink=tea)]", "[(set, drink=coffee)]", "[]"]
       why: |
-        The promises report that tea was accepted in ballot 11. Only a proposer that hears of no accepted value may
-        bring its own. So node3 proposes tea, in ballot 13.
+        The promises report that tea was accepted in ballot 11. A proposer can use its own value only if no promise
+        reports an accepted one. So node3 proposes tea in ballot 13.
       wrong:
         "[(set, drink=coffee)]": |
-          The higher number gives node3 the right to go next. It does not give it the right to bring a new value, as an
-          older one may be chosen already.
+          A higher ballot lets node3 take over, but it does not let node3 change the value. An earlier value may already
+          have been chosen.
         "[]": |
-          You expect node3 to give up when it hears of tea. It goes on with tea instead, as it does not know yet
-          whether tea was ever chosen.
+          node3 does not give up when it finds out about tea. It does not yet know whether tea was chosen, so it
+          proposes tea itself.
     sources: ["Paxos Made Simple §2.2"]
     notes: |
-      This is the heart of Paxos. A new proposer first finishes what may have been decided.
+      This is the heart of Paxos: a new proposer must finish any decision that may already have been made.
     seconds: 35
 
-  - title: node3 works for Ann's tea
+  - title: node3 adopts Ann's value
     mark: node3
     say: |
-      node3 proposes tea, though its own client wants coffee. It has to: a value that a promise reports **might be
-      chosen**, and node3 does not know.
+      node3 proposes tea even though its own client wants coffee. It has to, because a reported value might already be
+      chosen.
 
-      Any majority that chose tea shares a node with the majority that promised ballot 13. So a chosen value is always
-      reported.
+      The majority that chose tea and the majority that promised ballot 13 must have a node in common. So a chosen value
+      is always reported.
     sources: ["Paxos Made Simple §2.2"]
     do: {advance: 24}
     expect:
@@ -201,16 +209,19 @@ steps:
       node1: {state: acceptor, ballot: 13}
       node2: {state: acceptor, ballot: 13}
     notes: |
-      Let them find the shared node: node1 and node2 accepted tea, and any two of three nodes include one of them.
+      Have students find the overlap. node1 and node2 accepted tea, and any two of the three nodes include at least one
+      of them.
     seconds: 40
 
-  - title: Bob gets an honest answer
+  - title: Bob learns the outcome
     mark: node3
     say: |
-      The others accept tea once more, now in ballot 13. node3 learns that tea is chosen, and tells Bob that his coffee
-      is not.
+      The acceptors accept tea again, this time in ballot 13. node3 learns that tea is chosen and tells Bob. No later
+      ballot can change the outcome.
 
-      If Bob asks again, even with a much higher ballot, the answer stays the same. The decision is **for good**.
+      Consensus has three requirements. **Agreement** means that only one value is ever chosen. **Validity** means that
+      the chosen value was actually proposed. **Termination** means that every working node eventually learns a
+      decision. Paxos always guarantees the first two, but the third depends on timing.
     sources: ["Paxos Made Simple §2.2, §2.3"]
     do: {settle: true}
     expect:
@@ -221,21 +232,22 @@ steps:
       node2: {state: acceptor, ballot: 13, log: ["(set, drink=tea)"], commitIndex: 1, stateMachine: {drink: tea}}
       node3: {state: acceptor, ballot: 13, log: ["(set, drink=tea)"], commitIndex: 1, stateMachine: {drink: tea}}
     notes: |
-      Compare with Raft: there Bob's write would simply be the next entry. Here there is no next entry. A log of
-      decisions comes later in this chapter.
+      Compare this with Raft, where Bob's write would simply become the next entry. Here there is no next entry. Later
+      in this chapter, we build a log from many such decisions.
     seconds: 35
 
 recap: |
-  - A value is **chosen** when a majority of the nodes has accepted it in the same ballot. A node may find that out
-    later.
-  - A proposer needs two round trips: first the promises of a majority, then the acceptances of a majority.
-  - If a promise reports an accepted value, the proposer has to go on with that one. So later ballots repeat a chosen
-    value and never replace it.
+  - A value is **chosen** when a majority has accepted it in the same ballot. The nodes may not find out until later.
+  - A proposer needs two round trips. In **phase 1**, a majority promises its ballot. In **phase 2**, a majority accepts
+    its value.
+  - If any promise reports an accepted value, the proposer must adopt the value from the highest reported ballot. So
+    later ballots repeat a chosen value and never replace it.
+  - A proposer must never reuse a ballot, even after a restart.
 try: |
-  - Ask node2 for milk. How long does the answer take, and does node2 open a ballot for it?
-  - Crash node2 and start it again. Its log still holds tea, but its commitIndex is 0. Ask it for milk once more. What
-    does it have to do this time?
-  - Crash node1 and node3, then crash node2 and start it again. Ask node2 for milk. Why does it give no answer, though
-    tea is on its disk?
+  - Ask node2 for milk. How long does the reply take? Does node2 start a ballot?
+  - Crash node2 and restart it. Its log still holds tea, but its commitIndex is 0. Ask it for milk again. What does it
+    have to do this time?
+  - Crash node1 and node3, then crash and restart node2. Ask node2 for milk. Why doesn't it reply, even though tea is on
+    its disk?
 needs: [two-sides]
 next: [promises]

@@ -1,8 +1,8 @@
-# A promise closes lower ballots, and says nothing about the value.
+# A promise rules out lower ballots and does not commit the acceptor to any value.
 id: promises
-title: Promises, not votes
-summary: A node promises first one proposer and then another, and breaks neither promise.
-goal: You can say what a node rules out with a promise in Paxos, and what it leaves open.
+title: Promises are not votes
+summary: A node makes promises to two competing proposers and keeps both.
+goal: You can say what a Paxos promise rules out and what it leaves open.
 level: intermediate
 minutes: 9
 panel: state
@@ -14,13 +14,13 @@ cluster:
   timers: manual
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
 steps:
-  - title: Ann is first
+  - title: Ann goes first
     mark: node1
     say: |
-      Ann asks node1 for tea. node1 opens ballot {node1.ballot}, and both others promise it. Now node1 has a majority of
-      promises, accepts tea itself and asks the others to accept it, too.
+      Ann asks node1 for tea. node1 starts ballot {node1.ballot}, and both of the other nodes reply with a **promise**
+      to reject all lower ballots. node1 then accepts tea and asks them to do the same.
 
-      Those two requests are still on their way. Nothing is chosen yet.
+      Its two Accept requests are still in flight, so nothing has been chosen yet.
     sources: ["Paxos Made Simple §2.2"]
     do:
       - write: {key: drink, value: tea, to: node1, client: ann}
@@ -33,16 +33,17 @@ steps:
         - {type: Accept, reply: false, from: node1, to: node2, ballot: 11}
         - {type: Accept, reply: false, from: node1, to: node3, ballot: 11}
     notes: |
-      Let somebody repeat the two phases: Prepare and promises, then Accept. We stop in the middle of the second on purpose.
+      Ask a student to review the two phases: Prepare and promises, then Accept. We deliberately stop in the middle of
+      phase 2.
     seconds: 35
 
   - title: Bob is in a hurry
     mark: node2
     say: |
-      At this very moment Bob asks node2 for coffee. node2 opens a ballot of its own, number {node2.ballot}, and promises
-      it to itself. Its Prepare goes out to node1 and node3.
+      Just then, Bob asks node2 for coffee. node2 starts ballot {node2.ballot}, makes its own promise for that ballot,
+      and sends a Prepare to node1 and node3.
 
-      A Prepare names a ballot and **no value**. Nobody learns from it that node2 would like coffee.
+      A Prepare carries a ballot but no value. The acceptors cannot tell that node2 wants coffee.
     sources: ["Paxos Made Simple §2.2"]
     do:
       - write: {key: drink, value: coffee, to: node2, client: bob}
@@ -54,75 +55,78 @@ steps:
         - {type: Prepare, reply: false, from: node2, to: node1, ballot: 12}
         - {type: Prepare, reply: false, from: node2, to: node3, ballot: 12}
     notes: |
-      Open the Prepare message by a click and look for the coffee. It is not there.
+      Click the Prepare message and look for the coffee. It isn't there.
     seconds: 35
 
-  - title: May node3 promise again?
+  - title: Can node3 promise again?
     mark: node3
     ask:
-      question: node3 has promised ballot 11 to node1. node2's Prepare of ballot 12 arrives. What may node3 do?
+      question: node3 has promised ballot 11 to node1. Now node2's Prepare for ballot 12 arrives. What should node3 do?
       choices:
-        - only refuse, as it has promised node1
-        - promise ballot 12, as 12 is above 11
-        - promise it only if node2 wants tea too
-      answer: promise ballot 12, as 12 is above 11
+        - reject it, because node1 asked first
+        - promise, because 12 is higher than 11
+        - promise only if node2 also wants tea
+      answer: promise, because 12 is higher than 11
       why: |
-        A promise of ballot 11 says: I refuse everything below 11. Ballot 12 is not below 11, so a promise of 12 breaks
-        nothing.
+        A promise for ballot 11 means “I will reject every ballot below 11.” It says nothing about higher ballots, so
+        node3 can promise ballot 12 without breaking it.
       wrong:
-        only refuse, as it has promised node1: |
-          You read the promise as loyalty to node1. Then a proposer that crashed after its Prepare could stop the others
-          for ever.
-        promise it only if node2 wants tea too: |
-          node3 cannot know what node2 wants: a Prepare carries no value. And node3 itself has not heard of tea yet.
+        "reject it, because node1 asked first": |
+          A promise is not a pledge of loyalty to node1. If it were, a proposer that crashed after phase 1 could block
+          every other proposer forever.
+        promise only if node2 also wants tea: |
+          node3 cannot know what node2 wants, because a Prepare carries no value. In fact, node3 has not even seen
+          node1's value yet.
     sources: ["Paxos Made Simple §2.2"]
     notes: |
-      Compare with a vote in Raft. There, too, a node may vote again in a newer term. But a voter first looks at the
-      candidate's log, and a promise asks nothing about the proposer.
+      Compare this with voting in Raft, where a node can also vote again in a later term. A Raft voter checks the
+      candidate's log first, but an acceptor checks only the ballot.
     seconds: 40
 
   - title: node3 promises ballot 12
     mark: node3
     say: |
-      The Prepare overtakes node1's Accept, which can happen in any network. node3 promises ballot {node3.ballot} and
-      reports that it has accepted nothing.
+      The Prepare overtakes node1's Accept, because the network can reorder messages. node3 promises ballot
+      {node3.ballot} and reports that it has not accepted anything.
 
-      With that, it has closed ballot 11 for itself, although node1's request is already on its way.
+      node3 has now ruled out ballot 11, even though node1's request is already in flight.
     sources: ["Paxos Made Simple §2.2"]
     do: {deliver: {type: Prepare, to: node3}}
     expect:
       node3: {state: acceptor, ballot: 12, log: []}
       event: {kind: promised, node: node3, from: 11, to: 12, by: node2}
     notes: |
-      Write on the board what each node refuses now: node1 below 11, node2 and node3 below 12.
+      Write on the board what each node now rejects. node1 rejects ballots below 11, while node2 and node3 reject
+      ballots below 12.
     seconds: 30
 
-  - title: Now node1's Accept arrives
+  - title: node1's Accept arrives
     mark: node3 1
     predict:
-      question: node1 has its majority of promises and asks node3 to accept tea in ballot 11. What is in node3's log then?
+      question: node1 has promises from a majority and asks node3 to accept tea in ballot 11. What is in node3's log afterward?
       field: node3.log
       after: {deliver: {type: Accept, to: node3}}
       choices: ["[(set, drink=tea)]", "[]"]
       why: |
-        node3 has promised to accept nothing below 12, and 11 is below 12. That it once promised ballot 11 does not help
-        node1.
+        node3 has promised to reject every ballot below 12, and that includes 11. Its earlier promise to node1 makes no
+        difference.
       wrong:
         "[(set, drink=tea)]": |
-          node3 did promise ballot 11. But that was never a promise to accept. It only ruled out ballots below 11, and
-          since then node3 has ruled out 11 as well.
+          node3 did promise ballot 11, but that was never a promise to accept. It only ruled out lower ballots, and
+          node3 has since ruled out 11 as well.
     sources: ["Paxos Made Simple §2.2"]
     notes: |
-      Usual mistake: that a majority of promises guarantees success. It only gives the right to try.
+      A common misconception is that a majority of promises guarantees success. It only gives the proposer the right to
+      try.
     seconds: 30
 
   - title: Ballot 11 has failed
     mark: [node2, node3]
     say: |
-      node2 and node3 both refuse, and their answers name ballot 12. So tea stays on node1 alone.
+      node2 and node3 both reject the request, and their replies report ballot 12. Only node1 has accepted tea.
 
-      In ballot 11 tea can **never** be chosen any more. Two nodes of three will not accept it there, and the one that is
-      left is no majority.
+      Tea can now never be chosen in ballot 11. Two of the three nodes have ruled out that ballot, and the remaining
+      node is not a majority.
     sources: ["Paxos Made Simple §2.2, §2.5"]
     do: {deliver: {type: Accept}}
     expect:
@@ -135,55 +139,58 @@ steps:
         - {type: Prepare, reply: false, from: node2, to: node1}
         - {type: Prepare, reply: true, from: node3, to: node2, promised: true}
     notes: |
-      This is what phase 1 is for. It closes the past, so that the proposer can rely on what it hears about it.
+      This is the purpose of phase 1. It shuts down lower ballots, so the reports that the proposer collects about them
+      cannot go out of date.
     seconds: 35
 
-  - title: node2 is free to choose
+  - title: node2 can propose any value
     mark: node2
     say: |
-      node3's promise reaches node2. Together with its own, that is a majority, and neither of the two has accepted
-      anything. So node2 may propose what it likes, and it proposes coffee.
+      node3's promise reaches node2. Together they form a majority, and neither has accepted anything. So node2 is free
+      to propose any value, and it proposes coffee.
 
-      No promise has told it that node1 has accepted tea. It does not have to know, because tea was not chosen in ballot 11
-      and can no longer be chosen there.
+      node2 does not know that node1 has accepted tea. It does not need to know, because tea was not chosen in ballot 11
+      and never can be.
     sources: ["Paxos Made Simple §2.2"]
     do: {deliver: {type: Prepare, reply: true, to: node2}}
     expect:
       node2: {state: proposing, ballot: 12, log: ["(set, drink=coffee)"]}
       node1: {ballot: 11, log: ["(set, drink=tea)"]}
     notes: |
-      Had node1's promise come first, node2 would have to propose tea. Both are right, as nothing was chosen.
+      If node1's promise had arrived first, node2 would have had to propose tea. Either outcome is correct, because
+      nothing had been chosen.
     seconds: 40
 
-  - title: What becomes of tea?
+  - title: What happens to tea?
     mark: node1 1
     predict:
-      question: All messages arrive, also at node1, which has accepted tea. What is in node1's log in the end?
+      question: node1 has accepted tea. Now all remaining messages are delivered. What ends up in node1's log?
       field: node1.log
       after: {settle: true}
       choices: ["[(set, drink=tea)]", "[(set, drink=coffee)]", "[]"]
       why: |
-        node1 is an acceptor like the others. It has promised nothing higher than 12, so it accepts coffee in ballot 12,
-        and that takes the place of tea.
+        node1 is an acceptor like any other. It has not promised a ballot higher than 12, so it accepts coffee in ballot
+        12, replacing tea.
       wrong:
         "[(set, drink=tea)]": |
-          Accepted is not chosen. A node may accept another value in a higher ballot. Otherwise node1 would stay with tea
-          and node2 with coffee, and with node3 down nothing could be chosen.
+          Accepted does not mean chosen. A node can accept a different value in a higher ballot. Otherwise, node1 would
+          be stuck with tea and node2 with coffee, and nothing could be chosen if node3 crashed.
         "[]": |
-          Nothing is deleted in Paxos. A value only makes way for one that was accepted in a higher ballot.
+          An acceptor never simply deletes a value. It only replaces it with a value from a higher ballot.
     sources: ["Paxos Made Simple §2.2"]
     notes: |
-      It is easy to think that Paxos never overwrites anything. It never replaces what is chosen. What a single node has
-      accepted may well be replaced.
+      Students often think that Paxos never overwrites anything. The chosen value never changes, but the value that an
+      individual node has accepted can be replaced.
     seconds: 35
 
   - title: Coffee is chosen
     mark: node1
     say: |
-      All three nodes accept coffee in ballot 12. Bob gets his answer. Ann learns that another value was chosen, though
-      she asked first and node1 had a majority of promises.
+      All three nodes accept coffee in ballot 12, and Bob gets his reply. Ann learns that another value was chosen, even
+      though she asked first and node1 had promises from a majority.
 
-      A promise is no vote for a value. It says which ballots are **over**.
+      A promise is not a vote for a value. It only rules out lower ballots. Accepting has the same effect: a node that
+      accepts a value in ballot n also raises its promise to n, even if it missed the Prepare.
     sources: ["Paxos Made Simple §2.2, §2.3"]
     do: {settle: true}
     expect:
@@ -196,21 +203,23 @@ steps:
       node2: {state: acceptor, ballot: 12, log: ["(set, drink=coffee)"], commitIndex: 1, stateMachine: {drink: coffee}}
       node3: {state: acceptor, ballot: 12, log: ["(set, drink=coffee)"], commitIndex: 1, stateMachine: {drink: coffee}}
     notes: |
-      Ask why Ann's “no” is honest only now. Before coffee was chosen, tea could still have won in a later ballot.
+      Ask why node1 could not tell Ann “no” any earlier. Until coffee was chosen, tea could still have won in a later
+      ballot.
     seconds: 35
 
 recap: |
-  - A promise of ballot n means: I accept nothing in a ballot **below n**. It does not mean that the node will accept
-    what comes in ballot n.
-  - With its promise a node reports the value that it has accepted last, and the ballot in which it did so.
-  - A node may promise a higher ballot at any time, and then it refuses the lower one.
-  - Promises are on the disk before they are sent. A node that forgot one could accept what it had ruled out.
+  - A promise for ballot n means “I will reject every ballot **below n**.” It does not commit the node to accepting a
+    value in ballot n.
+  - A promise reports the last value the node accepted and the ballot in which it accepted that value.
+  - A node can promise a higher ballot at any time. Accepting a value in ballot n also raises its promise to n.
+  - A node writes its promise to disk before replying. If it forgot the promise, it could accept a ballot that it had
+    ruled out.
 try: |
-  - Go back to the step “Bob is in a hurry” and let node1's Accept reach node3 before node2's Prepare does. What is
-    chosen now, and what does Bob hear?
-  - Go back to the step “node3 promises ballot 12”. Crash node3, start it again, and let node1's Accept arrive. What does
-    node3 answer, and how does it still know?
-  - Go back to the step “Ballot 11 has failed”. This time, let node1's promise reach node2 before node3's. What does node2
+  - Go back to the step “Bob is in a hurry” and deliver node1's Accept to node3 before node2's Prepare. Which value is
+    chosen, and what reply does Bob get?
+  - Go back to the step “node3 promises ballot 12.” Crash and restart node3, then deliver node1's Accept. How does node3
+    respond, and why does it still remember its promise?
+  - Go back to the step “Ballot 11 has failed.” This time, get node1's promise to node2 before node3's. What does node2
     propose?
 needs: [one-value]
 next: [highest-ballot]

@@ -1,11 +1,11 @@
-# The document's scenario under Raft, with the same commands under Multi-Paxos and ZAB beside it, and what each costs.
+# One partition scenario under Raft, Multi-Paxos and ZAB, with the message cost of each.
 id: same-partition
-title: The same partition three times
-summary: One partition, three protocols, and a line of counts that shows what each of them pays, and when.
-goal: You can say what Raft, Multi-Paxos and ZAB have in common, and at which moment each of them does extra work.
+title: One partition, three protocols
+summary: Run the same partition under three protocols and count the messages to see where each one pays.
+goal: You can say what Raft, Multi-Paxos and ZAB have in common and when each one does extra work.
 level: advanced
 minutes: 11
-sources: ["document: Scenario 1, Scenario 2", "Howard and Mortier: Paxos vs Raft (2020)"]
+sources: ["Howard and Mortier: Paxos vs Raft (2020)"]
 cluster:
   nodes: 3
   seed: 1
@@ -14,12 +14,12 @@ cluster:
 steps:
   - title: One scenario, three protocols
     say: |
-      You know this partition: node3 is cut off, keeps asking for votes, and comes back. **Raft** is on the left. The same
-      commands run under another protocol on the right.
+      You have seen this partition before: node3 is cut off, keeps starting elections, and then rejoins. The first
+      cluster runs Raft. The second runs the same commands under another protocol.
 
-      Below the two clusters are counts, such as all messages so far. The left number is Raft's.
+      Counters compare the two runs, including the number of messages sent so far. Raft's number comes first.
     beside: multipaxos
-    sources: ["document: Initial State"]
+    sources: ["Raft §5.1"]
     expect:
       leader: none
       messages: []
@@ -27,17 +27,17 @@ steps:
       node2: {state: follower, term: 0}
       node3: {state: follower, term: 0}
     notes: |
-      The lesson “A network partition” goes through the scenario slowly.
+      *A network partition* walks through this scenario more slowly.
     seconds: 30
 
-  - title: A first leader
+  - title: The first leader
     beside: multipaxos
     say: |
-      node1's timer runs out, and it becomes the leader on both sides. Each run has sent **8 messages**: four to win, and
-      four for the first heartbeat and its answers.
+      node1 times out and becomes the leader in both runs. Each run has sent 8 messages: four for the election and four
+      for the first heartbeats and their replies.
 
-      On the left the others vote, on the right they promise. All logs are empty, so both come to the same here.
-    sources: ["document: Scenario 1", "Raft §5.2", "Paxos Made Simple §3"]
+      Raft nodes vote, while Multi-Paxos nodes promise. With empty logs, the two amount to the same thing.
+    sources: ["Raft §5.2", "Paxos Made Simple §3"]
     do:
       - timeout: node1
       - settle: true
@@ -48,52 +48,53 @@ steps:
       node2: {state: follower, term: 1}
       node3: {state: follower, term: 1}
     notes: |
-      Let somebody count them in the diagram, or in the list of events.
+      Have a student count the messages in the diagram or the event list.
     seconds: 30
 
   - title: What will ZAB need?
     beside: multipaxos
     ask:
-      question: Under ZAB the same time-out makes node1 the leader, too. How many messages are sent until all is quiet?
-      choices: [fewer than 8, 8 as well, more than 8]
+      question: The same timeout also makes node1 the leader under ZAB. How many messages are sent before the network goes quiet?
+      choices: [fewer than 8, exactly 8, more than 8]
       answer: more than 8
       why: |
-        There are 18. All nodes tell each other whom they vote for. Then the leader has a majority accept its epoch and
-        take over its history, before any write.
+        ZAB sends 18. Every node sends its vote to every other node. Then, before any write, a majority must accept the
+        leader's epoch and adopt its history.
       wrong:
         fewer than 8: |
-          In ZAB each node tells both others whom it votes for. That makes six messages, and it is only the election.
-        8 as well: |
-          You may expect the same as in Raft. But here the nodes send more votes, and after the election two more phases
-          come before the first write.
+          Each node sends its vote to both of the others. The election alone takes six messages.
+        exactly 8: |
+          That is Raft's total. ZAB sends more votes, and it must also complete discovery and synchronization before the
+          first write.
     sources: ["Zab paper, phase 1", "Zab paper, phase 2"]
     notes: |
-      The lesson “Four phases of ZAB” shows each of them.
+      *The phases of ZAB* shows each phase in detail.
     seconds: 25
 
-  - title: ZAB pays at the start
+  - title: ZAB pays up front
     beside: zab
     say: |
-      **8 messages** on the left, **18** on the right. There the leader makes sure at once that a majority has its whole
+      Raft has sent 8 messages, and ZAB has sent 18. A ZAB leader starts by making sure that a majority has its entire
       history.
 
-      So the first leader costs more in ZAB. Watch how often a new one is needed.
+      So establishing a leader costs more in ZAB. Now watch how often each protocol needs a new one.
     sources: ["Zab paper, phase 1", "Zab paper, phase 2"]
     expect:
       leader: node1
     notes: |
-      6 votes, 10 messages to agree on epoch and history, and 2 that say: you are up to date.
+      There are 6 votes, 10 messages to agree on the epoch and history, and 2 that tell the followers they are up to
+      date.
     seconds: 30
 
   - title: node3 is cut off
     mark: node3
     beside: zab
     say: |
-      node3 hears nobody, and its timer runs out twice. In Raft that takes it from term 1 to **term 3**. In ZAB it is
-      looking again, but its **epoch is still 1**.
+      node3 receives no messages and times out twice. In Raft, its term rises from 1 to 3. In ZAB, it returns to the
+      looking state, but its epoch is still 1.
 
-      Multi-Paxos is like Raft here: its ballot rises from 11 to 23.
-    sources: ["document: Scenario 2", "Raft §5.2", "ZooKeeper, FastLeaderElection"]
+      Multi-Paxos behaves like Raft here: node3's ballot rises from 11 to 23.
+    sources: ["Raft §5.2", "ZooKeeper, FastLeaderElection"]
     do:
       - isolate: node3
       - timeout: node3
@@ -104,18 +105,19 @@ steps:
       node1: {state: leader, term: 1}
       node3: {state: candidate, term: 3}
     notes: |
-      Ask what this number will do when node3 comes back. The line of counts says 3 elections on both sides: node1 won
-      one, and node3 began two in vain.
+      Ask what the higher term will do when node3 rejoins. The counters show 3 elections in each run: node1 won one, and
+      node3 started two that failed.
     seconds: 35
 
   - title: The same write
     beside: multipaxos
     say: |
-      A client writes to node1. Each run sends two requests and gets one answer, as node3 is cut off. Then node1 has a
-      majority and tells the client: **one round trip**. The next heartbeat tells node2.
+      A client sends node1 a write. In each run, node1 sends two requests and gets one reply, because node3 is cut off.
+      That makes a majority, so node1 responds after one round trip. The next heartbeat tells node2 that the write is
+      committed.
 
-      ZAB does the same, but tells the others at once, with a Commit.
-    sources: ["document: Scenario 2", "Raft §5.3", "Paxos Made Simple §3", "Zab paper, phase 3"]
+      ZAB does the same, except that it notifies the followers immediately with a Commit message.
+    sources: ["Raft §5.3", "Paxos Made Simple §3", "Zab paper, phase 3"]
     do:
       - write: {key: key, value: value}
       - settle: true
@@ -129,38 +131,39 @@ steps:
       node2: {state: follower, log: ["(set, key=value)"], commitIndex: 1}
       node3: {state: candidate, log: []}
     notes: |
-      This is the most important step: in all three the client has its answer after one round trip.
+      This is the most important step. In all three protocols, the client gets its response after one round trip.
     seconds: 35
 
-  - title: node3 can be reached again
+  - title: node3 rejoins
     mark: [node1, node3]
     beside: multipaxos
     predict:
       question: |
-        Next, the links are mended. node1's heartbeat timer runs out, and all messages arrive. Who leads in Raft then?
+        Next, the partition heals, node1 sends a heartbeat, and all messages are delivered. Which node is the Raft
+        leader afterward?
       field: leader
       after: [{heal: true}, {heartbeat: node1}, {settle: true}]
       choices: [node1, node3, none]
       why: |
-        node3 answers with term 3. node1 is in term 1, so it steps down. And node3 has only its own vote.
+        node3 replies with term 3. node1 is in term 1, so it steps down. node3 cannot take over, because it has only its
+        own vote.
       wrong:
         node1: |
-          It has a majority and did nothing wrong. But a Raft leader that hears of a newer term steps down.
+          node1 has a majority and has done nothing wrong. But a Raft leader steps down whenever it sees a higher term.
         node3: |
-          It has the newest term, but only its own vote: its requests were lost. If it asked again, nobody else would
-          vote for it, as its log is behind.
+          node3 has the highest term but only its own vote, because its requests were lost. If it asked again, the other
+          nodes would deny their votes because its log is behind.
     sources: ["Raft §5.1"]
     notes: |
-      PreVote prevents this. The lesson on it is in the chapter on trouble in the network.
+      PreVote prevents this, as *Rejoining with and without PreVote* shows.
     seconds: 30
 
   - title: Two leaders step down
     beside: multipaxos
     say: |
-      In both runs node1 has stepped down, and **nobody leads**. On the left it heard of term 3, on the right of ballot
-      23.
+      node1 has stepped down in both runs, so there is no leader. It saw term 3 in Raft and ballot 23 in Multi-Paxos.
 
-      Nothing is lost, but no client can write until somebody is elected.
+      No data is lost, but clients cannot write until a new leader is elected.
     sources: ["Raft §5.1", "Paxos Made Simple §3"]
     do:
       - heal: true
@@ -174,32 +177,32 @@ steps:
       node2: {state: follower, term: 1}
       node3: {state: candidate, term: 3, log: []}
     notes: |
-      In the document node3 hears heartbeats of a higher term, and follows. But only a leader sends heartbeats, so
-      somebody has to be elected first.
+      Students may expect node3 to receive a heartbeat with a higher term and simply become a follower. But only leaders
+      send heartbeats, so an election has to come first.
     seconds: 30
 
-  - title: One goes on leading
+  - title: ZAB keeps its leader
     beside: zab
     say: |
-      On the right node1 **still leads**. node3 had only looked for a leader. It heard from node1, followed it again, and
-      got the write that it had missed.
+      Under ZAB, node1 is still the leader. node3 was only looking for a leader and never raised its epoch. It heard
+      from node1, became a follower again, and received the write it had missed.
 
-      Since the links were mended, this run has sent **9 messages**, without a new election.
+      Since the partition healed, this run has sent 9 messages and has not needed a new election.
     sources: ["Zab paper, phase 1", "Zab paper, phase 2"]
     expect:
       leader: none
       node3: {log: []}
     notes: |
-      The total on the right went from 30 to 39.
+      ZAB's total rose from 30 to 39.
     seconds: 30
 
-  - title: A new leader repairs
+  - title: A new leader repairs the log
     beside: multipaxos
     say: |
-      node1's timer runs out, and it leads again on both sides. Now node3 gets the write.
+      node1 times out and becomes the leader again in both runs. Now node3 receives the write.
 
-      Since the links were mended, Raft has sent **14 messages**, and Multi-Paxos **13**. ZAB needed 9, as its leader
-      stayed.
+      Since the partition healed, Raft has sent 14 messages and Multi-Paxos has sent 13. ZAB needed only 9, because it
+      kept its leader.
     sources: ["Raft §5.2, §5.3", "Paxos Made Simple §2.3, §3"]
     do:
       - timeout: node1
@@ -213,26 +216,27 @@ steps:
       node2: {state: follower, term: 4, log: ["(set, key=value)"], commitIndex: 1}
       node3: {state: follower, term: 4, log: ["(set, key=value)"], commitIndex: 1, stateMachine: {key: value}}
     notes: |
-      Under ZAB this time-out is left out: node1 leads there, and a leader has no such timer.
+      The ZAB run skips this timeout. node1 is still the leader there, and a leader has no election timer.
     seconds: 35
 
-  - title: Who is cheapest?
+  - title: Which protocol is cheapest?
     beside: zab
     ask:
-      question: In this run ZAB sent 39 messages in all, Raft 32, and Multi-Paxos 31. What holds for other runs?
+      question: In this run, ZAB sent 39 messages in total, Raft sent 32, and Multi-Paxos sent 31. What can you conclude about other runs?
       choices:
         - ZAB always costs the most
         - Multi-Paxos is always cheapest
-        - the order may be another one
-      answer: the order may be another one
+        - the ranking could differ
+      answer: the ranking could differ
       why: |
-        ZAB did more when its first leader started, and less when node3 came back. So the order depends on what happens
-        in a run.
+        ZAB did more work to establish its first leader and less when node3 rejoined. So the ranking depends on what
+        happens during the run.
       wrong:
         ZAB always costs the most: |
-          It did in this run. But after the partition it needed the fewest messages, as its leader stayed.
+          It did in this run. But it needed the fewest messages to recover from the partition, because it kept its
+          leader.
         Multi-Paxos is always cheapest: |
-          The counts do not say how long a message is. A promise may have to carry many log entries.
+          These counts ignore message size. A single promise may have to carry many log entries.
     sources: ["Howard and Mortier: Paxos vs Raft (2020)"]
     expect:
       leader: node1
@@ -240,21 +244,22 @@ steps:
       node2: {commitIndex: 1}
       node3: {commitIndex: 1}
     notes: |
-      Without a fault, each write takes four messages in Raft and six in ZAB. Ask what the two more are: the Commits.
+      Without faults, each write takes four messages in Raft and six in ZAB. Ask what the extra two are: the Commit
+      messages.
     seconds: 30
 
 recap: |
-  - **The same write** takes the same way in all three: the leader sends it, a majority stores it, the client has its
-    answer.
-  - A **new leader** does something else in each. In Raft it has, from the start, all that is committed. In
-    Multi-Paxos it asks what was accepted. In ZAB it first brings a majority to its own history.
-  - **In this run** ZAB did more when its first leader started. Raft and Multi-Paxos did more when node3 came back, as
-    they had to elect a leader again.
+  - A write follows the same path in all three protocols: the leader sends it, a majority stores it, and the client gets
+    a response.
+  - New leaders start differently. A Raft leader already has every committed entry. A Multi-Paxos leader asks what was
+    accepted. A ZAB leader first synchronizes a majority with its own history.
+  - In this run, ZAB did more work to establish its first leader. Raft and Multi-Paxos did more when node3 rejoined,
+    because they needed another election.
 try: |
-  - Write something to node1 and let all messages arrive. Press *Compare* and choose ZAB. How many messages did the write
-    take on each side?
-  - Cut off node3, fire its timer, and wait until its messages are lost. Mend the links, let node1 send a heartbeat, and
-    let all messages arrive. Compare with ZAB: on which side does somebody still lead?
-  - Crash node1 and fire node3's timer. Let all messages arrive, and compare with ZAB. Who leads on each side, and what
-    does ZAB still wait for?
+  - Send node1 a write and deliver all messages. Open *Compare* and choose ZAB. How many messages did the write take in
+    each run?
+  - Isolate node3, make it time out, and wait until its messages are lost. Heal the network, have node1 send a
+    heartbeat, and deliver all messages. Compare with ZAB. Which run still has a leader?
+  - Crash node1, make node3 time out, and deliver all messages. Compare with ZAB. Which node, if any, is the leader in
+    each run? What is ZAB still waiting for?
 needs: [last-write, partition]
