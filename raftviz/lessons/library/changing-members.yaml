@@ -137,7 +137,7 @@ steps:
       node3: {log: [1, 1], commitIndex: 2, members: [node1, node2, node3, node4]}
       node4: {log: [1, 1], commitIndex: 2, members: [node1, node2, node3, node4]}
     notes: |
-      Every other kind of entry takes effect only after it is committed. Have students write down this exception.
+      Every other kind of entry takes effect only after it is committed. Emphasize this exception.
     seconds: 40
 
   - title: A change gets stuck

@@ -46,7 +46,7 @@ steps:
     predict:
       question: 接下来，node1 超时，它请求 node2 投票。node2 回复之后，node1 是什么状态？
       choices: [领导者（leader）, 候选人（candidate）, 跟随者（follower）]
-      why: node1 的日志更新，所以 node2 投票给它。每个节点都按自己的配置计票，而 node1 的配置上只有 node2，所以这一票就够了。node1 自己的票不算数，因为它不是成员。
+      why: node1 的日志更新，所以 node2 投票给它。每个节点都按自己的配置计票，而 node1 的配置里只有 node2，所以这一票就够了。node1 自己的票不算数，因为它不是成员。
       wrong:
         候选人（candidate）: 你可能以为，不是成员的节点永远赢不了。但它数的是成员的选票，而唯一的成员已经投票给它。
         跟随者（follower）: 被移除的节点如果保持安静，当然省事。但那样就没有谁能完成这次移除，这个集群也就再也不会有领导者。
