@@ -61,14 +61,14 @@ terms:
       A deterministic program whose state depends only on the commands it has applied and their order. In raftviz, it is
       a key-value store.
     lesson: what-is-consensus
-    step: 1
+    step: 4
   replicated-state-machine:
     name: replicated state machine
     definition: >-
       A service in which every node runs the same state machine and applies the same commands in the same order, so all
       replicas pass through the same states.
     lesson: what-is-consensus
-    step: 1
+    step: 4
   log:
     name: log
     definition: >-
@@ -90,7 +90,7 @@ terms:
     definition: >-
       The process by which the leader copies its log entries to the followers.
     lesson: what-is-consensus
-    step: 1
+    step: 9
     concept: replication
   leader:
     name: leader
@@ -104,7 +104,7 @@ terms:
     definition: >-
       A node that stores the entries that the leader sends and responds to requests for its vote.
     lesson: what-is-consensus
-    step: 1
+    step: 2
     concept: follower
   majority:
     name: majority
@@ -119,7 +119,7 @@ terms:
       A set of nodes large enough to make a decision, defined so that any two quorums overlap. In all the protocols
       here, a quorum is a majority.
     lesson: what-is-consensus
-    step: 1
+    step: 12
   committed:
     name: committed
     definition: >-
@@ -133,14 +133,14 @@ terms:
     definition: >-
       Stored in a log but not yet committed. A later leader may either commit the entry or overwrite it.
     lesson: what-is-consensus
-    step: 1
+    step: 6
   apply:
     name: apply
     forms: [applies, applied]
     definition: >-
       To execute a committed entry's command on the state machine. Nodes apply entries in log order.
     lesson: what-is-consensus
-    step: 1
+    step: 3
     concept: apply
   fault-tolerance:
     name: fault tolerance
@@ -149,7 +149,7 @@ terms:
       The ability to keep working when some nodes fail. A cluster of 2f+1 nodes tolerates f crashes, because the other
       f+1 still form a quorum.
     lesson: what-is-consensus
-    step: 1
+    step: 14
   leader-election:
     name: leader election
     definition: >-
@@ -177,7 +177,7 @@ terms:
     definition: >-
       How long a follower waits without hearing from a leader before it starts an election.
     lesson: election
-    step: 1
+    step: 2
   voted-for:
     name: votedFor
     definition: >-
@@ -217,14 +217,14 @@ terms:
     definition: >-
       Replacing a failed leader with another node. The cluster cannot commit new writes until the failover is complete.
     lesson: leader-crash
-    step: 1
+    step: 8
   election-restriction:
     name: election restriction
     definition: >-
       Raft's rule that a node votes only for a candidate whose log is at least as up to date as its own. The later last
       term wins; if the last terms are equal, the longer log wins.
     lesson: leader-crash
-    step: 1
+    step: 7
     concept: restriction
   commit-index:
     name: commitIndex
@@ -240,7 +240,7 @@ terms:
       A failure in which a node stops and loses its memory, but never sends false messages. It may restart later with
       the contents of its disk.
     lesson: leader-crash
-    step: 1
+    step: 3
   split-vote:
     name: split vote
     definition: >-
@@ -255,21 +255,21 @@ terms:
       An election timeout picked at random from a range, so that one node usually times out first and split votes are
       rare.
     lesson: split-vote
-    step: 1
+    step: 10
   safety:
     name: safety
     definition: >-
       The guarantee that nothing bad ever happens, such as two leaders in one term. Raft's safety does not depend on
       timing.
     lesson: timers
-    step: 1
+    step: 8
   liveness:
     name: liveness
     definition: >-
       The guarantee that something good eventually happens, such as a write being committed. It requires a connected
       quorum and timely messages.
     lesson: timers
-    step: 1
+    step: 8
   partial-synchrony:
     name: partial synchrony
     forms: [partially synchronous]
@@ -277,27 +277,27 @@ terms:
       The assumption that messages can be delayed arbitrarily for a while, but that the network eventually delivers them
       within some time bound.
     lesson: timers
-    step: 1
+    step: 9
   failure-detector:
     name: failure detector
     definition: >-
       A mechanism that guesses which nodes have crashed, usually from missed heartbeats. It can be wrong, because a slow
       node looks like a crashed one.
     lesson: timers
-    step: 1
+    step: 5
   network-partition:
     name: network partition
     definition: >-
       A network fault that splits the nodes into groups that cannot reach one another, although the nodes keep running.
     lesson: partition
-    step: 1
+    step: 4
   leader-stickiness:
     name: leader stickiness
     definition: >-
       A Raft extension in which a node disregards vote requests while it is hearing from a current leader, so an
       outsider cannot force an election.
     lesson: partition
-    step: 1
+    step: 5
   split-brain:
     name: split brain
     forms: [split-brain]
@@ -305,7 +305,7 @@ terms:
       A failure in which two parts of a cluster both commit writes and their data diverges. Quorums prevent it, because
       at most one side has a majority.
     lesson: two-sides
-    step: 1
+    step: 7
   cap-theorem:
     name: CAP theorem
     forms: [CAP]
@@ -313,28 +313,28 @@ terms:
       During a network partition, a system cannot be both linearizable and available on every node. Consensus protocols
       stay consistent, so the minority side cannot serve requests.
     lesson: two-sides
-    step: 1
+    step: 8
   stale-leader:
     name: stale leader
     definition: >-
       A node that still thinks it is the leader after a new one has been elected. It cannot commit new writes, and it
       steps down when it sees the higher term.
     lesson: two-sides
-    step: 1
+    step: 5
   availability:
     name: availability
     definition: >-
       A service's ability to respond to requests. A consensus cluster is available only while a quorum of nodes is
       running and connected.
     lesson: two-sides
-    step: 1
+    step: 8
   consistency-check:
     name: consistency check
     definition: >-
       A Raft follower accepts new entries only if its log contains the preceding entry, with the same index and term.
       Otherwise it rejects them, and the leader retries from an earlier index.
     lesson: log-repair
-    step: 1
+    step: 5
   next-index:
     name: nextIndex
     definition: >-
@@ -355,20 +355,20 @@ terms:
       A Raft safety property: if two logs contain an entry with the same index and term, they are identical up to and
       including that entry.
     lesson: possible-logs
-    step: 1
+    step: 6
   persistent-state:
     name: persistent state
     definition: >-
       The state that a node writes to disk before it replies, so that it survives a crash.
     lesson: lost-vote
-    step: 1
+    step: 2
     concept: persistent
   volatile-state:
     name: volatile state
     definition: >-
       The state that a node keeps only in memory and rebuilds after a restart, such as its role and commitIndex.
     lesson: lost-vote
-    step: 1
+    step: 2
   durable:
     name: durable
     forms: [durability]
@@ -382,7 +382,7 @@ terms:
     definition: >-
       A Raft safety property: at most one leader is elected in each term.
     lesson: lost-vote
-    step: 1
+    step: 4
   leader-completeness:
     name: Leader Completeness
     definition: >-
@@ -402,7 +402,7 @@ terms:
       An entry that does not change the state machine. A new Raft leader can append one to commit entries from earlier
       terms, and Multi-Paxos uses them to fill gaps.
     lesson: figure-8
-    step: 1
+    step: 8
   snapshot:
     name: snapshot
     definition: >-
@@ -414,7 +414,7 @@ terms:
     definition: >-
       Discarding the entries that a snapshot covers, so that the log does not grow forever.
     lesson: snapshots
-    step: 1
+    step: 4
   install-snapshot:
     name: InstallSnapshot
     definition: >-
@@ -429,21 +429,21 @@ terms:
     definition: >-
       Having the same effect whether it runs once or several times. Setting x to 5 is idempotent; adding 1 to x is not.
     lesson: the-client
-    step: 1
+    step: 8
   at-least-once:
     name: at-least-once
     definition: >-
       The guarantee that a client gets by retrying until it receives a reply: the command takes effect, but possibly
       more than once.
     lesson: the-client
-    step: 1
+    step: 6
   exactly-once:
     name: exactly-once
     definition: >-
       The guarantee that a command takes effect once, however often the client sends it. It combines retries with
       deduplication.
     lesson: the-client
-    step: 1
+    step: 12
   deduplication:
     name: deduplication
     forms: [deduplicate]
@@ -451,20 +451,20 @@ terms:
       Recognizing a repeated request by its client id and sequence number, and returning the stored result instead of
       executing it again.
     lesson: the-client
-    step: 1
+    step: 12
   client-session:
     name: client session
     definition: >-
       The state machine's record of a client's latest request and its result. It is replicated, so deduplication still
       works after a failover.
     lesson: the-client
-    step: 1
+    step: 9
   stale-read:
     name: stale read
     definition: >-
       A read that returns an old value even though a newer write had completed before the read began.
     lesson: stale-reads
-    step: 1
+    step: 4
   linearizability:
     name: linearizability
     forms: [linearizable]
@@ -472,7 +472,7 @@ terms:
       The guarantee that every operation appears to take effect at one instant between its request and its reply, as if
       there were a single copy of the data.
     lesson: stale-reads
-    step: 1
+    step: 4
   read-index:
     name: ReadIndex
     definition: >-
@@ -492,53 +492,53 @@ terms:
     definition: >-
       The difference between the rates at which the nodes' clocks run.
     lesson: stale-reads
-    step: 1
+    step: 13
   read-your-writes:
     name: read-your-writes
     definition: >-
       The guarantee that a client's reads reflect all of its own earlier writes.
     lesson: own-write
-    step: 1
+    step: 3
   monotonic-reads:
     name: monotonic reads
     definition: >-
       The guarantee that once a client has read a value, it never reads an older one.
     lesson: own-write
-    step: 1
+    step: 5
   latency:
     name: latency
     definition: >-
       How long one message or operation takes. Committing a write takes at least one round trip from the leader to a
       quorum.
     lesson: more-servers
-    step: 1
+    step: 2
   throughput:
     name: throughput
     definition: >-
       The number of operations that a system completes per second. Adding nodes does not raise write throughput, because
       every node stores every write.
     lesson: more-servers
-    step: 1
+    step: 5
   batching:
     name: batching
     definition: >-
       Sending or persisting several entries together, so that they share the cost of one message or disk write.
     lesson: more-servers
-    step: 1
+    step: 10
   sharding:
     name: sharding
     definition: >-
       Splitting the data among several clusters, each with its own log and leader, so that they can handle writes in
       parallel.
     lesson: more-servers
-    step: 1
+    step: 10
   pre-vote:
     name: PreVote
     definition: >-
       A Raft extension in which a node asks whether it could win an election before it increments its term. This keeps a
       rejoining node from disrupting the cluster.
     lesson: prevote
-    step: 1
+    step: 7
   check-quorum:
     name: CheckQuorum
     definition: >-
@@ -631,7 +631,7 @@ terms:
       The Prepare phase of Paxos. The proposer collects promises from a quorum and finds out which values those
       acceptors have already accepted.
     lesson: one-value
-    step: 1
+    step: 2
     concept: election
     protocols: [paxos, multipaxos]
   phase-2:
@@ -640,7 +640,7 @@ terms:
       The Accept phase of Paxos. The proposer asks the acceptors to accept the value with the highest ballot reported in
       phase 1, or its own value if none was reported.
     lesson: one-value
-    step: 1
+    step: 4
     concept: replication
     protocols: [paxos, multipaxos]
   chosen:
@@ -648,7 +648,7 @@ terms:
     definition: >-
       Accepted by a quorum in the same ballot. A value is chosen at that moment, whether or not any node knows it yet.
     lesson: one-value
-    step: 10
+    step: 7
     concept: committed
     protocols: [paxos, multipaxos]
   agreement:
@@ -656,20 +656,20 @@ terms:
     definition: >-
       The consensus requirement that no two nodes decide on different values.
     lesson: one-value
-    step: 1
+    step: 11
     protocols: [paxos, multipaxos]
   validity:
     name: validity
     definition: >-
       The consensus requirement that the decided value is one that was actually proposed.
     lesson: one-value
-    step: 1
+    step: 11
   termination:
     name: termination
     definition: >-
       The consensus requirement that every node that does not fail eventually decides. It is a liveness property.
     lesson: one-value
-    step: 1
+    step: 11
   promise:
     name: promise
     definition: >-
@@ -684,14 +684,14 @@ terms:
       A state in which nodes keep working but make no progress, as when two proposers repeatedly preempt each other with
       higher ballots.
     lesson: duelling-proposers
-    step: 1
+    step: 6
   flp:
     name: FLP
     definition: >-
       The result by Fischer, Lynch and Paterson that no deterministic consensus protocol can guarantee termination in an
       asynchronous network if even one node may crash.
     lesson: duelling-proposers
-    step: 1
+    step: 8
   multi-paxos:
     name: Multi-Paxos
     definition: >-
@@ -740,7 +740,7 @@ terms:
     definition: >-
       A ZAB transaction id: the leader's epoch and a counter. Zxids are ordered by epoch first, then by counter.
     lesson: four-phases
-    step: 1
+    step: 6
     concept: index
   primary-order:
     name: primary order
@@ -748,19 +748,19 @@ terms:
       ZAB's guarantee that a leader's transactions are delivered in the order it proposed them, and after any delivered
       transactions from earlier epochs.
     lesson: four-phases
-    step: 1
+    step: 10
   discovery:
     name: discovery
     definition: >-
       The ZAB phase in which a quorum accepts the prospective leader's new epoch and reports how recent its histories
       are.
     lesson: four-phases
-    step: 1
+    step: 4
     protocols: [zab]
   synchronization:
     name: synchronization
     definition: >-
       The ZAB phase in which the new leader makes a quorum's logs match its own before it proposes anything new.
     lesson: four-phases
-    step: 1
+    step: 5
     protocols: [zab]
