@@ -24,10 +24,12 @@ def test_server_prints_one_line_and_exits_cleanly(number: int) -> None:
     client = Client(server)
     client.open(sandbox={"nodes": 3})
     client.request_ok("play", {"rate": 1})
-    assert server.lines() == [f"raftviz is at http://127.0.0.1:{server.port} (Ctrl-C ends it)"]
+    assert server.lines() == [
+        f"raftviz is running at http://127.0.0.1:{server.port} (press Ctrl-C to stop)"
+    ]
     assert server.stop(number) == 0
     (last,) = [line for line in server.lines()[1:] if line]
-    assert last.endswith("1 rooms are kept for the next start")
+    assert last.endswith("1 room(s) saved for the next start")
     client.wait_for(lambda: not client.connected, "the end")
     client.close()
 
@@ -127,8 +129,8 @@ def test_busy_port_is_reported_and_the_next_one_used() -> None:
         server = Server(port=port)
         server.stop()
         assert server.port > port
-        assert server.lines()[0] == f"raftviz: port {port} is taken, using {server.port}"
-        assert server.lines()[1].startswith("raftviz is at ")
+        assert server.lines()[0] == f"raftviz: port {port} is in use; using {server.port} instead"
+        assert server.lines()[1].startswith("raftviz is running at ")
 
 
 @pytest.mark.slow
@@ -184,7 +186,7 @@ def test_listen_fails_when_all_ports_are_busy(monkeypatch: pytest.MonkeyPatch) -
         taken.bind(("127.0.0.1", 0))
         taken.listen()
         port = taken.getsockname()[1]
-        with pytest.raises(Error, match=f"no port from {port} to {port} is free"):
+        with pytest.raises(Error, match=f"all ports from {port} to {port} are in use"):
             listening.listen("127.0.0.1", port)
 
 
@@ -192,7 +194,7 @@ def test_listen_fails_when_all_ports_are_busy(monkeypatch: pytest.MonkeyPatch) -
 def test_invalid_lesson_is_rejected_before_the_server_starts(tmp_path) -> None:
     file = tmp_path / "mine.yaml"
     file.write_text("{id: mine, title: My lesson, summary: s, stops: []}", encoding="utf-8")
-    for name, expected in ((str(file), "unknown key `stops`"), ("nowhere.yaml", "no such file")):
+    for name, expected in ((str(file), "unknown key `stops`"), ("nowhere.yaml", "file not found")):
         run = subprocess.run(
             [sys.executable, "-m", "raftviz", "serve", "--lesson", name],
             cwd=ROOT,

@@ -75,10 +75,10 @@ def test_failed_expectation_is_reported_with_its_line(server: Server) -> None:
         (LESSON.replace("timeout: node1", "timeout: node9"), 8, "node9"),
         (LESSON.replace("{settle: true}", "{advance: 10001}"), 11, "10,001 milliseconds"),
         (LESSON.replace("{settle: true}", "!!python/object/apply:os.system [ls]"), 11, ""),
-        (LESSON + BOMB, 13, "this unfolds to more than 50,000 values"),
+        (LESSON + BOMB, 13, "the aliases expand to more than 50,000 values"),
         (LESSON.replace("timers: manual", "timers: auto").replace(
             "do: {settle: true}", "do: [" + ", ".join(["{advance: 10000}"] * 100) + "]"
-        ), 11, "more than 20,000 events"),
+        ), 11, "exceeds 20,000 events"),
     ],
     ids=["empty", "key", "type", "node", "span", "code", "bomb", "events"],
 )  # fmt: skip
@@ -97,9 +97,9 @@ def test_invalid_draft_is_reported_with_its_line(
 @pytest.mark.parametrize(
     ("body", "kind", "status", "expected"),
     [
-        (LESSON, "text/plain", 400, "send a lesson as application/yaml"),
+        (LESSON, "text/plain", 400, "send the lesson as application/yaml"),
         (b"\xff\xfe", "application/yaml", 400, "this is not UTF-8 text"),
-        (b"#" * 10_000_000, "application/yaml", 413, "10,000,000 bytes is too long"),
+        (b"#" * 10_000_000, "application/yaml", 413, "too large (10,000,000 bytes)"),
     ],
 )
 def test_invalid_request_body_is_rejected(
@@ -163,7 +163,7 @@ def test_slow_draft_times_out() -> None:
     times = iter(range(1000))
     runner = DraftRunner(Limits(draft_seconds=3.0), lambda: float(next(times)), lambda _: None)
     result = runner.attempt(LESSON, Visitor("a"))
-    assert not result["ok"] and "takes longer than 3 seconds" in result["error"]["message"]
+    assert not result["ok"] and "takes more than 3 seconds" in result["error"]["message"]
 
 
 def test_draft_can_be_opened_as_a_room(server: Server, join: Join) -> None:

@@ -68,7 +68,7 @@ def test_translation_endpoint_matches_the_translated_run(
 @pytest.mark.parametrize(
     ("path", "status", "expected"),
     [
-        ("election.tlh.json", 404, "the lesson election is not told in 'tlh'"),
+        ("election.tlh.json", 404, "the lesson election has no 'tlh' translation"),
         ("electoin.zh.json", 404, "did you mean 'election'?"),
         ("election.zh", 404, ""),
     ],
@@ -97,12 +97,12 @@ def test_pages_use_the_requested_language(server: Server) -> None:
 
 def test_unknown_lesson_page_suggests_existing_lessons(server: Server) -> None:
     wrong = page(server, "/lesson/electon?lang=zh")
-    assert '<a href="/lesson/election">选出领导者</a>' in wrong
+    assert '<a href="/lesson/election">领导者选举</a>' in wrong
     assert wrong.count('href="/lesson/') <= 3 and "leader-crash" not in wrong
     all_of_them = page(server, "/lesson/xyzzy?lang=en")
     for lesson in LIBRARY:
         assert f'<a href="/lesson/{lesson.id}">' in all_of_them
-    assert "“nodes=1” is not possible" in page(server, "/sandbox?nodes=1&lang=en")
+    assert "“nodes=1” is not valid" in page(server, "/sandbox?nodes=1&lang=en")
 
 
 @pytest.mark.parametrize("lang", ["en", "zh"])
@@ -117,7 +117,7 @@ def test_room_data_is_english_while_its_page_is_translated(
     server: Server, join: Callable[..., Client]
 ) -> None:
     opened = join().request("open", {"protocol": 1, "lesson": "election"})
-    assert opened["session"]["title"] == "Electing a leader"
+    assert opened["session"]["title"] == "Leader election"
     names = [lesson.id for lesson in LIBRARY]
     after = LIBRARY[names.index("election") + 1]
     assert opened["session"]["lesson"]["nextTitle"] == after.title
@@ -125,7 +125,7 @@ def test_room_data_is_english_while_its_page_is_translated(
     texts = lessons.find("election").texts["zh"]
     assert title(page(server, f"{room}?lang=zh")).startswith(texts.title)
     assert 'data-texts="/api/lessons/election.zh.json"' in page(server, f"{room}?lang=zh")
-    assert title(page(server, f"{room}?lang=en")).startswith("Electing a leader")
+    assert title(page(server, f"{room}?lang=en")).startswith("Leader election")
 
 
 @pytest.mark.integration

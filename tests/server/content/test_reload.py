@@ -67,7 +67,7 @@ def test_last_valid_lesson_is_served_while_its_file_is_broken(
         assert served.refresh() == []
     assert served.start("mine").session["title"] == "My lesson"
     (record,) = caplog.records
-    assert record.getMessage().endswith("The lesson stays as it was.")
+    assert record.getMessage().endswith("Keeping the previous version of the lesson.")
     file.unlink()
     assert served.refresh() == []
     file.write_text(LESSON, "utf-8")

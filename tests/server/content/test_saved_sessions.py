@@ -296,7 +296,7 @@ def test_long_replay_yields_to_other_tasks_and_times_out(served: LessonLibrary) 
     assert len(turns) >= 5
     assert set(turns) == {0}
     answers, turns = make_handlers(served, Limits(replay_seconds=0.1), SLICE_SECONDS * 1.1)
-    with pytest.raises(RequestError, match=r"longer than 0\.1 seconds") as rejected:
+    with pytest.raises(RequestError, match=r"more than 0\.1 seconds to replay") as rejected:
         answers.start_saved(file)
     assert rejected.value.code is ErrorCode.LIMIT
     assert len(turns) >= 5

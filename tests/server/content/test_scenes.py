@@ -81,6 +81,6 @@ def test_snapshot_cell_spans_the_entries_it_covers() -> None:
 def test_scene_lists_enabled_options_and_bugs() -> None:
     options = {"pre_vote": True, "bugs": ["truncate-always"]}
     assert scene_of(Simulation(options=options)).rules == (
-        "PreVote: ask before an election whether it could be won (§9.6)",
-        "Mistake on purpose: entries are deleted without a conflict",
+        "PreVote: a node checks that it could win before starting an election (§9.6)",
+        "Injected bug: entries are deleted even when there is no conflict",
     )

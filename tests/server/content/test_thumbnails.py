@@ -89,7 +89,7 @@ def test_thumbnails_over_http(server: Server) -> None:
         ("electoin/picture.svg", 404, "did you mean 'election'"),
         ("election/picture.svg?step=0", 404, "from 1 to 8"),
         ("election/picture.svg?step=99", 404, "from 1 to 8"),
-        ("election/picture.svg?step=two", 400, "the number of a step, from 1 on"),
+        ("election/picture.svg?step=two", 400, "a step number (1 or greater)"),
         ("election/picture.svg?theme=pink", 400, "light, dark"),
     ],
 )

@@ -54,9 +54,12 @@ def test_english_text_matches_the_python_message(serialized: dict[str, Any]) -> 
 
 def test_message_is_capitalized_and_ends_with_a_period() -> None:
     for command, begins in (
-        ({"crash": "leader"}, "Nobody leads now; "),
+        ({"crash": "leader"}, "There is currently no leader; "),
         ({"restart": "node1"}, "node1 "),
-        ({"run_until": {"elected": True, "within": 5}}, "It is no use waiting for a new leader; "),
+        (
+            {"run_until": {"elected": True, "within": 5}},
+            "The simulation went idle while waiting for a new leader; ",
+        ),
     ):
         with pytest.raises(Error) as caught:
             Simulation(nodes=3).do(command)

@@ -106,9 +106,13 @@ def test_invalid_proxy_settings_are_rejected() -> None:
         "/raft",
         "/a/b",
     ]
-    with pytest.raises(Error, match=r"RAFTVIZ_PREFIX: 'raft' is no path; use one such as /raft"):
+    with pytest.raises(
+        Error, match=r"RAFTVIZ_PREFIX: 'raft' is not a valid path prefix; use a path such as /raft"
+    ):
         parse_prefix("raft")
-    with pytest.raises(Error, match=r"RAFTVIZ_PROXIES: 'nginx' is no address or network"):
+    with pytest.raises(
+        Error, match=r"RAFTVIZ_PROXIES: 'nginx' is not a valid IP address or network"
+    ):
         parse_networks("127.0.0.1,nginx", "RAFTVIZ_PROXIES")
 
 

@@ -59,13 +59,23 @@ def test_lesson_files_accept_a_path_list_or_a_json_list(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("name", "value", "in_english", "in_chinese"),
     [
-        ("PORT", "70000", "'70000' is no port; use a number from 0 to 65535", "不是端口"),
-        ("OPEN", "maybe", "'maybe' is not known; use yes, no or auto", "不认识"),
-        ("PREFIX", "a b", "'a b' is no path; use one such as /raft", "不是路径"),
+        (
+            "PORT",
+            "70000",
+            "'70000' is not a valid port; use a number from 0 to 65535",
+            "不是有效的端口",
+        ),
+        ("OPEN", "maybe", "'maybe' is not valid; use yes, no or auto", "无效"),
+        (
+            "PREFIX",
+            "a b",
+            "'a b' is not a valid path prefix; use a path such as /raft",
+            "不是有效的路径前缀",
+        ),
         (
             "PROXIES",
             "10.0.0.0/8 me",
-            "'me' is no address or network; use such as 127.0.0.1 or 10.0.0.0/8, with commas between",
+            "'me' is not a valid IP address or network; use a comma-separated list, such as 127.0.0.1,10.0.0.0/8",
             "既不是地址",
         ),
     ],

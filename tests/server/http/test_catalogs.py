@@ -36,7 +36,9 @@ def test_ui_catalog_includes_property_names(browser: FlaskClient, lang: str, nam
     assert browser.get(f"/static/words/{lang}.json").get_json()["promise.log-matching"] == name
 
 
-@pytest.mark.parametrize("url", ["/api/phrases/zh.json", "/static/words/zh.json"])
+@pytest.mark.parametrize(
+    "url", ["/api/phrases/zh.json", "/static/words/zh.json", "/api/glossary/zh.json"]
+)
 def test_catalog_is_cached_and_revalidated(browser: FlaskClient, url: str) -> None:
     response = browser.get(url, headers={"Accept-Encoding": "gzip"})
     assert response.headers["Cache-Control"] == "public, max-age=60"

@@ -108,7 +108,7 @@ def test_unnamed_branches_are_evicted_at_the_limit() -> None:
     error = harness.do_rejected({"timeout": "node2"}, "main", 4)
     assert isinstance(error, RequestError)
     assert error.code is ErrorCode.LIMIT
-    assert "3 branches" in str(error)
+    assert "3 named branches" in str(error)
     harness.request(Drop("b1"))
     harness.do({"timeout": "node2"}, "main", 4)
 

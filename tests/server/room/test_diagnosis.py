@@ -81,7 +81,7 @@ def test_viewer_can_request_a_diagnosis_without_a_broadcast(join: Join) -> None:
 @pytest.mark.parametrize(
     ("request_", "where", "message"),
     [
-        ({"branch": "main"}, "why.seq", "is missing"),
+        ({"branch": "main"}, "why.seq", "this field is required"),
         ({"branch": "main", "seq": 0}, "waiting", "there is no event 0"),
         ({"branch": "main", "seq": 10**9}, "waiting", "there is no event 1000000000"),
         ({"branch": "b9", "seq": 1}, "branch", "there is no branch 'b9' in this room"),

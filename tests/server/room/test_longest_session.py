@@ -82,10 +82,10 @@ def test_long_session_can_be_reopened(join: Callable[..., Client]) -> None:
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        ("no base64!", "damaged"),
-        (base64.b64encode(b"never deflated").decode(), "damaged"),
-        (deflated([])[:-6], "damaged"),
-        (deflated("x" * (LIMITS.session_bytes + 1)), "longer than 8,000,000 bytes"),
+        ("no base64!", "corrupted"),
+        (base64.b64encode(b"never deflated").decode(), "corrupted"),
+        (deflated([])[:-6], "corrupted"),
+        (deflated("x" * (LIMITS.session_bytes + 1)), "larger than 8,000,000 bytes"),
     ],
 )
 def test_session_that_cannot_be_decompressed_is_rejected(

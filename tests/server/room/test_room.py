@@ -272,7 +272,7 @@ def test_playback_stops_at_the_server_event_quota() -> None:
     harness.request(Play(10))
     harness.play_until(lambda: not harness.room.playback.on)
     assert harness.sent("playing")[-1]["why"] == "limit"
-    assert "as many events as it can" in harness.sent("notice")[-1]["message"]
+    assert "the server has reached its event limit" in harness.sent("notice")[-1]["message"]
     error = harness.do_rejected({"crash": "node1"})
     assert isinstance(error, RequestError)
     assert error.code is ErrorCode.LIMIT
@@ -281,7 +281,7 @@ def test_playback_stops_at_the_server_event_quota() -> None:
 
 def test_command_is_rejected_at_the_server_event_quota() -> None:
     harness = sandbox(spare=0)
-    assert "as many events as it can" in str(harness.do_rejected({"crash": "node1"}))
+    assert "the server has reached its event limit" in str(harness.do_rejected({"crash": "node1"}))
 
 
 def test_empty_room_stops_playing() -> None:

@@ -185,14 +185,16 @@ def test_long_replay_yields_to_other_tasks_and_is_limited() -> None:
     for limits in (Limits(variant_seconds=0.05), Limits(variant_events=100)):
         made, _ = variants(limits, tick=SLICE_SECONDS * 1.1)
         for _ in range(2):  # The first failure leaves no replay in progress.
-            with pytest.raises(RequestError, match="too long to be carried out") as rejected:
+            with pytest.raises(
+                RequestError, match="too many to replay with other options"
+            ) as rejected:
                 request_variant(made, branch, "careful")
             assert rejected.value.code is ErrorCode.LIMIT
     made, _ = variants(Limits(concurrent_variants=0))
     with pytest.raises(RequestError) as rejected:
         request_variant(made, branch, "careful")
     assert rejected.value.code is ErrorCode.BUSY
-    with pytest.raises(OptionError, match="there are no rules"):
+    with pytest.raises(OptionError, match="there is no preset named"):
         request_variant(made, branch, "strict")
 
 
@@ -214,7 +216,10 @@ def test_viewer_can_request_a_variant_without_a_broadcast(
     assert original["events"][first["seq"] - 1]["data"]["command"] == first["command"]
     assert first["command"] == {"heartbeat": "node1"}
     assert "node1" in first["reason"]
-    assert first["error"]["said"]["en"] == "node1 is follower and has no heartbeat timer."
+    assert (
+        first["error"]["said"]["en"]
+        == "node1 has no heartbeat timer in its current state (follower)."
+    )
     plain = presenter.request_ok("variant", {"branch": "main", "rules": "paper"})
     assert plain["events"] == events
     assert [name for name, _ in presenter.messages if name != "class"] == viewer.messages == []
@@ -223,10 +228,10 @@ def test_viewer_can_request_a_variant_without_a_broadcast(
 @pytest.mark.parametrize(
     ("request_", "where", "message"),
     [
-        ({"branch": "main"}, "variant.rules", "is missing"),
-        ({"branch": "main", "rules": "papers"}, "rules", "there are no rules 'papers'"),
+        ({"branch": "main"}, "variant.rules", "this field is required"),
+        ({"branch": "main", "rules": "papers"}, "rules", "there is no preset named 'papers'"),
         ({"branch": "b9", "rules": "paper"}, "branch", "there is no branch 'b9' in this room"),
-        ({"branch": "main", "rules": "protocol:zap"}, "protocol", "there is no protocol 'zap'"),
+        ({"branch": "main", "rules": "protocol:zap"}, "protocol", "unknown protocol 'zap'"),
         ({"branch": "main", "rules": "paper", "at": 3}, "variant", "unknown field 'at'"),
     ],
 )

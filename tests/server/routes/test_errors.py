@@ -21,99 +21,99 @@ from tests.server.process import DEADLINE, Server
 OPTIONS = list(Options().view())
 EXPECTED_MESSAGES = {
     "/lesson/partition?step=abc": (
-        "“step=abc” is not possible. Use the number of a step, from 1 on.",
-        "“step=abc”行不通。请用步骤的编号，从 1 起。",
+        "“step=abc” is not valid. Use a step number (1 or greater).",
+        "“step=abc”无效。请用步骤的编号，从 1 起。",
     ),
     "/lesson/partition?event=-1": (
-        "“event=-1” is not possible. Use the number of an event, from 0 on.",
-        "“event=-1”行不通。请用事件的编号，从 0 起。",
+        "“event=-1” is not valid. Use an event number (0 or greater).",
+        "“event=-1”无效。请用事件的编号，从 0 起。",
     ),
     "/room/zzz": (
-        "This session has ended. Open the lesson or the sandbox again for a new one.",
+        "This session has ended. Reopen the lesson or the sandbox to start a new one.",
         "这个会话已经结束。请重新打开课程或沙盒，开始新的会话。",
     ),
     "/sandbox?nodes=99": (
-        "“nodes=99” is not possible. Use a whole number from 3 to 9.",
-        "“nodes=99”行不通。请用 3 到 9 之间的整数。",
+        "“nodes=99” is not valid. Use an integer from 3 to 9.",
+        "“nodes=99”无效。请用 3 到 9 之间的整数。",
     ),
     "/sandbox?nodes=many": (
-        "“nodes=many” is not possible. Use a whole number from 3 to 9.",
-        "“nodes=many”行不通。请用 3 到 9 之间的整数。",
+        "“nodes=many” is not valid. Use an integer from 3 to 9.",
+        "“nodes=many”无效。请用 3 到 9 之间的整数。",
     ),
     "/sandbox?seed=x": (
-        "“seed=x” is not possible. Use a whole number from 0 on, of at most 15 digits.",
-        "“seed=x”行不通。请用不小于 0 的整数，最多 15 位。",
+        "“seed=x” is not valid. Use a non-negative integer with at most 15 digits.",
+        "“seed=x”无效。请用不小于 0 的整数，最多 15 位。",
     ),
     "/sandbox?protocol=raff": (
-        f"There is no protocol “raff”. Did you mean “raft”? Use one of {', '.join(PROTOCOLS)}.",
+        f"Unknown protocol “raff”. Did you mean “raft”? If not, use one of {', '.join(PROTOCOLS)}.",
         f"没有协议 “raff”。是不是“raft”？可用的有：{'、'.join(PROTOCOLS)}。",
     ),
     "/sandbox?options=zzz": (
-        f"There is no option “options”. Use one of {', '.join(OPTIONS)}.",
+        f"There is no option named “options”. Use one of {', '.join(OPTIONS)}.",
         f"没有名为“options”的选项。可用的有：{'、'.join(OPTIONS)}。",
     ),
     "/sandbox?prevote=1": (
-        f"There is no option “prevote”. Did you mean “pre_vote”? Use one of {', '.join(OPTIONS)}.",
+        f"There is no option named “prevote”. Did you mean “pre_vote”? If not, use one of {', '.join(OPTIONS)}.",
         f"没有名为“prevote”的选项。是不是“pre_vote”？可用的有：{'、'.join(OPTIONS)}。",
     ),
     "/sandbox?bugs=zzz": (
-        f"There is no bug “zzz”. Use one of {', '.join(BUGS)}.",
-        f"没有名为“zzz”的错误。可用的有：{'、'.join(BUGS)}。",
+        f"There is no bug named “zzz”. Use one of {', '.join(BUGS)}.",
+        f"没有名为“zzz”的缺陷。可用的有：{'、'.join(BUGS)}。",
     ),
     "/sandbox?bugs=vote-twise": (
-        f"There is no bug “vote-twise”. Did you mean “vote-twice”? Use one of {', '.join(BUGS)}.",
-        f"没有名为“vote-twise”的错误。是不是“vote-twice”？可用的有：{'、'.join(BUGS)}。",
+        f"There is no bug named “vote-twise”. Did you mean “vote-twice”? If not, use one of {', '.join(BUGS)}.",
+        f"没有名为“vote-twise”的缺陷。是不是“vote-twice”？可用的有：{'、'.join(BUGS)}。",
     ),
     "/sandbox?pre_vote=perhaps": (
-        "“pre_vote=perhaps” is not possible. Use 1 (on, true) or 0 (off, false).",
-        "“pre_vote=perhaps”行不通。请用 1（开，true）或 0（关，false）。",
+        "“pre_vote=perhaps” is not valid. Use 1 (on, true) or 0 (off, false).",
+        "“pre_vote=perhaps”无效。请用 1（开，true）或 0（关，false）。",
     ),
     "/sandbox?read_mode=yes": (
-        "“read_mode=yes” is not possible. Use one of these: linearizable, lease, local.",
-        "“read_mode=yes”行不通。请用以下之一：linearizable、lease、local。",
+        "“read_mode=yes” is not valid. Use one of these: linearizable, lease, local.",
+        "“read_mode=yes”无效。请用以下之一：linearizable、lease、local。",
     ),
     "/sandbox?read_mode=lease": (
-        "A lease needs check_quorum. "
-        "Turn check_quorum and leader_stickiness on, or choose another read_mode.",
+        "Leases require check_quorum. "
+        "Enable check_quorum and leader_stickiness, or choose another read_mode.",
         "租约需要 check_quorum。请打开 check_quorum 和 leader_stickiness，或选用别的 read_mode。",
     ),
     "/sandbox?max_inflight=0": (
-        "“max_inflight=0” is not possible. Use a whole number from 1 to 1,000, or leave it out.",
-        "“max_inflight=0”行不通。请用 1 到 1,000 之间的整数，或省略它。",
+        "“max_inflight=0” is not valid. Use an integer from 1 to 1,000, or omit it.",
+        "“max_inflight=0”无效。请用 1 到 1,000 之间的整数，或省略它。",
     ),
     "/sandbox?heartbeat=0": (
-        "“heartbeat=0” is not possible. Use milliseconds from 1 to 60,000.",
-        "“heartbeat=0”行不通。请用 1 到 60,000 毫秒。",
+        "“heartbeat=0” is not valid. Use a value from 1 to 60,000 ms.",
+        "“heartbeat=0”无效。请用 1 到 60,000 毫秒。",
     ),
     "/sandbox?latency=20-10": (
-        "“latency=20-10” is not possible. "
-        "Use the least and the most, such as 150-300, in milliseconds from 0 to 60,000.",
-        "“latency=20-10”行不通。请写出最小值和最大值，例如 150-300，单位为毫秒，从 0 到 60,000。",
+        "“latency=20-10” is not valid. "
+        "Use a range such as 150-300, with values from 0 to 60,000 ms.",
+        "“latency=20-10”无效。请写出最小值和最大值，例如 150-300，单位为毫秒，从 0 到 60,000。",
     ),
     "/sandbox?latency=fast": (
-        "“latency=fast” is not possible. Use a whole number of milliseconds, or two such as 150-300.",
-        "“latency=fast”行不通。请用整数毫秒，或形如 150-300 的两个数。",
+        "“latency=fast” is not valid. Use a whole number of milliseconds, or a range such as 150-300.",
+        "“latency=fast”无效。请用整数毫秒，或形如 150-300 的范围。",
     ),
     "/embed?lesson=partition&theme=blue": (
-        "“theme=blue” is not possible. Use one of these: auto, light, dark.",
-        "“theme=blue”行不通。请用以下之一：auto、light、dark。",
+        "“theme=blue” is not valid. Use one of these: auto, light, dark.",
+        "“theme=blue”无效。请用以下之一：auto、light、dark。",
     ),
     "/embed?lesson=partition&autoplay=x": (
-        "“autoplay=x” is not possible. Use 1 (on, true) or 0 (off, false).",
-        "“autoplay=x”行不通。请用 1（开，true）或 0（关，false）。",
+        "“autoplay=x” is not valid. Use 1 (on, true) or 0 (off, false).",
+        "“autoplay=x”无效。请用 1（开，true）或 0（关，false）。",
     ),
-    "/embed": ("No lesson is named. These lessons are here:", "没有指明是哪一课。这里有这些课程："),
+    "/embed": ("No lesson was specified. Available lessons:", "没有指明是哪一课。可用的课程："),
     "/embed?lesson=nope": (
-        "There is no lesson “nope”. These lessons are here:",
-        "没有课程“nope”。这里有这些课程：",
+        "There is no lesson named “nope”. Available lessons:",
+        "没有课程“nope”。可用的课程：",
     ),
     "/lesson/nope": (
-        "There is no lesson “nope”. These lessons are here:",
-        "没有课程“nope”。这里有这些课程：",
+        "There is no lesson named “nope”. Available lessons:",
+        "没有课程“nope”。可用的课程：",
     ),
     "/nowhere": (
-        "There is no page at /nowhere. Start from the first page",
-        "/nowhere 处没有页面。从首页开始",
+        "There is no page at /nowhere. Go to the home page",
+        "/nowhere 处没有页面。请返回首页",
     ),
 }
 
@@ -142,7 +142,7 @@ def test_error_page_is_translated(server: Server, path: str, language: str, spac
     ("path", "first", "count"),
     [
         ("/lesson/nope", '<a href="/lesson/what-is-consensus">What is consensus?</a>', len(ORDER)),
-        ("/lesson/electio", '<a href="/lesson/election">Electing a leader</a>', 1),
+        ("/lesson/electio", '<a href="/lesson/election">Leader election</a>', 1),
         (
             "/embed",
             '<a href="/embed?lesson=what-is-consensus&lang=en">What is consensus?</a>',
@@ -155,7 +155,7 @@ def test_error_page_is_translated(server: Server, path: str, language: str, spac
         ),
         (
             "/embed?lesson=electio",
-            '<a href="/embed?lesson=election&lang=en">Electing a leader</a>',
+            '<a href="/embed?lesson=election&lang=en">Leader election</a>',
             1,
         ),
     ],
@@ -173,6 +173,6 @@ def test_internal_error_page_is_translated() -> None:
     app.add_url_rule("/broken", view_func=lambda: str(1 // 0))
     answer = app.test_client().get("/broken?lang=zh", headers={"Accept": "text/html"})
     assert answer.status_code == 500
-    assert "服务器出了错，并已记录下来。" in answer.text
+    assert "服务器发生内部错误，已记入日志。" in answer.text
     assert "请再试一次，或重新打开页面。" in answer.text
-    assert "try again" not in answer.text
+    assert "try again" not in answer.text.lower()

@@ -138,7 +138,7 @@ def test_metrics_and_logs_contain_no_user_data(
         assert [line for line in lines if secret in line and watched.url not in line] == []
     assert room["room"] not in text
     logged = [json.loads(line) for line in lines]
-    assert {"refused do: node", "refused do: watching"} <= {
+    assert {"rejected do: node", "rejected do: watching"} <= {
         line["message"] for line in logged if line.get("room") == room["room"]
     }
     assert len(lines) > 8

@@ -23,20 +23,20 @@ BAD: list[tuple[str, Any, str, str, str]] = [
     ("do", {"command": {"timeout": 7}}, "command", "7", "node"),
     ("do", {"command": {"timeout": None}}, "command", "missing", "node"),
     ("do", {"command": {"cut": ["node1"]}}, "command", "node1", "2"),
-    ("do", {"command": {"advance": "long"}}, "command", "'long'", "number"),
-    ("do", {"command": {"advance": -1}}, "command", "-1", "number"),
+    ("do", {"command": {"advance": "long"}}, "command", "'long'", "a duration from"),
+    ("do", {"command": {"advance": -1}}, "command", "-1", "a duration from"),
     ("do", {"command": {"advance": 3_000_000}}, "limit", "3,000,000", "at most"),
     ("do", {"command": {"write": {"key": "k", "value": "x" * 5_000}}}, "limit", "5,000", "at most"),
     ("do", {"command": {"write": {"key": "<script>" * 40, "value": 1}}}, "command", "320 characters", "1 to 200"),
     ("do", {"command": {"option": {"no_such": True}}}, "command", "no_such", "use one of"),
     ("do", {"command": {"crash": "node1", "restart": "node1"}}, "bad_request", "crash", "one command"),
     ("do", {"command": "crash"}, "bad_request", "'crash'", "one command"),
-    ("do", {}, "bad_request", "missing", "one command"),
-    ("do", None, "bad_request", "missing", "one command"),
-    ("do", "crash", "bad_request", "a text", "one object"),
+    ("do", {}, "bad_request", "required", "one command"),
+    ("do", None, "bad_request", "required", "one command"),
+    ("do", "crash", "bad_request", "a string", "one object"),
     ("do", [[[[]]]], "bad_request", "a list", "one object"),
     ("do", {"command": {"crash": "node1"}, "at": {"branch": "zz", "seq": 1}}, "bad_request", "zz", "main"),
-    ("do", {"command": {"crash": "node1"}, "at": {"branch": "main", "seq": 999}}, "bad_request", "999", "last event"),
+    ("do", {"command": {"crash": "node1"}, "at": {"branch": "main", "seq": 999}}, "bad_request", "999", "latest event"),
     ("play", {"rate": 1000}, "bad_request", "1000", "0.01 to 10"),
     ("branch", {"id": "<b>"}, "bad_request", "<b>", "main"),
     ("resync", {"branch": "main", "have": "all"}, "bad_request", "'all'", "number"),
@@ -47,9 +47,9 @@ BAD: list[tuple[str, Any, str, str, str]] = [
     ("open", {"protocol": 1, "sandbox": {"nodes": 3.5}}, "bad_request", "3.5", "3 to 9"),
     ("open", {"protocol": 1, "sandbox": {"noodles": 3}}, "bad_request", "noodles", "nodes"),
     ("open", {"protocol": 1, "sandbox": {"options": {"x": 1}}}, "command", "'x'", "use one of"),
-    ("open", {"protocol": 1, "sandbox": {"timing": {"heartbeat": -5}}}, "command", "-5", "milliseconds"),
+    ("open", {"protocol": 1, "sandbox": {"timing": {"heartbeat": -5}}}, "command", "-5", "1 to 60,000 ms"),
     ("open", {"protocol": 1, "lesson": "electoin"}, "lesson", "'electoin'", "did you mean 'election'"),
-    ("open", {"protocol": 1, "room": "nosuchroom"}, "gone", "ended", "again"),
+    ("open", {"protocol": 1, "room": "nosuchroom"}, "gone", "ended", "reopen"),
     ("open", {"protocol": 99, "lesson": "election"}, "bad_request", "99", "reload"),
     ("zork", {}, "bad_request", "'zork'", "use one of open"),
 ]  # fmt: skip
@@ -69,7 +69,7 @@ def test_bad_input_is_rejected_and_logged_once(
     assert right in whole
     assert len(whole) < 600
     assert "Traceback" not in whole
-    logged = server.wait_for_line(rf"refused ({name}|an unknown message): ", after=before)
+    logged = server.wait_for_line(rf"rejected ({name}|an unknown message): ", after=before)
     lines = server.lines()[before:]
     assert len(lines) == 1, lines
     assert len(logged.string) < 400
@@ -104,7 +104,7 @@ def test_oversized_message_is_rejected_without_disconnecting(
     assert error["code"] == "limit"
     assert "bytes" in error["message"]
     assert error["remedy"] == "send at most 524,288 bytes"
-    server.wait_for_line("refused a message", after=before)
+    server.wait_for_line("rejected a message", after=before)
     client.request_ok("do", {"command": {"crash": "node1"}})
     assert client.connected
 
@@ -130,12 +130,12 @@ def test_oversized_polling_request_is_rejected(join: Join, server: Server) -> No
     answer = requests.post(address, data=b"4" * 10_000_000, timeout=DEADLINE)
     assert answer.status_code == 413
     assert answer.json()["error"] == {
-        "message": "a request of 10,000,000 bytes is too long",
+        "message": "the request is too large (10,000,000 bytes)",
         "where": None,
         "remedy": "send at most 524,288 bytes",
         "code": "limit",
     }
-    server.wait_for_line("refused a request body", after=before)
+    server.wait_for_line("rejected a request body", after=before)
     client.request_ok("do", {"command": {"crash": "node1"}})
 
 
@@ -167,7 +167,7 @@ def test_message_flood_is_logged_once(join: Join, server: Server) -> None:
     before = len(server.lines())
     codes = flood(client)
     assert codes.count("limit") > 1
-    assert sum("they come too fast" in text for text in server.lines()[before:]) == 1
+    assert sum("rate limit exceeded" in text for text in server.lines()[before:]) == 1
 
 
 def test_extremely_long_message_closes_the_connection(server: Server) -> None:
@@ -178,7 +178,7 @@ def test_extremely_long_message_closes_the_connection(server: Server) -> None:
     with pytest.raises(OSError):
         for _ in range(200):
             raw.send(piece, opcode=websocket.ABNF.OPCODE_CONT, fin=0)
-    server.wait_for_line("closed its connection", after=before)
+    server.wait_for_line("closed a connection after", after=before)
     raw.close()
 
 
@@ -214,7 +214,7 @@ def test_malformed_packet_closes_only_its_connection_and_is_logged_once(
     raw = RawSocket(server)
     raw.send(data)
     texts, _ = raw.read_until_closed()
-    server.wait_for_line("closed its connection", after=before)
+    server.wait_for_line("closed a connection after", after=before)
     assert len(server.lines()) == before + 1, server.lines()[before:]
     assert not any("Traceback" in text for text in texts)
     other.request_ok("do", {"command": {"crash": "node1"}})
@@ -236,7 +236,7 @@ def test_invalid_websocket_frame_closes_the_connection(
     raw.send(data, opcode=opcode)
     _, closed = raw.read_until_closed()
     assert code is None or closed == code
-    server.wait_for_line("closed its connection", after=before)
+    server.wait_for_line("closed a connection after", after=before)
     assert len(server.lines()) == before + 1
 
 
@@ -255,7 +255,7 @@ def test_messages_are_rate_limited(join: Join, server: Server) -> None:
     codes = flood(client)
     assert "limit" in codes
     assert codes[0] is None
-    server.wait_for_line("they come too fast", after=before)
+    server.wait_for_line("rate limit exceeded", after=before)
 
 
 def test_client_that_does_not_read_does_not_block_others(join: Join, server: Server) -> None:

@@ -164,7 +164,10 @@ def test_students_can_run_only_allowed_commands(
     assert student.open(room=room["room"])["class"]["acts"] == ["cut"]
     done = student.request_ok("do", {"command": {"cut": ["node1", "node2"]}})
     teacher.wait_for(lambda: teacher.received("frame")[-1]["last"] >= done["last"], "the cut")
-    assert "do other things" in student.error("do", {"command": {"crash": "node1"}})["message"]
+    assert (
+        "has not enabled this action"
+        in student.error("do", {"command": {"crash": "node1"}})["message"]
+    )
     teacher.request_ok("allow", {"acts": []})
     assert student.error("do", {"command": {"cut": ["node1", "node3"]}})["code"] == "forbidden"
 

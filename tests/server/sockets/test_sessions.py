@@ -199,7 +199,7 @@ def test_room_is_gone_after_a_restart_without_storage(
         error = client.error("open", {"protocol": 1, "room": room["room"], "token": room["token"]})
         assert error["code"] == "gone"
         assert "ended" in error["message"]
-        assert "again" in error["remedy"]
+        assert "reopen" in error["remedy"]
         assert client.error("do", {"command": {"timeout": "node1"}})["code"] == "bad_request"
         client.open(lesson="election")
     finally:

@@ -303,7 +303,7 @@ def test_another_process_takes_over_when_the_owner_is_killed(
         page.client.wait_for(lambda page=page: not page.client.connected, "the change")
         page.enter(there)
     assert teacher.response["playing"]["rate"] == 1
-    assert there.wait_for_line(rf"has the room now.*\(room {room['room']}\)")
+    assert there.wait_for_line(rf"took over the room.*\(room {room['room']}\)")
     acknowledged.append(teacher.client.request_ok("do", WRITE))
     student.wait_for_frames(3)
     teacher.client.request_ok("pause")

@@ -194,7 +194,7 @@ def test_oldest_rooms_are_deleted_at_the_disk_limit(tmp_path: Path, served: Less
 
 
 def test_database_cannot_be_opened_twice(stored: StoredRooms) -> None:
-    with pytest.raises(Error, match="cannot be kept in this file") as rejected:
+    with pytest.raises(Error, match="cannot store rooms in this file") as rejected:
         Database(stored.disk.database.path, MEGABYTES)
     assert "RAFTVIZ_DATA" in str(rejected.value)
 
@@ -217,7 +217,7 @@ def test_older_database_is_migrated(tmp_path: Path) -> None:
     later = Database(path, MEGABYTES, steps, newest=2)
     assert later.read("SELECT * FROM a") == [(1, 2)]
     later.close()
-    with pytest.raises(Error, match="a later version, in format 2"):
+    with pytest.raises(Error, match="a newer version of raftviz in format 2"):
         Database(path, MEGABYTES, steps, newest=1)
     broken = {**steps, 3: "ALTER TABLE a ADD d; ALTER TABLE nothing ADD e;"}
     with pytest.raises(Error):
