@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from raftviz.checks.common.base import Expectation, Property, Violation
+from raftviz.checks.common.base import Expectation, Property, Violation, property_label
 from raftviz.checks.common.suite import CheckSuite
 from raftviz.checks.linearizability import LINEARIZABILITY, Verdict, check_linearizability
 from raftviz.checks.linearizability.client_history import ClientHistory, Operation
@@ -49,5 +49,6 @@ __all__ = [
     "check_linearizability",
     "eventually",
     "judge",
+    "property_label",
     "uncounted_majority",
 ]

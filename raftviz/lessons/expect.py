@@ -6,6 +6,7 @@ are ignored.
 
 from __future__ import annotations
 
+import functools
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -121,8 +122,31 @@ def property_names(protocol: Description = PROTOCOLS[DEFAULT_PROTOCOL]) -> list[
 
 
 def normalize_property(name: str) -> str:
-    """Normalize a property name so that `ElectionSafety` and `Election Safety` compare equal."""
-    return "".join(name.split()).lower()
+    """Normalize a property's name or English label so that both compare equal.
+
+    Case and spaces are ignored, so `ElectionSafety` matches `Election Safety`.
+    """
+    return _fold(_resolve_property(name))
+
+
+def _fold(text: str) -> str:
+    return "".join(text.split()).lower()
+
+
+def _resolve_property(written: str) -> str:
+    """Return the name of the property that `written` refers to, or `written` if there is none."""
+    return _names_by_spelling().get(_fold(written), written)
+
+
+@functools.cache
+def _names_by_spelling() -> Mapping[str, str]:
+    """Map the folded name and the folded English label of each property to its name."""
+    return {
+        _fold(spelling): name
+        for protocol in PROTOCOLS.values()
+        for name in property_names(protocol)
+        for spelling in (name, checks.property_label(name))
+    }
 
 
 def _compare_node(node: str, expected: Fields, actual: StepState) -> list[Difference]:
@@ -298,6 +322,8 @@ def _compare_events(
     found = []
     for i, wanted in enumerate(expected if isinstance(expected, list) else [expected]):
         named = to_wire_names(wanted)
+        if isinstance(named.get("property"), str):
+            named["property"] = _resolve_property(named["property"])
         if not any(matches_partially(named, {**event["data"], **event}) for event in events):
             path: Path = ("event", i) if several else ("event",)
             same_kind = (
@@ -338,9 +364,7 @@ def _compare_reply(expected: Fields, events: Sequence[Mapping[str, Any]]) -> lis
 
 
 def _compare_violations(expected: Sequence[str], violated: Sequence[str]) -> list[Difference]:
-    if sorted(map(normalize_property, set(expected))) == sorted(
-        map(normalize_property, set(violated))
-    ):
+    if set(map(normalize_property, expected)) == set(map(normalize_property, violated)):
         return []
     return [
         Difference(
@@ -360,7 +384,7 @@ def _compare_linearizable(
 
 
 def _format_names(names: Sequence[str]) -> str:
-    return ", ".join(dict.fromkeys(names)) or "none"
+    return ", ".join(dict.fromkeys(map(checks.property_label, names))) or "none"
 
 
 def _format_field(field: str, value: Any, like: Any = None) -> str:

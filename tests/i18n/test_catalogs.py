@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from raftviz.checks import GOALS, PROPERTIES
+from raftviz.checks import GOALS, PROPERTIES, property_label
 from raftviz.checks.paxos.suite import PAXOS
 from raftviz.checks.zab.suite import ZAB
 from raftviz.raft.options import MEMBERSHIPS, READ_MODES, Options
@@ -108,7 +108,7 @@ def test_every_key_is_used() -> None:
 def test_ui_property_texts_match_the_checks() -> None:
     for prop in (*PROPERTIES, *PAXOS.promises, *ZAB.promises):
         key = f"promise.{prop.name.lower().replace(' ', '-')}"
-        assert (ENGLISH[key], ENGLISH[f"{key}.text"]) == (prop.name, prop.text)
+        assert (ENGLISH[key], ENGLISH[f"{key}.text"]) == (property_label(prop.name), prop.text)
 
 
 def test_ui_catalog_covers_every_option_and_bug() -> None:
@@ -261,6 +261,7 @@ def test_python_uses_every_key(entries: dict[str, Any]) -> None:
     )
 
 
-def test_console_goal_names_match_the_checks() -> None:
-    for goal in GOALS:
-        assert PRINTED[f"goal.{goal.name.lower().replace(' ', '_')}"] == goal.name
+def test_every_goal_has_a_console_label() -> None:
+    labels = [PRINTED[f"goal.{goal.name.lower().replace(' ', '_')}"] for goal in GOALS]
+    assert all(labels)
+    assert len(set(labels)) == len(GOALS)

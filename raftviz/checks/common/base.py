@@ -6,7 +6,15 @@ import builtins
 from dataclasses import dataclass, field
 from enum import Enum
 
-from raftviz.i18n.narration import Sentence, text
+from raftviz.i18n.catalogs import DEFAULT_LANGUAGE
+from raftviz.i18n.narration import Sentence, catalog, text
+
+
+def property_label(name: str, lang: str = DEFAULT_LANGUAGE) -> str:
+    """Return the label that users see for the property `name`, or `name` if it has no label."""
+    key = "promise." + name.lower().replace(" ", "_").replace("-", "_")
+    phrase = catalog(lang).get(key)
+    return phrase["text"] if phrase else name
 
 
 class Expectation(Enum):
@@ -24,6 +32,7 @@ class Expectation(Enum):
 class Property:
     """A correctness property of a protocol.
 
+    `name` is the stable identifier used in events and lesson files; users see its `property_label`.
     `text` states the property in one sentence, and `source` cites where it is defined.
     """
 
