@@ -169,7 +169,7 @@ def test_operation_reports_value_found_and_value_left(
 
 def test_reply_without_request_is_rejected() -> None:
     events = parse_script("c1 set 1; c1 ok 1").events
-    with pytest.raises(ValueError, match="c1 is answered request 1, which it never sent"):
+    with pytest.raises(ValueError, match="c1 received a reply to request 1, which it never sent"):
         ClientHistory.of([events[0], events[2]])
 
 

@@ -181,7 +181,7 @@ def violation_message(run: Simulation, **how: Any) -> str:
     return verdict.message
 
 
-STALE = "client c3 read x = 1 after c1's write of 2 had been answered"
+STALE = "client c3 read x = 1 after c1's write of 2 had completed"
 
 
 def test_local_read_on_deposed_leader_is_stale() -> None:
@@ -203,7 +203,7 @@ def test_stale_local_read_bug_is_detected() -> None:
 )
 def test_write_executed_twice_is_detected(options: dict[str, Any]) -> None:
     message = (
-        "client c3 read x = 1 after c2's write of 2 had been answered; c1's write of 1 had been "
+        "client c3 read x = 1 after c2's write of 2 had completed; c1's write of 1 had been "
         "sent twice"
     )
     assert violation_message(cluster_with_leader(*REPEATED, options=options)) == message
@@ -233,7 +233,7 @@ def test_given_entries_count_as_earlier_writes() -> None:
     ):
         run.do(command)
     assert [op.result for op in ClientHistory.of(run.events).operations] == [None, 1, 3, 3, 3]
-    message = "client c1 read x = null, which nobody had deleted"
+    message = "client c1 read x = null, but no client had deleted the key"
     assert violation_message(run) == message
     verdict: Verdict = check_linearizability(run.events, local_reads=False)
     assert verdict.ok and verdict.judged == 4

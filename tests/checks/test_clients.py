@@ -40,7 +40,8 @@ def test_executing_duplicate_is_violation() -> None:
         run.apply("node1", 2, 1, client="c", serial=1), ONCE, executed, executed + 1
     )
     assert broken.message == (
-        "node1 executed command 1 of c at index 2, which was executed at index 1 already"
+        "node1 executed c's command 1 at index 2, but that command had already been executed "
+        "at index 1"
     )
 
 
@@ -104,7 +105,7 @@ def test_reply_differing_from_first_is_violation(
         run.client_reply("node2", "c", 1, value, outcome, why), ONCE, first, first + 1
     )
     assert broken.message == (
-        f"node2 answered command 1 of c with {outcome} {value}, which had been answered with ok True"
+        f"node2 replied to c's command 1 with {outcome} {value}, but the earlier reply was ok True"
     )
 
 
@@ -146,8 +147,8 @@ def test_read_missing_committed_entry_is_violation(why: str) -> None:
         run.client_reply("node3", "c", 1, "v", why=why, index=1), STALE, second, run.seq
     )
     assert broken.message == (
-        "node3 answered a read of c from the entries up to index 1, "
-        "though those up to 2 were taken for committed when it asked"
+        "node3 served c's read from its state at index 1, but entries through index 2 were "
+        "already marked committed when the read began"
     )
 
 
@@ -215,7 +216,7 @@ def test_overlapping_leases_are_violation() -> None:
     broken = run.emit("lease_changed", "node2", {"held": True, "why": "acknowledged"})
     assert (
         assert_one_violation(broken, LEASE, 2, 3).message
-        == "node2 won a lease while node1 holds one"
+        == "node2 acquired a lease while node1 held one"
     )
 
 
@@ -261,7 +262,7 @@ def test_using_lease_that_outlasted_pause_is_violation() -> None:
     won = 6
     broken = run.client_reply("node1", "c", 1, "v", why="lease", index=0)
     assert assert_one_violation(broken, LEASE, won, run.seq).message == (
-        "node1 answered a read by its lease while node2 holds one"
+        "node1 served a read under its lease while node2 also held a lease"
     )
     holds(run, "node2", held=False)
     assert len(holds(run, "node3")) == 1

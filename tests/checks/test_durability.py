@@ -55,7 +55,7 @@ def test_sending_unpersisted_term_is_violation(message: Message) -> None:
     run.term("node1", 2)
     broken = assert_one_violation(run.sent("node1", "node2", message), PERSISTED, 3, 5)
     kind = f"{message.TYPE} reply" if message.REPLY else message.TYPE
-    assert broken.message == f"node1 sent {kind} to node2 in term 2, but its disk says term 1"
+    assert broken.message == f"node1 sent {kind} to node2 in term 2, but the term on its disk is 1"
     assert broken.node == "node1"
 
 
@@ -94,7 +94,7 @@ def test_sending_unpersisted_vote_is_violation(held: str | None) -> None:
         run.sent("node2", "node1", RequestVoteReply(1, True)), PERSISTED, 4, 5
     )
     assert broken.message == (
-        "node2 sent RequestVote reply to node1 with a vote of term 1 that is not on its disk"
+        "node2 sent RequestVote reply to node1 without having persisted its vote for term 1"
     )
 
 
@@ -136,8 +136,8 @@ def test_acknowledging_unpersisted_entries_is_violation() -> None:
         run.sent("node2", "node1", stored(2)), PERSISTED, run.seq - 3, run.seq
     )
     assert broken.message == (
-        "node2 sent AppendEntries reply to node1 for the log up to index 2, "
-        "but the one on its disk ends at index 1"
+        "node2 sent AppendEntries reply to node1 for entries through index 2, but the log on "
+        "its disk ends at index 1"
     )
 
 
@@ -153,7 +153,7 @@ def test_acknowledging_log_that_differs_from_disk_is_violation() -> None:
     broken = assert_one_violation(
         run.sent("node2", "node1", stored(2, 2)), PERSISTED, run.seq - 4, run.seq
     )
-    assert broken.message.endswith("but the one on its disk is another up to there")
+    assert broken.message.endswith("but the log on its disk does not match them")
     run.persist("node2")
     run.crash("node2")
     assert run.sent("node2", "node1", stored(2, 2)) == []
@@ -183,7 +183,7 @@ def test_acknowledging_unpersisted_snapshot_is_violation() -> None:
     broken = run.sent("node2", "node1", InstallSnapshotReply(1, 1, 1))
     assert [violation.property for violation in broken] == [PERSISTED]
     assert broken[0].message.endswith(
-        "for the log up to index 1, but the one on its disk ends at index 0"
+        "for entries through index 1, but the log on its disk ends at index 0"
     )
 
 
@@ -271,7 +271,7 @@ def test_commit_without_majority_is_violation() -> None:
     run = leader_of(3)
     broken = assert_one_violation(run.commit_by_majority("node1", 2), QUORUM, ELECTED - 1, run.seq)
     assert broken.message == (
-        "node1 committed the entry at index 2, which 1 of node1, node2, node3 has on disk"
+        "node1 committed the entry at index 2, but only 1 of node1, node2, node3 has it on disk"
     )
 
 
@@ -324,7 +324,7 @@ def test_committing_older_term_entry_by_counting_is_violation() -> None:
     run.elect("node1", 2, ["node2"])
     broken = assert_one_violation(run.commit_by_majority("node1", 1), QUORUM, appended, run.seq)
     assert broken.message == (
-        "node1 leads term 2 and committed by counting the entry of term 1 at index 1"
+        "node1, the leader for term 2, committed index 1 by counting replicas of an entry from term 1"
     )
 
 
@@ -397,8 +397,8 @@ def test_match_index_beyond_follower_disk_is_violation() -> None:
         run.index("node1", "matchIndex", 2, peer="node2"), BELIEF, on_disk, run.seq
     )
     assert broken.message == (
-        "node1 took the log of node2 to agree with its own up to index 2, "
-        "but the one on the disk of node2 does not"
+        "node1 believed that node2's log matched its own through index 2, but the log on "
+        "node2's disk does not"
     )
     assert run.index("node1", "matchIndex", 2, peer="node2") == []
 

@@ -81,7 +81,7 @@ TANGLED = (
 ILLEGAL = {
     "a stale read": (
         "c1 set 1; c1 ok 1; c1 set 2; c1 ok 2; c2 read; c2 ok 1",
-        "client c2 read x = 1 after c1's write of 2 had been answered",
+        "client c2 read x = 1 after c1's write of 2 had completed",
         (5, 7),
     ),
     "a stale read by the client that had read": (
@@ -91,12 +91,12 @@ ILLEGAL = {
     ),
     "a value that nobody wrote": (
         "c1 set 1; c1 ok 1; c2 read; c2 ok 7",
-        "client c2 read x = 7, which nobody had written",
+        "client c2 read x = 7, which no client had written",
         (4, 5),
     ),
     "a value from the future": (
         "c2 read; c2 ok 7; c1 set 7; c1 ok 7",
-        "client c2 read x = 7 before c1's write of 7 was asked for",
+        "client c2 read x = 7 before c1's write of 7 was invoked",
         (3, 4),
     ),
     "a value whose write had failed": (
@@ -111,84 +111,82 @@ ILLEGAL = {
     ),
     "a lost update": (
         "c1 set 0; c1 ok 0; c1 cas 0 1; c2 cas 0 2; c1 ok 1; c2 ok 2",
-        "client c2's compare-and-set found x = 0, which c1's compare-and-set to 1 had found and "
-        "replaced",
+        "client c2's compare-and-set found x = 0, which c1's compare-and-set to 1 had already replaced",
         (6, 7),
     ),
     "a lost write": (
         "c1 set 1; c1 ok 1; c2 read; c2 ok null",
-        "client c2 read x = null after c1's write of 1 had been answered",
+        "client c2 read x = null after c1's write of 1 had completed",
         (3, 5),
     ),
     "a write executed again after its answer": (
         "client set 1; client ok 1; c2 set 2; c2 ok 2; client again; client ok 1; c2 read; c2 ok 1",
-        "client c2 read x = 1 after c2's write of 2 had been answered; the client's write of 1 had "
-        "been sent twice",
+        "client c2 read x = 1 after c2's write of 2 had completed; the client's write of 1 "
+        "had been sent twice",
         (5, 9),
     ),
     "a write executed twice, once before and once after it was answered": (
         "c1 set 1; c1 again @n2; c2 read; c2 ok 1; c2 set 2; c2 ok 2; c1 ok 1 @n2; c2 read; c2 ok 1",
-        "client c2 read x = 1 after c2's write of 2 had been answered; c1's write of 1 had been "
+        "client c2 read x = 1 after c2's write of 2 had completed; c1's write of 1 had been "
         "sent twice",
         (7, 10),
     ),
     "a delete executed twice, answered in two ways": (
         "c1 set 1; c1 ok 1; c1 delete; c1 ok 1; c1 again; c1 ok null",
-        "client c1's delete was answered in two ways: that 1 was there and, sent again, "
-        "that null was there",
+        "client c1's delete got two different replies: first “found 1”, then “found null” on a retry",
         (5, 7),
     ),
     "a compare-and-set executed twice, answered in two ways": (
         "c1 cas null 1; c1 ok 1; c1 again; c1 mismatch 1",
-        "client c1's compare-and-set to 1 was answered in two ways: yes and, sent again, "
-        "no, 1 was there",
+        "client c1's compare-and-set to 1 got two different replies: first “succeeded”, "
+        "then “failed, found 1” on a retry",
         (3, 5),
     ),
     "a compare-and-set executed twice that found itself": (
         "c1 cas null 1; c1 unknown; c1 again; c1 mismatch 1",
-        "client c1's compare-and-set found x = 1, the value that it was to write itself: it had "
+        "client c1's compare-and-set found x = 1, the very value it was trying to write: it had "
         "been sent twice",
         (2, 5),
     ),
     "a delete executed twice that found nothing the second time": (
         "c2 set 5; c2 ok 5; c1 delete; c1 unknown; c1 again; c1 again; c1 ok null",
-        "client c1's delete found x = null after c2's write of 5 had been answered; it had been "
+        "client c1's delete found x = null after c2's write of 5 had completed; it had been "
         "sent 3 times",
         (3, 8),
     ),
     "a mismatch where nothing was amiss": (
         "c1 set 1; c1 ok 1; c2 set 2; c2 ok 2; c1 cas 2 3; c1 mismatch 1",
-        "client c1's compare-and-set found x = 1 after c2's write of 2 had been answered",
+        "client c1's compare-and-set found x = 1 after c2's write of 2 had completed",
         (5, 7),
     ),
     "a mismatch with what was expected": (
         "c1 set 1; c1 ok 1; c2 cas 1 2; c2 mismatch 1",
-        "client c2's compare-and-set found x = 1, as it expected, and was refused",
+        "client c2's compare-and-set found x = 1, the expected value, but was rejected",
         (4, 5),
     ),
     "a delete that found what had been deleted": (
         "c1 set 1; c1 ok 1; c1 delete; c1 ok 1; c2 delete; c2 ok 1",
-        "client c2's delete found x = 1 after c1's delete had been answered",
+        "client c2's delete found x = 1 after c1's delete had completed",
         (5, 7),
     ),
     "true is not 1": (
         "c1 set true; c1 ok true; c2 read; c2 ok 1",
-        "client c2 read x = 1, which nobody had written",
+        "client c2 read x = 1, which no client had written",
         (4, 5),
     ),
     "1 is not 1.0": (
         "c1 set 1; c1 ok 1; c2 cas 1.0 2; c2 ok 2",
-        "client c2's compare-and-set found x = 1.0, which nobody had written",
+        "client c2's compare-and-set found x = 1.0, which no client had written",
         (4, 5),
     ),
     'neither is it "1"': (
         'c1 set 1; c1 ok 1; c2 read; c2 ok "1"',
-        'client c2 read x = "1", which nobody had written',
+        'client c2 read x = "1", which no client had written',
         (4, 5),
     ),
     "a local read that is stale": (
         "c1 set 1; c1 ok 1; c2 local; c2 ok null",
-        "client c2 read x = null after c1's write of 1 had been answered",
+        "client c2 read x = null after c1's write of 1 had completed",
         (3, 5),
     ),
     "a stale compare-and-set as witness": (
@@ -199,55 +197,53 @@ ILLEGAL = {
     "several operations together": (
         "c1 set 1; c2 set 2; c3 read; c4 read; c3 ok 1; c4 ok 2; c3 read; c4 read; c3 ok 2; c4 ok 1;"
         "c1 ok 1; c2 ok 2",
-        "client c4 read x = 1, which no order explains: the longest one found ends with x = 2 by "
-        "c2's write of 2",
+        "client c4 read x = 1, which no linearization explains: the longest valid order found "
+        "ends with x = 2 after c2's write of 2",
         (3, 11),
     ),
     "a value that only a later operation could have taken": (
         f"{TANGLED}; c1 ok 1; c2 ok 2; c1 set 1; c1 ok 1; c5 cas 1 5; c5 ok 5",
-        "client c4's compare-and-set found x = 1, which no order explains: the longest one found "
-        "ends with x = 2 by c2's write of 2",
+        "client c4's compare-and-set found x = 1, which no linearization explains: the longest "
+        "valid order found ends with x = 2 after c2's write of 2",
         (3, 11),
     ),
     "a value that was there twice and taken once before": (
         f"c5 set 1; c5 ok 1; c5 cas 1 5; c5 ok 5; {TANGLED}",
-        "client c4's compare-and-set found x = 1, which no order explains: the longest one found "
-        "ends with x = 2 by c2's write of 2",
+        "client c4's compare-and-set found x = 1, which no linearization explains: the longest "
+        "valid order found ends with x = 2 after c2's write of 2",
         (7, 15),
     ),
     "a value written twice, seen three times": (
         "c1 set 1; c1 ok 1; c2 set 1; c3 read; c3 ok 1; c4 set 2; c4 ok 2; c3 read; c3 ok 1;"
         "c4 set 3; c4 ok 3; c3 read; c3 ok 1",
-        "client c3 read x = 1, which no order explains: the longest one found ends with x = 3 by "
-        "c4's write of 3",
+        "client c3 read x = 1, which no linearization explains: the longest valid order found "
+        "ends with x = 3 after c4's write of 3",
         (12, 14),
     ),
     "a value that was to be kept, had it been there": (
         "c1 cas 7 7; c1 unknown; c2 read; c2 ok 7",
-        "client c2 read x = 7, which nobody had written",
+        "client c2 read x = 7, which no client had written",
         (4, 5),
     ),
     "a value whose write failed later": (
         "c2 read; c2 ok 1; c1 set 1; c1 failed",
-        "client c2 read x = 1, which nobody had written",
+        "client c2 read x = 1, which no client had written",
         (2, 3),
     ),
     "two deletes executed twice": (
         "c1 set 1; c1 ok 1; c1 delete; c1 ok 1; c2 delete; c2 ok null; c2 again; c2 ok 1;"
         "c1 again; c1 ok null",
-        "client c2's delete was answered in two ways: that null was there and, sent "
-        "again, that 1 was there",
+        "client c2's delete got two different replies: first “found null”, then “found 1” on a retry",
         (7, 9),
     ),
     "a stale read, then a delete executed twice": (
         "c1 set 1; c1 ok 1; c2 read; c2 ok null; c1 delete; c1 ok 1; c1 again; c1 ok null",
-        "client c2 read x = null after c1's write of 1 had been answered",
+        "client c2 read x = null after c1's write of 1 had completed",
         (3, 5),
     ),
     "a delete executed twice, then a stale read": (
         "c1 set 1; c1 ok 1; c1 delete; c1 ok 1; c1 again; c1 ok null; c2 read; c2 ok 1",
-        "client c1's delete was answered in two ways: that 1 was there and, sent again, "
-        "that null was there",
+        "client c1's delete got two different replies: first “found 1”, then “found null” on a retry",
         (5, 7),
     ),
 }
@@ -321,7 +317,7 @@ def test_search_limit_gives_undecided_but_other_keys_are_still_checked() -> None
     text = f"{many};{seen};{done};{replies};{again}"
     verdict = check_linearizability(history(text), most_places=500)
     assert (verdict.outcome, verdict.ok, verdict.violation) == ("undecided", False, None)
-    assert verdict.message.startswith("too long to decide: after 501 places an order is known for ")
+    assert verdict.message.startswith("the search gave up after 501 states, having ordered ")
     assert verdict.message.endswith(" of the 27 operations on x") and verdict.key == "x"
     assert respects_time(verdict.order) and is_explained(verdict.order)
     other_key = check_linearizability(history(f"{text};c0 y read; c0 ok 1"), most_places=500)
@@ -351,7 +347,7 @@ def test_unanswered_writes_do_not_hide_impossible_read() -> None:
     text = f"{writes};{swaps};{reads};r read"
     assert check_linearizability(history(f"{text}; r ok 1")).ok
     verdict = check_linearizability(history(f"{text}; r ok 8"), most_places=2_000)
-    assert verdict.message == "client r read x = 8, which nobody had written"
+    assert verdict.message == "client r read x = 8, which no client had written"
     assert verdict.places <= 2_002
     assert respects_time(verdict.order) and is_explained(verdict.order)
     never = history(f"{text}; r ok null")

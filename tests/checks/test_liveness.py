@@ -81,13 +81,13 @@ def test_partition_with_two_leaders_is_violation() -> None:
     run.do({"advance": 2_000})
     ((name, message),) = liveness_violations(run.view(), run)
     assert name == LEADER
-    assert message.count("leads term") == 2 and any(node in message for node in rest)
+    assert message.count("is the leader for term") == 2 and any(node in message for node in rest)
 
 
 def test_cluster_without_leader_is_violation() -> None:
     run = Simulation(nodes=3, seed=1)
     assert liveness_violations(run.view(), run) == [
-        (LEADER, "no server leads, and the highest term is 0")
+        (LEADER, "there is no leader, and the highest term is 0")
     ]
 
 
@@ -141,8 +141,8 @@ def test_lost_acknowledged_write_is_violation(options: dict[str, bool]) -> None:
     ((name, message),) = liveness_violations(view, run)
     assert name == STAY
     assert message == (
-        f"command 1 of healer was answered with ok, but its entry at index {write.index} "
-        f"is not in the committed log of {leader_of(view)}"
+        f"healer's command 1 was reported as successful, but its entry at index {write.index} "
+        f"is not in {leader_of(view)}'s committed log"
     )
 
 
@@ -203,8 +203,8 @@ def test_lagging_node_is_violation() -> None:
     ((name, message),) = liveness_violations(run.view(), run)
     assert name == ALIKE
     assert message == (
-        f"{slow} has applied the entries up to index {committed - 1}, "
-        f"{leader} committed those up to {committed}"
+        f"{slow} has applied entries only through index {committed - 1}, "
+        f"but {leader} has committed through index {committed}"
     )
 
 
@@ -216,5 +216,5 @@ def test_diverged_state_machines_are_violation() -> None:
     ((name, message),) = liveness_violations(view, run)
     assert name == ALIKE
     assert message == (
-        f"{node} and {leader_of(view)} have applied the same entries and hold different values"
+        f"{node} and {leader_of(view)} have applied the same entries but hold different values"
     )

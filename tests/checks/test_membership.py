@@ -45,14 +45,17 @@ def test_change_before_previous_one_commits_is_violation() -> None:
     first = run.seq - 1
     broken = assert_one_violation(run.configure("node1", 3, 1, FIVE[:5]), ONE, first, run.seq - 1)
     assert broken.message == (
-        "node1 began a change of members at index 3, but the one at index 2 is not committed yet"
+        "node1 started a membership change at index 3 before the one at index 2 was committed"
     )
 
 
 def test_adding_two_nodes_at_once_is_violation() -> None:
     run = leading()
     broken = assert_one_violation(run.configure("node1", 2, 1, FIVE), ONE, 1, run.seq - 1)
-    assert broken.message == "node1 began a change of members at index 2 of 2 servers at once"
+    assert (
+        broken.message
+        == "node1 started a membership change at index 2 that adds or removes 2 nodes in one step"
+    )
 
 
 def test_replacing_node_counts_as_two_changes() -> None:
@@ -73,7 +76,7 @@ def test_change_before_commit_in_current_term_is_violation() -> None:
         run.configure("node2", 2, 2, THREE[:2]), ONE, elected, run.seq - 1
     )
     assert broken.message == (
-        "node2 began a change of members at index 2 before it committed any entry of its term 2"
+        "node2 started a membership change at index 2 before committing an entry from its own term, 2"
     )
 
 
@@ -112,8 +115,12 @@ def in_joint() -> Stream:
 @pytest.mark.parametrize(
     ("members", "old", "wrong"),
     [
-        (["node1", "node4"], THREE, "while two configurations were joint already"),
-        (THREE, [], "to node1, node2, node3, while that to node1, node4 was under way"),
+        (["node1", "node4"], THREE, "at index 3 while already in joint consensus"),
+        (
+            THREE,
+            [],
+            "to node1, node2, node3 at index 3 while the change to node1, node4 was in progress",
+        ),
     ],
 )
 def test_leaving_joint_configuration_for_wrong_one_is_violation(
@@ -122,14 +129,14 @@ def test_leaving_joint_configuration_for_wrong_one_is_violation(
     run = in_joint()
     (broken,) = run.configure("node1", 3, 1, members, old)
     assert broken.property == ONE
-    assert broken.message == f"node1 began a change of members at index 3 {wrong}"
+    assert broken.message == f"node1 started a membership change {wrong}"
 
 
 def test_joint_configuration_with_wrong_old_members_is_violation() -> None:
     run = leading()
     (broken,) = run.configure("node1", 2, 1, ["node4"], THREE[:2])
     assert broken.message.endswith(
-        "with node1, node2 as the old members, who are node1, node2, node3"
+        "with node1, node2 as the old configuration, but the actual old configuration is node1, node2, node3"
     )
 
 
@@ -141,7 +148,7 @@ def test_joint_commit_needs_new_majority() -> None:
     (broken,) = run.commit_by_majority("node1", 2)
     assert broken.property == QUORUM
     assert broken.message == (
-        "node1 committed the entry at index 2, which 0 of node4, node5, node6 have on disk"
+        "node1 committed the entry at index 2, but only 0 of node4, node5, node6 have it on disk"
     )
 
 
@@ -154,7 +161,7 @@ def test_joint_commit_needs_old_majority() -> None:
         run.append(node, 1, 1)
         store(run, [node], 2, configuration=joint)
     (broken,) = run.commit_by_majority("node1", 2)
-    assert broken.message.endswith("which 1 of node1, node2, node3 has on disk")
+    assert broken.message.endswith("but only 1 of node1, node2, node3 has it on disk")
 
 
 def test_configuration_takes_effect_when_appended() -> None:
@@ -164,7 +171,7 @@ def test_configuration_takes_effect_when_appended() -> None:
     store(run, ["node2"], 2, configuration=configuration(FIVE[:4]))
     (broken,) = run.commit_by_majority("node1", 2)
     assert (
-        broken.message.endswith("which 2 of node1, node2, node3, node4 have on disk")
+        broken.message.endswith("but only 2 of node1, node2, node3, node4 have it on disk")
         and broken.property == QUORUM
     )
 
@@ -218,8 +225,8 @@ def test_using_outdated_configuration_is_violation() -> None:
         run.emit("configuration_changed", "node1", data), ONE, appended, run.seq
     )
     assert broken.message == (
-        "node1 took node1, node2, node3 for the members, "
-        "but the latest in its log are node1, node2, node3, node4"
+        "node1 used node1, node2, node3 as its configuration, but the latest configuration in "
+        "its log is node1, node2, node3, node4"
     )
 
 
@@ -268,7 +275,7 @@ def test_new_node_learns_members_from_snapshot() -> None:
     run.append("new", 2, 2)
     run.persist("new")
     (broken,) = run.commit_by_majority("new", 2)
-    assert broken.message.endswith("which 1 of node1, node2, node3, new has on disk")
+    assert broken.message.endswith("but only 1 of node1, node2, node3, new has it on disk")
 
 
 def test_new_node_cannot_commit_alone() -> None:
@@ -279,4 +286,4 @@ def test_new_node_cannot_commit_alone() -> None:
     run.persist("new")
     (broken,) = run.commit_by_majority("new", 1)
     assert broken.property == QUORUM
-    assert "0 of no members" in broken.message
+    assert "with an empty configuration and 0 replicas on disk" in broken.message

@@ -13,7 +13,7 @@ def test_term_decrease_is_violation() -> None:
     run = Stream()
     run.term("node1", 3)
     broken = assert_one_violation(run.term("node1", 2), "Terms never fall", 2, 3)
-    assert broken.message == "the term of node1 fell from 3 to 2"
+    assert broken.message == "node1's term decreased from 3 to 2"
     assert run.term("node1", 2) == []
 
 
@@ -66,7 +66,7 @@ def test_term_decrease_on_disk_is_violation() -> None:
     run.term("node1", 3)
     run.persist("node1")
     broken = assert_one_violation(run.persist("node1", term=2), "Terms never fall", 3, 4)
-    assert broken.message == "the term on the disk of node1 fell from 3 to 2"
+    assert broken.message == "the term on node1's disk decreased from 3 to 2"
 
 
 def test_wipe_may_reset_term_but_second_vote_is_violation() -> None:
@@ -136,7 +136,7 @@ def test_two_votes_in_one_term_are_violation() -> None:
     run = Stream()
     run.votes("node1", "node2", 1)
     broken = assert_one_violation(run.votes("node1", "node3", 1), "One vote a term", 2, 3)
-    assert broken.message == "node1 voted for node3 in term 1, having voted for node2 in it"
+    assert broken.message == "node1 voted for node3 in term 1 after already voting for node2"
 
 
 def test_two_votes_in_one_term_across_crash_are_violation() -> None:
@@ -201,7 +201,7 @@ def test_commit_index_beyond_log_is_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1)
     broken = assert_one_violation(run.commit("node1", 2), "commitIndex within the log", 2, 3)
-    assert broken.message == "node1 moved commitIndex to 2, but its log ends at index 1"
+    assert broken.message == "node1 advanced commitIndex to 2, but its log ends at index 1"
 
 
 def test_commit_index_decrease_is_violation() -> None:
@@ -286,7 +286,7 @@ def test_other_role_transitions_are_violations(before: list[str], role: str) -> 
     at = run.seq
     broken = assert_one_violation(run.role("node1", role, 1), "Role transitions", at, at + 1)
     was = before[-1] if before else "follower"
-    assert broken.message == f"node1 was {was} and became {role}"
+    assert broken.message == f"node1 changed directly from {was} to {role}"
 
 
 def test_crash_resets_leader_to_follower() -> None:
@@ -307,7 +307,7 @@ def test_removing_entry_committed_by_another_node_is_violation(overwritten: bool
     remove = run.append("node2", 1, 2) if overwritten else run.truncate("node2", 1, 1)
     broken = assert_one_violation(remove, "Committed entries stay", committed, committed + 3)
     assert broken.message == (
-        "node2 removed its entry at index 1, which node1 took for committed in term 1"
+        "node2 deleted its entry at index 1, which node1 marked committed in term 1"
     )
 
 

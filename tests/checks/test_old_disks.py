@@ -31,8 +31,11 @@ def test_stale_backup_causes_two_leaders_in_one_term() -> None:
     assert violations_after_restore(
         {"backup": "node2"}, {"isolate": "node3"}, {"timeout": "node1"}, SETTLE
     ) == [
-        ("One vote a term", "node2 voted for node3 in term 1, having voted for node1 in it"),
-        ("Election Safety", "node3 became leader of term 1, which node1 already led"),
+        ("One vote a term", "node2 voted for node3 in term 1 after already voting for node1"),
+        (
+            "Election Safety",
+            "node3 became the leader for term 1, but node1 had already won that term",
+        ),
     ]
 
 
@@ -41,7 +44,8 @@ def test_stale_backup_loses_committed_entry() -> None:
     assert violations_after_restore(*elected, {"backup": "node2"}, WRITE, SETTLE) == [
         (
             "Leader Completeness",
-            "node3 leads term 2 without the entry at index 1 that node1 took for committed in term 1",
+            "node3 is the leader for term 2 but lacks the entry at index 1, which node1 marked "
+            "committed in term 1",
         )
     ]
 

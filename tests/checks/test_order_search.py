@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import random
+import re
 from collections.abc import Callable
 from dataclasses import replace
 from typing import Any
@@ -105,7 +106,7 @@ def check_blame(verdict: Verdict, operations: list[Operation]) -> None:
     assert is_linearizable_brute_force(operations, by=at - 1)
     assert blamed.found is not None
     value = blamed.found.value
-    if " after " in verdict.message or "had found and replaced" in verdict.message:
+    if re.search(r" after .* had |had already replaced", verdict.message):
         other = next(op for op in operations if op.returned and op.returned.seq == seqs[0])
         core = [op for op in operations if touches(op, value) and op is not other]
         shown = other if touches(other, value) else as_write(other)

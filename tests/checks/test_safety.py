@@ -50,7 +50,9 @@ def test_two_leaders_in_one_term_are_violation() -> None:
     first = run.seq
     run.term("node2", 1)
     broken = assert_one_violation(run.win("node2", 1), "Election Safety", first, first + 3)
-    assert broken.message == "node2 became leader of term 1, which node1 already led"
+    assert (
+        broken.message == "node2 became the leader for term 1, but node1 had already won that term"
+    )
     assert broken.node == "node2"
 
 
@@ -71,7 +73,7 @@ def test_leader_truncating_log_is_violation() -> None:
     broken = assert_one_violation(
         run.truncate("node1", 1, 1), "Leader Append-Only", elected, elected + 2
     )
-    assert "node1 leads term 1" in broken.message
+    assert "while it was the leader for term 1" in broken.message
 
 
 def test_leader_overwriting_entry_is_violation() -> None:
@@ -100,7 +102,7 @@ def test_logs_differing_before_matching_entry_are_violation(value: object) -> No
     second = run.seq
     run.append("node2", 1, 2, value)
     broken = assert_one_violation(run.append("node2", 2, 2), "Log Matching", second, second + 2)
-    assert "node2 and the log of node1" in broken.message
+    assert "node2 and node1 both have an entry" in broken.message
     assert "term 2 at index 2" in broken.message
 
 
@@ -137,7 +139,7 @@ def test_logs_are_compared_with_earlier_logs() -> None:
     run.append("node1", 1, 1, "a")
     run.truncate("node1", 1, 1)
     broken = assert_one_violation(run.append("node1", 1, 1, "b"), "Log Matching", 2, 4)
-    assert "an earlier log of it" in broken.message
+    assert "an earlier version of it" in broken.message
 
 
 def test_leader_missing_committed_entry_is_violation() -> None:
@@ -149,7 +151,8 @@ def test_leader_missing_committed_entry_is_violation() -> None:
     run.append("node3", 1, 1)
     broken = assert_one_violation(run.elect("node3", 2), "Leader Completeness", committed, run.seq)
     assert broken.message == (
-        "node3 leads term 2 without the entry at index 2 that node1 took for committed in term 1"
+        "node3 is the leader for term 2 but lacks the entry at index 2, which node1 marked "
+        "committed in term 1"
     )
 
 
@@ -183,7 +186,7 @@ def test_late_commit_missing_from_later_leader_is_violation() -> None:
     broken = assert_one_violation(
         run.commit("node1", 1), "Leader Completeness", elected, elected + 1
     )
-    assert "node3 was elected leader of term 2 without it" in broken.message
+    assert "node3 was elected leader for term 2 without it" in broken.message
 
 
 def test_late_commit_conflicting_with_later_leader_is_violation() -> None:
@@ -242,7 +245,7 @@ def test_figure_8_bug_violates_completeness_then_state_machine_safety() -> None:
     broken = assert_one_violation(
         run.apply("node2", 2, 3), "State Machine Safety", applied, run.seq
     )
-    assert broken.message == "node2 applied another entry at index 2 than node1 did"
+    assert broken.message == "node2 and node1 applied different entries at index 2"
 
 
 def test_applying_different_entries_is_violation() -> None:
@@ -269,4 +272,7 @@ def test_applying_different_entry_after_restart_is_violation() -> None:
     run.restart("node1")
     assert run.commit("node1", 1) == []
     broken = assert_one_violation(run.apply("node1", 1, 1, "b"), "State Machine Safety", 4, 9)
-    assert broken.message == "node1 applied another entry at index 1 than itself had before"
+    assert (
+        broken.message
+        == "node1 applied an entry at index 1 that conflicts with the one it applied there earlier"
+    )

@@ -49,7 +49,7 @@ def test_snapshot_of_unapplied_entries_is_violation() -> None:
     run.append("node1", 2, 1)
     broken = assert_one_violation(run.snapshot("node1", 2, 1), INDEXES, applied, run.seq)
     assert broken.message == (
-        "node1 took a snapshot of the entries up to index 2, but has applied only those up to 1"
+        "node1 took a snapshot through index 2 but had applied entries only through index 1"
     )
 
 
@@ -92,7 +92,7 @@ def test_installed_snapshot_sets_commit_index() -> None:
     run.install("node3", 2, 1)
     installed = run.seq
     broken = assert_one_violation(run.commit("node3", 1), INDEXES, installed, run.seq)
-    assert broken.message == "the commitIndex of node3 fell from 2 to 1"
+    assert broken.message == "node3's commitIndex decreased from 2 to 1"
 
 
 def test_entries_after_installed_snapshot_may_be_kept() -> None:
@@ -113,7 +113,7 @@ def test_discarding_committed_entries_on_install_is_violation() -> None:
     broken = assert_one_violation(
         run.install("node3", 2, 1), "Committed entries stay", committed, run.seq
     )
-    assert "node3 removed its entry at index 3, which node1 took" in broken.message
+    assert "node3 deleted its entry at index 3, which node1 marked committed" in broken.message
 
 
 def test_conflicting_log_may_be_discarded_on_install() -> None:
@@ -129,8 +129,7 @@ def test_snapshot_beyond_commit_index_is_violation() -> None:
     broken = run.install("node3", 4, 1)
     latest = run.seq - 6
     assert assert_one_violation(broken, SAFETY, latest, run.seq).message == (
-        "node3 took over a snapshot of the entries up to index 4, "
-        "but no server knew more to be committed than those up to 3"
+        "node3 installed a snapshot through index 4, but no node had committed beyond index 3"
     )
 
 
@@ -144,8 +143,8 @@ def test_snapshot_conflicting_with_committed_entry_is_violation() -> None:
     broken = run.install("node3", 2, 7)
     assert [violation.property for violation in broken] == [SAFETY]
     assert broken[0].message == (
-        "node3 took over a snapshot that ends with an entry of term 7 at index 2, "
-        "but node1 took one of term 1 for committed there"
+        "node3 installed a snapshot that ends at index 2 with an entry from term 7, but node1 "
+        "had committed an entry from term 1 there"
     )
     assert broken[0].facts[1] == run.seq
 
@@ -156,7 +155,7 @@ def test_installing_older_snapshot_is_violation() -> None:
     broken = run.install("node2", 2, 1, kept=1)
     applied = run.seq - 4
     assert assert_one_violation(broken, INDEXES, applied, run.seq).message == (
-        "node2 went back to a snapshot of the entries up to index 2, having applied those up to 3"
+        "node2 reverted to a snapshot through index 2 after applying entries through index 3"
     )
 
 
@@ -297,8 +296,8 @@ def test_conflicting_given_snapshots_are_violation() -> None:
     given(run, "node1", 5, 2)
     broken = assert_one_violation(given(run, "node2", 5, 3), SAFETY, 2, 3)
     assert broken.message == (
-        "node2 starts with a snapshot that ends with an entry of term 3 at index 5, "
-        "but node1 took one of term 2 for committed there"
+        "node2 starts with a snapshot that ends at index 5 with an entry from term 3, but "
+        "node1 had committed an entry from term 2 there"
     )
 
 

@@ -67,13 +67,14 @@ Capture = pytest.CaptureFixture[str]
 def test_run_prints_a_readable_lesson(capsys: Capture) -> None:
     assert main(["run", "election"]) == 0
     printed = capsys.readouterr().out
-    assert printed.startswith("Electing a leader\n=================\n")
-    assert "1. Three followers, waiting for a leader" in printed
+    assert printed.startswith("Leader election\n===============\n")
+    assert "1. Three followers and no leader" in printed
     assert "node1: {state: leader, term: 1, votedFor: 1, log: []}" in printed
-    assert "Answer: 2: Two of three is a majority." in printed
+    assert "Answer: 2. Two out of three is a majority." in printed
     assert "     12.0 ms  node2 receives node1's RequestVote for term 1." in printed
-    assert "[document: Initial State; Raft §5.1; Figure 2: State]" in printed
-    assert "The paper: A lower term is no reason" in printed
+    assert "[Raft §5.1; Figure 2: State]" in printed
+    assert "Common misconception: A node votes for any candidate" in printed
+    assert "What really happens: " in printed
     assert "**" not in printed
 
 
@@ -83,9 +84,9 @@ def test_run_prints_each_protocol_under_its_own_heading(capsys: Capture) -> None
     parts = re.split(r"\n(Raft|Multi-Paxos|ZAB)\n-+\n", printed)
     assert parts[1::2] == ["Raft", "Multi-Paxos", "ZAB"]
     for run, term in zip(parts[2::2], ("term", "ballot", "epoch"), strict=True):
-        assert f"\n2.{' A first leader' if term == 'term' else ''}\n" in run
+        assert f"\n2.{' The first leader' if term == 'term' else ''}\n" in run
         assert re.search(rf"node1: {{state: leader, {term}: \d+, .*key=value", run)
-    assert "Left out here: node1 is leader and has no election timer.\n" in parts[-1]
+    assert "Skipped here: node1 has no election timer in its current state (leader).\n" in parts[-1]
     assert main(["run", "partition", "--lang", "en"]) == 0
     assert "\nRaft\n" not in capsys.readouterr().out
 
@@ -95,7 +96,7 @@ def test_single_run_format_mentions_the_omitted_protocols(
     lesson: str, others: int, capsys: Capture
 ) -> None:
     assert main(["run", lesson, "--format", "document", "--lang", "en"]) == 0
-    assert capsys.readouterr().err.count("too: Multi-Paxos, ZAB.") == others
+    assert capsys.readouterr().err.count("also run the lesson under Multi-Paxos, ZAB.") == others
 
 
 def test_document_format_prints_only_state_lines(capsys: Capture) -> None:
@@ -109,6 +110,26 @@ def test_document_format_prints_only_state_lines(capsys: Capture) -> None:
         "node3: {state: candidate, term: 2, votedFor: 3, log: []} // Partitioned, starts new term"
         in lines
     )
+
+
+@pytest.mark.parametrize("command", ["run", "replay"])
+def test_format_aliases_print_the_same_output(command: str, small: Path, capsys: Capture) -> None:
+    def output(*arguments: str) -> str:
+        assert main(list(arguments)) == 0
+        return capsys.readouterr().out
+
+    saved = small.with_suffix(".json")
+    saved.write_text(output("run", str(small), "--format", "session"), "utf-8")
+    start = (command, str(small if command == "run" else saved))
+
+    narration = output(*start, "--format", "narration")
+    assert "A cluster of 3 nodes starts" in narration
+    assert output(*start, "--format", "told") == output(*start) == narration
+
+    state_lines = output(*start, "--format", "state-lines")
+    assert "node1: {state: candidate, term: 1, votedFor: 1, log: []}" in state_lines
+    assert all(line.startswith("node") for line in state_lines.splitlines() if line)
+    assert output(*start, "--format", "document") == state_lines
 
 
 def test_events_format_includes_narration(capsys: Capture) -> None:
@@ -232,7 +253,7 @@ def test_check_reports_an_invalid_command(tmp_path: Path, capsys: Capture) -> No
     file.write_text(LESSON.replace("timeout: node1", "heartbeat: node1"), "utf-8")
     assert main(["check", str(file)]) == 2
     assert (
-        f"{file}:7: heartbeat: node1 is follower and has no heartbeat timer"
+        f"{file}:7: heartbeat: node1 has no heartbeat timer in its current state (follower)"
         in capsys.readouterr().err
     )
 
@@ -240,15 +261,18 @@ def test_check_reports_an_invalid_command(tmp_path: Path, capsys: Capture) -> No
 @pytest.mark.parametrize(
     ("arguments", "expected"),
     [
-        (["run", "elektion"], "there is no lesson 'elektion'; did you mean `election`?"),
-        (["run", "none.yaml"], "none.yaml: there is no such file; check the path"),
-        (["check", "none"], "none: there is no such file; check the path"),
-        (["check", "partitoin"], "there is no such file; did you mean `partition`? check the path"),
+        (["run", "elektion"], "there is no lesson named 'elektion'; did you mean `election`?"),
+        (["run", "none.yaml"], "none.yaml: file not found; check the path"),
+        (["check", "none"], "none: file not found; check the path"),
+        (
+            ["check", "partitoin"],
+            "file not found; did you mean `partition`? If not, check the path",
+        ),
         (
             ["replay", str(LIBRARY / "partition.yaml")],
-            "this is a lesson, no saved session; tell it with",
+            "this is a lesson, not a saved session; open it with",
         ),
-        (["replay", "partition"], "there is no such file; a lesson is told with"),
+        (["replay", "partition"], "file not found; to run a lesson, use"),
         (["run", str(LIBRARY)], "this is a folder"),
     ],
 )
@@ -264,7 +288,9 @@ def test_missing_or_wrong_input_is_a_one_line_error(
 
 def test_check_rejects_a_folder_without_lessons(tmp_path: Path, capsys: Capture) -> None:
     assert main(["check", str(tmp_path)]) == 2
-    assert "there is no lesson in this folder; lessons end in .yaml" in capsys.readouterr().err
+    assert (
+        "this folder contains no lessons; lesson files must end in .yaml" in capsys.readouterr().err
+    )
 
 
 @pytest.mark.parametrize(
@@ -385,7 +411,7 @@ for arguments in {printed}:
 def test_errors_are_one_line_without_a_traceback() -> None:
     done = raftviz("run", "none.yaml")
     assert (done.returncode, done.stdout) == (2, "")
-    assert done.stderr == "raftviz: none.yaml: there is no such file; check the path\n"
+    assert done.stderr == "raftviz: none.yaml: file not found; check the path\n"
 
 
 @pytest.mark.integration
@@ -447,7 +473,7 @@ def test_run_prints_the_steps_up_to_a_failing_command(tmp_path: Path, capsys: Ca
     out, err = capsys.readouterr()
     assert err == wrong
     assert [out.index(each) for each in ("1. It stands", "2. It wins", "3. It ends")]
-    assert "node1 crashes: what was only in memory is lost" in out, "the crash is narrated"
+    assert "node1 crashes. It loses its volatile state" in out, "the crash is narrated"
     assert "never told" not in out and "Never" not in out
     assert main(["run", str(file), "--lang", "zh", "--color", "always"]) == 2
     out, err = capsys.readouterr()
@@ -467,7 +493,9 @@ def test_session_file_given_as_a_lesson_gets_a_hint(tmp_path: Path, capsys: Capt
     for command in ("run", "check"):
         assert main([command, str(file)]) == 2
         stderr = capsys.readouterr().err
-        assert f"{file}: this is a saved session, no lesson; open it on the first page" in stderr
+        assert (
+            f"{file}: this is a saved session, not a lesson; open it from the home page" in stderr
+        )
         assert f"python -m raftviz replay {file}\n" in stderr
 
 
@@ -475,13 +503,15 @@ def test_check_accepts_library_lesson_ids(capsys: Capture) -> None:
     assert main(["check", "partition"]) == 0
     assert capsys.readouterr().out.startswith("ok   partition: ")
     assert main(["check", "partition", "--watch"]) == 2
-    assert "partition comes with raftviz and does not change" in capsys.readouterr().err
+    assert "partition is a built-in lesson, so there is nothing to watch" in capsys.readouterr().err
 
 
 def test_warnings_are_printed_with_the_result(tmp_path: Path, capsys: Capture) -> None:
     file = tmp_path / "small.yaml"
     file.write_text(LESSON.replace("A small one", "Issue #3"), "utf-8")
-    warning = f"{file}:2: `#3` is a comment here; put a text that holds ` #` in quotes\n"
+    warning = (
+        f"{file}:2: YAML treats `#3` as a comment; put quotes around text that contains ` #`\n"
+    )
     assert main(["check", str(file)]) == 0
     assert capsys.readouterr().out == f"ok   small: 1 steps ({file})\nwarn {warning}"
     assert main(["run", str(file)]) == 0
@@ -497,12 +527,12 @@ def test_failure_does_not_hide_other_problems(tmp_path: Path, capsys: Capture) -
     assert main(["check", str(file)]) == 1
     failure, warning = capsys.readouterr().out.splitlines()
     assert failure.endswith("expected leader, got candidate")
-    assert warning.startswith(f"warn {file}:2: `#3` is a comment here")
+    assert warning.startswith(f"warn {file}:2: YAML treats `#3` as a comment")
     file.write_text(f"{doubtful}  - do: {{heartbeat: node1}}\n", "utf-8")
     assert main(["check", str(file)]) == 2
     out, err = capsys.readouterr()
     assert out.splitlines() == [failure, warning]
-    assert "node1 is candidate and has no heartbeat timer" in err
+    assert "node1 has no heartbeat timer in its current state (candidate)" in err
 
 
 def test_entry_points_of_installed_launchers_are_importable() -> None:

@@ -129,12 +129,12 @@ def test_lesson_text_is_escaped(capsys: Capture) -> None:
     ("arguments", "expected"),
     [
         (["electoin"], "did you mean"),
-        (["nowhere.json"], "nowhere.json: there is no such file"),
-        (["bad.json"], "this is no JSON"),
+        (["nowhere.json"], "nowhere.json: file not found"),
+        (["bad.json"], "this file is not valid JSON"),
         (["election", "--step", "99"], "has no step 99; use a number from 1 to"),
         (["election", "--step", "0"], "has no step 0; use a number from 1 to"),
         (["election", "--lang", "tlh"], "use one of en, zh"),
-        (["election", "-o", "no/such/place.html"], "place.html: cannot be written"),
+        (["election", "-o", "no/such/place.html"], "place.html: cannot write the file"),
     ],
 )
 def test_invalid_export_is_rejected_without_writing_a_file(

@@ -48,7 +48,7 @@ def test_new_lesson_passes_and_is_not_overwritten(capsys: Capture) -> None:
     assert "ok   my-lesson: 3 steps" in capsys.readouterr().out
     Path("my-lesson.yaml").write_text("mine", "utf-8")
     assert main(["new", "my-lesson"]) == 2
-    assert "there is such a file already; name another with -o" in capsys.readouterr().err
+    assert "this file already exists; choose another name with -o" in capsys.readouterr().err
     assert Path("my-lesson.yaml").read_text("utf-8") == "mine"
 
 
@@ -69,7 +69,7 @@ def test_recorded_commands_become_steps() -> None:
     assert [name for name in done if name != "advance"] == ["write", "crash"]
     titles = [step.title for step in lesson.steps]
     assert "A client asks to set x = 1" in titles
-    assert sum("it leads term" in title for title in titles) == 2
+    assert sum("becomes the leader for term" in title for title in titles) == 2
     assert titles.count(narrate.text(narrate.sentence("lesson.later"), "en")) == 2
     assert lesson.cluster["options"] == {"pre_vote": True}
     assert all(step.expect for step in lesson.steps[-1:])
@@ -103,7 +103,9 @@ def test_every_library_run_can_be_recorded(lesson: lessons.Lesson) -> None:
 
 
 def test_empty_or_overlong_run_cannot_be_recorded() -> None:
-    with pytest.raises(LessonError, match="nothing has been done yet; do something first"):
+    with pytest.raises(
+        LessonError, match="nothing to record yet; run a command or advance time first"
+    ):
         lessons.recorded(Simulation(), "mine")
     busy = Simulation(timers="manual")
     for _ in range(51):
@@ -194,7 +196,7 @@ def test_watch_rechecks_after_each_change(watching: Queue[str]) -> None:
 
 def test_watch_rejects_a_missing_file(capsys: Capture) -> None:
     assert main(["check", "--watch", "no/such.yaml"]) == 2
-    assert "there is no such file" in capsys.readouterr().err
+    assert "file not found" in capsys.readouterr().err
 
 
 def test_recording_reuses_titles_of_matching_lesson_steps(capsys: Capture) -> None:
@@ -221,7 +223,7 @@ def test_recording_reuses_titles_of_matching_lesson_steps(capsys: Capture) -> No
 
 def test_new_warns_about_a_library_lesson_id(capsys: Capture) -> None:
     assert main(["new", "partition"]) == 0
-    assert "partition is the id of a lesson that raftviz ships" in capsys.readouterr().err
+    assert "partition is the id of a built-in lesson" in capsys.readouterr().err
     assert main(["new", "my-lesson"]) == 0
     assert capsys.readouterr().err == ""
 
@@ -230,7 +232,7 @@ def test_new_warns_about_a_library_lesson_id(capsys: Capture) -> None:
 def test_file_errors_include_the_file_name(command: list[str], capsys: Capture) -> None:
     Path("odd.json").write_text("odd", "utf-8")
     assert main([*command, "odd.json"]) == 2
-    assert "raftviz: odd.json: this is no JSON" in capsys.readouterr().err
+    assert "raftviz: odd.json: this file is not valid JSON" in capsys.readouterr().err
     Path("odd.json").write_text('{"format": "other"}', "utf-8")
     assert main([*command, "odd.json"]) == 2
     assert "raftviz: odd.json: " in capsys.readouterr().err

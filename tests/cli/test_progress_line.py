@@ -68,7 +68,7 @@ def test_progress_is_reported_during_a_long_command(
     file = tmp_path / "long.json"
     file.write_text(json.dumps(one_long_command), "utf-8")
     main(["replay", str(file), "--format", "document"])
-    counts = re.findall(r"carried out ([\d,]+) ", capsys.readouterr().err)
+    counts = re.findall(r"replayed ([\d,]+) ", capsys.readouterr().err)
     assert len(set(counts)) > 1000
 
 
@@ -78,7 +78,7 @@ def test_max_events_is_enforced_during_a_command(
     file = tmp_path / "long.json"
     file.write_text(json.dumps(one_long_command), "utf-8")
     assert main(["replay", str(file), "--max-events", "500"]) == 2
-    assert "more than 500 events, and at most 500 are carried out" in capsys.readouterr().err
+    assert "this session exceeds the replay limit of 500 events" in capsys.readouterr().err
 
 
 @pytest.mark.parametrize("honest", [True, False])
@@ -87,11 +87,15 @@ def test_session_over_max_events_is_rejected(
     command: str, honest: bool, long_run: dict, tmp_path: Path, capsys: Capture
 ) -> None:
     (branch,) = long_run["branches"]
-    size = f"{branch['events']:,}" if honest else "more than 2,000"
+    problem = (
+        f"has {branch['events']:,} events, but the replay limit is 2,000"
+        if honest
+        else "exceeds the replay limit of 2,000 events"
+    )
     branch["events"] = branch["events"] if honest else 5
     file = tmp_path / "long.json"
     file.write_text(json.dumps(long_run), "utf-8")
     assert main([command, str(file), "--max-events", "2000"]) == 2
     out, err = capsys.readouterr()
-    assert f"{file}: this session has {size} events, and at most 2,000 are carried out" in err
-    assert "allow more with --max-events" in err and not out
+    assert f"{file}: this session {problem}" in err
+    assert "raise the limit with --max-events" in err and not out

@@ -22,19 +22,20 @@ def why_output(capsys: Capture, *arguments: str) -> str:
 def test_why_explains_each_step_of_a_lesson(capsys: Capture) -> None:
     output = why_output(capsys, "partition")
     assert output.startswith("1. ")
-    assert "the cluster Nobody leads. node1 can win an election" in output
-    assert "What helps: fire node1's election timer. [Raft §5.2]" in output
+    assert "the cluster There is no leader. node1 can win an election" in output
+    assert "To make progress: trigger node1's election timer. [Raft §5.2]" in output
 
 
 def test_why_lists_all_waits_at_a_step_or_event(capsys: Capture) -> None:
     step = why_output(capsys, "partition", "--step", "9")
     assert step.startswith("9. ")
     assert (
-        "node1, index 1 Not known to be committed yet. To mark it committed, "
-        "the leader needs copies on a majority: 1 of 2 so far." in step
+        "node1, index 1 It is not yet known to be committed. To mark it committed, "
+        "the leader must replicate it to a majority. So far it has 1 of the 2 required replicas."
+        in step
     )
-    assert "This ends by itself as time passes." in step
-    assert "Nobody leads." in why_output(capsys, "partition", "--event", "1")
+    assert "This resolves on its own as time passes." in step
+    assert "There is no leader." in why_output(capsys, "partition", "--event", "1")
 
 
 def test_why_explains_the_end_of_a_saved_session(tmp_path: Path, capsys: Capture) -> None:
@@ -47,7 +48,10 @@ def test_why_explains_the_end_of_a_saved_session(tmp_path: Path, capsys: Capture
         simulation.do(command)
     file = tmp_path / "run.json"
     file.write_text(dumps(Session.of(simulation, "A run", None)), "utf-8")
-    assert "ben ben's read waits. node1 leads term 1, but no entry" in why_output(capsys, str(file))
+    assert (
+        "ben ben's read is waiting. node1 is the leader for term 1, but it has not committed"
+        in why_output(capsys, str(file))
+    )
 
 
 @pytest.mark.parametrize(
@@ -59,9 +63,9 @@ def test_why_explains_the_end_of_a_saved_session(tmp_path: Path, capsys: Capture
         ),
         (
             ["partition", "--event", "99999"],
-            "there is no event 99999; give a whole number from 1 to",
+            "there is no event 99999; use an integer from 1 to",
         ),
-        (["run.json", "--step", "1"], "a session has no steps; name an event with --event"),
+        (["run.json", "--step", "1"], "a saved session has no steps; select an event with --event"),
     ],
 )
 def test_unknown_step_or_event_is_rejected(

@@ -355,7 +355,7 @@ class TestClientCommand:
 
     def test_autonomous_client_needs_no_target_without_leader(self):
         sim = Simulation(3)
-        with pytest.raises(CommandError, match="write: there is no leader to ask"):
+        with pytest.raises(CommandError, match="write: there is no leader to send the request to"):
             sim.do({"write": {"key": "x", "value": 1, "client": "bob"}})
         sim.do({"client": {"client": "ann"}})
         sim.do(WRITE)
@@ -364,15 +364,14 @@ class TestClientCommand:
     @pytest.mark.parametrize(
         ("argument", "error"),
         [
-            ({}, "client: client is missing; give the name of a client"),
+            ({}, "client: client is missing; use a client name"),
             (
                 {"client": "ann", "tries": 0},
-                "client.tries: 0 does not fit; give a whole number from 1 to 100",
+                "client.tries: 0 is not valid; use an integer from 1 to 100",
             ),
             (
                 {"client": "ann", "patience": -1},
-                "client.patience: -1 does not fit; "
-                "give a number of milliseconds from 0 to 3,600,000",
+                "client.patience: -1 is not valid; use a duration from 0 to 3,600,000 ms",
             ),
         ],
     )
@@ -394,7 +393,7 @@ class TestClientCommand:
                     {command: {"client": "one more", **({"key": "x"} if command == "read" else {})}}
                 )
             assert str(caught.value) == (
-                f"{command}.client: there are 50 clients already; let one of them ask again"
+                f"{command}.client: the limit of 50 clients has been reached; reuse an existing client"
             )
 
     def test_fork_includes_autonomous_clients(self):

@@ -61,11 +61,11 @@ def test_unsupported_features_are_rejected_by_name(monkeypatch: pytest.MonkeyPat
     simulation.do({"timeout": "node1"})
     simulation.do({"settle": True})
     for command, (argument, wrong) in {
-        "transfer": ({"to": "node2"}, "there is no transfer in little"),
-        "add_node": ("node4", "there is no add_node in little"),
-        "force_new_cluster": ("node2", "there is no force_new_cluster in little"),
-        "read": ({"key": "x", "mode": "lease"}, "read.mode: there is no lease in little"),
-        "drop": ({"type": "PreVote"}, "drop.type: there is no PreVote in little"),
+        "transfer": ({"to": "node2"}, "transfer is not available in little"),
+        "add_node": ("node4", "add_node is not available in little"),
+        "force_new_cluster": ("node2", "force_new_cluster is not available in little"),
+        "read": ({"key": "x", "mode": "lease"}, "read.mode: lease is not available in little"),
+        "drop": ({"type": "PreVote"}, "drop.type: PreVote is not available in little"),
     }.items():
         with pytest.raises(CommandError, match=re.escape(wrong)) as caught:
             simulation.do({command: argument})

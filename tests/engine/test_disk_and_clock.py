@@ -200,8 +200,7 @@ class TestStalledDisk:
                 sim.do(command)
             name = next(iter(command))
             assert str(caught.value) == (
-                f"{name}: node2 waits for its disk; "
-                "let the disk go on first: resume: {disk: node2}"
+                f"{name}: node2 is waiting for its disk; resume the disk first with `resume: {{disk: node2}}`"
             )
 
     def test_manual_delivery_to_blocked_node_is_rejected(self):
@@ -209,7 +208,7 @@ class TestStalledDisk:
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"timeout": "node2"})
         sim.do({"heartbeat": "node1"})
-        with pytest.raises(CommandError, match="deliver: node2 waits for its disk"):
+        with pytest.raises(CommandError, match="deliver: node2 is waiting for its disk"):
             sim.do({"deliver": {"to": "node2"}})
 
     def test_client_request_is_queued_during_stall(self):
@@ -239,23 +238,25 @@ class TestStalledDisk:
         [
             (
                 [{"pause": {"disk": "node2"}}, {"pause": {"disk": "node2"}}],
-                "pause.disk: the disk of node2 stands still already",
+                "pause.disk: node2's disk is already stalled",
             ),
             (
                 [{"resume": {"disk": "node2"}}],
-                "resume.disk: the disk of node2 does not stand still",
+                "resume.disk: node2's disk is not stalled",
             ),
             (
                 [{"pause": {"disk": "node7"}}],
-                "pause.disk: there is no node 'node7'; did you mean 'node3'? use one of node1, node2, node3",
+                "pause.disk: there is no node 'node7'; did you mean 'node3'? If not, use one of "
+                "node1, node2, node3",
             ),
             (
                 [{"resume": {"disk": "nod2"}}],
-                "resume.disk: there is no node 'nod2'; did you mean 'node2'? use one of node1, node2, node3",
+                "resume.disk: there is no node 'nod2'; did you mean 'node2'? If not, use one of "
+                "node1, node2, node3",
             ),
             (
                 [{"pause": {"disc": "node2"}}],
-                "pause: there is no field 'disc'; did you mean 'disk'? use one of disk",
+                "pause: unknown field 'disc'; did you mean 'disk'? If not, use one of disk",
             ),
         ],
     )
@@ -346,17 +347,18 @@ class TestClocks:
         [
             (
                 {"node": "node1", "rate": 1},
-                "clock.rate: the clock of node1 runs at that rate already",
+                "clock.rate: node1's clock already runs at that rate",
             ),
             (
                 {"node": "node1", "rate": 0},
-                "clock.rate: 0 does not fit; give a number from 0.1 to 10",
+                "clock.rate: 0 is not valid; use a number from 0.1 to 10",
             ),
             (
                 {"node": "node8", "rate": 2},
-                "clock.node: there is no node 'node8'; did you mean 'node3'? use one of node1, node2, node3",
+                "clock.node: there is no node 'node8'; did you mean 'node3'? If not, use one of "
+                "node1, node2, node3",
             ),
-            ({"node": "node1"}, "clock: rate is missing; give a number from 0.1 to 10"),
+            ({"node": "node1"}, "clock: rate is missing; use a number from 0.1 to 10"),
         ],
     )
     def test_invalid_clock_commands_are_rejected(self, argument, error):

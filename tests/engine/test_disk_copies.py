@@ -73,8 +73,7 @@ def test_restore_requires_backup():
     with pytest.raises(CommandError) as refused:
         sim.do({"restore": "node2"})
     assert str(refused.value) == (
-        "restore: there is no copy of the disk of node2; "
-        "make one at an earlier moment: backup: node2"
+        "restore: node2's disk has no backup; back it up first with `backup: node2`"
     )
 
 

@@ -75,12 +75,16 @@ def test_duel_can_be_forked_midway() -> None:
 @pytest.mark.parametrize(
     ("before", "duel", "message"),
     [
-        ([], ["node1", "node1"], "duel: node1 cannot overtake itself; name two different nodes"),
+        (
+            [],
+            ["node1", "node1"],
+            "duel: node1 cannot duel with itself; specify two different nodes",
+        ),
         ([{"crash": "node2"}], ["node1", "node2"], "duel: node2 is down"),
         (
             [{"write": {"key": "x", "value": 1}}, {"settle": True}],
             ["node1", "node2"],
-            "duel: node1 has nothing to ask the others for; begin before a value is chosen",
+            "duel: node1 has nothing left to propose; start the duel before a value is chosen",
         ),
     ],
 )

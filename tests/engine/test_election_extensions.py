@@ -273,10 +273,10 @@ class TestTransfer:
     @pytest.mark.parametrize(
         ("before", "target", "message"),
         [
-            ([], "node1", "node1 leads already; name one of node2, node3"),
+            ([], "node1", "node1 is already the leader; choose one of node2, node3"),
             ([], "node9", "transfer.to: there is no node 'node9'"),
-            ([{"crash": "node1"}], "node2", "transfer: there is no leader to ask"),
-            ([{"pause": "node1"}], "node2", "transfer: node1 stands still; resume node1 first"),
+            ([{"crash": "node1"}], "node2", "transfer: the cluster has no leader"),
+            ([{"pause": "node1"}], "node2", "transfer: node1 is paused; resume node1 first"),
         ],
     )
     def test_invalid_transfer_is_rejected_and_changes_nothing(self, before, target, message):

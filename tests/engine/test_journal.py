@@ -313,7 +313,7 @@ class TestAtomicity:
 
     def test_events_per_command_are_limited(self):
         sim = Simulation(3, seed=2, timers="auto", max_events=500)
-        with pytest.raises(LimitError, match="more events than one command may"):
+        with pytest.raises(LimitError, match="this command would generate too many events"):
             sim.do({"advance": 60_000})
         assert len(sim.events) < 10
         with pytest.raises(LimitError):
@@ -326,5 +326,5 @@ class TestAtomicity:
             assert all(event.kind != "command" for event in sim.run_to(time_us))
         assert sim.command_log == [{"run_to": 396_000}]
         assert dump(sim.fork(at=len(sim.events) - 3)) == dump(sim)[:-3]
-        with pytest.raises(CommandError, match="time cannot go"):
+        with pytest.raises(CommandError, match="cannot advance the time"):
             sim.run_to(1)

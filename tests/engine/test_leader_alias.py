@@ -69,7 +69,7 @@ def test_alias_prefers_leader_with_later_term() -> None:
         {"crash": "node2"},
     ]
     with pytest.raises(
-        CommandError, match="nobody leads now; elect a leader first, or name a node"
+        CommandError, match="there is currently no leader; elect a leader first, or specify a node"
     ):
         simulation.do({"crash": "leader"})
 
@@ -80,7 +80,7 @@ def test_run_until_elected_waits_for_new_leader(protocol: str) -> None:
     wait_for_election = {"run_until": {"elected": True, "within": 5000}}
     simulation.do(wait_for_election)
     first = simulation.state("leader")["term"]
-    with pytest.raises(Error, match="5000 ms were not enough for a new leader"):
+    with pytest.raises(Error, match="timed out after 5000 ms while waiting for a new leader"):
         simulation.do(wait_for_election)
     simulation.do({"isolate": "leader"})
     simulation.do(wait_for_election)
@@ -162,6 +162,6 @@ def test_split_follows_node_order_without_leader() -> None:
 
 def test_split_sizes_must_add_up_to_cluster_size() -> None:
     with pytest.raises(
-        CommandError, match=r"split: the sides have 4 nodes together, and the cluster has 3"
+        CommandError, match="split: the two sides add up to 4 nodes, but the cluster has 3"
     ):
         cluster_with_leader().do({"split": [1, 3]})

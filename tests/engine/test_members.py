@@ -187,7 +187,7 @@ class TestLeaving:
         assert sim.state("node4")["members"] == ["node1", "node4", "node5"]
         assert sim.state("node4")["oldMembers"] == []
         assert rejection_message(sim, {"reconfigure": ["node1", "no de"]}).startswith(
-            "reconfigure: 'no de' is no name for a node"
+            "reconfigure: 'no de' is not a valid node name"
         )
         assert "no de" not in sim.node_ids
 
@@ -220,14 +220,14 @@ class TestLeaving:
 class TestRejectedChanges:
     def test_existing_member_cannot_be_added(self):
         assert rejection_message(cluster_with_leader(), {"add_node": "node2"}) == (
-            "add_node: node2 is a member already; name a server that is not"
+            "add_node: node2 is already a member; choose a node that is not in the cluster"
         )
 
     @pytest.mark.parametrize("name", ["4", "no de", "-x", "n" * 21, "ärger"])
     def test_new_node_needs_valid_name(self, name):
         assert rejection_message(cluster_with_leader(), {"add_node": name}) == (
-            f"add_node: {name!r} is no name for a node; "
-            "use a letter, then letters, digits, - and _, at most 20 in all"
+            f"add_node: {name!r} is not a valid node name; start with a letter, and use up to 20 "
+            "letters, digits, hyphens and underscores"
         )
 
     def test_cluster_is_limited_to_nine_nodes(self):
@@ -235,12 +235,12 @@ class TestRejectedChanges:
         sim.do({"timeout": "node1"})
         sim.do({"settle": True})
         assert rejection_message(sim, {"add_node": "node10"}, LimitError) == (
-            "add_node: there are 9 nodes already, and no more than 9 may be"
+            "add_node: there are already 9 nodes, and the limit is 9"
         )
         sim.do({"remove_node": "node9"})
         sim.do({"settle": True})
         assert rejection_message(sim, {"add_node": "node10"}, LimitError).endswith(
-            "; name one of node9"
+            "; choose one of node9"
         )
 
     def test_membership_change_requires_leader(self):
@@ -251,14 +251,14 @@ class TestRejectedChanges:
         ):
             sim = Simulation(3)
             name = next(iter(command))
-            assert rejection_message(sim, command).startswith(f"{name}: there is no leader to ask")
+            assert rejection_message(sim, command).startswith(f"{name}: the cluster has no leader")
             assert sim.node_ids == ("node1", "node2", "node3")
 
     def test_paused_leader_rejects_membership_change(self):
         sim = cluster_with_leader()
         sim.do({"pause": "node1"})
         assert rejection_message(sim, {"add_node": "node4"}) == (
-            "add_node: node1 stands still; resume node1 first"
+            "add_node: node1 is paused; resume node1 first"
         )
 
     @pytest.mark.parametrize(
@@ -266,33 +266,34 @@ class TestRejectedChanges:
         [
             (
                 {"remove_node": "node3"},
-                "remove_node: 'node3' is not a member of the cluster; "
-                "did you mean 'node2'? use one of node1, node2",
+                "remove_node: 'node3' is not a member of the cluster; did you mean 'node2'? If not, "
+                "use one of node1, node2",
             ),
             (
                 {"transfer": {"to": "node3"}},
-                "transfer.to: 'node3' is not a member of the cluster; "
-                "did you mean 'node2'? use one of node2",
+                "transfer.to: 'node3' is not a member of the cluster; did you mean 'node2'? If not, "
+                "use one of node2",
             ),
             (
                 {"reconfigure": ["node1", "node9"]},
-                "reconfigure: 2 servers would change at once: node2, node9; "
-                "change one at a time, or set the option membership to joint",
+                "reconfigure: this would add or remove 2 nodes at once: node2, node9; change one node "
+                "at a time, or set the membership option to joint",
             ),
             (
                 {"reconfigure": ["node1", "node2", "node1"]},
-                "reconfigure: node1 is named twice; name each node once",
+                "reconfigure: node1 is listed twice; list each node only once",
             ),
-            ({"reconfigure": ["node2", "node1"]}, "reconfigure: these are the members already; name another list"),
+            ({"reconfigure": ["node2", "node1"]},
+             "reconfigure: the cluster already has exactly these members; specify a different set of nodes"),
             (
                 {"remove_node": "node8"},
-                "remove_node: 'node8' is not a member of the cluster; "
-                "did you mean 'node2'? use one of node1, node2",
+                "remove_node: 'node8' is not a member of the cluster; did you mean 'node2'? If not, "
+                "use one of node1, node2",
             ),
             (
                 {"transfer": {"to": "node8"}},
-                "transfer.to: there is no node 'node8'; "
-                "did you mean 'node3'? use one of node1, node2, node3",
+                "transfer.to: there is no node 'node8'; did you mean 'node3'? If not, use one of "
+                "node1, node2, node3",
             ),
         ],
     )  # fmt: skip
@@ -302,7 +303,7 @@ class TestRejectedChanges:
 
     def test_last_member_cannot_be_removed(self):
         assert rejection_message(cluster_with_leader(1), {"remove_node": "node1"}) == (
-            "remove_node: node1 is the only member; add another one first"
+            "remove_node: node1 is the only member; add another node first"
         )
 
     def test_change_is_rejected_before_commit_in_current_term(self):
@@ -310,8 +311,8 @@ class TestRejectedChanges:
         sim.do({"timeout": "node1"})
         sim.do({"settle": True})
         assert rejection_message(sim, {"add_node": "node4"}) == (
-            "add_node: no entry of term 1 is committed yet; "
-            "write something first, or set the option noop_on_election"
+            "add_node: no entry from term 1 is committed yet; send a write first, or enable the "
+            "noop_on_election option"
         )
         assert "node4" not in sim.node_ids, "no node is created"
 
@@ -319,15 +320,14 @@ class TestRejectedChanges:
         sim = cluster_with_leader()
         sim.do({"add_node": "node4"})
         assert rejection_message(sim, {"remove_node": "node2"}) == (
-            "remove_node: node4 must catch up first; "
-            "wait until the change that is under way is committed"
+            "remove_node: node4 must catch up first; wait for the current membership change to commit"
         )
         sim = cluster_with_leader()
         sim.do({"isolate": "node1"})
         sim.do({"remove_node": "node3"})
         assert rejection_message(sim, {"add_node": "node4"}) == (
-            "add_node: the change of members at index 2 is not committed yet; "
-            "one change at a time: wait until it is (dissertation §4.1)"
+            "add_node: the membership change at index 2 is not committed yet; wait for it to commit, "
+            "because only one change is allowed at a time (dissertation §4.1)"
         )
 
 
@@ -336,8 +336,8 @@ class TestOptionConflicts:
     def test_lease_requires_check_quorum_and_stickiness(self, has):
         missing = "leader_stickiness" if "check_quorum" in has else "check_quorum"
         error = (
-            f"options.read_mode: a lease needs {missing}; "
-            "turn check_quorum and leader_stickiness on, or choose another read_mode"
+            f"options.read_mode: leases require {missing}; enable check_quorum and "
+            "leader_stickiness, or choose another read_mode"
         )
         with pytest.raises(OptionError) as caught:
             Simulation(3, options={"read_mode": "lease", **has})
@@ -355,8 +355,8 @@ class TestOptionConflicts:
         )
         for name in ("check_quorum", "leader_stickiness"):
             assert rejection_message(sim, {"option": {name: False}}, OptionError) == (
-                f"options.{name}: a lease needs {name}; "
-                "turn check_quorum and leader_stickiness on, or choose another read_mode"
+                f"options.{name}: leases require {name}; enable check_quorum and leader_stickiness, or "
+                "choose another read_mode"
             )
         sim.do({"option": {"read_mode": "linearizable", "check_quorum": False}})
         assert sim.options["check_quorum"] is False
@@ -365,8 +365,8 @@ class TestOptionConflicts:
         assert rejection_message(
             cluster_with_leader(), {"read": {"key": "x", "mode": "lease"}}
         ) == (
-            "read.mode: leaders keep no lease; "
-            "set the options read_mode: lease, check_quorum and leader_stickiness"
+            "read.mode: leases are not enabled; set read_mode to lease, and enable check_quorum "
+            "and leader_stickiness"
         )
 
     @pytest.mark.parametrize("phase", ["catching up", "not committed"])
@@ -378,7 +378,7 @@ class TestOptionConflicts:
             sim.do({"isolate": "node1"})
             sim.do({"remove_node": "node3"})
         assert rejection_message(sim, {"option": {"membership": "joint"}}, OptionError) == (
-            "options.membership: a change of members is under way; wait until it is committed"
+            "options.membership: a membership change is in progress; wait until it is committed"
         )
         sim.do({"option": {"membership": "single", "pre_vote": True}})
         assert sim.options["pre_vote"]
@@ -395,12 +395,12 @@ class TestOptionConflicts:
         [
             (
                 ["vote-twise"],
-                "options.bugs: there is no bug 'vote-twise'; did you mean 'vote-twice'? use one of ",
+                "options.bugs: there is no bug named 'vote-twise'; did you mean 'vote-twice'? use one of ",
             ),
-            ([3], "options.bugs: there is no bug 3; "),
+            ([3], "options.bugs: there is no bug named 3; "),
             (
                 "vote-twice",
-                "options.bugs: 'vote-twice' is no list of mistakes; give a list of names",
+                "options.bugs: 'vote-twice' is not a list of bugs; use a list of bug names",
             ),
         ],
     )
@@ -421,25 +421,25 @@ class TestOptionConflicts:
         [
             (
                 {"membership": "both"},
-                "options.membership: 'both' does not fit; use one of single, joint",
+                "options.membership: 'both' is not valid; use one of single, joint",
             ),
             (
                 {"snapshot_threshold": 0},
-                "options.snapshot_threshold: 0 is not a number of entries; "
-                "give a whole number from 1 to 10000, or null for no limit",
+                "options.snapshot_threshold: 0 is not a valid number of entries; use an integer from "
+                "1 to 10000, or null for no limit",
             ),
             (
                 {"max_inflight": 1.5},
-                "options.max_inflight: 1.5 is not a number of requests; "
-                "give a whole number from 1 to 1000, or null for no limit",
+                "options.max_inflight: 1.5 is not a valid number of requests; use an integer from 1 "
+                "to 1000, or null for no limit",
             ),
             (
                 {"client_sessions": 1},
-                "options.client_sessions: 1 is neither true nor false; give true or false",
+                "options.client_sessions: 1 is not a boolean; use true or false",
             ),
             (
                 {"read_mode": "lasy"},
-                "options.read_mode: 'lasy' does not fit; use one of linearizable, lease, local",
+                "options.read_mode: 'lasy' is not valid; use one of linearizable, lease, local",
             ),
         ],
     )

@@ -67,7 +67,8 @@ def test_lost_committed_entry_is_reported_as_violation():
     sim.do({"force_new_cluster": "node3"})
     assert forced(sim) == {"from": 0, "to": 1, "others": 1, "ahead": "node2"}
     assert sim.violations[0].data["message"] == (
-        "node3 leads term 2 without the entry at index 2 that node1 took for committed in term 1"
+        "node3 is the leader for term 2 but lacks the entry at index 2, which node1 marked "
+        "committed in term 1"
     )
 
 
@@ -101,12 +102,12 @@ def test_leader_without_followers_can_force_new_cluster():
         (
             [{"force_new_cluster": "node3"}],
             "node3",
-            "node3 is a cluster of its own already; add servers to it by add_node",
+            "node3 is already a single-node cluster; use add_node to add more nodes",
         ),
         (
             [*ELECT, *write(1), {"add_node": "node4"}],
             "node4",
-            "node4 belongs to no cluster yet; name a server that was a member",
+            "node4 does not belong to a cluster yet; choose a node that has been a member",
         ),
     ],
 )

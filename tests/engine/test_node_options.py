@@ -92,7 +92,7 @@ def test_overrides_survive_forks_sessions_and_variants():
     other = variants.under(sim, {"pre_vote": False}, hold=True)
     assert overrides(other.simulation) == [None, {"check_quorum": True}, None]
     assert [(skipped.command, skipped.reason) for skipped in other.skipped] == [
-        (NODE1_PRE_VOTE, "the rules were chosen for the whole run")
+        (NODE1_PRE_VOTE, "the selected options apply to the whole run")
     ]
 
 
@@ -113,14 +113,14 @@ def test_bug_can_be_injected_into_one_node():
         (
             {"membership": "joint"},
             {},
-            "options.membership: membership cannot be one server's own: each new leader would change "
-            "the members in another way; leave node out, and it changes on all",
+            "options.membership: membership cannot be set per node because each new leader could "
+            "handle membership changes differently; omit `node` to change it on all nodes",
         ),
-        ({"client_sessions": True}, {}, "the state machines would come to differ"),
-        ({"read_mode": "local"}, {}, "a lease rests on what all servers promise"),
-        ({"leader_stickiness": False}, LEASE, "a lease needs leader_stickiness"),
+        ({"client_sessions": True}, {}, "the state machines would diverge"),
+        ({"read_mode": "local"}, {}, "leases depend on every node following the same rules"),
+        ({"leader_stickiness": False}, LEASE, "leases require leader_stickiness"),
         ({"pre_votes": True}, {}, "did you mean 'pre_vote'?"),
-        ({}, {}, "option: no option is named; give {node: node1, name: value}"),
+        ({}, {}, "option: no option was specified; use the form {node: node1, name: value}"),
     ],
 )
 def test_invalid_node_overrides_are_rejected(options, cluster, message):
@@ -135,7 +135,7 @@ def test_invalid_node_overrides_are_rejected(options, cluster, message):
 def test_lease_requires_stickiness_on_every_node():
     steady = {"check_quorum": True, "leader_stickiness": True}
     sim = after({"option": steady}, {"option": {"node": "node2", "leader_stickiness": False}})
-    with pytest.raises(Error, match="a lease needs leader_stickiness"):
+    with pytest.raises(Error, match="leases require leader_stickiness"):
         sim.do({"option": {"read_mode": "lease"}})
     sim.do({"option": LEASE})
     assert overrides(sim) == [None] * 3

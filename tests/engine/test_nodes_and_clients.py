@@ -69,11 +69,17 @@ class TestCrash:
         [
             ({"restart": "node1"}, "node1 is running"),
             ({"timeout": "node3"}, "node3 is down"),
-            ({"crash": "node3"}, "down already"),
-            ({"timeout": "node1"}, "node1 is leader and has no election timer"),
-            ({"heartbeat": "node2"}, "node2 is follower and has no heartbeat timer"),
-            ({"resume": "node1"}, "does not stand still"),
-            ({"timer": {"node": "node1", "name": "coffee"}}, "its timers are: heartbeat"),
+            ({"crash": "node3"}, "is already down"),
+            ({"timeout": "node1"}, "node1 has no election timer in its current state (leader)"),
+            (
+                {"heartbeat": "node2"},
+                "node2 has no heartbeat timer in its current state (follower)",
+            ),
+            ({"resume": "node1"}, "is not paused"),
+            (
+                {"timer": {"node": "node1", "name": "coffee"}},
+                "choose one of its active timers: heartbeat",
+            ),
         ],
     )
     def test_commands_invalid_for_node_state_are_rejected(self, command, message):
@@ -131,7 +137,7 @@ class TestClients:
 
     def test_request_goes_to_leader_by_default(self):
         sim = Simulation(3)
-        with pytest.raises(CommandError, match="there is no leader to ask"):
+        with pytest.raises(CommandError, match="there is no leader to send the request to"):
             sim.do({"write": {"key": "x", "value": 5}})
         sim = cluster_with_leader()
         sim.do({"write": {"key": "x", "value": 5}})
@@ -214,9 +220,9 @@ class TestOptionsAndInjection:
         [
             ({"type": "RequestVotes"}, "did you mean 'RequestVote'"),
             ({"to": "node7"}, "there is no node 'node7'"),
-            ({"to": "node1"}, "sends itself nothing"),
-            ({"term": "x"}, "'x' does not fit"),
-            ({"term": -1}, "-1 does not fit"),
+            ({"to": "node1"}, "cannot send a message to itself"),
+            ({"term": "x"}, "'x' is not valid"),
+            ({"term": -1}, "-1 is not valid"),
             ({"lastLogIndexx": 1}, "did you mean 'lastLogIndex'"),
             ({"reply": True}, "voteGranted is missing"),
         ],
@@ -245,9 +251,9 @@ class TestRunUntil:
         sim.do({"run_until": wanted})
 
     def test_run_until_error_names_unmet_condition(self):
-        with pytest.raises(ScriptError, match="20 ms were not enough for a leader"):
+        with pytest.raises(ScriptError, match="timed out after 20 ms while waiting for a leader"):
             Simulation(3, timers="auto").do({"run_until": {"leader": True, "within": 20}})
         with pytest.raises(ScriptError, match="timers are manual"):
             Simulation(3).do({"run_until": {"leader": True}})
-        with pytest.raises(ScriptError, match="only 0 of 1 steps"):
+        with pytest.raises(ScriptError, match="went idle after 0 of 1 steps"):
             Simulation(3).do({"step": 1})

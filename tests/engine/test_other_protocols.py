@@ -63,23 +63,26 @@ def test_raft_only_features_are_rejected_by_name(protocol: str) -> None:
     simulation.do({"write": {"key": "k", "value": 1, "to": "node1"}})
     name = {"paxos": "Paxos", "multipaxos": "Multi-Paxos", "zab": "ZAB"}[protocol]
     for refused, wording in (
-        (lambda: simulation.do({"transfer": {"to": "node2"}}), f"there is no transfer in {name}"),
-        (lambda: simulation.do({"add_node": "node4"}), f"there is no add_node in {name}"),
+        (
+            lambda: simulation.do({"transfer": {"to": "node2"}}),
+            f"transfer is not available in {name}",
+        ),
+        (lambda: simulation.do({"add_node": "node4"}), f"add_node is not available in {name}"),
         (
             lambda: simulation.do({"option": {"bugs": ["vote-twice"]}}),
-            f"there is no bug 'vote-twice' in {name}",
+            f"{name} has no bug named 'vote-twice'",
         ),
         (
             lambda: simulation.inject({"from": "node1", "to": "node2", "type": "Learn", "term": 9}),
-            f"messages of {name} cannot be made by hand",
+            f"{name} does not support injecting messages",
         ),
         (
             lambda: Simulation(protocol=protocol, given={"node1": {"term": 3}}),
-            f"in {name} all servers start with nothing",
+            f"{name} does not support a given initial state",
         ),
         (
             lambda: Simulation(protocol=protocol, options={"pre_vote": True}),
-            f"there is no option 'pre_vote' in {name}",
+            f"{name} has no option named 'pre_vote'",
         ),
     ):
         with pytest.raises(Error, match=re.escape(wording)):

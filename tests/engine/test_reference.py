@@ -44,5 +44,8 @@ def test_example_runs(name):
 
 
 def test_reference_states_actual_defaults():
-    assert f"`within` ms at most ({DEFAULT_WITHIN_MS:,})" in reference("run_until")
-    assert f"({DEFAULT_TIMEOUT_MS}), `tries` times at most ({DEFAULT_TRIES})" in reference("client")
+    assert f"at most `within` ms (default: {DEFAULT_WITHIN_MS:,})" in reference("run_until")
+    assert (
+        f"(default: {DEFAULT_TIMEOUT_MS}), for at most `tries` attempts (default: {DEFAULT_TRIES})"
+        in reference("client")
+    )

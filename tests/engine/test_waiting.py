@@ -63,75 +63,79 @@ LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
 SITUATIONS = {
     "nobody has stood for election": (
         {}, [], ("cluster",),
-        "Nobody leads. node1 can win an election.* only when you fire it.",
+        "There is no leader. node1 can win an election.* only when you trigger them.",
         [{"timeout": "node1"}],
     ),
     "two of three are down": (
         {}, [{"crash": "node1"}, {"crash": "node2"}], ("cluster",),
-        "Nobody can win.*a majority of node1, node2 and node3. node1 and node2 are down.",
+        "No node can win.*a majority of node1, node2 and node3. node1 and node2 are down.",
         [{"restart": "node1"}, {"timeout": "node1"}],
     ),
     "a vote was split": (
         {"nodes": 4},
         [{"timeout": "node1"}, {"timeout": "node2"}, {"deliver": {"from": "node1", "to": "node3"}},
          {"deliver": {"from": "node2", "to": "node4"}}, SETTLE], ("node", "node1"),
-        "node1 has 2 of the 3 votes that it needs to lead. node2 and node4 have voted for other servers",
+        "node1 has 2 of the 3 votes it needs to become the leader. "
+        "node2 and node4 have already voted for other candidates",
         [{"timeout": "node1"}],
     ),
     "a log is too old to win": (
         {"given": {"node1": {"term": 2, "log": [1]}, "node2": {"term": 2, "log": [1, 2]},
                    "node3": {"term": 2, "log": [1, 2]}}},
         [{"timeout": "node1"}, SETTLE], ("node", "node1"),
-        "1 of the 2 votes.*node2 and node3 do not vote for node1: their own logs are more up-to-date.",
+        "1 of the 2 votes.*node2 and node3 would not vote for node1 because their own logs are more up to date.",
         [{"timeout": "node2"}],
     ),
     "an answer is on its way": (
         {}, [*elected(), {"write": {"key": "x", "value": 1}}, {"deliver": {"reply": False}}],
         ("entry", "node1", 1, 1),
-        "A majority holds it, but node1 does not know that yet. Messages from node2 and node3 to node1 are",
+        "It is replicated on a majority, but node1 does not know that yet. Messages from node2 and node3 to node1 are",
         "passes",
     ),
     "a leader that nobody hears": (
         {}, [*elected(), {"isolate": "node1"}, *written(client="ann")], ("client", "ann"),
-        "ann gets an answer once.*1 of 2 so far. The links from node1 to node2 and node3 are cut.",
+        "ann gets a reply once.*1 of the 2 required replicas. The links from node1 to node2 and node3 are cut.",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "an entry whose copies are down": (
         {"nodes": 5}, [*elected(), {"crash": "node2"}, {"crash": "node3"}, {"pause": "node4"}, *written()],
-        ("entry", "node1", 1, 1), "2 of 3 so far. node2 and node3 are down. node4 is paused.",
+        ("entry", "node1", 1, 1), "2 of the 3 required replicas. node2 and node3 are down. node4 is paused.",
         [{"resume": "node4"}],
     ),
     "a follower has yet to hear": (
         {}, [*elected(), *written()], ("entry", "node2", 1, 1),
-        "It is committed, and node1 knows it. node2 learns it from leaderCommit",
+        "It is committed, and node1 knows that. node2 finds out from leaderCommit",
         [{"heartbeat": "node1"}],
     ),
     "Figure 8": (
         {"nodes": 5, "given": FIGURE_8}, [], ("entry", "node1", 2, 2),
-        "Not known to be committed yet. A majority holds it, but it is of term 2, and node1 leads term 4.",
+        "It is not yet known to be committed. It is replicated on a majority, "
+        "but it is from term 2, and node1 is the leader for term 4.",
         [{"write": {"key": "more", "value": 1}}],
     ),
     "only the new half answers": (
         {"options": JOINT}, NEW_HALF_ALONE, ("entry", "node1", 2, 2),
-        "a majority of the old members and on a majority of the new ones. On old members, 1 of 2 so far. "
+        "a majority of both the old and the new configuration. "
+        "So far the old one has 1 of the 2 required replicas. "
         "The links from node1 to node2 and node3 are cut.",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "a joint configuration": (
         {"options": JOINT}, NEW_HALF_ALONE, ("members",),
-        "Since index 2 two configurations are joint: the old one of node1, node2 and node3, and the new one",
+        "The entry at index 2 started joint consensus between the old configuration "
+        r"\(node1, node2 and node3\) and the new one",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "all have forgotten what is committed": (
         {}, [*elected(), *written(), *beat(), *crash_all("node1", "node2", "node3")],
         ("entry", "node2", 1, 1),
-        "It is committed: node1 found that out in term 1. But commitIndex is not kept on the disk",
+        "It is committed: node1 learned that in term 1. But commitIndex is not stored on disk",
         [{"timeout": "node1"}, {"write": {"key": "more", "value": 1}}, {"heartbeat": "node1"}],
     ),
     "a new leader that does not know what is committed": (
         {}, [*elected(), *written(), *beat(), *crash_all("node1", "node2", "node3"), *elected("node2")],
         ("entry", "node2", 1, 1),
-        "It is committed: node1 found that out in term 1. But node2 does not know it yet.",
+        "It is committed: node1 learned that in term 1. But node2 does not know it yet.",
         [{"write": {"key": "more", "value": 1}}],
     ),
     "an entry that lost": (
@@ -143,41 +147,44 @@ SITUATIONS = {
         {"nodes": 5},
         [*elected(), {"partition": [["node1", "node2"], ["node3", "node4", "node5"]]}, *written(client="ann"),
          {"partition": [["node1", "node3"], ["node2", "node4", "node5"]]}, *elected("node2")],
-        ("client", "ann"), "A majority holds it, but node1 does not know that yet.", [{"heartbeat": "node1"}],
+        ("client", "ann"), "It is replicated on a majority, but node1 does not know that yet.",
+        [{"heartbeat": "node1"}],
     ),
     "an old leader that is about to hear of a majority": (
         {}, [*elected(), {"link": {"from": "node3", "to": "node1", "latency": [500, 500]}},
              {"cut": {"from": "node2", "to": "node1"}}, {"write": {"key": "x", "value": 1, "client": "ann"}},
              {"advance": 50}, {"timeout": "node2"}, {"advance": 50}],
-        ("client", "ann"), "A majority holds it, but node1 does not know that yet.", "passes",
+        ("client", "ann"), "It is replicated on a majority, but node1 does not know that yet.", "passes",
     ),
     "an old leader whose majority has moved on": (
         {}, [*elected(), {"isolate": "node1"}, {"heal": ["node1", "node2"]}, {"cut": {"from": "node2", "to": "node1"}},
              *written(client="ann"), *elected("node2")],
-        ("entry", "node1", 1, 1), "node2 commits an entry of an older term only together with a later one",
+        ("entry", "node1", 1, 1),
+        "node2 is the leader for term 2. A leader commits an entry from an earlier term only by committing a later",
         [{"heal": {"from": "node2", "to": "node1"}}, {"write": {"key": "more", "value": 1}}, {"heartbeat": "node2"}],
     ),
     "a read before the term's first commitment": (
         {}, [*elected(), {"read": {"key": "x", "client": "ben"}}, SETTLE], ("client", "ben"),
-        "ben's read waits. node1 leads term 1, but no entry of that term is committed yet.*Any write ends",
+        "ben's read is waiting. node1 is the leader for term 1, "
+        "but it has not committed an entry from that term yet.*Any write will unblock",
         [{"write": {"key": "more", "value": 1}}],
     ),
     "a read that waits for an entry": (
         {}, [*elected(), {"read": {"key": "x", "client": "ben"}}, SETTLE, {"write": {"key": "y", "value": 1}}],
-        ("client", "ben"), "ben's read waits.*needs copies on a majority: 1 of 2 so far.", "passes",
+        ("client", "ben"), "ben's read is waiting.*must replicate it to a majority. So far it has 1 of the 2", "passes",
     ),
     "a read that nobody confirms": (
         {}, [*elected(), *written(), {"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE],
-        ("client", "ben"), "ben's read waits until a majority has answered.*The links from node1 to",
+        ("client", "ben"), "ben's read is waiting for a majority to acknowledge.*The links from node1 to",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "a request at a door": (
         {}, [*elected(), {"pause": "node1"}, *written(client="ann")], ("client", "ann"),
-        "ann's request waits at node1, which stands still.", [{"resume": "node1"}],
+        "ann's request is queued at node1, which is paused.", [{"resume": "node1"}],
     ),
     "a server that cannot join": (
         {}, [*elected(), *written(), {"add_node": "node4"}, {"isolate": "node4"}, SETTLE], ("members",),
-        "the new ones have to hold the log up to index 1: node4. So far they hold it up to index 0.*is cut",
+        "node4 must catch up to index 1. Replication has reached index 0.*is cut",
         [{"heal": ["node1", "node4"]}, {"heartbeat": "node1"}],
     ),
     "a server whose addition was given up": (
@@ -189,42 +196,44 @@ SITUATIONS = {
     "a change that a new leader took over": (
         {}, [*elected(), *written(), {"remove_node": "node3"}, {"deliver": {"to": "node2"}},
              {"drop": "all"}, {"crash": "node1"}, {"restart": "node1"}, *elected("node2"), *beat("node2")],
-        ("members",), "The change of members at index 2, to node1 and node2.*it is of term 1, and node2 leads",
+        ("members",), "membership change to node1 and node2 at index 2.*it is from term 1, and node2 is the leader",
         [{"write": {"key": "more", "value": 1}}],
     ),
     "a follower behind a cut": (
         {}, [*elected(), {"isolate": "node3"}, *written()], ("node", "node3"),
-        "node3's log agrees with node1's up to index 0, and node1's goes up to index 1. The link from node1",
+        "node3's log matches node1's through index 0, but node1's log extends to index 1. The link from node1",
         [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
     ),
     "a follower whose timer runs by hand": (
         {}, [*elected(), *beat()], ("node", "node2"),
-        "node2 follows node1. It starts an election only if.*one expires only when you fire it.", None,
+        "node2 is following node1. It starts an election only if.*they expire only when you trigger them.", None,
     ),
     "an old leader that a new one does not reach": (
         {}, [*elected(), {"isolate": "node1"}, *elected("node2")], ("node", "node1"),
-        "^node1 leads term 1, while node2 leads the later term 2. .*The link from node2 to node1 is cut.$",
+        "^node1 still thinks it is the leader for term 1, but node2 is the leader for a later term, 2. "
+        ".*The link from node2 to node1 is cut.$",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "a follower of an old leader": (
         {"nodes": 5}, [*elected(), {"partition": [["node1", "node3"], ["node2", "node4", "node5"]]}, *elected("node2")],
-        ("node", "node3"), "^node3 takes node1 for its leader, while node2 leads term 2. The link from node2",
+        ("node", "node3"), "^node3 thinks node1 is the leader, but node2 is the leader for term 2. The link from node2",
         [{"heal": ["node2", "node3"]}, {"heartbeat": "node2"}],
     ),
     "a server that has yet to hear of a leader": (
         {}, [{"isolate": "node3"}, *elected()], ("node", "node3"),
-        "^node3 knows of no leader, while node1 leads term 1. The links? .*node1 to node3 is cut.",
+        "^node1 is the leader for term 1, but node3 does not know of any leader. The links? .*node1 to node3 is cut.",
         [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
     ),
     "a leader that is asked for its vote": (
         {"options": {"pre_vote": True}}, [*elected(), {"timeout": "node3"}, SETTLE], ("node", "node3"),
-        "node1 leads, so it gives no vote. node2 heard from a leader a moment ago, so it gives no vote.",
+        "node1 is a leader, so it denies vote requests. "
+        "node2 heard from a leader recently, so it denies vote requests.",
         [{"heartbeat": "node1"}],
     ),
     "an entry that only an older leader lacks": (
         {}, [*elected(), {"isolate": "node1"}, *elected("node2"), *written(to="node2"), {"crash": "node2"}],
         ("entry", "node3", 1, 1),
-        "^It is committed: node2 found that out in term 2. But commitIndex is not kept on the disk",
+        "^It is committed: node2 learned that in term 2. But commitIndex is not stored on disk",
         [{"restart": "node2"}, {"timeout": "node2"}, {"write": {"key": "more", "value": 1}}, {"heartbeat": "node2"}],
     ),
     "another entry than the one that a snapshot covers": (
@@ -236,23 +245,23 @@ SITUATIONS = {
     "a read under a leader that counts copies of older terms": (
         {"options": {"bugs": ["commit-old-terms"]}, "given": {"node1": {"state": "leader", "term": 3, "log": [1, 2]}}},
         [{"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE], ("client", "ben"),
-        "so node1 cannot know what is committed. That takes a write that reaches a majority.",
+        "so it cannot be sure which entries are committed. Unblocking the read takes a write that reaches a majority.",
         [{"heal": ["node1", "node2"]}, {"write": {"key": "more", "value": 1}}],
     ),
     "a follower that refuses for ever": (
         {"options": {"bugs": ["never-refill"]}},
         [*elected(), *written(), *beat(), {"wipe": "node3"}, {"restart": "node3"}, *beat(), *beat()],
-        ("node", "node3"), "up to index 0, and node1's goes up to index 1. node3 refuses whatever node1 sends",
+        ("node", "node3"), "through index 0, but node1's log extends to index 1. node3 rejects everything node1 sends",
         [{"remove_node": "node3"}, {"add_node": "node3"}],
     ),
     "a copy that is lost with its disk": (
         {"nodes": 5}, [*elected(), *({"cut": ["node1", f"node{n}"]} for n in (3, 4, 5)), *written(), {"wipe": "node2"}],
-        ("entry", "node1", 1, 1), "node1 still counts node2, where that copy is no more",
+        ("entry", "node1", 1, 1), "node1 still counts node2, although the entry is no longer stored there",
         [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
     ),
     "leadership that nobody takes": (
         {}, [*elected(), *written(), {"isolate": "node2"}, {"transfer": {"to": "node2"}}, SETTLE],
-        ("node", "node1"), "node1 hands its leadership over.*The link from node1 to node2 is cut.",
+        ("node", "node1"), "node1 is transferring leadership.*The link from node1 to node2 is cut.",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "a server that was removed": (
@@ -269,25 +278,25 @@ SITUATIONS = {
     "one that follows other rules than the rest": (
         {}, [*elected(), *beat(), {"option": {"node": "node2", "leader_stickiness": True}}, *beat(),
              {"crash": "node3"}, {"restart": "node3"}, {"timeout": "node3"}, {"crash": "node1"}, SETTLE],
-        ("node", "node3"), "1 of the 2 votes.*node2 heard from a leader a moment ago, so it gives no vote.",
+        ("node", "node3"), "1 of the 2 votes.*node2 heard from a leader recently, so it denies vote requests.",
         [{"timeout": "node2"}, {"timeout": "node2"}],
     ),
     "a follower that a dead leader's last heartbeat reaches": (
         {}, [*elected(), {"crash": "node3"}, {"restart": "node3"}, {"heartbeat": "node1"}, {"crash": "node1"}],
-        ("node", "node3"), "node3 knows of no leader.", [{"timeout": "node2"}],
+        ("node", "node3"), "node3 does not know of a leader.", [{"timeout": "node2"}],
     ),
     "a crashed server": (
-        {}, [{"crash": "node2"}], ("node", "node2"), "node2 is down until somebody restarts it.",
+        {}, [{"crash": "node2"}], ("node", "node2"), "node2 is down until it is restarted.",
         [{"restart": "node2"}],
     ),
     "a cut link": (
         {}, [{"cut": {"from": "node1", "to": "node2"}}], ("link", "node1", "node2"),
-        "Nothing gets from node1 to node2: the link is cut.",
+        "The link from node1 to node2 is cut, so no messages get through.",
         [{"heal": {"from": "node1", "to": "node2"}}],
     ),
     "nothing to do": (
         {}, [*elected(), *written(), *beat()], ("cluster",),
-        "node1 leads term 1. It goes on when a client asks for something or a timer runs out.",
+        "node1 is the leader for term 1. It is idle until a client sends a request or a timer " "expires.",
         [{"write": {"key": "more", "value": 1}}],
     ),
 }  # fmt: skip
@@ -313,7 +322,7 @@ def test_automatic_timers_need_no_suggested_fix():
     sim.do(SETTLE)
     news = next(each for each in sim.waiting() if each.about == ("entry", follower, 1, 1))
     assert re.search(
-        rf"{leader} sends again with its next heartbeat, at [\d.]+ ms\.", diagnosis_text(news)
+        rf"{leader} retries with its next heartbeat, at [\d.]+ ms\.", diagnosis_text(news)
     )
     assert news.passes and not news.helps
 
@@ -340,7 +349,7 @@ def test_diagnosis_works_at_any_past_event_without_side_effects():
             if state["commitIndex"] == 0 and waiting and state["state"] == "leader":
                 seen[diagnosis_text(answers[open_[0]])] = seq
     assert [event.to_json() for event in sim.events] == before
-    assert any("1 of 2 so far" in wording for wording in seen)
+    assert any("1 of the 2 required replicas" in wording for wording in seen)
     assert sim.waiting(len(sim.events)) == sim.waiting()
     for nowhere in (0, len(sim.events) + 1, "1"):
         with pytest.raises(CommandError, match="there is no event"):

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 import yaml
 
@@ -266,29 +268,29 @@ class TestCommand:
         args = ["--bugs", "vote-twice", "--workers", "1", "--output", str(file)]
         assert main(["explore", *args]) == 1
         out = capsys.readouterr().out
-        assert "Election Safety falls in schedule" in out and str(file) in out
-        assert "A leader" in out, "the output lists the goals reached"
+        assert re.search(r"Schedule \d+ violates Election Safety: ", out) and str(file) in out
+        assert "Leader elected" in out, "the output lists the goals reached"
         assert main(["check", str(file)]) == 0
 
     def test_command_reports_no_violation(self, tmp_path, capsys) -> None:
         file = tmp_path / "found.yaml"
         assert main(["explore", "--budget", "2000", "--workers", "1", "--output", str(file)]) == 0
-        assert "No violation." in capsys.readouterr().out
+        assert "No violations found." in capsys.readouterr().out
         assert not file.exists()
 
     @pytest.mark.parametrize(
         ("arguments", "expected"),
         [
             (["--bugs", "vote-twise"], "did you mean 'vote-twice'?"),
-            (["--budget", "0"], "give a whole number from 1"),
-            (["--budget", "many"], "give a whole number from 1"),
-            (["--workers", "0"], "give a whole number from 1 to 64"),
-            (["--nodes", "99"], "give a whole number from 2 to 7"),
+            (["--budget", "0"], "use a positive integer"),
+            (["--budget", "many"], "use a positive integer"),
+            (["--workers", "0"], "use an integer from 1 to 64"),
+            (["--nodes", "99"], "use an integer from 2 to 7"),
             (["--options", "pre_vote"], "write pre_vote=true"),
             (["--options", "pre_vot=true"], "did you mean 'pre_vote'?"),
-            (["--options", "read_mode=lease"], "a lease needs check_quorum"),
+            (["--options", "read_mode=lease"], "leases require check_quorum"),
             (["--property", "Election Safty"], "did you mean 'Election Safety'?"),
-            (["--output", "/nowhere/found.yaml"], "there is no folder"),
+            (["--output", "/nowhere/found.yaml"], "the folder /nowhere does not exist"),
         ],
     )
     def test_invalid_arguments_are_rejected(self, arguments, expected, capsys) -> None:

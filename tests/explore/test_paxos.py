@@ -140,7 +140,7 @@ def test_properties_and_faults_are_specific_to_protocol() -> None:
 @pytest.mark.parametrize(
     ("arguments", "expected"),
     [
-        (["--bugs", "vote-twice"], "there is no bug 'vote-twice'"),
+        (["--bugs", "vote-twice"], "there is no bug named 'vote-twice'"),
         (["--property", "Election Safety"], "Election Safety"),
         (["--faults", "force_new_cluster"], "force_new_cluster"),
         (["--options", "pre_vote=true"], "pre_vote"),
@@ -164,7 +164,7 @@ def test_command_searches_multi_paxos(tmp_path, capsys) -> None:
         str(file),
     ]
     assert main(["explore", *args]) == 1
-    assert "One value per ballot falls in schedule" in capsys.readouterr().out
+    assert "violates One value per ballot: " in capsys.readouterr().out
     assert main(["check", str(file)]) == 0
     assert main(["run", str(file), "--lang", "en"]) == 0
-    assert "One value per ballot is broken" in capsys.readouterr().out
+    assert "One value per ballot is violated" in capsys.readouterr().out

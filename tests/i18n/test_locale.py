@@ -40,7 +40,7 @@ def test_system_language_follows_the_locale_variables(
 @pytest.mark.parametrize("name", ["zh", "zh-CN", "zh_CN.UTF-8", "ZH", "zh-Hans-CN"])
 def test_lang_option_accepts_locale_aliases(name: str, capsys: Capture) -> None:
     assert main(["run", "election", "--lang", name]) == 0
-    assert "选出领导者" in capsys.readouterr().out
+    assert capsys.readouterr().out.startswith("领导者选举\n")
 
 
 def test_only_human_readable_output_follows_the_locale(
@@ -49,7 +49,7 @@ def test_only_human_readable_output_follows_the_locale(
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("LC_ALL", "zh_CN.UTF-8")
     assert main(["run", "election"]) == 0
-    assert "选出领导者" in capsys.readouterr().out
+    assert capsys.readouterr().out.startswith("领导者选举\n")
     assert main(["run", "election", "--format", "events"]) == 0
     assert "A cluster of 3 nodes starts" in capsys.readouterr().out
     assert main(["new", "mine"]) == 0
@@ -67,7 +67,7 @@ def test_errors_use_the_language_of_the_command(
     assert main(["run", "nothing", "--format", "events"]) == 2
     assert capsys.readouterr().err.startswith("raftviz: 没有课程 'nothing'；")
     assert main(["run", "nothing", "--lang", "en"]) == 2
-    assert capsys.readouterr().err.startswith("raftviz: there is no lesson 'nothing'")
+    assert capsys.readouterr().err.startswith("raftviz: there is no lesson named 'nothing'")
 
 
 def test_status_messages_use_the_system_language(
@@ -76,7 +76,7 @@ def test_status_messages_use_the_system_language(
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("LC_ALL", "zh_CN.UTF-8")
     assert main(["new", "mine", "--lang", "en"]) == 0
-    assert capsys.readouterr().out.startswith("mine.yaml：3 步的课程。播放它：")
+    assert capsys.readouterr().out.startswith("mine.yaml：3 步的课程。运行它：")
     assert main(["check", "mine.yaml"]) == 0
     assert capsys.readouterr().out == "ok   mine：3 步（mine.yaml）\n"
     assert main(["new", "mine"]) == 2

@@ -140,20 +140,25 @@ INVALID_FIELDS: list[tuple[tuple[Any, ...], Any, str, str]] = [
     (("version",), 3, "session.version", "reads versions 1 to 2"),
     (("version",), True, "session.version", "reads versions 1 to 2"),
     (("zork",), 1, "session", "use one of format"),
-    (("title",), 7, "session.title", "give a title"),
+    (("title",), 7, "session.title", "use a title"),
     (("title",), "a\u0000b", "session.title", "plain text"),
     (("cluster", "nodes"), [], "session.cluster.nodes", "1 to 9"),
-    (("cluster", "nodes"), ["node1", "node1"], "session.cluster: nodes", "name each once"),
+    (
+        ("cluster", "nodes"),
+        ["node1", "node1"],
+        "session.cluster: nodes",
+        "list each node only once",
+    ),
     (("cluster", "nodes"), ["<b>"], "session.cluster: nodes", "letters"),
-    (("cluster", "seed"), -1, "session.cluster.seed", "whole number"),
+    (("cluster", "seed"), -1, "session.cluster.seed", "an integer"),
     (("cluster", "protocol"), "gossip", "session.cluster.protocol", "raft"),
     (("cluster", "options", "zork"), 1, "session.cluster: ", "use one of"),
-    (("cluster", "timing", "latency"), [30, 10], "session.cluster: timing.latency", "lowest"),
+    (("cluster", "timing", "latency"), [30, 10], "session.cluster: timing.latency", "[min, max]"),
     (("cluster", "given"), {"node9": {"term": 1}}, "session.cluster: given", "node1"),
     (("branches",), [], "session.branches", "1 to 64"),
     (("branches", 0, "log", 0), {}, "session.branches[0].log[0]", "command"),
-    (("branches", 0, "log", 0, "run_to"), -1, "session.branches[0].log[0].run_to", "whole number"),
-    (("branches", 0, "log", 0, "run_to"), 1e9, "session.branches[0].log[0].run_to", "whole number"),
+    (("branches", 0, "log", 0, "run_to"), -1, "session.branches[0].log[0].run_to", "an integer"),
+    (("branches", 0, "log", 0, "run_to"), 1e9, "session.branches[0].log[0].run_to", "an integer"),
     (("branches", 0, "log", 0), {"run_to": 1, "command": {"settle": True}}, "log[0]", "either"),
     (("branches", 0, "log", 0), {"command": {"zork": 1}}, "branches[0].log[0]", "use one of"),
     (
@@ -162,12 +167,12 @@ INVALID_FIELDS: list[tuple[tuple[Any, ...], Any, str, str]] = [
         "branches[0].log[0]: crash",
         "node1",
     ),
-    (("branches", 0, "log", 2), {"run_to": 5}, "branches[0].log[2]: run_to", "from"),
-    (("branches", 0, "events"), "many", "session.branches[0].events", "whole number"),
+    (("branches", 0, "log", 2), {"run_to": 5}, "branches[0].log[2]: run_to", "420000 or greater"),
+    (("branches", 0, "events"), "many", "session.branches[0].events", "an integer"),
     (("branches", 1, "parent"), "b9", "session.branches[1].parent", "use one of main"),
     (("branches", 1, "at"), 10**6, "session.branches[1].at: fork", "from 1 to"),
-    (("branches", 1, "id"), "main", "session.branches[1].id", "of its own"),
-    (("branches", 0, "parent"), "b1", "session.branches[0]", "every branch but the first"),
+    (("branches", 1, "id"), "main", "session.branches[1].id", "a unique id"),
+    (("branches", 0, "parent"), "b1", "session.branches[0]", "every branch except the first"),
     (("moment", "branch"), "b9", "session.moment.branch", "use one of main"),
     (("moment", "event"), 10**6, "session.moment.event", "from 0 to"),
 ]
@@ -197,7 +202,7 @@ def test_replay_is_limited_and_incremental() -> None:
     file = save(Session.of(Simulation(nodes=3, seed=1, timers="auto")))
     file["branches"][0]["log"] = [{"command": {"advance": 60_000}}]
     work = replay(file, max_events=500)
-    with pytest.raises(SessionError, match="more events than one command may"):
+    with pytest.raises(SessionError, match="this command would generate too many events"):
         list(work)
     file["branches"][0]["log"] = [{"run_to": 10**11}]
     work = replay(file)
@@ -250,12 +255,12 @@ def test_file_reformatted_by_other_tools_loads() -> None:
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        ("", "it is empty"),
-        ('{"a": 1,\n}', "there is a comma after the last item, before line 2"),
-        ("[1,\n2,\n]", "there is a comma after the last item, before line 3"),
-        ('{\n// mine\n"a": 1}', "there is a comment in line 2"),
+        ("", "the file is empty"),
+        ('{"a": 1,\n}', "there is a trailing comma on or before line 2"),
+        ("[1,\n2,\n]", "there is a trailing comma on or before line 3"),
+        ('{\n// mine\n"a": 1}', "there is a comment on line 2"),
     ],
 )
 def test_common_json_editing_errors_are_named(text: str, expected: str) -> None:
-    with pytest.raises(SessionError, match=f"this is no JSON: {expected}"):
+    with pytest.raises(SessionError, match=f"this file is not valid JSON: {expected}"):
         loads(text)

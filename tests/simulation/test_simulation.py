@@ -58,7 +58,7 @@ def test_records_are_flat_event_rows():
         assert len(row) == len(own) + len(event.data), "field names must not collide"
     kinds = ("crashed", "restarted")
     assert simulation.records(*kinds) == [row for row in rows if row["kind"] in kinds] != []
-    with pytest.raises(Error, match="no kind of event 'crash'; did you mean 'crashed'"):
+    with pytest.raises(Error, match="unknown event kind 'crash'; did you mean 'crashed'"):
         simulation.records("crash")
 
 
@@ -71,7 +71,7 @@ def test_save_svg_renders_current_or_past_state(tmp_path):
     assert "node1 is a leader" in now
     assert "node1 is a follower" in first
     assert ET.fromstring(first).tag.endswith("svg")
-    with pytest.raises(Error, match=r"nowhere.*cannot be written"):
+    with pytest.raises(Error, match=r"nowhere.*cannot write the file"):
         simulation.save_svg(tmp_path / "nowhere" / "now.svg")
 
 
@@ -123,13 +123,13 @@ def test_commands_accept_third_party_number_types():
         assert dump(each.fork(at=number(3))) == dump(each.fork(at=3))
         assert each.view_at(number(3)) == each.view_at(3)
     assert dump(one) == dump(other)
-    with pytest.raises(Error, match=r"advance: nan does not fit"):
+    with pytest.raises(Error, match="advance: nan is not valid"):
         one.do({"advance": NumpyLike(float("nan"))})
 
 
 def test_non_integer_step_is_rejected():
     for value in (NumpyLike(2.0), "2", 2.5, None, True):
-        with pytest.raises(Error, match=r"does not fit|is missing"):
+        with pytest.raises(Error, match=r"is not valid|is missing"):
             cluster_with_leader().do({"step": value})
 
 
@@ -161,7 +161,7 @@ def test_simulation_round_trips_through_worker_process():
     again.do({"crash": "node1"})
     assert [event.to_json() for event in events] == dump(again)[-len(events) :]
     assert isinstance(refused, Error)
-    assert refused.hint == "did you mean 'node3'? use one of node1, node2, node3"
+    assert refused.hint == "did you mean 'node3'? If not, use one of node1, node2, node3"
 
 
 @pytest.mark.parametrize("copied", [copy.copy, copy.deepcopy])

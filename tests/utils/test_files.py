@@ -68,8 +68,8 @@ def test_sessions_are_decoded_like_lessons(raw: bytes, capsys: Capture) -> None:
 @pytest.mark.parametrize(
     ("raw", "line", "expected"),
     [
-        (b"id: x\ntitle: caf\xe9 noir\n", 2, "UTF-8 text; save it as UTF-8: the letter after 'title: caf'"),
-        (b"id: x\r\ntitle: \xb7\xd6\xc7\xf8\r\n", 2, "UTF-8 text; save it as UTF-8: the letter after 'title:'"),
+        (b"id: x\ntitle: caf\xe9 noir\n", 2, "UTF-8 text; save it as UTF-8 (the character after 'title: caf'"),
+        (b"id: x\r\ntitle: \xb7\xd6\xc7\xf8\r\n", 2, "UTF-8 text; save it as UTF-8 (the character after 'title:'"),
         (codecs.BOM_UTF16_LE + b"i\0d", 1, "UTF-16 text; save it as UTF-8"),
     ],
     ids=["Windows of the west", "Windows in Chinese", "cut short"],
@@ -123,9 +123,12 @@ def test_standard_input_and_output(monkeypatch: pytest.MonkeyPatch, capsys: Capt
     assert lessons.run(lessons.loads(capsys.readouterr().out, "recorded")).ok
     given(LESSON.replace("timeout", "timeuot"))
     assert main(["run", "-"]) == 2
-    assert "raftviz: standard input:6: there is no command" in capsys.readouterr().err
+    assert "raftviz: standard input:6: unknown command" in capsys.readouterr().err
     assert main(["serve", "--lesson", "-"]) == 2
-    assert "a server reads no standard input; save the lesson to a file" in capsys.readouterr().err
+    assert (
+        "the server cannot read a lesson from standard input; save the lesson to a file"
+        in capsys.readouterr().err
+    )
     assert not list(Path().iterdir())
 
 
@@ -159,7 +162,7 @@ def test_existing_file_is_not_overwritten_without_force(
         Path(file).write_text(LESSON, "utf-8")
         assert main(arguments) == 2
         captured = capsys.readouterr()
-        assert f"{file}: there is such a file already; name another with -o" in captured.err
+        assert f"{file}: this file already exists; choose another name with -o" in captured.err
         assert not captured.out, "the error is reported before any work is done"
         assert Path(file).read_text("utf-8") == LESSON
         main([*arguments, "--force"])

@@ -218,7 +218,7 @@ def test_duel_without_new_clients_is_skipped_in_leader_based_protocol() -> None:
     run.do({"duel": ["node1", "node2"]})
     run.do({"duel": ["node1", "node2"]})
     (skipped,) = under(run, protocol="raft").skipped
-    assert "only the leader does" in skipped.reason
+    assert "only the leader proposes" in skipped.reason
 
 
 ROLE_MAPPED_COMMANDS: dict[str, tuple[list[Any], str]] = {
@@ -329,8 +329,8 @@ def test_run_with_given_state_cannot_change_protocol() -> None:
     with pytest.raises(ClusterError) as caught:
         under(run, protocol="multipaxos")
     assert str(caught.value) == (
-        "protocol: this run begins in states of Raft, which Multi-Paxos does not know; "
-        "compare a run that begins with empty logs"
+        "protocol: this run starts from a given Raft state, which has no equivalent in "
+        "Multi-Paxos; compare a run that starts with empty logs"
     )
 
 
@@ -344,7 +344,7 @@ def test_held_options_override_option_commands() -> None:
     (skipped,) = held.skipped
     assert (skipped.command, skipped.reason) == (
         {"option": {"pre_vote": True}},
-        "the rules were chosen for the whole run",
+        "the selected options apply to the whole run",
     )
     assert under(run, rule_set("paper").options).simulation.options["pre_vote"]
 
@@ -372,9 +372,9 @@ def test_truncated_command_ends_at_same_time_in_variant() -> None:
 @pytest.mark.parametrize(
     ("options", "message"),
     [
-        ({"prevote": True}, "there is no option 'prevote'; did you mean 'pre_vote'?"),
-        ({"read_mode": "lease"}, "a lease needs check_quorum"),
-        (["pre_vote"], "does not fit; give {name: value}"),
+        ({"prevote": True}, "there is no option named 'prevote'; did you mean 'pre_vote'?"),
+        ({"read_mode": "lease"}, "leases require check_quorum"),
+        (["pre_vote"], "is not valid; use the form {name: value}"),
     ],
 )
 def test_invalid_options_are_rejected(options: Any, message: str) -> None:
@@ -418,7 +418,7 @@ def test_variant_exceeding_event_limit_is_rejected() -> None:
         with pytest.raises(LimitError) as caught:
             under(run, {"pre_vote": True}, max_events=200)
         assert str(caught.value) == (
-            "variant: under these rules the run has more than 200 events; compare a shorter run"
+            "variant: with these options, the run exceeds 200 events; compare a shorter run"
         )
 
 
@@ -431,7 +431,7 @@ def test_rule_sets_have_valid_options_and_no_bugs() -> None:
     assert Options.parse(RULE_SETS["paper"].options) == Options()
     with pytest.raises(OptionError) as caught:
         rule_set("papers")
-    assert "there are no rules 'papers'" in str(caught.value)
+    assert "there is no preset named 'papers'" in str(caught.value)
     assert "paper" in str(caught.value)
 
 
