@@ -12,7 +12,7 @@ from tests.paxos.hard_states import DROP, LED, STATES, build, write
 
 #: Words that predict, or that describe an effect on a receiver, which may ignore the message.
 PREDICTIONS = {
-    "en": re.compile(r"\b(will|soon|never|for good|lets \S+ know)\b"),
+    "en": re.compile(r"\b(will|soon|never|for good|permanently|forever|lets \S+ know)\b"),
     "zh": re.compile("会到达|会晚|此后不再|不会再变|永远"),
 }
 

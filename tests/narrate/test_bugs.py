@@ -25,76 +25,78 @@ from tests.narrate.stories import texts
 #: For each bug: text that must appear, and text that must not because the bug makes it false.
 PAXOS: dict[str, tuple[str, str]] = {
     "forget-promise": (
-        "It had promised the higher ballot 13 before it crashed, and does not know that any more",
-        "node2 accepts (set, x=1) for slot 1 in ballot 11, as it has promised no higher one.",
+        "It had promised a higher ballot, 13, but forgot that when it crashed",
+        "node2 accepts (set, x=1) for slot 1 in ballot 11 because it has not promised a higher ballot.",
     ),
     "forget-acceptance": (
-        "But node2 had accepted (set, x=1) there, and has forgotten that in a crash.",
-        "node2 restarts with what it has promised and accepted",
+        "But node2 had accepted (set, x=1) for that slot and forgot it in a crash.",
+        "node2 restarts and recovers its promises and values from disk",
     ),
     "accept-below-promise": (
-        "node2 accepts (set, x=1) for slot 1 in ballot 11, though it has promised the higher ballot 12.",
-        "node2 accepts (set, x=1) for slot 1 in ballot 11, as it has promised no higher one.",
+        "node2 accepts (set, x=1) for slot 1 in ballot 11 even though it has promised a higher ballot, 12.",
+        "node2 accepts (set, x=1) for slot 1 in ballot 11 because it has not promised a higher ballot.",
     ),
-    "own-value-first": ("as it prefers its own value to (set, x=", "in ballot 13: a client wants it, and"),
-    "most-copies-win": ("as no other value reported there has more copies.", "It has no choice"),
+    "own-value-first": ("), instead of (set, x=", "in ballot 13, because the majority that promised reported no value"),
+    "most-copies-win": ("because no other value was reported more often.", "It has no choice"),
     "shared-ballots": (
-        "for slot 1 in ballot 11, which belongs to node1. A deliberate mistake.",
-        "node2 opens ballot 11, and is the first to promise it.",
+        "for slot 1 in ballot 11, which belongs to node1. This is an injected bug.",
+        "node2 starts ballot 11 and is the first to promise it.",
     ),
     "use-closed-ballot": (
-        "node1 accepts (set, x=1) for slot 1 in ballot 11, though it has promised the higher ballot 12.",
-        "node1 has the promises of a majority",
+        "node1 accepts (set, x=1) for slot 1 in ballot 11 even though it has promised a higher ballot, 12.",
+        "node1 has promises from a majority",
     ),
-    "majority-minus-one": ("One acceptance less than a majority is enough for it", "is a majority by itself"),
+    "majority-minus-one": ("it needs one acceptance fewer than a majority", "forms a majority on its own"),
 }  # fmt: skip
 
 LOG: dict[str, tuple[str, str]] = {
     **PAXOS,
     "keep-leading": (
         "node1 proposes (set, x=1) for slot 1 in ballot 12, which belongs to node2.",
-        "node1 proposes (set, x=1) for slot 1 in ballot 12: a client wants it",
+        "node1 proposes a client's value, (set, x=1), for slot 1 in ballot 12",
     ),
     "trust-chosen-index": (
-        "A deliberate mistake: not all of them are from this leader's ballot.",
-        "node1 hears from its leader that all slots up to 1 are chosen. It has accepted them in this very ballot",
+        "This is an injected bug: not all of them are from this leader's ballot.",
+        "node1 learns from the leader that all slots through 1 are chosen. It accepted their values "
+        "in this same ballot",
     ),
     "apply-over-gap": (
-        "node1 applies all slots up to 2, though not all of them are known to be chosen.",
-        "node1 knows all slots up to 2 to be chosen",
+        "node1 applies all slots through 2 even though some are not known to be chosen.",
+        "node1 knows that all slots through 2 are chosen",
     ),
     "drop-gap": (
-        "node2 proposes (set, x=3) for slot 2 in ballot 12, though a value was reported to it there",
+        "node2 proposes (set, x=3) for slot 2 in ballot 12 after moving the value reported for that slot",
         "It has no choice",
     ),
-    "leave-gap": ("but nothing for slot 1, where nothing was reported. A deliberate mistake", "It has no choice"),
-    "retry-twice": ("though it has carried out command 1 of ann before.", "carries out slot 3: "),
-    "stale-local-read": ("It has waited for no other server to confirm that it", "node1 answers client: ok"),
+    "leave-gap": ("gap at slot 1, where no value was reported. This is an injected bug", "It has no choice"),
+    "retry-twice": ("even though it has already executed ann's command 1.", "applies slot 3: "),
+    "stale-local-read": ("It did not wait for any other node to confirm that it", "node1 replies to client: OK"),
 }  # fmt: skip
 
 ZAB: dict[str, tuple[str, str]] = {
     "share-epoch": (
-        "node1 leads epoch 1, which node2 has led before.",
+        "node1 becomes the leader for epoch 1, but node2 has already been the leader for that epoch.",
         "node3 has accepted node2's epoch.",
     ),
     "cut-again": (
-        "A deliberate mistake: it is in that epoch already, and what it removes may be committed.",
+        "This is an injected bug: it is already in that epoch, and the deleted transactions may be committed.",
         "so it was never committed",
     ),
     "store-after-gap": (
-        "(set, x=2), though its history does not end with the one before it",
-        "right after the one before it",
+        "(set, x=2), even though its history does not end with the preceding transaction",
+        "directly after its predecessor",
     ),
-    "store-too-early": ("before it has taken over the leader's history.", "right after the one before it"),
+    "store-too-early": ("before adopting the leader's history.", "directly after its predecessor"),
     "forget-log-tail": (
-        "A deliberate mistake: the last transaction may not be there yet.",
-        "a majority has that on disk",
+        "Because of an injected bug, the last transaction may not be there yet.",
+        "because a majority has those transactions on disk",
     ),
     "majority-minus-one": (
-        "node1 leads epoch 1. One server less than a majority is enough for it: a deliberate mistake.",
-        "node1 has the votes of a majority",
+        "node1 becomes the leader for epoch 1. Because of an injected bug, it needs one node "
+        "fewer than a majority.",
+        "node1 has votes from a majority",
     ),
-    "stale-local-read": ("ZooKeeper reads so on purpose", "Its empty transaction is committed"),
+    "stale-local-read": ("ZooKeeper serves reads this way by design", "Its no-op transaction is committed"),
 }  # fmt: skip
 
 EXPECTED_TEXT = {"paxos": PAXOS, "multipaxos": LOG, "zab": ZAB}
@@ -119,15 +121,15 @@ def test_broken_rule_is_not_given_as_reason(protocol: str, bug: str) -> None:
 def test_commit_below_majority_is_narrated_as_bug() -> None:
     narration = texts(buggy_run("zab", "majority-minus-one", more=0))
     assert (
-        "node1 commits up to index 1. One copy less than a majority is enough for it: a deliberate mistake."
+        "node1 commits through index 1. Because of an injected bug, it needs one replica fewer than a majority."
         in narration
     )
 
 
 def test_unpersisted_history_is_not_described_as_persisted() -> None:
     narration = "\n".join(texts(buggy_run("zab", "forget-log-tail", more=3)))
-    assert "node3 enters epoch 2, and takes what it holds for the history of node2." in narration
-    assert "node3 has node2's whole history on" not in narration
+    assert "node3 enters epoch 2 and assumes that its history matches node2's." in narration
+    assert "node3 has node2's entire history on" not in narration
 
 
 def narrate_run(protocol: str, bug: str, commands: list[Command]) -> list[str]:
@@ -146,8 +148,8 @@ def test_empty_slot_is_not_described_as_losing_its_value() -> None:
             [*lead(1), *values, isolate(1), *lead(2), write(2, 4), write(2, 5)],
         )
     )
-    assert "node2 proposes (set, x=4) for slot 2 in ballot 12, as a client wants it." in narration
-    assert "node2 proposes (set, x=5) for slot 3 in ballot 12, though a value was" in narration
+    assert "node2 proposes (set, x=4) for slot 2 in ballot 12 at a client's request." in narration
+    assert "node2 proposes (set, x=5) for slot 3 in ballot 12 after moving the value" in narration
 
 
 @pytest.mark.parametrize(
@@ -156,9 +158,9 @@ def test_empty_slot_is_not_described_as_losing_its_value() -> None:
         (
             "multipaxos",
             "forget-acceptance",
-            "node2 crashes, and forgets the value of its last slot",
+            "node2 crashes and forgets the value in its last slot",
         ),
-        ("zab", "forget-log-tail", "node2 crashes, and loses the end of its history"),
+        ("zab", "forget-log-tail", "node2 crashes and loses the end of its history"),
     ],
 )
 def test_data_lost_in_crash_is_reported_once(protocol: str, bug: str, lost: str) -> None:
@@ -170,24 +172,33 @@ def test_refilled_slot_is_not_described_as_forgotten() -> None:
     taught = [{"heartbeat": "node1"}, SETTLE] * 2
     story = [*lead(1), write(1, 1), SETTLE, *bounce(2), *taught, *lead(3)]
     narration = narrate_run("multipaxos", "forget-acceptance", story)
-    assert "node2 promises node3 ballot 13, and tells of no value." in narration
+    assert "node2 promises ballot 13 to node3 and reports no values." in narration
 
 
 def test_value_reported_by_others_is_not_described_as_lost() -> None:
     story = [*lead(1), write(1, 1), SETTLE, isolate(1), *bounce(2), *lead(2)]
     narration = "\n".join(narrate_run("multipaxos", "forget-acceptance", story))
     assert (
-        "node2 proposes (set, x=1) for slot 1 in ballot 12, as it knows of that value." in narration
+        "node2 proposes (set, x=1), a value it already knows about, for slot 1 in ballot 12."
+        in narration
     )
 
 
 @pytest.mark.parametrize(
     ("more", "present", "absent"),
     [
-        (6, "node3 takes itself for up to date, though", "node3 included, now has the leader's"),
-        (7, "node1 answers client: ok, no value.", "Its empty transaction is committed"),
-        (7, "node1 tells node3 that it leads, or is about to.", "has the votes of a majority"),
-        (7, "node3 votes for node1, as node1 leads already", "has its majority already"),
+        (
+            6,
+            "node3 considers itself up to date even though",
+            "including node3, now has the leader's",
+        ),
+        (7, "node1 replies to client: OK, no value.", "Its no-op transaction is committed"),
+        (
+            7,
+            "node1 notifies node3 that it is the leader or is about to be.",
+            "has votes from a majority",
+        ),
+        (7, "node3 votes for node1 because node1 is already the leader", "already has a majority"),
     ],
 )
 def test_majority_is_not_claimed_without_one(more: int, present: str, absent: str) -> None:
@@ -202,34 +213,36 @@ def test_value_from_shared_ballot_is_not_described_as_chosen() -> None:
     narration = "\n".join(
         narrate_run("multipaxos", "shared-ballots", [*cut, *lead(1), *lead(3), *writes])
     )
-    assert "node2 hears from its leader that all slots up to 1 are chosen, and applies" in narration
-    assert "so it knows their values" not in narration
+    assert (
+        "The leader tells node2 that all slots through 1 are chosen, and node2 applies" in narration
+    )
+    assert "so it knows they are the chosen ones" not in narration
 
 
 def test_read_without_quorum_does_not_claim_majority() -> None:
     story = [isolate(1), write(2, 2), SETTLE, READ, SETTLE]
     narration = narrate_run("paxos", "majority-minus-one", story)
-    assert "node1 answers client: no value was reported to it." in narration
+    assert "node1 tells client that no node reported a value." in narration
 
 
 def test_reapplying_slot_after_restart_is_not_narrated_as_bug() -> None:
     beats = [{"heartbeat": "node1"}, SETTLE] * 2
     story = [*lead(1), write(1, 1), SETTLE, *beats, *bounce(2), *beats]
     narration = narrate_run("multipaxos", "retry-twice", story)
-    assert narration.count("node2 carries out slot 1: (set, x=1).") == 2
+    assert narration.count("node2 applies slot 1: (set, x=1).") == 2
 
 
 def test_proposal_ignores_promises_that_arrived_later() -> None:
     narration = narrate_run("multipaxos", "majority-minus-one", [*lead(1), write(1, 1)])
     assert (
-        "node1 proposes (set, x=1) for slot 1 in ballot 11. It takes one promise less than a majority for "
-        "enough: a deliberate mistake." in narration
+        "node1 proposes (set, x=1) for slot 1 in ballot 11. Because of an injected bug, it needs "
+        "one promise fewer than a majority." in narration
     )
 
 
 def test_wrongly_committed_transaction_is_not_described_as_uncommitted() -> None:
     narration = texts(buggy_run("zab", EXTRA_RUNS[9][1], 9))
-    assert "node1 removes the end of its history, as its leader tells it to." in narration
+    assert "node1 truncates its history as the leader instructs." in narration
 
 
 def test_node_with_empty_disk_following_too_early_is_narrated() -> None:
@@ -241,7 +254,7 @@ def test_node_with_empty_disk_following_too_early_is_narrated() -> None:
 
 def test_history_with_gap_is_not_described_as_complete() -> None:
     narration = texts(buggy_run("zab", EXTRA_RUNS[8][1], 8))
-    assert "node2 answers node1: its history ends with 1-2." in narration
+    assert "node2 replies to node1 that its last zxid is 1-2." in narration
     assert "node1 now knows that node2 has everything" not in "\n".join(narration)
 
 
@@ -252,7 +265,7 @@ def test_correct_node_misled_by_buggy_node_is_narrated_neutrally() -> None:
     for command in story:
         simulation.do(command)
     narration = texts(simulation)
-    assert "node2 is told by node1 that (set, x=1) is chosen for slot 1." in narration
+    assert "node1 tells node2 that (set, x=1) is chosen for slot 1." in narration
 
 
 def test_correct_leader_counting_unpersisted_copy_is_narrated_neutrally() -> None:
@@ -262,7 +275,7 @@ def test_correct_leader_counting_unpersisted_copy_is_narrated_neutrally() -> Non
         simulation.do(command)
     narration = texts(simulation)
     assert (
-        "node1 commits up to index 1, as it takes that to be on the disks of a majority."
+        "node1 commits through index 1 because it believes that a majority has those transactions on disk."
         in narration
     )
 

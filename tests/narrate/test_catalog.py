@@ -56,12 +56,9 @@ def test_translations_have_same_keys_and_placeholders() -> None:
         assert catalog(lang).keys() == catalog().keys()
         for key, phrase in catalog(lang).items():
             assert set(PLACEHOLDER.findall(phrase["text"])) == set(placeholders(key)), key
-            # References to the document and the dissertation are translated. Paper citations are
-            # not.
+            # References to the dissertation are translated. Paper citations are not.
             pairs = zip(phrase["sources"], sources(key), strict=True)
-            assert all(
-                own == at or at.startswith(("document: ", "dissertation ")) for own, at in pairs
-            ), key
+            assert all(own == at or at.startswith("dissertation ") for own, at in pairs), key
             assert phrase["tone"] == catalog()[key]["tone"], key
 
 
@@ -73,7 +70,7 @@ def test_chinese_catalog_has_no_stray_english() -> None:
     """Only units, RPC names and field names stay untranslated."""
     names = {
         "ms", "RequestVote", "AppendEntries", "TimeoutNow", "PreVote", "commitIndex", "leaderCommit", "nextIndex",
-        "client", "zxid", "ZAB", "ZooKeeper", "DIFF", "TRUNC", "SNAP", "Ping",
+        "matchIndex", "client", "zxid", "ZAB", "ZooKeeper", "DIFF", "TRUNC", "SNAP", "Ping",
     }  # fmt: skip
     for key, phrase in catalog("zh").items():
         wording = set(re.findall(r"[A-Za-z]+", PLACEHOLDER.sub("", phrase["text"])))
@@ -97,26 +94,24 @@ def test_placeholders_in_values_are_not_expanded() -> None:
 def test_lists_are_joined_per_language() -> None:
     def render(names: list[str]) -> list[str]:
         narrated_sentence = sentence("command.reconfigure", members=names)
-        return [
-            text(narrated_sentence, lang).removesuffix(", and no others.") for lang in ("en", "zh")
-        ]
+        return [text(narrated_sentence, lang) for lang in ("en", "zh")]
 
     assert render(["a"]) == [
-        "By command, the members are to be a",
-        "按命令，成员要变为 a，别无其他。",
+        "A membership change is requested, with a as the new configuration.",
+        "请求成员变更：新配置为 a。",
     ]
-    assert render(["a", "b"])[0].endswith("be a and b")
-    assert render(["a", "b", "c"])[0].endswith("be a, b and c")
-    assert render(["a", "b", "c"])[1] == "按命令，成员要变为 a、b 和 c，别无其他。"
+    assert "with a and b as" in render(["a", "b"])[0]
+    assert "with a, b and c as" in render(["a", "b", "c"])[0]
+    assert render(["a", "b", "c"])[1] == "请求成员变更：新配置为 a、b 和 c。"
     narrated_sentence = sentence("command.partition", groups=[["a", "b"], ["c"]])
-    assert "splits into a and b | c:" in text(narrated_sentence)
-    assert "分成 a 和 b | c：" in text(narrated_sentence, "zh")
+    assert "group: a and b | c." in text(narrated_sentence)
+    assert "分区为 a 和 b | c：" in text(narrated_sentence, "zh")
 
 
 def test_nested_sentence_is_translated() -> None:
     role = sentence("role.leader")
     narrated_sentence = sentence("role_changed.given", node="a", to=role, term=2)
-    assert text(narrated_sentence) == "a starts as leader of term 2."
+    assert text(narrated_sentence) == "a starts as a leader in term 2."
     assert text(narrated_sentence, "zh") == "a 一开始就是任期 2 的领导者。"
     assert wire(narrated_sentence) == [
         "role_changed.given",
@@ -127,5 +122,5 @@ def test_nested_sentence_is_translated() -> None:
 def test_unknown_language_is_rejected() -> None:
     with pytest.raises(KeyError):
         catalog("../en")
-    with pytest.raises(Error, match="there are no sentences in 'tlh'; use one of en, zh"):
+    with pytest.raises(Error, match="the language 'tlh' is not supported; use one of en, zh"):
         require_language("tlh")

@@ -22,14 +22,14 @@ from tests.narrate.test_sentences import all_narrated_events, narrate_single_eve
                     "deliver": {"type": "RequestVote", "reply": True, "from": "a", "term": 2}
                 }
             },
-            "By command, these arrive now: answers to RequestVote from a of term 2.",
-            "按命令，以下消息立即到达：对 RequestVote 的答复（来自 a，任期 2）。",
+            "Delivered now: RequestVote replies from a in term 2.",
+            "立即送达：对 RequestVote 的回复（来自 a，任期 2）。",
         ),
         (
             "command",
             {"command": {"run_until": {"within": 5}}},
-            "By command, time passes until this holds: the time is up.",
-            "按命令，时间流逝，直到下述条件成立：时间用完。",
+            "The simulation runs until the time limit is reached.",
+            "模拟持续运行，直到达到时间上限。",
         ),
         (
             "command",
@@ -38,38 +38,38 @@ from tests.narrate.test_sentences import all_narrated_events, narrate_single_eve
                     "run_until": {"leader": True, "committed": 2, "state": {"a": "candidate"}}
                 }
             },
-            "By command, time passes until this holds: there is a leader and index 2 is committed and"
-            " a is candidate.",
-            "按命令，时间流逝，直到下述条件成立：有领导者；索引 2 已提交；a 是候选人。",
+            "The simulation runs until there is a leader and index 2 is committed and a's role is "
+            "candidate.",
+            "模拟持续运行，直到有领导者；索引 2 已提交；a 是候选人。",
         ),
         (
             "command",
             {"command": {"link": {"from": "a", "to": "b", "latency": [5, 9], "loss": 0.5}}},
-            "By command, the link from a to b changes: latency 5 to 9 ms, loss 50 %.",
-            "按命令，从 a 到 b 的链路改变：延迟 5 到 9 ms，丢失率 50 %。",
+            "The link from a to b has new settings: latency 5 to 9 ms, loss 50 %.",
+            "从 a 到 b 的链路设置变为：延迟 5 到 9 ms，丢失率 50 %。",
         ),
         (
             "link_changed",
             {"from": "a", "to": "b", "cut": False, "latency": [5000, 5000], "duplicate": 0.25},
-            "The link from a to b changes: latency 5 ms, duplicate 25 %.",
-            "从 a 到 b 的链路改变：延迟 5 ms，重复率 25 %。",
+            "The link from a to b has new settings: latency 5 ms, duplication 25 %.",
+            "从 a 到 b 的链路设置变为：延迟 5 ms，重复率 25 %。",
         ),
         (
             "role_changed",
             {"from": "precandidate", "to": "follower", "term": 2, "why": "x"},
-            "b turns from precandidate to follower.",
+            "b's role changes from precandidate to follower.",
             "b 由预候选人变为跟随者。",
         ),
         (
             "option_changed",
             {"name": "bugs", "value": ["vote-twice", "forget-vote"]},
-            "On b the option bugs is now vote-twice and forget-vote.",
+            "The bugs option is now vote-twice and forget-vote on b.",
             "b 上的选项 bugs 现在为 vote-twice 和 forget-vote。",
         ),
         (
             "option_changed",
             {"name": "bugs", "value": []},
-            "On b the option bugs is now none.",
+            "The bugs option is now none on b.",
             "b 上的选项 bugs 现在为 无。",
         ),
     ],

@@ -15,7 +15,7 @@ from tests.campaigns import campaign
 from tests.narrate.stories import STORIES, narrated_events, run, texts
 from tests.narrate.test_sentences import expect, narrate_single_event
 
-BUG_MARKER = "deliberate mistake"
+BUG_MARKER = "injected bug"
 
 
 def has_injected_bug(name: str) -> bool:
@@ -65,176 +65,180 @@ def test_injected_bug_is_mentioned_with_bad_tone(name: str) -> None:
 
 def test_bug_is_mentioned_only_while_enabled() -> None:
     phrase = texts(run("one less than a majority"))
-    short = "node1 commits up to index 1. One copy less than a majority is enough for it: a deliberate mistake."
-    right = "node1 commits up to index 2, as it takes a majority to hold that entry."
+    short = "node1 commits through index 1. Because of an injected bug, it needs one replica fewer than a majority."
+    right = (
+        "node1 commits through index 2 because it believes that entry is replicated on a majority."
+    )
     assert short in phrase and right in phrase
 
 
 def test_disks() -> None:
     expect(
         "a disk that stalls",
-        "By command, the disk of node2 stands still.",
-        "node2's disk stands still: node2 goes on until it has to write, and then waits.",
-        "node2 votes for node1 in term 1: it has voted for no one else in this term, and node1's log"
-        " is at least as up to date as its own.",
-        "node2's disk goes on: what node2 has to write is written, and what waited for that is done.",
-        "node2 writes to its disk: term 1, its vote for node1, an empty log.",
-        "node2 answers node1: you have my vote in term 1.",
-        "node3 restarts as a follower with what its disk holds of term, vote and log; commitIndex"
-        " starts again at 0.",
+        "node2's disk stalls.",
+        "node2's disk stalls. node2 keeps running until it needs to write, and then it blocks.",
+        "node2 votes for node1 in term 1: it has not voted for any other candidate in this term, "
+        "and node1's log is at least as up to date as its own.",
+        "node2's disk resumes. Any pending writes complete, and the work that was waiting on them continues.",
+        "node2 writes to disk: term 1, voted for node1, empty log.",
+        "node2 replies to node1: vote granted for term 1.",
+        "node3 restarts as a follower and recovers its term, vote and log from disk. Its "
+        "commitIndex resets to 0.",
     )
 
 
 def test_snapshots() -> None:
     expect(
         "a follower that needs a snapshot",
-        "node1 takes a snapshot, as it has applied enough since the last one, and drops the log up to"
-        " index 2 of term 1.",
-        "By command, node1 takes a snapshot.",
-        "node1 takes a snapshot of its state machine, and drops the log up to index 3 of term 1: the"
-        " snapshot holds what it led to.",
-        "node1 sends node3 its snapshot, which ends with index 3 of term 1: entries that node3 needs"
-        " next are no longer in node1's log.",
-        "node3 takes over node1's snapshot up to index 3. Its state machine is now {k: 1}, and nothing"
-        " of its own log stays.",
-        "node3 writes to its disk: a snapshot up to index 3, log up to index 3.",
-        "node3 answers node1: I have everything up to index 3.",
-        "node3 restarts as a follower with what its disk holds of term, vote, log and snapshot;"
-        " commitIndex starts again at 3, the snapshot's end.",
+        "node1 reaches its snapshot threshold, so it takes a snapshot and discards its log "
+        "through index 2 (term 1).",
+        "node1 takes a snapshot.",
+        "node1 takes a snapshot of its state machine and discards its log through index 3 (term "
+        "1). The snapshot captures the effect of those entries.",
+        "node1 sends node3 its snapshot through index 3 (term 1), because the entries that node3 "
+        "needs next are no longer in node1's log.",
+        "node3 installs node1's snapshot through index 3 and discards its entire log. Its state "
+        "machine is now {k: 1}.",
+        "node3 writes to disk: snapshot through index 3, log through index 3.",
+        "node3 replies to node1 that it has everything through index 3.",
+        "node3 restarts as a follower and recovers its term, vote, log and snapshot from disk. "
+        "Its commitIndex resets to 3, the last index in the snapshot.",
     )
     expect(
         "answers about snapshots that come late",
-        "node1 ignores node2's answer: it does not lead any more.",
-        "node1 ignores node3's answer: it is about a snapshot of term 1, and node1 is in term 3.",
+        "node1 is no longer the leader, so it ignores node2's reply.",
+        "node1 ignores node3's reply because the snapshot was sent in term 1 and node1 is in term 3.",
     )
     expect(
         "a snapshot of a leader long deposed",
-        "node3 takes nothing from node1's snapshot: it is of term 1, and node3 is in term 3.",
-        "node1 hears that node3 is in term 3, which is newer than its own term 1.",
+        "node3 rejects node1's snapshot because it was sent in term 1 and node3 is in term 3.",
+        "node1 learns that node3 is in term 3, which is higher than its own term, 1.",
     )
 
 
 def test_non_member_does_not_count_its_own_vote() -> None:
-    outside = " Its own vote does not count, as it is not a member."
+    outside = " Its own vote does not count because it is not a member."
     expect(
         "a server that its own log has removed",
-        "node1 notes node2's refusal; votes so far: 0, and a majority takes 2." + outside,
-        "node1 counts its votes: 1 so far, and a majority takes 2." + outside,
+        "node1 records node2's rejection. It has 0 of the 2 votes needed for a majority." + outside,
+        "node1 has 1 of the 2 votes needed for a majority." + outside,
     )
     expect(
         "a question by a server that its own log has removed",
-        "node1 counts the members that would vote for it: 1 so far, and a majority takes 2. It is not a"
-        " member itself.",
+        "node1 has 1 of the 2 pre-votes needed for a majority. Its own does not count because it "
+        "is not a member.",
     )
 
 
 def test_members() -> None:
     expect(
         "a server joins, and the leader leaves",
-        "node4 starts, a new server with an empty log: it is not a member yet, and waits until a"
-        " leader contacts it.",
-        "node1 first brings node4 up to date, up to index 1, without a vote: a member that is far"
-        " behind could hold up new entries.",
-        "node1 finds node4 up to date, up to index 1: the members can be changed.",
-        "node1 appends a change of members, (members, node1 node2 node3 node4), to its log, at index 2"
-        " of term 1.",
-        "For node1 the members are now node1, node2, node3 and node4: a change counts from the moment"
-        " it is in the log.",
-        "node1 steps down: it is no longer a member, and that change is committed.",
+        "node4 starts as a new node with an empty log. It is not a member yet and waits for a "
+        "leader to contact it.",
+        "node1 first brings node4 up to index 1 as a non-voting learner, because a member that is"
+        " far behind could delay commits.",
+        "node1 sees that node4 has caught up to index 1, so the membership change can proceed.",
+        "node1 appends the configuration entry (members, node1 node2 node3 node4) to its log at "
+        "index 2 (term 1).",
+        "node1's configuration is now node1, node2, node3 and node4. A membership change takes "
+        "effect the moment it is in the log.",
+        "node1 steps down because the membership change that removes it is committed.",
     )
     expect(
         "a change that is undone",
-        "For node1 the members are node1, node2 and node3 again: the change is gone from its log.",
-        "node4 is not a member any more: the change that added it is gone from its log.",
+        "node1's configuration reverts to node1, node2 and node3 because the membership change "
+        "was deleted from its log.",
+        "node4 is no longer a member because the change that added it was deleted from its log.",
     )
     expect(
         "a server that does not catch up",
-        "The last round took longer than an election timeout: in round 2, node1 sends node4 what has"
-        " come since, up to index 2.",
-        "node1 gives up on node4, not up to date in time: the members stay as they are.",
+        "The last catch-up round took longer than an election timeout. In round 2, node1 sends "
+        "node4 the entries added since then, through index 2.",
+        "node1 aborts the membership change because node4 did not catch up in time.",
     )
     expect(
         "two majorities",
-        "For node1 old members (node1, node2, node3 and node4) and new ones (node1, node2 and node3)"
-        " now decide together: it takes a majority of each.",
-        "node1 commits up to index 2: a majority of the old members and a majority of the new ones"
-        " hold that entry, and it is of node1's own term.",
-        "node2 counts 2 votes. While old and new members decide together, it needs a majority of each.",
+        "node1 enters joint consensus: decisions now need a majority of both the old "
+        "configuration (node1, node2, node3 and node4) and the new one (node1, node2 and node3).",
+        "node1 commits through index 2: that entry is replicated on a majority of both the old "
+        "and the new configuration, and it is from node1's current term.",
+        "node2's vote count is now 2. Under joint consensus, it needs a majority of both the old "
+        "and the new configuration.",
     )
 
 
 def test_sessions_and_reads() -> None:
     expect(
         "a command that comes twice",
-        "ann asks node1, for the same as before and with the same number: attempt 2.",
-        "node1 does not carry out index 2: ann's session shows that its command number 1, or a later one,"
-        " was carried out before.",
-        "node1 answers ann from its session: that command was carried out before, with the result 1.",
+        "ann retries the request at node1 with the same serial number (attempt 2).",
+        "node1 skips entry 2 as a duplicate: ann's session shows that command 1 or a later one "
+        "was already executed.",
+        "node1 replies to ann from the client session: that command was already executed and returned 1.",
     )
     expect(
         "reads by lease",
-        "node1 answers client at once, as it holds a lease: 1.",
-        "By command, a client asks to read k; a leader that holds a lease may answer at once.",
-        "node1 answers client: 1. A majority has answered a heartbeat since client asked, so no other"
-        " had taken over when client asked.",
-        "node2 refuses its vote: it restarted less than 150 ms ago, and may have told a leader before"
-        " that it would vote for no other yet.",
+        "node1 holds a lease, so it replies to client immediately: 1.",
+        "A client asks to read k. A leader that holds a lease can reply immediately.",
+        "node1 replies to client: 1. A majority acknowledged a heartbeat sent after the read "
+        "arrived, so no other leader had taken over at that point.",
+        "node2 denies the vote request: it restarted less than 150 ms ago, and a leader may still"
+        " be relying on it not to vote.",
     )
     expect(
         "a leader that does not ask",
-        "node1 answers client: 1. It has waited for no other server to confirm that it still leads.",
+        "node1 replies to client: 1. It did not wait for any other node to confirm that it is still the leader.",
     )
 
 
 def test_follower_with_slow_clock_is_not_described_as_leader() -> None:
     expect(
         "a slow clock makes for long loyalty",
-        "node1 refuses its vote: it is a leader itself (leader stickiness), so it disregards node3's"
-        " request of term 2.",
-        "node2 refuses its vote: it heard from its leader node1 less than 225 ms ago (leader"
-        " stickiness), so it disregards node3's request of term 2.",
+        "node1 denies node3's vote request for term 2 because it is a leader itself (leader "
+        "stickiness).",
+        "node2 denies node3's vote request for term 2 because it heard from its leader, node1, "
+        "less than 225 ms ago (leader stickiness).",
     )
 
 
 def test_autonomous_clients() -> None:
     expect(
         "clients that act by themselves",
-        "bob gives up after attempt 2: nothing was done.",
-        "bob has waited long enough for node1's answer: its request may have been carried out or not.",
-        "bob gives up after attempt 2, and does not know whether its request was carried out.",
-        "By command, bob no longer acts by itself.",
+        "bob gives up after attempt 2. The request had no effect.",
+        "bob times out waiting for node1's reply. The request may or may not have been executed.",
+        "bob gives up after attempt 2 without knowing whether the request was executed.",
+        "bob no longer retries automatically.",
     )
 
 
 def test_rule_breaking_votes() -> None:
     expect(
         "a server votes twice",
-        "node3 votes for node2 in term 1, though it has voted for node1 in that term. A deliberate"
-        " mistake: a server has one vote a term.",
+        "node3 votes for node2 in term 1 even though it already voted for node1. This is an "
+        "injected bug: a node must vote only once per term.",
     )
     for name in ("a vote is forgotten", "a vote on a lost disk"):
         expect(
             name,
-            "node3 votes for node2 in term 1. It has voted for node1 in that term before, but its disk"
-            " does not say so.",
+            "node3 votes for node2 in term 1. It already voted for node1 in that term, but its "
+            "disk has no record of that vote.",
         )
     expect(
         "the longer log wins",
-        "node1 refuses its vote: its own log is longer than node2's, which ends at index 2. A"
-        " deliberate mistake: node2's last term 2 is at least as late, and terms count first.",
+        "node1 denies the vote request because its log is longer than node2's, which ends at "
+        "index 2. This is an injected bug: terms must be compared first, and node2's last term, "
+        "2, is at least as high.",
     )
 
 
 @pytest.mark.parametrize(
     ("argument", "expected"),
     [
-        ({"pause": {"disk": "b"}}, "By command, the disk of b stands still."),
-        ({"pause": "b"}, "By command, b stands still."),
-        ({"reconfigure": ["a", "b"]}, "By command, the members are to be a and b, and no others."),
-        ({"clock": {"node": "b", "rate": 0.5}}, "By command, b's clock runs at 0.5 times the right speed from now on."),
-        ({"read": {"key": "k"}}, "By command, a client asks to read k."),
-        ({"check": "linearizability"}, "By command, all that the clients have asked and been told is judged:"
-         " linearizability."),
+        ({"pause": {"disk": "b"}}, "b's disk stalls."),
+        ({"pause": "b"}, "b is paused."),
+        ({"reconfigure": ["a", "b"]}, "A membership change is requested, with a and b as the new configuration."),
+        ({"clock": {"node": "b", "rate": 0.5}}, "b's clock is set to 0.5 times normal speed."),
+        ({"read": {"key": "k"}}, "A client asks to read k."),
+        ({"check": "linearizability"}, "The client history is checked for linearizability."),
     ],
 )  # fmt: skip
 def test_commands_are_narrated(argument: dict[str, Any], expected: str) -> None:

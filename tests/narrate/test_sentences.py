@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from functools import cache
 from typing import Any
@@ -32,89 +33,89 @@ RARE: dict[str, tuple[str, dict[str, Any], str]] = {
     "command.other": (
         "command",
         {"command": {"dance": {"to": "b"}}},
-        "By command: dance {to: b}.",
+        "Command: dance {to: b}.",
     ),
     "command.split": (
         "command",
         {"command": {"split": [2, 3]}},
-        "By command, the network splits into two sides of 2 and 3 nodes.",
+        "The network partitions into groups of 2 and 3.",
     ),
     "timer_fired.other": (
         "timer_fired",
         {"name": "tea"},
-        "b's timer “tea” runs out.",
+        "b's “tea” timer expires.",
     ),
     "message_sent.AppendEntriesReply.refused": (
         "message_sent",
         REFUSED,
-        "b answers b: AppendEntries refused; I am in term 3.",
+        "b rejects b's AppendEntries and reports that it is in term 3.",
     ),
-    "message_sent.other": ("message_sent", MESSAGE, "b sends b Ping of term 3."),
+    "message_sent.other": ("message_sent", MESSAGE, "b sends Ping to b in term 3."),
     "message_sent.other.reply": (
         "message_sent",
         {**MESSAGE, "reply": True},
-        "b answers b's Ping; it is in term 3.",
+        "b replies to b's Ping and reports that it is in term 3.",
     ),
-    "message_delivered.other": ("message_delivered", MESSAGE, "b receives a's Ping of term 3."),
+    "message_delivered.other": ("message_delivered", MESSAGE, "b receives a's Ping for term 3."),
     "message_delivered.other.reply": (
         "message_delivered",
         {**MESSAGE, "reply": True},
-        "b receives a's answer to its Ping; a is in term 3.",
+        "b receives a's reply to its Ping. a is in term 3.",
     ),
     "message_dropped.other": (
         "message_dropped",
         {**MESSAGE, "why": "the sea"},
-        "a's Ping of term 3 never reaches b: the sea.",
+        "a's Ping for term 3 never reaches b: the sea.",
     ),
     "message_dropped.other.reply": (
         "message_dropped",
         {**MESSAGE, "why": "the sea", "reply": True},
-        "a's answer to b's Ping is lost: the sea.",
+        "a's reply to b's Ping is lost: the sea.",
     ),
     "role_changed.other": (
         "role_changed",
         {"from": "leader", "to": "learner", "term": 2, "why": "x"},
-        "b turns from leader to learner.",
+        "b's role changes from leader to learner.",
     ),
     "term_changed.other": (
         "term_changed",
         {"from": 1, "to": 2, "why": "x"},
-        "b's term goes from 1 to 2.",
+        "b's term changes from 1 to 2.",
     ),
     "voted.other": (
         "voted",
         {"for": "a", "granted": False, "term": 2, "why": "asleep"},
-        "b decides on a's request of term 2: asleep.",
+        "b handles a's vote request for term 2: asleep.",
     ),
     "pre_voted.other": (
         "pre_voted",
         {"for": "a", "granted": False, "term": 2, "why": "asleep"},
-        "b answers a's question about term 2: asleep.",
+        "b handles a's PreVote for term 2: asleep.",
     ),
     "transfer_changed.other": (
         "transfer_changed",
         {"to": "a", "why": "regretted"},
-        "The transfer of b's leadership changes: regretted.",
+        "b's leadership transfer changes state: regretted.",
     ),
     "log_appended.other": (
         "log_appended",
         {"index": 1, "term": 1, "entry": ENTRY, "why": "x"},
-        "b appends (set, k=v) at index 1 of term 1.",
+        "b appends (set, k=v) at index 1 (term 1).",
     ),
     "index_changed.other": (
         "index_changed",
         {"what": "lastApplied", "peer": None, "from": 1, "to": 2, "why": "x"},
-        "b's lastApplied goes from 1 to 2.",
+        "b's lastApplied changes from 1 to 2.",
     ),
     "index_changed.other.peer": (
         "index_changed",
         {"what": "nextIndex", "peer": "a", "from": 1, "to": 2, "why": "x"},
-        "b's nextIndex for a goes from 1 to 2.",
+        "b's nextIndex for a changes from 1 to 2.",
     ),
     "client_request.other": (
         "client_request",
         {"client": "c", "serial": 1, "request": {"op": "lease"}, "to": "b"},
-        "c asks b: lease.",
+        "c sends b a request: lease.",
     ),
     "client_reply.failed.other": (
         "client_reply",
@@ -124,12 +125,12 @@ RARE: dict[str, tuple[str, dict[str, Any], str]] = {
     "client_reply.unknown.overwritten": (
         "client_reply",
         {**REPLY, "outcome": "unknown", "why": "overwritten"},
-        "b cannot tell c that its request was done: there is another entry at its index now.",
+        "b cannot tell c that the request succeeded, because a different entry now occupies its index.",
     ),
     "client_reply.unknown.other": (
         "client_reply",
         {**REPLY, "outcome": "unknown", "why": "x"},
-        "c does not learn what became of its request: x.",
+        "c does not learn the outcome of the request: x.",
     ),
     "lease_changed.other": (
         "lease_changed",
@@ -139,17 +140,17 @@ RARE: dict[str, tuple[str, dict[str, Any], str]] = {
     "snapshot_taken.other": (
         "snapshot_taken",
         {"index": 4, "term": 2, "why": "x"},
-        "b takes a snapshot up to index 4 of term 2.",
+        "b takes a snapshot through index 4 (term 2).",
     ),
     "configuration_changed.other": (
         "configuration_changed",
         {"index": 4, "members": ["a", "b"], "old": [], "why": "x"},
-        "For b the members are now a and b.",
+        "b's configuration is now a and b.",
     ),
     "learner_changed.other": (
         "learner_changed",
         {"learner": "c", "round": 2, "target": 7, "why": "fell_asleep"},
-        "b and c, in round 2 up to index 7: fell asleep.",
+        "b is bringing c up to index 7 in catch-up round 2: fell asleep.",
     ),
     "other": ("blinked", {}, "blinked at b."),
 }
@@ -246,9 +247,9 @@ def test_every_sentence_is_complete_and_plain() -> None:
 def test_denied_vote_gives_reason() -> None:
     for event, phrase in all_narrated_events():
         if event.kind in ("voted", "pre_voted") and not event.data["granted"]:
-            denial = "refuses its vote: " if event.kind == "voted" else "would not vote for "
-            assert denial in text(phrase) and ": " in text(phrase)
-            assert phrase.tone == ("bad" if "deliberate mistake" in text(phrase) else "warn")
+            denial = r"denies \S+ vote request" if event.kind == "voted" else "would not vote for "
+            assert re.search(rf"{denial}.*(: | because )\S", text(phrase)), text(phrase)
+            assert phrase.tone == ("bad" if "injected bug" in text(phrase) else "warn")
 
 
 def expect(story: str, *sentences: str) -> None:
@@ -262,28 +263,28 @@ def expect(story: str, *sentences: str) -> None:
 def test_election() -> None:
     expect(
         "an election and a write",
-        "By command, node1's election timer runs out.",
-        "node1's election timer runs out: it assumes that there is no leader.",
+        "node1's election timer is triggered.",
+        "node1's election timer expires, so it assumes there is no leader.",
         "node1 becomes a candidate for term 1.",
         "node1 votes for itself in term 1.",
-        "node1 asks node2 for its vote in term 1; its own log is empty.",
-        "node2 hears of term 1 from node1: it adopts the newer term, and is free to vote in it.",
-        "node2 votes for node1 in term 1: it has voted for no one else in this term, and node1's log"
-        " is at least as up to date as its own.",
+        "node1 requests node2's vote for term 1. node1's log is empty.",
+        "node2 sees term 1 in a message from node1. It adopts the higher term and is free to vote in it.",
+        "node2 votes for node1 in term 1: it has not voted for any other candidate in this term, "
+        "and node1's log is at least as up to date as its own.",
         "node1 receives node2's vote for term 1.",
-        "node1 has the votes of a majority: it leads term 1.",
-        "node1 commits up to index 1: a majority holds that entry, and it is of node1's own term.",
-        "node1 answers client: ok, 1.",
+        "node1 has votes from a majority and becomes the leader for term 1.",
+        "node1 commits through index 1: that entry is replicated on a majority and is from node1's current term.",
+        "node1 replies to client: OK, 1.",
     )
 
 
 def test_stickiness_denial_names_leader_and_time() -> None:
     expect(
         "loyal nodes",
-        "node1 refuses its vote: it is a leader itself (leader stickiness), so it disregards node3's"
-        " request of term 2.",
-        "node2 refuses its vote: it heard from its leader node1 less than 150 ms ago (leader"
-        " stickiness), so it disregards node3's request of term 2.",
+        "node1 denies node3's vote request for term 2 because it is a leader itself (leader "
+        "stickiness).",
+        "node2 denies node3's vote request for term 2 because it heard from its leader, node1, "
+        "less than 150 ms ago (leader stickiness).",
     )
 
 
@@ -302,8 +303,10 @@ def test_stickiness_denial_by_recent_follower_uses_leader_role() -> None:
         {"deliver": "all"},
     ):
         simulation.do(command)
-    refused = [wording for wording in texts(simulation) if wording.startswith("node2 refuses")]
-    assert refused[0].startswith("node2 refuses its vote: it is a leader itself")
+    refused = [wording for wording in texts(simulation) if wording.startswith("node2 denies")]
+    assert refused[0].startswith(
+        "node2 denies node3's vote request for term 3 because it is a leader itself"
+    )
 
 
 @pytest.mark.parametrize(
@@ -312,12 +315,12 @@ def test_stickiness_denial_by_recent_follower_uses_leader_role() -> None:
         (
             "voted",
             "refused_leader_stickiness",
-            "b refuses its vote: it heard from a leader less than 150 ms ago",
+            "b denies a's vote request for term 2 because it heard from a leader less than 150 ms ago",
         ),
         (
             "pre_voted",
             "refused_leader_alive",
-            "b would not vote for a in term 2: it heard from a leader less than 150 ms ago.",
+            "b would not vote for a in term 2 because it heard from a leader less than 150 ms ago.",
         ),
     ],
 )
@@ -345,120 +348,120 @@ def test_vote_after_bug_omits_reason_beyond_lookback_limit() -> None:
 def test_pre_vote() -> None:
     expect(
         "asking first",
-        "node3 becomes a precandidate: before it starts an election, it asks whether it could win one.",
-        "node3 would vote for itself in term 2; it stays in its term, and its vote is not given yet.",
-        "node1 receives node3's question whether it would vote for it in term 2; it does not adopt"
-        " that term.",
-        "node1 would not vote for node3 in term 2: it leads itself.",
-        "node2 would not vote for node3 in term 2: it heard from its leader node1 less than 150 ms ago.",
-        "node3 notes that node1 would not vote for it; 1 would, of the 2 that make a majority.",
-        "node3 stops asking: term 1 has a leader.",
+        "node3 becomes a precandidate: before starting an election, it checks whether it could win.",
+        "node3 gives itself a pre-vote for term 2. It does not change its term or cast a real vote yet.",
+        "node1 receives node3's PreVote for term 2 but does not adopt that term.",
+        "node1 would not vote for node3 in term 2 because it is a leader itself.",
+        "node2 would not vote for node3 in term 2 because it heard from its leader, node1, less than 150 ms ago.",
+        "node3 records node1's rejection. It has 1 of the 2 pre-votes needed for a majority.",
+        "node3 stops collecting pre-votes because term 1 has a leader.",
     )
     expect(
         "asking one that follows older rules",
-        "node1 would not vote for node2 in term 2: it leads itself.",
-        "node3 would vote for node2 in term 2: node2's log is at least as up to date as its own. node3"
-        " keeps no track of when it last heard from a leader, as its own rules have neither PreVote nor"
-        " leader stickiness.",
+        "node1 would not vote for node2 in term 2 because it is a leader itself.",
+        "node3 would vote for node2 in term 2: node2's log is at least as up to date as its own. "
+        "PreVote and leader stickiness are both off on node3, so it does not track when it last "
+        "heard from a leader.",
     )
     expect(
         "a question forestalled",
-        "node1 ignores node2's answer: it answers an earlier question, and node1 is in term 1.",
-        "node1 has no more use for node2's answer: it is not asking any more.",
+        "node1 ignores node2's reply to an earlier PreVote. node1 is now in term 1.",
+        "node1 is no longer collecting pre-votes, so it ignores node2's reply.",
     )
 
 
 def test_rejected_sender_is_not_described_as_leader() -> None:
     expect(
         "asking a leader that has just refused an older one",
-        "node2 refuses node1's AppendEntries: it is of term 1, and node2 is in term 2.",
-        "node2 would not vote for node3 in term 3: it leads itself.",
+        "node2 rejects node1's AppendEntries because it is from term 1 and node2 is in term 2.",
+        "node2 would not vote for node3 in term 3 because it is a leader itself.",
     )
 
 
 def test_denial_from_earlier_term_is_narrated_as_stale() -> None:
     expect(
         "asking one that is in an earlier term",
-        "node2 answers node1: I would not vote for you; I am in term 1.",
-        "node1 ignores node2's refusal: node2 gave it in term 1, and node1 is in term 3.",
+        "node2 replies to node1: pre-vote denied. node2 is in term 1.",
+        "node1 ignores node2's rejection because it is from term 1 and node1 is in term 3.",
     )
 
 
 def test_rejection_between_leaders_of_same_term() -> None:
     expect(
-        "two leaders by forged votes", "node1 hears that node2 refuses: node2 leads term 1, too."
+        "two leaders by forged votes",
+        "node1 learns that node2 rejected its AppendEntries: node2 is also a leader for term 1.",
     )
 
 
 def test_leader_step_down_and_transfer() -> None:
     expect(
         "a leader nobody answers",
-        "node1 steps down, still in term 1: no majority has answered it within an election timeout,"
-        " so it could commit nothing.",
+        "node1 steps down but stays in term 1. It has not heard from a majority within an "
+        "election timeout, and it cannot commit anything without one.",
     )
     expect(
         "leadership handed over",
-        "By command, the leader is to hand its leadership over to node2.",
-        "node1 turns client away: it is trying to transfer its leadership to node2.",
-        "node2 becomes a candidate for term 2: its leader has told it to, so it neither waits nor asks"
-        " first.",
-        "node1 votes for node2 in term 2: it has voted for no one else in this term, and node2's log"
-        " is at least as up to date as its own.",
-        "node2 has the votes of a majority: it leads term 2.",
+        "The leader is asked to transfer leadership to node2.",
+        "node1 rejects client's request because it is trying to transfer leadership to node2.",
+        "node2 becomes a candidate for term 2 at the leader's request, without waiting for a "
+        "timeout or collecting pre-votes.",
+        "node1 votes for node2 in term 2: it has not voted for any other candidate in this term, "
+        "and node2's log is at least as up to date as its own.",
+        "node2 has votes from a majority and becomes the leader for term 2.",
     )
     expect(
         "a transfer that comes to nothing",
-        "node1 gives the transfer up and goes on leading: within an election timeout it has not"
-        " heard that anybody has taken over.",
+        "node1 aborts the transfer and remains the leader, because it has not heard of a "
+        "successor within an election timeout.",
     )
 
 
 def test_late_reply_is_narrated_as_ignored() -> None:
     expect(
         "a late request",
-        "node2 ignores node3's answer: it belongs to term 1, and node2 is in term 2.",
+        "node2 ignores node3's reply because it is from term 1 and node2 is in term 2.",
     )
     expect(
         "answers of an earlier reign",
-        "node1 ignores node2's answer: it belongs to term 1, and node1 is in term 3.",
+        "node1 ignores node2's reply because the request was from term 1 and node1 is in term 3.",
     )
     expect(
         "an answer to one who has stepped down",
-        "node1 ignores node2's answer: it belongs to term 1, and node1 is in term 2.",
+        "node1 ignores node2's reply because it is from term 1 and node1 is in term 2.",
     )
     expect(
         "a deposed leader hears late answers",
-        "node1 ignores node2's answer: it does not lead any more.",
+        "node1 is no longer the leader, so it ignores node2's reply.",
     )
 
 
 def test_diverged_logs() -> None:
     expect(
         "logs that part",
-        "node2 refuses node1's AppendEntries: its own entry at index 3 is of another term than the"
-        " leader's.",
-        "node3 refuses node1's AppendEntries: its own log has no entry at index 3, on which the new"
-        " ones would follow.",
-        "node1 moves nextIndex for node2 back from 4 to 3, and tries again from there.",
-        "node2 deletes its entries from index 3 to 4: the leader has an entry of another term at"
-        " index 3, and all that follows goes with it.",
-        "node3 deletes its entry at index 2: the leader has an entry of another term there.",
+        "node2 rejects node1's AppendEntries. The consistency check fails because its entry at "
+        "index 3 has a different term from the leader's.",
+        "node3 rejects node1's AppendEntries. The consistency check fails because node3 has no "
+        "entry at index 3.",
+        "node1 lowers nextIndex for node2 from 4 to 3 and retries from there.",
+        "node2 deletes its entries at indexes 3 through 4. The leader's entry at index 3 is from "
+        "a different term, so the conflicting entry and all that follow it must go.",
+        "node3 deletes its entry at index 2 because the leader's entry there is from a different term.",
     )
 
 
 def test_lagging_log() -> None:
     expect(
         "a log behind",
-        "node1 sends node3 the 2 entries from the first to index 2; leaderCommit is 0.",
-        "node1 refuses its vote: node2's log ends at index 1 of term 1, and node1's own is more up to"
-        " date.",
+        "node1 sends node3 its first 2 entries, through index 2; leaderCommit is 0.",
+        "node1 denies the vote request: its own log is more up to date than node2's, which ends "
+        "at index 1 (term 1).",
     )
 
 
 def test_duplicate_message_is_narrated_like_original() -> None:
     phrase = texts(run("a bad network"))
-    assert phrase.count("node3 receives a heartbeat from node1, leader of term 1.") >= 2
-    assert phrase.count("node1 hears from node3: success up to index 0.") >= 2
+    assert phrase.count("node3 receives a heartbeat from node1, the leader for term 1.") >= 2
+    assert phrase.count("node1 receives node3's acknowledgment through index 0.") >= 2
 
 
 def test_user_input_is_truncated_and_not_expanded() -> None:
@@ -477,22 +480,22 @@ def test_control_characters_are_replaced() -> None:
     data = {"command": {"write": {"key": "a\x1b[31m\u202eb\n", "value": 1}}}
     phrase = narrate_single_event("command", data)
     assert phrase is not None
-    assert text(phrase) == "By command, a client asks to set a [31m b  = 1."
+    assert text(phrase) == "A client asks to set a [31m b  = 1."
 
 
 @pytest.mark.parametrize(
     ("selector", "expected"),
     [
         ("all", "all messages in flight"),
-        ({"type": "RequestVote"}, "RequestVote"),
-        ({"type": "RequestVote", "reply": True}, "answers to RequestVote"),
+        ({"type": "RequestVote"}, "RequestVote messages"),
+        ({"type": "RequestVote", "reply": True}, "RequestVote replies"),
         ({"type": "RequestVote", "reply": False, "to": "b"}, "RequestVote requests to b"),
-        ({"from": "a", "to": "b", "term": 2}, "messages from a to b of term 2"),
-        ({"id": 7}, "messages number 7"),
-        ({"reply": False}, "messages requests"),
+        ({"from": "a", "to": "b", "term": 2}, "messages from a to b in term 2"),
+        ({"id": 7}, "messages with id 7"),
+        ({"reply": False}, "requests"),
     ],
 )
 def test_selectors_are_narrated(selector: Any, expected: str) -> None:
     phrase = narrate_single_event("command", {"command": {"deliver": selector}})
     assert phrase is not None
-    assert text(phrase) == f"By command, these arrive now: {expected}."
+    assert text(phrase) == f"Delivered now: {expected}."

@@ -45,10 +45,10 @@ def test_empty_value_is_shown_in_quotes() -> None:
         sim.do(command)
     for lang, sentences in {
         "en": {
-            'By command, a client asks to set y = "".',
+            'A client asks to set y = "".',
             'client asks node1 to set y = "".',
-            'node1 applies index 1 to its state machine: y = "".',
-            'node1 answers client: ok, "".',
+            'node1 applies entry 1 to its state machine: y = "".',
+            'node1 replies to client: OK, "".',
         },
         "zh": {'node1 把索引 1 应用到状态机：y = ""。'},
     }.items():

@@ -94,8 +94,8 @@ def test_contradiction_is_assembled_from_translated_parts() -> None:
         parse_script("client k set 2; client ok 2; bob k read; bob ok null").events
     ).said
     assert (text(phrase), text(phrase, "zh")) == (
-        "client bob read k = null after the client's write of 2 had been answered",
-        "客户端 bob 读到 k = null，而此前 客户端 client 写入 2 的操作已得到答复",
+        "client bob read k = null after the client's write of 2 had completed",
+        "客户端 bob 读到 k = null，而此前 客户端 client 写入 2 的操作已得到回复",
     )
 
 
@@ -117,7 +117,7 @@ def test_contradiction_is_assembled_from_translated_parts() -> None:
                     "again.other", another="ann", deed=sentence("deed.delete"), times=sentence("times.many", count=3)
                 ),
             ),
-            "the client's compare-and-set found k = 1, which ann's delete had found and replaced; ann's"
+            "the client's compare-and-set found k = 1, which ann's delete had already replaced; ann's"
             " delete had been sent 3 times",
             "客户端 client 的比较并设置遇到 k = 1，而 ann 进行的删除已遇到这个值并替换了它；ann 进行的删除发送过共"
             " 3 次",
@@ -130,9 +130,9 @@ def test_contradiction_is_assembled_from_translated_parts() -> None:
                 answer=sentence("answer.that", value="1"),
                 second=sentence("answer.that", value="2"),
             ),
-            "the start's write of 1 was answered in two ways: that 1 was there and, sent"
-            " again, that 2 was there",
-            "初始状态 写入 1 的操作得到两种答复：先是“已有 1”，重发后是“已有 2”",
+            "the initial state's write of 1 got two different replies: first “found 1”, then "
+            "“found 2” on a retry",
+            "初始状态 写入 1 的操作得到两种回复：先是“当前值为 1”，重发后是“当前值为 2”",
         ),
     ],
 )  # fmt: skip
@@ -159,10 +159,10 @@ def two_leaders() -> Simulation:
 
 def test_violation_is_narrated_in_requested_language(two_leaders: Simulation) -> None:
     assert violation_texts(two_leaders, "en")[-1] == (
-        "Election Safety is broken: node2 became leader of term 1, which node1 already led."
+        "Election Safety is violated: node2 became the leader for term 1, but node1 had already won that term."
     )
     assert violation_texts(two_leaders, "zh")[-1].endswith(
-        "node2 成为任期 1 的领导者，而 node1 已领导过该任期。"
+        "node2 成为任期 1 的领导者，而 node1 已赢得过该任期。"
     )
 
 
@@ -197,12 +197,23 @@ def test_long_user_keys_are_truncated_in_verdict() -> None:
         "invariant_violated", CheckResult({"property": "Linearizability", "message": phrase})
     )
     assert key in text(phrase) and narrated is not None
-    assert f"client bob read {'k' * 59}… = 7, which nobody had written" in text(narrated)
+    assert f"client bob read {'k' * 59}… = 7, which no client had written" in text(narrated)
+
+
+#: English labels that differ from the property's name, which sessions and lessons store.
+LABELS = {
+    "Committed entries stay": "Committed entries are never lost",
+    "Terms never fall": "Terms never decrease",
+    "One vote a term": "One vote per term",
+    "commitIndex within the log": "commitIndex stays within the log",
+    "Persisted before answered": "Persist before replying",
+    "Leader knows what it believes": "matchIndex is accurate",
+}
 
 
 def test_every_property_name_is_translated() -> None:
     for each in (*PROPERTIES, LINEARIZABILITY):
         named = property_name(each.name)
         assert isinstance(named, Sentence)
-        assert text(named) == each.name
+        assert text(named) == LABELS.get(each.name, each.name)
         assert re.search(r"[\u4e00-\u9fff]", text(named, "zh"))

@@ -17,21 +17,21 @@ def chain_of(events: list[Event], kind: str, node: str) -> list[str]:
 
 def test_vote_chain_leads_back_to_election_timeout() -> None:
     assert chain_of(list(run("an election and a write").events), "voted", "node2") == [
-        "node2 votes for node1 in term 1: it has voted for no one else in this term, and node1's log"
-        " is at least as up to date as its own.",
+        "node2 votes for node1 in term 1: it has not voted for any other candidate in this term, "
+        "and node1's log is at least as up to date as its own.",
         "node2 receives node1's RequestVote for term 1.",
-        "node1 asks node2 for its vote in term 1; its own log is empty.",
+        "node1 requests node2's vote for term 1. node1's log is empty.",
         "node1 votes for itself in term 1.",
-        "node1's election timer runs out: it assumes that there is no leader.",
-        "By command, node1's election timer runs out.",
+        "node1's election timer expires, so it assumes there is no leader.",
+        "node1's election timer is triggered.",
     ]
 
 
 def test_apply_chain_leads_back_to_heartbeat() -> None:
     chain = chain_of(list(run("an election and a write").events), "applied", "node2")
-    assert chain[0] == "node2 applies index 1 to its state machine: k = 1."
-    assert chain[1] == "node2 learns from its leader that everything up to index 1 is committed."
-    assert chain[-1] == "By command, node1's heartbeat timer runs out."
+    assert chain[0] == "node2 applies entry 1 to its state machine: k = 1."
+    assert chain[1] == "node2 learns from the leader that everything through index 1 is committed."
+    assert chain[-1] == "node1's heartbeat timer is triggered."
 
 
 @pytest.mark.integration
@@ -50,9 +50,9 @@ def test_lesson_chain_ends_at_step_command() -> None:
     events = done.simulation.events
     answered = next(event for event in events if event.kind == "client_reply")
     chain = [text(phrase) for _, phrase in why(answered, lambda seq: events[seq - 1])]
-    assert chain[0] == "node1 answers client: ok, value."
+    assert chain[0] == "node1 replies to client: OK, value."
     assert "client asks node1 to set key = value." in chain
-    assert chain[-1] == "By command, a client asks node1 to set key = value."
+    assert chain[-1] == "A client asks node1 to set key = value."
 
 
 def test_chain_explains_reproposed_value() -> None:
@@ -60,13 +60,11 @@ def test_chain_explains_reproposed_value() -> None:
     proposed = [event for event in events if event.kind == "accepted" and event.node == "node2"]
     chain = [text(phrase) for _, phrase in why(proposed[-1], lambda seq: events[seq - 1])]
     assert chain[0] == (
-        "node2 proposes (set, k=2) for slot 2 in ballot 12. It has no choice: of all that its majority has"
-        " reported there, this has the highest ballot."
+        "node2 proposes (set, k=2) for slot 2 in ballot 12. It has no choice: of the values "
+        "reported for that slot, this one has the highest ballot."
     )
-    assert chain[2] == (
-        "node3 promises node2 ballot 12, and has accepted nothing that node2 should know."
-    )
-    assert chain[-1] == "By command, node2's election timer runs out."
+    assert chain[2] == ("node3 promises ballot 12 to node2 and has no accepted values to report.")
+    assert chain[-1] == "node2's election timer is triggered."
 
 
 @pytest.mark.parametrize(

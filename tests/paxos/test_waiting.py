@@ -78,38 +78,39 @@ OLD_LEADER = [
 #: Each row: cluster settings, commands, subject, expected explanation, and suggested fix.
 SITUATIONS = {
     "nobody has asked for promises": (
-        MULTI_PAXOS, [], ("cluster",), "Nobody leads.*node1 can lead: it asks for promises when.*only when you fire it",
+        MULTI_PAXOS, [], ("cluster",),
+        "There is no leader.*node1 can become the leader. It requests promises when.*only when you trigger them",
         [{"timeout": "node1"}],
     ),
     "two of three are down": (
         MULTI_PAXOS, [{"crash": "node1"}, {"crash": "node2"}], ("cluster",),
-        "takes promises from a majority of node1, node2 and node3. node1 and node2 are down.",
+        "would need promises from a majority of node1, node2 and node3. node1 and node2 are down.",
         [{"restart": "node1"}, {"timeout": "node1"}],
     ),
     "promises are on their way": (
         MULTI_PAXOS, [{"timeout": "node1"}, {"deliver": "all"}], ("node", "node1"),
-        "1 of the 2 promises that it needs to lead. Messages from node2 and node3 to node1 are", "passes",
+        "1 of the 2 promises it needs to become the leader. Messages from node2 and node3 to node1 are", "passes",
     ),
     "a request for promises was lost": (
         MULTI_PAXOS, [{"timeout": "node1"}, {"drop": "all"}], ("node", "node1"),
-        "1 of the 2 promises.*requests to node2 and node3, or the answers, were lost.*only in a new ballot",
+        "1 of the 2 promises.*requests to node2 and node3 or their replies were lost.*until it starts a new ballot",
         [{"timeout": "node1"}],
     ),
     "another has promised a higher ballot": (
         MULTI_PAXOS,
         [{"timeout": "node1"}, {"drop": "all"}, {"cut": ["node1", "node2"]}, {"timeout": "node2"}, SETTLE],
         ("node", "node1"),
-        "1 of the 2.*node1 to node2 is cut. node3 has promised a higher ballot, and refuses what node1 asks for.",
+        "1 of the 2.*node1 to node2 is cut. node3 has promised a higher ballot and rejects node1's requests.",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "a leader that nobody hears": (
         MULTI_PAXOS, [*ELECT_NODE1, {"isolate": "node1"}, *write_and_settle(client="ann")], ("client", "ann"),
-        "in slot 1, is chosen and applied. node1 needs 2 acceptances in ballot 11.*knows of 1. The links from",
+        "in slot 1 is chosen and applied. node1 needs 2 acceptances in ballot 11.*has counted 1. The links from",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "a gap before a chosen slot": (
         MULTI_PAXOS, GAP, ("client", "ben"),
-        "counted a majority for slot 2. But values are applied in slot order.*for slot 1 yet.*knows of 1",
+        "counted a majority for slot 2. But values are applied in slot order.*for slot 1 yet.*has counted 1",
         [{"heartbeat": "node1"}],
     ),
     "news that has not arrived": (
@@ -133,59 +134,62 @@ SITUATIONS = {
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "an old leader": (
-        MULTI_PAXOS, OLD_LEADER, ("node", "node1"), "in ballot 11, but node2 leads the higher ballot 12.",
+        MULTI_PAXOS, OLD_LEADER, ("node", "node1"), "for ballot 11, but node2 is the leader for a higher ballot, 12.",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "a value that the new leader did not find": (
         MULTI_PAXOS, [*OLD_LEADER, {"crash": "node1"}], ("entry", "node1", 1, 1),
-        "node2 leads ballot 12, and knows of no value for this slot. So node2 may propose another value here.",
+        "node2, the leader for ballot 12, does not know of any value for this slot, so it may "
+        "propose a different one.",
         [{"restart": "node1"}, {"heal": ["node2", "node1"]}, write("more"), {"heartbeat": "node2"}],
     ),
     "all have forgotten what is chosen": (
         MULTI_PAXOS, [*ELECT_NODE1, *write_and_settle(), *beat(), *crash_all("node1", "node2", "node3")],
         ("entry", "node2", 1, 1),
-        "a majority accepted it in ballot 11. It can never be lost.*No running node knows that yet.",
+        "a majority accepted it in ballot 11. It can never be lost.*No running node currently knows that.",
         [{"timeout": "node1"}, {"heartbeat": "node1"}],
     ),
     "a read that waits for its slot": (
         MULTI_PAXOS, [*ELECT_NODE1, {"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE],
         ("client", "ben"),
-        "ben's read waits until the blank value in slot 1 is chosen",
+        "ben's read waits until the no-op in slot 1 is chosen",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "a follower behind a cut": (
         MULTI_PAXOS, [*ELECT_NODE1, {"isolate": "node3"}, *write_and_settle()], ("node", "node3"),
-        "does not know of any chosen slot yet, and node1 knows what is chosen up to slot 1. The link from node1",
+        "does not know of any chosen slots, while node1 knows the chosen values through slot 1. The link from node1",
         [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
     ),
     "a request at a door": (
         MULTI_PAXOS, [*ELECT_NODE1, {"pause": "node1"}, *write_and_settle(client="ann")], ("client", "ann"),
-        "ann's request waits at node1, which stands still.", [{"resume": "node1"}],
+        "ann's request is queued at node1, which is paused.", [{"resume": "node1"}],
     ),
     "nobody has asked for a decision": (
-        SINGLE_DECREE, [], ("cluster",), "Nothing is chosen yet. No server is trying", [write("more", to="node1")],
+        SINGLE_DECREE, [], ("cluster",), "No value has been chosen yet. No node is trying", [write("more", to="node1")],
     ),
     "a proposer that nobody hears": (
         SINGLE_DECREE, [{"isolate": "node1"}, *write_and_settle(to="node1", client="ann")], ("client", "ann"),
-        "be it ann's value or another one. node1 has 1 of the 2 promises that it needs before it may propose",
+        "whether or not it is ann's. node1 has 1 of the 2 promises it needs before it can propose",
         [{"heal": ["node1", "node2"]}, {"timeout": "node1"}],
     ),
     "two proposers, and nothing is chosen though all are up": (
         SINGLE_DECREE, [*OVERTAKEN, {"drop": "all"}], ("cluster",),
-        "Nothing is chosen yet. node1 and node3 compete. Whenever one of them opens a higher ballot, the acceptors",
+        "No value has been chosen yet. node1 and node3 are dueling proposers. Whenever one starts a "
+        "higher ballot, the acceptors",
         [{"timeout": "node3"}],
     ),
     "a proposer whose ballot was overtaken": (
         SINGLE_DECREE, [*OVERTAKEN, {"drop": "all"}], ("node", "node1"),
-        "2 acceptances in ballot 11.*knows of 1. node2 and node3 have promised higher ballots", [{"timeout": "node1"}],
+        "2 acceptances in ballot 11.*has counted 1. node2 and node3 have promised higher ballots",
+        [{"timeout": "node1"}],
     ),
     "a proposer that has given up for now": (
         SINGLE_DECREE, [*OVERTAKEN, {"deliver": {"from": "node3", "to": "node1"}}, {"drop": "all"}], ("client", "ann"),
-        "node1 has closed its own ballot, as it has promised node3's ballot 13. It tries again", [{"timeout": "node1"}],
+        "node1 abandoned its own ballot when it promised node3's ballot 13. It tries again", [{"timeout": "node1"}],
     ),
     "a majority has accepted, and nobody knows": (
         SINGLE_DECREE, [*PROPOSED, {"deliver": {"to": "node2"}}, {"crash": "node1"}, {"drop": "all"}], ("cluster",),
-        "A value is chosen: a majority accepted it in ballot 11. No running node knows that yet.",
+        "A value is chosen: a majority accepted it in ballot 11. No running node currently knows that.",
         [{"read": {"key": "more", "to": "node2"}}],
     ),
     "the news does not get through": (
@@ -200,24 +204,25 @@ SITUATIONS = {
     ),
     "all is decided": (
         SINGLE_DECREE, write_and_settle(to="node1"), ("cluster",),
-        "node1 got through in ballot 11: the value that all logs hold", None,
+        "node1 succeeded in ballot 11. The value in every log is chosen", None,
     ),
     "an acceptance that is lost with its disk": (
         {**MULTI_PAXOS, "nodes": 5},
         [*ELECT_NODE1, *({"cut": ["node1", f"node{n}"]} for n in (3, 4, 5)), *write_and_settle(), {"wipe": "node2"}],
-        ("entry", "node1", 1, 1), "node1 still counts node2, where that copy is no more",
+        ("entry", "node1", 1, 1), "node1 still counts node2, although the entry is no longer stored there",
         [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
     ),
     "a duel is decided": (
-        SINGLE_DECREE, [{"duel": ["node1", "node2"]}, SETTLE], ("cluster",), "node2 got through in ballot 22", None,
+        SINGLE_DECREE, [{"duel": ["node1", "node2"]}, SETTLE], ("cluster",), "node2 succeeded in ballot 22", None,
     ),
     "a read before anything is chosen": (
         SINGLE_DECREE, [{"isolate": "node1"}, {"read": {"key": "x", "to": "node1", "client": "ben"}}, SETTLE],
         ("client", "ben"),
-        "ben's read waits until a majority has told node1", [{"heal": ["node1", "node2"]}, {"timeout": "node1"}],
+        "ben's read waits until a majority of acceptors report to node1",
+        [{"heal": ["node1", "node2"]}, {"timeout": "node1"}],
     ),
     "a crashed server": (
-        SINGLE_DECREE, [{"crash": "node2"}], ("node", "node2"), "node2 is down until somebody restarts it.",
+        SINGLE_DECREE, [{"crash": "node2"}], ("node", "node2"), "node2 is down until it is restarted.",
         [{"restart": "node2"}],
     ),
 }  # fmt: skip
@@ -228,7 +233,7 @@ def test_protocol_without_diagnosis_raises_error(monkeypatch):
     monkeypatch.setitem(PROTOCOLS, "paxos", silent)
     sim = Simulation(protocol="paxos")
     for ask in (sim.waiting, lambda: sim.waiting_throughout(1)):
-        with pytest.raises(CommandError, match="Paxos cannot say why something waits"):
+        with pytest.raises(CommandError, match="explanations are not available for Paxos"):
             ask()
 
 

@@ -234,8 +234,8 @@ class TestPrerequisites:
         with pytest.raises(OptionError) as caught:
             Options.parse({**LEASES, missing: False})
         assert str(caught.value) == (
-            f"options.read_mode: a lease needs {missing}; "
-            "turn check_quorum and leader_stickiness on, or choose another read_mode"
+            f"options.read_mode: leases require {missing}; "
+            "enable check_quorum and leader_stickiness, or choose another read_mode"
         )
 
     @pytest.mark.parametrize("missing", ["check_quorum", "leader_stickiness"])
@@ -243,6 +243,6 @@ class TestPrerequisites:
         with pytest.raises(OptionError) as caught:
             Options.parse(LEASES).updated({missing: False})
         assert str(caught.value) == (
-            f"options.{missing}: a lease needs {missing}; "
-            "turn check_quorum and leader_stickiness on, or choose another read_mode"
+            f"options.{missing}: leases require {missing}; "
+            "enable check_quorum and leader_stickiness, or choose another read_mode"
         )

@@ -120,8 +120,8 @@ class TestOneChangeAtATime:
             with pytest.raises(CommandError) as caught:
                 lab.order(order, argument)
             assert str(caught.value) == (
-                f"{order}: no entry of term 2 is committed yet; "
-                "write something first, or set the option noop_on_election"
+                f"{order}: no entry from term 2 is committed yet; "
+                "send a write first, or enable the noop_on_election option"
             )
         assert lab.terms == [1]
         lab.write().stored("s2", 2).order("remove_node", "s3")
@@ -130,7 +130,7 @@ class TestOneChangeAtATime:
     def test_commit_from_earlier_term_does_not_allow_change(self):
         lab = Lab(3, term=1, log=[1]).append("s2", 1, (1, 1), commit=1).elected()
         assert lab.commit_index == 1
-        with pytest.raises(CommandError, match="no entry of term 2 is committed yet"):
+        with pytest.raises(CommandError, match="no entry from term 2 is committed yet"):
             lab.order("remove_node", "s3")
 
     def test_change_is_rejected_while_another_is_uncommitted(self):
@@ -138,8 +138,8 @@ class TestOneChangeAtATime:
         with pytest.raises(CommandError) as caught:
             lab.order("remove_node", "s2")
         assert str(caught.value) == (
-            "remove_node: the change of members at index 2 is not committed yet; "
-            "one change at a time: wait until it is (dissertation §4.1)"
+            "remove_node: the membership change at index 2 is not committed yet; "
+            "wait for it to commit, because only one change is allowed at a time (dissertation §4.1)"
         )
         assert lab.voters == "s1 s2"
         lab.stored("s2", 2).order("remove_node", "s2")
@@ -150,14 +150,13 @@ class TestOneChangeAtATime:
         with pytest.raises(CommandError) as caught:
             lab.order("remove_node", "s3")
         assert str(caught.value) == (
-            "remove_node: s4 must catch up first; "
-            "wait until the change that is under way is committed"
+            "remove_node: s4 must catch up first; wait for the current membership change to commit"
         )
         assert lab.voters == THREE
 
     def test_new_leader_waits_for_uncommitted_change_in_its_log(self):
         lab = Lab(3, term=1, log=[1, configuration(2, 1, FOUR)], noop_on_election=True).elected()
-        with pytest.raises(CommandError, match="the change of members at index 2 is not committed"):
+        with pytest.raises(CommandError, match="the membership change at index 2 is not committed"):
             lab.order("remove_node", "s4")
         lab.stored("s2", 3).stored("s3", 3).order("remove_node", "s4")
         assert lab.voters == THREE
@@ -167,14 +166,18 @@ class TestOneChangeAtATime:
         with pytest.raises(CommandError) as caught:
             lab.order("reconfigure", ["s1", "s2", "s6", "s4"])
         assert str(caught.value) == (
-            "reconfigure: 3 servers would change at once: s3, s5, s6; "
-            "change one at a time, or set the option membership to joint"
+            "reconfigure: this would add or remove 3 nodes at once: s3, s5, s6; "
+            "change one node at a time, or set the membership option to joint"
         )
 
     @pytest.mark.parametrize(
         ("order", "argument", "error"),
         [
-            ("add_node", "s2", "add_node: s2 is a member already; name a server that is not"),
+            (
+                "add_node",
+                "s2",
+                "add_node: s2 is already a member; choose a node that is not in the cluster",
+            ),
             (
                 "remove_node",
                 "s4",
@@ -183,7 +186,7 @@ class TestOneChangeAtATime:
             (
                 "reconfigure",
                 ["s3", "s1", "s2"],
-                "reconfigure: these are the members already; name another list",
+                "reconfigure: the cluster already has exactly these members; specify a different set of nodes",
             ),
         ],
     )
@@ -197,7 +200,7 @@ class TestOneChangeAtATime:
         lab = Lab(1).elected().write()
         with pytest.raises(CommandError) as caught:
             lab.order("remove_node", "s1")
-        assert str(caught.value) == "remove_node: s1 is the only member; add another one first"
+        assert str(caught.value) == "remove_node: s1 is the only member; add another node first"
 
     def test_leader_that_adds_itself_back_skips_catch_up(self):
         """A leader can add itself only while its removal is uncommitted, which takes an injected
@@ -216,7 +219,9 @@ class TestOneChangeAtATime:
         lab = Lab(2)
         with pytest.raises(CommandError) as caught:
             lab.order(order, argument)
-        assert str(caught.value) == f"{order}: s1 does not lead; ask the leader"
+        assert (
+            str(caught.value) == f"{order}: s1 is not the leader; send this command to the leader"
+        )
 
 
 class TestCatchingUp:
@@ -472,7 +477,7 @@ class TestJointConsensus:
 
     def test_change_is_rejected_during_joint_consensus(self):
         lab = self.joint()
-        with pytest.raises(CommandError, match="the change of members at index 2 is not committed"):
+        with pytest.raises(CommandError, match="the membership change at index 2 is not committed"):
             lab.order("reconfigure", ["s1", "s2"])
 
     def test_leader_outside_new_configuration_leads_until_it_commits(self):

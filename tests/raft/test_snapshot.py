@@ -60,14 +60,17 @@ class TestTaking:
     @pytest.mark.parametrize(
         ("lab", "error"),
         [
-            (Lab(3, term=1, log=[1]), "s1 has applied nothing yet"),
-            (compacted(3), "s1 has applied nothing since its last snapshot"),
+            (Lab(3, term=1, log=[1]), "s1 has not applied any entries yet; commit an entry first"),
+            (
+                compacted(3),
+                "s1 has not applied any entries since its last snapshot; commit a new entry first",
+            ),
         ],
     )
     def test_snapshot_is_rejected_with_nothing_to_compact(self, lab, error):
         with pytest.raises(CommandError) as caught:
             lab.order("snapshot")
-        assert str(caught.value) == f"snapshot: {error}; let something be committed first"
+        assert str(caught.value) == f"snapshot: {error}"
 
     def test_threshold_triggers_automatic_compaction(self):
         """§5.1.3: compact once enough entries have been applied since the last snapshot."""

@@ -55,21 +55,21 @@ EPOCH_NOBODY_HEARD = [
 #: Each row: cluster settings, commands, subject, expected explanation, and suggested fix.
 SITUATIONS = {
     "nobody looks for a leader": (
-        ZAB, [], ("cluster",), "Nobody leads.*A server looks for a leader when its election timer runs out",
+        ZAB, [], ("cluster",), "There is no leader.*A node starts looking for a leader when its election timer expires",
         [{"timeout": "node1"}],
     ),
     "two of three are down": (
         ZAB, [{"crash": "node1"}, {"crash": "node2"}], ("cluster",),
-        "takes a majority of node1, node2 and node3, which vote.*node1 and node2 are down.",
+        "a majority of node1, node2 and node3 must vote for it.*node1 and node2 are down.",
         [{"restart": "node1"}, {"timeout": "node1"}],
     ),
     "only one looks, and the other still follows the leader that is gone": (
         ZAB, [*ELECT_NODE1, {"crash": "node1"}, {"timeout": "node2"}, SETTLE], ("node", "node2"),
-        "votes for itself. It knows of 1 of the 2 votes that this takes. node1 is down.", [{"timeout": "node3"}],
+        "is voting for itself. It has counted 1 of the 2 required votes. node1 is down.", [{"timeout": "node3"}],
     ),
     "a follower of a leader that is gone": (
         ZAB, [*ELECT_NODE1, {"crash": "node1"}, {"timeout": "node2"}, SETTLE], ("node", "node3"),
-        "node3 still follows node1, which does not lead any more.", [{"timeout": "node3"}],
+        "node3 is still following node1, which is no longer the leader.", [{"timeout": "node3"}],
     ),
     "an epoch is on its way": (
         ZAB, ELECTED, ("cluster",), "node1 has enough votes.*needs 2 nodes.*counted 1", "passes",
@@ -80,12 +80,12 @@ SITUATIONS = {
     ),
     "a leader that nobody hears": (
         ZAB, [*ELECT_NODE1, {"isolate": "node1"}, *write_and_settle(client="ann")], ("client", "ann"),
-        "at index 1. node1 marks.*counted 1 of the 2 copies.*The links from node1 to",
+        "at index 1. node1 marks.*counted 1 of the 2 required replicas.*The links from node1 to",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "a proposal was lost": (
         ZAB, [*ELECT_NODE1, {"write": {"key": "x", "value": 1}}, {"drop": "all"}], ("entry", "node1", 1, 1),
-        "1 of the 2 copies.*sends again with its next heartbeat", [{"heartbeat": "node1"}],
+        "1 of the 2 required replicas.*retries with its next heartbeat", [{"heartbeat": "node1"}],
     ),
     "a read that waits for its transaction": (
         ZAB, [*ELECT_NODE1, {"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE], ("client", "ben"),
@@ -93,35 +93,35 @@ SITUATIONS = {
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "an old leader": (
-        ZAB, OLD_LEADER, ("node", "node1"), "in epoch 1, but node2 leads the later epoch 2.",
+        ZAB, OLD_LEADER, ("node", "node1"), "for epoch 1, but node2 is the leader for a later epoch, 2.",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "an old leader's transaction": (
         ZAB, OLD_LEADER, ("entry", "node1", 1, 1),
-        "never be committed: it is not in the history of node2. node1 deletes",
+        "never be committed because it is not in node2's history. node1 deletes",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "an old leader's client": (
-        ZAB, OLD_LEADER, ("client", "ann"), "ann gets an answer once node1 learns that it leads no more.",
+        ZAB, OLD_LEADER, ("client", "ann"), "ann gets a reply once node1 learns that it is no longer the leader.",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "a follower behind a cut": (
         ZAB, [*ELECT_NODE1, {"isolate": "node3"}, *write_and_settle()], ("node", "node3"),
-        "does not know of anything committed yet, and node1 knows it up to index 1. The link from node1",
+        "does not know of any committed transactions, while node1 has committed through index 1. The link from node1",
         [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
     ),
     "a request at a door": (
         ZAB, [*ELECT_NODE1, {"pause": "node1"}, *write_and_settle(client="ann")], ("client", "ann"),
-        "ann's request waits at node1, which stands still.", [{"resume": "node1"}],
+        "ann's request is queued at node1, which is paused.", [{"resume": "node1"}],
     ),
     "a transaction without a leader": (
         ZAB, [*ELECT_NODE1, {"isolate": "node1"}, *write_and_settle(), {"crash": "node1"}], ("entry", "node1", 1, 1),
-        "Only a leader commits. The next one commits its whole history",
+        "Only a leader can commit it. The next leader commits its entire history",
         [{"restart": "node1"}, {"heal": True}, {"timeout": "node1"}],
     ),
     "a leader of an epoch that is closed": (
         FIVE, [*LATER_EPOCH, *write_and_settle(client="ann")], ("client", "ann"),
-        "Only a leader commits.*because node3, node4 and node5 accepted a later epoch", [CHECK_QUORUM] * 2,
+        "Only a leader can commit it.*because node3, node4 and node5 accepted a later epoch", [CHECK_QUORUM] * 2,
     ),
     "a leader that too few follow": (
         FIVE, LATER_EPOCH, ("cluster",), "node1 still thinks it is the leader.*node3, node4 and node5 accepted",
@@ -130,10 +130,11 @@ SITUATIONS = {
     "a copy that is lost with its disk": (
         {**ZAB, "nodes": 5},
         [*ELECT_NODE1, *({"cut": ["node1", f"node{n}"]} for n in (3, 4, 5)), *write_and_settle(), {"wipe": "node2"}],
-        ("entry", "node1", 1, 1), "node1 still counts node2, where that copy is no more",
+        ("entry", "node1", 1, 1), "node1 still counts node2, although the entry is no longer stored there",
         [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
     ),
-    "a leader that is idle": (ZAB, ELECT_NODE1, ("node", "node1"), "node1 leads, and pings the others", None),
+    "a leader that is idle": (ZAB, ELECT_NODE1, ("node", "node1"),
+    "node1 is the leader and pings the other nodes", None),
 }  # fmt: skip
 
 
