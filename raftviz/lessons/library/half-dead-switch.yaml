@@ -223,7 +223,7 @@ steps:
   - title: With PreVote
     mark: node2
     predict:
-      question: We turn on PreVote and run for another second with the link still down. What term is node2 in afterward?
+      question: Next, we turn on PreVote and run for another second with the link still down. What term is node2 in afterward?
       field: node2.term
       after: [{option: {pre_vote: true}}, {advance: 1000}]
       choices: ["10", "12", "14", "20"]

@@ -375,7 +375,7 @@ steps:
   - title: What about PreVote?
     mark: [B, C]
     predict:
-      question: We turn PreVote back on. The leader, B, sends a heartbeat, and C times out right afterward. What state does B end up in?
+      question: Next, we turn PreVote back on. The leader, B, sends a heartbeat, and C times out right afterward. What state does B end up in?
       field: B.state
       after: [{option: {pre_vote: true}}, {heartbeat: B}, {advance: 24}, {timeout: C}, {advance: 24}]
       choices: [leader, candidate, follower]

@@ -89,7 +89,7 @@ steps:
   - title: What happens when it rejoins?
     mark: node1
     predict:
-      question: The links heal. node1 sends its next AppendEntries, and node3 replies. What state is node1 in after it receives the reply?
+      question: Next, the links heal. node1 sends its next AppendEntries, and node3 replies. What state is node1 in after it receives the reply?
       field: node1.state
       after: [{heal: true}, {heartbeat: node1}, {advance: 24}]
       choices: [leader, candidate, follower]

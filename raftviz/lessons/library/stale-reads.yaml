@@ -295,7 +295,7 @@ steps:
 
   - title: Can another node be elected?
     predict:
-      question: node3 sends one more round of heartbeats and is then cut off. node2 times out immediately and asks node1 for its vote. What state does node2 end up in?
+      question: Next, node3 sends one more round of heartbeats and is then cut off. node2 times out immediately and asks node1 for its vote. What state does node2 end up in?
       field: node2.state
       after: [{heartbeat: node3}, {advance: 24}, {isolate: node3}, {timeout: node2}, {advance: 24}]
       choices: [leader, candidate, follower]

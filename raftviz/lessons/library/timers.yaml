@@ -233,7 +233,7 @@ steps:
   - title: The other half of the requirement
     ask:
       question: |
-        The second half is *election timeout ≪ MTBF*, the mean time between failures of a single node. What would happen
+        The second half is election timeout ≪ MTBF, the mean time between failures of a single node. What would happen
         if this did not hold?
       choices:
         - leaders would fail soon after being elected
