@@ -13,11 +13,11 @@ from raftviz.lessons.choices import choice_labels
 @pytest.mark.parametrize(
     ("field", "written", "english", "chinese"),
     [
-        ("node2.votedFor", ("3", "null"), ("node3", "nobody"), ("node3", "没有任何节点")),
-        ("S2.votedFor", ("S3", "null"), ("S3", "nobody"), ("S3", "没有任何节点")),
-        ("n.disk.votedFor", ("node1", "null"), ("node1", "nobody"), ("node1", "没有任何节点")),
-        ("leader", ("node1", "none"), ("node1", "nobody"), ("node1", "没有任何节点")),
-        ("n.members", ("[a, b]", "[]"), ("a, b", "nobody"), ("a, b", "没有任何节点")),
+        ("node2.votedFor", ("3", "null"), ("node3", "no node"), ("node3", "没有任何节点")),
+        ("S2.votedFor", ("S3", "null"), ("S3", "no node"), ("S3", "没有任何节点")),
+        ("n.disk.votedFor", ("node1", "null"), ("node1", "no node"), ("node1", "没有任何节点")),
+        ("leader", ("node1", "none"), ("node1", "no node"), ("node1", "没有任何节点")),
+        ("n.members", ("[a, b]", "[]"), ("a, b", "no node"), ("a, b", "没有任何节点")),
         ("n.log", ("[(set, x=1), …, (set, y=a, b)]",), ("x=1, …, y=a, b",), ("x=1, …, y=a, b",)),
         ("n.log", ("[(delete, x), (no-op), –]",), ("delete x, no-op, gap",), ("删除 x, 空操作, 空缺",)),
         ("n.log", ("[(cas, x=1→2), (members, a b → a)]",), ("x=1→2, members a b → a",), ("x=1→2, 成员 a b → a",)),
@@ -44,7 +44,7 @@ def test_choices_get_readable_labels(
 @pytest.mark.parametrize(
     ("question", "choices"),
     [
-        ("Whom does node2 vote for?", ("nobody", "node2")),
+        ("Whom does node2 vote for?", ("no node", "node2")),
         ("node2 投票给谁？", ("没有任何节点", "node2")),
     ],
 )

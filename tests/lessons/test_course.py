@@ -144,7 +144,7 @@ def test_split_vote_depends_on_the_slow_link() -> None:
 
 
 def test_node_without_the_entry_cannot_win_after_the_leader_crash() -> None:
-    simulation = at("leader-crash", step("leader-crash", "Nobody leads"))
+    simulation = at("leader-crash", step("leader-crash", "No leader"))
     for _ in range(5):
         simulation.do({"timeout": "node3"})
         simulation.do({"settle": True})
@@ -162,7 +162,7 @@ def test_times_quoted_in_the_timers_lesson() -> None:
     (crash,) = [event.time / 1000 for event in simulation.events if event.kind == "crashed"]
     assert round(times["node1", "candidate"] - crash) == 198
     assert round(times["node1", "leader"] - crash) == 222
-    slow, fast = (step("timers", title) for title in ("The network slows", "Fast again"))
+    slow, fast = (step("timers", title) for title in ("The network slows", "The network recovers"))
     before = len(at("timers", slow).events)
     assert elected(at("timers", fast), before) == []
     assert 55 < (times["node3", "leader"] * 1000 - at("timers", fast).now_us) / 1000 < 65
@@ -241,7 +241,7 @@ def test_plain_raft_recovers_from_quorum_loss() -> None:
 
 @pytest.mark.parametrize("asks_first", [False, True])
 def test_constrained_election_has_no_winner(asks_first: bool) -> None:
-    simulation = at("partial-connectivity", step("partial-connectivity", "Nobody can lead"))
+    simulation = at("partial-connectivity", step("partial-connectivity", "No node can win"))
     simulation.do({"option": {"pre_vote": asks_first}})
     since = len(simulation.events)
     for name in "ABDEDBAEEBDAABED":

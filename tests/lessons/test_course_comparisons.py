@@ -15,21 +15,26 @@ NO_LEADER = "none"
 
 #: Lesson, step, protocol, leader, message count, and node1's log keys and commit index.
 CLAIMS = [
-    ("last-write", "Multi-Paxos writes", "multipaxos", "node2", 38, XZ, 2),
-    ("last-write", "ZAB cuts", "zab", "node2", 55, XZ, 2),
-    ("last-write", "One leads", "multipaxos", "node1", 47, [*XZ, "w"], 3),
-    ("last-write", "node3 leads", "zab", "node3", 71, [*XZ, "w"], 3),
-    ("last-write", "Three ways", "zab", "node3", 87, [*XZ, "w", "v"], 4),
-    ("same-partition", "A first", "multipaxos", "node1", 8, [], 0),
+    ("last-write", "Multi-Paxos overwrites it", "multipaxos", "node2", 38, XZ, 2),
+    ("last-write", "ZAB truncates it", "zab", "node2", 55, XZ, 2),
+    ("last-write", "Two different outcomes", "multipaxos", "node1", 47, [*XZ, "w"], 3),
+    ("last-write", "node3 becomes the leader", "zab", "node3", 71, [*XZ, "w"], 3),
+    ("last-write", "Three protocols, one log", "zab", "node3", 87, [*XZ, "w", "v"], 4),
+    ("same-partition", "The first leader", "multipaxos", "node1", 8, [], 0),
     ("same-partition", "ZAB pays", "zab", "node1", 18, [], 0),
     ("same-partition", "The same write", "multipaxos", "node1", 18, ["key"], 1),
     ("same-partition", "The same write", "zab", "node1", 30, ["key"], 1),
     ("same-partition", "Two leaders", "multipaxos", NO_LEADER, 22, ["key"], 1),
-    ("same-partition", "One goes on", "zab", "node1", 39, ["key"], 1),
+    ("same-partition", "ZAB keeps its leader", "zab", "node1", 39, ["key"], 1),
     ("same-partition", "A new leader", "multipaxos", "node1", 31, ["key"], 1),
-    ("same-partition", "Who is cheapest", "zab", "node1", 39, ["key"], 1),
+    ("same-partition", "Which protocol is cheapest?", "zab", "node1", 39, ["key"], 1),
 ]
-RAFT_MESSAGE_COUNTS = {"A first": 8, "The same write": 18, "Two leaders": 22, "A new leader": 32}
+RAFT_MESSAGE_COUNTS = {
+    "The first leader": 8,
+    "The same write": 18,
+    "Two leaders": 22,
+    "A new leader": 32,
+}
 
 
 def compare_runs(name: str, title: str, protocol: str) -> tuple[Simulation, Simulation]:

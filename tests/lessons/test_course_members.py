@@ -12,8 +12,8 @@ CHANGING = "changing-members"
 
 
 def test_leader_must_commit_in_its_term_before_changing_membership() -> None:
-    simulation = at(CHANGING, step(CHANGING, "May node2 begin"))
-    with pytest.raises(CommandError, match="no entry of term 2 is committed yet"):
+    simulation = at(CHANGING, step(CHANGING, "Can node2 start a change?"))
+    with pytest.raises(CommandError, match="no entry from term 2 is committed yet"):
         simulation.do({"remove_node": "node1"})
     simulation.do({"option": {"noop_on_election": True}})
     simulation.do({"timeout": "node3"})
@@ -24,7 +24,7 @@ def test_leader_must_commit_in_its_term_before_changing_membership() -> None:
 
 def test_competing_change_cannot_complete_after_that_commit() -> None:
     """Neither node that has the competing change can win, even with all links healed."""
-    simulation = at(CHANGING, step(CHANGING, "First an entry") + 1)
+    simulation = at(CHANGING, step(CHANGING, "Commit an entry first") + 1)
     simulation.do({"heal": True})
     simulation.do({"crash": "node2"})
     simulation.do({"heartbeat": "node1"})
@@ -37,7 +37,7 @@ def test_competing_change_cannot_complete_after_that_commit() -> None:
 
 
 def test_learner_does_not_count_toward_the_quorum() -> None:
-    simulation = at(CHANGING, step(CHANGING, "Does its copy"))
+    simulation = at(CHANGING, step(CHANGING, "Does a learner's replica count?"))
     for peer in ("node2", "node3"):
         simulation.do({"cut": ["node1", peer]})
     simulation.do({"write": {"key": "y", "value": 1, "to": "node1"}})
@@ -48,7 +48,7 @@ def test_learner_does_not_count_toward_the_quorum() -> None:
 
 @pytest.mark.parametrize("sticky", [False, True])
 def test_removed_node_deposes_the_leader_without_stickiness(sticky: bool) -> None:
-    simulation = at(CHANGING, step(CHANGING, "The removed server"))
+    simulation = at(CHANGING, step(CHANGING, "The removed node comes back"))
     simulation.do({"heal": True})
     simulation.do({"option": {"leader_stickiness": sticky}})
     for command in ({"heartbeat": "node2"}, {"heartbeat": "node1"}, {"timeout": "node1"}):
@@ -93,7 +93,7 @@ JOINT = "joint-consensus"
 
 def test_neither_side_commits_alone_during_joint_consensus() -> None:
     """The new members cannot win. The old ones elect a leader that lacks the joint entry."""
-    simulation = at(JOINT, step(JOINT, "Three of five"))
+    simulation = at(JOINT, step(JOINT, "Three out of five"))
     simulation.do({"advance": 24})
     assert [len(simulation.state(n)["log"]) for n in simulation.node_ids] == [2, 1, 1, 2, 2]
     assert simulation.state("node1")["commitIndex"] == 1
@@ -106,7 +106,7 @@ def test_neither_side_commits_alone_during_joint_consensus() -> None:
 
 
 def test_old_members_cannot_win_alone_once_the_joint_entry_commits() -> None:
-    simulation = at(JOINT, step(JOINT, "When does node1 go"))
+    simulation = at(JOINT, step(JOINT, "When does node1 step down?"))
     simulation.do({"crash": "node1"})
     simulation.do({"drop": "all"})
     simulation.do({"partition": [["node2", "node3"], ["node4", "node5"]]})

@@ -38,10 +38,10 @@ def openings(simulation: Simulation, node: str) -> list[dict[str, Any]]:
 
 
 def test_retried_command_runs_twice_without_sessions_and_once_with() -> None:
-    twice = at("the-client", step("the-client", "Commands get numbers"))
+    twice = at("the-client", step("the-client", "Commands get serial numbers"))
     assert len(openings(twice, "node3")) == 2
     assert len(data(twice, "client_request", client="ann", serial=2)) == 2
-    once = at("the-client", step("the-client", "Twice in the log"))
+    once = at("the-client", step("the-client", "Logged twice, executed once"))
     assert len(openings(once, "node3")) == 3
     assert len(data(once, "client_request", client="ann", serial=4)) == 2
     assert once.state("node3")["stateMachine"] == {"door": "closed"}
@@ -72,7 +72,7 @@ def read(simulation: Simulation, node: str, mode: str = "linearizable") -> tuple
 
 
 def test_deposed_leader_serves_only_local_reads() -> None:
-    where = step("stale-reads", "May node1 answer")
+    where = step("stale-reads", "Can node1 serve the read?")
     assert read(at("stale-reads", where), "node1", "local") == (1, "local")
     assert read(at("stale-reads", where), "node1") is None
     assert read(at("stale-reads", where), "node2") == (0, "read_index")
@@ -88,7 +88,7 @@ def test_new_leader_reads_the_new_value_despite_a_stale_state_machine() -> None:
 @pytest.mark.parametrize(("slow", "seen"), [(False, None), (True, (1, "lease"))])
 def test_lease_read_is_stale_with_a_slow_clock(slow: bool, seen: Any) -> None:
     """The seat has already been sold at the time of the read."""
-    where = step("stale-reads", "A clock that is too slow")
+    where = step("stale-reads", "A slow clock")
     simulation = at("stale-reads", where)
     for command in LIBRARY["stale-reads"].steps[where].do[:-1]:
         if slow or "clock" not in command:
@@ -104,8 +104,8 @@ def test_follower_reads_a_write_only_after_learning_of_its_commit(
 ) -> None:
     """The leader returns the new value as soon as it has replied to the writer."""
     name = "own-write"
-    simulation = at(name, step(name, "ann reloads"))
-    write, wait, reads = LIBRARY[name].steps[step(name, "ann reloads")].do
+    simulation = at(name, step(name, "Ann reloads her page"))
+    write, wait, reads = LIBRARY[name].steps[step(name, "Ann reloads her page")].do
     for command in (write, wait, *([{"heartbeat": "node1"}, wait] if heartbeat else []), reads):
         simulation.do(command)
     simulation.do({"read": {"key": "photo", "to": "node1", "client": "ann"}})
@@ -115,7 +115,7 @@ def test_follower_reads_a_write_only_after_learning_of_its_commit(
 
 
 @pytest.mark.parametrize(
-    ("title", "servers"), [("A shop with", 3), ("Five servers", 5), ("Nine servers", 9)]
+    ("title", "servers"), [("A store with three nodes", 3), ("Five nodes", 5), ("Nine nodes", 9)]
 )
 def test_write_on_more_nodes_takes_more_messages_and_the_same_time(
     title: str, servers: int
@@ -165,7 +165,7 @@ def test_late_append_truncates_the_log_only_with_the_bug() -> None:
 
 
 def test_snapshot_replaces_a_divergent_log_and_its_duplicate_is_ignored() -> None:
-    simulation = at("snapshots", step("snapshots", "Each for itself"))
+    simulation = at("snapshots", step("snapshots", "Each node compacts on its own"))
     installed = data(simulation, "snapshot_installed")
     assert [(e["node"], e["index"], e["term"], e["kept"]) for e in installed] == [
         ("node3", 5, 2, 0)
@@ -210,7 +210,9 @@ def test_timeout_now_is_sent_only_after_the_target_catches_up() -> None:
 
 
 def test_partial_catch_up_does_not_trigger_timeout_now() -> None:
-    simulation = at("leadership-transfer", step("leadership-transfer", "First, no more"))
+    simulation = at(
+        "leadership-transfer", step("leadership-transfer", "First, stop accepting writes")
+    )
     simulation.do({"option": {"max_entries_per_append": 1}})
     simulation.do({"transfer": {"to": "node3"}})
     simulation.do({"advance": 24})
@@ -221,7 +223,7 @@ def test_partial_catch_up_does_not_trigger_timeout_now() -> None:
 
 
 def test_early_timeout_now_deposes_the_leader_without_a_winner() -> None:
-    where = step("leadership-transfer", "Why not at once")
+    where = step("leadership-transfer", "Why not right away?")
     simulation = at("leadership-transfer", where)
     predict = LIBRARY["leadership-transfer"].steps[where].predict
     assert predict is not None
@@ -254,8 +256,8 @@ def test_wiped_disk_allows_a_leader_without_a_committed_write(failure: str, wins
 def test_election_restriction_makes_a_late_commit_safe(checks: bool) -> None:
     """node2 has the entry and denies node5. Without the check, node5 wins while node1 commits."""
     name = "late-commit"
-    simulation = at(name, step(name, "node2 leads term 2"))
-    links, _, settle = LIBRARY[name].steps[step(name, "node2 leads term 2")].do
+    simulation = at(name, step(name, "node2 wins term 2"))
+    links, _, settle = LIBRARY[name].steps[step(name, "node2 wins term 2")].do
     if not checks:
         simulation.do({"option": {"bugs": ["vote-without-log-check"]}})
     for command in (links, {"timeout": "node5"}, settle, {"heartbeat": "node1"}, settle):
@@ -283,7 +285,7 @@ def test_only_conflicting_entries_are_truncated() -> None:
 @pytest.mark.parametrize("checks", [True, False])
 def test_majority_rule_alone_does_not_protect_committed_entries(checks: bool) -> None:
     """The election restriction is needed as well."""
-    where = step("the-document", "The majority rule alone")
+    where = step("the-document", "Without the election restriction")
     simulation = at("the-document", where)
     predict = LIBRARY["the-document"].steps[where].predict
     assert predict is not None

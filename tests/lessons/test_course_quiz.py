@@ -16,7 +16,7 @@ FROZEN, QUIZ, SECOND = "frozen-leader", "predict-it", "course-quiz"
 
 
 def test_stale_leader_is_harmless_while_two_leaders_coexist() -> None:
-    both = at(FROZEN, step(FROZEN, "It wakes up") + 1)
+    both = at(FROZEN, step(FROZEN, "node1 wakes up as a leader") + 1)
     assert leaders(both) == ["node1", "node2"]
     assert not both.state("node1")["paused"]
     simulation = at(FROZEN)
@@ -102,7 +102,7 @@ def test_second_quiz_has_only_questions_and_the_expected_answers() -> None:
         "S4",
         "5",
         "S2 has it in its own log",
-        "nobody",
+        "no node",
         "S2",
     ]
 
@@ -111,7 +111,7 @@ def test_second_quiz_has_only_questions_and_the_expected_answers() -> None:
     ("log", "peer_log", "why"),
     [
         ([2, 2, 5, 5, 9], None, None),
-        ([1, 1, 3, 2, 3], None, "never fall"),
+        ([1, 1, 3, 2, 3], None, "never decrease"),
         ([1, 1, 3, 3, 3, 3], [1, 1, 2, 2, 5], None),
         ([1, 1, 2, 5, 5], [1, 1, 2, 2, 5], "Log Matching"),
     ],
@@ -132,7 +132,7 @@ def test_quiz_logs_are_possible_or_impossible_as_stated(
 
 @pytest.mark.parametrize(
     ("title", "field", "value"),
-    [("A vote is forgotten", "state", "candidate"), ("An entry is forgotten", "votedFor", None)],
+    [("A forgotten vote", "state", "candidate"), ("A forgotten entry", "votedFor", None)],
 )
 def test_quiz_answer_differs_without_the_disk_bug(
     title: str, field: str, value: str | None
@@ -148,7 +148,7 @@ def test_quiz_answer_differs_without_the_disk_bug(
 
 
 def test_entry_on_three_of_five_nodes_can_still_be_overwritten() -> None:
-    simulation = at(SECOND, step(SECOND, "What may be applied"))
+    simulation = at(SECOND, step(SECOND, "What is safe to apply?"))
     simulation.do({"crash": "S1"})
     for _ in range(2):
         simulation.do({"timeout": "S5"})
@@ -168,11 +168,11 @@ def test_quiz_credits_its_source(quiz: str) -> None:
 @pytest.mark.parametrize(
     ("title", "before", "after", "node", "field", "value"),
     [
-        ("On every server", {"bugs": ["commit-old-terms"]}, {}, "S3", "commitIndex", 3),
-        ("The smaller side", {"check_quorum": True}, {}, "S3", "state", "follower"),
-        ("Once more", {"client_sessions": True}, {}, "S4", "stateMachine", "closed"),
-        ("Alone, and polite", {}, {"pre_vote": False}, "S2", "term", 8),
-        ("Dismissed", {}, {"leader_stickiness": True}, "S4", "state", "leader"),
+        ("On every node", {"bugs": ["commit-old-terms"]}, {}, "S3", "commitIndex", 3),
+        ("The minority side", {"check_quorum": True}, {}, "S3", "state", "follower"),
+        ("Ann retries", {"client_sessions": True}, {}, "S4", "stateMachine", "closed"),
+        ("Isolated, with PreVote", {}, {"pre_vote": False}, "S2", "term", 8),
+        ("A removed node", {}, {"leader_stickiness": True}, "S4", "state", "leader"),
     ],
 )
 def test_quiz_answer_differs_under_other_rules(

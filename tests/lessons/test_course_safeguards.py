@@ -56,7 +56,7 @@ def test_ignored_vote_request_does_not_raise_the_term() -> None:
 
 
 def test_entry_replicated_by_a_deaf_leader_survives_its_crash() -> None:
-    simulation = at("check-quorum", step("check-quorum", "On three nodes") + 1)
+    simulation = at("check-quorum", step("check-quorum", "Replicated, but node1 cannot tell") + 1)
     assert simulation.state("node1")["commitIndex"] == 1
     simulation.do({"crash": "node1"})
     simulation.do({"option": {"noop_on_election": True}})

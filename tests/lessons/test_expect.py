@@ -216,7 +216,7 @@ def test_messages_are_a_multiset_of_partial_matches() -> None:
         "messages: none in flight / also RequestVote reply node1→node2 of term 1"
     ]
     assert diff({"messages": [{"to": "node2"}]}) == [
-        "messages, item 1: {to: node2} / no other message in flight"
+        "messages, item 1: {to: node2} / no other messages in flight"
     ]
 
 
@@ -249,8 +249,8 @@ def test_expected_event() -> None:
         "voted node2 {granted: true}; term_changed node2 {to: 1}"
     )
     assert diff({"event": [{"kind": "voted"}, {"kind": "x"}]}) == [
-        "event: {kind: voted} / no event in this step",
-        "event: {kind: x} / no event in this step",
+        "event: {kind: voted} / no events in this step",
+        "event: {kind: x} / no events in this step",
     ]
 
 
@@ -262,7 +262,7 @@ def test_expected_client_reply() -> None:
     assert len(diff({"reply": {"ok": False}}, answered)) == 1
     assert len(diff({"reply": {"ok": True, "value": True}}, answered)) == 1
     assert diff({"reply": {"ok": True}}) == [
-        "reply: {ok: true} / no answer to a client in this step"
+        "reply: {ok: true} / no reply to a client in this step"
     ]
 
 

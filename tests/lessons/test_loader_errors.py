@@ -92,14 +92,14 @@ def test_runtime_error_reports_its_line() -> None:
 @pytest.mark.parametrize(
     ("steps", "expected"),
     [
-        ("[]", "`steps` has 0 items, fewer than 1; give a list of steps"),
-        ("{a: b}", "`steps` must be a list, not a mapping; give a list of steps"),
-        ("[{}]", "item 1 of `steps` is empty; give title, say, do, expect"),
+        ("[]", "`steps` has too few items (found 0, minimum 1); list the steps"),
+        ("{a: b}", "`steps` must be a list, not a mapping; list the steps"),
+        ("[{}]", "item 1 of `steps` is empty; use the keys title, say, do and expect"),
         (
             "[{do: settle}]",
-            "`do` cannot be the text 'settle'; give a command or a list of commands",
+            "`do` cannot be the text 'settle'; use a command or a list of commands",
         ),
-        ("[{do: 7}]", "`do` cannot be 7; give a command"),
+        ("[{do: 7}]", "`do` cannot be 7; use a command"),
     ],
 )
 def test_malformed_steps_are_rejected(steps: str, expected: str) -> None:
@@ -129,8 +129,8 @@ def test_prediction_answer_must_be_among_the_choices() -> None:
         changed(28, "  - predict: {field: node2.term, after: {settle: true}, choices: [7, 8]}")
     )
     assert error.line == 28
-    assert "the answer comes out as '1', which is not among the choices" in error.message
-    assert error.hint == "add '1' to them"
+    assert "the simulation produces the answer '1', which is not among the choices" in error.message
+    assert error.hint == "add '1' to the choices"
 
 
 @pytest.mark.parametrize(
@@ -141,9 +141,9 @@ def test_prediction_answer_must_be_among_the_choices() -> None:
         ("- a\n- b\n", "a lesson must be a mapping"),
         ("hello", "a lesson must be a mapping"),
         ("x" * 1_000_001, "larger than 1,000,000 bytes"),
-        ("[" * 2000, "nested more than 40 deep"),
-        ("a: " + "[" * 50 + "]" * 50, "nested more than 40 deep"),
-        ("a: &a [*a]", "an alias here holds itself"),
+        ("[" * 2000, "nested more than 40 levels deep"),
+        ("a: " + "[" * 50 + "]" * 50, "nested more than 40 levels deep"),
+        ("a: &a [*a]", "this alias refers to itself"),
     ],
 )
 def test_non_lesson_file_is_rejected(text: str, expected: str) -> None:
@@ -155,7 +155,7 @@ def test_non_lesson_file_is_rejected(text: str, expected: str) -> None:
 def test_alias_bomb_is_rejected_before_expansion() -> None:
     lines = ["a0: &a0 [x, x, x, x, x, x, x, x, x, x]"]
     lines += [f"a{n}: &a{n} [{', '.join([f'*a{n - 1}'] * 10)}]" for n in range(1, 9)]
-    assert "unfolds to more than 50,000 values" in lesson_error("\n".join(lines)).message
+    assert "the aliases expand to more than 50,000 values" in lesson_error("\n".join(lines)).message
 
 
 def test_small_aliases_are_allowed() -> None:
@@ -171,7 +171,7 @@ def test_yes_and_no_are_strings() -> None:
 
 
 def test_missing_file_is_reported(tmp_path: Path) -> None:
-    with pytest.raises(LessonError, match="there is no such file; check the path"):
+    with pytest.raises(LessonError, match="file not found; check the path"):
         lessons.load(tmp_path / "none.yaml")
 
 
@@ -183,7 +183,7 @@ def test_missing_file_is_reported(tmp_path: Path) -> None:
         ("partition", "my-own"),
         (
             "left-too-early.yaml",
-            "left-too-early.yaml: there is no such file; did you mean `left-too-early`? check the path",
+            "left-too-early.yaml: file not found; did you mean `left-too-early`? If not, check the path",
         ),
     ],
 )
@@ -225,8 +225,8 @@ def test_oversized_file_is_rejected(tmp_path: Path) -> None:
     ("name", "expected"),
     [
         ("elektion", "did you mean `election`?"),
-        ("zzz", f"use one of {', '.join(ORDER)}, or the path of a file"),
-        ("none.yaml", "there is no such file"),
+        ("zzz", f"use one of {', '.join(ORDER)}, or a file path"),
+        ("none.yaml", "file not found"),
     ],
 )
 def test_unknown_lesson_gets_a_hint(name: str, expected: str) -> None:

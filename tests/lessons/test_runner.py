@@ -138,12 +138,12 @@ def test_lesson_continues_after_a_failure_and_reports_all() -> None:
         ("node2.state", "{timeout: node2}", ("follower", "candidate", "leader"), "candidate"),
         ("node2.term", "{timeout: node2}", ("0", "1", "2"), "1"),
         ("node2.term", "{advance: 5}", ("0", "1", "2"), "0"),
-        ("node2.votedFor", "{timeout: node2}", ("nobody", "node1", "node2", "node3"), "node2"),
+        ("node2.votedFor", "{timeout: node2}", ("no node", "node1", "node2", "node3"), "node2"),
         ("node2.crashed", "{crash: node2}", ("yes", "no"), "yes"),
         (
             "leader",
             "[{timeout: node2}, {settle: true}]",
-            ("node1", "node2", "node3", "nobody"),
+            ("node1", "node2", "node3", "no node"),
             "node2",
         ),
         ("node1.log", "{advance: 1}", ("nothing", "something else"), "nothing"),
@@ -163,8 +163,8 @@ def test_prediction_without_choices_gets_default_choices(
     assert predict.choices == choices
     assert predict.answer == answer
     assert predict.question in (
-        "Who will lead then?",
-        f"What will {field[6:]} of {field[:5]} be then?",
+        "Which node will be the leader?",
+        f"What will {field[:5]}'s {field[6:]} be?",
     )
 
 
@@ -174,7 +174,7 @@ def test_vote_choices_use_custom_node_names() -> None:
         "cluster: {nodes: [ann, bob]}\n",
     ).predict
     assert predict is not None
-    assert (predict.choices, predict.answer) == (("nobody", "ann", "bob"), "ann")
+    assert (predict.choices, predict.answer) == (("no node", "ann", "bob"), "ann")
 
 
 def test_state_choices_include_precandidate_with_prevote() -> None:
@@ -193,7 +193,7 @@ def test_transfer_target_can_be_predicted() -> None:
         "given: {node1: {state: leader}, node2: {term: 1}}\n",
     ).predict
     assert predict is not None
-    assert (predict.choices, predict.answer) == (("nobody", "node1", "node2", "node3"), "node2")
+    assert (predict.choices, predict.answer) == (("no node", "node1", "node2", "node3"), "node2")
 
 
 def test_lesson_can_start_with_a_precandidate() -> None:
@@ -227,7 +227,7 @@ def test_untitled_steps_get_default_titles() -> None:
         "  - predict: {field: leader, after: {advance: 1}}\n"
     )
     titles = [step.title for step in result.steps]
-    assert titles == ["Look", "Go on", "A question", "What comes next?"]
+    assert titles == ["Take a look", "Continue", "A question", "What happens next?"]
 
 
 def test_initial_node_state_can_be_given() -> None:
@@ -277,7 +277,8 @@ def test_placeholder_for_a_node_not_yet_added_is_an_error() -> None:
             NOOP,
         )
     assert str(caught.value) == (
-        "x.yaml:7: there is no `node4` yet; add it by add_node or reconfigure in this step or before"
+        "x.yaml:7: `node4` does not exist yet; "
+        "add it with add_node or reconfigure in this step or an earlier one"
     )
 
 
@@ -287,7 +288,7 @@ def test_expectation_on_a_node_not_yet_added_fails() -> None:
         NOOP,
     )
     assert [str(failure) for failure in result.failures] == [
-        "x.yaml:8: lesson x, step 1 (Go on): node4 state: expected {term: 0}, got no such node yet"
+        "x.yaml:8: lesson x, step 1 (Continue): node4 state: expected {term: 0}, got no such node yet"
     ]
 
 
@@ -307,7 +308,7 @@ def test_prediction_for_a_missing_node_reports_its_line() -> None:
             "  - do: {add_node: node4}\n",
             NOOP,
         )
-    assert (caught.value.line, caught.value.message) == (8, "there is no `node4` yet")
+    assert (caught.value.line, caught.value.message) == (8, "`node4` does not exist yet")
 
 
 @pytest.mark.parametrize(
@@ -317,7 +318,7 @@ def test_prediction_for_a_missing_node_reports_its_line() -> None:
         ("node1.lease", "{settle: true}", ("yes", "no"), "no"),
         ("node2.clock", "{clock: {node: node2, rate: 0.5}}", ("1", "0.5"), "0.5"),
         ("node2.snapshot", "{advance: 1}", ("nothing", "something else"), "nothing"),
-        ("node2.disk.votedFor", f"[{ELECT}]", ("nobody", "node1", "node2", "node3"), "node1"),
+        ("node2.disk.votedFor", f"[{ELECT}]", ("no node", "node1", "node2", "node3"), "node1"),
         ("node2.disk.term", f"[{ELECT}]", ("0", "1", "2"), "1"),
         ("node1.members", "{advance: 1}", ("node1, node2, node3", "something else"), "node1, node2, node3"),
     ],

@@ -118,13 +118,14 @@ def test_invalid_translation_reports_line_message_and_hint(case: Case, folder: P
 
 def test_translation_must_be_a_mapping(folder: Path) -> None:
     Path("sound.zh.yaml").write_text("- 一\n", "utf-8")
-    with pytest.raises(LessonError, match="a lesson's texts must be a mapping"):
+    with pytest.raises(LessonError, match="a lesson translation must be a mapping"):
         lessons.load("sound.yaml")
 
 
 def test_translation_cannot_be_loaded_as_a_lesson(folder: Path) -> None:
     with pytest.raises(
-        LessonError, match=r"sound\.zh\.yaml: these are texts of sound\.yaml .* name sound\.yaml"
+        LessonError,
+        match=r"sound\.zh\.yaml: this file is a translation of sound\.yaml; specify sound\.yaml",
     ):
         lessons.load("sound.zh.yaml")
 
@@ -145,19 +146,19 @@ def test_run_prints_the_translation(folder: Path, capsys: Capture) -> None:
     out = capsys.readouterr().out
     assert out.startswith("完好的一课\n==========\n应有尽有。\n")
     for expected in (
-        "按命令，node1 的选举定时器到期。",
-        "文档：甲",
+        "触发 node1 的选举定时器。",
+        "常见误解：甲",
         "问题：多少票",
         "选项：一 | 二",
-        "答案：二：因为。",
+        "答案：二。因为。",
     ):
         assert expected in out
-    assert "By command" not in out
+    assert "election timer" not in out
     assert main(["run", "sound.yaml", "--lang", "zh", "--format", "events"]) == 0
     narration = [json.loads(line)["text"] for line in capsys.readouterr().out.splitlines()]
-    assert "按命令，node1 的选举定时器到期。" in narration
+    assert "触发 node1 的选举定时器。" in narration
     assert main(["run", "sound.yaml", "--lang", "tlh"]) == 2
-    assert "there are no sentences in 'tlh'; use one of en, zh" in capsys.readouterr().err
+    assert "the language 'tlh' is not supported; use one of en, zh" in capsys.readouterr().err
 
 
 def test_chinese_lines_fit_the_terminal(capsys: Capture) -> None:

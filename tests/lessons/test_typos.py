@@ -107,14 +107,14 @@ def test_text_values_are_not_normalized() -> None:
 
 #: Line number, invalid text for that line, and the expected error.
 ERRORS = {
-    "a full-width colon": (2, "title：领导者", "`：` is a full-width colon; write `:` and a space"),
+    "a full-width colon": (2, "title：领导者", "`：` is a full-width colon; use `:` followed by a space"),
     "a full-width colon in the first line": (1, "id：typed", "`：` is a full-width colon"),
     "a full-width colon after an item's key": (9, "  - title：One", "`：` is a full-width colon"),
     "a full-width colon before a list": (8, "steps：", "`：` is a full-width colon"),
     "a full-width colon in a command": (15, "      - timeout：node1", "`：` is a full-width colon"),
     "a full-width colon in braces": (7, "  timing: {heartbeat：50}", "`：` is a full-width colon"),
     "a full-width comma in braces": (7, "  timing: {heartbeat: 50， latency: [1, 2]}",
-        "`，` is a full-width comma; write `,`"),
+        "`，` is a full-width comma; use `,` instead"),
     "a full-width comma in a list": (7, "  timing: {latency: [12，12]}", "`，` is a full-width comma"),
     "a full-width comma between nodes": (16, "      - partition: [[node1，node2], [node3]]",
         "`，` is a full-width comma"),
@@ -122,48 +122,49 @@ ERRORS = {
         "`，` is a full-width comma"),
     "a full-width comma between some answers": (19, "  - ask: {question: 能吗, choices: [能，不能, 也许], answer: 能}",
         "`，` is a full-width comma"),
-    "an enumeration comma": (7, "  timing: {latency: [12、12]}", "`、` is an enumeration comma; write `,`"),
-    "full-width brackets": (7, "  timing: {latency: 【12, 12】}", "`】` is a full-width bracket; write `]`"),
-    "full-width brackets around a list": (4, "sources: 【Raft】", "`【` is a full-width bracket; write `[`"),
-    "a full-width brace": (7, "  timing: ｛heartbeat: 50｝", "`｛` is a full-width bracket; write `{`"),
-    "a full-width digit": (6, "  nodes: ３", "`３` is a full-width character; write `3`"),
-    "a dash for a hyphen": (15, "      – timeout: node1", "`–` is a dash; write `-`"),
-    "no space after a colon": (2, "title:A", "there is no space after `title:`; write `title: …`"),
-    "no space after the first colon": (1, "id:typed", "there is no space after `id:`"),
-    "no space after an item's key": (9, "  - title:One", "there is no space after `title:`"),
-    "no space in a command": (15, "      - timeout:node1", "there is no space after `timeout:`"),
-    "no space in braces": (7, "  timing: {heartbeat:50}", "there is no space after `heartbeat:`"),
-    "typographic quotes around a colon": (2, "title: “Raft: a story”", "`“` is a typographic quote; write `\"`"),
-    "a typographic quote that ends a text": (2, 'title: "Raft”', "`”` is a typographic quote"),
-    "typographic quotes that do no harm": (2, "title: “Raft” is: a story", "text that holds ': '"),
-    "typographic quotes around a word": (1, "id: “typed”", "`“` is a typographic quote"),
-    "typographic quotes around a key": (2, "“title”: A", "`“` is a typographic quote"),
+    "an enumeration comma": (7, "  timing: {latency: [12、12]}", "`、` is an enumeration comma; use `,` instead"),
+    "full-width brackets": (7, "  timing: {latency: 【12, 12】}", "`】` is a full-width bracket; use `]` instead"),
+    "full-width brackets around a list": (4, "sources: 【Raft】", "`【` is a full-width bracket; use `[` instead"),
+    "a full-width brace": (7, "  timing: ｛heartbeat: 50｝", "`｛` is a full-width bracket; use `{` instead"),
+    "a full-width digit": (6, "  nodes: ３", "`３` is a full-width character; use `3` instead"),
+    "a dash for a hyphen": (15, "      – timeout: node1", "`–` is a dash; use `-` instead"),
+    "no space after a colon": (2, "title:A", "a space is missing after `title:`; write `title: …`"),
+    "no space after the first colon": (1, "id:typed", "a space is missing after `id:`"),
+    "no space after an item's key": (9, "  - title:One", "a space is missing after `title:`"),
+    "no space in a command": (15, "      - timeout:node1", "a space is missing after `timeout:`"),
+    "no space in braces": (7, "  timing: {heartbeat:50}", "a space is missing after `heartbeat:`"),
+    "typographic quotes around a colon": (2, "title: “Raft: a story”", "`“` is a curly quote; use `\"` instead"),
+    "a typographic quote that ends a text": (2, 'title: "Raft”', "`”` is a curly quote"),
+    "typographic quotes that do no harm": (2, "title: “Raft” is: a story", "text that contains ': '"),
+    "typographic quotes around a word": (1, "id: “typed”", "`“` is a curly quote"),
+    "typographic quotes around a key": (2, "“title”: A", "`“` is a curly quote"),
     "a comment within a text": (3, "summary: Look at #1 now\n  and then",
-        "`#1 now` is a comment here; put a text that holds ` #` in quotes"),
-    "a comment within braces": (19, "  - ask: {question: Is #1 right, choices: [yes, no]}", "is a comment here"),
-    "a comment for a text": (2, "title: #1", "`#1` is a comment here"),
+        "YAML treats `#1 now` as a comment; put quotes around text that contains ` #`"),
+    "a comment within braces": (19, "  - ask: {question: Is #1 right, choices: [yes, no]}", "as a comment"),
+    "a comment for a text": (2, "title: #1", "YAML treats `#1` as a comment"),
     "a comment beside another mistake": (10, "    say: Its term is {node9.term} #1.\n    notes: |",
-        "there is no node `node9`, and `#1.` is a comment here"),
+        "there is no node `node9`, and YAML treats `#1.` as a comment"),
     "a full-width colon in the only entry of a step's part": (18, "      leader： node1", "`：` is a full-width colon"),
-    "full-width brackets around a number": (6, "  nodes: （3）", "`（` is a full-width bracket; write a number alone"),
+    "full-width brackets around a number": (6, "  nodes: （3）",
+        "`（` is a full-width bracket; write numbers without brackets"),
     "full-width brackets around keys": (18, "      node2: （state: follower）", "`（` is a full-width bracket"),
     "a text that begins with a place": (10, "    say: {node1.term} is its term.\n    notes: |",
-        "a text that begins with `{node1.term}` needs quotes; put the whole text in quotes"),
+        "text that starts with `{node1.term}` must be quoted; put the whole text in quotes"),
     "an apostrophe in single quotes": (2, "title: 'It's mine'",
-        "the text in quotes ends before `s`; put \" around the whole text"),
-    "a word in quotes before others": (2, 'title: "Raft" explained', "the text in quotes ends before `explained`"),
-    "a bullet for a hyphen": (15, "      • timeout: node1", "`•` is a bullet; write `-`"),
-    "an asterisk for a hyphen": (15, "      * timeout: node1", "`*` is a bullet; write `-`"),
-    "a text that begins with a bracket": (3, "summary: [Raft] is it", "a text that begins with `[Raft]` needs quotes"),
-    "no space after a hyphen": (15, "      -timeout: node1", "there is no space after `-`; write `- timeout: …`"),
-    "no space after a later hyphen": (16, "      -settle: true", "there is no space after `-`"),
-    "a tab among spaces": (6, "\tnodes: 3", "indent with spaces, not with tabs"),
+        "the quoted text ends before `s`; put \" around the whole text"),
+    "a word in quotes before others": (2, 'title: "Raft" explained', "the quoted text ends before `explained`"),
+    "a bullet for a hyphen": (15, "      • timeout: node1", "`•` is a bullet; use `-` instead"),
+    "an asterisk for a hyphen": (15, "      * timeout: node1", "`*` is a bullet; use `-` instead"),
+    "a text that begins with a bracket": (3, "summary: [Raft] is it", "text that starts with `[Raft]` must be quoted"),
+    "no space after a hyphen": (15, "      -timeout: node1", "a space is missing after `-`; write `- timeout: …`"),
+    "no space after a later hyphen": (16, "      -settle: true", "a space is missing after `-`"),
+    "a tab among spaces": (6, "\tnodes: 3", "indent with spaces, not tabs"),
     "a number in quotes": (6, '  nodes: "3"', "a list of names, without quotes"),
-    "a number for a text": (2, "title: 2024", "in quotes it is text"),
-    "a time in another unit": (16, "      - advance: 5min", "'5min' does not fit; give a number of milliseconds"),
+    "a number for a text": (2, "title: 2024", "to use this value as text, put it in quotes"),
+    "a time in another unit": (16, "      - advance: 5min", "'5min' is not valid; use a duration"),
     "a key twice, once in capitals": (2, "Title: B\ntitle: A", "unknown key `Title`"),
-    "a number with a comma": (16, "      - advance: 1,000", "'1,000' does not fit; give a number of milliseconds"),
-    "a range with a dash": (7, "  timing: {latency: 10-20}", "like [150, 300]"),
+    "a number with a comma": (16, "      - advance: 1,000", "'1,000' is not valid; use a duration"),
+    "a range with a dash": (7, "  timing: {latency: 10-20}", "such as [150, 300]"),
     "a node in capitals": (15, "      - timeout: NODE1", "did you mean 'node1'?"),
 }  # fmt: skip
 
@@ -178,18 +179,18 @@ def test_typo_is_explained_on_its_line(line: int, text: str, expected: str) -> N
 
 #: The same for input that loads with a warning.
 WARNINGS = {
-    "a text with a hash": (2, "title: Issue #3 explained", "`#3 explained` is a comment here"),
-    "a sentence with a hash": (3, "summary: It asks # 2", "`# 2` is a comment here"),
-    "a hash after two blanks": (3, "summary: It asks  #2", "`#2` is a comment here"),
+    "a text with a hash": (2, "title: Issue #3 explained", "YAML treats `#3 explained` as a comment"),
+    "a sentence with a hash": (3, "summary: It asks # 2", "YAML treats `# 2` as a comment"),
+    "a hash after two blanks": (3, "summary: It asks  #2", "YAML treats `#2` as a comment"),
     "an answer cut in two": (19, "  - ask: {question: Q, choices: [“a, b”, c], answer: c}",
-        "`“` is a typographic quote"),
-    "a source cut in two": (4, "sources: [“Raft §5.2, Fig. 2”]", "`“` is a typographic quote"),
+        "`“` is a curly quote"),
+    "a source cut in two": (4, "sources: [“Raft §5.2, Fig. 2”]", "`“` is a curly quote"),
     "a value in typographic quotes": (16, "      - write: {key: “x”, value: 1, to: node1}",
-        "`”` is a typographic quote"),
+        "`”` is a curly quote"),
     "a number with zeros before it": (16, "      - write: {key: x, value: 007, to: node1}",
-        "`007` is the number 7 here; put it in quotes"),
+        "YAML reads `007` as the number 7; put it in quotes"),
     "a number with a zero after it": (16, "      - write: {key: x, value: 1.10, to: node1}",
-        "`1.10` is the number 1.1 here"),
+        "YAML reads `1.10` as the number 1.1"),
 }  # fmt: skip
 
 
@@ -220,7 +221,7 @@ def test_translations_get_the_same_typo_handling(tmp_path) -> None:
     translation = tmp_path / "typed.zh.yaml"
     translation.write_text(TEXTS.replace("领导者", "领导者 #1"), "utf-8")
     (warning,) = lessons.load(file).warnings
-    assert str(warning).startswith(f"{translation}:1: `#1` is a comment here")
+    assert str(warning).startswith(f"{translation}:1: YAML treats `#1` as a comment")
     translation.write_text(TEXTS.replace("title: 领导者", "Title: 领导者"), "utf-8")
     assert lessons.load(file).texts["zh"].title == "领导者"
     translation.write_text(TEXTS.replace("title: 领导者", "title：领导者"), "utf-8")
@@ -251,7 +252,7 @@ def test_two_translations_for_one_language_are_rejected(tmp_path) -> None:
     (tmp_path / "typed.yaml").write_text(CLEAN, "utf-8")
     for name in ("typed.zh.yaml", "typed.zh-CN.yaml"):
         (tmp_path / name).write_text(TEXTS, "utf-8")
-    with pytest.raises(LessonError, match=r"there are texts in zh in .*typed\.zh-CN\.yaml, too"):
+    with pytest.raises(LessonError, match=r"typed\.zh-CN\.yaml also contains a zh translation"):
         lessons.load(tmp_path / "typed.yaml")
 
 

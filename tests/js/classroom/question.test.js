@@ -24,7 +24,7 @@ for (const { who, question = LESSON_QUESTION, votes = {}, shown } of [
   {
     who: 'a student with the right answer',
     votes: { 1: 2 },
-    shown: [A_FAILS, B_FAILS, { mark: 'right', explanation: 'Right. c holds.' }],
+    shown: [A_FAILS, B_FAILS, { mark: 'right', explanation: 'Correct. c holds.' }],
   },
   { who: 'the teacher', shown: [A_FAILS, B_FAILS, { ...C_HOLDS, mark: 'right' }] },
   {

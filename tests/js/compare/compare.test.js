@@ -280,7 +280,7 @@ test('describes differences in per-node options', () => {
   const view = (/** @type {object} */ more) => /** @type {any} */ ({ nodes: { a: { ...node, ...more } } });
   const found = createDifferences()(view({ options: { pre_vote: true, max_inflight: 2 } }), view({}));
   assert.deepEqual(differenceTexts(found, protocolNamed('raft')), [
-    { node: 'a', summary: 'own rules PreVote on, Pipelining 2 | none' },
+    { node: 'a', summary: 'node options PreVote on, Pipelining 2 | none' },
   ]);
 });
 
@@ -300,8 +300,8 @@ test('compares runs of different protocols by role and content, ignoring terms',
     ['equivalent state', {}, null],
     ['the same with a counter', { log: [entry(1, 31, { counter: 1, ...x })] }, null],
     ['another role', { state: 'leader' }, 'candidate | leader'],
-    ['a longer log', { log: [entry(1, 31, x), entry(2, 31, x)] }, 'log to 1 | to 2'],
-    ['another command', { log: [entry(1, 31, { noop: true })] }, 'other entries from index 1'],
+    ['a longer log', { log: [entry(1, 31, x), entry(2, 31, x)] }, 'log ends at 1 | ends at 2'],
+    ['another command', { log: [entry(1, 31, { noop: true })] }, 'logs diverge at index 1'],
     ['less committed', { commitIndex: 0, stateMachine: {} }, 'commit 1 | 0'],
     ['other values', { stateMachine: { x: 1 } }, 'store x=1 y=2 | x=1'],
   ];
@@ -353,6 +353,6 @@ test('shows the failure instead of a round-trip count for an unsuccessful reques
     repaired: [[1, null]],
   };
   const counts = [7, 8, 10, 12, 16, 18, 20].map((seq) => countText({ steps, seq }, 'round_trips'));
-  assert.deepEqual(counts, ['–', '1', '–', 'refused', '–', 'no answer', '1']);
+  assert.deepEqual(counts, ['–', '1', '–', 'rejected', '–', 'no reply', '1']);
   assert.equal(countText({ steps, seq: 12 }, 'repaired'), '–');
 });

@@ -160,12 +160,12 @@ test('reports skipped commands and node mappings only up to the current event', 
     const { skipped, nodeMapping: parts } = changesUpTo(other, seq);
     return [skipped.length, nodeMappingText(parts)];
   });
-  const both = "node1 and node3 play each other's part";
+  const both = 'node1 and node3 swap roles';
   assert.deepEqual(results, [
     [0, ''],
     [0, both],
     [0, both],
-    [0, 'node5 in place of node2, node4 in place of node5'],
+    [0, 'node5 stands in for node2, node4 stands in for node5'],
     [0, ''],
     [1, ''],
   ]);

@@ -206,8 +206,8 @@ for (const [state, role, before, stays = false] of STATES) {
 
 test('shows a notice when the cluster is idle, covering both runs in a comparison', async () => {
   for (const [pending, expected] of /** @type {const} */ ([
-    [null, /by itself\. $/],
-    [false, /on either side/],
+    [null, /^The cluster is idle\. $/],
+    [false, /^Both runs are idle/],
   ])) {
     const page = await pageInRoom('presenter');
     page.uiState.parallelRun = pending === null ? null : { pending, at: (model) => model };

@@ -71,7 +71,7 @@ test('an offline page looks up precomputed waits by event', () => {
     ['client'],
     ['client'],
   ]);
-  assert.throws(() => at(10), /this page tells what waits up to event 9; run it in raftviz/);
+  assert.throws(() => at(10), /waiting for only through event 9; open it in raftviz/);
 });
 
 /** Returns a headless page whose requests stay in `open` until the test settles them. */
@@ -205,7 +205,7 @@ test('reports a lost connection immediately and retries after reconnecting, even
   uiState.connection = 'reconnecting';
   asking.ask({ type: 'ask', about: whyTopic('all') });
   assert.deepEqual([uiState.waits?.offline, open.length], [true, 0]);
-  assert.match(uiState.waits?.problem ?? '', /cannot be asked while disconnected/);
+  assert.match(uiState.waits?.problem ?? '', /unavailable offline/);
   uiState.connection = 'open';
   asking.askAgain({ type: 'askAgain' });
   assert.deepEqual([uiState.waits, open.length], [null, 1]);

@@ -27,7 +27,7 @@ for (const { what, text, solved } of [
 
 test("finds the next exercise in the editor's list", () => {
   const offered = [
-    { value: '', text: 'Begin with …' },
+    { value: '', text: 'Start from…' },
     { value: 'lessons/b', text: 'A lesson' },
     { value: 'exercises/a', text: 'First' },
     { value: 'exercises/b', text: 'Second' },

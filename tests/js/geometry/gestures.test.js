@@ -170,9 +170,9 @@ test('summarizes a gesture across several links in one message', () => {
   assert.equal(gestureText(cuts), '2 links cut: node1–node3, node2–node3.');
   assert.equal(
     gestureText([{ heal: ['node1', 'node2'] }, { heal: ['node1', 'node3'] }]),
-    '2 links mended: node1–node2, node1–node3.',
+    '2 links healed: node1–node2, node1–node3.',
   );
-  assert.match(String(gestureText([{ duel: ['node1', 'node2'] }])), /nothing is chosen/);
+  assert.match(String(gestureText([{ duel: ['node1', 'node2'] }])), /no value is chosen/);
   assert.equal(gestureText(cuts.slice(1)), null);
   assert.equal(gestureText([cuts[0], { crash: 'node1' }]), null);
 });

@@ -46,13 +46,13 @@ test('lists unpersisted fields and treats node IDs and node numbers as equal', (
   assert.deepEqual(unwrittenFields(node({ disk: { ...disk, votedFor: null } })), ['votedFor']);
   const behind = node({ disk, term: 3, votedFor: null, snapshot: { index: 3, term: 1 }, log: [entry(4), entry(5)] });
   assert.deepEqual(unwrittenFields(behind), ['term', 'votedFor', 'entries 1–5', 'snapshot']);
-  assert.equal(diskText(node({ disk, log: [entry(1)] })), 'not written: entry 1');
+  assert.equal(diskText(node({ disk, log: [entry(1)] })), 'not on disk: entry 1');
   assert.deepEqual(unwrittenFields(node({ disk: { ...disk, lastIndex: 4 }, log: [entry(1)] })), ['the end of the log']);
 });
 
 test('describes a stalled disk and its pending writes', () => {
   const still = node({ disk, stalled: true });
   assert.deepEqual([diskState(still), diskText(still)], ['stalled', 'disk stalled']);
-  assert.equal(diskText(node({ disk, stalled: true, term: 3 })), 'disk stalled, not written: term');
+  assert.equal(diskText(node({ disk, stalled: true, term: 3 })), 'disk stalled, not on disk: term');
   assert.equal(diskState(node({ disk, crashed: true, term: 9 })), 'written', 'a crashed node has no volatile state');
 });

@@ -9,7 +9,7 @@ import '../english.js';
 
 test('the title of a sandbox names its protocol unless it is Raft', () => {
   const titles = {
-    raft: 'Sandbox of 5 nodes',
+    raft: 'Sandbox with 5 nodes',
     paxos: 'Paxos, 5 nodes',
     multipaxos: 'Multi-Paxos, 5 nodes',
     zab: 'ZAB, 5 nodes',

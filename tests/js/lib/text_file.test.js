@@ -31,6 +31,6 @@ for (const [name, parts] of Object.entries(SAVED)) {
 }
 
 test('rejects other encodings with a hint to save as UTF-8', async () => {
-  await assert.rejects(readText(new Blob([new Uint8Array([0x63, 0xe9, 0x20])])), /not UTF-8 text; save it as UTF-8/);
+  await assert.rejects(readText(new Blob([new Uint8Array([0x63, 0xe9, 0x20])])), /not UTF-8 text\. Save it as UTF-8/);
   assert.equal(await readText(new Blob([])), '');
 });

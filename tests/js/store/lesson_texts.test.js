@@ -70,7 +70,7 @@ test("a translation replaces a lesson's text and preserves its other fields", ()
       );
     }
   });
-  assert.equal(session.title, 'Electing a leader', 'the session itself is not touched');
+  assert.equal(session.title, 'Leader election', 'the session itself is not touched');
 });
 
 test('ignores a translation that is missing, does not match the lesson, or is given for a sandbox', () => {
@@ -129,6 +129,6 @@ test('exposes placeholder values and renders an unknown nested phrase as empty',
   assert.deepEqual(sentence?.placeholders, { property: '日志匹配', message: 'x' });
   assert.equal(
     explain(event(2, { say: ['command.deliver', { messages: { say: ['constructor', {}] } }] }))?.text,
-    '按命令，以下消息立即到达：。',
+    '立即送达：。',
   );
 });

@@ -43,7 +43,7 @@ test('creates timeline marks only for notable events', () => {
   const label = (/** @type {object} */ command) =>
     markOf(event(1, { kind: 'command', data: { command } }), 0, new Set())?.label;
   const acts = [{ pause: 'a' }, { heartbeat: 'a' }, { option: { pre_vote: true } }, { later: 1 }];
-  assert.deepEqual(acts.map(label), ['pause', 'heartbeat', 'rules', 'later']);
+  assert.deepEqual(acts.map(label), ['pause', 'heartbeat', 'options', 'later']);
 });
 
 test("a ballot's mark records the ballot number, which determines its color", () => {
@@ -56,7 +56,7 @@ test('marks the key events of the partition lesson in order', () => {
   const { marks } = journalOf(recorded('partition'));
   const labels = marks.filter(({ kind }) => kind !== 'vote' && kind !== 'command').map(({ label }) => label);
   assert.deepEqual(labels.slice(0, 6), ['election', 'leader', 'cut', 'term 2', 'term 3', 'write']);
-  assert.ok(labels.includes('commit') && labels.includes('mend') && labels.includes('term 4'));
+  assert.ok(labels.includes('commit') && labels.includes('heal') && labels.includes('term 4'));
 });
 
 test('role spans match the node states', () => {

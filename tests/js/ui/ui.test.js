@@ -134,11 +134,11 @@ test('labels a message with its most relevant fields', () => {
   assert.deepEqual([append, { ...append, entries: [] }, stored].map(taught), ['+1 entry', 'heartbeat', 'term 3']);
   assert.equal(messageLabel({ ...base, type: 'RequestVote', reply: true, voteGranted: false }), 'vote · no');
   assert.equal(messageLabel({ ...base, type: 'PreVote', reply: false }), 'PreVote');
-  assert.equal(messageLabel({ ...base, type: 'PreVote', reply: true, voteGranted: true }), 'would vote · yes');
+  assert.equal(messageLabel({ ...base, type: 'PreVote', reply: true, voteGranted: true }), 'pre-vote · yes');
   assert.equal(messageDetail({ ...base, type: 'TimeoutNow', reply: false }), `term ${base.term}`);
   assert.equal(
     messageDetail({ ...base, type: 'RequestVote', reply: false, leadershipTransfer: true }),
-    `term ${base.term} · handed over`,
+    `term ${base.term} · transfer`,
   );
 });
 

@@ -59,9 +59,9 @@ test('formats each kind of question as text', () => {
   /** @type {Array<[Question, RegExp]>} */
   const asked = [
     [{ kind: 'field', node: 'node3', field: 'term', at }, /^Why is node3's term 4\?$/],
-    [{ kind: 'field', node: 'node1', field: 'state', at }, /^Why is node1 a leader\?$/],
-    [{ kind: 'field', node: 'node1', field: 'log', at }, /^Why is node1's log as it is\?$/],
-    [{ kind: 'entry', node: 'node3', index: 1, at }, /^Why does node3 hold .*key.* at index 1\?$/],
+    [{ kind: 'field', node: 'node1', field: 'state', at }, /^Why is node1 in the leader state\?$/],
+    [{ kind: 'field', node: 'node1', field: 'log', at }, /^How did node1's log get this value\?$/],
+    [{ kind: 'entry', node: 'node3', index: 1, at }, /^Why does node3 have .*key.* at index 1\?$/],
     [{ kind: 'event', seq: 3 }, /^Why did this happen\?$/],
   ];
   for (const [question, expected] of asked) assert.match(questionText(model, question), expected);

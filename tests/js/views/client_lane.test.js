@@ -42,6 +42,6 @@ test("a client's label shows the attempt number of a retry", () => {
     outcome: 'waiting',
     attempt: 3,
   });
-  assert.equal(lastMessageText(client), 'x=1 … again (3)');
+  assert.equal(lastMessageText(client), 'x=1 … retry (3)');
   assert.equal(lastMessageText({ ...client, attempt: 1 }), 'x=1 …');
 });

@@ -55,10 +55,10 @@ test("reports committed entries as lost if they are missing or conflict with the
   const one = model(nodes, commits('a', 2), commits('a', 4), commits('c', 1));
   assert.deepEqual(forceImpact(one, 'c'), { unconfirmed: [2, 3], lost: [3, 4], ahead: null, isUnnecessary: false });
   assert.deepEqual(forceWarnings(one, 'c'), [
-    'No server that runs has a more complete log.',
-    'It lacks the committed entries 3–4, which will be missing from the new cluster.',
-    'Its entries 2–3 will count as committed, whether or not they are.',
-    'If the others ever come back as they are, there are two clusters.',
+    'No running node has a more complete log.',
+    'This node does not have committed entries 3–4, so the new cluster will not have them either.',
+    'Entries 2–3 will be treated as committed, even if they never were.',
+    'If the other nodes ever come back with their old state, there will be two clusters.',
   ]);
 });
 
@@ -91,7 +91,7 @@ test('recommends the running node with the most up-to-date log, by last term and
   );
   assert.ok(forceImpact(five, 'a').isUnnecessary);
   assert.deepEqual(forceWarnings(five, 'd').slice(0, 2), [
-    'A majority runs, so the cluster can go on without this.',
-    'b runs too, and has a more complete log: choose that one.',
+    'A majority of the nodes are running, so the cluster can continue without this step.',
+    'b is also running and has a more complete log. Choose it instead.',
   ]);
 });

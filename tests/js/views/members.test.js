@@ -198,6 +198,6 @@ test('narrates and marks a configuration change on its originating node, but not
   journal.append(events);
   assert.deepEqual(
     journal.marks.map(({ label }) => label),
-    ['members', 'joint', 'undone'],
+    ['members', 'joint', 'reverted'],
   );
 });

@@ -71,11 +71,11 @@ test('offers a leadership transfer on the leader and on every other running node
     d: { paused: true },
     e: { state: 'precandidate' },
   });
-  assert.equal(enabledItems(three, 'a').get('Hand leadership to…'), 'transfer');
+  assert.equal(enabledItems(three, 'a').get('Transfer leadership to…'), 'transfer');
   for (const id of ['b', 'e']) {
-    assert.deepEqual(enabledItems(three, id).get('Hand it the leadership'), [{ transfer: { to: id } }]);
+    assert.deepEqual(enabledItems(three, id).get('Transfer leadership here'), [{ transfer: { to: id } }]);
   }
-  for (const id of ['c', 'd']) assert.ok(!enabledItems(three, id).has('Hand it the leadership'));
+  for (const id of ['c', 'd']) assert.ok(!enabledItems(three, id).has('Transfer leadership here'));
   assert.deepEqual(enabledItems(three, 'e').get('Time out'), [{ timeout: 'e' }]);
 });
 
@@ -84,17 +84,17 @@ test('offers no leadership transfer if the leader is missing, paused, stale or a
   const clusters = [{ a: {}, b: {} }, { a: { state: 'leader', paused: true }, b: {} }, { a: { state: 'leader' } }];
   for (const nodes of clusters) {
     for (const id of Object.keys(nodes)) {
-      for (const label of enabledItems(model(nodes), id).keys()) assert.doesNotMatch(label, /^Hand/);
+      for (const label of enabledItems(model(nodes), id).keys()) assert.doesNotMatch(label, /^Transfer/);
     }
   }
   const stale = model({ a: { state: 'leader' }, b: { state: 'leader', term: 2 } });
-  assert.ok(!enabledItems(stale, 'a').has('Hand leadership to…'), 'a stale leader cannot transfer');
+  assert.ok(!enabledItems(stale, 'a').has('Transfer leadership to…'), 'a stale leader cannot transfer');
 });
 
 test("the leader's menu names the target of a transfer", () => {
   assert.equal(
     menuFor(model({ a: { state: 'leader', transferTo: 'b' }, b: {} }), { kind: 'node', id: 'a' })?.summary,
-    'leader · term 1 · hands over to b',
+    'leader · term 1 · transferring leadership to b',
   );
 });
 
@@ -117,9 +117,9 @@ const extendedModel = (/** @type {Record<string, object>} */ nodes) =>
 test('offers to stall or resume a disk and to set the clock', () => {
   const two = extendedModel({ a: { state: 'leader' }, b: { stalled: true, clock: 1.05 } });
   assert.deepEqual(enabledItems(two, 'a').get('Stall disk'), [{ pause: { disk: 'a' } }]);
-  assert.deepEqual(enabledItems(two, 'b').get('Let disk go on'), [{ resume: { disk: 'b' } }]);
+  assert.deepEqual(enabledItems(two, 'b').get('Resume disk'), [{ resume: { disk: 'b' } }]);
   assert.ok(!enabledItems(two, 'b').has('Stall disk'));
-  assert.equal(enabledItems(two, 'a').get('Clock…'), 'clock');
+  assert.equal(enabledItems(two, 'a').get('Clock rate…'), 'clock');
   assert.equal(menuFor(two, { kind: 'node', id: 'b' })?.summary, 'follower · term 1 · clock ×1.05 · disk stalled');
 });
 
@@ -129,24 +129,24 @@ test('offers compaction only if there are applied entries to compact', () => {
     b: { lastApplied: 3, snapshot: { index: 3, term: 1 } },
     c: {},
   });
-  assert.deepEqual(enabledItems(three, 'a').get('Compact its log'), [{ snapshot: 'a' }]);
-  for (const id of ['b', 'c']) assert.ok(!enabledItems(three, id).has('Compact its log'));
-  assert.match(menuFor(three, { kind: 'node', id: 'b' })?.summary ?? '', /snapshot 1–3, log to 3/);
+  assert.deepEqual(enabledItems(three, 'a').get('Compact log'), [{ snapshot: 'a' }]);
+  for (const id of ['b', 'c']) assert.ok(!enabledItems(three, id).has('Compact log'));
+  assert.match(menuFor(three, { kind: 'node', id: 'b' })?.summary ?? '', /snapshot 1–3, log ends at 3/);
 });
 
 test('offers to add or remove a node only if there is a leader and the node is not a learner', () => {
   const four = extendedModel({ a: { state: 'leader', learners: ['d'] }, b: {}, c: {}, d: { members: [] } });
-  assert.deepEqual(enabledItems(four, 'a').get('Remove from the cluster'), [{ remove_node: 'a' }]);
-  assert.deepEqual(enabledItems(four, 'c').get('Add to the cluster'), [{ add_node: 'c' }]);
-  for (const label of ['Add to the cluster', 'Remove from the cluster']) {
+  assert.deepEqual(enabledItems(four, 'a').get('Remove from cluster'), [{ remove_node: 'a' }]);
+  assert.deepEqual(enabledItems(four, 'c').get('Add to cluster'), [{ add_node: 'c' }]);
+  for (const label of ['Add to cluster', 'Remove from cluster']) {
     assert.ok(!enabledItems(four, 'd').has(label));
   }
   const leaderless = extendedModel({ a: {}, b: {} });
-  for (const label of ['Add to the cluster', 'Remove from the cluster']) {
+  for (const label of ['Add to cluster', 'Remove from cluster']) {
     assert.ok(!enabledItems(leaderless, 'a').has(label));
   }
   assert.ok(
-    !enabledItems(extendedModel({ a: { state: 'leader', members: ['a'] }, b: {} }), 'a').has('Remove from the cluster'),
+    !enabledItems(extendedModel({ a: { state: 'leader', members: ['a'] }, b: {} }), 'a').has('Remove from cluster'),
     'the last member cannot be removed',
   );
 });
@@ -199,14 +199,14 @@ const disabledReasons = (of, selection) =>
 test('a disabled item explains why it is unavailable', () => {
   const three = model({ a: { state: 'leader' }, b: { crashed: true }, c: { paused: true } });
   const of = (/** @type {string} */ id) => disabledReasons(three, { kind: 'node', id });
-  assert.equal(of('a')['Time out'], 'a leads and has no election timer.');
-  assert.equal(of('a')['Mend its links'], 'No link of a is cut.');
-  for (const label of ['Time out', 'Write…', 'Read…', 'Pause', 'Hand it the leadership']) {
-    assert.equal(of('b')[label], 'b is down: restart it first.');
+  assert.equal(of('a')['Time out'], 'a is the leader, so it has no election timer.');
+  assert.equal(of('a')['Heal its links'], "None of a's links are cut.");
+  for (const label of ['Time out', 'Write…', 'Read…', 'Pause', 'Transfer leadership here']) {
+    assert.equal(of('b')[label], 'b is down. Restart it first.');
   }
-  assert.equal(of('c')['Hand it the leadership'], 'c stands still: let it go on first.');
+  assert.equal(of('c')['Transfer leadership here'], 'c is paused. Resume it first.');
   assert.deepEqual(enabledItems(three, 'b').get('Restart'), [{ restart: 'b' }]);
-  assert.deepEqual(enabledItems(three, 'c').get('Lose its disk'), [{ wipe: 'c' }]);
+  assert.deepEqual(enabledItems(three, 'c').get('Wipe disk'), [{ wipe: 'c' }]);
   assert.equal(enabledItems(three, 'c').get('Move to side…'), 'side');
   assert.ok(!enabledItems(model({ a: {} }), 'a').has('Move to side…'));
 });
@@ -214,31 +214,30 @@ test('a disabled item explains why it is unavailable', () => {
 test('offers to back up a disk and to restore an existing backup, even on a crashed node', () => {
   const backup = { term: 1, votedFor: null, lastIndex: 2, lastTerm: 1, snapshotIndex: 0 };
   const two = model({ a: {}, b: { crashed: true, backup } });
-  assert.deepEqual(enabledItems(two, 'b').get('Copy its disk'), [{ backup: 'b' }]);
-  assert.deepEqual(enabledItems(two, 'b').get('Set its disk back'), [{ restore: 'b' }]);
+  assert.deepEqual(enabledItems(two, 'b').get('Back up disk'), [{ backup: 'b' }]);
+  assert.deepEqual(enabledItems(two, 'b').get('Restore disk from backup'), [{ restore: 'b' }]);
   assert.match(
-    disabledReasons(two, { kind: 'node', id: 'a' })['Set its disk back'] ?? '',
-    /^There is no copy of its disk/,
+    disabledReasons(two, { kind: 'node', id: 'a' })['Restore disk from backup'] ?? '',
+    /^This disk has no backup/,
   );
-  assert.match(menuFor(two, { kind: 'node', id: 'b' })?.summary ?? '', /copy of its disk: term 1, log to 2$/);
+  assert.match(menuFor(two, { kind: 'node', id: 'b' })?.summary ?? '', /disk backup: term 1, log ends at 2$/);
 });
 
 test('a member of a multi-node cluster can force a new cluster', () => {
   const four = extendedModel({ a: { state: 'leader' }, b: {}, c: { members: ['c'] }, d: { members: [] } });
   assert.equal(enabledItems(four, 'b').get('Force a new cluster…'), 'force');
   const why = (/** @type {string} */ id) => disabledReasons(four, { kind: 'node', id })['Force a new cluster…'];
-  assert.equal(why('c'), 'c is a cluster of its own.');
-  assert.equal(why('d'), 'd belongs to no cluster yet.');
+  assert.equal(why('c'), 'c is already a single-node cluster.');
+  assert.equal(why('d'), 'd is not part of a cluster yet.');
 });
 
 test("offers to fire each of a node's timers", () => {
   const one = model({ a: { state: 'leader', timers: { heartbeat: {}, check_quorum: {}, later: {} } }, b: {} });
-  assert.deepEqual(enabledItems(one, 'a').get('Check its quorum'), [{ timer: { node: 'a', name: 'check_quorum' } }]);
-  assert.deepEqual(enabledItems(one, 'a').get('Timer later runs out'), [{ timer: { node: 'a', name: 'later' } }]);
-  assert.equal(
-    disabledReasons(one, { kind: 'node', id: 'b' })['Another timer runs out'],
-    'b has no other timer that runs.',
-  );
+  assert.deepEqual(enabledItems(one, 'a').get('Run the quorum check'), [
+    { timer: { node: 'a', name: 'check_quorum' } },
+  ]);
+  assert.deepEqual(enabledItems(one, 'a').get('Fire the later timer'), [{ timer: { node: 'a', name: 'later' } }]);
+  assert.equal(disabledReasons(one, { kind: 'node', id: 'b' })['Fire another timer'], 'b has no other timers running.');
 });
 
 test('offers to cut, heal and degrade a link in one or both directions', () => {
@@ -246,20 +245,23 @@ test('offers to cut, heal and degrade a link in one or both directions', () => {
   const two = /** @type {any} */ ({ ...model({ a: {}, b: {} }), session: { timing } });
   const link = (/** @type {Record<string, object>} */ links) => ({ ...two, view: { ...two.view, links } });
   const selection = /** @type {const} */ ({ kind: 'link', id: 'a>b' });
-  assert.deepEqual(disabledReasons(link({}), selection), { 'Mend both ways': 'It is not cut.' });
+  assert.deepEqual(disabledReasons(link({}), selection), { 'Heal both ways': 'This link is not cut.' });
   const half = menuFor(link({ 'a>b': { cut: true } }), selection);
   assert.deepEqual(
     half?.items.slice(0, 4).map(({ label, why }) => [label, why]),
     [
       ['Cut both ways', null],
-      ['Mend both ways', null],
-      ['Mend a → b', null],
+      ['Heal both ways', null],
+      ['Heal a → b', null],
       ['Cut b → a', null],
     ],
   );
-  assert.equal(disabledReasons(link({ 'a>b': { cut: true } }), selection)['Double half'], 'It is cut: mend it first.');
+  assert.equal(
+    disabledReasons(link({ 'a>b': { cut: true } }), selection)['Duplicate 50%'],
+    'This link is cut. Heal it first.',
+  );
   const worse = menuFor(link({ 'a>b': { duplicate: 0.5 } }), selection)?.items.find(
-    ({ label }) => label === 'Double nothing',
+    ({ label }) => label === 'Stop duplicating',
   );
   assert.deepEqual(worse?.commands, [
     { link: { from: 'a', to: 'b', duplicate: 0 } },
@@ -269,10 +271,7 @@ test('offers to cut, heal and degrade a link in one or both directions', () => {
 
 test('retry requires an earlier request, and a viewer gets only "Why?"', () => {
   const fresh = /** @type {any} */ ({ ...model({ a: {} }), view: { ...model({ a: {} }).view, clients: {} } });
-  assert.deepEqual(Object.keys(disabledReasons(fresh, { kind: 'client', id: 'client' })), [
-    'Ask again',
-    'Ask again at…',
-  ]);
+  assert.deepEqual(Object.keys(disabledReasons(fresh, { kind: 'client', id: 'client' })), ['Retry', 'Retry on…']);
   const asked = {
     ...fresh,
     view: {
@@ -281,7 +280,7 @@ test('retry requires an earlier request, and a viewer gets only "Why?"', () => {
     },
   };
   assert.deepEqual(
-    menuFor(asked, { kind: 'client', id: 'ann' })?.items.find(({ label }) => label === 'Ask again')?.commands,
+    menuFor(asked, { kind: 'client', id: 'ann' })?.items.find(({ label }) => label === 'Retry')?.commands,
     [{ retry: { client: 'ann', to: 'a' } }],
   );
   const watched = menuFor({ ...asked, role: 'viewer', may: () => false }, { kind: 'client', id: 'ann' });

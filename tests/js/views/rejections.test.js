@@ -32,7 +32,7 @@ test('a rejected AppendEntries shows the check that failed', () => {
   assert.deepEqual(compared?.headings, ['node1', 'node3']);
   assert.deepEqual(rows(compared), [
     ['term', '4', '4', true],
-    ['prevLogIndex: an entry there', '1', 'log ends at 0', false],
+    ['prevLogIndex: entry exists', '1', 'log ends at 0', false],
   ]);
   const stale = find(({ kind, data }) => kind === 'message_sent' && data.reason === 'stale_term');
   assert.deepEqual(rows(explainRejection(model, causesOf(model, stale))), [['term', '1', '3', false]]);
@@ -41,7 +41,7 @@ test('a rejected AppendEntries shows the check that failed', () => {
   );
   assert.equal(
     explainRejection(model, causesOf(model, back))?.title,
-    'Why node3 refused the entries',
+    'Why node3 rejected the entries',
     'also found from a later effect',
   );
 });
@@ -50,7 +50,7 @@ test('explains a vote denied because of leader stickiness', () => {
   const refused = find(({ kind, data }) => kind === 'voted' && data.why === 'refused_leader_stickiness');
   assert.deepEqual(rows(explainRejection(model, [refused])), [
     ['term', '2', '1', true],
-    ['leader heard of a moment ago', '–', 'node1', false],
+    ['recently active leader', '–', 'node1', false],
   ]);
   const granted = find(({ kind, data }) => kind === 'voted' && data.why === 'granted');
   assert.equal(explainRejection(model, causesOf(model, granted)), null);
@@ -86,25 +86,25 @@ function vote(request, terms, why, fields = {}) {
 test('compares logs by last term, and by length only if the terms are equal', () => {
   const later = vote({ term: 5, lastLogIndex: 9, lastLogTerm: 2 }, [1, 4], 'refused_log_behind');
   assert.deepEqual(rows(later)?.slice(1), [
-    ['term of the last entry', '2', '4', false],
-    ['index of the last entry (length)', '9', '2', null],
+    ['last log term', '2', '4', false],
+    ['last log index (length)', '9', '2', null],
   ]);
-  assert.match(later?.conclusion ?? '', /later last term wins/);
+  assert.match(later?.conclusion ?? '', /higher last term is more up to date/);
   const longer = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [1, 4], 'refused_log_behind');
   assert.deepEqual(rows(longer)?.slice(1), [
-    ['term of the last entry', '4', '4', true],
-    ['index of the last entry (length)', '1', '2', false],
+    ['last log term', '4', '4', true],
+    ['last log index (length)', '1', '2', false],
   ]);
-  assert.match(longer?.conclusion ?? '', /longer log wins/);
+  assert.match(longer?.conclusion ?? '', /longer log is more up to date/);
   assert.deepEqual(longer?.sources, ['Fig. 2, RequestVote receiver 2', 'Raft §5.4.1']);
   const snapshot = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [], 'refused_log_behind', {
     snapshot: { index: 7, term: 4 },
   });
-  assert.deepEqual(rows(snapshot)?.at(-1), ['index of the last entry (length)', '1', '7', false]);
+  assert.deepEqual(rows(snapshot)?.at(-1), ['last log index (length)', '1', '7', false]);
   const buggy = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [1, 2, 3], 'refused_log_behind');
   assert.deepEqual(
     rows(buggy)?.at(-1),
-    ['index of the last entry (length)', '1', '3', false],
+    ['last log index (length)', '1', '3', false],
     'an injected bug compares by length',
   );
 });
@@ -118,7 +118,7 @@ test('explains a vote denied because the node already voted or the term is stale
 
 test('follows the reported reason if an injected bug skipped an earlier check', () => {
   const twice = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [1, 4], 'refused_log_behind', { votedFor: 1 });
-  assert.deepEqual(rows(twice)?.at(-1), ['index of the last entry (length)', '1', '2', false]);
+  assert.deepEqual(rows(twice)?.at(-1), ['last log index (length)', '1', '2', false]);
 });
 
 test('does not blame the log if the receiver rejected the entries because it is the leader', () => {
@@ -128,7 +128,7 @@ test('does not blame the log if the receiver rejected the entries because it is 
     compared?.conditions.map(({ holds }) => holds),
     [true, null, null],
   );
-  assert.equal(compared?.conclusion, 'A leader never takes entries from another.');
+  assert.equal(compared?.conclusion, 'A leader never accepts entries from another node.');
 });
 
 test('converts a selection to a question at the cursor', () => {
@@ -161,7 +161,7 @@ test('finds the source event of a key-value pair, a link and a client', () => {
   const pair = /** @type {const} */ ({ kind: 'pair', node: 'node2', key: 'key', at });
   assert.equal(sourceEvent(model, pair)?.kind, 'applied');
   assert.equal(questionText(model, pair), 'Why is key = value on node2?');
-  assert.equal(questionText(model, { ...pair, key: 'other' }), 'Why does node2 have no other?');
+  assert.equal(questionText(model, { ...pair, key: 'other' }), 'Why is other not set on node2?');
   assert.equal(sourceEvent(model, { kind: 'link', id: 'node1>node3', at })?.kind, 'link_changed');
   assert.equal(sourceEvent(model, { kind: 'client', id: 'client', at })?.kind, 'client_reply');
 });

@@ -29,7 +29,7 @@ test('lists only the rules that differ from the defaults', () => {
       snapshot_threshold: 10,
       max_inflight: 4,
     }),
-    ['check quorum', 'lease reads', 'joint consensus', 'snapshot after 10', '4 in flight'],
+    ['CheckQuorum', 'lease reads', 'joint consensus', 'snapshot after 10', '4 in flight'],
   );
   assert.equal(new Set(RULES.map(({ name }) => name)).size, RULES.length);
 });
@@ -61,7 +61,7 @@ test('each injected bug has a description and a property that it violates', () =
   }
   assert.deepEqual(
     [bugDescription('none', PROTOCOLS.raft), propertyViolatedBy(PROTOCOLS.raft, 'none')],
-    ['a rule is not kept', 'a promise'],
+    ['a protocol rule is ignored', 'a guarantee'],
   );
 });
 
@@ -74,13 +74,13 @@ test('reports legacy rules separately from injected bugs', () => {
       corrected,
     );
   assert.equal(noticeText(), '');
-  assert.equal(noticeText('never-refill'), 'Mistake on purpose: never-refill');
-  assert.equal(noticeText(...corrected), 'Rules as in an earlier version of raftviz');
+  assert.equal(noticeText('never-refill'), 'Injected bug: never-refill');
+  assert.equal(noticeText(...corrected), 'Using the rules from an earlier version of raftviz');
   assert.equal(
     noticeText('vote-twice', ...corrected),
-    'Mistake on purpose: vote-twice · Rules as in an earlier version of raftviz',
+    'Injected bug: vote-twice · Using the rules from an earlier version of raftviz',
   );
-  assert.equal(bugNoticeText([{ name: 'vote-twice', node: 'a' }], []), 'Mistake on purpose: vote-twice (a)');
+  assert.equal(bugNoticeText([{ name: 'vote-twice', node: 'a' }], []), 'Injected bug: vote-twice (a)');
 });
 
 test('sends only changed rules, with null to turn one off', () => {
