@@ -1,6 +1,6 @@
-# Two processes of raftviz behind nginx, which share their rooms by Redis:
+# Two raftviz processes behind nginx, sharing rooms through Redis:
 #   docker compose --file deploy/compose.yaml up --build
-# For a third process, add a service like raftviz2 here, and its address to nginx.conf.
+# To add a process, copy the raftviz2 service and add its address to nginx.conf.
 name: raftviz
 
 x-raftviz: &raftviz
@@ -36,8 +36,8 @@ services:
   redis:
     image: redis:7.4.2-alpine
     restart: unless-stopped
-    # What is written survives an end of Redis; a power cut may cost the last second.
-    # From nine tenths of maxmemory on, raftviz deletes old rooms; Redis itself must delete nothing.
+    # Writes survive a Redis crash, but a power failure can lose the last second.
+    # raftviz deletes old rooms at 90% of maxmemory. Redis must not evict keys itself.
     command: [redis-server, --appendonly, "yes", --appendfsync, everysec, --maxmemory, 1gb, --maxmemory-policy, noeviction]
     volumes: ["redis:/data"]
     healthcheck:
@@ -59,12 +59,12 @@ services:
 
   raftviz2:
     <<: *raftviz
-    pull_policy: never  # raftviz1 builds the image; two services that build it at once get in each other's way.
+    pull_policy: never  # Only raftviz1 builds the image, because concurrent builds conflict.
     networks:
       inside:
         ipv4_address: 10.57.0.12
 
-  # With --profile metrics: http://127.0.0.1:9090 on this machine alone.
+  # Enabled by --profile metrics. Listens only on http://127.0.0.1:9090.
   prometheus:
     profiles: [metrics]
     image: prom/prometheus:v3.7.1
@@ -75,7 +75,7 @@ services:
       inside:
         ipv4_address: 10.57.0.4
 
-# Fixed addresses: nginx starts although a process is down, and finds it again when it is back.
+# Fixed addresses let nginx start while a process is down and reach it when it returns.
 networks:
   inside:
     ipam:

@@ -1,4 +1,4 @@
-# Prometheus reads the figures of each process by itself: what comes through nginx is refused.
+# Scrape each process directly, because raftviz rejects proxied requests for /metrics.
 scrape_configs:
   - job_name: raftviz
     scrape_interval: 15s

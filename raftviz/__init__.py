@@ -4,6 +4,6 @@ from raftviz.errors import Error
 from raftviz.simulation import Simulation
 
 #: The package version. Must match pyproject.toml.
-VERSION = "0.1.0"
+VERSION = "0.3.0"
 
 __all__ = ["VERSION", "Error", "Simulation"]

@@ -27,8 +27,8 @@ def main() -> None:
         page.get_by_role("button", name="Skip the tour").click()
         page.get_by_role("heading", name="A client writes").wait_for()
         page.keyboard.press("s")
-        sheet = page.get_by_role("dialog", name="Take away")
-        sheet.get_by_role("radio", name="Stage", exact=True).check()
+        sheet = page.get_by_role("dialog", name="Export")
+        sheet.get_by_role("radio", name="Cluster", exact=True).check()
         for theme, name in THEMES.items():
             sheet.get_by_role("radio", name=name, exact=True).check()
             with page.expect_download() as download:

@@ -114,7 +114,7 @@ def test_nginx_forwards_the_documented_headers() -> None:
     def headers(text: str) -> dict[str, str]:
         return dict(re.findall(r"proxy_set_header (\S+) +(\S+);", text))
 
-    manual = headers((ROOT / "docs" / "deploying.md").read_text("utf-8"))
+    manual = headers((ROOT / "docs" / "operations.md").read_text("utf-8"))
     ours = headers(NGINX)
     assert ours.pop("Connection") == "$passed_on"  # Unchanged unless upgrading.
     assert {name: manual[name] for name in ours} == ours
@@ -136,7 +136,7 @@ def test_redis_persists_and_never_evicts() -> None:
 
 @pytest.mark.slow
 def test_capacity_plan_matches_the_simulation() -> None:
-    plan = (ROOT / "docs" / "many-classes.md").read_text("utf-8")
+    plan = (ROOT / "docs" / "scaling-design.md").read_text("utf-8")
     assert [
         each for each in (*many_classes.sums(), many_classes.row(100)) if each not in plan
     ] == []

@@ -39,7 +39,7 @@ TESTED_SEPARATELY = {
 EXIT_CODES = {"explore": 1}
 """Commands that are expected to exit with a nonzero code: `explore` exits 1 on a finding."""
 
-BROKEN = {"wrong.yaml": "what `check` says of it is shown beside it"}
+BROKEN = {"wrong.yaml": "the page shows the error that `check` reports"}
 """Lessons that are invalid on purpose, with the reason."""
 
 SETUP_COMMANDS = ("raftviz new my-lesson", "raftviz run partition --format session > session.json")
@@ -48,7 +48,7 @@ SETUP_COMMANDS = ("raftviz new my-lesson", "raftviz run partition --format sessi
 HEAD = {"id": "example", "title": "An example", "summary": "A part of a lesson, made whole."}
 
 
-LONG_PAGES = {"command-line.md", "deploying.md", "lessons.md", "teaching.md"}
+LONG_PAGES = {"command-line.md", "lessons.md", "operations.md", "teaching.md"}
 """Pages whose examples run searches or start servers."""
 
 
@@ -152,7 +152,7 @@ def start_and_interrupt(arguments: list[str], settings: dict[str, str]) -> tuple
         captured = ""
         while line := process.stdout.readline():
             captured += line
-            if line.startswith(("raftviz is at http://", "ok ")):
+            if line.startswith(("raftviz is running at http://", "ok ")):
                 process.send_signal(signal.SIGINT)
                 process.stdout.read()
                 return 0 if process.wait() in (0, 130) else 1, captured
@@ -265,11 +265,13 @@ def fetch(path: str, headers: dict[str, str]) -> str:
     return text
 
 
-@pytest.mark.parametrize("name", ["teaching.md", "embedding.md"])
-def test_every_url_in_a_table_can_be_opened(name: str) -> None:
+@pytest.mark.parametrize(
+    ("name", "minimum"), [("embedding.md", 30), ("options.md", 2), ("teaching.md", 1)]
+)
+def test_every_url_in_a_table_can_be_opened(name: str, minimum: int) -> None:
     tables = re.findall(r"^\|.*", (ROOT / "docs" / name).read_text("utf-8"), re.MULTILINE)
     addresses = re.findall(r"`(/[^`]+)`", "\n".join(tables))
-    assert len(addresses) > 4
+    assert len(addresses) >= minimum
     for address in addresses:
         fetch(address, {})
 

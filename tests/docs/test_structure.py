@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import Simulation
+from raftviz import VERSION, Simulation
 from raftviz.checks.raft.suite import PROPERTIES
 from raftviz.cli import _parser
 from raftviz.engine.reference import reference
@@ -37,22 +37,22 @@ PARSER = _parser()
 
 
 def test_every_option_is_in_its_table() -> None:
-    options = re.findall(r"^\| `(\w+)`", section(DOCS / "python.md", "Options"), re.MULTILINE)
+    options = re.findall(r"^\| `(\w+)`", section(DOCS / "options.md", "Options"), re.MULTILINE)
     assert options == list(Simulation().options)
 
 
 @pytest.mark.parametrize(
     ("heading", "made"),
-    [("Mistakes", BUGS), ("Mistakes in Paxos", MULTI_PAXOS_BUGS), ("Mistakes in ZAB", ZAB.bugs)],
+    [("Raft bugs", BUGS), ("Paxos bugs", MULTI_PAXOS_BUGS), ("ZAB bugs", ZAB.bugs)],
 )
 def test_every_bug_is_in_its_table(heading: str, made: BugTable) -> None:
-    bug_rows = re.findall(r"^\| `.*\|$", section(DOCS / "python.md", heading), re.MULTILINE)
+    bug_rows = re.findall(r"^\| `.*\|$", section(DOCS / "options.md", heading), re.MULTILINE)
     wanted = [f"| `{name}` | {prop} | {wrong} |" for name, (prop, wrong) in made.items()]
     assert_no_violations(
-        [f"docs/python.md lacks this row:\n{row}" for row in wanted if row not in bug_rows]
+        [f"docs/options.md lacks this row:\n{row}" for row in wanted if row not in bug_rows]
     )
     assert_no_violations(
-        [f"docs/python.md has an extra row: {row}" for row in bug_rows if row not in wanted]
+        [f"docs/options.md has an extra row: {row}" for row in bug_rows if row not in wanted]
     )
 
 
@@ -113,31 +113,38 @@ def test_package_description_has_no_relative_links() -> None:
     assert re.findall(r"\]\((?!https?://)|src=", text) == []
 
 
+def test_version_is_the_same_everywhere() -> None:
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
+    package = json.loads((ROOT / "package.json").read_text("utf-8"))
+    newest = re.findall(r"^## (\S+)", prose(ROOT / "CHANGELOG.md"), re.MULTILINE)[0]
+    assert project["version"] == package["version"] == newest == VERSION
+
+
 def test_documented_server_limits_are_up_to_date() -> None:
     limits = Limits()
-    text = section(DOCS / "deploying.md", "Many people behind one address")
+    text = section(DOCS / "operations.md", "Limits")
     wanted = [
         f"| rooms | {limits.rooms_per_browser} | {limits.rooms_per_address} | {limits.rooms:,} |",
-        f"| {limits.drafts_per_second:.0f}, and {limits.drafts_burst:.0f} at once "
-        f"| {limits.address_drafts_per_second:.0f}, and {limits.address_drafts_burst:.0f} at once "
+        f"| {limits.drafts_per_second:.0f}, in bursts of {limits.drafts_burst:.0f} "
+        f"| {limits.address_drafts_per_second:.0f}, in bursts of {limits.address_drafts_burst:.0f} "
         f"| {limits.concurrent_drafts} run at a time",
-        f"| clients connected | | | {limits.clients:,} |",
-        f"| events kept | | | {limits.total_events:,} |",
-        f"| people | {limits.viewers} |",
+        f"| connected clients | | | {limits.clients:,} |",
+        f"| events in memory | | | {limits.total_events:,} |",
+        f"| users | {limits.viewers} |",
         f"| branches | {limits.branches} |",
-        f"| events of a saved session that is opened | {limits.session_events:,} |",
+        f"| events in an uploaded session | {limits.session_events:,} |",
     ]
-    assert_no_violations([f"docs/deploying.md lacks {row}" for row in wanted if row not in text])
+    assert_no_violations([f"docs/operations.md lacks {row}" for row in wanted if row not in text])
 
 
 def test_every_setting_is_in_its_table() -> None:
     read = set(
         re.findall(r"RAFTVIZ_\w+", (ROOT / "raftviz/server/core/settings.py").read_text("utf-8"))
     )
-    text = section(DOCS / "deploying.md", "Settings")
+    text = section(DOCS / "operations.md", "Settings")
     assert_no_violations(
         [
-            f"docs/deploying.md does not mention {name}"
+            f"docs/operations.md does not mention {name}"
             for name in read
             if f"| `{name}` |" not in text
         ]
@@ -151,10 +158,10 @@ def test_readme_counts_are_up_to_date() -> None:
     wanted = [
         f"**{len(library())} lessons**",
         f"**{len(PROPERTIES)} safety properties**",
-        f"**{len(BUGS)} mistakes**",
-        f"| Servers in a cluster | {MAX_NODES} |",
-        f"| People on one server | {Limits().clients:,} at a time",
-        f"Chrome and Edge {chrome}, Safari {safari}, Firefox {firefox}, or newer",
+        f"**{len(BUGS)} bugs**",
+        f"| Nodes per cluster | {MAX_NODES} |",
+        f"| Users per server process | {Limits().clients:,} at a time",
+        f"Chrome and Edge {chrome}, Safari {safari}, Firefox {firefox}, or later",
     ]
     assert_no_violations([f"README.md should say: {each}" for each in wanted if each not in text])
 

@@ -29,13 +29,13 @@ OTHERS = {"Lessons about Paxos": "multipaxos"}
 TABLES: dict[str, tuple[dict[str, Any], tuple[str, ...]]] = {
     "The lesson": (LESSON, ()),
     "The cluster": (LESSON["cluster"]["properties"], ("cluster",)),
-    "A start in the middle": (
+    "Initial state": (
         LESSON["given"]["additionalProperties"]["properties"],
         ("given", "node1"),
     ),
-    "A step": (STEP, ("steps",)),
-    "What a step can expect": (EXPECT["properties"], ("steps", "expect")),
-    "Fields of a node": (
+    "Steps": (STEP, ("steps",)),
+    "Expectations": (EXPECT["properties"], ("steps", "expect")),
+    "Node fields": (
         node_schema_for("raft").expect["additionalProperties"]["properties"],
         ("steps", "expect", "node1"),
     ),
