@@ -28,6 +28,8 @@ import { whenVisible } from './parts/when_visible.js';
 export function createWhy(root, dispatch) {
   const body = html('div', { class: 'panel-scroll why', tabindex: 0, role: 'group', 'aria-label': t('tab.why') });
   root.append(body);
+  // A question asked before this panel had loaded left the focus on its tab.
+  if (document.activeElement?.getAttribute('aria-controls') === root.id) body.focus({ preventScroll: true });
   /** @type {Question|null|undefined} */
   let lastQuestion;
   /** @type {Model['waits']} */
