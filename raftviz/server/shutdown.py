@@ -77,8 +77,12 @@ def close_rooms(socketio: SocketServer, rooms: RoomRegistry) -> None:
         return
     lost = len(rooms.unsaved())
     if lost:
-        _log.error("lost %d room(s) that could not be saved", lost)
+        _log.error("lost %s that could not be saved", _count_rooms(lost))
     if kept := len(rooms) - lost:
         where = "released to other processes" if rooms.shared else "saved for the next start"
-        _log.info("%d room(s) %s", kept, where)
+        _log.info("%s %s", _count_rooms(kept), where)
     rooms.disk.close()
+
+
+def _count_rooms(count: int) -> str:
+    return "1 room" if count == 1 else f"{count} rooms"

@@ -29,7 +29,7 @@ def test_server_prints_one_line_and_exits_cleanly(number: int) -> None:
     ]
     assert server.stop(number) == 0
     (last,) = [line for line in server.lines()[1:] if line]
-    assert last.endswith("1 room(s) saved for the next start")
+    assert last.endswith("1 room saved for the next start")
     client.wait_for(lambda: not client.connected, "the end")
     client.close()
 

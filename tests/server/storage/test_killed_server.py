@@ -104,7 +104,7 @@ def test_graceful_shutdown_saves_rooms_and_notifies_clients(join: Join, tmp_path
     client.request_ok("play", {"rate": 1})
     assert server.stop(signal.SIGTERM) == 0
     assert "will reconnect automatically" in client.received("notice")[-1]["remedy"]
-    assert any("1 room(s) saved for the next start" in line for line in server.lines())
+    assert any("1 room saved for the next start" in line for line in server.lines())
     server = restart_on_same_port(server, tmp_path)
     try:
         again: dict[str, Any] = join(server).open(room=room["room"])
