@@ -92,7 +92,7 @@ INVALID_CLUSTERS = [
     ({"timers": "both"}, "use manual or auto"),
     ({"timing": {"latency": [20, 10]}}, "timing.latency"),
     ({"timing": {"latency": 10}}, "use [min, max]"),
-    ({"timing": {"heartbeat": 0}}, "timing.heartbeat: 0 is not valid"),
+    ({"timing": {"heartbeat": 0}}, "timing.heartbeat: 0 is not a valid duration"),
     ({"timing": {"hartbeat": 5}}, "did you mean 'heartbeat'?"),
     ({"options": {"leader_stickyness": True}}, "did you mean 'leader_stickiness'?"),
     ({"options": [1]}, "use the form {name: value}"),

@@ -395,7 +395,8 @@ class TestOptionConflicts:
         [
             (
                 ["vote-twise"],
-                "options.bugs: there is no bug named 'vote-twise'; did you mean 'vote-twice'? use one of ",
+                "options.bugs: there is no bug named 'vote-twise'; did you mean 'vote-twice'? "
+                "If not, use one of ",
             ),
             ([3], "options.bugs: there is no bug named 3; "),
             (

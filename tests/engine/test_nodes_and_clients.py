@@ -70,10 +70,10 @@ class TestCrash:
             ({"restart": "node1"}, "node1 is running"),
             ({"timeout": "node3"}, "node3 is down"),
             ({"crash": "node3"}, "is already down"),
-            ({"timeout": "node1"}, "node1 has no election timer in its current state (leader)"),
+            ({"timeout": "node1"}, r"node1 has no election timer in its current state \(leader\)"),
             (
                 {"heartbeat": "node2"},
-                "node2 has no heartbeat timer in its current state (follower)",
+                r"node2 has no heartbeat timer in its current state \(follower\)",
             ),
             ({"resume": "node1"}, "is not paused"),
             (
