@@ -364,7 +364,7 @@ class TestClientCommand:
     @pytest.mark.parametrize(
         ("argument", "error"),
         [
-            ({}, "client: client is missing; specify a client name"),
+            ({}, "client: client is missing; provide a client name"),
             (
                 {"client": "ann", "tries": 0},
                 "client.tries: 0 is not valid; use an integer from 1 to 100",

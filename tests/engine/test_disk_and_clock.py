@@ -358,7 +358,7 @@ class TestClocks:
                 "clock.node: there is no node 'node8'; did you mean 'node3'? If not, use one of "
                 "node1, node2, node3",
             ),
-            ({"node": "node1"}, "clock: rate is missing; specify a number from 0.1 to 10"),
+            ({"node": "node1"}, "clock: rate is missing; provide a number from 0.1 to 10"),
         ],
     )
     def test_invalid_clock_commands_are_rejected(self, argument, error):

@@ -140,7 +140,7 @@ def test_properties_and_faults_are_specific_to_protocol() -> None:
 @pytest.mark.parametrize(
     ("arguments", "expected"),
     [
-        (["--bugs", "vote-twice"], "there is no bug named 'vote-twice'"),
+        (["--bugs", "vote-twice"], "Multi-Paxos has no bug named 'vote-twice'"),
         (["--property", "Election Safety"], "Election Safety"),
         (["--faults", "force_new_cluster"], "force_new_cluster"),
         (["--options", "pre_vote=true"], "pre_vote"),
