@@ -12,6 +12,7 @@ from pathlib import Path
 import yaml
 
 from raftviz import explore, narrate
+from raftviz.checks import property_label
 from raftviz.cli.options import Subparsers
 from raftviz.cli.progress import ProgressLine
 from raftviz.errors import Error, OptionError, format_user_value, suggestion_params
@@ -151,17 +152,19 @@ def _search_config(arguments: argparse.Namespace) -> SearchConfig:
     Simulation(
         arguments.nodes or 3, protocol=protocol, options=options
     )  # Raises for unknown options or bugs.
-    properties: tuple[str, ...] = (arguments.property,) if arguments.property else ()
+    known_properties = explore.property_names(protocol)
+    names_by_label = {property_label(name): name for name in known_properties}
+    requested = names_by_label.get(arguments.property, arguments.property)
+    properties: tuple[str, ...] = (requested,) if requested else ()
     if not properties and len(bugs) == 1:
         properties = explore.properties_violated_by(bugs[0], protocol)
-    known_properties = explore.property_names(protocol)
     for name in properties:
         if name not in known_properties:
             raise Error(
                 kind="property",
                 where="--property",
                 name=format_user_value(name),
-                **suggestion_params(name, known_properties),
+                **suggestion_params(name, list(names_by_label)),
             )
     faults = tuple(name for name in arguments.faults.split(",") if name)
     known = explore.faults(protocol)
@@ -232,7 +235,7 @@ def _summary_lines(report: Report, seconds: float, lang: str) -> Iterator[str]:
     yield console_text(
         "explore.found",
         lang,
-        property=found.property,
+        property=property_label(found.property, lang),
         number=str(finding.number),
         what=narrate.text(found.said, lang) if found.said else found.message,
         before=str(finding.commands),

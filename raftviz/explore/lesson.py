@@ -7,6 +7,7 @@ from typing import cast
 import yaml
 
 from raftviz import lessons
+from raftviz.checks import property_label
 from raftviz.explore.recovery import LIVENESS_PROPERTIES, Stall
 from raftviz.explore.search import Finding
 from raftviz.i18n import narration
@@ -25,7 +26,7 @@ def text(finding: Finding, seed: int) -> str:
         "id": _id("found", *bugs, violation.property),
         "title": _catalog_text("stuck")
         if finding.ending
-        else _catalog_text("falls", property=violation.property),
+        else _catalog_text("falls", property=property_label(violation.property)),
         "summary": narration.text(
             narration.sentence(
                 "lesson.found.mistake" if bugs else "lesson.found",
@@ -74,7 +75,8 @@ def _steps(finding: Finding) -> list[StepDocument]:
         if new_violations:
             violated += [violation.property for violation in new_violations]
             step["say"] = " ".join(
-                f"**{violation.property}**: {violation.message}." for violation in new_violations
+                f"**{property_label(violation.property)}**: {violation.message}."
+                for violation in new_violations
             )
             step["expect"] = {"violations": list(dict.fromkeys(violated))}
         steps.append(step)
@@ -88,7 +90,7 @@ def _stall_steps(ending: Stall) -> list[StepDocument]:
 
     The first heals all faults. The second, if any, runs the commands that fail to make progress.
     """
-    say = f"**{ending.property}**: {ending.message}."
+    say = f"**{property_label(ending.property)}**: {ending.message}."
     done = [ending.commands, ending.attempt] if ending.attempt else [ending.commands]
     steps: list[StepDocument] = [
         {"title": title, "do": list(commands)}

@@ -14,6 +14,7 @@ import shlex
 from collections.abc import Mapping
 from typing import Any
 
+from raftviz.checks import property_label
 from raftviz.engine.core import commands
 from raftviz.engine.core.events import KINDS
 from raftviz.engine.core.gc import pause_gc
@@ -391,7 +392,7 @@ class _Reader(Checker):
         if (leader := expected.get("leader")) is not None and leader != "none":
             self.check_node(leader, (*path, "leader"))
         for i, name in enumerate(expected.get("violations", ())):
-            known = expect.property_names(self.description)
+            known = list(map(property_label, expect.property_names(self.description)))
             if expect.normalize_property(name) not in {
                 expect.normalize_property(one) for one in known
             }:

@@ -4,7 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Generator, Mapping, Sequence
 
-from raftviz.checks import CHECK_SUITES, LINEARIZABILITY, Monitor, Verdict, Violation
+from raftviz.checks import (
+    CHECK_SUITES,
+    LINEARIZABILITY,
+    Monitor,
+    Verdict,
+    Violation,
+    property_label,
+)
 from raftviz.engine.actions.leader import resolve_aliases
 from raftviz.engine.core import gc, node_fields, rng, settings
 from raftviz.engine.core.clock import from_ms
@@ -194,7 +201,7 @@ class Simulation(SimulationQueries):
             raise ClusterError(
                 kind="given.broken",
                 where=f"given.{violation.node}" if violation.node else "given",
-                property=violation.data_as(ev.INVARIANT_VIOLATED)["property"],
+                property=property_label(violation.data_as(ev.INVARIANT_VIOLATED)["property"]),
             )
 
     @property

@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 
 from raftviz import VERSION, Simulation
+from raftviz.checks import property_label
 from raftviz.checks.raft.suite import PROPERTIES
 from raftviz.cli import _parser
 from raftviz.engine.reference import reference
@@ -47,7 +48,10 @@ def test_every_option_is_in_its_table() -> None:
 )
 def test_every_bug_is_in_its_table(heading: str, made: BugTable) -> None:
     bug_rows = re.findall(r"^\| `.*\|$", section(DOCS / "options.md", heading), re.MULTILINE)
-    wanted = [f"| `{name}` | {prop} | {wrong} |" for name, (prop, wrong) in made.items()]
+    wanted = [
+        f"| `{name}` | {property_label(prop, 'en')} | {wrong} |"
+        for name, (prop, wrong) in made.items()
+    ]
     assert_no_violations(
         [f"docs/options.md lacks this row:\n{row}" for row in wanted if row not in bug_rows]
     )

@@ -300,3 +300,15 @@ class TestCommand:
             code = end.code
         assert code == 2
         assert expected in capsys.readouterr().err
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize("written", ["One vote a term", "One vote per term"])
+def test_command_accepts_a_name_or_label_and_shows_the_label(written, tmp_path, capsys) -> None:
+    file = tmp_path / "found.yaml"
+    args = ["--bugs", "vote-twice", "--property", written, "--workers", "1", "-o", str(file)]
+    assert main(["explore", *args]) == 1
+    assert "violates One vote per term: " in capsys.readouterr().out
+    lesson = file.read_text("utf-8")
+    assert "title: One vote per term is violated" in lesson
+    assert "**One vote per term**" in lesson
