@@ -79,7 +79,7 @@ class Room:
         2".
         """
         pattern = f"^{name} " + "".join(rf"(?=.*{re.escape(trait)}\b)" for trait in traits)
-        stage = self.page.get_by_role("group", name="The cluster")
+        stage = self.page.get_by_role("group", name="Cluster", exact=True)
         return stage.get_by_role("button", name=re.compile(pattern))
 
     def nodes(self, *traits: str) -> Locator:
@@ -147,7 +147,7 @@ class Room:
 
     def menu(self) -> Locator:
         """Return the context menu."""
-        return self.page.get_by_role("dialog", name="What to do")
+        return self.page.get_by_role("dialog", name="Actions", exact=True)
 
     def choose(self, verb: str) -> None:
         """Choose an item from the open context menu."""
@@ -172,11 +172,11 @@ class Room:
 
     def act(self, what: str) -> Locator:
         """Open the action form, select the action labeled `what`, and return the form."""
-        sheet = self.page.get_by_role("dialog", name="Act on the cluster")
+        sheet = self.page.get_by_role("dialog", name="Cluster actions")
         self.wait_until_drawn()  # After a command, the form closes with the next frame.
         if not sheet.is_visible():
-            self.press("Act…")
-        sheet.get_by_role("combobox", name="What").select_option(label=what)
+            self.press("Actions…")
+        sheet.get_by_role("combobox", name="Action", exact=True).select_option(label=what)
         return sheet
 
     def seek(self, share: float) -> None:
@@ -184,7 +184,7 @@ class Room:
         clickable.
         """
         self.wait_until_drawn()
-        track = self.page.get_by_role("slider", name="Time", exact=True)
+        track = self.page.get_by_role("slider", name="Timeline", exact=True)
         box = track.bounding_box()
         assert box is not None
         self.page.mouse.click(box["x"] + box["width"] * share, box["y"] + box["height"] * 0.85)

@@ -78,9 +78,10 @@ def _without_its_status(route: Route) -> None:
     sweep(
         ("/embed?lesson=election", "[data-node]"),
         ("/", "#opener *"),
+        ("/glossary", ".glossary dt"),
         ("/lesson/nothing", "h1"),
         ("/lectures?answers=1", "#exercises"),
-        ("/edit", "text=Everything that it expects holds"),
+        ("/edit", "text=All expectations pass"),
         ("/embed?lesson=nothing", "h1"),
     ),
 )
@@ -100,7 +101,7 @@ def test_lesson_panels_and_comparison_are_accessible(open_room: Open, every_view
     room = open_room("/lesson/partition?step=9")
     page = room.page
     assert axe_violations(page, phone=every_view, dark=every_view) == []
-    page.get_by_title("Why is the term of node3 so?").click()
+    page.get_by_title("Explain node3's term").click()
     expect(page.get_by_role("heading", name="Why is node3's term 3?")).to_be_visible()
     assert axe_violations(page, "#tabs", dark=every_view) == []
     message = page.locator("[data-message]").first
@@ -112,7 +113,7 @@ def test_lesson_panels_and_comparison_are_accessible(open_room: Open, every_view
     page.keyboard.press("Escape")
     page.keyboard.press("d")
     expect(page.get_by_role("dialog", name="Compare with")).to_be_visible()
-    page.get_by_role("button", name=re.compile("^Figure 2 alone")).click()
+    page.get_by_role("button", name=re.compile("^Figure 2 only")).click()
     expect(page.get_by_role("region", name="Differences")).to_be_visible()
     assert (
         axe_violations(page, "#cluster, .compare-bar, #tabs", phone=every_view, dark=every_view)
@@ -123,6 +124,20 @@ def test_lesson_panels_and_comparison_are_accessible(open_room: Open, every_view
     assert axe_violations(page, ":popover-open", dark=every_view) == []
     page.keyboard.press("Escape")
     page.keyboard.press("x")
+
+
+@pytest.mark.slow
+def test_definition_and_misconception_are_accessible(open_room: Open) -> None:
+    page = open_room("/lesson/election").page
+    page.locator(".glossary-term").first.focus()
+    expect(page.get_by_role("tooltip")).to_be_visible()
+    assert axe_violations(page, "#lesson, [role=tooltip]") == []
+    steps = lessons.run(lessons.find("partition")).steps
+    step = next(step for step in steps if step.differs)
+    open_room(f"/lesson/partition?step={step.index + 1}", page=page)
+    page.locator(".differs summary").click()
+    expect(page.get_by_text("What really happens")).to_be_visible()
+    assert axe_violations(page, "#lesson") == []
 
 
 @pytest.mark.slow
@@ -138,7 +153,7 @@ def test_question_and_lesson_summary_are_accessible(open_room: Open) -> None:
     room.press("Summary")
     expect(room.page.get_by_role("link", name=re.compile("^Next lesson"))).to_be_visible()
     room.page.set_viewport_size(PHONE)
-    room.page.get_by_role("tab", name="Story").click()
+    room.page.get_by_role("tab", name="Lesson").click()
     room.page.set_viewport_size(DESKTOP)
     assert axe_violations(room.page, "#lesson", phone=True) == []
 
@@ -149,7 +164,7 @@ def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
     page = room.page
     viewer = open_room(f"/room/{room.model('room')}")
     assert axe_violations(viewer.page, phone=True, dark=False) == []
-    for key, name in (("?", "Keyboard"), ("s", "Take away")):
+    for key, name in (("?", "Shortcuts"), ("s", "Export")):
         page.keyboard.press(key)
         expect(page.get_by_role("dialog", name=name)).to_be_visible()
         assert axe_violations(page, "dialog[open]", phone=True) == [], name
@@ -160,7 +175,7 @@ def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
     page.keyboard.press("Escape")
     for panel in ("Key-value", "Safety"):
         page.get_by_role("tab", name=re.compile(panel)).click()
-        room.act("Partition the cluster" if panel == "Safety" else "Change the rules")
+        room.act("Partition the cluster" if panel == "Safety" else "Change options")
         assert axe_violations(page, "#acts, #tabs", dark=panel == "Safety") == [], panel
         page.keyboard.press("Escape")
     for kind, id in (("link", "node1>node2"), ("client", "client")):
@@ -191,7 +206,7 @@ def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
 def test_diagram_can_be_read_as_a_table(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
     page = room.page
-    page.get_by_role("button", name="List these messages").focus()
+    page.get_by_role("button", name="List messages").focus()
     page.keyboard.press("Enter")
     table = page.get_by_role("dialog", name=re.compile(r"^\d+ messages in the space-time diagram"))
     rows = table.get_by_role("row")
@@ -199,14 +214,14 @@ def test_diagram_can_be_read_as_a_table(open_room: Open) -> None:
         room.model("arrows.filter(a => a.sentSeq <= raftviz.model().seq).length") + 1
     )
     expect(rows.nth(1)).to_contain_text(
-        re.compile("node1 asks node2 for its vote in term 1.*arrives at")
+        re.compile("node1 requests node2's vote for term 1.*arrives at")
     )
-    expect(rows.filter(has_text="is lost at")).to_have_count(
+    expect(rows.filter(has_text="lost at")).to_have_count(
         room.model(
             "arrows.filter(a => a.end === 'dropped' && a.endSeq <= raftviz.model().seq).length"
         )
     )
-    expect(rows.last).to_contain_text("is under way")
+    expect(rows.last).to_contain_text("in flight")
     assert axe_violations(page, "dialog[open]") == []
     rows.nth(1).get_by_role("button").click()
     expect(table).to_be_hidden()

@@ -17,17 +17,19 @@ Open = Callable[..., Room]
 @pytest.mark.slow
 def test_admin_actions_work_from_the_node_menu(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
-    room.do_to_node("node2", "Rules of its own…")
+    room.do_to_node("node2", "Node options…")
     room.menu().get_by_role("checkbox", name="PreVote").check()
-    room.menu().get_by_role("button", name="Change the rules").click()
+    room.menu().get_by_role("button", name="Apply options").click()
     expect(room.page.get_by_text("node2: PreVote on", exact=True)).to_be_visible()
 
-    room.do_to_node("node2", "Copy its disk")
-    room.do_to_node("node2", "Set its disk back")
-    heading = room.page.get_by_role("heading", name="The disk of node2 is set back to its copy")
+    room.do_to_node("node2", "Back up disk")
+    room.do_to_node("node2", "Restore disk from backup")
+    heading = room.page.get_by_role("heading", name="node2's disk is restored from its backup")
     expect(heading).to_be_visible()
 
     room.do_to_node("node1", "Force a new cluster…")
-    expect(room.menu()).to_contain_text("A majority runs, so the cluster can go on without this.")
-    room.menu().get_by_role("button", name="Go on alone").click()
+    expect(room.menu()).to_contain_text(
+        "A majority of the nodes are running, so the cluster can continue without this step."
+    )
+    room.menu().get_by_role("button", name="Force new cluster").click()
     expect(room.node("node1", "leader", "term 1")).to_be_visible()

@@ -46,17 +46,18 @@ def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server)
         "the search library loads on the first search"
     )
     page.keyboard.press("/")
-    field = page.get_by_role("searchbox", name="Search the lessons")
+    field = page.get_by_role("searchbox", name="Search lessons")
     expect(field).to_be_focused()
     field.fill("选举 figure 8")
-    count(page, f"\\d+ lessons? of {len(ORDER)}")
+    count(page, f"\\d+ of {len(ORDER)} lessons")
     field.fill("electon")
     count(
-        page, f"\\d+ lessons of {len(ORDER)} No lesson has “electon”; this is what has .*election.*"
+        page,
+        f"\\d+ of {len(ORDER)} lessons No lessons match “electon”. Showing results for .*election.*",
     )
-    expect(card(page, "Electing a leader")).to_be_visible()
+    expect(card(page, "Leader election")).to_be_visible()
     field.fill("minority heal zzz")
-    expect(page.get_by_text("No lesson fits")).to_be_visible()
+    expect(page.get_by_text("No matching lessons")).to_be_visible()
     expect(page.get_by_role("heading", level=3).first).to_be_hidden()
     page.get_by_role("button", name="Show all lessons").click()
     expect(field).to_be_focused()
@@ -65,9 +66,9 @@ def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server)
     )
     page.get_by_text("beginner", exact=True).first.click()
     easy = [lesson for lesson in library() if lesson.level == "beginner"]
-    count(page, f"{len(easy)} lessons of {len(ORDER)}")
+    count(page, f"{len(easy)} of {len(ORDER)} lessons")
     field.fill("split")
-    expect(card(page, "A split vote")).to_be_visible()
+    expect(card(page, "Split votes")).to_be_visible()
     expect(card(page, "What is consensus?")).to_be_hidden()
     assert page.url.endswith("level=beginner&q=split")
     expect(page.get_by_role("link", name="中文")).to_have_attribute(
@@ -76,7 +77,7 @@ def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server)
     page.get_by_role("link", name="中文").click()
     expect(page.get_by_role("searchbox", name="搜索课程")).to_have_value("split")
     expect(page.get_by_role("radio", name="入门")).to_be_checked()
-    expect(page.get_by_role("link", name="选票被瓜分").first).to_be_visible()
+    expect(page.get_by_role("link", name="选票瓜分").first).to_be_visible()
     assert [url for url in asked if re.search(r"\.js\b", url) and "/home-" not in url] == []
     assert [url for url in asked if "socket.io" in url] == []
 
@@ -86,28 +87,30 @@ def test_progress_is_shown_and_can_be_cleared(context: Contexts, server: Server)
     browser.add_init_script(KEEP)
     page = browser.new_page()
     page.goto(f"{server.url}/?lang=en")
-    expect(card(page, "What is consensus?").get_by_text("Done · 3 of 4 right")).to_be_visible()
-    begun = card(page, "Electing a leader")
-    expect(begun.get_by_text("Go on here")).to_be_visible()
+    expect(card(page, "What is consensus?").get_by_text("Done · 3 of 4 correct")).to_be_visible()
+    begun = card(page, "Leader election")
+    expect(begun.get_by_text("Up next")).to_be_visible()
     expect(begun.get_by_text("Step 5 of 8")).to_be_visible()
     address = re.compile(r"/lesson/election\?step=5$")
-    way = begun.get_by_role("link", name="Go on at step 5: Electing a leader")
+    way = begun.get_by_role("link", name="Resume at step 5: Leader election")
     expect(way).to_have_attribute("href", address)
-    expect(page.get_by_role("link", name="Go on: Electing a leader", exact=True)).to_have_attribute(
-        "href", address
-    )
-    begun.get_by_role("button", name="Copy the link to “Electing a leader”").click()
+    expect(
+        page.get_by_role("link", name="Continue: Leader election", exact=True)
+    ).to_have_attribute("href", address)
+    begun.get_by_role("button", name="Copy link to “Leader election”").click()
     expect(page.get_by_role("status").filter(has_text="Link copied")).to_be_attached()
     assert page.evaluate("navigator.clipboard.readText()") == f"{server.url}/lesson/election"
 
-    summary = page.get_by_text(f"1 of {len(ORDER)} lessons done, 1 begun.", exact=True).first
+    summary = page.get_by_text(
+        f"1 of {len(ORDER)} lessons completed, 1 in progress.", exact=True
+    ).first
     expect(summary).to_be_visible()
-    page.get_by_role("button", name="Forget my progress").click()
+    page.get_by_role("button", name="Reset my progress").click()
     expect(card(page, "What is consensus?").get_by_text("Start here")).to_be_visible()
     assert page.evaluate("localStorage.getItem('raftviz:progress')") is None
     expect(page.get_by_role("button", name="Undo")).to_be_focused()
     page.keyboard.press("Enter")
-    expect(begun.get_by_text("Go on here")).to_be_visible()
+    expect(begun.get_by_text("Up next")).to_be_visible()
     way.click()
     expect(page).to_have_url(address)
 
@@ -138,5 +141,5 @@ def test_thumbnails_load_lazily_and_animate_on_focus(context: Contexts, server: 
     expect(last.locator(".frame")).to_have_count(1)
     ink = "getComputedStyle(document.querySelector('.picture-leader .picture-disc')).fill"
     before = page.evaluate(ink)
-    page.get_by_role("button", name="Light or dark").click()
+    page.get_by_role("button", name="Toggle theme").click()
     assert page.evaluate(ink) != before

@@ -57,7 +57,7 @@ def test_answer_given_in_chinese_is_kept_after_switching_to_english(
     expect(chosen).to_have_attribute("data-mark", "wrong")
 
 
-def test_narration_and_differences_in_chinese(context: Contexts, server: Server) -> None:
+def test_narration_and_misconception_in_chinese(context: Contexts, server: Server) -> None:
     step = next(step for step in CHINESE.steps if step.differs and step.say)
     page = context().new_page()
     chinese(page, f"{server.url}/lesson/partition?lang=zh&step={step.index + 1}")
@@ -65,7 +65,7 @@ def test_narration_and_differences_in_chinese(context: Contexts, server: Server)
     expect(page.locator(".lesson-text p").first).to_have_text(first)
     assert step.differs_html is not None
     paper = re.sub("<[^>]*>", "", step.differs_html.paper)
-    expect(page.locator(".differs dd").last).to_have_text(paper)
+    expect(page.locator(".differs > div")).to_have_text(paper)
 
 
 @pytest.mark.slow
@@ -96,7 +96,7 @@ REJECTED = (
     ("resume", "node1 没有暂停。"),
     ("unstall", "node1 的磁盘没有停滞。"),
     ("snapshot", "node1 还没有应用任何条目；请先让一些条目提交。"),
-    ("transfer", "目前没有可以请求的领导者；请先选出一个。"),
+    ("transfer", "集群目前没有领导者；请先选出一个。"),
 )
 
 

@@ -25,10 +25,10 @@ def teach(context: Context, server: Server, path: str) -> tuple[Room, str]:
     teacher = Room(context().new_page())
     teacher.page.goto(server.url + path)
     teacher.wait_until_open()
-    teacher.press("Teach this")
-    panel = teacher.page.get_by_role("dialog", name="Your class gets in here")
+    teacher.press("Teach")
+    panel = teacher.page.get_by_role("dialog", name="Invite your class")
     code = panel.locator(".teach-code").inner_text()
-    panel.get_by_role("button", name="Begin").click()
+    panel.get_by_role("button", name="Start class").click()
     return teacher, code
 
 
@@ -78,7 +78,7 @@ def test_lecture_from_join_code_to_summary(
     for student in students:
         student.wait_for("model.connection === 'open'")
     teacher.wait_for("model.connection === 'open'")
-    teacher.press("Close and show the answer")
+    teacher.press("Close and show answer")
     for student in students:
         student.wait_for(
             "model.classroom.question?.counts?.toSorted().reverse().join().startsWith('2,1')"
@@ -93,10 +93,10 @@ def test_lecture_from_join_code_to_summary(
     assert stage and stage["height"] > 400
     teacher.page.keyboard.press("Escape")
     teacher.page.locator(".class-code").click()
-    panel = teacher.page.get_by_role("dialog", name="Your class gets in here")
+    panel = teacher.page.get_by_role("dialog", name="Invite your class")
     panel.get_by_role("checkbox", name="cut links").check()
-    panel.get_by_role("button", name="Begin").click()
-    expect_class_bar(ann, "it is your turn: cut links")
+    panel.get_by_role("button", name="Start class").click()
+    expect_class_bar(ann, "Your turn. You can cut links")
     ann.page.evaluate(
         "raftviz.dispatch({type: 'command', command: {cut: raftviz.model().nodes.slice(0, 2)}})"
     )
@@ -119,16 +119,16 @@ def test_student_and_teacher_can_leave_and_rejoin_the_class(
 ) -> None:
     teacher, code = teach(context, server, "/lesson/leader-crash")
     student = join(context(**PHONE).new_page(), server, code)
-    expect_class_bar(student, "You follow the teacher")
+    expect_class_bar(student, "You are following the teacher")
     student.press("Next step")
-    expect_class_bar(student, "You are looking around alone")
+    expect_class_bar(student, "You are exploring on your own")
     teacher.press("Next step")
     teacher.press("Next step")
     teacher.wait_for("model.step === 2 && !model.playing")
     assert student.model("step") == 1
-    student.press("Back to the teacher")
+    student.press("Follow the teacher")
     student.expect_step(3)
-    expect_class_bar(student, "You follow the teacher")
+    expect_class_bar(student, "You are following the teacher")
 
     student.press("Try it yourself")
     student.page.wait_for_url("**/room/*class=*")
@@ -136,7 +136,7 @@ def test_student_and_teacher_can_leave_and_rejoin_the_class(
     assert student.model("seq") == teacher.model("seq")
     student.do_to_node(str(student.model("nodes[2]")), "Crash")
     student.wait_for("model.view.nodes[model.nodes[2]].crashed")
-    student.page.get_by_role("link", name="Back to the class").click()
+    student.page.get_by_role("link", name="Back to class").click()
     student.wait_until_open()
     student.expect_step(3)
 
@@ -148,7 +148,7 @@ def test_student_and_teacher_can_leave_and_rejoin_the_class(
     again.get_by_text("Your room is still open").get_by_role("link").click()
     back = Room(again)
     back.wait_until_open()
-    expect_class_bar(student, "You follow the teacher")
+    expect_class_bar(student, "You are following the teacher")
     expect(again.locator(".class-code")).to_have_text(code)
     again.locator(".class-code").click()
     back.press("End the class and delete the room")
@@ -248,7 +248,7 @@ def test_end_dialog_offers_answers_after_a_vote_and_saves_them_once(
     server.stop(signal.SIGKILL)
     teacher.wait_for("model.connection === 'reconnecting'")
     for _ in range(3):
-        dialog.get_by_role("button", name="Save all answers").press("Enter")
+        dialog.get_by_role("button", name="Download answers (CSV)").press("Enter")
     expect(dialog.get_by_role("status")).to_contain_text("Waiting for the server")
     with teacher.page.expect_download():
         start_server(port=server.port, RAFTVIZ_DATA=str(tmp_path))
@@ -287,7 +287,7 @@ def test_unsaved_warning_stays_until_the_room_is_saved_or_it_is_dismissed(
     unlimited = resource.RLIM_INFINITY
     resource.prlimit(server.process.pid, resource.RLIMIT_FSIZE, (1, unlimited))
     room = open_room("/sandbox?nodes=3", url=server.url, **PHONE)
-    warning = room.page.get_by_role("alert").filter(has_text="not saved yet")
+    warning = room.page.get_by_role("alert").filter(has_text="room is not saved")
     expect(warning).to_be_visible()
     room.do("crash: 'node1'")
     room.page.evaluate("raftviz.dispatch({type: 'dismissError'})")  # As when a notice times out.

@@ -34,12 +34,12 @@ def committed(open_room: Open, path: str = THREE, **options: object) -> Room:
 
 def test_added_node_catches_up_and_is_absent_from_earlier_states(open_room: Open) -> None:
     room = committed(open_room)
-    form = room.act("Add a server")
-    name = form.get_by_role("combobox", name="Server")
+    form = room.act("Add a node")
+    name = form.get_by_role("combobox", name="Node", exact=True)
     expect(name).to_have_value("node4")
     name.fill("4th")
     form.get_by_role("button", name="Add", exact=True).click()
-    expect(form.get_by_role("alert")).to_contain_text("A name is needed")
+    expect(form.get_by_role("alert")).to_contain_text("Enter a name of up to 20 characters")
     name.fill("node4")
     form.get_by_role("button", name="Add", exact=True).click()
     expect(room.node("node4", "catching up")).to_be_visible()
@@ -49,7 +49,7 @@ def test_added_node_catches_up_and_is_absent_from_earlier_states(open_room: Open
     room.page.keyboard.press("Home")
     expect(room.node("node4")).to_have_count(0)
     assert len(room.lines()) == 3
-    room.press("To the end")
+    room.press("Jump to the end")
     expect(room.node("node4", "follower")).to_be_visible()
     assert len(room.lines()) == 4
 
@@ -57,10 +57,10 @@ def test_added_node_catches_up_and_is_absent_from_earlier_states(open_room: Open
 def test_member_is_removed_and_added_again_from_its_menu(open_room: Open) -> None:
     room = committed(open_room, f"{THREE}&pre_vote=1")
     name = follower_of(room)
-    room.do_to_node(name, "Remove from the cluster")
+    room.do_to_node(name, "Remove from cluster")
     expect(room.node(name, "not a member")).to_be_visible()
     advance_until(room, room.node(leader_of(room), "commit 2"))
-    room.do_to_node(name, "Add to the cluster")
+    room.do_to_node(name, "Add to cluster")
     advance_until(room, room.node(leader_of(room), "commit 3"))
     expect(room.node(name, "not a member")).to_have_count(0)
 
@@ -72,10 +72,10 @@ def test_joint_consensus_is_labeled_while_it_lasts(open_room: Open) -> None:
     )
     leader = leader_of(room)
     leaving = [name for name in room.model("nodes") if name != leader][:2]
-    form = room.act("Choose the members")
+    form = room.act("Change membership")
     for name in leaving:
         form.get_by_role("checkbox", name=name).uncheck()
-    form.get_by_role("button", name="Change the members").click()
+    form.get_by_role("button", name="Change membership").click()
     expect(room.page.get_by_title(re.compile("^Joint consensus"))).to_be_visible()
     for name in leaving:
         expect(room.node(name, "leaving")).to_be_visible()
@@ -92,27 +92,27 @@ def test_disk_stalls_and_compacted_log_shows_one_snapshot_cell(open_room: Open) 
     expect(room.node(name, "disk stalled")).to_have_count(0)
     room.do_to_node(name, "Stall disk")
     expect(room.node(name, "disk stalled")).to_be_visible()
-    room.do_to_node(name, "Let disk go on")
+    room.do_to_node(name, "Resume disk")
     expect(room.node(name, "disk stalled")).to_have_count(0)
 
-    room.do_to_node(name, "Compact its log")
-    log = room.page.get_by_role("list", name=f"Log of {name}")
+    room.do_to_node(name, "Compact log")
+    log = room.page.get_by_role("list", name=f"{name}'s log")
     expect(log.get_by_role("listitem").filter(has_text="snapshot")).to_be_visible()
     expect(room.page.locator(f'[data-node-line="{name}"]')).to_contain_text("(snapshot 1–1)")
     form = room.act("Compact a log")
     form.get_by_role("combobox", name="Node").select_option(leader_of(room))
-    form.get_by_role("button", name="Compact its log").click()
-    logs = room.page.get_by_role("list", name=re.compile("^Log of"))
+    form.get_by_role("button", name="Compact log").click()
+    logs = room.page.get_by_role("list", name=re.compile("'s log$"))
     expect(logs.get_by_role("listitem").filter(has_text="snapshot")).to_have_count(2)
 
 
 def test_clock_form_validates_and_sets_the_rate(open_room: Open) -> None:
     room = elected(open_room)
     name = "node2"  # At the bottom edge of the stage.
-    room.do_to_node(name, "Clock…")
-    menu = room.page.get_by_role("dialog", name="What to do")
+    room.do_to_node(name, "Clock rate…")
+    menu = room.page.get_by_role("dialog", name="Actions", exact=True)
     menu.get_by_role("spinbutton", name="Rate").fill("40")
-    menu.get_by_role("button", name="Set the clock").click()
+    menu.get_by_role("button", name="Set rate").click()
     alert = menu.get_by_role("alert")
     expect(alert).to_contain_text("from 0.1 to 10")
     stage, alert_box = room.page.locator("#stage").bounding_box(), alert.bounding_box()
@@ -122,7 +122,7 @@ def test_clock_form_validates_and_sets_the_rate(open_room: Open) -> None:
     assert alert_box["y"] + alert_box["height"] <= stage["y"] + stage["height"]
     expect(menu.get_by_role("spinbutton", name="Rate")).to_have_attribute("min", "0.1")
     expect(menu.get_by_role("spinbutton", name="Rate")).to_have_attribute("max", "10")
-    slider = menu.get_by_role("slider", name="Rate of the clock")
+    slider = menu.get_by_role("slider", name="Clock rate")
     for key, rate in (("Home", "0.1"), ("End", "10"), ("ArrowLeft", "9.77")):
         slider.press(key)
         expect(menu.get_by_role("spinbutton", name="Rate")).to_have_value(rate)
@@ -130,8 +130,8 @@ def test_clock_form_validates_and_sets_the_rate(open_room: Open) -> None:
     menu.get_by_role("spinbutton", name="Rate").fill("1")
     expect(slider).to_have_value("0")
     menu.get_by_role("spinbutton", name="Rate").fill("1.05")
-    menu.get_by_role("button", name="Set the clock").click()
-    expect(room.node(name, "×1.05 is its clock's rate")).to_be_visible()
+    menu.get_by_role("button", name="Set rate").click()
+    expect(room.node(name, "clock rate ×1.05")).to_be_visible()
 
 
 def test_leader_shows_its_lease_and_serves_lease_reads(open_room: Open) -> None:
@@ -140,7 +140,7 @@ def test_leader_shows_its_lease_and_serves_lease_reads(open_room: Open) -> None:
     advance_until(room, room.node(leader_of(room), "holds a lease"))
     form = room.act("Write, read or delete")
     form.get_by_role("combobox", name="request").select_option(label="Read")
-    form.get_by_role("combobox", name="how").select_option(label="by lease")
+    form.get_by_role("combobox", name="mode").select_option(label="lease-based")
     form.get_by_role("button", name="Send").click()
     room.wait_for("model.view.clients.client?.request.mode === 'lease'")
     room.wait_for("model.view.clients.client.outcome === 'ok'")
@@ -149,14 +149,14 @@ def test_leader_shows_its_lease_and_serves_lease_reads(open_room: Open) -> None:
 @pytest.mark.slow
 def test_automatic_client_retries_until_it_finds_the_leader(open_room: Open) -> None:
     room = committed(open_room)
-    form = room.act("Let a client act by itself")
+    form = room.act("Automate a client")
     form.get_by_role("textbox", name="Client").fill("ann")
-    form.get_by_role("spinbutton", name="Patience").fill("100")
-    form.get_by_role("spinbutton", name="Tries").fill("0")
-    form.get_by_role("button", name="Let it act").click()
+    form.get_by_role("spinbutton", name="Timeout, ms").fill("100")
+    form.get_by_role("spinbutton", name="Attempts").fill("0")
+    form.get_by_role("button", name="Automate").click()
     expect(form.get_by_role("alert")).to_contain_text("from 1 to 100")
-    form.get_by_role("spinbutton", name="Tries").fill("5")
-    form.get_by_role("button", name="Let it act").click()
+    form.get_by_role("spinbutton", name="Attempts").fill("5")
+    form.get_by_role("button", name="Automate").click()
     expect(form).to_be_hidden()
     form = room.act("Write, read or delete")
     form.get_by_role("textbox", name="client").fill("ann")

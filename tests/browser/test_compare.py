@@ -41,13 +41,13 @@ def bar(room: Room) -> Locator:
 @pytest.mark.slow
 def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=5&compare=paper")
-    expect(other(room, "Figure 2 alone")).to_be_visible()
-    expect(bar(room)).to_contain_text("Both are the same here.")
-    expect_description(room, "Figure 2 alone", r"node1: leader, term 1\b")
+    expect(other(room, "Figure 2 only")).to_be_visible()
+    expect(bar(room)).to_contain_text("The runs are identical at this point.")
+    expect_description(room, "Figure 2 only", r"node1: leader, term 1\b")
 
     room.press("First difference")
     room.node("node1", "leader", "term 1").wait_for()
-    expect_description(room, "Figure 2 alone", r"node1: follower, term 2\b")
+    expect_description(room, "Figure 2 only", r"node1: follower, term 2\b")
     expect(bar(room)).to_contain_text("5 differences")
     expect(bar(room)).to_contain_text("node1 leader | follower, term 1 | 2, votedFor 1 | 3")
     marked = room.page.locator("[data-differs]")
@@ -60,17 +60,17 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
         button.click(trial=True)
     room.page.set_viewport_size({"width": 1280, "height": 640})
     room.page.get_by_role("tab", name="Logs").click()
-    expect(room.page.get_by_role("list", name="Log of node3")).to_be_in_viewport(ratio=1)
+    expect(room.page.get_by_role("list", name="node3's log")).to_be_in_viewport(ratio=1)
     room.page.set_viewport_size({"width": 1440, "height": 900})
 
     # The panels say which run they show, and a key switches to the other.
-    whose = room.page.get_by_role("group", name="Whose logs, state and store the panels tell")
+    whose = room.page.get_by_role("group", name="Run shown in the panels")
     expect(whose.get_by_role("button", pressed=True)).to_have_text(
-        "left The lesson · leader stickiness"
+        "left Lesson · leader stickiness"
     )
     assert "state: leader" in room.lines()[0]
     room.page.keyboard.press("o")
-    expect(whose.get_by_role("button", pressed=True)).to_have_text("right Figure 2 alone")
+    expect(whose.get_by_role("button", pressed=True)).to_have_text("right Figure 2 only")
     expect(room.page.locator("[data-node-line]").first).to_contain_text("state: follower, term: 2")
     room.page.keyboard.press("o")
     expect(room.page.locator("[data-node-line]").first).to_contain_text("state: leader, term: 1")
@@ -83,7 +83,7 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
 
     # Leave and return by keyboard. The playback controls move both runs.
     room.page.keyboard.press("x")
-    expect(other(room, "Figure 2 alone")).to_be_hidden()
+    expect(other(room, "Figure 2 only")).to_be_hidden()
     expect(marked).to_have_count(0)
     room.page.keyboard.press("d")
     sheet = room.page.get_by_role("dialog", name="Compare with")
@@ -95,17 +95,19 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     # Commands that the other run skipped are listed once reached, with reason and position.
     sheet_of = bar(room).get_by_role("button", name="Compare with…")
     sheet_of.click()
-    sheet.get_by_role("button", name=re.compile("^Figure 2 alone")).click()
+    sheet.get_by_role("button", name=re.compile("^Figure 2 only")).click()
     room.page.keyboard.press("End")
-    room.page.get_by_text("without 3 commands").click()
-    skipped = room.page.get_by_role("dialog", name="What cannot be done in this run, and why")
-    expect(skipped.get_by_text(re.compile("node1 is follower")).first).to_be_visible()
+    room.page.get_by_text("3 commands skipped").click()
+    skipped = room.page.get_by_role("dialog", name="Commands this run skipped, and why")
+    expect(
+        skipped.get_by_text(re.compile(r"node1 has no \w+ timer .*\(follower\)")).first
+    ).to_be_visible()
     skipped.get_by_role("button", name="node1's heartbeat").first.click()
     room.wait_for("model.seq === 86")
 
     # An exported image shows both runs.
     room.page.keyboard.press("s")
-    picture = room.page.get_by_role("dialog", name="Take away").locator("img")
+    picture = room.page.get_by_role("dialog", name="Export").locator("img")
     expect(picture).to_have_attribute("alt", re.compile(r"node1: leader.* \| node1: follower"))
     expect(picture).to_have_attribute("width", "1920")
     room.page.keyboard.press("Escape")
@@ -117,10 +119,10 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     room.page.keyboard.press("Escape")
     room.do_to_node("node1", "Crash")
     room.wait_for("model.branch === 'b1' && model.compare === 'paper'")
-    expect_description(room, "Figure 2 alone", r"node1: crashed\b")
+    expect_description(room, "Figure 2 only", r"node1: crashed\b")
     sheet_of.click()
-    sheet.get_by_role("button", name=re.compile("^The lesson")).click()
-    expect(other(room, "The lesson · leader stickiness")).to_be_visible()
+    sheet.get_by_role("button", name=re.compile("^Lesson")).click()
+    expect(other(room, "Lesson · leader stickiness")).to_be_visible()
     room.page.keyboard.press("End")
     expect(bar(room)).to_contain_text(re.compile(r"node1 down \| running"))
     room.page.keyboard.press("Shift+O")
@@ -134,24 +136,22 @@ def test_unknown_comparison_is_reported_and_a_phone_fits_both_runs(
         "/lesson/partition?step=7&compare=papers", viewport={"width": 390, "height": 844}
     )
     expect(
-        room.page.get_by_text(
-            "there is no papers to compare with; use one of paper, document"
-        ).first
+        room.page.get_by_text("cannot compare with papers; use one of paper, document").first
     ).to_be_visible()
     room.page.keyboard.press("Escape")  # The notice covers the button until it times out.
     room.press("Compare")
     sheet = room.page.get_by_role("dialog", name="Compare with")
-    sheet.get_by_role("button", name=re.compile("^Figure 2 alone")).click()
-    second = other(room, "Figure 2 alone")
+    sheet.get_by_role("button", name=re.compile("^Figure 2 only")).click()
+    second = other(room, "Figure 2 only")
     expect(second).to_be_visible()
-    first = room.page.get_by_role("group", name="The cluster")
+    first = room.page.get_by_role("group", name="Cluster", exact=True)
     story = room.page.get_by_role("heading", name=lessons.find("partition").steps[6].title)
     expect(story).to_be_in_viewport(ratio=1)
     assert_no_overlap(first, second, "x", "width")
-    room.press("Panels: half high. Raise them")
+    room.press("Panels half open. Expand")
     expect(story).to_be_in_viewport(ratio=1)
     assert_no_overlap(first, second, "x", "width")
-    room.press("Panels: as high as they go. Lower them")
+    room.press("Panels fully open. Collapse")
     assert_no_overlap(first, second, "y", "height")
     assert room.page.evaluate("document.documentElement.scrollWidth") <= 390
 

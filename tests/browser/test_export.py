@@ -35,7 +35,7 @@ CLOSE_AND_PRESS_S = """select => {
 
 def dialog(room: Room) -> Locator:
     room.page.keyboard.press("s")
-    found = room.page.get_by_role("dialog", name="Take away")
+    found = room.page.get_by_role("dialog", name="Export")
     expect(found).to_be_visible()
     return found
 
@@ -116,7 +116,7 @@ def test_svg_export_is_self_contained_and_printable(open_room: Open, tmp_path: P
     seen = image_colors(room.page, base64_of(file), "image/svg+xml")
     assert (seen["width"], seen["colours"][0]) == (960, "255,255,255")
     assert "27,127,90" in seen["colours"]  # The leader's green in the light theme.
-    assert "still under way" in texts and "time axis: stretched where much happens" in texts
+    assert "still in flight" in texts and "time axis: stretched during busy periods" in texts
     assert "paint-order" not in text and len(text) < 40_000  # No embedded fonts.
     for font in ("serif", "monospace", "Inter Variable"):
         wide = widths(room.page, text, font)
@@ -149,10 +149,10 @@ def widths(page: Page, text: str, font: str) -> list[float]:
 
 def test_png_export_respects_size_theme_and_legend(open_room: Open, tmp_path: Path) -> None:
     room = open_room("/lesson/partition?step=9", viewport={"width": 390, "height": 844})
-    room.press("Take away")
-    sheet = room.page.get_by_role("dialog", name="Take away")
-    choose(sheet, "What", "Space-time diagram")
-    choose(sheet, "As", "PNG")
+    room.press("Export")
+    sheet = room.page.get_by_role("dialog", name="Export")
+    choose(sheet, "Content", "Space-time diagram")
+    choose(sheet, "Format", "PNG")
     choose(sheet, "Size", "3×")
     choose(sheet, "Theme", "Dark")
     preview = sheet.locator(".takeaway-preview")
@@ -201,16 +201,16 @@ def test_gif_export_has_every_frame_and_can_be_canceled(open_room: Open, tmp_pat
     room = open_room("/lesson/partition?step=2")
     room.speed(0)
     sheet = dialog(room)
-    choose(sheet, "As", "GIF")
+    choose(sheet, "Format", "GIF")
     choose(sheet, "Size", "0.75×")
-    choose(sheet, "What", "Stage")
-    choose(sheet, "Film of", "From – to")
+    choose(sheet, "Content", "Cluster")
+    choose(sheet, "Video range", "Custom")
     sheet.get_by_role("spinbutton", name="From").fill("0")
     sheet.get_by_role("spinbutton", name="to").fill("99999")
-    expect(sheet.get_by_role("alert")).to_contain_text("at most 30 seconds")
+    expect(sheet.get_by_role("alert")).to_contain_text("the limit is 30 seconds")
     expect(sheet.get_by_role("button", name="Save GIF")).to_be_disabled()
-    choose(sheet, "Film of", "This step")
-    sheet.get_by_role("combobox", name="Speed").select_option("As on the page (1/100×)")
+    choose(sheet, "Video range", "This step")
+    sheet.get_by_role("combobox", name="Speed").select_option("Current speed (1/100×)")
     sheet.get_by_role("button", name="Save GIF").click()
     sheet.get_by_role("button", name="Cancel").press("Enter")
     expect(sheet.get_by_role("button", name="Save GIF")).to_be_visible()
@@ -231,14 +231,14 @@ def test_gif_duration_is_shown_and_follows_the_chosen_speed(
     room = open_room("/lesson/partition?step=9")
     room.expect_step(9)
     sheet = dialog(room)
-    choose(sheet, "As", "GIF")
+    choose(sheet, "Format", "GIF")
     speed = sheet.get_by_role("combobox", name="Speed")
     expect(speed).to_have_accessible_description(re.compile(r"^4\ss at 1/400×\."))
     shown = sheet.locator(".takeaway-preview")
     # The last frame.
-    expect(shown).to_have_attribute("alt", re.compile("node1: leader[^.]*log of 1"))
+    expect(shown).to_have_attribute("alt", re.compile("node1: leader[^.]*log length 1"))
     choose(sheet, "Size", "0.75×")
-    choose(sheet, "What", "Space-time diagram")
+    choose(sheet, "Content", "Space-time diagram")
     speed.focus()
     room.page.keyboard.press("ArrowDown")
     expect(speed).to_have_value("page")
@@ -253,10 +253,10 @@ def test_gif_duration_is_shown_and_follows_the_chosen_speed(
     expect(sheet).to_be_visible()  # The settings are remembered.
     speed = sheet.get_by_role("combobox", name="Speed")
     expect(speed).to_have_accessible_description(re.compile(r"^10\ss at 1/1000×\."))
-    choose(sheet, "Film of", "From – to")
+    choose(sheet, "Video range", "Custom")
     sheet.get_by_role("spinbutton", name="From").fill("0")
-    expect(sheet.get_by_role("alert")).to_contain_text("seconds at 1/1000×")
-    expect(sheet.get_by_role("alert")).to_contain_text("at most 30 seconds")
+    expect(sheet.get_by_role("alert")).to_contain_text("seconds long at 1/1000×")
+    expect(sheet.get_by_role("alert")).to_contain_text("the limit is 30 seconds")
     expect(sheet.locator(".takeaway-length")).to_be_empty()
     speed.select_option("1×")
     expect(sheet.get_by_role("alert")).to_be_hidden()
@@ -285,11 +285,11 @@ PLAYED = """async (data) => {
 def test_webm_export_is_playable(open_room: Open, tmp_path: Path) -> None:
     room = open_room("/lesson/election?step=2")
     sheet = dialog(room)
-    choose(sheet, "As", "WebM")
-    choose(sheet, "What", "Stage")
+    choose(sheet, "Format", "WebM")
+    choose(sheet, "Content", "Cluster")
     choose(sheet, "Size", "0.75×")
     speed = sheet.get_by_role("combobox", name="Speed")
-    expect(speed).to_have_accessible_description(re.compile(r"^4\ss .* 1\.6\ss more"))
+    expect(speed).to_have_accessible_description(re.compile(r"^4\ss .* another 1\.6\ss"))
     speed.select_option("1/200×")
     player = room.page.context.new_page()  # Our own page may not play the video.
     played = player.evaluate(PLAYED, base64_of(save(sheet, "WebM", tmp_path)))
@@ -317,7 +317,7 @@ def test_exported_session_can_be_reopened(
     room = open_room("/lesson/partition?step=9")
     fork(room)
     sheet = dialog(room)
-    choose(sheet, "As", "Session")
+    choose(sheet, "Format", "Session")
     file = save(sheet, "Session", tmp_path)
     saved = json.loads(file.read_text("utf-8"))
     assert saved["moment"]["event"] == room.model("seq")
@@ -343,14 +343,17 @@ def test_invalid_session_file_shows_an_inline_error(
     page.goto(server.url)
     alert = page.get_by_role("alert")
     for text, expected in (
-        ("{", "This file is not JSON"),
+        ("{", "This file is not valid JSON"),
         ("", "This file is empty"),
         (" \n", "This file is empty"),
-        (lessons.find("election").tree.text, "This looks like a lesson. Lessons open on the page"),
-        ('{"format": "x"}', "This file is no saved session"),
+        (
+            lessons.find("election").tree.text,
+            "This looks like a lesson. Open it on the “Write a lesson” page",
+        ),
+        ('{"format": "x"}', "This file is not a saved session"),
         (
             json.dumps({"format": "raftviz-session", "x": "y" * 6_100_000}),
-            "This file has 6101 kB; a session may have 6000.",
+            "This file is 6101 kB. The limit for a session is 6000 kB.",
         ),
     ):
         file = tmp_path / "file.json"
@@ -398,7 +401,7 @@ def links(room: Room) -> dict[str, str]:
     """Open the Share dialog and return its links by label."""
     room.press("Share")
     sheet = room.page.get_by_role("dialog", name="Share")
-    run = sheet.get_by_role("textbox", name="This run, without a room")
+    run = sheet.get_by_role("textbox", name="Permanent link to this run")
     expect(run).to_have_value(re.compile("/run#s="))
     found = {
         str(each.get_attribute("aria-label")): each.input_value()
@@ -443,14 +446,14 @@ def test_links_open_the_same_moment(
     assert set(links(watching)) == set(found)  # Viewers can share too.
     watching.page.close()
 
-    room.branch("The lesson").click()
+    room.branch("Lesson").click()
     room.wait_for("model.branch === 'main'")
     late = open_link(guest, found["This moment"])  # The room has switched branches.
     late.wait_for(f"model.branch === 'b1' && model.seq === {seq}")
     assert late.model("view") == view
     assert room.model("branch") == "main"
 
-    alone = open_link(guest, found["This run, without a room"])
+    alone = open_link(guest, found["Permanent link to this run"])
     alone.wait_for(f"model.branch === 'b1' && model.seq === {seq}")
     assert alone.model("view") == view
     assert alone.model("role") == "presenter"
@@ -459,7 +462,7 @@ def test_links_open_the_same_moment(
 def test_damaged_link_shows_an_error(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
-    for fragment, expected in (("#s=abc", "is damaged"), ("", "carries no run")):
+    for fragment, expected in (("#s=abc", "is corrupted"), ("", "does not contain a run")):
         page = context().new_page()
         page.goto(f"{server.url}/run{fragment}")
         expect(page.get_by_role("alertdialog")).to_contain_text(expected)

@@ -44,7 +44,7 @@ def test_lesson_plays_and_exports_video(window: Firefox, server: Server) -> None
         if step is not LESSON.steps[-1]:
             window.press("Next step")
 
-    window.press("Take away")
+    window.press("Export")
     window.press("WebM")
     window.evaluate(AT_FULL_SPEED)
     assert seconds(export_video(window)) == 1.65  # Two frames; the last one is held.

@@ -42,7 +42,7 @@ def test_key_press_before_the_lazy_chunk_arrives_is_not_lost(
     page.route(LAZY_CHUNK, lambda route: held.extend([route]))
     open_lesson(page, f"{server.url}/lesson/election")
     page.keyboard.press("s")
-    dialog = page.get_by_role("dialog", name="Take away")
+    dialog = page.get_by_role("dialog", name="Export")
     expect(dialog).to_have_count(0)
     while not held:
         page.evaluate("new Promise(requestAnimationFrame)")
@@ -69,7 +69,7 @@ def test_lazy_chunk_is_requested_again_after_a_failure(
     # The failed request has left the cache, or another lazy module has retried it already.
     page.wait_for_function("() => $chunks.tries > 1 || Object.keys($chunks).length === 1")
     page.keyboard.press("s")
-    expect(page.get_by_role("dialog", name="Take away")).to_be_visible()
+    expect(page.get_by_role("dialog", name="Export")).to_be_visible()
     assert len(tries) == 2
     assert tries[0] != tries[1], "some browsers cache a failed module fetch by URL"
 
@@ -82,7 +82,7 @@ def test_lazy_parts_work_after_the_server_is_gone(
         open_lesson(page, f"{server.url}/lesson/election")
     page.route("**/static/**/*.js*", lambda route: route.abort())
     page.keyboard.press("s")
-    expect(page.get_by_role("dialog", name="Take away")).to_be_visible()
+    expect(page.get_by_role("dialog", name="Export")).to_be_visible()
 
 
 def test_complete_fonts_load_only_for_characters_outside_the_subsets(

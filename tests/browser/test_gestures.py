@@ -57,9 +57,9 @@ def test_drawn_line_cuts_links_and_a_second_one_heals_them(open_room: Open) -> N
     expect(lit).to_have_count(4)
     room.page.mouse.up()
     room.wait_for(f"{CUT} === 8")
-    expect(room.page.get_by_role("dialog", name="What to do")).to_be_hidden()
+    expect(room.page.get_by_role("dialog", name="Actions", exact=True)).to_be_hidden()
     drag(room, *around(room, "node1"))
-    expect(room.page.get_by_text("Mends 4 links.")).to_be_visible()
+    expect(room.page.get_by_text("Heals 4 links.")).to_be_visible()
     room.page.mouse.up()
     room.wait_for(f"{CUT} === 0")
 
@@ -71,19 +71,19 @@ def test_drawn_line_cuts_links_and_a_second_one_heals_them(open_room: Open) -> N
 
 def test_node_can_be_dragged_between_partition_sides(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
-    stage = room.page.get_by_role("group", name="The cluster").bounding_box()
+    stage = room.page.get_by_role("group", name="Cluster", exact=True).bounding_box()
     assert stage is not None
     corner = (stage["x"] + stage["width"] - 30, stage["y"] + 30)
 
     drag(room, middle(room, "node2"), corner)
-    expect(room.page.get_by_text("node2 gets a side of its own.")).to_be_visible()
+    expect(room.page.get_by_text("Moves node2 to its own side.")).to_be_visible()
     expect(room.page.get_by_text("majority side · 4 of 5")).to_be_visible()
     room.page.mouse.up()
     room.wait_for(f"{CUT} === 8")
-    expect(room.page.get_by_role("dialog", name="What to do")).to_be_hidden()
+    expect(room.page.get_by_role("dialog", name="Actions", exact=True)).to_be_hidden()
 
     drag(room, middle(room, "node3"), middle(room, "node2"))
-    expect(room.page.get_by_text("node3 goes to the side of node2.")).to_be_visible()
+    expect(room.page.get_by_text("Moves node3 to the side with node2.")).to_be_visible()
     room.page.mouse.up()
     room.wait_for(f"{CUT} === 12 && !model.view.links['node2>node3']?.cut")
 
@@ -95,7 +95,7 @@ def test_node_can_be_dragged_between_partition_sides(open_room: Open) -> None:
     x = sum(middle(room, f"node{n}")[0] for n in range(1, 6)) / 5
     y = sum(middle(room, f"node{n}")[1] for n in range(1, 6)) / 5
     drag(room, middle(room, "node2"), (x, y))
-    expect(room.page.get_by_text("All come together again.")).to_be_visible()
+    expect(room.page.get_by_text("Reconnects all nodes.")).to_be_visible()
     room.page.mouse.up()
     room.wait_for(f"{CUT} === 0")
 
@@ -113,7 +113,7 @@ WALL = """(() => {
 def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     watching = open_room(f"/room/{room.model('room')}")
-    heal_button = room.button("Mend the partition")
+    heal_button = room.button("Heal the partition")
     crosses = room.page.locator(".cut-mark.on")
     expect(heal_button).to_be_hidden()
     room.page.evaluate(
@@ -128,11 +128,11 @@ def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
     expect(heal_button).to_be_visible()
     expect(crosses).to_have_count(1)
     expect(watching.page.locator(".wall-label.on")).to_have_text("partition")
-    expect(watching.button("Mend the partition")).to_be_hidden()
+    expect(watching.button("Heal the partition")).to_be_hidden()
 
     before = room.model("last")
     drag(room, tuple(room.page.evaluate(WALL)), middle(room, "node2"))
-    hint = room.page.get_by_text("node2 goes to the side of node1.")
+    hint = room.page.get_by_text("Moves node2 to the side with node1.")
     expect(hint).to_be_visible()
     room.page.keyboard.press("Escape")
     expect(hint).to_be_hidden()
@@ -155,27 +155,29 @@ def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
 def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     watching = open_room(f"/room/{room.model('room')}")
-    expect(watching.page.get_by_role("heading", name="A cluster to watch")).to_be_visible()
-    expect(watching.page.get_by_text("Click anything for what it is, and why.")).to_be_visible()
+    expect(watching.page.get_by_role("heading", name="Live cluster")).to_be_visible()
+    expect(
+        watching.page.get_by_text("Click anything to inspect it and ask why.", exact=True)
+    ).to_be_visible()
     expect(watching.page.get_by_role("toolbar", name="Tools")).to_be_hidden()
     for name in ("node1", "node2"):
         room.do_to_node(name, "Crash")
         expect(room.node(name, "crashed")).to_be_visible()
     keys = room.page.keyboard
     keys.press("Control+z")
-    expect(room.page.get_by_text("Taken back.").first).to_be_visible()
+    expect(room.page.get_by_text("Action undone.").first).to_be_visible()
     expect(room.node("node2", "follower")).to_be_visible()
     expect(watching.node("node2", "follower")).to_be_visible()
     keys.press("Control+z")
     expect(room.node("node1", "follower")).to_be_visible()
     keys.press("Control+z")
-    expect(room.page.get_by_text("There is nothing to take back.").first).to_be_visible()
+    expect(room.page.get_by_text("Nothing to undo.").first).to_be_visible()
     for key, name in (("Control+Shift+Z", "node1"), ("Control+y", "node2")):
         keys.press(key)
         expect(room.node(name, "crashed")).to_be_visible()
     assert [each["id"] for each in room.model("branches")] == ["main"]
     keys.press("Control+y")
-    expect(room.page.get_by_text("There is nothing to bring back.").first).to_be_visible()
+    expect(room.page.get_by_text("Nothing to redo.").first).to_be_visible()
 
     keys.press("Control+z")
     expect(room.node("node2", "follower")).to_be_visible()
@@ -185,7 +187,7 @@ def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     expect(tree.get_by_role("treeitem")).to_have_count(2)
     here = tree.get_by_role("treeitem", selected=True)
     expect(here).to_contain_text("What if 1")
-    expect(here).to_contain_text("node3 stands still.")
+    expect(here).to_contain_text("node3 is paused.")
     expect(here).to_contain_text(f"from event {room.model('branches[1].at')}")
     expect(here).to_be_focused()
     keys.press("ArrowLeft")
@@ -196,11 +198,11 @@ def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     room.branch("What if 1").click()
     expect(room.node("node3", "paused")).to_be_visible()
     room.branches()
-    field = room.page.get_by_role("textbox", name="Name of the branch on the screen")
+    field = room.page.get_by_role("textbox", name="Current branch name")
     for name, expected in (
-        ("", "A name is needed."),
-        ("  \t ", "A name is needed."),
-        ("x" * 500, "The name has 500 characters; at most 60."),
+        ("", "Enter a name."),
+        ("  \t ", "Enter a name."),
+        ("x" * 500, "The name is 500 characters long. The limit is 60."),
     ):
         field.fill(name)
         room.press("Rename")
@@ -211,21 +213,23 @@ def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     room.press("Rename")
     room.branch("Two are down").click()
     expect(
-        watching.page.get_by_role("button", name="Branch: Two are down, 2 in all")
+        watching.page.get_by_role("button", name="Branch: Two are down (2 total)")
     ).to_be_visible()
 
 
 def test_context_menus_work_by_mouse_and_keyboard(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     menu, keys = room.menu(), room.page.keyboard
-    stage = room.page.get_by_role("group", name="The cluster")
+    stage = room.page.get_by_role("group", name="Cluster", exact=True)
     link = stage.get_by_role("button", name="Link between node1 and node2")
 
     room.node("node1").click(button="right")
     off = menu.get_by_role("button", name="Send heartbeats")
     expect(off).to_have_attribute("aria-disabled", "true")
     off.hover()
-    expect(menu.get_by_text("node1 does not lead: only leaders send heartbeats.")).to_be_visible()
+    expect(
+        menu.get_by_text("node1 is not the leader. Only leaders send heartbeats.")
+    ).to_be_visible()
     off.click(force=True)
     room.choose("Time out")
     expect(room.node("node1", "candidate")).to_be_visible()
@@ -237,13 +241,13 @@ def test_context_menus_work_by_mouse_and_keyboard(open_room: Open) -> None:
     keys.press("ArrowRight")
     expect(stage.get_by_role("button", name="Link between node1 and node3")).to_be_focused()
     keys.press("Shift+F10")
-    room.choose("Other values…")
-    menu.get_by_label("Lost, %").fill("101")
-    room.choose("Set")
+    room.choose("Custom…")
+    menu.get_by_label("Loss, %").fill("101")
+    room.choose("Apply")
     expect(menu.get_by_role("alert")).to_contain_text("from 0 to 100")
-    menu.get_by_label("Lost, %").fill("25")
-    menu.get_by_label("Which way").select_option(label="node3 → node1")
-    room.choose("Set")
+    menu.get_by_label("Loss, %").fill("25")
+    menu.get_by_label("Direction").select_option(label="node3 → node1")
+    room.choose("Apply")
     room.wait_for("model.view.links['node3>node1']?.loss === 0.25")
     assert room.model("view.links['node1>node3']") is None
     keys.press("Tab")
@@ -265,17 +269,17 @@ def test_context_menus_work_by_mouse_and_keyboard(open_room: Open) -> None:
     room.node("node3").focus()
     keys.press("ContextMenu")
     room.choose("Move to side…")
-    menu.get_by_label("Where it goes").select_option(label="to a side of its own")
+    menu.get_by_label("Destination").select_option(label="to its own side")
     room.choose("Move")
     room.wait_for(f"{CUT} === 4 && !model.view.links['node1>node2']?.cut")
 
     stage.get_by_role("button", name=re.compile("^Client client")).click()
-    expect(menu.get_by_role("button", name="Ask again", exact=True)).to_be_disabled()
+    expect(menu.get_by_role("button", name="Retry", exact=True)).to_be_disabled()
     room.choose("Write…")
     menu.get_by_label("key").fill("colour")
     menu.get_by_role("combobox", name=re.compile("^to")).select_option("node1")
     room.choose("Send")
     client = stage.get_by_role("button", name=re.compile("^Client client: .*colour=1"))
     client.click()
-    room.choose("Ask again")
+    room.choose("Retry")
     room.wait_for("model.events.filter(e => e.data.command?.retry).length === 1")

@@ -29,38 +29,38 @@ def test_focused_element_can_be_explained(open_room: Open) -> None:
     page.keyboard.press("w")
     expect(heading(room, "Why did this happen?")).to_be_visible()
     page.get_by_role("tab", name="Logs").click()
-    cell = page.get_by_role("list", name="Log of node1").get_by_role("listitem").first
+    cell = page.get_by_role("list", name="node1's log").get_by_role("listitem").first
     cell.focus()
     page.keyboard.press("w")
-    expect(heading(room, "Why does node1 hold key=value at index 1?")).to_be_visible()
+    expect(heading(room, "Why does node1 have key=value at index 1?")).to_be_visible()
     needs = why(room).get_by_role("table", name="What the leader needs to commit it")
-    expect(needs.get_by_role("row", name="copies that the leader counts 2 1")).to_be_visible()
+    expect(needs.get_by_role("row", name="replicas counted by the leader 2 1")).to_be_visible()
     room.node("node3").focus()
     page.keyboard.press("w")
-    expect(heading(room, "Why is node3 a candidate?")).to_be_visible()
-    votes = why(room).get_by_role("list", name="1 of the 2 votes that make a majority")
+    expect(heading(room, "Why is node3 in the candidate state?")).to_be_visible()
+    votes = why(room).get_by_role("list", name="1 of the 2 votes needed for a majority")
     expect(votes).to_have_text("● node3○ node1majority○ node2")
     votes.get_by_role("button", name="node3").click()
     expect(heading(room, "Why did this happen?")).to_be_visible()
     rejected = "raftviz.model().events.find(e => e.data.why === 'refused_leader_stickiness').seq"
     page.evaluate(f"document.activeElement.blur(); raftviz.seekSeq({rejected})")
     page.keyboard.press("w")
-    votes = why(room).get_by_role("table", name="Why node1 refused its vote")
-    expect(votes.get_by_role("row", name="leader heard of a moment ago")).to_contain_text("node1")
+    votes = why(room).get_by_role("table", name="Why node1 denied the vote")
+    expect(votes.get_by_role("row", name="recently active leader")).to_contain_text("node1")
     page.get_by_role("tab", name="Key-value").click()
-    expect(page.get_by_text("Nothing is applied yet")).to_be_in_viewport(ratio=1)
+    expect(page.get_by_text("Nothing has been applied yet")).to_be_in_viewport(ratio=1)
     page.evaluate("raftviz.dispatch({type: 'lessonStep', index: 8})")
     page.get_by_role("tab", name="Logs").click()
     cell.click(button="right")
     page.get_by_role("menuitem", name="Why?").click()
-    expect(heading(room, "Why does node1 hold key=value at index 1?")).to_be_visible()
-    term = page.get_by_role("group", name="The cluster").get_by_text("term 3")
+    expect(heading(room, "Why does node1 have key=value at index 1?")).to_be_visible()
+    term = page.get_by_role("group", name="Cluster", exact=True).get_by_text("term 3")
     term.click()
     expect(heading(room, "Why is node3's term 3?")).to_be_visible()
     room.node("node3").focus()
     page.keyboard.press("Enter")
-    menu = page.get_by_role("dialog", name="What to do")
-    menu.get_by_text("What led here").click()
+    menu = page.get_by_role("dialog", name="Actions", exact=True)
+    menu.get_by_text("What led to this").click()
     menu.get_by_role("button", name="lastApplied").focus()
     page.keyboard.press("Enter")
     expect(heading(room, "Why is node3's lastApplied 0?")).to_be_visible()
@@ -69,7 +69,7 @@ def test_focused_element_can_be_explained(open_room: Open) -> None:
 def test_node_view_shows_only_what_the_node_has_received(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=12")
     page = room.page
-    cell = page.get_by_role("list", name="Log of node1").get_by_role("listitem")
+    cell = page.get_by_role("list", name="node1's log").get_by_role("listitem")
     expect(cell).to_have_count(1)
     room.node("node3").click()
     expect(room.menu()).to_be_visible()
@@ -81,17 +81,17 @@ def test_node_view_shows_only_what_the_node_has_received(open_room: Open) -> Non
         == []
     )
     room.choose("See what node3 knows")
-    expect(page.get_by_text("What node3 knows: everything else is veiled")).to_be_visible()
+    expect(page.get_by_text("Showing only what node3 knows")).to_be_visible()
     expect(room.node("node1", "leader", "132", "ms ago")).to_be_visible()
-    expect(room.node("node2", "never heard")).to_be_visible()
+    expect(room.node("node2", "no contact")).to_be_visible()
     expect(cell).to_have_count(0)
-    expect(page.locator("[data-node-line]").nth(1)).to_have_text("node2: nothing heard from it")
-    page.get_by_text("What it has heard").click()
+    expect(page.locator("[data-node-line]").nth(1)).to_have_text("node2: no messages received")
+    page.get_by_text("What it has received").click()
     heard = page.get_by_role("listitem").filter(has_text="node1: leader, term 1, commit 0")
     expect(heard).to_be_visible()
     page.set_viewport_size({"width": 390, "height": 844})
     page.get_by_role("tab", name="Cluster").click()  # This step opens on the logs.
-    page.get_by_text("What it has heard").click()
+    page.get_by_text("What it has received").click()
     room.wait_for(
         "[...document.querySelectorAll('.node-disc')].every(e => e.getBoundingClientRect().bottom"
         " < document.querySelector('.time').getBoundingClientRect().top)"
@@ -102,22 +102,26 @@ def test_node_view_shows_only_what_the_node_has_received(open_room: Open) -> Non
     page.set_viewport_size({"width": 1440, "height": 900})
     page.get_by_role("tab", name="Logs").click()
     expect(cell).to_have_count(1)
-    expect(page.get_by_text("What node3 knows")).to_be_hidden()
+    expect(page.get_by_text("Showing only what node3 knows")).to_be_hidden()
 
 
 def test_logs_show_the_replication_status_of_an_entry(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=12")
     page = room.page
-    cell = page.get_by_role("list", name="Log of node1").get_by_role("listitem")
-    expect(cell).to_have_attribute("title", re.compile("committed, applied, answered, 2 of 3 cop"))
+    cell = page.get_by_role("list", name="node1's log").get_by_role("listitem")
+    expect(cell).to_have_attribute(
+        "title", re.compile("committed, applied, replied, the leader has counted 2 of 3 replicas")
+    )
     expect(cell).to_contain_text("●●|○")
     cell.focus()
     page.keyboard.press("ArrowDown")
     page.keyboard.press("Enter")
-    expect(heading(room, "Why does node2 hold key=value at index 1?")).to_be_visible()
+    expect(heading(room, "Why does node2 have key=value at index 1?")).to_be_visible()
     page.get_by_role("tab", name="Logs").click()
-    room.press("All signs")
-    expect(page.get_by_role("row", name="answered and the client was told so")).to_be_visible()
+    room.press("Legend")
+    expect(
+        page.get_by_role("row", name="replied this node has also replied to the client")
+    ).to_be_visible()
 
 
 WRITE = """([first, end]) => {

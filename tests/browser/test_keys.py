@@ -50,7 +50,7 @@ AT = """window.at = (kinds) => {
 };"""
 """Defines `at(kinds)`: whether the cursor is on a mark of one of these kinds, or of any kind."""
 
-DIALOGS = (("D", "d", "Compare with"), ("S", "s", "Take away"), ("?", "?", "Keyboard"))
+DIALOGS = (("D", "d", "Compare with"), ("S", "s", "Export"), ("?", "?", "Shortcuts"))
 
 
 @pytest.mark.slow
@@ -82,7 +82,7 @@ def test_every_listed_shortcut_works(open_room: Open) -> None:
     page.keyboard.press("o")
     room.wait_for("model.toOtherModel !== null")
     page.keyboard.press("Shift+O")
-    room.wait_for("model.notice?.includes('no branch')")
+    room.wait_for("model.notice?.includes('not a branch')")
     page.keyboard.press("Escape")
     room.wait_for("model.notice === null")
     page.keyboard.press("x")

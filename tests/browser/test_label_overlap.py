@@ -217,7 +217,7 @@ def test_notice_help_and_log_names_fit_a_small_window(open_room: Open) -> None:
     room = open_room(NINE_NODES, viewport={"width": 1366, "height": 650})
     room.page.evaluate("document.fonts.ready.then(() => true)")
     room.page.keyboard.press("Control+z")
-    notice = room.page.locator("#status").get_by_text("There is nothing to take back.")
+    notice = room.page.locator("#status").get_by_text("Nothing to undo.")
     notice.wait_for()
     banner, stage = notice.bounding_box(), room.page.locator("#stage").bounding_box()
     assert banner and stage and banner["y"] + banner["height"] < stage["y"]
@@ -296,7 +296,7 @@ def test_stage_text_is_large_enough_in_projector_mode(
     assert {"node-name", "node-role", "node-term", "client-name", "message-name"} <= seen.keys()
     sides = [["node1", "node2"], [f"node{n}" for n in range(3, nodes + 1)]]
     room.page.evaluate(act, {"partition": sides})
-    expect(room.button("Mend the partition")).to_be_visible()
+    expect(room.button("Heal the partition")).to_be_visible()
     room.wait_until_idle()
     texts = room.page.evaluate(FONT_SIZES) + list(seen.items())
     assert "side-name" in dict(texts)

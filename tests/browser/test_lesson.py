@@ -92,9 +92,13 @@ def test_play_shows_what_it_is_waiting_for(open_room: Open) -> None:
     asking = next(step for step in STEPS if step.predict or step.ask)
     room = open_room(f"/lesson/partition?step={asking.index}")
     room.press("Play")
-    expect(room.page.get_by_text("Answer, or choose Next step, to go on")).to_be_visible()
+    expect(
+        room.page.get_by_text("Answer the question or choose Next step to continue")
+    ).to_be_visible()
     room.press("Next step")
-    expect(room.page.get_by_text("Answer, or choose Next step, to go on")).to_be_hidden()
+    expect(
+        room.page.get_by_text("Answer the question or choose Next step to continue")
+    ).to_be_hidden()
     room.press("Play")
     expect(room.page.get_by_text("Next step in a moment")).to_be_visible()
     room.press("Pause")
@@ -113,23 +117,27 @@ def test_last_lesson_links_to_a_sandbox(open_room: Open) -> None:
 
 
 @pytest.mark.slow
-def test_differences_from_the_paper_are_shown_and_reachable(open_room: Open) -> None:
+def test_misconception_is_collapsed_until_opened(open_room: Open) -> None:
     step = max(STEPS, key=lambda each: len(each.say_html) if each.differs else 0)
     room = open_room(f"/lesson/partition?step={step.index + 1}")
     assert step.differs_html is not None
     shown = (step.differs_html.document, step.differs_html.paper)
     texts = [re.sub("<[^>]*>", "", each) for each in shown]
-    expect(room.page.locator(".differs dd")).to_have_text(texts)
-    jump, boxes = room.button("The paper differs"), room.page.locator(".differs")
+    note = room.page.locator(".differs")
+    summary, correction = note.get_by_text("Common misconception"), note.locator("> div")
+    expect(note.locator("> :is(blockquote, div)")).to_have_text(texts)
     room.page.evaluate("localStorage.clear()")
     for width, height, projector in ((1440, 900, False), (1024, 768, False), (1440, 900, True)):
         room.page.set_viewport_size({"width": width, "height": height})
         if projector:
             room.press("Projector")
         room.page.locator(".lesson-body").evaluate("body => { body.scrollTop = 0; }")
-        expect(jump).to_be_in_viewport(ratio=1)
-        jump.click()
-        expect(boxes.get_by_text("The paper says")).to_be_in_viewport(ratio=1)
+        expect(correction).to_be_hidden()
+        summary.click()
+        expect(note.get_by_text("What really happens")).to_be_visible()
+        correction.scroll_into_view_if_needed()
+        expect(correction).to_be_in_viewport(ratio=0.99)
+        summary.click()
 
     room.press("Projector")
     room = open_room("/lesson/the-document?step=6", page=room.page)
@@ -246,7 +254,7 @@ def test_lesson_can_be_navigated_by_keyboard(open_room: Open) -> None:
     room.page.keyboard.press("ArrowLeft")
     assert room.model("seq") == first
     room.page.keyboard.press("?")
-    keys = room.page.get_by_role("dialog", name="Keyboard")
+    keys = room.page.get_by_role("dialog", name="Shortcuts")
     expect(keys.get_by_text("Play or pause")).to_be_visible()
     room.page.keyboard.press("Escape")
     expect(keys).to_be_hidden()

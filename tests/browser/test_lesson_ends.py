@@ -76,21 +76,21 @@ def test_lesson_from_first_click_to_summary(open_room: Open, name: str, size: An
             right += question.choices[index] == question.answer
             group = room.page.get_by_role("group", name=question.question, exact=True)
             group.get_by_role("button", name=question.choices[index], exact=True).click()
-            expect(narration(room).get_by_text(re.compile("^(Right|Not quite)"))).to_be_visible()
+            expect(narration(room).get_by_text(re.compile("^(Correct|Not quite)"))).to_be_visible()
         if step.index < len(run.steps) - 1:
             room.press("Next step")
     if size:
         room.page.get_by_role("tab", name="State").click()
     room.expect_lines(run.steps[-1].lines)
-    story = room.page.get_by_role("tab", name="Story")
+    story = room.page.get_by_role("tab", name="Lesson")
     if story.is_visible():
         story.click()
     room.press("Summary")
     # The summary covers the logs, unless they have swapped places with the cluster.
-    logs = room.page.get_by_role("list", name=re.compile("^Log of")).first
+    logs = room.page.get_by_role("list", name=re.compile("'s log$")).first
     expect(logs).to_be_visible(visible=name == "figure-8" and not size)
     questions = sum(bool(step.ask or step.predict) for step in run.steps)
-    expect(narration(room).get_by_text(f"{right} of {questions} right")).to_be_visible()
+    expect(narration(room).get_by_text(f"{right} of {questions} correct")).to_be_visible()
     for lead in run.lesson.follow:
         link = narration(room).get_by_role("link", name=lessons.find(lead).title, exact=True)
         expect(link).to_have_attribute("href", f"/lesson/{lead}")
@@ -108,12 +108,12 @@ def test_summary_is_accessible_and_links_to_the_sandbox_and_back(open_room: Open
     steps = lessons.run(own).steps
     room = open_room(f"/lesson/election?step={len(steps)}")
     room.page.keyboard.press("Shift+ArrowRight")
-    expect(narration(room).get_by_role("heading", name=f"That was: {own.title}")).to_be_visible()
+    expect(narration(room).get_by_role("heading", name=f"Finished: {own.title}")).to_be_visible()
     assert axe_violations(room.page) == []
     room.press("Back")
     room.expect_step(len(steps))
     room.press("Summary")
-    left = narration(room).get_by_role("region", name="Not seen yet").get_by_role("button")
+    left = narration(room).get_by_role("region", name="Not viewed yet").get_by_role("button")
     expect(left).to_have_count(len(steps) - 1)
     left.first.click()
     room.expect_step(1)
@@ -127,13 +127,13 @@ def test_summary_is_accessible_and_links_to_the_sandbox_and_back(open_room: Open
     story = narration(room)
     heading = story.get_by_role("heading", name=steps[-1].title, exact=True)
     expect(heading).to_be_visible()
-    expect(story.get_by_text("Nothing happens by itself here")).to_be_visible()
+    expect(story.get_by_text("Timers here fire only when you trigger them")).to_be_visible()
     room.do_to_node("node1", "Crash")
     expect(room.node("node1", "crashed")).to_be_visible()
     expect(heading).to_be_hidden()
     room.page.keyboard.press("Control+z")
     expect(heading).to_be_visible()
-    expect(story.get_by_text(f"from step {len(steps)} on")).to_be_visible()
+    expect(story.get_by_text(f"Your branch from step {len(steps)};")).to_be_visible()
     room.press("Back to the lesson")
     room.expect_step(len(steps))
     room.expect_lines(steps[-1].lines)
@@ -179,7 +179,7 @@ def test_viewer_sees_the_summary_and_can_open_a_private_sandbox(
 ) -> None:
     owner = open_room("/lesson/election?step=99")
     count = len(lessons.find("election").steps)
-    notice = f"This lesson has {count} steps, so there is no step 99; step {count} is shown."
+    notice = f"There is no step 99 because this lesson has {count} steps. Showing step {count}."
     expect(owner.page.get_by_text(notice).first).to_be_visible()
     watcher = open_room(f"/room/{owner.model('room')}")
     watcher.page.keyboard.press("End")
@@ -199,7 +199,7 @@ def test_failed_expectation_is_shown(
     file.write_text(BROKEN, "utf-8")
     own = start_server(port=5190, RAFTVIZ_LESSONS=str(file))
     room = open_room("/lesson/broken", url=own.url)
-    expect(narration(room).get_by_text("1 expectation of this lesson")).to_be_visible()
+    expect(narration(room).get_by_text("1 expectation in this lesson")).to_be_visible()
     box = narration(room).get_by_role(
         "region", name="This step does not do what its author expected"
     )
@@ -208,7 +208,7 @@ def test_failed_expectation_is_shown(
     )
     room.press("Next step")
     expect(box).to_be_hidden()
-    expect(narration(room).get_by_text("1 expectation of this lesson")).to_be_visible()
+    expect(narration(room).get_by_text("1 expectation in this lesson")).to_be_visible()
 
 
 def test_predict_mode_works_in_lessons_and_sandboxes(open_room: Open) -> None:
@@ -217,22 +217,22 @@ def test_predict_mode_works_in_lessons_and_sandboxes(open_room: Open) -> None:
     form = narration(room).get_by_role("region", name="Prediction")
     form.get_by_role("combobox", name="Node").select_option("node1")
     form.get_by_role("combobox", name="Field").select_option(label="state")
-    form.get_by_role("combobox", name="Becomes").select_option("candidate")
-    form.get_by_role("button", name="Take the step").click()
-    expect(form.get_by_role("status")).to_have_text("Right!")
+    form.get_by_role("combobox", name="New value").select_option("candidate")
+    form.get_by_role("button", name="Check", exact=True).click()
+    expect(form.get_by_role("status")).to_have_text("Correct!")
     form.get_by_role("button", name="node1 term: 0 → 1").click()
     expect(room.page.get_by_role("tab", name="Why?")).to_have_attribute("aria-selected", "true")
     form.get_by_role("combobox", name="Node").select_option(label="nothing changes")
-    form.get_by_role("button", name="Take the step").click()
-    expect(form.get_by_role("status")).to_have_text("Not so.")
-    expect(form.get_by_text("1 right, 0 partly, 1 wrong")).to_be_visible()
+    form.get_by_role("button", name="Check", exact=True).click()
+    expect(form.get_by_role("status")).to_have_text("Not quite.")
+    expect(form.get_by_text("1 correct, 0 partly correct, 1 incorrect")).to_be_visible()
     room.press("Predict")
     expect(form).to_be_hidden()
     room = open_room("/sandbox?nodes=3&seed=1")
     room.press("Predict")
     form = narration(room).get_by_role("region", name="Prediction")
     before = room.model("last")
-    form.get_by_role("button", name="Take the step").click()
+    form.get_by_role("button", name="Check", exact=True).click()
     expect(form.get_by_role("status")).to_be_visible()
     assert room.model("last") > before
 
@@ -272,4 +272,4 @@ def test_presenter_mode_has_slides_and_private_notes(open_room: Open) -> None:
     room.expect_step(2)
     viewer = open_room(f"/room/{room.model('room')}")
     viewer.page.keyboard.press("v")
-    expect(viewer.page.get_by_text("for whoever presents a lesson").first).to_be_visible()
+    expect(viewer.page.get_by_text("available only to the presenter").first).to_be_visible()

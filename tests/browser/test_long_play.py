@@ -59,7 +59,7 @@ def use(room: Room) -> None:
     room.page.locator(".compare-choice").first.click()
     room.wait_for("model.compare")
     room.page.evaluate(PLAY, [0.3, 0.4, 20])
-    room.press("Leave the comparison")
+    room.press("Exit comparison")
     room.page.keyboard.press("s")
     room.page.locator(".takeaway-preview[src]").wait_for()
     room.page.keyboard.press("Escape")

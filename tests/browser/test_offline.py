@@ -34,19 +34,19 @@ def test_exported_lesson_plays_without_a_network(
     page.get_by_role("tab", name="Events").click()
     expect(page.get_by_role("tabpanel")).to_contain_text("node1 becomes a candidate for term 1.")
     page.get_by_role("tab", name="Why?").click()
-    page.get_by_role("button", name="Nothing happens. Why?").click()
+    page.get_by_role("button", name="Why is nothing happening?").click()
     expect(page.get_by_role("tabpanel")).to_contain_text("node1 is trying to win an election")
     expect(page.get_by_role("toolbar", name="Tools")).to_be_hidden()
     # Features that need a server are hidden.
     expect(page.get_by_role("button", name="Compare")).to_have_count(0)
     page.keyboard.press("?")
     shortcuts = page.locator(".help")
-    expect(shortcuts).to_contain_text("One event forward")
-    expect(shortcuts).not_to_contain_text("Compare with a branch")
+    expect(shortcuts).to_contain_text("Forward one event")
+    expect(shortcuts).not_to_contain_text("Compare with another branch")
     expect(page.locator("a[href^='/']:visible")).to_have_count(0)
     page.keyboard.press("Escape")
-    page.get_by_role("button", name="Take away").click()
-    expect(page.get_by_role("dialog", name="Take away")).to_be_visible()
+    page.get_by_role("button", name="Export").click()
+    expect(page.get_by_role("dialog", name="Export")).to_be_visible()
     assert [url for url in requested if not url.startswith(("data:", "blob:", "file:"))] == []
 
 
@@ -68,7 +68,7 @@ def test_exported_session_has_no_presenter_or_live_position(
     room = Room(page)
     room.node("node1").wait_for()
     page.keyboard.press("Home")
-    expect(page.get_by_role("heading", name="A recorded run")).to_be_visible()
+    expect(page.get_by_role("heading", name="Recorded run")).to_be_visible()
     expect(page.get_by_role("button", name="events behind")).to_have_count(0)
     room.branch("What if 1").click()
     expect(room.node("node1", "crashed")).to_be_visible()

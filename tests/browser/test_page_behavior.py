@@ -44,7 +44,7 @@ def test_tour_highlights_its_targets_and_can_be_restarted(
     page.goto(server.url + "/lesson/partition")
     Room(page).wait_until_open()
     page.keyboard.press("?")
-    Room(page).press("Show me around")
+    Room(page).press("Take the tour")
     tour = page.get_by_role("dialog", name="The cluster")
     expect(tour).to_be_visible()
     expect(tour.get_by_role("button", name="Next")).to_be_focused()
@@ -52,7 +52,7 @@ def test_tour_highlights_its_targets_and_can_be_restarted(
     ring = page.locator(".tour-spot").bounding_box()
     assert around and ring
     assert abs(ring["x"] - around["x"]) < 8 and abs(ring["width"] - around["width"]) < 16
-    for title in ("Time is yours", "The story", "Why?", "Bring others"):
+    for title in ("Control time", "The lesson", "Why?", "Share with others"):
         page.keyboard.press("Enter")
         expect(page.get_by_role("dialog", name=title)).to_be_visible()
         card = page.locator(".tour-card").bounding_box()
@@ -72,12 +72,12 @@ def test_tour_highlights_its_targets_and_can_be_restarted(
     room = Room(page)
     room.wait_until_open()
     expect(page.get_by_role("dialog")).to_have_count(0)
-    room.button("Keyboard").focus()
+    room.button("Shortcuts").focus()
     page.keyboard.press("?")
-    room.press("Show me around")
+    room.press("Take the tour")
     expect(page.get_by_role("dialog", name="The cluster")).to_be_visible()
     page.keyboard.press("Escape")
-    expect(room.button("Keyboard")).to_be_focused()
+    expect(room.button("Shortcuts")).to_be_focused()
 
 
 @pytest.mark.slow
@@ -89,29 +89,31 @@ def test_room_stays_usable_when_the_connection_drops_during_playback(
     room.press("Play")
     expect(room.nodes("leader")).to_have_count(1)
     proxy.cut()
-    expect(room.page.get_by_text("The connection is lost")).to_be_visible()
+    expect(room.page.get_by_text("Connection lost")).to_be_visible()
     expect(room.page.get_by_text("reconnecting", exact=True)).to_be_visible()
     room.button("Share").click(trial=True)
     room.page.set_viewport_size({"width": 390, "height": 844})
     room.wait_for("document.documentElement.scrollWidth === 390")
     room.page.set_viewport_size({"width": 1440, "height": 900})
     room.press("Dismiss")
-    expect(room.page.get_by_text("The connection is lost")).to_be_hidden()
+    expect(room.page.get_by_text("Connection lost")).to_be_hidden()
     room.wait_until_idle()
     room.seek(0.2)
     held = room.model("last")
-    room.press("One step forward")
+    room.press("Step forward")
     room.wait_until_idle()
     room.press("Play")
     room.wait_for(f"model.seq === {held}")
     room.page.get_by_role("tab", name="Why?").click()
-    room.press("Nothing happens. Why?")
-    offline = room.page.get_by_text("What waits here cannot be asked while disconnected.")
+    room.press("Why is nothing happening?")
+    offline = room.page.get_by_text("This explanation is unavailable offline.")
     expect(offline).to_be_visible()
     proxy.heal()
-    expect(room.page.get_by_text("The connection is lost")).to_be_hidden()
+    expect(room.page.get_by_text("Connection lost")).to_be_hidden()
     expect(offline).to_be_hidden()
-    expect(room.page.get_by_text(re.compile("^(node.|Nobody) leads|^Messages are"))).to_be_visible()
+    expect(
+        room.page.get_by_text(re.compile("^(node. is the|There is no) leader|^Messages are"))
+    ).to_be_visible()
     room.wait_for(f"model.last > {held + 20} && model.live")
 
 
@@ -195,11 +197,11 @@ def test_full_server_shows_an_error_and_a_retry_succeeds(
     page = context().new_page()
     page.route_web_socket(re.compile("socket.io"), _full_at_first)
     page.goto(server.url + "/sandbox?nodes=3&seed=1")
-    veil = page.get_by_role("alertdialog", name="No new session just now")
+    veil = page.get_by_role("alertdialog", name="Cannot start a new session right now")
     expect(veil).to_contain_text("this server is full")
-    expect(veil.get_by_role("button", name="Keep looking")).to_be_hidden()
+    expect(veil.get_by_role("button", name="Stay here")).to_be_hidden()
     expect(page.get_by_text("server busy", exact=True)).to_be_visible()
-    expect(veil.get_by_role("button", name="Try now")).to_be_focused()
+    expect(veil.get_by_role("button", name="Retry now")).to_be_focused()
     page.keyboard.press("Enter")
     Room(page).wait_until_open()
     expect(veil).to_be_hidden()
@@ -282,10 +284,10 @@ def test_cluster_layout_fits_small_phones(open_room: Open, path: str) -> None:
         assert room.page.evaluate(MISPLACED) == [], (width, height)
         assert room.page.evaluate("document.documentElement.scrollWidth") == width
         if "sandbox" in path:
-            for name in ("Select", "Cut links", "Act…"):
+            for name in ("Select", "Cut links", "Actions…"):
                 expect(room.button(name)).to_be_in_viewport()
-            form = room.act("Change the rules")
-            form.get_by_role("button", name="Change the rules").click(trial=True)
+            form = room.act("Change options")
+            form.get_by_role("button", name="Apply options").click(trial=True)
             room.page.keyboard.press("Escape")
 
 
@@ -302,7 +304,7 @@ def test_phone_shows_all_panels_in_a_bottom_sheet(open_room: Open) -> None:
         return box["height"]
 
     half = high()
-    for name in ("Story", "Diagram", "Logs", "Events", "Why?"):
+    for name in ("Lesson", "Diagram", "Logs", "Events", "Why?"):
         page.get_by_role("tab", name=name).tap()
         expect(
             page.locator("#tabs > :is(.panel, .lesson, .state, .spacetime):visible")
@@ -330,11 +332,17 @@ def test_phone_shows_all_panels_in_a_bottom_sheet(open_room: Open) -> None:
     assert room.page.evaluate(MISPLACED) == []
     handle.press("ArrowDown")
     more = page.get_by_label("More controls")
-    for name in ("Moment before", "next commit", "next election", "To the end", "To the start"):
+    for name in (
+        "Previous moment",
+        "next commit",
+        "next election",
+        "Jump to the end",
+        "Jump to the start",
+    ):
         more.tap()
         room.button(name).tap()
         expect(room.button(name)).to_be_hidden()
-    page.get_by_role("tab", name="Story").tap()
+    page.get_by_role("tab", name="Lesson").tap()
     room.press("Next step")
     room.expect_step(2)
     assert page.evaluate("document.documentElement.scrollWidth") == 390
@@ -347,6 +355,6 @@ def test_phone_shows_all_panels_in_a_bottom_sheet(open_room: Open) -> None:
     page.set_viewport_size({"width": 844, "height": 390})
     for part in (stage, sheet, room.button("Play")):
         expect(part).to_be_in_viewport()
-    room.press("To the end")
+    room.press("Jump to the end")
     page.set_viewport_size(size)
     room.wait_for("innerWidth === 390 && document.documentElement.scrollWidth === 390")

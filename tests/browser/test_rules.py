@@ -16,12 +16,12 @@ from tests.server.process import Server
 pytestmark = pytest.mark.usefixtures("context_pool")
 
 Open = Callable[..., Room]
-BUG_BADGE = re.compile("^Mistakes? on purpose:")
+BUG_BADGE = re.compile("^Injected bugs?:")
 
 
 def offered_bugs(room: Room) -> dict[str, str]:
     """Return the label of each bug that the form offers, keyed by bug name."""
-    boxes = room.act("Make mistakes on purpose").get_by_role("group", name="Mistakes on purpose")
+    boxes = room.act("Inject bugs").get_by_role("group", name="Injected bugs")
     names = boxes.get_by_role("checkbox").evaluate_all("all => all.map(e => e.value)")
     labels = boxes.get_by_role("checkbox").evaluate_all(
         "all => all.map(e => e.labels[0].innerText)"
@@ -33,27 +33,25 @@ def test_forms_offer_every_option_and_every_bug_with_its_property(
     open_room: Open,
 ) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
-    names = (
-        room.act("Change the rules").locator("[name]").evaluate_all("all => all.map(e => e.name)")
-    )
+    names = room.act("Change options").locator("[name]").evaluate_all("all => all.map(e => e.name)")
     assert sorted(names) == sorted(set(Options().view()) - {"bugs"})
     offered = offered_bugs(room)
     assert list(offered) == list(BUGS)
     for name, (breaks, _) in BUGS.items():
-        assert offered[name].endswith(f"breaks {breaks}")
+        assert offered[name].endswith(f"violates {breaks}")
 
 
 def test_changed_options_are_shown_next_to_the_branch(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
-    form = room.act("Change the rules")
+    form = room.act("Change options")
     form.get_by_role("combobox", name="Reads").select_option("lease")
     expect(form.get_by_role("checkbox", name="CheckQuorum")).to_be_checked()
     form.get_by_role("spinbutton", name="Snapshot after").fill("0")
-    form.get_by_role("button", name="Change the rules").click()
-    expect(form.get_by_role("alert")).to_contain_text("Snapshot after: a whole number from 1")
+    form.get_by_role("button", name="Apply options").click()
+    expect(form.get_by_role("alert")).to_contain_text("Snapshot after: enter a whole number from 1")
     form.get_by_role("spinbutton", name="Snapshot after").fill("5")
-    form.get_by_role("button", name="Change the rules").click()
-    rules = "check quorum, leader stickiness, lease reads, snapshot after 5"
+    form.get_by_role("button", name="Apply options").click()
+    rules = "CheckQuorum, leader stickiness, lease reads, snapshot after 5"
     expect(room.page.get_by_text(rules, exact=True)).to_be_visible()
     assert room.model("view.options.snapshot_threshold") == 5
 
@@ -62,20 +60,20 @@ def test_bug_badge_is_shown_while_the_bug_is_enabled(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     badge = room.page.get_by_role("note").filter(has_text=BUG_BADGE)
     expect(badge).to_be_hidden()
-    form = room.act("Make mistakes on purpose")
+    form = room.act("Inject bugs")
     form.get_by_role("checkbox", name="commit-old-terms").check()
-    form.get_by_role("button", name="Make these mistakes").click()
-    expect(badge).to_have_text("Mistake on purpose: commit-old-terms")
+    form.get_by_role("button", name="Inject bugs").click()
+    expect(badge).to_have_text("Injected bug: commit-old-terms")
     watcher = open_room(f"/room/{room.model('room')}", viewport={"width": 390, "height": 844})
     shown = watcher.page.get_by_role("note").filter(has_text=BUG_BADGE)
-    expect(shown).to_have_text("Mistake on purpose: commit-old-terms")
+    expect(shown).to_have_text("Injected bug: commit-old-terms")
     room.page.keyboard.press("Home")
     expect(badge).to_be_hidden()
     room.page.keyboard.press("End")
     expect(badge).to_be_visible()
-    form = room.act("Make mistakes on purpose")
+    form = room.act("Inject bugs")
     form.get_by_role("checkbox", name="commit-old-terms").uncheck()
-    form.get_by_role("button", name="Make these mistakes").click()
+    form.get_by_role("button", name="Inject bugs").click()
     expect(badge).to_be_hidden()
 
 
@@ -86,10 +84,12 @@ def test_violated_property_is_listed_first_and_links_to_its_event(open_room: Ope
     expect(lamp).to_be_visible()
     for name in ("node2", "node3"):
         room.do_to_node(name, "Time out")
-    broken = room.page.get_by_role("listitem", name="Election Safety: broken")
-    expect(broken).to_contain_text("node3 became leader of term 1, which node2 already led")
-    expect(room.page.get_by_role("tab", name="Safety ✗ 1 broken")).to_be_visible()
-    top = room.page.get_by_role("listitem", name=re.compile(": (holds|broken)$"))
+    broken = room.page.get_by_role("listitem", name="Election Safety: violated")
+    expect(broken).to_contain_text(
+        "node3 became the leader for term 1, but node2 had already won that term"
+    )
+    expect(room.page.get_by_role("tab", name="Safety ✗ 1 violated")).to_be_visible()
+    top = room.page.get_by_role("listitem", name=re.compile(": (holds|violated)$"))
     tops = top.evaluate_all("all => all.map(e => e.getBoundingClientRect().top)")
     assert min(tops) == broken.evaluate("e => e.getBoundingClientRect().top")
     room.page.keyboard.press("Home")
@@ -97,7 +97,7 @@ def test_violated_property_is_listed_first_and_links_to_its_event(open_room: Ope
     room.page.keyboard.press("End")
     moment = room.model("events.find(event => event.kind === 'invariant_violated').seq")
     assert room.model("seq") > moment
-    broken.get_by_role("button", name="Show the moment").click()
+    broken.get_by_role("button", name="Jump to the violation").click()
     room.wait_for(f"model.seq === {moment}")
 
 
@@ -116,9 +116,9 @@ def test_property_expands_and_linearizability_is_checked_on_request(open_room: O
 
 def open_from_home(page: Page, server: Server) -> Room:
     page.goto(server.url)
-    page.get_by_role("combobox", name="Members").select_option(label="any, by joint consensus")
+    page.get_by_role("combobox", name="Membership").select_option(label="joint consensus")
     page.get_by_role("spinbutton", name="Pipelining").fill("4")
-    page.get_by_text("Mistakes on purpose").click()
+    page.get_by_text("Injected bugs").click()
     for name in ("vote-twice", "retry-twice"):
         page.get_by_role("checkbox", name=name).check()
     page.get_by_role("button", name="Open the sandbox").click()

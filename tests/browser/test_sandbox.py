@@ -29,10 +29,10 @@ def test_five_nodes_play_and_elect(open_room: Open) -> None:
     room.wait_for("model.live && model.last - model.seq < 200")
     room.press("Pause")
     room.wait_until_idle()
-    room.press("To the end")  # Includes the events that the server ran ahead.
+    room.press("Jump to the end")  # Includes the events that the server ran ahead.
     last = room.model("last")
     assert room.model("seq") == last
-    room.press("One step forward")  # At the head, this runs the next event.
+    room.press("Step forward")  # At the head, this runs the next event.
     room.wait_for(f"model.last > {last}")
     room.wait_until_idle()
     assert room.model("seq") == room.model("last")
@@ -47,7 +47,7 @@ def test_cluster_is_controlled_by_forms_menus_and_tools(open_room: Open) -> None
         "Object.entries(model.view.links).filter(([, link]) => link.cut).map(([way]) => way).sort().join()"
         " === 'node1>node2,node2>node1,node2>node3,node3>node2'"
     )
-    room.act("Mend everything").get_by_role("button").last.click()
+    room.act("Heal everything").get_by_role("button").last.click()
     room.wait_for("Object.values(model.view.links).every(link => !link.cut)")
 
     form = room.act("Crash a node")
@@ -78,7 +78,7 @@ def test_write_is_committed_and_shown_with_markup_escaped(open_room: Open) -> No
     form = room.act("Write, read or delete")
     form.get_by_label("key").fill("")
     form.get_by_role("button", name="Send").click()
-    expect(form.get_by_role("alert")).to_contain_text("A key is needed")
+    expect(form.get_by_role("alert")).to_contain_text("Enter a key")
     form.get_by_label("key").fill("colour")
     expect(form.get_by_role("alert")).to_be_hidden()
     form.get_by_label("value").fill("green")
@@ -112,7 +112,7 @@ def test_write_tool_opens_the_write_form(open_room: Open) -> None:
     """This also holds on first use, when the form is loaded lazily."""
     room = open_room("/sandbox?play=no")
     room.press("Write")
-    expect(room.page.get_by_role("combobox", name="What", exact=True)).to_have_value("write")
+    expect(room.page.get_by_role("combobox", name="Action", exact=True)).to_have_value("write")
 
 
 def test_command_in_the_past_forks_and_keeps_the_old_branch(open_room: Open) -> None:
@@ -148,7 +148,7 @@ def test_reload_during_playback_restores_the_room_and_theme(
     room = open_room("/sandbox?nodes=3&seed=1", color_scheme="light")
     light = room.page.locator("html")
     expect(light).to_have_attribute("data-theme", "light")
-    room.press("Light or dark")
+    room.press("Toggle theme")
     expect(light).to_have_attribute("data-theme", "dark")
     room.speed(5)
     room.press("Play")
@@ -170,14 +170,14 @@ def test_page_reconnects_without_missing_events(open_room: Open, proxy: Proxy) -
     room.wait_for("model.last > 30")
     name = room.model("room")
     proxy.cut()
-    expect(room.page.get_by_text("The connection is lost")).to_be_visible()
+    expect(room.page.get_by_text("Connection lost")).to_be_visible()
     room.seek(0.2)
     assert room.model("seq") < room.model("last")
     held = room.model("last")
     proxy.heal()
-    expect(room.page.get_by_text("The connection is lost")).to_be_hidden()
+    expect(room.page.get_by_text("Connection lost")).to_be_hidden()
     assert room.model("room") == name
-    room.press("To the end")
+    room.press("Jump to the end")
     room.wait_for(f"model.last > {held}")
     seqs = room.page.evaluate("raftviz.model().events.map(event => event.seq)")
     assert seqs == list(range(1, len(seqs) + 1))
@@ -199,7 +199,7 @@ def test_ended_room_can_be_resumed_from_browser_storage(browser: Browser, server
     page.goto(f"{server.url}/room/nosuchroom")
     expect(page.get_by_text("this session has ended")).to_be_visible()
     expect(page.get_by_role("link", name="Open a sandbox")).to_be_visible()
-    carry = page.get_by_role("button", name="Carry on from here")
+    carry = page.get_by_role("button", name="Continue from here")
     expect(carry).to_have_count(0)
     simulation = Simulation(nodes=3, seed=1)
     simulation.do({"timeout": "node2"})
@@ -231,42 +231,42 @@ def test_run_survives_a_server_restart_and_a_reload(
     room.do_to_node(leader, "Pause")
     room.wait_for("model.branches.length === 2")
     room.wait_until_idle()
-    room.press("One step back")
+    room.press("Step back")
     watcher = open_room(f"/room/{room.model('room')}", url=server.url)
     lines, seq, old = room.lines(), room.model("seq"), room.model("room")
     saved = room.page.evaluate("raftviz.store.saved(raftviz.model().seq)")
 
     server.stop(signal.SIGKILL)
-    expect(room.page.get_by_text("The connection is lost")).to_be_visible()
+    expect(room.page.get_by_text("Connection lost")).to_be_visible()
     server = start_server(port=server.port, RAFTVIZ_DATA="none")
     veil = room.page.get_by_role("alertdialog", name="This room has closed")
-    expect(veil.get_by_role("button", name="Carry on from here")).to_be_focused()
+    expect(veil.get_by_role("button", name="Continue from here")).to_be_focused()
     with room.page.expect_download() as download:
         veil.get_by_role("button", name="Save the run").click()
     assert json.loads(download.value.path().read_text("utf-8")) == saved
-    room.press("To the start")
+    room.press("Jump to the start")
     expect(room.page.locator("[data-node-line]")).not_to_have_text(lines)
     room.page.evaluate(f"raftviz.seekSeq({seq})")
-    veil.get_by_role("button", name="Carry on from here").click()
+    veil.get_by_role("button", name="Continue from here").click()
     room.wait_for(f"model.connection === 'open' && model.seq === {seq}")
     expect(veil).to_be_hidden()
     room.expect_lines(lines)
     assert room.model("room") != old
     assert room.page.evaluate("raftviz.store.saved(raftviz.model().seq)") == saved
     gone = watcher.page.get_by_role("alertdialog", name="This room has closed")
-    expect(gone).to_contain_text("Its presenter has to carry on")
-    gone.get_by_role("button", name="Open a copy of my own").click()
+    expect(gone).to_contain_text("The presenter needs to resume the run")
+    gone.get_by_role("button", name="Open my own copy").click()
     watcher.wait_for("model.connection === 'open' && model.role === 'presenter'")
     assert watcher.model("room") not in (old, room.model("room"))
 
     server.stop(signal.SIGKILL)
-    expect(room.page.get_by_text("The connection is lost")).to_be_visible()
+    expect(room.page.get_by_text("Connection lost")).to_be_visible()
     server = start_server(port=server.port, RAFTVIZ_DATA="none")
     room.page.reload()
     expect(veil).to_contain_text(
-        "Your browser has kept the whole run",
+        "Your browser saved the whole run",
     )
-    room.press("Carry on from here")
+    room.press("Continue from here")
     room.wait_until_open()
     room.expect_lines(lines)
     assert room.model("seq") == seq
@@ -277,7 +277,7 @@ def test_run_survives_a_server_restart_and_a_reload(
     localStorage.setItem('raftviz:run:nosuchroom', '{"format":"raftviz-session","vers');"""
     room.page.add_init_script(stale)
     room.page.reload()
-    banner = room.page.get_by_role("alert").filter(has_text="kept of your run is damaged")
+    banner = room.page.get_by_role("alert").filter(has_text="saved in this browser is corrupted")
     expect(banner).to_be_visible()
     room.wait_until_open()
 
@@ -303,18 +303,18 @@ def test_leadership_transfer_from_the_menu_and_the_form(open_room: Open) -> None
     room = elected(open_room)
     first = leader_of(room)
     heir = follower_of(room)
-    room.do_to_node(first, "Hand leadership to…")
-    menu = room.page.get_by_role("dialog", name="What to do")
+    room.do_to_node(first, "Transfer leadership to…")
+    menu = room.page.get_by_role("dialog", name="Actions", exact=True)
     menu.get_by_role("combobox").select_option(heir)
-    menu.get_by_role("button", name="Hand over", exact=True).click()
+    menu.get_by_role("button", name="Transfer", exact=True).click()
     expect(room.node(first, f"leader → {heir}")).to_be_visible()
     room.press("Play")
     expect(room.node(heir, "leader")).to_be_visible()
     room.press("Pause")
     room.wait_until_idle()
-    form = room.act("Hand leadership over")
+    form = room.act("Transfer leadership")
     form.get_by_role("combobox").last.select_option(first)
-    form.get_by_role("button", name="Hand over", exact=True).click()
+    form.get_by_role("button", name="Transfer", exact=True).click()
     expect(room.node(heir, f"leader → {first}")).to_be_visible()
 
 
@@ -334,7 +334,7 @@ def test_sandbox_with_prevote_from_the_home_page(
     room = Room(page)
     room.wait_until_open()
     room.do_to_node("node1", "Time out")
-    expect(room.node("node1", "precandidate", "would vote for it")).to_be_visible()
+    expect(room.node("node1", "precandidate", "1 pre-vote")).to_be_visible()
     expect(room.node("node1", "term 0")).to_be_visible()
 
 

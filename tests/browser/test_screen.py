@@ -22,7 +22,7 @@ def test_first_lesson_reveals_controls_gradually(open_room: Open) -> None:
     page = room.page
     later = [
         page.get_by_role("toolbar", name="Tools"),
-        page.get_by_role("slider", name="Time", exact=True),
+        page.get_by_role("slider", name="Timeline", exact=True),
         page.get_by_role("tab", name="Logs"),
         page.locator(".fact-vote").first,
     ]
@@ -66,7 +66,7 @@ def test_lesson_about_logs_shows_every_entry(open_room: Open, size: dict[str, in
     expect(room.page.locator(".log-cell.filled")).to_have_count(65)
     assert room.page.evaluate(OUT_OF_SIGHT) == 0
     expect(room.page.locator(".log-row.spoken")).to_have_attribute("data-log", "f")
-    expect(room.page.get_by_text("L goes back for f")).to_be_in_viewport(ratio=1)
+    expect(room.page.get_by_text("L backs up one index at a time")).to_be_in_viewport(ratio=1)
 
 
 def test_cluster_and_panels_can_swap_places(open_room: Open) -> None:
@@ -77,11 +77,11 @@ def test_cluster_and_panels_can_swap_places(open_room: Open) -> None:
     page.keyboard.press("l")
     room.wait_for(f"{width} < {large}")
     expect(page.get_by_role("tab", name="Diagram")).to_be_visible()
-    room.press("Let the cluster and the panels change places")
+    room.press("Swap the cluster and the panels")
     room.wait_for(f"{width} === {large}")
     # A phone cannot fit both, so the cluster becomes a tab.
     page.set_viewport_size(PHONE)
-    room.press("Let the cluster and the panels change places")
+    room.press("Swap the cluster and the panels")
     page.get_by_role("tab", name="Cluster").click()
     expect(room.node("node1")).to_be_in_viewport()
     expect(room.button("Next step")).to_be_in_viewport(ratio=1)
@@ -89,7 +89,7 @@ def test_cluster_and_panels_can_swap_places(open_room: Open) -> None:
 
 def test_no_state_line_is_clipped(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=12")
-    lines = room.page.get_by_role("group", name="State of the nodes")
+    lines = room.page.get_by_role("group", name="Node state")
     expect(lines).to_be_visible()
     for size in ((1440, 900), (1366, 768)):
         room.resize(*size)
@@ -102,7 +102,7 @@ def test_faults_are_injected_and_healed_with_one_click(open_room: Open) -> None:
     last = "Object.values(model.view.links)"
     room.press("Split 2 | 3")
     room.wait_for(f"{last}.filter(({{ cut }}) => cut).length === 12")
-    room.press("Lose messages")
+    room.press("Drop messages")
     room.wait_for(f"{last}.filter(({{ loss }}) => loss === 0.3).length === 20")
     room.press("Slow network")
     room.wait_for(f"{last}.every(({{ latency }}) => latency?.[0] === 50_000)")
@@ -110,10 +110,10 @@ def test_faults_are_injected_and_healed_with_one_click(open_room: Open) -> None:
     room.wait_for(f"{last}.every(({{ latency }}) => latency === null)")
     room.press("Crash the leader")
     room.wait_for("Object.values(model.view.nodes).some(({ crashed }) => crashed)")
-    room.press("Mend all")
+    room.press("Heal all")
     room.wait_for(f"{last}.length === 0")
     room.wait_for("Object.values(model.view.nodes).every(({ crashed }) => !crashed)")
-    expect(room.button("Mend all")).to_be_disabled()
+    expect(room.button("Heal all")).to_be_disabled()
 
 
 def test_sandbox_lists_recent_events(open_room: Open) -> None:
@@ -126,7 +126,7 @@ def test_sandbox_lists_recent_events(open_room: Open) -> None:
         room.wait_for(f"model.last > {last} + 10")
     room.wait_for("model.events.filter(({ data }) => data.command?.advance).length === 5")
     room.wait_until_idle()
-    recent = room.page.get_by_role("list", name="Before that").get_by_role("button")
+    recent = room.page.get_by_role("list", name="Earlier events").get_by_role("button")
     expect(recent).to_have_count(10)
     recent.nth(6).click()
     room.wait_for("model.seq < model.last")

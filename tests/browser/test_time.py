@@ -62,9 +62,9 @@ def test_navigation_between_timeline_marks(open_room: Open) -> None:
     keys.press("PageUp")
     room.expect_step(1)
 
-    kinds = page.get_by_role("group", name="Which moments")
-    page.get_by_label("Which moments").first.click()
-    for kind in ("votes", "terms", "commits", "clients", "commands", "broken promises"):
+    kinds = page.get_by_role("group", name="Filter moments")
+    page.get_by_label("Filter moments").first.click()
+    for kind in ("votes", "terms", "commits", "clients", "commands", "safety violations"):
         kinds.get_by_role("checkbox", name=kind).uncheck()
     keys.press("Escape")
     expect(kinds).to_be_hidden()
@@ -79,7 +79,7 @@ def test_navigation_between_timeline_marks(open_room: Open) -> None:
 
     keys.press("n")
     assert room.model("seq") != leads
-    marks = page.get_by_role("list", name="Marks on the time line")
+    marks = page.get_by_role("list", name="Timeline markers")
     marks.get_by_role("button", name=re.compile("^roles · election: node1 · 0")).focus()
     for _ in range(2):
         keys.press("ArrowRight")
@@ -161,7 +161,7 @@ def test_diagram_zooms_pans_and_highlights_messages(open_room: Open) -> None:
 def test_messages_follow_the_timeline_while_scrubbing(open_room: Open) -> None:
     room = open_room("/lesson/partition")
     page = room.page
-    track = page.get_by_role("slider", name="Time", exact=True)
+    track = page.get_by_role("slider", name="Timeline", exact=True)
     box = track.bounding_box()
     assert box is not None
     arrow = room.model("arrows.find(one => one.end === 'delivered' && one.p1 - one.p0 > 5000)")
@@ -226,14 +226,14 @@ def test_late_joiner_can_load_earlier_events(open_room: Open) -> None:
     )
     why = room.page.get_by_role("tabpanel", name="Why?")
     expect(why.get_by_role("listitem")).not_to_have_count(0)
-    expect(why).to_contain_text("What led to it lies before what this page holds.")
-    room.press("Take away")
-    sheet = room.page.get_by_role("dialog", name="Take away")
-    span = sheet.get_by_role("group", name="Time in the diagram")
-    span.get_by_role("radio", name="From – to").check()
+    expect(why).to_contain_text("The cause is earlier than the events loaded on this page.")
+    room.press("Export")
+    sheet = room.page.get_by_role("dialog", name="Export")
+    span = sheet.get_by_role("group", name="Diagram time range")
+    span.get_by_role("radio", name="Custom").check()
     sheet.get_by_role("spinbutton", name="From").fill("0")
     sheet.get_by_role("spinbutton", name="to", exact=True).fill("10")
-    expect(sheet.get_by_text(re.compile("the earlier one first, from [1-9]"))).to_be_visible()
+    expect(sheet.get_by_text(re.compile("a later end time between [1-9]"))).to_be_visible()
     room.page.keyboard.press("Escape")
     earlier.click()
     room.wait_for("model.first === 1")
@@ -261,7 +261,7 @@ def box_of(found: Locator) -> FloatRect:
 def test_timeline_and_diagram_share_one_time_axis(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     page, keys = room.page, room.page.keyboard
-    track = page.get_by_role("slider", name="Time", exact=True)
+    track = page.get_by_role("slider", name="Timeline", exact=True)
     diagram = page.get_by_role("application", name=DIAGRAM)
 
     def expect_one_axis() -> None:
@@ -278,7 +278,7 @@ def test_timeline_and_diagram_share_one_time_axis(open_room: Open) -> None:
     expect_one_axis()
     room.do("run_until: {leader: true, within: 5000}", "advance: 3000")
     expect_one_axis()
-    room.press("Show less time")
+    room.press("Zoom in")
     expect_one_axis()
     room.press("Show everything")
     expect_one_axis()
@@ -306,7 +306,7 @@ def test_dragging_past_the_end_of_the_timeline_scrolls_it(open_room: Open) -> No
     room.do("run_until: {leader: true, within: 5000}", "advance: 3000")
     page.evaluate("raftviz.seek(400000)")
     room.wait_until_drawn()
-    track = box_of(page.get_by_role("slider", name="Time", exact=True))
+    track = box_of(page.get_by_role("slider", name="Timeline", exact=True))
     y = track["y"] + track["height"] * 0.75
     first = room.model("timeWindow")
     page.mouse.move(track["x"] + track["width"] / 2, y)
@@ -369,7 +369,7 @@ def test_layout_does_not_shift_when_the_overview_appears(
 ) -> None:
     room = open_room("/sandbox?nodes=5&seed=1", viewport={"width": width, "height": height})
     page = room.page
-    window = page.get_by_role("slider", name="Part that is shown", exact=True)
+    window = page.get_by_role("slider", name="Visible range", exact=True)
     parts = [page.locator(each) for each in ("#stage", "#transport", "#scrub", "#tabs")]
     if projector:
         room.press("Projector")
@@ -395,7 +395,7 @@ def test_layout_does_not_shift_when_the_overview_appears(
 def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=9&seed=1")
     page, keys = room.page, room.page.keyboard
-    window = page.get_by_role("slider", name="Part that is shown", exact=True)
+    window = page.get_by_role("slider", name="Visible range", exact=True)
     room.do(
         "run_until: {leader: true, within: 5000}",
         *["advance: 8000"] * 2,
@@ -404,7 +404,7 @@ def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
     room.wait_for("model.events.length > 10000")
     expect(window).to_be_visible()
 
-    begin = page.get_by_role("slider", name="Begin of the part that is shown")
+    begin = page.get_by_role("slider", name="Start of the visible range")
     keys_before = room.model("timeWindow")
     begin.focus()
     keys.press("ArrowRight")
@@ -412,7 +412,7 @@ def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
     assert shown["p0"] > keys_before["p0"], "the left edge moves"
     assert abs(shown["p1"] - keys_before["p1"]) < 1, "the right edge is unchanged"
 
-    held, whole = window.bounding_box(), page.get_by_role("group", name="The whole session")
+    held, whole = window.bounding_box(), page.get_by_role("group", name="Session overview")
     everything = whole.bounding_box()
     assert held is not None
     assert everything is not None
@@ -428,7 +428,7 @@ def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
     room.seek(0.5)
     middle = room.model("timeWindow.p0 / 2 + raftviz.model().timeWindow.p1 / 2")
     assert abs(room.model("p") - middle) < length(room) * 0.02, "the timeline shows the same window"
-    marks = page.get_by_role("list", name="Marks on the time line").get_by_role("listitem")
+    marks = page.get_by_role("list", name="Timeline markers").get_by_role("listitem")
     assert marks.count() <= 150
 
     page.evaluate("raftviz.seek(0)")

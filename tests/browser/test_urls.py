@@ -16,8 +16,8 @@ pytestmark = pytest.mark.usefixtures("context_pool")
 
 Contexts = Callable[..., BrowserContext]
 LAST = len(lessons.run(lessons.find("partition")).simulation.events)
-NO_EVENT = f"This lesson ends with event {LAST}, so there is no event 9999; event {LAST} is shown."
-NO_STEP = "This lesson has 22 steps, so there is no step 999; step 22 is shown."
+NO_EVENT = f"There is no event 9999 because this lesson ends at event {LAST}. Showing event {LAST}."
+NO_STEP = "There is no step 999 because this lesson has 22 steps. Showing step 22."
 
 
 @pytest.mark.parametrize(
@@ -66,5 +66,5 @@ def test_future_event_in_a_live_room_shows_the_latest_with_a_notice(
     room, last = first.model("room"), first.model("last")
     page = people.new_page()
     page.goto(f"{server.url}/room/{room}?branch=main&event=9999")
-    line = f"Event 9999 has not happened here yet; event {last}, the latest, is shown."
+    line = f"Event 9999 has not happened yet. Showing the latest event, {last}."
     expect(page.locator("p", has_text=line)).to_be_visible()

@@ -22,13 +22,16 @@ def chain(room: Room) -> Locator:
 def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
     page = room.page
-    room.page.get_by_role("list", name="Log of node1").get_by_role("listitem").first.click()
+    room.page.get_by_role("list", name="node1's log").get_by_role("listitem").first.click()
     lacks = room.page.get_by_text(
-        "To mark it committed, the leader needs copies on a majority: 1 of 2 so far."
+        "To mark it committed, the leader must replicate it to a majority."
+        " So far it has 1 of the 2 required replicas."
     )
-    expect(lacks).to_contain_text("A message from node1 to node2 is on its way.")
-    expect(page.locator(".why-verdict[data-verdict=open]")).to_have_text("Open: not yet certain")
-    dots = room.page.get_by_role("list", name="1 of 3 members hold it, 2 are needed")
+    expect(lacks).to_contain_text("A message from node1 to node2 is in flight.")
+    expect(page.locator(".why-verdict[data-verdict=open]")).to_have_text(
+        "Pending: the outcome is not yet certain"
+    )
+    dots = room.page.get_by_role("list", name="1 of 3 members have it (2 needed)")
     expect(dots).to_contain_text(re.compile("● node1.*○ node2.*majority.*○ node3"))
     expect(chain(room).first).to_contain_text("node1")
 
@@ -36,12 +39,12 @@ def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> N
     row = room.page.get_by_role("group", name="Events").get_by_role("listitem").last
     row.hover()
     row.get_by_role("button", name="Why?").click()
-    expect(chain(room).last).to_contain_text("By command")
+    expect(chain(room).last).to_contain_text("A client asks node1 to set key = value.")
 
-    room.page.get_by_title("Why is the term of node3 so?").click()
+    room.page.get_by_title("Explain node3's term").click()
     expect(room.page.get_by_role("heading", name="Why is node3's term 3?")).to_be_visible()
-    expect(chain(room).first).to_contain_text("its term goes from 2 to 3")
-    expect(chain(room).last).to_contain_text("By command, node3's election timer runs out.")
+    expect(chain(room).first).to_contain_text("increments its term from 2 to 3")
+    expect(chain(room).last).to_contain_text("node3's election timer is triggered.")
     expect(chain(room).first).to_contain_text("Raft §5.2")
     seq = room.model("seq")
     chain(room).last.get_by_role("button").click()
@@ -54,45 +57,45 @@ def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> N
     page.evaluate("raftviz.dispatch({type: 'ask', about: '[\"node\",\"node3\"]'})")
     expect(page.get_by_role("button", name="Do it now").first).to_be_visible()
     chain(room).last.get_by_role("button").click()
-    expect(page.get_by_text("This is how it was at")).to_be_visible()
+    expect(page.get_by_text("Showing the state at")).to_be_visible()
     expect(page.get_by_role("button", name="Do it now")).to_have_count(0)
-    room.press("Ask again")
-    expect(page.get_by_text("This is how it was at")).to_have_count(0)
+    room.press("Refresh")
+    expect(page.get_by_text("Showing the state at")).to_have_count(0)
 
 
 def test_stalled_cluster_is_explained_with_a_working_fix(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=1")
     room.page.get_by_role("tab", name="Why?").click()
-    room.press("Nothing happens. Why?")
+    room.press("Why is nothing happening?")
     expect(
-        room.page.get_by_text(re.compile("^Nobody leads. node1 can win an election"))
+        room.page.get_by_text(re.compile("^There is no leader. node1 can win an election"))
     ).to_be_visible()
     room.press("Do it now")
     room.wait_for("model.view.nodes.node1.state === 'leader'")
     expect(
-        room.page.get_by_text(re.compile("^node1 leads term 1. It goes on when"))
+        room.page.get_by_text(re.compile("^node1 is the leader for term 1. It is idle until"))
     ).to_be_visible()
 
 
 def test_diagnosis_follows_the_displayed_event(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=21")
-    page, down = room.page, re.compile("^node1 is down until somebody restarts it")
+    page, down = room.page, re.compile("^node1 is down until it is restarted")
     page.evaluate("raftviz.dispatch({type: 'command', command: {crash: 'node1'}})")
     room.wait_for("model.view.nodes.node1?.crashed === true")
     page.get_by_role("tab", name="Why?").click()
-    page.get_by_role("button", name="Nothing happens. Why?").press("Enter")
+    page.get_by_role("button", name="Why is nothing happening?").press("Enter")
     expect(page.get_by_text(down)).to_be_visible()
     expect(page.get_by_role("group", name="Why?")).to_be_focused()
     page.evaluate("raftviz.dispatch({type: 'command', command: {restart: 'node1'}})")
     room.wait_for("!model.view.nodes.node1.crashed")
     expect(page.get_by_text(down)).to_have_count(0)
-    expect(page.get_by_text(re.compile("^Nobody leads."))).to_be_visible()
+    expect(page.get_by_text(re.compile("^There is no leader."))).to_be_visible()
     assert len(room.model("branches")) == 1
 
 
 def test_snapshot_shows_its_cause(open_room: Open) -> None:
     room = open_room("/lesson/snapshots?step=4")
-    cell = room.page.get_by_role("list", name="Log of node1").get_by_title("snapshot").first
+    cell = room.page.get_by_role("list", name="node1's log").get_by_title("snapshot").first
     cell.click()
     expect(room.page.get_by_role("heading", name="Why did this happen?")).to_be_visible()
     expect(chain(room).first).to_contain_text("node1")
@@ -103,7 +106,7 @@ def test_double_click_runs_one_fix(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=21")
     room.do("crash: 'node1'")
     room.page.get_by_role("tab", name="Why?").click()
-    room.press("Nothing happens. Why?")
+    room.press("Why is nothing happening?")
     fix = room.button("Do it now").first
     expect(fix).to_be_visible()
     last = room.model("last")
@@ -115,5 +118,5 @@ def test_double_click_runs_one_fix(open_room: Open) -> None:
 
 def test_focus_moves_from_a_log_cell_to_its_explanation(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
-    room.page.get_by_role("list", name="Log of node1").get_by_role("listitem").first.press("Enter")
+    room.page.get_by_role("list", name="node1's log").get_by_role("listitem").first.press("Enter")
     expect(room.page.get_by_role("group", name="Why?")).to_be_focused()
