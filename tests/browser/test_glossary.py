@@ -68,6 +68,12 @@ def test_search_leads_to_a_term_and_on_to_its_lesson_step(context, server):
     expect(word(page, "split-brain")).to_be_visible()
 
 
+def test_search_finds_the_lesson_that_teaches_a_term(context, server):
+    page = context().new_page()
+    page.goto(f"{server.url}/?lang=en&q=sharding")
+    expect(page.locator(".card:visible")).to_have_id("lesson-more-servers")
+
+
 def test_chinese_glossary_gives_the_english_names(context, server):
     page = context().new_page()
     page.goto(f"{server.url}/glossary?lang=zh")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from raftviz.lessons import Lesson
+from raftviz.lessons.glossary import glossary
 from raftviz.lessons.loader import CHAPTERS
 from raftviz.server.http.locale import translate, ui_catalogs
 
@@ -68,5 +69,12 @@ def _search_text(lesson: Lesson) -> str:
     ]
     levels = [translate(f"level.{lesson.level}", language) for language in ui_catalogs()]
     sources = [*lesson.sources, *(source for step in lesson.steps for source in step.sources)]
-    parts = [lesson.id, *(part for translation in texts for part in translation), *levels, *sources]
+    terms = [
+        term["name"]
+        for language in ui_catalogs()
+        for term in glossary(language)
+        if term["lesson"] == lesson.id
+    ]
+    prose = [part for translation in texts for part in translation]
+    parts = [lesson.id, *prose, *levels, *sources, *terms]
     return " ".join(dict.fromkeys(part for part in parts if part))
