@@ -24,7 +24,6 @@ def main() -> None:
         browser = playwright.chromium.launch(executable_path=find_browser(), args=list(FLAGS))
         page = browser.new_page(viewport={"width": 1440, "height": 900})
         page.goto(address + STEP)
-        page.get_by_role("button", name="Skip the tour").click()
         page.get_by_role("heading", name="A client writes").wait_for()
         page.keyboard.press("s")
         sheet = page.get_by_role("dialog", name="Export")
