@@ -294,8 +294,8 @@ terms:
   leader-stickiness:
     name: leader stickiness
     definition: >-
-      A Raft extension in which a node disregards vote requests while it is hearing from a current leader, so an
-      outsider cannot force an election.
+      A Raft extension in which a node disregards vote requests while it is hearing from a current leader, so
+      another node cannot force an election.
     lesson: partition
     step: 5
   split-brain:
@@ -476,8 +476,8 @@ terms:
   read-index:
     name: ReadIndex
     definition: >-
-      A way to serve linearizable reads without writing to the log. The leader notes its commitIndex, confirms with a
-      quorum that it is still the leader, and replies once it has applied that index.
+      A way to serve linearizable reads without writing to the log. A leader that has committed an entry in its term
+      notes its commitIndex, confirms its leadership with a quorum, and replies after applying that index.
     lesson: stale-reads
     step: 9
   lease:
@@ -752,8 +752,8 @@ terms:
   discovery:
     name: discovery
     definition: >-
-      The ZAB phase in which a quorum accepts the prospective leader's new epoch and reports how recent its histories
-      are.
+      The ZAB phase in which a quorum of nodes accept the prospective leader's new epoch and report how recent their
+      histories are.
     lesson: four-phases
     step: 4
     protocols: [zab]

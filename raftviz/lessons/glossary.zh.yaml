@@ -213,7 +213,7 @@ terms:
     definition: 每个操作看起来都在其请求与回复之间的某一瞬间生效，就好像数据只有一份。
   read-index:
     name: ReadIndex
-    definition: 不写日志就能提供线性一致读的方法。领导者记下 commitIndex，向多数派确认自己仍是领导者，应用到该索引后再回复。
+    definition: 不写日志就能提供线性一致读的方法。领导者在本任期提交过条目之后，记下 commitIndex，向多数派确认自己仍是领导者，应用到该索引后再回复。
   lease:
     name: 租约
     definition: 一段不会选出其他领导者的时间，领导者在此期间无须联系多数派就能处理读取。只有时钟漂移有界时，租约才安全。
@@ -294,7 +294,7 @@ terms:
     definition: 共识的要求之一：最终决定的值必须是确实被提议过的值。
   termination:
     name: 终止性
-    definition: 共识的要求之一：每个没有发生故障的节点最终都会做出决定。它属于活性。
+    definition: 共识的要求之一：每个没有发生故障的节点最终都会做出决定。它是一项活性要求。
   promise:
     name: 承诺
     definition: 接受者保证拒绝所有低于某个编号的提案。承诺不是对任何值的投票。

@@ -128,8 +128,7 @@ steps:
       node3 now has promises from a majority. It records the chosen value in slot 1 and re-proposes y=2 in ballot
       {node3.ballot}. New writes will go in later slots.
 
-      It does not matter how little a node knows when it starts phase 1. It learns what it needs before it proposes
-      anything.
+      A node can start phase 1 knowing nothing about the log. It learns what it needs before it proposes anything.
     sources: ["Paxos Made Simple §3"]
     do: {advance: 12}
     comments: {node1: Down}

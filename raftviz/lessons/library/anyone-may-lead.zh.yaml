@@ -9,7 +9,7 @@ steps:
 
       node2 目前只知道槽位 1 已选定。node3 的日志是空的。
     notes: |
-      这里的一切也可以是 Raft。请一个人用任期和 AppendEntries 把它讲一遍。
+      同样的事在 Raft 里也可能发生。请一个人用任期和 AppendEntries 把它讲一遍。
 
   - title: 领导者崩溃
     say: |
@@ -26,7 +26,7 @@ steps:
         Raft 的节点只投票给日志至少和自己一样新的候选人。node2 会拒绝 node3，而 node3 少不了这一票。
       wrong:
         只有 node3: |
-          node3 可以先请求，但 node2 不会投票给它：node2 有两条 node3 没有的条目。
+          node3 可以先请求，但 node2 不会投票给它：node2 有两个 node3 没有的条目。
         node2 或 node3: |
           node2 能得到 node3 的票。node3 得不到 node2 的票，因为它的日志更旧。
     notes: |
@@ -35,7 +35,7 @@ steps:
   - title: 再看 Paxos
     predict:
       question: 日志为空的 node3 先超时。24 毫秒之后，它是什么状态？
-      why: node2 没有见过高于 13 的提案编号，所以不比较日志就作出承诺。有了三个承诺中的两个，node3 就成为领导者。
+      why: node2 没有见过高于 13 的提案编号，所以不比较日志就作出承诺。得到三个节点中两个的承诺后，node3 就成为领导者。
       wrong:
         follower: 在 Raft 里，node2 会拒绝。但接受者只有已经承诺过更高的编号，才会拒绝一个提案。
         preparing: 如果没有节点回复，node3 就会停留在第一阶段。但 node2 在运行，而 node3 需要的只是它的承诺。

@@ -186,7 +186,7 @@ steps:
         everything before it. S5 can no longer win, because its log ends in term 3 and three logs end in term 4.
       wrong:
         "2": |
-          That was true a moment ago, when no entry from term 4 was on a majority. S3's replica completes that majority.
+          That was true a moment ago, when no entry from term 4 was on a majority. With S3's replica, one now is.
         "3": |
           Index 3 does become safe now, but not on its own. It is committed at the same moment as index 4.
     sources: ["Raft §5.4.2", "Figure 2: Leaders 4"]
@@ -300,7 +300,7 @@ steps:
 
   - title: A forgotten entry
     say: |
-      That was hypothetical, so S1 is still the leader for term {S1.term}. This time, a node loses the end of its log.
+      That was hypothetical, so the cluster is still in term {S1.term}. This time, a node loses the end of its log.
     predict:
       question: |
         Suppose Ann writes z. S1, S2 and S3 store the entry, and she is told that it succeeded. S3 crashes and loses

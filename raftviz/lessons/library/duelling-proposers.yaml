@@ -17,8 +17,8 @@ steps:
   - title: Ann asks node1
     mark: node1
     say: |
-      Ann wants tea. node1 has started ballot {node1.ballot}, and the other two nodes have just sent their promises.
-      These are still in flight.
+      Ann wants tea. node1 has started ballot {node1.ballot}, and the other two nodes have just sent their promises. The
+      promises are still in flight.
     sources: ["Paxos Made Simple §2.2"]
     do:
       - write: {key: drink, value: tea, to: node1, client: ann}
@@ -55,7 +55,7 @@ steps:
         - {kind: accepted, node: node1, ballot: 11}
         - {kind: message_sent, type: Accept, reply: true, from: node3, to: node1, accepted: false}
     notes: |
-      So far, this repeats *Promises are not votes*. In that lesson, node1 gave way. This time, it retries.
+      So far, this repeats *Promises are not votes*. In that lesson, node1 backed off. This time, it retries.
     seconds: 35
 
   - title: node1 tries again
@@ -116,7 +116,7 @@ steps:
         "yes, they now agree on the same value": |
           You might expect two proposers with the same value to get along. But the conflict is over ballots, not values.
         "yes, two nodes have now accepted tea": |
-          They accepted it in different ballots, 11 and 12, so the acceptances do not add up.
+          They accepted it in different ballots, 11 and 12, and acceptances from different ballots cannot be combined.
     sources: ["Paxos Made Simple §2.4"]
     notes: |
       Students often assume that a duel needs two values. It only needs two proposers with competing ballots.

@@ -141,8 +141,8 @@ steps:
 
   - title: On a majority
     say: |
-      The network partitions again, with S4 on the far side, so only S3 receives the entry from term 2. It is now on S1,
-      S2 and S3, which is three nodes out of five. S1 knows this, yet it does not commit the entry.
+      The network partitions again, with S4 on the far side, so only S3 receives the entry from term 2. It is now on
+      three of the five nodes: S1, S2 and S3. S1 knows this, yet it does not commit the entry.
 
       S1's commitIndex is {S1.commitIndex} only because it restarted. Otherwise it would be 1. The puzzle is why it
       would not be 2.
@@ -182,8 +182,8 @@ steps:
         index and still win an election.
       wrong:
         because four of the five must store it first: |
-          One more replica sounds safer. But S5's log would still end in a later term than the other four, so they could
-          all vote for it. This entry can be overwritten even with four replicas.
+          One more replica sounds safer. But S5's log would still end in a later term than the other four logs, so any
+          of those nodes could vote for S5. This entry can be overwritten even with four replicas.
         because S5 has not acknowledged it yet: |
           You are right to worry about S5, which has a different entry at index 2. But S5 is down, and a leader never
           waits for one particular node. It never needs more than a majority.
@@ -207,8 +207,9 @@ steps:
         - "[(set, x=1), (set, x=3)]"
         - "[(set, x=1), (set, x=2), (set, x=3)]"
       why: |
-        S5's last entry is from term 3, which is later than term 2. So S2, S3 and S4 can vote for it, and it overwrites
-        an entry that was stored on a majority. This is ending (d) in the figure. S1 was right not to commit the entry.
+        S5's last entry is from term 3, which is later than term 2. So S2, S3 and S4 can vote for S5, which then
+        overwrites an entry that was stored on a majority. This is ending (d) in the figure. S1 was right not to commit
+        the entry.
       wrong:
         "[(set, x=1), (set, x=2)]": |
           The entry x=2 was on a majority, so it looks safe. But voters compare only the last entries. S5's log ends in
@@ -364,8 +365,9 @@ steps:
 
   - title: S1 counts replicas and commits
     say: |
-      Now we repeat (c). S1 restarts, wins term {S1.term}, and replicates its entry from term 7 to S3. That makes three
-      out of five. Because of the bug, S1 commits the entry and applies it, so x is {S1.stateMachine.x} on S1.
+      Now we repeat (c). S1 restarts, wins term {S1.term}, and replicates its entry from term 7 to S3. The entry is now
+      on three of the five nodes. Because of the bug, S1 commits the entry and applies it, so x is {S1.stateMachine.x}
+      on S1.
 
       The safety checker reports a violation, although no data has been lost yet.
     sources: ["Raft §5.4.2, Figure 8 (c)", "Figure 2: Leaders 4"]

@@ -271,7 +271,8 @@ steps:
 recap: |
   - **Election**, often called phase 0: a majority votes for the same node. In ZooKeeper, a node changes its vote when
     it sees a more recent history.
-  - **Discovery**: a majority accepts a new epoch, reports its histories and stops following earlier leaders.
+  - **Discovery**: a majority of the nodes accept a new epoch, report their histories and stop following earlier
+    leaders.
   - **Synchronization**: a majority adopts the new leader's history. That commits the history and establishes the
     leader.
   - **Broadcast**: each write takes one round trip, and a Commit message notifies the followers.

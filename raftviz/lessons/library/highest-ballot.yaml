@@ -249,12 +249,12 @@ steps:
       node5: {crashed: true, log: []}
     notes: |
       Figure 8 in the Raft paper shows a similar trap. An entry can be on a majority of nodes and still be overwritten,
-      because it was replicated in different terms.
+      because its replicas were created in different terms.
     seconds: 35
 
 recap: |
-  - A value is chosen when a majority accepts it **in the same ballot**. Acceptances from different ballots do not add
-    up.
+  - A value is chosen when a majority accepts it **in the same ballot**. Acceptances from different ballots cannot be
+    combined.
   - A proposer collects promises from a majority and adopts the value with the **highest ballot**. It can use its own
     value only if none is reported.
   - This rule is enough because the proposer of that ballot had already accounted for all lower ballots.

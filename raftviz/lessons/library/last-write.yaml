@@ -251,7 +251,7 @@ steps:
     say: |
       Now node3 times out as well. It becomes the leader in both runs and replicates w=4 to node1.
 
-      Compare the commitIndex values. In ZAB, it is 3, because a new leader commits its entire history as soon as a
+      Compare the two runs. In ZAB, commitIndex is 3, because a new leader commits its entire history as soon as a
       majority has adopted it. In Raft, it is still 2. w=4 is from an earlier term, so node3 can commit it only along
       with an entry from its own term.
     sources: ["Raft §5.4.2", "Zab paper, phase 2"]
@@ -307,7 +307,7 @@ recap: |
   - A write survives if a leader creates it and replicates it to a majority within one term, ballot or epoch. This holds
     even if the acknowledgments never arrive.
   - In Raft and in ZooKeeper, only a node that has such a write can become the next leader. In Multi-Paxos, a new leader
-    that lacks it finds it in the promises.
+    that lacks the write learns it from the promises.
   - In all three protocols, a client without a definite reply has to retry or read the value back.
 try: |
   - Isolate node3 and send it a write. Make node1 time out, and deliver all messages. Send node1 a write and heal the

@@ -125,12 +125,12 @@ steps:
         - node2 has had this entry all along
       answer: node2 has had this entry all along
       why: |
-        node2 stored the entry before it started its election. So the entry is in the new leader's log, and node2 will
+        node2 stored the entry before starting its election. So the entry is in the new leader's log, and node2 will
         replicate it to the other nodes.
       wrong:
         node2 fetches it from node1 later: |
-          A leader never fetches entries from other nodes or overwrites its own. If it were missing a committed entry,
-          that entry could be lost.
+          A leader never fetches entries from other nodes or overwrites its own. If a leader were missing a committed
+          entry, that entry could be lost.
         node1's commit does not count: |
           It does count. Ann has her reply, and node1 has applied the entry. Neither can be undone, so every future
           leader must keep the entry.

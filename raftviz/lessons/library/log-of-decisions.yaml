@@ -227,7 +227,8 @@ steps:
           A slot's age does not matter. If neither node2 nor node3 had known that slot 1 was chosen, node2 would have
           proposed it again as well.
         node3 had not accepted slot 1: |
-          It had: both followers hold x=1. Besides, a missing slot would be a reason to send the value, not to skip it.
+          In fact, both followers have accepted x=1. Besides, a missing slot would be a reason to send the value, not to
+          skip it.
     sources: ["Paxos Made Simple §3"]
     notes: |
       In the paper's example, a new leader knows slots 1 through 134, 138 and 139. It runs phase 1 for all the others.

@@ -81,7 +81,7 @@ steps:
 
       注意，这个条目的提案编号从 11 变成了 12。在 Raft 里，条目永远保留创建它时的任期。
     notes: |
-      因此 Multi-Paxos 不需要 Raft 图 8 的那条规则。Raft 的领导者不能靠数副本来提交先前任期的条目；Multi-Paxos 的领导者只统计自己提案编号下的接受。
+      因此 Multi-Paxos 不需要 Raft 论文 Figure 8 的那条规则。Raft 的领导者不能靠数副本来提交先前任期的条目；Multi-Paxos 的领导者只统计自己提案编号下的接受。
 
   - title: 为什么槽位 1 的编号还是 11？
     ask:

@@ -146,7 +146,7 @@ steps:
   - title: node2 can propose any value
     mark: node2
     say: |
-      node3's promise reaches node2. Together they form a majority, and neither has accepted anything. So node2 is free
+      node3's promise reaches node2. The two nodes form a majority, and neither has accepted anything. So node2 is free
       to propose any value, and it proposes coffee.
 
       node2 does not know that node1 has accepted tea. It does not need to know, because tea was not chosen in ballot 11
@@ -189,8 +189,8 @@ steps:
       All three nodes accept coffee in ballot 12, and Bob gets his reply. Ann learns that another value was chosen, even
       though she asked first and node1 had promises from a majority.
 
-      A promise is not a vote for a value. It only rules out lower ballots. Accepting has the same effect: a node that
-      accepts a value in ballot n also raises its promise to n, even if it missed the Prepare.
+      A promise is not a vote for a value. It only rules out lower ballots. Accepting a value in ballot n also counts as
+      a promise for n, even if the node missed the Prepare.
     sources: ["Paxos Made Simple §2.2, §2.3"]
     do: {settle: true}
     expect:
@@ -211,7 +211,7 @@ recap: |
   - A promise for ballot n means “I will reject every ballot **below n**.” It does not commit the node to accepting a
     value in ballot n.
   - A promise reports the last value the node accepted and the ballot in which it accepted that value.
-  - A node can promise a higher ballot at any time. Accepting a value in ballot n also raises its promise to n.
+  - A node can promise a higher ballot at any time. Accepting a value in ballot n also counts as a promise for n.
   - A node writes its promise to disk before replying. If it forgot the promise, it could accept a ballot that it had
     ruled out.
 try: |

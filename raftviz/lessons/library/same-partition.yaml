@@ -1,7 +1,7 @@
 # One partition scenario under Raft, Multi-Paxos and ZAB, with the message cost of each.
 id: same-partition
 title: One partition, three protocols
-summary: Run the same partition under three protocols and count the messages to see where each one pays.
+summary: Run the same partition under three protocols and count the messages to see where each one does extra work.
 goal: You can say what Raft, Multi-Paxos and ZAB have in common and when each one does extra work.
 level: advanced
 minutes: 11
@@ -113,8 +113,8 @@ steps:
     beside: multipaxos
     say: |
       A client sends node1 a write. In each run, node1 sends two requests and gets one reply, because node3 is cut off.
-      That makes a majority, so node1 responds after one round trip. The next heartbeat tells node2 that the write is
-      committed.
+      node1 and node2 form a majority, so node1 responds after one round trip. The next heartbeat tells node2 that the
+      write is committed.
 
       ZAB does the same, except that it notifies the followers immediately with a Commit message.
     sources: ["Raft §5.3", "Paxos Made Simple §3", "Zab paper, phase 3"]
