@@ -716,7 +716,6 @@ terms:
     protocols: [paxos, multipaxos]
   zab:
     name: ZAB
-    forms: [Zab]
     definition: >-
       ZooKeeper Atomic Broadcast, the protocol that replicates ZooKeeper's data. After an election, it has three phases:
       discovery, synchronization and broadcast.
