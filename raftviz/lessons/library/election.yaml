@@ -212,7 +212,7 @@ recap: |
     for itself and sends RequestVote RPCs.
   - Each node votes at most once per term, and winning takes a majority. So each term has at most one leader.
   - A node that sees a higher term adopts it. The nodes in this lesson make one exception, from §6 of the paper: they
-    ignore vote requests while they are hearing from a leader.
+    ignore vote requests as long as they keep hearing from a leader.
   - A leader stays in office by sending heartbeats before any follower times out.
 try: |
   - Make node3 time out now, while node1 is the leader and node2 has just heard from it. How do node1 and node2 respond?

@@ -228,8 +228,8 @@ steps:
   - title: The no-op commits Ann's entry
     mark: [node2 3, node2 4, node3 3, node3 4]
     say: |
-      node3 rejects node2's first message because it is missing Ann's entry. So node2 backs up one index and sends both
-      Ann's entry and the no-op. Now two of the three nodes have them.
+      node3 is missing Ann's entry, so it rejects node2's first message. node2 backs up one index and sends both Ann's
+      entry and the no-op. Now two of the three nodes have them.
 
       This is what the no-op is for. It is from the new leader's own term and has reached a majority, so it is
       committed. That also commits every earlier entry, including Ann's.

@@ -64,7 +64,7 @@ steps:
       wrong:
         only a and b: |
           These are the only two logs that are prefixes of L's. But a voter compares only the last entries. The logs of
-          e and f end in older terms than L's, so they can vote for L too.
+          e and f end in older terms than L's, so those two nodes can also vote for L.
         a, b, c, e and f: |
           Look at c again. Its log ends in term 6, just like L's, so length breaks the tie: eleven entries to ten. That
           makes c's log more up to date, so c denies its vote.
@@ -105,8 +105,8 @@ steps:
       e: {term: 8, votedFor: L}
       f: {term: 8, votedFor: L}
     notes: |
-      Ask whether d should be the leader instead, since it has the newest entries. It could be, but so can any candidate
-      that wins a majority. No other node has d's last two entries, so no client was told that they succeeded.
+      Ask whether d should be the leader instead, since it has the newest entries. It could be, but so could any
+      candidate that wins a majority. No other node has d's last two entries, so no client was told that they succeeded.
     seconds: 35
 
   - title: L starts with a guess
@@ -295,8 +295,8 @@ steps:
         no entries, so there is no conflict.
       wrong:
         "delete them, because L lacks them": |
-          Many implementations do this, and they lose data. The heartbeat could be an old one that was delayed. In that
-          case, the extra entries could be newer ones from the same leader, and they might even be committed.
+          This is a common bug, and it can lose data. The heartbeat could be an old one that was delayed. In that case,
+          the extra entries could be newer ones from the same leader, and they might even be committed.
         "send them to L, which lacks them": |
           That sounds helpful, but entries flow in only one direction, from the leader to its followers. A leader never
           overwrites or deletes entries in its own log. It only appends.

@@ -82,8 +82,8 @@ steps:
 
   - title: One leader
     say: |
-      node2 denies the request. Its original vote reaches node1, which now has two out of three and becomes the leader
-      for term {node1.term}. The link is restored, node3 becomes a follower, and a client sets x=0.
+      node2 denies the request. Its original vote reaches node1, which now has two of the three votes and becomes the
+      leader for term {node1.term}. The link is restored, node3 becomes a follower, and a client sets x=0.
 
       Each node votes at most once per term, and any two majorities have a node in common. So a term has at most one
       leader. This property is called **Election Safety**.
@@ -174,7 +174,7 @@ steps:
   - title: The same election
     say: |
       node1 crashes, restarts, and starts an election for term {node1.term}. Its link to node3 is down again. node2
-      votes for it, and then crashes and restarts.
+      votes for node1, and then crashes and restarts.
 
       Now node2's votedFor is {node2.votedFor}. Its disk kept the term but not the vote. There is no visible damage yet,
       but node2 has already violated one rule: it replied without saving its vote.
@@ -322,7 +322,7 @@ steps:
       node2: {log: ["(set, x=0)", "(set, y=1)", "(set, x=1)"]}
       node3: {state: leader, term: 2, log: ["(set, x=0)", "(set, y=1)", "(set, x=2)"], commitIndex: 3, stateMachine: {x: 2, y: 1}}
     notes: |
-      Pause here. The nodes followed every rule except one: they did not write a single number to disk.
+      Pause here. The nodes followed every rule except one: they failed to write their votes to disk.
     seconds: 35
 
   - title: The damage is permanent

@@ -73,7 +73,7 @@ steps:
     mark: node3
     say: |
       The followers acknowledge the heartbeats. Then the links from node1 and node2 to node3 fail, in that direction
-      only. A failure that keeps running nodes from communicating is called a **network partition**.
+      only. A failure in which nodes stay up but cannot communicate is called a **network partition**.
 
       node3 can still send messages, but it cannot receive any. The next heartbeat reaches only node2.
     sources: ["Raft §2, §5.1"]
@@ -139,8 +139,8 @@ steps:
         term 2.
       wrong:
         "2": |
-          That would be right under Figure 2 alone, where a node adopts any higher term. But leader stickiness makes
-          node1 ignore the vote request, including the term it carries.
+          That would be right in basic Raft, where a node adopts any higher term. But leader stickiness makes node1
+          ignore the vote request, including the term it carries.
         "3": |
           A node increments its term only when it starts an election. Here, node1 is just receiving a request.
     notes: |
@@ -180,8 +180,8 @@ steps:
         partition in basic Raft* shows what happens without it.
     notes: |
       Stress that this rule is not in Figure 2. The paper adds it in §6 to keep removed nodes from disrupting the
-      cluster, and the dissertation covers it in §4.2.3. The next lesson starts with the same commands but uses only
-      Figure 2.
+      cluster, and the dissertation covers it in §4.2.3. The next lesson starts with the same commands but runs basic
+      Raft.
     seconds: 45
 
   - title: node3 tries again
@@ -405,8 +405,8 @@ steps:
       choices: ["yes, node2 would vote for it", "no, neither node would vote for it"]
       answer: no, neither node would vote for it
       why: |
-        node1 and node2 have an entry from term 1, so the election restriction keeps them from voting for an empty log.
-        This is how Raft ensures that every later leader has all committed entries (§5.4.1).
+        node1 and node2 have an entry from term 1, so the election restriction keeps them from voting for a candidate
+        with an empty log. This is how Raft ensures that every later leader has all committed entries (§5.4.1).
       wrong:
         yes, node2 would vote for it: |
           node2's vote would be enough, and node3 would have the higher term. But a higher term alone does not win a

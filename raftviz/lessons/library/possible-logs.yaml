@@ -150,7 +150,7 @@ steps:
       and *1 2 2 3*. There are two different entries at index 2, which is legal because their terms differ.
 
       But if two logs have an entry with the same index and term, they must be identical up to that entry. This property
-      is called **Log Matching**. You can see it in node1 and node2, which agree and form a majority.
+      is called **Log Matching**. You can see it in the logs of node1 and node2.
     sources: ["Raft §5.3"]
     mark: [node1 2, node2 2, node3 2]
     do:

@@ -146,8 +146,8 @@ steps:
         A follower deletes any entries that go beyond what the leader just sent, so that the two logs match exactly.
       paper: |
         A follower deletes an entry, and everything after it, only if the leader sends an entry with the same index and
-        a different term (Figure 2: AppendEntries receiver 3). Otherwise, it keeps the entries that the message does not
-        mention.
+        a different term (Figure 2, AppendEntries receiver rule 3). Otherwise, it keeps the entries that the message
+        does not mention.
     notes: |
       Read receiver rule 3 aloud and stress the first word: *if* an existing entry conflicts with a new one.
     seconds: 35
@@ -160,8 +160,8 @@ steps:
       node3 is cut off, and we repeat the scenario. The message carrying index 3 (apples=6) is delayed. The next one,
       carrying indexes 3 and 4, overtakes it.
 
-      As long as messages arrive in order, no committed entry is lost, because the message that deletes it also restores
-      it.
+      As long as messages arrive in order, no committed entry is lost, because any message that deletes one also
+      restores it.
     sources: ["Figure 2: AppendEntries receiver 3"]
     mark: [node2 3, node2 4]
     do:
@@ -247,7 +247,7 @@ steps:
         - "[(set, apples=5), (set, pears=7), (set, apples=6)]"
         - "[(set, apples=5), (set, pears=7)]"
       why: |
-        The heartbeat fails the consistency check, because node2 has nothing at index 4. Under Figure 2, node1 would
+        The heartbeat fails the consistency check, because node2 has nothing at index 4. In basic Raft, node1 would
         immediately lower nextIndex to 4 and resend the entry. raftviz is more cautious: node2 has already acknowledged
         index 4, so the rejection might be stale. node1 tries once more and backs up after the second rejection.
       wrong:

@@ -51,7 +51,7 @@ steps:
       规则就这么一条：只有当某个条目的任期与领导者在同一索引处的不同时，跟随者才删除条目。然后 node3 回来，赶上了进度。
     differs:
       document: 跟随者会删除超出领导者本次所发内容的条目，好让两份日志完全相同。
-      paper: 只有当领导者在同一索引处的条目任期不同时，跟随者才删除自己的条目，连同其后的一切（Figure 2：AppendEntries 接收者 3）。没有这样的冲突时，消息没有提到的条目保留。
+      paper: 只有当领导者在同一索引处的条目任期不同时，跟随者才删除自己的条目，连同其后的一切（Figure 2，AppendEntries 接收者规则 3）。没有这样的冲突时，消息没有提到的条目保留。
     notes: |
       把接收者的第 3 条规则大声读出来，重读第一个词：**如果**已有的条目与新的条目冲突。
 
@@ -71,13 +71,13 @@ steps:
       why: 消息中的条目接在索引 2 之后。所以 node2 先删除索引 2 之后的一切，再重新存入索引 3。索引 4 不在这条消息里。
       wrong:
         "[(set, apples=5), (set, pears=7), (set, apples=6), (set, pears=8)]": 正确的跟随者会这样做：没有冲突，就什么也不删除。但有了这个缺陷，node2 根本不看有没有冲突，先删了再说。
-        "[(set, apples=5), (set, pears=7)]": 这个缺陷会删掉的，你都删掉了。但消息还带来了索引 3 的条目，node2 会重新存下它。
+        "[(set, apples=5), (set, pears=7)]": 这是刚截断之后的日志。但消息还带来了索引 3 的条目，node2 会重新存下它。
     notes: |
       让听众用手指在日志上做一遍：先删除，再存入。
 
   - title: 一个已提交的条目不见了
     say: |
-      node2 的日志现在到索引 3 为止。索引 4 已提交，Ben 也得到过回复。而现在它只在 node1 上。
+      node2 的日志现在到索引 3 为止。索引 4 已提交，Ben 也已被告知写入成功。而现在这个条目只在 node1 上。
 
       node1 没有察觉。它为 node2 记的 matchIndex 仍是 {node1.matchIndex.node2}。
     notes: |
@@ -86,7 +86,7 @@ steps:
   - title: 会被修复吗？
     predict:
       question: 假设 node1 继续运行，再发出一次心跳。等所有回复都到达之后，node2 的日志是什么？
-      why: node2 在索引 4 没有条目，心跳通不过一致性检查。按 Figure 2，node1 这时就把 nextIndex 降到 4，重新发送这个条目。raftviz 比 Figure 2 更谨慎：node2 先前确认过索引 4，所以这个拒绝可能是迟到的旧回复。它会再问一次，第二次被拒绝才后退。
+      why: node2 在索引 4 没有条目，心跳通不过一致性检查。在基础 Raft 中，node1 这时就把 nextIndex 降到 4，重新发送这个条目。raftviz 更谨慎：node2 先前确认过索引 4，所以这个拒绝可能是迟到的旧回复。它会再问一次，第二次被拒绝才后退。
       wrong:
         "[(set, apples=5), (set, pears=7), (set, apples=6)]": node1 以为 node2 有索引 4，所以你觉得它再也不会发送这个条目。但每次心跳都要经过一致性检查。node2 拒绝，node1 就发现了。
         "[(set, apples=5), (set, pears=7)]": 你以为这个缺陷会删掉更多。但 node2 在改动日志之前就拒绝了这次心跳。然后 node1 会发来缺少的条目。
@@ -103,7 +103,7 @@ steps:
 
   - title: Ben 的写入丢失了
     say: |
-      Carol 设置 plums=1，它成为任期 {node2.term} 的索引 4。Ben 读取 pears，得到 {node2.stateMachine.pears}，可他当初得到的回复是：8 已存下。
+      Carol 设置 plums=1，这个条目位于索引 4，任期为 {node2.term}。Ben 读取 pears，得到 {node2.stateMachine.pears}，可他当初得到的回复是：8 已存下。
 
       node1 回来。它的索引 4 属于旧任期，所以这次是真正的冲突。node1 删除了它，Ben 那次写入的最后一份副本也就没有了。
     notes: |

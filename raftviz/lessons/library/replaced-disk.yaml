@@ -227,8 +227,8 @@ steps:
       after: [{timeout: node3}, {settle: true}]
       choices: [candidate, leader, follower]
       why: |
-        node4 compares the logs, as it should. node3's log has three entries and its own has none. So node4 grants its
-        vote, which gives node3 two out of three.
+        node4 compares the logs, as it should. Its own log is empty, and node3's has three entries. So node4 grants its
+        vote, which gives node3 two of the three votes.
       wrong:
         candidate: |
           That would be right if node4 still had its old disk. It would have had Ann's write and denied the vote. Now it

@@ -90,7 +90,7 @@ steps:
       choices: ["1", "2", "null"]
       why: |
         node2's request takes 12 ms, and node1's takes 15 ms. In each term, a node votes for the first candidate that
-        asks, provided its log is sufficiently up to date. node1's request arrives too late.
+        asks, provided that candidate's log is sufficiently up to date. node1's request arrives too late.
       wrong:
         "1": |
           You may have picked node1 because it has the lowest id. But ids do not matter in a Raft election. The first

@@ -141,7 +141,8 @@ steps:
       Claim: *A new leader may have only some of the committed entries.*
 
       node2's log is as up to date as any, and it wins term {node2.term}. It has both committed entries, x=1 and x=2.
-      Leader Completeness guarantees that it has *all* of them, because any it lacked would be lost.
+      Leader Completeness guarantees that a new leader has *all* committed entries. Otherwise, it could overwrite the
+      ones it lacked.
 
       Meanwhile, node1 still thinks it is the leader and appends Ben's x=9.
     sources: ["Raft §5.4.3, Figure 3: Leader Completeness"]
@@ -200,7 +201,7 @@ steps:
     say: |
       Claim: *Once an entry is in the leader's log, it is permanent.*
 
-      Carol sets x to {node2.stateMachine.x} through node2. node1 has Ben's x=9 at index 3, and replaces it with Carol's
+      Carol sets x to {node2.stateMachine.x} through node2. node1 has Ben's x=9 at index 3 and replaces it with Carol's
       entry.
 
       node1 was a leader when it appended x=9. Followers must match the current leader's log, but a later leader can
@@ -323,9 +324,9 @@ steps:
         - delete any entries the other nodes lack
       answer: ask a majority what it has accepted
       why: |
-        Every majority includes a node that accepted each chosen entry. So the new leader finds those entries and
-        proposes them again. A Raft leader does not need to ask, because a node that lacks a committed entry cannot be
-        elected.
+        For each chosen entry, any majority includes at least one node that accepted it. So the new leader finds those
+        entries and proposes them again. A Raft leader does not need to ask, because a node that lacks a committed entry
+        cannot be elected.
       wrong:
         wait for another leader to fill its log: |
           There may be no other leader. In Raft, such a node does have to wait, because entries flow only from the

@@ -183,8 +183,9 @@ steps:
       Two seconds later, all three nodes have been candidates, and the latest term is {node3.term}. There is still no
       leader, but x has kept its value.
 
-      The cluster has preserved **safety**: nothing bad ever happens, such as losing a committed write. It has lost
-      **liveness**: something good eventually happens, such as electing a leader. Bad timing threatens only liveness.
+      The cluster has preserved **safety**, the guarantee that nothing bad ever happens, such as losing a committed
+      write. It has lost **liveness**, the guarantee that something good eventually happens, such as electing a leader.
+      Bad timing threatens only liveness.
     sources: ["Raft §5.6"]
     do:
       - advance: 1000

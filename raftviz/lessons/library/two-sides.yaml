@@ -161,8 +161,8 @@ steps:
         and node3 for term 2. node1 is harmless: without a majority, it cannot commit Ann's or Dan's write.
       wrong:
         yes, there are two leaders now: |
-          This looks like exactly what Raft should prevent. But the guarantee is one leader per term, not one leader at
-          a time. During the partition, there is no way to tell node1 to stop.
+          This looks like exactly what Raft should prevent. But the guarantee is at most one leader per term, not at
+          most one at a time. During the partition, there is no way to tell node1 to stop.
         no, only node3 is a leader now: |
           You know that node3 was elected, but node1 does not. It has not seen term 2, so it still acts as the leader,
           sending heartbeats and accepting writes.
@@ -204,7 +204,7 @@ steps:
     mark: node1
     panel: key-value
     say: |
-      Carol asks node1 for x. Its own store still says {node1.stateMachine.x}, which is out of date. Before replying,
+      Carol asks node1 for x. node1's store still says {node1.stateMachine.x}, which is out of date. Before replying,
       node1 sends AppendEntries to check that a majority still follows it. Only node2 responds, so Carol waits.
 
       This side has lost **availability**, the ability to serve requests. The **CAP theorem** says that during a
@@ -252,8 +252,8 @@ steps:
       node1 sees term {node1.term} and becomes a follower. It still has its two uncommitted entries, because stepping
       down does not delete anything.
 
-      node1 does not know what is in the new leader's log, so it tells Ann and Dan that their outcomes are unknown. It
-      rejects Carol's read. She can safely retry, because a read changes nothing.
+      node1 does not know what is in the new leader's log, so it tells Ann and Dan that the outcome of their writes is
+      unknown. It rejects Carol's read. She can safely retry, because a read changes nothing.
     sources: ["Raft §5.1", "Figure 2: AppendEntries receiver 1, All Servers 2", "dissertation §6.2"]
     do:
       - heal: true

@@ -22,7 +22,7 @@ steps:
     shows: []
     mark: node1
     say: |
-      Here are three computers, called **nodes**. Together they form a **cluster** that runs a small key-value store.
+      Here are three computers, called **nodes**. The nodes make up a **cluster** that runs a small key-value store.
       Each node keeps its own full copy, called a **replica**. For now, the store is empty.
 
       Clients send their changes to one node, the **leader**. Here, that is node1. The next lesson shows how it is
