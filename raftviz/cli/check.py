@@ -9,7 +9,7 @@ from pathlib import Path
 from raftviz import lessons
 from raftviz.cli.exit_codes import FAILED, OK
 from raftviz.cli.language import diagnostic_language
-from raftviz.cli.options import Subparsers
+from raftviz.cli.options import Subparsers, add_subcommand
 from raftviz.errors import Error, LessonError, Part
 from raftviz.i18n.console import console_text
 from raftviz.utils import files
@@ -17,7 +17,7 @@ from raftviz.utils import files
 
 def register(commands: Subparsers) -> None:
     """Register the `check` subcommand."""
-    check = commands.add_parser("check", help="run lessons and check their expectations")
+    check = add_subcommand(commands, "check", "run lessons and check their expectations")
     check.add_argument(
         "paths",
         metavar="PATH",

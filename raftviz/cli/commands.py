@@ -5,16 +5,17 @@ from __future__ import annotations
 import argparse
 
 from raftviz.cli.exit_codes import OK
-from raftviz.cli.options import Subparsers
+from raftviz.cli.options import Subparsers, add_subcommand
 from raftviz.engine.reference import reference
 from raftviz.utils import files
 
 
 def register(commands: Subparsers) -> None:
     """Register the `commands` subcommand."""
-    parser = commands.add_parser(
+    parser = add_subcommand(
+        commands,
         "commands",
-        help="print the reference for the cluster commands used in lessons and Python",
+        "print the reference for the cluster commands used in lessons and Python",
     )
     parser.add_argument(
         "name",

@@ -15,6 +15,13 @@ DEFAULT_MAX_EVENTS = 1_000_000
 """Default limit on the events in a replayed session, which `--max-events` overrides."""
 
 
+def add_subcommand(commands: Subparsers, name: str, summary: str) -> argparse.ArgumentParser:
+    """Add a subcommand whose `summary` appears in the list of commands and in its own help."""
+    return commands.add_parser(
+        name, help=summary, description=f"{summary[0].upper()}{summary[1:]}."
+    )
+
+
 def add_output(command: argparse.ArgumentParser, default: str) -> None:
     """Add the `--output` and `--force` options to a subcommand. `default` describes the default file."""
     command.add_argument(

@@ -7,14 +7,14 @@ import json
 
 from raftviz import lessons
 from raftviz.cli.exit_codes import OK
-from raftviz.cli.options import Subparsers
+from raftviz.cli.options import Subparsers, add_subcommand
 from raftviz.session import schema as session_shape
 from raftviz.utils import files
 
 
 def register(commands: Subparsers) -> None:
     """Register the `schema` subcommand."""
-    schema = commands.add_parser("schema", help="print a JSON Schema for editors and other tools")
+    schema = add_subcommand(commands, "schema", "print a JSON Schema for editors and other tools")
     schema.add_argument(
         "of",
         nargs="?",

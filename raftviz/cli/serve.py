@@ -7,7 +7,7 @@ import sys
 
 from raftviz import lessons
 from raftviz.cli.language import diagnostic_language
-from raftviz.cli.options import Subparsers
+from raftviz.cli.options import Subparsers, add_subcommand
 from raftviz.errors import Error, LessonError
 from raftviz.utils import files as text_files
 
@@ -17,7 +17,7 @@ OPTIONS = ("--host", "--port", "--lesson")
 
 def register(commands: Subparsers) -> None:
     """Register the `serve` subcommand."""
-    serve = commands.add_parser("serve", help="start the web server")
+    serve = add_subcommand(commands, "serve", "start the web server")
     serve.add_argument("--host", default=None, help="address to listen on (default: 127.0.0.1)")
     serve.add_argument("--port", type=_port, default=None, help="port to listen on (default: 5000)")
     serve.add_argument(

@@ -1,0 +1,13 @@
+"""Each subcommand's help says what the subcommand does."""
+
+import pytest
+
+from raftviz.cli import COMMANDS, main
+
+
+@pytest.mark.parametrize("name", [module.__name__.rpartition(".")[2] for module in COMMANDS])
+def test_help_starts_with_a_description(name, capsys):
+    with pytest.raises(SystemExit):
+        main([name, "--help"])
+    _usage, description, *_ = capsys.readouterr().out.split("\n\n")
+    assert description[0].isupper()
