@@ -41,8 +41,22 @@ def test_definition_opens_on_tap_and_fits_a_phone(open_room):
     page = open_room(step_url("node"), **phone).page
     word(page, "node").tap()
     expect(page.get_by_role("tooltip")).to_be_in_viewport(ratio=1)
+    word(page, "node").tap()
+    expect(page.get_by_role("tooltip")).to_be_hidden()
+    word(page, "node").tap()
+    expect(page.get_by_role("tooltip")).to_be_visible()
     page.locator(".lesson-title").tap()
     expect(page.get_by_role("tooltip")).to_be_hidden()
+
+
+def test_embed_has_definitions_and_misconceptions(context, server):
+    page = context().new_page()
+    page.goto(f"{server.url}/embed?lesson=election&lang=en")
+    page.locator("strong").locator('[data-glossary="term"]').focus()
+    expect(page.get_by_role("tooltip")).to_contain_text(TERMS["term"]["definition"])
+    page.goto(f"{server.url}/embed?lesson=election&step=5&lang=en")
+    page.get_by_text("Common misconception").click()
+    expect(page.get_by_text("What really happens")).to_be_visible()
 
 
 def test_only_the_first_use_in_a_lesson_is_marked(open_room):

@@ -18,7 +18,9 @@ import { createPlayer } from '../store/player.js';
 import { createStore } from '../store/store.js';
 import { createStaticStage } from '../export/offscreen_stage.js';
 import { icon } from '../views/parts/icons.js';
-import { comparisonText } from '../views/parts/narration.js';
+import { comparisonText, createMisconception } from '../views/parts/narration.js';
+import { richText } from '../views/parts/rich_text.js';
+import { createTermMarker } from '../views/parts/term_marker.js';
 import { prefersReducedMotion } from '../views/parts/when_visible.js';
 import { describeNode } from '../views/stage/node_description.js';
 
@@ -101,11 +103,7 @@ function navigate(move) {
   loop.request();
 }
 
-/** Returns the paragraphs of a step's HTML as plain text. @param {string} markup */
-function paragraphs(markup) {
-  const parsed = new DOMParser().parseFromString(markup, 'text/html');
-  return [...parsed.body.children].map((each) => each.textContent?.trim() ?? '').filter(Boolean);
-}
+const markTerms = createTermMarker(stepText);
 
 /**
  * Updates the embedded lesson's notice, play button and step text.
@@ -125,8 +123,11 @@ function renderStep(model) {
   drawnStep = model.step;
   text(count, t('embed.step', { number: step.index + 1, of: model.lesson.steps.length }));
   text(title, step.title);
-  const lines = [...paragraphs(step.html), ...(step.beside ? [comparisonText(step.beside)] : [])];
-  stepText.replaceChildren(...lines.map((each) => html('p', { text: each })));
+  richText(stepText, step.html);
+  for (const link of stepText.querySelectorAll('a')) link.target = '_blank'; // Other pages cannot be framed.
+  markTerms(model);
+  if (step.beside) stepText.append(html('p', { text: comparisonText(step.beside) }));
+  if (step.differs) stepText.append(createMisconception(step.differs));
   stepText.scrollTop = 0;
   bar.value = (step.index + 1) / model.lesson.steps.length;
   back.disabled = step.index === 0;

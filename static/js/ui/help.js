@@ -7,6 +7,7 @@
 import { html } from '../lib/dom.js';
 import { languageLinks } from '../lib/languages.js';
 import { supportsAction } from '../lib/protocol.js';
+import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { BINDINGS } from './keys.js';
 import { createIconLegend } from './legend_help.js';
@@ -71,6 +72,9 @@ export function createHelp(tour) {
     html('div', { class: 'help-foot' }, [
       recorded ? null : languageLinks(),
       html('span', { class: 'header-space' }),
+      recorded
+        ? null
+        : html('a', { class: 'button', href: urlOf('/glossary'), target: '_blank', text: t('glossary.title') }),
       tourButton,
       close,
     ]),

@@ -8,7 +8,6 @@
 import { choiceOrder } from '../lib/choice_order.js';
 import { attr, hide, html, text } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
-import { createWhenIdle } from '../lib/idle.js';
 import { nextButton } from '../lib/next_button.js';
 import { hasLeaders } from '../lib/protocol.js';
 import { urlOf } from '../lib/urls.js';
@@ -24,6 +23,7 @@ import {
 } from './parts/narration.js';
 import { createOutcome } from './parts/outcome.js';
 import { richText } from './parts/rich_text.js';
+import { createTermMarker } from './parts/term_marker.js';
 
 /** @typedef {import('../types.js').LessonInfo} LessonInfo */
 /** @typedef {import('../types.js').LessonStep} LessonStep */
@@ -172,19 +172,7 @@ export function createLesson(root, dispatch) {
     );
   }
 
-  /** @type {{update: (root: Element, earlier: string[], protocol: string) => void}|null} */
-  let definitions = null;
-
-  /** Marks the glossary terms in a lesson's text, once the glossary has loaded. @param {Model} model */
-  function markTerms({ session, step, protocol }) {
-    if (!session.lesson) return;
-    definitions ??= createWhenIdle(
-      async () => ({ update: await (await import('./parts/definitions.js')).loadDefinitions() }),
-      () => false,
-    );
-    const earlier = session.lesson.steps.slice(0, Math.max(0, step)).map((each) => each.html);
-    definitions.update(lessonText, earlier, protocol.name);
-  }
+  const markTerms = createTermMarker(lessonText);
 
   /** @param {string} key @param {() => void} write */
   function renderIfChanged(key, write) {

@@ -86,7 +86,10 @@ function createTooltip() {
     hide,
     /** Makes an element open the definition of a term. @param {HTMLElement} word @param {Term} term */
     attach(word, term) {
-      for (const type of ['focus', 'click']) word.addEventListener(type, () => show(word, term));
+      let closes = false;
+      word.addEventListener('pointerdown', ({ pointerType }) => (closes = pointerType === 'touch' && owner === word));
+      word.addEventListener('click', () => (closes ? hide() : show(word, term)));
+      word.addEventListener('focus', () => show(word, term));
       word.addEventListener('pointerenter', ({ pointerType }) => pointerType !== 'touch' && show(word, term));
       word.addEventListener('pointerleave', leave);
       word.addEventListener('blur', hide);
@@ -99,7 +102,7 @@ function createTooltip() {
  * @returns {Text[]} The text nodes in which terms can be marked.
  */
 function textNodes(root) {
-  if (root.matches('a, pre, .glossary-term')) return [];
+  if (root.matches('a, pre, details, .glossary-term')) return [];
   return [...root.childNodes].flatMap((child) =>
     child instanceof Text ? [child] : child instanceof Element ? textNodes(child) : [],
   );
