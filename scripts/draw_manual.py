@@ -15,7 +15,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from bench.server import ROOT, running_server
 
 STEP = "/lesson/partition?step=9"
-THEMES = {"light": "Light, for print", "dark": "Dark"}
+THEMES = {"light": "Light (for printing)", "dark": "Dark"}
 
 
 def main() -> None:

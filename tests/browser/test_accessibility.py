@@ -113,7 +113,7 @@ def test_lesson_panels_and_comparison_are_accessible(open_room: Open, every_view
     page.keyboard.press("Escape")
     page.keyboard.press("d")
     expect(page.get_by_role("dialog", name="Compare with")).to_be_visible()
-    page.get_by_role("button", name=re.compile("^Figure 2 only")).click()
+    page.get_by_role("button", name=re.compile("^Basic Raft(?! with)")).click()
     expect(page.get_by_role("region", name="Differences")).to_be_visible()
     assert (
         axe_violations(page, "#cluster, .compare-bar, #tabs", phone=every_view, dark=every_view)

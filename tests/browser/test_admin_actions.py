@@ -29,7 +29,7 @@ def test_admin_actions_work_from_the_node_menu(open_room: Open) -> None:
 
     room.do_to_node("node1", "Force a new cluster…")
     expect(room.menu()).to_contain_text(
-        "A majority of the nodes are running, so the cluster can continue without this step."
+        "A majority of the nodes are still running, so you do not need to force a new cluster."
     )
     room.menu().get_by_role("button", name="Force new cluster").click()
     expect(room.node("node1", "leader", "term 1")).to_be_visible()

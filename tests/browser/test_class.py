@@ -62,7 +62,7 @@ def test_lecture_from_join_code_to_summary(
     students = (ann, ben, cleo)
     for student in students:
         student.expect_step(2) if student is not cleo else student.wait_for("model.step === 1")
-    expect(teacher.page.get_by_text("3 present")).to_be_visible()
+    expect(teacher.page.get_by_text("3 connected")).to_be_visible()
 
     asking = int(teacher.model("lesson.steps.findIndex(step => step.ask || step.predict)"))
     while int(teacher.model("step")) < asking:
@@ -96,7 +96,7 @@ def test_lecture_from_join_code_to_summary(
     panel = teacher.page.get_by_role("dialog", name="Invite your class")
     panel.get_by_role("checkbox", name="cut links").check()
     panel.get_by_role("button", name="Start class").click()
-    expect_class_bar(ann, "Your turn. You can cut links")
+    expect_class_bar(ann, "It's your turn. You can cut links")
     ann.page.evaluate(
         "raftviz.dispatch({type: 'command', command: {cut: raftviz.model().nodes.slice(0, 2)}})"
     )
@@ -104,7 +104,7 @@ def test_lecture_from_join_code_to_summary(
         each.wait_for("model.branch === 'b1' && Object.values(model.view.links).some(l => l.cut)")
     teacher.page.reload()
     teacher.wait_until_open()
-    teacher.press("Back to the lesson")
+    teacher.press("Back to lesson")
 
     teacher.wait_for(f"model.lesson !== null && model.step === {asking}")
     teacher.page.keyboard.press("End")
@@ -239,9 +239,9 @@ def test_end_dialog_offers_answers_after_a_vote_and_saves_them_once(
     teacher.page.locator(".class-code").click()
     teacher.press("End the class and delete the room")
     dialog = teacher.page.get_by_role("dialog", name="End the class?")
-    expect(dialog).to_contain_text("This deletes the room and its run.")
+    expect(dialog).to_contain_text("This will delete the room and its history.")
     student.page.locator(".class-choice").first.click()
-    expect(dialog).to_contain_text("Save the answers first")
+    expect(dialog).to_contain_text("download them first")
 
     downloads: list[str] = []
     teacher.page.on("download", lambda download: downloads.append(download.url))
@@ -249,10 +249,10 @@ def test_end_dialog_offers_answers_after_a_vote_and_saves_them_once(
     teacher.wait_for("model.connection === 'reconnecting'")
     for _ in range(3):
         dialog.get_by_role("button", name="Download answers (CSV)").press("Enter")
-    expect(dialog.get_by_role("status")).to_contain_text("Waiting for the server")
+    expect(dialog.get_by_role("status")).to_contain_text("Preparing the download")
     with teacher.page.expect_download():
         start_server(port=server.port, RAFTVIZ_DATA=str(tmp_path))
-    expect(dialog.get_by_role("status")).to_contain_text("downloads")
+    expect(dialog.get_by_role("status")).to_contain_text("Download started")
     teacher.do("crash: 'node1'")  # A round trip, by which any other download has begun.
     assert len(downloads) == 1
 

@@ -149,14 +149,14 @@ def test_leader_shows_its_lease_and_serves_lease_reads(open_room: Open) -> None:
 @pytest.mark.slow
 def test_automatic_client_retries_until_it_finds_the_leader(open_room: Open) -> None:
     room = committed(open_room)
-    form = room.act("Automate a client")
+    form = room.act("Set up automatic retries")
     form.get_by_role("textbox", name="Client").fill("ann")
-    form.get_by_role("spinbutton", name="Timeout, ms").fill("100")
+    form.get_by_role("spinbutton", name="Timeout (ms)").fill("100")
     form.get_by_role("spinbutton", name="Attempts").fill("0")
-    form.get_by_role("button", name="Automate").click()
+    form.get_by_role("button", name="Apply").click()
     expect(form.get_by_role("alert")).to_contain_text("from 1 to 100")
     form.get_by_role("spinbutton", name="Attempts").fill("5")
-    form.get_by_role("button", name="Automate").click()
+    form.get_by_role("button", name="Apply").click()
     expect(form).to_be_hidden()
     form = room.act("Write, read or delete")
     form.get_by_role("textbox", name="client").fill("ann")

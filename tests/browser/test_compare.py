@@ -41,13 +41,13 @@ def bar(room: Room) -> Locator:
 @pytest.mark.slow
 def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=5&compare=paper")
-    expect(other(room, "Figure 2 only")).to_be_visible()
+    expect(other(room, "Basic Raft")).to_be_visible()
     expect(bar(room)).to_contain_text("The runs are identical at this point.")
-    expect_description(room, "Figure 2 only", r"node1: leader, term 1\b")
+    expect_description(room, "Basic Raft", r"node1: leader, term 1\b")
 
     room.press("First difference")
     room.node("node1", "leader", "term 1").wait_for()
-    expect_description(room, "Figure 2 only", r"node1: follower, term 2\b")
+    expect_description(room, "Basic Raft", r"node1: follower, term 2\b")
     expect(bar(room)).to_contain_text("5 differences")
     expect(bar(room)).to_contain_text("node1 leader | follower, term 1 | 2, votedFor 1 | 3")
     marked = room.page.locator("[data-differs]")
@@ -70,7 +70,7 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     )
     assert "state: leader" in room.lines()[0]
     room.page.keyboard.press("o")
-    expect(whose.get_by_role("button", pressed=True)).to_have_text("right Figure 2 only")
+    expect(whose.get_by_role("button", pressed=True)).to_have_text("right Basic Raft")
     expect(room.page.locator("[data-node-line]").first).to_contain_text("state: follower, term: 2")
     room.page.keyboard.press("o")
     expect(room.page.locator("[data-node-line]").first).to_contain_text("state: leader, term: 1")
@@ -83,22 +83,22 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
 
     # Leave and return by keyboard. The playback controls move both runs.
     room.page.keyboard.press("x")
-    expect(other(room, "Figure 2 only")).to_be_hidden()
+    expect(other(room, "Basic Raft")).to_be_hidden()
     expect(marked).to_have_count(0)
     room.page.keyboard.press("d")
     sheet = room.page.get_by_role("dialog", name="Compare with")
-    sheet.get_by_role("button", name=re.compile("^Figure 2 with PreVote")).click()
-    expect(other(room, "Figure 2 with PreVote")).to_be_visible()
+    sheet.get_by_role("button", name=re.compile("^Basic Raft with PreVote")).click()
+    expect(other(room, "Basic Raft with PreVote")).to_be_visible()
     room.page.keyboard.press("Home")
-    expect_description(room, "Figure 2 with PreVote", r"node1: follower, term 0\b")
+    expect_description(room, "Basic Raft with PreVote", r"node1: follower, term 0\b")
 
     # Commands that the other run skipped are listed once reached, with reason and position.
     sheet_of = bar(room).get_by_role("button", name="Compare with…")
     sheet_of.click()
-    sheet.get_by_role("button", name=re.compile("^Figure 2 only")).click()
+    sheet.get_by_role("button", name=re.compile("^Basic Raft(?! with)")).click()
     room.page.keyboard.press("End")
     room.page.get_by_text("3 commands skipped").click()
-    skipped = room.page.get_by_role("dialog", name="Commands this run skipped, and why")
+    skipped = room.page.get_by_role("dialog", name="Skipped commands")
     expect(
         skipped.get_by_text(re.compile(r"node1 has no \w+ timer .*\(follower\)")).first
     ).to_be_visible()
@@ -114,12 +114,12 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
 
     # The link to this moment includes the comparison, and a branch can be compared instead.
     room.press("Share")
-    link = room.page.get_by_role("textbox", name="This moment")
+    link = room.page.get_by_role("textbox", name="Current event")
     expect(link).to_have_value(re.compile(r"/lesson/partition\?step=\d+&event=86&compare=paper$"))
     room.page.keyboard.press("Escape")
     room.do_to_node("node1", "Crash")
     room.wait_for("model.branch === 'b1' && model.compare === 'paper'")
-    expect_description(room, "Figure 2 only", r"node1: crashed\b")
+    expect_description(room, "Basic Raft", r"node1: crashed\b")
     sheet_of.click()
     sheet.get_by_role("button", name=re.compile("^Lesson")).click()
     expect(other(room, "Lesson · leader stickiness")).to_be_visible()
@@ -141,17 +141,17 @@ def test_unknown_comparison_is_reported_and_a_phone_fits_both_runs(
     room.page.keyboard.press("Escape")  # The notice covers the button until it times out.
     room.press("Compare")
     sheet = room.page.get_by_role("dialog", name="Compare with")
-    sheet.get_by_role("button", name=re.compile("^Figure 2 only")).click()
-    second = other(room, "Figure 2 only")
+    sheet.get_by_role("button", name=re.compile("^Basic Raft(?! with)")).click()
+    second = other(room, "Basic Raft")
     expect(second).to_be_visible()
     first = room.page.get_by_role("group", name="Cluster", exact=True)
     story = room.page.get_by_role("heading", name=lessons.find("partition").steps[6].title)
     expect(story).to_be_in_viewport(ratio=1)
     assert_no_overlap(first, second, "x", "width")
-    room.press("Panels half open. Expand")
+    room.press("Expand panels (currently half open)")
     expect(story).to_be_in_viewport(ratio=1)
     assert_no_overlap(first, second, "x", "width")
-    room.press("Panels fully open. Collapse")
+    room.press("Collapse panels (currently fully open)")
     assert_no_overlap(first, second, "y", "height")
     assert room.page.evaluate("document.documentElement.scrollWidth") <= 390
 

@@ -14,7 +14,7 @@ from tests.server.process import Server
 
 pytestmark = pytest.mark.usefixtures("context_pool")
 
-GOOD = "All expectations pass (3 steps)."
+GOOD = "All checks passed (3 steps)."
 
 
 def text_of(page: Page) -> str:
@@ -40,7 +40,7 @@ def test_draft_is_edited_validated_saved_and_opened(
     page.keyboard.press("Escape")
 
     page.keyboard.type("stpes: 1")
-    expect(page.get_by_text("The lesson cannot run yet.")).to_be_visible()
+    expect(page.get_by_text("Fix the errors to run this lesson.")).to_be_visible()
     wrong = page.get_by_role("button", name="line 39 unknown key `stpes`")
     expect(wrong).to_be_visible()
     expect(page.get_by_role("button", name="Present", exact=True)).to_be_disabled()
@@ -57,7 +57,7 @@ def test_draft_is_edited_validated_saved_and_opened(
     file = tmp_path / "mine.yaml"
     file.write_text(held.replace("leader: node1", "leader: node2"), "utf-8")
     page.locator("#file").set_input_files(file)
-    expect(page.get_by_text("some expectations fail")).to_be_visible()
+    expect(page.get_by_text("some checks failed")).to_be_visible()
     failing = page.get_by_role("button", name="expected node2, got node1")
     failing.click()
     expect(text).to_be_focused()
@@ -107,4 +107,4 @@ def test_sandbox_run_can_be_exported_as_a_lesson(
     assert [command for step in made.steps for command in step.do] == [{"crash": "node2"}]
     with room.page.context.expect_page() as opened:
         dialog.get_by_role("link", name="Open in editor").click()
-    expect(opened.value.get_by_text("All expectations pass (2 steps).")).to_be_visible()
+    expect(opened.value.get_by_text("All checks passed (2 steps).")).to_be_visible()

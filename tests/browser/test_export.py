@@ -89,7 +89,7 @@ def test_svg_export_is_self_contained_and_printable(open_room: Open, tmp_path: P
     room = open_room("/lesson/partition?step=9", color_scheme="dark")
     room.expect_step(9)
     sheet = dialog(room)
-    choose(sheet, "Theme", "Light, for print")
+    choose(sheet, "Theme", "Light (for printing)")
     file = save(sheet, "SVG", tmp_path)
     text = file.read_text("utf-8")
     assert not re.search(r"var\(|light-dark|class=|style=|<script|href=|url\((?!#)", text)
@@ -116,7 +116,7 @@ def test_svg_export_is_self_contained_and_printable(open_room: Open, tmp_path: P
     seen = image_colors(room.page, base64_of(file), "image/svg+xml")
     assert (seen["width"], seen["colours"][0]) == (960, "255,255,255")
     assert "27,127,90" in seen["colours"]  # The leader's green in the light theme.
-    assert "still in flight" in texts and "time axis: stretched during busy periods" in texts
+    assert "still in flight" in texts and "time axis is stretched where events are dense" in texts
     assert "paint-order" not in text and len(text) < 40_000  # No embedded fonts.
     for font in ("serif", "monospace", "Inter Variable"):
         wide = widths(room.page, text, font)
@@ -207,7 +207,7 @@ def test_gif_export_has_every_frame_and_can_be_canceled(open_room: Open, tmp_pat
     choose(sheet, "Video range", "Custom")
     sheet.get_by_role("spinbutton", name="From").fill("0")
     sheet.get_by_role("spinbutton", name="to").fill("99999")
-    expect(sheet.get_by_role("alert")).to_contain_text("the limit is 30 seconds")
+    expect(sheet.get_by_role("alert")).to_contain_text("limit: 30 seconds")
     expect(sheet.get_by_role("button", name="Save GIF")).to_be_disabled()
     choose(sheet, "Video range", "This step")
     sheet.get_by_role("combobox", name="Speed").select_option("Current speed (1/100×)")
@@ -255,8 +255,8 @@ def test_gif_duration_is_shown_and_follows_the_chosen_speed(
     expect(speed).to_have_accessible_description(re.compile(r"^10\ss at 1/1000×\."))
     choose(sheet, "Video range", "Custom")
     sheet.get_by_role("spinbutton", name="From").fill("0")
-    expect(sheet.get_by_role("alert")).to_contain_text("seconds long at 1/1000×")
-    expect(sheet.get_by_role("alert")).to_contain_text("the limit is 30 seconds")
+    expect(sheet.get_by_role("alert")).to_contain_text("seconds at 1/1000×")
+    expect(sheet.get_by_role("alert")).to_contain_text("limit: 30 seconds")
     expect(sheet.locator(".takeaway-length")).to_be_empty()
     speed.select_option("1×")
     expect(sheet.get_by_role("alert")).to_be_hidden()
@@ -332,7 +332,7 @@ def test_exported_session_can_be_reopened(
     assert back.model("view") == views
     assert back.model("branches.map(each => each.name)") == ["The lesson", "What if 1"]
     expect(back.node("node1", "crashed")).to_have_count(1)
-    back.press("Back to the lesson")
+    back.press("Back to lesson")
     back.expect_step(9)
 
 
@@ -348,12 +348,12 @@ def test_invalid_session_file_shows_an_inline_error(
         (" \n", "This file is empty"),
         (
             lessons.find("election").tree.text,
-            "This looks like a lesson. Open it on the “Write a lesson” page",
+            "This looks like a lesson file. Open it in the lesson editor",
         ),
         ('{"format": "x"}', "This file is not a saved session"),
         (
             json.dumps({"format": "raftviz-session", "x": "y" * 6_100_000}),
-            "This file is 6101 kB. The limit for a session is 6000 kB.",
+            "This file is too large (6101 KB). Session files can be up to 6000 KB.",
         ),
     ):
         file = tmp_path / "file.json"
@@ -427,7 +427,7 @@ def test_links_open_the_same_moment(
     room = open_room("/lesson/partition?step=9")
     room.page.keyboard.press("ArrowLeft")
     seq, view = room.model("seq"), room.model("view")
-    moment = links(room)["This moment"]
+    moment = links(room)["Current event"]
     assert moment.endswith(f"/lesson/partition?step=9&event={seq}")
     guest = context()
     other = open_link(guest, moment)
@@ -439,8 +439,8 @@ def test_links_open_the_same_moment(
     room.page.keyboard.press("ArrowLeft")
     seq, view = room.model("seq"), room.model("view")
     found = links(room)
-    assert f"?branch=b1&event={seq}" in found["This moment"]
-    watching = open_link(guest, found["This moment"])
+    assert f"?branch=b1&event={seq}" in found["Current event"]
+    watching = open_link(guest, found["Current event"])
     assert watching.model("role") == "viewer"
     assert (watching.model("seq"), watching.model("view")) == (seq, view)
     assert set(links(watching)) == set(found)  # Viewers can share too.
@@ -448,7 +448,7 @@ def test_links_open_the_same_moment(
 
     room.branch("Lesson").click()
     room.wait_for("model.branch === 'main'")
-    late = open_link(guest, found["This moment"])  # The room has switched branches.
+    late = open_link(guest, found["Current event"])  # The room has switched branches.
     late.wait_for(f"model.branch === 'b1' && model.seq === {seq}")
     assert late.model("view") == view
     assert room.model("branch") == "main"

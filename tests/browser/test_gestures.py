@@ -76,19 +76,19 @@ def test_node_can_be_dragged_between_partition_sides(open_room: Open) -> None:
     corner = (stage["x"] + stage["width"] - 30, stage["y"] + 30)
 
     drag(room, middle(room, "node2"), corner)
-    expect(room.page.get_by_text("Moves node2 to its own side.")).to_be_visible()
+    expect(room.page.get_by_text("Moves node2 to its own partition.")).to_be_visible()
     expect(room.page.get_by_text("majority side · 4 of 5")).to_be_visible()
     room.page.mouse.up()
     room.wait_for(f"{CUT} === 8")
     expect(room.page.get_by_role("dialog", name="Actions", exact=True)).to_be_hidden()
 
     drag(room, middle(room, "node3"), middle(room, "node2"))
-    expect(room.page.get_by_text("Moves node3 to the side with node2.")).to_be_visible()
+    expect(room.page.get_by_text("Moves node3 to the same partition as node2.")).to_be_visible()
     room.page.mouse.up()
     room.wait_for(f"{CUT} === 12 && !model.view.links['node2>node3']?.cut")
 
     drag(room, middle(room, "node3"), (middle(room, "node3")[0] + 20, middle(room, "node3")[1]))
-    expect(room.page.get_by_text("node3 stays where it is.")).to_be_visible()
+    expect(room.page.get_by_text("node3 stays in its current partition.")).to_be_visible()
     room.page.mouse.up()
     assert room.model("view.links['node1>node2'].cut")
 
@@ -132,7 +132,7 @@ def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
 
     before = room.model("last")
     drag(room, tuple(room.page.evaluate(WALL)), middle(room, "node2"))
-    hint = room.page.get_by_text("Moves node2 to the side with node1.")
+    hint = room.page.get_by_text("Moves node2 to the same partition as node1.")
     expect(hint).to_be_visible()
     room.page.keyboard.press("Escape")
     expect(hint).to_be_hidden()
@@ -157,7 +157,7 @@ def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     watching = open_room(f"/room/{room.model('room')}")
     expect(watching.page.get_by_role("heading", name="Live cluster")).to_be_visible()
     expect(
-        watching.page.get_by_text("Click anything to inspect it and ask why.", exact=True)
+        watching.page.get_by_text("Click any item for details and an explanation.", exact=True)
     ).to_be_visible()
     expect(watching.page.get_by_role("toolbar", name="Tools")).to_be_hidden()
     for name in ("node1", "node2"):
@@ -202,7 +202,7 @@ def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     for name, expected in (
         ("", "Enter a name."),
         ("  \t ", "Enter a name."),
-        ("x" * 500, "The name is 500 characters long. The limit is 60."),
+        ("x" * 500, "Name is too long (500 characters; maximum is 60)."),
     ):
         field.fill(name)
         room.press("Rename")
@@ -242,10 +242,10 @@ def test_context_menus_work_by_mouse_and_keyboard(open_room: Open) -> None:
     expect(stage.get_by_role("button", name="Link between node1 and node3")).to_be_focused()
     keys.press("Shift+F10")
     room.choose("Custom…")
-    menu.get_by_label("Loss, %").fill("101")
+    menu.get_by_label("Loss (%)").fill("101")
     room.choose("Apply")
     expect(menu.get_by_role("alert")).to_contain_text("from 0 to 100")
-    menu.get_by_label("Loss, %").fill("25")
+    menu.get_by_label("Loss (%)").fill("25")
     menu.get_by_label("Direction").select_option(label="node3 → node1")
     room.choose("Apply")
     room.wait_for("model.view.links['node3>node1']?.loss === 0.25")
@@ -268,8 +268,8 @@ def test_context_menus_work_by_mouse_and_keyboard(open_room: Open) -> None:
 
     room.node("node3").focus()
     keys.press("ContextMenu")
-    room.choose("Move to side…")
-    menu.get_by_label("Destination").select_option(label="to its own side")
+    room.choose("Move to partition…")
+    menu.get_by_label("Destination").select_option(label="new partition")
     room.choose("Move")
     room.wait_for(f"{CUT} === 4 && !model.view.links['node1>node2']?.cut")
 

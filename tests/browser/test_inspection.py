@@ -33,7 +33,7 @@ def test_focused_element_can_be_explained(open_room: Open) -> None:
     cell.focus()
     page.keyboard.press("w")
     expect(heading(room, "Why does node1 have key=value at index 1?")).to_be_visible()
-    needs = why(room).get_by_role("table", name="What the leader needs to commit it")
+    needs = why(room).get_by_role("table", name="What it takes to commit this entry")
     expect(needs.get_by_role("row", name="replicas counted by the leader 2 1")).to_be_visible()
     room.node("node3").focus()
     page.keyboard.press("w")
@@ -86,12 +86,12 @@ def test_node_view_shows_only_what_the_node_has_received(open_room: Open) -> Non
     expect(room.node("node2", "no contact")).to_be_visible()
     expect(cell).to_have_count(0)
     expect(page.locator("[data-node-line]").nth(1)).to_have_text("node2: no messages received")
-    page.get_by_text("What it has received").click()
+    page.get_by_text("Messages received", exact=True).click()
     heard = page.get_by_role("listitem").filter(has_text="node1: leader, term 1, commit 0")
     expect(heard).to_be_visible()
     page.set_viewport_size({"width": 390, "height": 844})
     page.get_by_role("tab", name="Cluster").click()  # This step opens on the logs.
-    page.get_by_text("What it has received").click()
+    page.get_by_text("Messages received", exact=True).click()
     room.wait_for(
         "[...document.querySelectorAll('.node-disc')].every(e => e.getBoundingClientRect().bottom"
         " < document.querySelector('.time').getBoundingClientRect().top)"
@@ -110,7 +110,7 @@ def test_logs_show_the_replication_status_of_an_entry(open_room: Open) -> None:
     page = room.page
     cell = page.get_by_role("list", name="node1's log").get_by_role("listitem")
     expect(cell).to_have_attribute(
-        "title", re.compile("committed, applied, replied, the leader has counted 2 of 3 replicas")
+        "title", re.compile("committed, applied, replied, 2 of 3 replicas counted by the leader")
     )
     expect(cell).to_contain_text("●●|○")
     cell.focus()
@@ -120,7 +120,9 @@ def test_logs_show_the_replication_status_of_an_entry(open_room: Open) -> None:
     page.get_by_role("tab", name="Logs").click()
     room.press("Legend")
     expect(
-        page.get_by_role("row", name="replied this node has also replied to the client")
+        page.get_by_role(
+            "row", name="replied this node has applied the entry and replied to the client"
+        )
     ).to_be_visible()
 
 

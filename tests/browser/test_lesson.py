@@ -100,9 +100,9 @@ def test_play_shows_what_it_is_waiting_for(open_room: Open) -> None:
         room.page.get_by_text("Answer the question or choose Next step to continue")
     ).to_be_hidden()
     room.press("Play")
-    expect(room.page.get_by_text("Next step in a moment")).to_be_visible()
+    expect(room.page.get_by_text("The next step will start shortly")).to_be_visible()
     room.press("Pause")
-    expect(room.page.get_by_text("Next step in a moment")).to_be_hidden()
+    expect(room.page.get_by_text("The next step will start shortly")).to_be_hidden()
 
 
 def test_last_lesson_links_to_a_sandbox(open_room: Open) -> None:
@@ -230,7 +230,7 @@ def test_command_in_a_lesson_forks_and_leaves_the_lesson_intact(open_room: Open)
     expect(room.node("node1", "crashed")).to_be_visible()
     expect(room.branches().get_by_role("treeitem")).to_have_count(2)
     room.page.keyboard.press("Escape")
-    room.press("Back to the lesson")
+    room.press("Back to lesson")
     room.expect_step(3)
     room.expect_lines(STEPS[2].lines)
     assert room.model("last") == STEPS[-1].end_seq

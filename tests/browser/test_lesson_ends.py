@@ -127,14 +127,14 @@ def test_summary_is_accessible_and_links_to_the_sandbox_and_back(open_room: Open
     story = narration(room)
     heading = story.get_by_role("heading", name=steps[-1].title, exact=True)
     expect(heading).to_be_visible()
-    expect(story.get_by_text("Timers here fire only when you trigger them")).to_be_visible()
+    expect(story.get_by_text("timers fire only when you trigger them")).to_be_visible()
     room.do_to_node("node1", "Crash")
     expect(room.node("node1", "crashed")).to_be_visible()
     expect(heading).to_be_hidden()
     room.page.keyboard.press("Control+z")
     expect(heading).to_be_visible()
-    expect(story.get_by_text(f"Your branch from step {len(steps)};")).to_be_visible()
-    room.press("Back to the lesson")
+    expect(story.get_by_text(f"You branched off at step {len(steps)}.")).to_be_visible()
+    room.press("Back to lesson")
     room.expect_step(len(steps))
     room.expect_lines(steps[-1].lines)
 
@@ -158,7 +158,7 @@ def test_wrong_prediction_plays_the_outcome_on_the_stage(open_room: Open) -> Non
     expect(
         room.node("node2", f"votedFor {step.predict.answer.removeprefix('node')}")
     ).to_be_visible()
-    room.press("Back to the step")
+    room.press("Back to step")
     room.expect_lines(step.lines)
     expect(outcome).to_be_hidden()
     room.press("Show me")
@@ -179,7 +179,7 @@ def test_viewer_sees_the_summary_and_can_open_a_private_sandbox(
 ) -> None:
     owner = open_room("/lesson/election?step=99")
     count = len(lessons.find("election").steps)
-    notice = f"There is no step 99 because this lesson has {count} steps. Showing step {count}."
+    notice = f"Step 99 does not exist. This lesson has {count} steps. Showing step {count}."
     expect(owner.page.get_by_text(notice).first).to_be_visible()
     watcher = open_room(f"/room/{owner.model('room')}")
     watcher.page.keyboard.press("End")
@@ -199,16 +199,16 @@ def test_failed_expectation_is_shown(
     file.write_text(BROKEN, "utf-8")
     own = start_server(port=5190, RAFTVIZ_LESSONS=str(file))
     room = open_room("/lesson/broken", url=own.url)
-    expect(narration(room).get_by_text("1 expectation in this lesson")).to_be_visible()
+    expect(narration(room).get_by_text("1 check in this lesson")).to_be_visible()
     box = narration(room).get_by_role(
-        "region", name="This step does not do what its author expected"
+        "region", name="This step did not produce the expected result"
     )
     expect(box.get_by_role("listitem")).to_have_text(
         "broken.yaml:11 node1 state: expected leader, got candidate"
     )
     room.press("Next step")
     expect(box).to_be_hidden()
-    expect(narration(room).get_by_text("1 expectation in this lesson")).to_be_visible()
+    expect(narration(room).get_by_text("1 check in this lesson")).to_be_visible()
 
 
 def test_predict_mode_works_in_lessons_and_sandboxes(open_room: Open) -> None:
@@ -272,4 +272,4 @@ def test_presenter_mode_has_slides_and_private_notes(open_room: Open) -> None:
     room.expect_step(2)
     viewer = open_room(f"/room/{room.model('room')}")
     viewer.page.keyboard.press("v")
-    expect(viewer.page.get_by_text("available only to the presenter").first).to_be_visible()
+    expect(viewer.page.get_by_text("Only the presenter can use slides").first).to_be_visible()

@@ -41,7 +41,7 @@ def test_exported_lesson_plays_without_a_network(
     expect(page.get_by_role("button", name="Compare")).to_have_count(0)
     page.keyboard.press("?")
     shortcuts = page.locator(".help")
-    expect(shortcuts).to_contain_text("Forward one event")
+    expect(shortcuts).to_contain_text("Step forward one event")
     expect(shortcuts).not_to_contain_text("Compare with another branch")
     expect(page.locator("a[href^='/']:visible")).to_have_count(0)
     page.keyboard.press("Escape")

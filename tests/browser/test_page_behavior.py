@@ -52,7 +52,7 @@ def test_tour_highlights_its_targets_and_can_be_restarted(
     ring = page.locator(".tour-spot").bounding_box()
     assert around and ring
     assert abs(ring["x"] - around["x"]) < 8 and abs(ring["width"] - around["width"]) < 16
-    for title in ("Control time", "The lesson", "Why?", "Share with others"):
+    for title in ("Playback controls", "The lesson", "Why?", "Share with others"):
         page.keyboard.press("Enter")
         expect(page.get_by_role("dialog", name=title)).to_be_visible()
         card = page.locator(".tour-card").bounding_box()
@@ -333,7 +333,7 @@ def test_phone_shows_all_panels_in_a_bottom_sheet(open_room: Open) -> None:
     handle.press("ArrowDown")
     more = page.get_by_label("More controls")
     for name in (
-        "Previous moment",
+        "Previous key moment",
         "next commit",
         "next election",
         "Jump to the end",

@@ -46,12 +46,14 @@ def test_changed_options_are_shown_next_to_the_branch(open_room: Open) -> None:
     form = room.act("Change options")
     form.get_by_role("combobox", name="Reads").select_option("lease")
     expect(form.get_by_role("checkbox", name="CheckQuorum")).to_be_checked()
-    form.get_by_role("spinbutton", name="Snapshot after").fill("0")
+    form.get_by_role("spinbutton", name="Snapshot threshold").fill("0")
     form.get_by_role("button", name="Apply options").click()
-    expect(form.get_by_role("alert")).to_contain_text("Snapshot after: enter a whole number from 1")
-    form.get_by_role("spinbutton", name="Snapshot after").fill("5")
+    expect(form.get_by_role("alert")).to_contain_text(
+        "Snapshot threshold: enter a whole number from 1"
+    )
+    form.get_by_role("spinbutton", name="Snapshot threshold").fill("5")
     form.get_by_role("button", name="Apply options").click()
-    rules = "CheckQuorum, leader stickiness, lease reads, snapshot after 5"
+    rules = "CheckQuorum, leader stickiness, lease reads, snapshot threshold 5"
     expect(room.page.get_by_text(rules, exact=True)).to_be_visible()
     assert room.model("view.options.snapshot_threshold") == 5
 
@@ -97,7 +99,7 @@ def test_violated_property_is_listed_first_and_links_to_its_event(open_room: Ope
     room.page.keyboard.press("End")
     moment = room.model("events.find(event => event.kind === 'invariant_violated').seq")
     assert room.model("seq") > moment
-    broken.get_by_role("button", name="Jump to the violation").click()
+    broken.get_by_role("button", name="Jump to violation").click()
     room.wait_for(f"model.seq === {moment}")
 
 

@@ -41,7 +41,7 @@ def test_five_nodes_play_and_elect(open_room: Open) -> None:
 def test_cluster_is_controlled_by_forms_menus_and_tools(open_room: Open) -> None:
     room = elected(open_room)
     form = room.act("Partition the cluster")
-    form.get_by_label("node1 on side B").check()
+    form.get_by_label("node1 in partition B").check()
     form.get_by_role("button", name="Partition", exact=True).click()
     room.wait_for(
         "Object.entries(model.view.links).filter(([, link]) => link.cut).map(([way]) => way).sort().join()"
@@ -242,7 +242,7 @@ def test_run_survives_a_server_restart_and_a_reload(
     veil = room.page.get_by_role("alertdialog", name="This room has closed")
     expect(veil.get_by_role("button", name="Continue from here")).to_be_focused()
     with room.page.expect_download() as download:
-        veil.get_by_role("button", name="Save the run").click()
+        veil.get_by_role("button", name="Save run").click()
     assert json.loads(download.value.path().read_text("utf-8")) == saved
     room.press("Jump to the start")
     expect(room.page.locator("[data-node-line]")).not_to_have_text(lines)
@@ -254,7 +254,7 @@ def test_run_survives_a_server_restart_and_a_reload(
     assert room.model("room") != old
     assert room.page.evaluate("raftviz.store.saved(raftviz.model().seq)") == saved
     gone = watcher.page.get_by_role("alertdialog", name="This room has closed")
-    expect(gone).to_contain_text("The presenter needs to resume the run")
+    expect(gone).to_contain_text("Ask the presenter to resume the run")
     gone.get_by_role("button", name="Open my own copy").click()
     watcher.wait_for("model.connection === 'open' && model.role === 'presenter'")
     assert watcher.model("room") not in (old, room.model("room"))
@@ -264,7 +264,7 @@ def test_run_survives_a_server_restart_and_a_reload(
     server = start_server(port=server.port, RAFTVIZ_DATA="none")
     room.page.reload()
     expect(veil).to_contain_text(
-        "Your browser saved the whole run",
+        "Your run was saved in this browser",
     )
     room.press("Continue from here")
     room.wait_until_open()

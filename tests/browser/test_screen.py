@@ -77,11 +77,11 @@ def test_cluster_and_panels_can_swap_places(open_room: Open) -> None:
     page.keyboard.press("l")
     room.wait_for(f"{width} < {large}")
     expect(page.get_by_role("tab", name="Diagram")).to_be_visible()
-    room.press("Swap the cluster and the panels")
+    room.press("Swap the cluster view and the panels")
     room.wait_for(f"{width} === {large}")
     # A phone cannot fit both, so the cluster becomes a tab.
     page.set_viewport_size(PHONE)
-    room.press("Swap the cluster and the panels")
+    room.press("Swap the cluster view and the panels")
     page.get_by_role("tab", name="Cluster").click()
     expect(room.node("node1")).to_be_in_viewport()
     expect(room.button("Next step")).to_be_in_viewport(ratio=1)

@@ -16,8 +16,8 @@ pytestmark = pytest.mark.usefixtures("context_pool")
 
 Contexts = Callable[..., BrowserContext]
 LAST = len(lessons.run(lessons.find("partition")).simulation.events)
-NO_EVENT = f"There is no event 9999 because this lesson ends at event {LAST}. Showing event {LAST}."
-NO_STEP = "There is no step 999 because this lesson has 22 steps. Showing step 22."
+NO_EVENT = f"Event 9999 does not exist. Showing the last event in this lesson, event {LAST}."
+NO_STEP = "Step 999 does not exist. This lesson has 22 steps. Showing step 22."
 
 
 @pytest.mark.parametrize(
@@ -29,7 +29,7 @@ NO_STEP = "There is no step 999 because this lesson has 22 steps. Showing step 2
         ("/embed?lesson=partition&event=9999", NO_EVENT),
         (
             "/embed?lesson=partition&event=9999&lang=zh",
-            f"本课到事件 {LAST} 为止，没有事件 9999，现在显示的是事件 {LAST}。",
+            f"事件 9999 不存在。现在显示的是本课的最后一个事件：事件 {LAST}。",
         ),
     ),
 )
@@ -66,5 +66,5 @@ def test_future_event_in_a_live_room_shows_the_latest_with_a_notice(
     room, last = first.model("room"), first.model("last")
     page = people.new_page()
     page.goto(f"{server.url}/room/{room}?branch=main&event=9999")
-    line = f"Event 9999 has not happened yet. Showing the latest event, {last}."
+    line = f"Event 9999 has not happened yet. Showing the latest event ({last}) instead."
     expect(page.locator("p", has_text=line)).to_be_visible()

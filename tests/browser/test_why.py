@@ -31,7 +31,7 @@ def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> N
     expect(page.locator(".why-verdict[data-verdict=open]")).to_have_text(
         "Pending: the outcome is not yet certain"
     )
-    dots = room.page.get_by_role("list", name="1 of 3 members have it (2 needed)")
+    dots = room.page.get_by_role("list", name="Stored on 1 of 3 members (2 needed)")
     expect(dots).to_contain_text(re.compile("● node1.*○ node2.*majority.*○ node3"))
     expect(chain(room).first).to_contain_text("node1")
 

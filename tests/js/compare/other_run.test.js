@@ -165,7 +165,7 @@ test('reports skipped commands and node mappings only up to the current event', 
     [0, ''],
     [0, both],
     [0, both],
-    [0, 'node5 stands in for node2, node4 stands in for node5'],
+    [0, 'node5 takes the place of node2, node4 takes the place of node5'],
     [0, ''],
     [1, ''],
   ]);

@@ -286,21 +286,27 @@ test('explains why no election or commit is coming', () => {
   const cut = Object.fromEntries(['a>b', 'b>a', 'a>c', 'c>a'].map((link) => [link, { cut: true }]));
   /** @type {Array<['election'|'commit', string, any, any, RegExp]>} */
   const cases = [
-    ['election', 'raft', { a: leads, b: follows, c: follows }, {}, /^No election is expected while a is the leader/],
-    [
-      'election',
-      'raft',
-      { a: leads, b: follows, c: follows },
-      { links: cut },
-      /A majority of the nodes must be running/,
-    ],
-    ['election', 'zab', { a: leads, b: down, c: down }, {}, /A majority of the nodes must be running/],
-    ['election', 'paxos', { a: follows, b: follows, c: follows }, {}, /^Paxos has no elections/],
-    ['election', 'paxos', { a: node({ commitIndex: 1 }), b: follows }, {}, /^A value has been chosen/],
+    ['election', 'raft', { a: leads, b: follows, c: follows }, {}, /^a is still the leader/],
+    ['election', 'raft', { a: leads, b: follows, c: follows }, { links: cut }, /a majority of the nodes are running/],
+    ['election', 'zab', { a: leads, b: down, c: down }, {}, /a majority of the nodes are running/],
+    ['election', 'paxos', { a: follows, b: follows, c: follows }, {}, /^Single-decree Paxos has no elections/],
+    ['election', 'paxos', { a: node({ commitIndex: 1 }), b: follows }, {}, /^A value has already been chosen/],
     ['commit', 'raft', { a: leads, b: follows, c: follows }, {}, /^No entries are waiting/],
-    ['commit', 'multipaxos', { a: node({ ...leads, log: [entry] }), b: down, c: down }, {}, /what is missing/],
-    ['commit', 'paxos', { a: follows, b: down }, { clients: { ann: { outcome: 'waiting' } } }, /what is missing/],
-    ['commit', 'paxos', { a: node({ commitIndex: 1 }), b: follows }, {}, /^A value has been chosen/],
+    [
+      'commit',
+      'multipaxos',
+      { a: node({ ...leads, log: [entry] }), b: down, c: down },
+      {},
+      /what is blocking progress/,
+    ],
+    [
+      'commit',
+      'paxos',
+      { a: follows, b: down },
+      { clients: { ann: { outcome: 'waiting' } } },
+      /what is blocking progress/,
+    ],
+    ['commit', 'paxos', { a: node({ commitIndex: 1 }), b: follows }, {}, /^A value has already been chosen/],
   ];
   for (const [kind, protocol, nodes, more, expected] of cases) {
     assert.match(explainNoMoment(kind, { nodes, links: {}, clients: {}, ...more }, protocolNamed(protocol)), expected);
@@ -315,7 +321,7 @@ test('shows an explanation instead of an error when run_until is rejected', asyn
   uiState.dispatch({ type: 'nextElection' });
   await uiState.settle();
   assert.equal(uiState.uiState.error, null);
-  assert.match(String(uiState.uiState.notice), /^No election is expected while node\d is the leader/);
+  assert.match(String(uiState.uiState.notice), /^node\d is still the leader/);
 });
 
 test('Next returns to the lesson from a branch that left it', async () => {

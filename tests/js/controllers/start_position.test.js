@@ -73,8 +73,8 @@ test('clamps an out-of-range step and shows a notice', () => {
   const cases = [
     [undefined, 0, null],
     ['2', 1, null],
-    ['99', 3, /^There is no step 99 because this lesson has 4 steps\. Showing step 4\.$/],
-    ['0', 0, /no step 0 .* Showing step 1/],
+    ['99', 3, /^Step 99 does not exist\. This lesson has 4 steps\. Showing step 4\.$/],
+    ['0', 0, /Step 0 does not exist\. .* Showing step 1/],
   ];
   for (const [asked, index, line] of cases) {
     const uiState = { notice: /** @type {string|null} */ (null) };
@@ -114,8 +114,8 @@ test('shows a notice for an event past the end, worded differently for lessons a
   const cases = [
     [0, true, null],
     [40, true, null],
-    [41, true, /^There is no event 41 because this lesson ends at event 40\. Showing event 40\.$/],
-    [41, false, /^Event 41 has not happened yet\. Showing the latest event, 40\.$/],
+    [41, true, /^Event 41 does not exist\. Showing the last event in this lesson, event 40\.$/],
+    [41, false, /^Event 41 has not happened yet\. Showing the latest event \(40\) instead\.$/],
   ];
   for (const [asked, whole, line] of cases) {
     const uiState = { notice: /** @type {string|null} */ (null) };

@@ -71,7 +71,7 @@ test('an offline page looks up precomputed waits by event', () => {
     ['client'],
     ['client'],
   ]);
-  assert.throws(() => at(10), /waiting for only through event 9; open it in raftviz/);
+  assert.throws(() => at(10), /waiting for after event 9; open it in raftviz/);
 });
 
 /** Returns a headless page whose requests stay in `open` until the test settles them. */

@@ -32,9 +32,9 @@ test('labels InstallSnapshot requests and replies', () => {
   });
   assert.deepEqual([messageLabel(snapshot), messageDetail(snapshot)], ['InstallSnapshot', '1–9 · term 3']);
   const answer = { ...snapshot, reply: true, requestTerm: 4 };
-  assert.deepEqual([messageLabel(answer), messageDetail(answer)], ['snapshot · ok', 'match 9']);
+  assert.deepEqual([messageLabel(answer), messageDetail(answer)], ['snapshot · OK', 'match 9']);
   const rejection = { ...answer, term: 5 };
-  assert.deepEqual([messageLabel(rejection), messageDetail(rejection)], ['snapshot · no', 'term 5']);
+  assert.deepEqual([messageLabel(rejection), messageDetail(rejection)], ['snapshot · rejected', 'term 5']);
 });
 
 const disk = { term: 2, votedFor: 'node3', lastIndex: 0, lastTerm: 0, snapshotIndex: 0 };

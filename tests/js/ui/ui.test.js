@@ -132,9 +132,9 @@ test('labels a message with its most relevant fields', () => {
   assert.equal(messageDetail(stored), 'match 5');
   const taught = (/** @type {any} */ message) => messageDetail(message, false);
   assert.deepEqual([append, { ...append, entries: [] }, stored].map(taught), ['+1 entry', 'heartbeat', 'term 3']);
-  assert.equal(messageLabel({ ...base, type: 'RequestVote', reply: true, voteGranted: false }), 'vote · no');
+  assert.equal(messageLabel({ ...base, type: 'RequestVote', reply: true, voteGranted: false }), 'vote · denied');
   assert.equal(messageLabel({ ...base, type: 'PreVote', reply: false }), 'PreVote');
-  assert.equal(messageLabel({ ...base, type: 'PreVote', reply: true, voteGranted: true }), 'pre-vote · yes');
+  assert.equal(messageLabel({ ...base, type: 'PreVote', reply: true, voteGranted: true }), 'pre-vote · granted');
   assert.equal(messageDetail({ ...base, type: 'TimeoutNow', reply: false }), `term ${base.term}`);
   assert.equal(
     messageDetail({ ...base, type: 'RequestVote', reply: false, leadershipTransfer: true }),

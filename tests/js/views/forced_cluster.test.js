@@ -57,8 +57,8 @@ test("reports committed entries as lost if they are missing or conflict with the
   assert.deepEqual(forceWarnings(one, 'c'), [
     'No running node has a more complete log.',
     'This node does not have committed entries 3–4, so the new cluster will not have them either.',
-    'Entries 2–3 will be treated as committed, even if they never were.',
-    'If the other nodes ever come back with their old state, there will be two clusters.',
+    'Entries 2–3 will be treated as committed, even if the old cluster never committed them.',
+    'If the other nodes restart with their old state, you will end up with two separate clusters.',
   ]);
 });
 
@@ -91,7 +91,7 @@ test('recommends the running node with the most up-to-date log, by last term and
   );
   assert.ok(forceImpact(five, 'a').isUnnecessary);
   assert.deepEqual(forceWarnings(five, 'd').slice(0, 2), [
-    'A majority of the nodes are running, so the cluster can continue without this step.',
-    'b is also running and has a more complete log. Choose it instead.',
+    'A majority of the nodes are still running, so you do not need to force a new cluster.',
+    'b is also running and has a more complete log. Choose that node instead.',
   ]);
 });

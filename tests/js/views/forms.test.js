@@ -5,9 +5,9 @@ import { validateField } from '../../../static/js/views/parts/forms.js';
 
 test("forms enforce the server's length limits for keys and values", () => {
   assert.equal(validateField('key', 'k'.repeat(200)), null);
-  assert.match(validateField('key', 'k'.repeat(201)) ?? '', /201 characters long\. The limit is 200/);
+  assert.match(validateField('key', 'k'.repeat(201)) ?? '', /201 characters; maximum is 200/);
   assert.equal(validateField('value', '😀'.repeat(1000)), null);
-  assert.match(validateField('value', 'v'.repeat(1001)) ?? '', /The limit is 1000/);
+  assert.match(validateField('value', 'v'.repeat(1001)) ?? '', /maximum is 1000/);
 });
 
 test('an error names the field instead of its full path', () => {

@@ -73,9 +73,9 @@ test('offers a leadership transfer on the leader and on every other running node
   });
   assert.equal(enabledItems(three, 'a').get('Transfer leadership to…'), 'transfer');
   for (const id of ['b', 'e']) {
-    assert.deepEqual(enabledItems(three, id).get('Transfer leadership here'), [{ transfer: { to: id } }]);
+    assert.deepEqual(enabledItems(three, id).get('Transfer leadership to this node'), [{ transfer: { to: id } }]);
   }
-  for (const id of ['c', 'd']) assert.ok(!enabledItems(three, id).has('Transfer leadership here'));
+  for (const id of ['c', 'd']) assert.ok(!enabledItems(three, id).has('Transfer leadership to this node'));
   assert.deepEqual(enabledItems(three, 'e').get('Time out'), [{ timeout: 'e' }]);
 });
 
@@ -131,7 +131,7 @@ test('offers compaction only if there are applied entries to compact', () => {
   });
   assert.deepEqual(enabledItems(three, 'a').get('Compact log'), [{ snapshot: 'a' }]);
   for (const id of ['b', 'c']) assert.ok(!enabledItems(three, id).has('Compact log'));
-  assert.match(menuFor(three, { kind: 'node', id: 'b' })?.summary ?? '', /snapshot 1–3, log ends at 3/);
+  assert.match(menuFor(three, { kind: 'node', id: 'b' })?.summary ?? '', /snapshot 1–3, last index 3/);
 });
 
 test('offers to add or remove a node only if there is a leader and the node is not a learner', () => {
@@ -200,15 +200,15 @@ test('a disabled item explains why it is unavailable', () => {
   const three = model({ a: { state: 'leader' }, b: { crashed: true }, c: { paused: true } });
   const of = (/** @type {string} */ id) => disabledReasons(three, { kind: 'node', id });
   assert.equal(of('a')['Time out'], 'a is the leader, so it has no election timer.');
-  assert.equal(of('a')['Heal its links'], "None of a's links are cut.");
-  for (const label of ['Time out', 'Write…', 'Read…', 'Pause', 'Transfer leadership here']) {
+  assert.equal(of('a')['Reconnect'], "None of a's links are cut.");
+  for (const label of ['Time out', 'Write…', 'Read…', 'Pause', 'Transfer leadership to this node']) {
     assert.equal(of('b')[label], 'b is down. Restart it first.');
   }
-  assert.equal(of('c')['Transfer leadership here'], 'c is paused. Resume it first.');
+  assert.equal(of('c')['Transfer leadership to this node'], 'c is paused. Resume it first.');
   assert.deepEqual(enabledItems(three, 'b').get('Restart'), [{ restart: 'b' }]);
   assert.deepEqual(enabledItems(three, 'c').get('Wipe disk'), [{ wipe: 'c' }]);
-  assert.equal(enabledItems(three, 'c').get('Move to side…'), 'side');
-  assert.ok(!enabledItems(model({ a: {} }), 'a').has('Move to side…'));
+  assert.equal(enabledItems(three, 'c').get('Move to partition…'), 'side');
+  assert.ok(!enabledItems(model({ a: {} }), 'a').has('Move to partition…'));
 });
 
 test('offers to back up a disk and to restore an existing backup, even on a crashed node', () => {
@@ -220,7 +220,7 @@ test('offers to back up a disk and to restore an existing backup, even on a cras
     disabledReasons(two, { kind: 'node', id: 'a' })['Restore disk from backup'] ?? '',
     /^This disk has no backup/,
   );
-  assert.match(menuFor(two, { kind: 'node', id: 'b' })?.summary ?? '', /disk backup: term 1, log ends at 2$/);
+  assert.match(menuFor(two, { kind: 'node', id: 'b' })?.summary ?? '', /disk backup: term 1, last index 2$/);
 });
 
 test('a member of a multi-node cluster can force a new cluster', () => {
@@ -233,7 +233,7 @@ test('a member of a multi-node cluster can force a new cluster', () => {
 
 test("offers to fire each of a node's timers", () => {
   const one = model({ a: { state: 'leader', timers: { heartbeat: {}, check_quorum: {}, later: {} } }, b: {} });
-  assert.deepEqual(enabledItems(one, 'a').get('Run the quorum check'), [
+  assert.deepEqual(enabledItems(one, 'a').get('Fire the CheckQuorum timer'), [
     { timer: { node: 'a', name: 'check_quorum' } },
   ]);
   assert.deepEqual(enabledItems(one, 'a').get('Fire the later timer'), [{ timer: { node: 'a', name: 'later' } }]);
@@ -257,11 +257,11 @@ test('offers to cut, heal and degrade a link in one or both directions', () => {
     ],
   );
   assert.equal(
-    disabledReasons(link({ 'a>b': { cut: true } }), selection)['Duplicate 50%'],
+    disabledReasons(link({ 'a>b': { cut: true } }), selection)['Duplicate 50% of messages'],
     'This link is cut. Heal it first.',
   );
   const worse = menuFor(link({ 'a>b': { duplicate: 0.5 } }), selection)?.items.find(
-    ({ label }) => label === 'Stop duplicating',
+    ({ label }) => label === 'Stop duplicating messages',
   );
   assert.deepEqual(worse?.commands, [
     { link: { from: 'a', to: 'b', duplicate: 0 } },
@@ -271,7 +271,7 @@ test('offers to cut, heal and degrade a link in one or both directions', () => {
 
 test('retry requires an earlier request, and a viewer gets only "Why?"', () => {
   const fresh = /** @type {any} */ ({ ...model({ a: {} }), view: { ...model({ a: {} }).view, clients: {} } });
-  assert.deepEqual(Object.keys(disabledReasons(fresh, { kind: 'client', id: 'client' })), ['Retry', 'Retry on…']);
+  assert.deepEqual(Object.keys(disabledReasons(fresh, { kind: 'client', id: 'client' })), ['Retry', 'Retry on node…']);
   const asked = {
     ...fresh,
     view: {

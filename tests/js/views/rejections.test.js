@@ -32,7 +32,7 @@ test('a rejected AppendEntries shows the check that failed', () => {
   assert.deepEqual(compared?.headings, ['node1', 'node3']);
   assert.deepEqual(rows(compared), [
     ['term', '4', '4', true],
-    ['prevLogIndex: entry exists', '1', 'log ends at 0', false],
+    ['prevLogIndex: entry exists', '1', 'log ends at index 0', false],
   ]);
   const stale = find(({ kind, data }) => kind === 'message_sent' && data.reason === 'stale_term');
   assert.deepEqual(rows(explainRejection(model, causesOf(model, stale))), [['term', '1', '3', false]]);

@@ -29,7 +29,7 @@ test('lists only the rules that differ from the defaults', () => {
       snapshot_threshold: 10,
       max_inflight: 4,
     }),
-    ['CheckQuorum', 'lease reads', 'joint consensus', 'snapshot after 10', '4 in flight'],
+    ['CheckQuorum', 'lease reads', 'joint consensus', 'snapshot threshold 10', '4 in flight'],
   );
   assert.equal(new Set(RULES.map(({ name }) => name)).size, RULES.length);
 });
@@ -43,7 +43,7 @@ test('lists per-node options with their values, excluding injected bugs', () => 
       snapshot_threshold: null,
       bugs: ['vote-twice'],
     }),
-    ['PreVote on', 'CheckQuorum off', 'Snapshot after off', 'Pipelining 3'],
+    ['PreVote on', 'CheckQuorum off', 'Snapshot threshold off', 'Pipelining 3'],
   );
   const nodes = { a: {}, b: { options: { pre_vote: true } }, c: { options: { bugs: ['vote-twice'] } } };
   assert.deepEqual(describeNodeOverrides(/** @type {any} */ ({ nodes })), ['b: PreVote on']);
