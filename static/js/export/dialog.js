@@ -20,7 +20,7 @@ function formatName() {
 }
 
 /** @param {number} bytes */
-const sizeText = (bytes) => (bytes < 1e6 ? `${Math.ceil(bytes / 1000)} kB` : `${(bytes / 1e6).toFixed(1)} MB`);
+const sizeText = (bytes) => (bytes < 1e6 ? `${Math.ceil(bytes / 1000)} KB` : `${(bytes / 1e6).toFixed(1)} MB`);
 
 /**
  * Creates the dialog that previews a run and exports it as an image, a video or a file.
