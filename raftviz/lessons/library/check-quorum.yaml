@@ -103,8 +103,8 @@ steps:
         - as long as node1's messages arrive
       answer: as long as node1's messages arrive
       why: |
-        Every AppendEntries resets their election timers, whether or not it carries entries. It does not show whether
-        the leader is making progress. Figure 2 does not require anyone to check that, not even node1.
+        Every AppendEntries resets their election timers, whether or not it carries entries. But these messages do not
+        show whether the leader is making progress. Figure 2 does not require any node to check that, not even node1.
       wrong:
         "at most 300 ms, until one of them times out": |
           The election timeout has always rescued us so far, but it detects only a silent leader. This leader keeps
@@ -149,8 +149,8 @@ steps:
       whether a majority has replied since the last check. If not, it steps down. The rule comes from the dissertation
       (§6.2), and implementations such as etcd call it **CheckQuorum**.
 
-      node2 takes over in term {node2.term}. When it commits an entry from its own term, it learns that Ann's entry is
-      committed as well.
+      To start over, we make node2 time out, and it becomes the leader for term {node2.term}. When it commits an entry
+      from its own term, it learns that Ann's entry is committed as well.
     sources: ["dissertation §6.2", "Raft §5.4.2"]
     do:
       - heal: true
@@ -237,7 +237,7 @@ steps:
         elect a leader that can hear them.
       wrong:
         leader: |
-          Under Figure 2 it would remain the leader, as node1 did. But now it counts replies, and it can count only
+          In basic Raft, it would remain the leader, as node1 did. But now it counts replies, and it can count only
           itself. One out of three is not a majority.
         candidate: |
           A candidate needs votes, and node2 has just discovered that no replies reach it. It steps down without
@@ -269,8 +269,7 @@ steps:
       node2: {state: follower, term: 2, votedFor: 2, log: [1, 1, 2, 2], commitIndex: 3}
       node3: {state: follower, term: 2}
     notes: |
-      For clients, getting a reply is half the benefit. Without the check, Ben would wait for as long as the links were
-      down.
+      The check also helps clients. Without it, Ben would wait for as long as the links were down.
     seconds: 30
 
   - title: The cluster recovers
@@ -316,8 +315,8 @@ steps:
         giving up.
       wrong:
         the loss of a committed entry: |
-          Stepping down deletes nothing. A majority has the entry, and no node can win an election without a vote from
-          that majority.
+          Stepping down deletes nothing. A majority has the entry, and no node can win an election without at least one
+          vote from that majority.
         two leaders in the same term: |
           The old leader stays in its term as a follower. The next leader needs a new term, and each node votes at most
           once per term.
@@ -361,7 +360,7 @@ recap: |
   - CheckQuorum applies to leaders. It takes PreVote to stop a *follower* that cannot receive from starting elections.
 try: |
   - Cut just one link, from node1 to the leader. Does the leader still pass the check?
-  - Isolate the leader in both directions and send it a write. Fire its CheckQuorum timer until it steps down. What
+  - Isolate the leader in both directions and send it a write. Trigger its CheckQuorum timer until it steps down. What
     reply does the client get?
   - In the step *The cluster recovers*, make node2 time out twice. What happens to node3? Then try the same thing with
     `pre_vote` on.

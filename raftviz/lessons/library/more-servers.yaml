@@ -18,8 +18,8 @@ steps:
     say: |
       Ann sells lamps online, and a three-node cluster counts how many she has `sold`. node1 is the leader.
 
-      A customer buys the first lamp. node1 appends the write to its log and sends it to both followers. Those two
-      messages are now in flight, and each takes 12 ms to arrive.
+      A customer buys the first lamp. node1 appends the write to its log and sends the entry to both followers. Those
+      two messages are now in flight, and each takes 12 ms to arrive.
     sources: ["Raft §5.3"]
     mark: node1
     do:
@@ -42,8 +42,8 @@ steps:
 
   - title: 24 ms later
     say: |
-      The round trip takes 12 ms each way. After 24 ms, node1 knows that a majority has the entry, and it replies to
-      Ann. The time from request to reply is the write's **latency**.
+      Each message takes 12 ms, so the round trip takes 24 ms. At that point, node1 knows that a majority has the entry,
+      and it replies to Ann. The time from request to reply is the write's **latency**.
 
       The write took four messages: two requests and two replies. Business is good, and Ann expects many more orders.
     sources: ["Raft §5.3", "dissertation §10.2"]
@@ -55,8 +55,8 @@ steps:
       reply: {client: ann, ok: true, value: 1}
       node1: {log: [1, 1], commitIndex: 2, stateMachine: {sold: 1}}
     notes: |
-      Real nodes also have to write to disk, which takes no time in this run. That adds to the latency whether there are
-      three nodes or nine.
+      Disk writes take no time in this run. In a real cluster, they add to the latency, whether there are three nodes or
+      nine.
     seconds: 25
 
   - title: What if we add two nodes?
@@ -85,7 +85,7 @@ steps:
 
   - title: Five nodes
     say: |
-      node4 and node5 have joined, and Ann sells another lamp. node1 now needs three nodes out of five. The latency is
+      node4 and node5 have joined, and Ann sells another lamp. A majority is now three of the five nodes. The latency is
       still 24 ms.
 
       But this write took eight messages, because every follower receives every entry.
@@ -195,7 +195,7 @@ steps:
       answer: one
       why: |
         A majority of four is three, so one node can fail. That is no better than with three nodes, which is why most
-        clusters have an odd number.
+        clusters have an odd number of nodes.
       wrong:
         none: |
           The leader does not need every node to reply. A majority is enough, and if one node out of four fails, three
@@ -211,8 +211,8 @@ steps:
 
   - title: The slowest of five
     say: |
-      Back to Ann. Messages from node1 to node5 now take 100 ms instead of 12. She sells another lamp. The majority
-      needs all five remaining nodes, so node1 has to wait for node5, and the latency rises to 112 ms.
+      Back to Ann. Messages from node1 to node5 now take 100 ms instead of 12. She sells another lamp. It takes all five
+      remaining nodes to form a majority, so node1 has to wait for node5, and the latency rises to 112 ms.
 
       A leader waits for the fastest majority. If all nine nodes were up, one slow follower would not matter, because
       enough other followers would reply sooner.
@@ -278,7 +278,7 @@ recap: |
     **throughput** usually drops.
   - Extra nodes add fault tolerance: three tolerate one failure, five tolerate two, and nine tolerate four. Four nodes
     are no better than three.
-  - The leader waits for the fastest majority. A slow follower matters only if the majority needs it.
+  - The leader waits for the fastest majority. A slow follower matters only if there is no majority without it.
   - To increase throughput, put many entries in one message (**batching**) or split the data across clusters
     (**sharding**).
 try: |

@@ -61,8 +61,8 @@ steps:
 
   - title: Ann reloads her page
     say: |
-      Ann gets her reply and immediately reloads the page. The website reads from node2, and she sees the cat. The dog
-      is in node2's log at index 3, but node2's commitIndex is still {node2.commitIndex}.
+      Ann gets her reply and immediately reloads the page. The website reads from node2, and she sees the cat. The entry
+      for the dog photo is in node2's log at index 3, but node2's commitIndex is still {node2.commitIndex}.
 
       A client expects its reads to reflect its own completed writes. This guarantee is called **read-your-writes**, and
       the website has just violated it.
@@ -115,10 +115,10 @@ steps:
   - title: 100 ms later
     say: |
       node2 is cut off and misses two heartbeats. After 100 ms, Ann reads and sees the cat again. node2 has done nothing
-      wrong: a local read asks for the value it has, not the latest one.
+      wrong: a local read returns whatever value the node has, even if it is not the latest.
 
-      Meanwhile, node3 has applied the dog. A visitor who read from node3 and then from node2 would see the photo change
-      back. The guarantee that a client's reads never go back in time is called **monotonic reads**.
+      Meanwhile, node3 has applied the new entry. A visitor who read from node3 and then from node2 would see the photo
+      change back. The guarantee that a client's reads never go back in time is called **monotonic reads**.
     sources: ["dissertation §6.4"]
     mark: node2
     do:
@@ -146,8 +146,8 @@ steps:
   - title: Reading through the leader
     say: |
       Now Ann asks for the latest value. node2 cannot be sure it has that value, so it redirects her to node1. node1
-      first checks that it is still the leader. node3 acknowledges, and two out of three is a majority. Ann sees the
-      {node1.stateMachine.photo}.
+      first checks that it is still the leader. node3 acknowledges the heartbeat, and the two nodes form a majority. Ann
+      sees the {node1.stateMachine.photo}.
 
       This is ReadIndex, from the lesson *Stale reads*. It works even though node2 is cut off.
     sources: ["dissertation §6.4, steps 1 to 5"]
@@ -226,7 +226,8 @@ steps:
       node3: {commitIndex: 3}
     notes: |
       Bob's read stands in for node2's request to the leader. Ann's read is fresh only because the script sends it
-      afterward. In etcd, followers do ask the leader for a read index and wait until they have applied it.
+      afterward. In etcd, followers do ask the leader for a read index and wait until they have applied their logs up to
+      that index.
     seconds: 35
 
   - title: Ann remembers an index
@@ -245,7 +246,7 @@ steps:
         wait.
       wrong:
         "4": |
-          Entry 4 is in node2's log, just as the dog was earlier. But node2 does not yet know that the entry is
+          Entry 4 is in node2's log, just as entry 3 was earlier. But node2 does not yet know that the entry is
           committed, so it has not applied it.
     sources: ["dissertation §6.4.1, last paragraph"]
     notes: |

@@ -39,7 +39,7 @@ steps:
           candidate.
         none: |
           You might expect S1 and S2 to deny their votes. Even if they did, S3, S4 and S5 would be a majority. In fact,
-          every node grants its vote, because no log ends in a later term than S3's.
+          every node grants its vote, because no log is more up to date than S3's.
     sources: ["Raft §5.4.1"]
     focus: logs
     expect:
@@ -56,7 +56,7 @@ steps:
     seconds: 60
 
   - title: Four entries versus three
-    say: Term {S3.term} now has a leader, and its log is shorter than S1's.
+    say: A leader has been elected for term {S3.term}. The leader's log is shorter than S1's.
     predict:
       question: The leader and S1 exchange messages until their logs match. What ends up in S1's log?
       field: S1.log
@@ -71,7 +71,7 @@ steps:
       wrong:
         "[(set, x=1), (set, x=2), (set, x=3), (set, x=4)]": |
           S1 would keep its log only if it had no conflict with the leader's. A leader never deletes its own entries, so
-          the follower has to give way.
+          it is the follower's log that has to change.
         "[(set, x=1), (set, x=2), (set, y=5), (set, x=4)]": |
           That replaces one entry and keeps the next. But x=4 was appended after x=3. No leader ever had a log with x=4
           after y=5, so this would violate Log Matching.
@@ -176,22 +176,24 @@ steps:
       S3: {log: [1, 1, 3, 4], commitIndex: 4, stateMachine: {x: 2, y: 5, z: 1}}
       S5: {log: [1, 1, 3, 4], commitIndex: 2}
     notes: |
-      No data is lost. Ask why commitIndex does not have to be on disk. Any leader can work it out again.
+      No data is lost. Ask why commitIndex does not have to be on disk. Any leader can recompute it.
     seconds: 45
 
   - title: The minority side
-    say: S3 and S5 are cut off from the other three nodes. On the majority side, S1 has won term {S1.term}.
+    say: |
+      S3 and S5 are cut off from the other three nodes. On the majority side, S1 has won the election for term
+      {S1.term}.
     predict:
-      question: S3 hears nothing from those three nodes for a full second. Under the rules in Figure 2 alone, what is its role now?
+      question: S3 hears nothing from those three nodes for a full second. In basic Raft, what is its role now?
       field: S3.state
       after: [{heartbeat: S3}, {advance: 1000}]
       choices: [follower, candidate, leader]
       why: |
-        Under Figure 2, a leader steps down only when it sees a higher term, and S3 has not seen one. With CheckQuorum,
+        In basic Raft, a leader steps down only when it sees a higher term, and S3 has not seen one. With CheckQuorum,
         it would step down on its own.
       wrong:
         follower: |
-          That would be sensible, and it is what CheckQuorum does. But in Figure 2, a leader does not check whether a
+          That would be sensible, and it is what CheckQuorum does. But in basic Raft, a leader does not check whether a
           majority is still responding. Only a higher term makes it step down.
         candidate: |
           A follower becomes a candidate when it stops hearing from the leader. But a leader has no election timeout.
@@ -379,9 +381,9 @@ steps:
       after: [{timeout: S5}, {settle: true}]
       choices: [leader, follower]
       why: |
-        S5 gets no votes from the members, but its requests carry a higher term. Under Figure 2, that term counts
-        whether or not the sender is a member, so S4 steps down. This is why nodes that are hearing from a leader should
-        ignore vote requests.
+        S5 gets no votes from the members, but its requests carry a higher term. In basic Raft, that term counts whether
+        or not the sender is a member, so S4 steps down. This is why nodes that are hearing from a leader should ignore
+        vote requests.
       wrong:
         leader: |
           S5 is not a member and cannot win, so it seems harmless. But nodes act on the term in its request before they
@@ -488,9 +490,9 @@ steps:
 recap: |
   - The last term determines which log is more up to date. Length only breaks ties.
   - Storing an entry, committing it, replying to the client and informing the followers are four separate events.
-  - A leader counts replicas only for entries from its own term, and only on members. It needs more than half of the
-    members.
-  - Under Figure 2, only a higher term deposes a leader, no matter which node sends it or whether that node could win. A
+  - A leader counts replicas only for entries from its own term. To commit one, it needs more than half of the current
+    members. Replicas on other nodes do not count.
+  - In basic Raft, only a higher term deposes a leader, no matter which node sends it or whether that node could win. A
     leader also steps down under CheckQuorum, or after it is removed from the cluster.
   - When a node cannot know what happened to a request, the honest reply is that the outcome is unknown.
 try: |

@@ -216,7 +216,7 @@ steps:
     differs:
       document: An isolated node has to increment its term every time it times out.
       paper: |
-        That is true under Figure 2, where every timeout starts an election in a new term. With PreVote (dissertation
+        That is true in basic Raft, where every timeout starts an election in a new term. With PreVote (dissertation
         §9.6), a node first checks whether it could win, so an isolated node's term does not change.
     notes: |
       Compare this with step 3, which had the same three timeouts. Ask which number has not changed this time.
@@ -249,7 +249,8 @@ steps:
   - title: Both say no
     say: |
       node3 reconnects and immediately asks for pre-votes. node1 says no because it is the leader. node2 says no because
-      it has just heard from node1. node3 counts itself and needs only one more yes, so *both* nodes have to say no.
+      it has just heard from node1. node3 counts itself and needs only one more yes, so it is stopped only because
+      *both* nodes say no.
 
       node3's log is also behind, just as it was the first time. That did not protect node1 then, because deposing it
       took no votes.
@@ -278,8 +279,8 @@ steps:
 
   - title: node3 rejoins quietly
     say: |
-      node1's next AppendEntries carries the same term as node3's, so node3 recognizes node1 as the leader. It becomes a
-      follower again and receives the entry it missed.
+      node3 is still in the same term as node1. When the next AppendEntries arrives, node3 recognizes node1 as the
+      leader. It becomes a follower again and receives the entry it missed.
 
       node1 has been the leader for term {node1.term} throughout. This time, no client request was rejected.
     sources: ["Raft §5.2, §5.3", "dissertation §9.6"]
@@ -303,8 +304,8 @@ steps:
       The cluster must still be able to elect a leader when it needs one. node1 crashes, and the followers hear nothing
       for 150 ms. node3 therefore grants node2 a pre-vote, and node2 wins the real election for term {node2.term}.
 
-      PreVote adds one round trip to every election. In return, a node that a majority would turn down does not start
-      one.
+      PreVote adds one round trip to every election. In return, a node that a majority would turn down does not start an
+      election at all.
     sources: ["dissertation §9.6", "Raft §5.2"]
     do:
       - crash: node1
@@ -324,7 +325,7 @@ steps:
       node2: {state: leader, term: 6, votedFor: 2}
       node3: {state: follower, term: 6, votedFor: 2}
     notes: |
-      Test every safeguard from the other side as well: can the nodes still elect a leader when they need to? Point out
+      Always check that a safeguard does not go too far: can the nodes still elect a leader when they need to? Point out
       the 150 ms that must pass first.
     seconds: 45
 

@@ -95,8 +95,8 @@ steps:
 
   - title: The seat is already taken
     say: |
-      Suppose node1 replies anyway and tells Bob that 1 seat is left. Bob goes to the theater and finds Ann sitting in
-      it. A read that misses an earlier, completed write is a **stale read**.
+      Suppose node1 replies anyway and tells Bob that 1 seat is left. Bob goes to the theater and finds that Ann already
+      has the seat. A read that misses an earlier, completed write is a **stale read**.
 
       Clients expect each operation to take effect at a single instant between its request and its reply, as if there
       were only one copy of the data. This guarantee is called **linearizability**. Bob's read violates it, because the
@@ -270,7 +270,7 @@ steps:
     say: |
       Can the leader skip the round trip? Suppose that followers refuse to vote for 150 ms after hearing from the
       leader. A leader that has just heard back from a majority can then serve reads on its own for almost that long.
-      This time-limited right is called a **lease**.
+      This temporary permission is called a **lease**.
 
       Bob's read returns immediately, without any messages between nodes.
     sources: ["dissertation §6.4.1, §4.2.3"]
@@ -304,8 +304,8 @@ steps:
         the lease lasts, no other node can win an election, so no other node can commit anything.
       wrong:
         leader: |
-          node2 needs only one more vote, and its log is up to date. Under Figure 2 alone, node1 would grant that vote.
-          But here node1 has just heard from the leader, so it ignores the request.
+          node2 needs only one more vote, and its log is up to date. In basic Raft, node1 would grant that vote. But
+          here node1 has just heard from the leader, so it ignores the request.
         follower: |
           You might expect node2 to give up when it gets no votes. But a candidate remains a candidate until it wins,
           hears from a leader or sees a higher term.

@@ -91,15 +91,15 @@ steps:
     ask:
       question: Ann gets no reply. What does that tell her about her request?
       choices:
-        - it failed, or she would have had a reply
+        - it failed, or she would have gotten a reply
         - it will succeed, because the leader accepted it
-        - nothing, it may or may not take effect
-      answer: nothing, it may or may not take effect
+        - nothing; it may or may not take effect
+      answer: nothing; it may or may not take effect
       why: |
         The entry could be on a majority, on a single disk or nowhere at all, and Ann cannot tell which. It is
         guaranteed to survive only if it was committed. No reply means that the outcome is unknown.
       wrong:
-        "it failed, or she would have had a reply": |
+        "it failed, or she would have gotten a reply": |
           Most programs treat a timeout as a failure, and so do most people. But node2 has already stored Ann's entry,
           and the next leader may still commit it.
         "it will succeed, because the leader accepted it": |
@@ -194,8 +194,8 @@ steps:
   - title: Executed twice
     say: |
       Ann finally gets her reply. But her one request is in the log twice, at indexes 3 and 6, and the duplicate has
-      undone Bob's write. Bob finds the door open again, which is impossible if each request takes effect once. We say
-      that this history is not linearizable.
+      undone Bob's write. Bob saw the door open, closed it, and now finds it open again. That is impossible if each
+      request takes effect only once. We say that this history is not linearizable.
 
       A command is **idempotent** if executing it twice in a row has the same effect as executing it once. Opening the
       door is idempotent, but even that is not enough when another write comes in between.
@@ -292,8 +292,8 @@ steps:
   - title: Can the new leader tell?
     ask:
       question: |
-        Ann originally sent her request to node2. Now she resends it to node3. Can node3 tell that it has already been
-        executed?
+        Ann originally sent her request to node2. Now she resends it to node3. Can node3 tell that the request has
+        already been executed?
       choices:
         - no, only node2 knows about it, and node2 is down
         - yes, it applied the entry and recorded its number
@@ -345,11 +345,11 @@ steps:
   - title: Logged twice, executed once
     say: |
       There is one more case. Ann writes again, node1 stores the entry, and node3 crashes. node1 is elected, and Ann's
-      retry reaches it *before* it has applied her entry. Her session does not show the new serial number yet, so node1
+      retry arrives *before* node1 has applied her entry. Her session does not show the new serial number yet, so node1
       appends the command a second time.
 
-      Both entries are committed, but only the first is executed. By the time the second is applied, its number is in
-      the session, so it is skipped.
+      Both entries are committed, but only the first is executed. By the time a node gets to the second entry, the
+      serial number is in Ann's session, so the node skips the command.
     sources: ["dissertation §6.3"]
     focus: logs
     mark: [node1 11, node1 13]
