@@ -14,6 +14,7 @@ from raftviz import Simulation, lessons
 from raftviz.cli import main
 from raftviz.lessons import Lesson, yaml_tree
 from raftviz.lessons.loader import CHAPTERS, ORDER
+from raftviz.lessons.template import placeholders
 from raftviz.lessons.yaml_tree import parse
 from tests.lessons.cached_runs import played
 
@@ -202,3 +203,10 @@ def test_library_passes_check(capsys: pytest.CaptureFixture[str]) -> None:
         if not language or FOLDER / f"{name}.zh.yaml" in files
     ]
     assert set(ids) == set(ORDER)
+
+
+@EACH
+def test_translation_uses_only_the_placeholders_of_its_step(lesson: Lesson) -> None:
+    # A misspelled key inside a mapping, as in {node2.sessions.Ann}, would render as "null".
+    for step, translated in zip(lesson.steps, lesson.texts["zh"].steps, strict=True):
+        assert set(placeholders(translated.say)) <= set(placeholders(step.say)), step.title
