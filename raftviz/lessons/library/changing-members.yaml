@@ -62,8 +62,8 @@ steps:
           its own, and each finds a majority.
     sources: ["Raft §6, Figure 10", "dissertation §4.1, Figures 4.2 and 4.3"]
     notes: |
-      Have students draw three circles and then five. The rule is easy to check: a majority of three always overlaps a
-      majority of four, and the same holds for four and five.
+      Have students draw three circles and then five. The rule is easy to check: every majority in a three-node cluster
+      overlaps every majority after a fourth node joins. The same holds when going from four nodes to five.
     seconds: 40
 
   - title: The new node catches up first
@@ -87,7 +87,8 @@ steps:
       node4: {state: follower, term: 1, log: [], members: []}
     notes: |
       A learner catches up in rounds. The first round sends the whole log, and each later round sends the entries that
-      arrived during the previous one. node1 considers it caught up when a round takes less than an election timeout.
+      arrived during the previous one. node1 considers the learner caught up when a round takes less than an election
+      timeout.
     seconds: 35
 
   - title: Does a learner's replica count?
@@ -116,9 +117,10 @@ steps:
   - title: Effective as soon as it is appended
     say: |
       node4 has caught up, so node1 appends an entry with the new configuration: {node1.members}. Each node uses a
-      configuration as soon as it is in its log, whether or not it is committed.
+      configuration as soon as the entry is in its log, whether or not the entry is committed.
 
-      So committing this very entry takes three of the four nodes. It reaches them, and node4 is now a full member.
+      So committing this very entry takes three of the four nodes. node1 replicates and commits it, and node4 is now a
+      full member.
     sources: ["dissertation §4.1"]
     mark: [node1 2, node2 2, node3 2, node4 2]
     do:
@@ -168,8 +170,8 @@ steps:
       node4: {term: 2, votedFor: 2, log: [1, 1], members: [node1, node2, node3, node4]}
       node5: {term: 1, log: [1, 1, 1], members: [node1, node2, node3, node4, node5]}
     notes: |
-      Nothing has gone wrong so far, because a majority of four always overlaps a majority of five. Keep both
-      configurations on the board.
+      Nothing has gone wrong so far, because a majority of the four-node configuration always overlaps a majority of the
+      five-node one. Keep both configurations on the board.
     seconds: 40
 
   - title: Can node2 start a change?
@@ -201,8 +203,8 @@ steps:
 
   - title: Commit an entry first
     say: |
-      node2 commits x={node2.stateMachine.x} in its own term, on three of the four nodes. Their logs now end in term 2.
-      node1's log ends in term 1, so none of them will vote for it.
+      node2 commits x={node2.stateMachine.x} in its own term, and three of the four nodes store it. Their logs now end
+      with an entry from term 2. node1's last entry is from term 1, so none of them will vote for node1.
 
       node1's change can no longer succeed, although node1 does not know that. Now node2 can safely remove node1,
       leaving {node2.members}.
@@ -279,11 +281,11 @@ steps:
       after: [{option: {leader_stickiness: true}}, {heartbeat: node2}, {settle: true}, {timeout: node1}, {settle: true}, {timeout: node1}, {settle: true}]
       choices: [leader, follower]
       why: |
-        node3 and node4 have just heard from node2, and node2 is the leader itself, so all three ignore node1's term. A
-        node that is receiving heartbeats has no reason to vote for a new leader.
+        node3 and node4 have just heard from node2, and node2 is the leader itself, so all three ignore node1's
+        requests. A node that is receiving heartbeats has no reason to vote for a new leader.
       wrong:
         follower: |
-          That is what just happened, and it would happen again under Figure 2 alone, where a higher term always takes
+          That is what just happened, and it would happen again in basic Raft, where a higher term always takes
           precedence. With leader stickiness, the entire request is ignored, including its term.
     sources: ["Raft §6", "dissertation §4.2.3"]
     mark: [node1, node2]
@@ -298,7 +300,8 @@ steps:
       node1 starts an election for term {node1.term}, and every member ignores it. node2 remains the leader for term
       {node2.term}. Only node5 votes for node1, because node5 is not a member either and gets no heartbeats.
 
-      A removed node now does no harm, even if it keeps running.
+      As long as the leader's heartbeats get through, a removed node cannot depose the leader, even if that node keeps
+      running.
     sources: ["dissertation §4.2.3"]
     mark: [node1, node2]
     do:
@@ -416,10 +419,10 @@ steps:
   - title: node1 wins without Ann's write
     say: |
       The partition shifts, and node1 can now reach node4 and node5. Their logs are no more up to date than its own, so
-      it wins term {node1.term} with three of the five members in its configuration.
+      it wins the election for term {node1.term} with votes from three of the five members in its configuration.
 
-      But Ann was told that x=5 succeeded, and the new leader does not have that entry. This violates Leader
-      Completeness.
+      But Ann was told that her write of x=5 succeeded, and the new leader does not have that entry. This violates
+      Leader Completeness.
     sources: ["raft-dev, 10 July 2015", "Raft Figure 3"]
     mark: [node1, node2 9]
     do:

@@ -97,8 +97,8 @@ steps:
         - no, as long as one of them is frozen
       answer: no, they are in different terms
       why: |
-        Election Safety says that “at most one leader can be elected in a given term”. It says nothing about any given
-        moment. No node can learn instantly that another has been elected.
+        Election Safety says that “at most one leader can be elected in a given term”. It does not rule out two leaders
+        from different terms at the same time. No node can learn instantly that another has been elected.
       wrong:
         yes, there must be only one leader: |
           That would be nice, but Raft cannot guarantee it. node1 has no way of knowing what happens while it is frozen.
@@ -210,10 +210,10 @@ steps:
       node2: {state: leader, term: 2, log: [1, 2]}
       node3: {state: follower, term: 2, log: [1, 2]}
     notes: |
-      This is called fencing. A majority has voted in term 2, so it accepts nothing more from the leader for term 1. A
-      stale leader can still finish committing an entry from before the election. That is harmless: at least one voter
-      stored the entry first, and it would vote only for a node that also has it. See *The old leader's last commit* and
-      the third exercise at the end.
+      This is called fencing. A majority of the nodes have voted in term 2, so they accept nothing more from the leader
+      for term 1. A stale leader can still finish committing an entry from before the election. That is harmless: at
+      least one voter stored the entry first, and that node would vote only for a candidate that also has the entry. See
+      *The old leader's last commit* and the third exercise at the end.
     seconds: 35
 
   - title: node1 finds out
@@ -253,16 +253,16 @@ steps:
         cluster. Her lock expires, and Ben acquires it and writes to the disk. Then Ann wakes up and sends her write.
         How can the disk reject it?
       choices:
-        - use a clock to see that the write is too late
+        - use its own clock to determine whether the write arrived too late
         - ask Ann whether she still holds the lock
-        - check a number that grows with each lock
-      answer: check a number that grows with each lock
+        - check a number that increases each time the lock is acquired
+      answer: check a number that increases each time the lock is acquired
       why: |
-        Ann acquired the lock at index 1, and Ben at index 2. Each client sends its index with every write, and the disk
-        remembers the highest it has seen. It rejects Ann's write, just as node3 rejected term 1. A number used this way
-        is called a fencing token.
+        Ann acquired the lock at index 1, and Ben at index 2. Each client sends that index with every write, and the
+        disk remembers the highest index it has seen. The disk rejects Ann's write, just as node3 rejected the request
+        from term 1. A number used this way is called a fencing token.
       wrong:
-        use a clock to see that the write is too late: |
+        use its own clock to determine whether the write arrived too late: |
           The disk would have to know when Ann's lock expired, and its clock would have to agree with the cluster's.
           Clocks can be wrong, but comparing two numbers always works.
         ask Ann whether she still holds the lock: |

@@ -20,9 +20,9 @@ cluster:
 steps:
   - title: Three nodes that other systems rely on
     say: |
-      Three nodes elect node3 as their leader. In the real incident, they ran etcd, a key-value store built on Raft. A
-      database manager used it to record which database was the primary, the one that accepts writes. Here that is the
-      key `primary`, with the value {node3.stateMachine.primary}.
+      Three nodes elect node3 as their leader. In the real incident, they ran etcd, a key-value store built on Raft.
+      Another program, which we call the manager, used etcd to record which database was the primary, the one that
+      accepts writes. Here, that record is the key `primary`, with the value {node3.stateMachine.primary}.
 
       In this lesson, the timers run automatically.
     mark: node3
@@ -77,10 +77,10 @@ steps:
         can reach both. There is no shortage of majorities. The trouble is that node1 and node3 can each form one.
       wrong:
         only node2: |
-          node2 is the best choice, because it can reach every node. But a leader needs only two nodes out of three, and
-          node1 and node3 can each get there with node2.
+          node2 is the best choice, because it can reach every node. But a majority is only two nodes out of three, and
+          node1 and node3 can each form one with node2.
         node2 and node3: |
-          node1 has lost contact only with the leader. It can still reach node2, and together they form a majority.
+          node1 has lost contact only with the leader. It can still reach node2, and those two nodes are a majority.
         none of them: |
           That would be true if all three links were cut. With one link cut, every node can still reach at least one
           other, and two out of three is a majority.
@@ -112,18 +112,20 @@ steps:
   - title: Will node2 vote for it?
     mark: node2
     predict:
-      question: node2 has just heard from node3. Now it receives node1's RequestVote for term 2. Under Figure 2 alone, what is node2's votedFor afterward?
+      question: node2 has just heard from node3. Now it receives node1's RequestVote for term 2. In basic Raft, what is node2's votedFor afterward?
       field: node2.votedFor
       after: [{advance: 12}]
       choices: ["1", "3", "null"]
       why: |
-        Figure 2 does not check whether there is already a leader. Term 2 is higher, node2 has not voted in it, and
-        node1's log is as up to date as its own. node2 grants the vote.
+        Basic Raft does not check whether there is already a leader. Term 2 is higher, node2 has not voted in that term,
+        and the two nodes' logs are equally up to date. node2 grants the vote.
       wrong:
-        "3": That was its vote in term 1. A node gets a new vote in each term, and node3 has not asked for this one.
+        "3": |
+          That was node2's vote in term 1. With leader stickiness (§6 of the paper), node2 would ignore the request and
+          keep that vote. But that rule is not part of Figure 2, and these nodes do not use it.
         "null": |
-          You might expect node2 to ignore the request because it has just heard from a leader. That rule is leader
-          stickiness (§6 of the paper). It is not part of Figure 2, and these nodes do not use it.
+          node2 does move to term 2, which clears its old vote. But node1 is asking for its vote in the new term, and a
+          recent heartbeat is not a reason to deny it in basic Raft.
     sources: ["Raft §5.1, §5.2", "Figure 2: RequestVote receiver 2"]
     notes: |
       The postmortem tells it differently: node2 kept voting for node3, which it could still reach, and the votes were
@@ -202,7 +204,7 @@ steps:
 
   - title: Which leader would last?
     ask:
-      question: The link stays down, and the nodes use only Figure 2. Which node would have to become the leader for the elections to stop?
+      question: The link stays down, and the nodes run basic Raft. Which node would have to become the leader for the elections to stop?
       choices: [node1, node2, node3, any node]
       answer: node2
       why: |
@@ -325,9 +327,9 @@ recap: |
   - The real incident went beyond Raft. Other systems reacted to the loss of the leader and took hours to recover.
 try: |
   - Turn `pre_vote` off and cut the link again. This time, write a value every second. Which node ends up as the leader,
-    and why does it last?
+    and why does it stay the leader?
   - Turn `pre_vote` off and heal all links. Then cut a link in one direction only, from the leader to a follower. Does
-    the leadership settle down now?
+    the cluster settle on one leader now?
   - Heal all links and use `leader_stickiness` instead of `pre_vote`, so that a node that is hearing from a leader
     ignores vote requests. Then cut the link between the leader and one follower in both directions. Whose term
     increases, and does the leader survive?

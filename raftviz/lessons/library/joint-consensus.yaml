@@ -15,8 +15,8 @@ cluster:
 steps:
   - title: Two machines have to go
     say: |
-      node1 is the leader of {node1.members}. You want to retire node1 and node2 and replace them with two new machines,
-      node4 and node5.
+      node1 is the leader, and the configuration is {node1.members}. You want to retire node1 and node2 and replace them
+      with two new machines, node4 and node5.
 
       Going one node at a time would take four changes. The Raft paper does it in one, using a transition in which the
       old and new configurations must both agree. This is called **joint consensus**.
@@ -91,8 +91,8 @@ steps:
   - title: Three out of five
     predict:
       question: |
-        The network has partitioned, and node1 can reach only node4 and node5. Both store C_old,new, so three of the
-        five nodes have it. What is node1's commitIndex afterward?
+        The network has partitioned, and node1 can reach only node4 and node5. Next, both store C_old,new, so three of
+        the five nodes have it. What is node1's commitIndex afterward?
       field: node1.commitIndex
       after: [{advance: 24}]
       choices: ["1", "2"]
@@ -193,8 +193,8 @@ steps:
   - title: Does node1 count itself?
     predict:
       question: |
-        Next, the partition shifts so that node1 can reach only node3. node3 stores C_old,new and C_new, so two nodes
-        have C_new, a configuration with three members. What is node1's commitIndex afterward?
+        Next, the partition shifts so that node1 can reach only node3, which stores C_old,new and C_new. Two nodes now
+        have C_new, and that configuration has three members. What is node1's commitIndex afterward?
       field: node1.commitIndex
       after: [{partition: [[node1, node3], [node2], [node4, node5]]}, {heartbeat: node1}, {settle: true}]
       choices: ["2", "3"]
@@ -264,14 +264,14 @@ steps:
       node4: {state: follower, term: 1, log: [1, 1, 1], commitIndex: 3, members: [node3, node4, node5]}
       node5: {state: follower, term: 1, log: [1, 1, 1], commitIndex: 3, members: [node3, node4, node5]}
     notes: |
-      The cluster is now briefly without a leader. To avoid that, node1 could transfer leadership first and let the new
-      leader remove it.
+      The cluster is now briefly without a leader. To avoid that, node1 could have transferred leadership first and let
+      the new leader remove it.
     seconds: 35
 
   - title: The new members elect a leader
     say: |
-      node3 times out and requests votes from only node4 and node5. Both grant them, and node3 becomes the leader for
-      term {node3.term}.
+      node3 times out and requests votes only from node4 and node5. Both vote for it, and it becomes the leader for term
+      {node3.term}.
 
       node1 and node2 played no part in the election, so you can now shut them down.
     sources: ["Raft §5.2, §6"]

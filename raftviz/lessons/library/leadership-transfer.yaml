@@ -119,8 +119,8 @@ steps:
 
   - title: node3 has caught up
     say: |
-      node3 has stored and acknowledged the missing entries. node1 now knows that node3 has its entire log: node3's
-      matchIndex is {node1.matchIndex.node3}, which is node1's last index.
+      node3 has stored and acknowledged the missing entries. node1 now knows that their logs match: its matchIndex for
+      node3 is {node1.matchIndex.node3}, the last index in its own log.
 
       node1 sends a TimeoutNow message, which tells node3 to act as if its election timer had expired.
     sources: ["dissertation §3.10"]
@@ -163,14 +163,14 @@ steps:
     sources: ["dissertation §3.10, §4.2.3"]
     mark: node2
     notes: |
-      A transfer bypasses leader stickiness, and it skips PreVote for the same reason: the other nodes would reply that
-      there is already a leader.
+      A transfer bypasses leader stickiness. It skips PreVote for the same reason: otherwise, the other nodes would
+      reply that there is already a leader.
     seconds: 35
 
   - title: 36 milliseconds
     say: |
-      node3 is the leader for term {node3.term}. It took three consecutive messages, or 36 ms, to get from TimeoutNow to
-      a majority. node1 stepped down as soon as node3 requested its vote.
+      node3 is the leader for term {node3.term}. Starting with TimeoutNow, the handoff took three messages in a row, or
+      36 ms. node1 stepped down as soon as it received node3's vote request.
 
       Ben follows the redirect to node3, and his write succeeds.
     sources: ["dissertation §3.10"]

@@ -3,7 +3,7 @@
 id: left-too-early
 title: The leader that left too early
 summary: A leader removes itself from a two-node cluster and steps down immediately. Now only the removed node can be elected.
-goal: You can say when a removed leader can step down, why it is still needed until then, and when it is safe to shut it down.
+goal: You can say when a removed leader can step down, why it may still be needed until then, and when it is safe to shut it down.
 level: advanced
 minutes: 8
 sources: ["dissertation §4.2.2, Figure 4.6", "Raft user study, dissertation appendix A, CC-BY 4.0"]
@@ -20,8 +20,8 @@ steps:
       This cluster has only two nodes, and node1 is the leader. Its machine is old, so you want to retire it and let
       node2 continue alone.
 
-      Two nodes make an unusual cluster, but they show the problem most clearly. Index 1 holds a no-op entry, and index
-      2 holds Ann's write.
+      A two-node cluster is unusual, but it shows the problem most clearly. Index 1 holds a no-op entry, and index 2
+      holds Ann's write.
     sources: ["dissertation §4.2.2, Figure 4.6"]
     do:
       - timeout: node1
@@ -73,8 +73,8 @@ steps:
         - neither node
       answer: node1, the removed node
       why: |
-        node2's configuration still has two members, so it needs node1's vote. node1 denies it because node2's log is
-        behind. node2, however, will vote for node1.
+        node2's configuration still has two members, so node2 needs node1's vote. node1 would deny that vote because
+        node2's log is behind. node2, however, would vote for node1.
       wrong:
         "node2, the only member left": |
           In node1's configuration, node2 is indeed the whole cluster. But node2 never received that configuration, so
@@ -139,7 +139,7 @@ steps:
       node1 becomes the leader for term 3, even though it is not in its own configuration. It sends node2 the new
       configuration and a no-op entry from its own term.
 
-      node2 stores both, so the new configuration is committed. Now node1 can safely step down.
+      node2 stores both, so the new configuration is committed. Now it is safe for node1 to step down, and it does.
     sources: ["dissertation §4.2.2"]
     mark: [node2 3, node2 4]
     do:
@@ -268,8 +268,8 @@ steps:
       node1: {crashed: true, log: [1, 1, 1, 3, 4, 4, 4, 5, 5]}
       node2: {state: leader, term: 6, log: [1, 1, 1, 3, 4, 4, 4, 5, 5, 6, 6], commitIndex: 11, members: [node2], stateMachine: {x: 3}}
     notes: |
-      Once the configuration is committed, the new members can always elect a leader on their own. That makes it the
-      earliest safe moment to step down.
+      Once the new configuration is committed, its members can always elect a leader on their own. That is the earliest
+      safe moment for node1 to step down.
     seconds: 40
 
 recap: |

@@ -46,8 +46,8 @@ steps:
     say: |
       Six links fail. B, C, D and E can no longer reach one another, but each of them can still reach A.
 
-      C is still the leader, but it can reach only one follower. It appends x=2 and replicates the entry to A alone.
-      That makes two logs out of five.
+      C is still the leader, but it can reach only one follower. It appends x=2 and replicates the entry to A alone. The
+      entry is now on only two of the five nodes.
     mark: [A, C 2, A 2]
     sources: ["Omni-Paxos §2: quorum-loss scenario"]
     do:
@@ -81,23 +81,23 @@ steps:
       choices: [only A, "A and C", all five, no node]
       answer: only A
       why: |
-        A leader must reach a majority directly: three out of five, including itself. A can reach every node. Each of
-        the others can count only A and itself, which makes two.
+        A leader must reach a majority directly: three of the five nodes, including itself. A can reach every node. Each
+        of the other nodes can reach only A, and two nodes are not a majority.
       wrong:
         A and C: |
-          C is still the leader, but that does not help. It can reach only A, so its new entries never get into more
-          than two of the five logs.
+          C is still the leader, but that does not help. It can reach only A, so its new entries are never stored on
+          more than two of the five nodes.
         all five: |
           Every node has a path to every other node through A. But Raft nodes do not forward messages, so a leader has
           to reach a majority directly.
         no node: Six links are down, but the remaining four all connect to A. A can still reach every node.
     sources: ["Omni-Paxos §2", "Raft §5.3"]
     notes: |
-      The Omni-Paxos paper calls such a node *quorum-connected*. Keep using the term. In each case, ask whether there is
-      a quorum-connected node and whether it can win.
+      The Omni-Paxos paper calls such a node *quorum-connected*. Use that word for the rest of the lesson. In each case,
+      ask whether there is a quorum-connected node and whether it can win.
     seconds: 30
 
-  - title: PreVote alone gets stuck
+  - title: With only PreVote, the cluster gets stuck
     say: |
       B, D and E get no heartbeats, so they ask A for pre-votes. But A still receives C's heartbeats, so it denies all
       three requests. For the same reason, A never starts an election itself.
@@ -126,11 +126,11 @@ steps:
       D: {state: precandidate, term: 1, votesGranted: [D]}
       E: {state: precandidate, term: 1, votesGranted: [E]}
     notes: |
-      Under Figure 2 alone, this case would resolve itself: B's higher term would reach A and depose C, and then A could
-      win. A safeguard against one fault can prolong another.
+      In basic Raft, this case would resolve itself: B's higher term would spread through A and depose C, and then A
+      could win. A safeguard against one fault can prolong another.
     seconds: 45
 
-  - title: Time for C's check
+  - title: C's CheckQuorum timer expires
     mark: C
     predict:
       question: C's CheckQuorum timer now expires. So far, only A has replied to C. What state is C in afterward?
@@ -147,7 +147,8 @@ steps:
           down without requesting votes.
     sources: ["dissertation §6.2"]
     notes: |
-      With automatic timers, the check would already have run. We held it back to show what PreVote does on its own.
+      With automatic timers, CheckQuorum would already have run. We held the timer back to show what PreVote does on its
+      own.
     seconds: 25
 
   - title: With CheckQuorum, A wins
@@ -210,8 +211,8 @@ steps:
 
   - title: "Case 2, constrained election: A is missing an entry"
     say: |
-      First, C loses its links to A and D. Its next entry reaches B and E. That makes three logs out of five, so C
-      commits it. Then C is cut off completely, and the other four nodes are left with only their links to A.
+      First, C loses its links to A and D. Its next entry reaches B and E. The entry is now on three of the five nodes,
+      so C commits it. Then C is cut off completely, and B, D and E are left with only their links to A.
 
       A can reach B, D and E. But B and E have an entry that A is missing.
     mark: [B 4, C 4, E 4]
@@ -294,7 +295,7 @@ steps:
     notes: |
       Omni-Paxos elects a leader based on connectivity alone, and that leader then fetches any entries it is missing. In
       Raft, entries flow only from the leader, so a node's log determines whether it can be elected. That keeps Raft
-      simple, and this case is the price.
+      simple, but it means that Raft cannot make progress in this case.
     seconds: 45
 
   - title: One link is enough
@@ -328,7 +329,7 @@ steps:
       D: {state: follower, term: 4, log: [1, 1, 2, 3, 4], commitIndex: 5}
       E: {state: follower, term: 4, log: [1, 1, 2, 3, 4], commitIndex: 5}
     notes: |
-      Until now, C still thought it was the leader for term 3, because we held back its check.
+      Until now, C still thought it was the leader for term 3, because we held back its CheckQuorum timer.
     seconds: 30
 
   - title: "Case 3, chained: one bad link, endless elections"
@@ -369,7 +370,7 @@ steps:
       E: {state: follower, term: 6, votedFor: B}
     notes: |
       There is a leader most of the time, but never for long, and clients have to wait out every election. In 2020, a
-      partially failed switch did something similar to a real cluster. The next lesson tells that story.
+      partially failed switch did something similar to a real cluster. The lesson *A faulty switch* tells that story.
     seconds: 45
 
   - title: What about PreVote?
@@ -399,8 +400,8 @@ steps:
       C remains a precandidate. It gets no new entries as long as B is the leader and their link is down. But the other
       four nodes keep making progress in term {B.term}.
 
-      PreVote solves the chained case. Quorum loss also requires CheckQuorum. In a constrained election, neither helps:
-      the cluster has to wait for a link to heal.
+      PreVote solves the chained case. With PreVote on, recovering from quorum loss also requires CheckQuorum. In a
+      constrained election, neither helps: the cluster has to wait for a link to heal.
     mark: [B, C]
     sources: ["dissertation §6.2, §9.6", "Omni-Paxos §2"]
     do:
@@ -435,8 +436,8 @@ steps:
 
 recap: |
   - A leader must reach a majority directly, because Raft nodes do not forward messages.
-  - Quorum loss: the only viable leader still hears from the old one, so PreVote alone gets stuck. CheckQuorum makes the
-    old leader step down.
+  - Quorum loss: the only viable leader still hears from the old one, so with only PreVote, the cluster gets stuck.
+    CheckQuorum makes the old leader step down.
   - Constrained election: the node with the links is missing an entry, and the nodes with the entry are missing the
     links. Raft has to wait until a link heals.
   - Chained: two nodes that cannot reach each other take turns deposing each other. PreVote stops this.
