@@ -266,14 +266,14 @@ def test_check_reports_an_invalid_command(tmp_path: Path, capsys: Capture) -> No
         (["check", "none"], "none: file not found; check the path"),
         (
             ["check", "partitoin"],
-            "file not found; did you mean `partition`? If not, check the path",
+            "file not found; did you mean `partition`? (check the path)",
         ),
         (
             ["replay", str(LIBRARY / "partition.yaml")],
             "this is a lesson, not a saved session; open it with",
         ),
         (["replay", "partition"], "file not found; to run a lesson, use"),
-        (["run", str(LIBRARY)], "this is a folder"),
+        (["run", str(LIBRARY)], "expected a file, but found a folder"),
     ],
 )
 def test_missing_or_wrong_input_is_a_one_line_error(
@@ -289,7 +289,8 @@ def test_missing_or_wrong_input_is_a_one_line_error(
 def test_check_rejects_a_folder_without_lessons(tmp_path: Path, capsys: Capture) -> None:
     assert main(["check", str(tmp_path)]) == 2
     assert (
-        "this folder contains no lessons; lesson files must end in .yaml" in capsys.readouterr().err
+        "this folder contains no lessons; make sure your lesson file names end in .yaml"
+        in capsys.readouterr().err
     )
 
 
@@ -510,7 +511,7 @@ def test_warnings_are_printed_with_the_result(tmp_path: Path, capsys: Capture) -
     file = tmp_path / "small.yaml"
     file.write_text(LESSON.replace("A small one", "Issue #3"), "utf-8")
     warning = (
-        f"{file}:2: YAML treats `#3` as a comment; put quotes around text that contains ` #`\n"
+        f"{file}:2: YAML treats `#3` as a comment; put the value in quotes if it contains ` #`\n"
     )
     assert main(["check", str(file)]) == 0
     assert capsys.readouterr().out == f"ok   small: 1 steps ({file})\nwarn {warning}"

@@ -133,7 +133,7 @@ def test_lesson_text_is_escaped(capsys: Capture) -> None:
         (["bad.json"], "this file is not valid JSON"),
         (["election", "--step", "99"], "has no step 99; use a number from 1 to"),
         (["election", "--step", "0"], "has no step 0; use a number from 1 to"),
-        (["election", "--lang", "tlh"], "use one of en, zh"),
+        (["election", "--lang", "tlh"], "valid choices: en, zh"),
         (["election", "-o", "no/such/place.html"], "place.html: cannot write the file"),
     ],
 )

@@ -111,7 +111,7 @@ def test_empty_or_overlong_run_cannot_be_recorded() -> None:
     for _ in range(51):
         busy.do({"pause": "node1"})
         busy.do({"resume": "node1"})
-    with pytest.raises(LessonError, match="more than 100 steps"):
+    with pytest.raises(LessonError, match="limit: 100 steps"):
         lessons.recorded(busy, "mine")
 
 
@@ -145,7 +145,7 @@ def test_record_converts_a_saved_session_to_a_lesson(capsys: Capture) -> None:
     assert main(["record", "saved.json", "--branch", "main", "--id", "first", "-o", "1.yaml"]) == 0
     assert lessons.load("1.yaml").id == "first"
     assert main(["record", "saved.json", "--branch", "b9", "-o", "2.yaml"]) == 2
-    assert "there is no branch 'b9'; use one of main, b1" in capsys.readouterr().err
+    assert "branch 'b9' does not exist; valid choices: main, b1" in capsys.readouterr().err
 
 
 @pytest.fixture

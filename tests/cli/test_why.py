@@ -59,13 +59,16 @@ def test_why_explains_the_end_of_a_saved_session(tmp_path: Path, capsys: Capture
     [
         (
             ["partition", "--step", "99"],
-            "the lesson partition has no step 99; use a number from 1 to",
+            "lesson partition has no step 99; use a number from 1 to",
         ),
         (
             ["partition", "--event", "99999"],
-            "there is no event 99999; use an integer from 1 to",
+            "event 99999 does not exist; use an integer from 1 to",
         ),
-        (["run.json", "--step", "1"], "a saved session has no steps; select an event with --event"),
+        (
+            ["run.json", "--step", "1"],
+            "saved sessions do not have steps; select an event with --event",
+        ),
     ],
 )
 def test_unknown_step_or_event_is_rejected(

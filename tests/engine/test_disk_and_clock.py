@@ -200,7 +200,7 @@ class TestStalledDisk:
                 sim.do(command)
             name = next(iter(command))
             assert str(caught.value) == (
-                f"{name}: node2 is waiting for its disk; resume the disk first with `resume: {{disk: node2}}`"
+                f"{name}: node2 is blocked on a stalled disk; resume the disk first with `resume: {{disk: node2}}`"
             )
 
     def test_manual_delivery_to_blocked_node_is_rejected(self):
@@ -208,7 +208,7 @@ class TestStalledDisk:
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"timeout": "node2"})
         sim.do({"heartbeat": "node1"})
-        with pytest.raises(CommandError, match="deliver: node2 is waiting for its disk"):
+        with pytest.raises(CommandError, match="deliver: node2 is blocked on a stalled disk"):
             sim.do({"deliver": {"to": "node2"}})
 
     def test_client_request_is_queued_during_stall(self):
@@ -246,17 +246,17 @@ class TestStalledDisk:
             ),
             (
                 [{"pause": {"disk": "node7"}}],
-                "pause.disk: there is no node 'node7'; did you mean 'node3'? If not, use one of "
+                "pause.disk: node 'node7' does not exist; did you mean 'node3'? Valid choices: "
                 "node1, node2, node3",
             ),
             (
                 [{"resume": {"disk": "nod2"}}],
-                "resume.disk: there is no node 'nod2'; did you mean 'node2'? If not, use one of "
+                "resume.disk: node 'nod2' does not exist; did you mean 'node2'? Valid choices: "
                 "node1, node2, node3",
             ),
             (
                 [{"pause": {"disc": "node2"}}],
-                "pause: unknown field 'disc'; did you mean 'disk'? If not, use one of disk",
+                "pause: unknown field 'disc'; did you mean 'disk'? Valid choices: disk",
             ),
         ],
     )
@@ -355,7 +355,7 @@ class TestClocks:
             ),
             (
                 {"node": "node8", "rate": 2},
-                "clock.node: there is no node 'node8'; did you mean 'node3'? If not, use one of "
+                "clock.node: node 'node8' does not exist; did you mean 'node3'? Valid choices: "
                 "node1, node2, node3",
             ),
             ({"node": "node1"}, "clock: rate is missing; provide a number from 0.1 to 10"),

@@ -73,7 +73,7 @@ def test_restore_requires_backup():
     with pytest.raises(CommandError) as refused:
         sim.do({"restore": "node2"})
     assert str(refused.value) == (
-        "restore: node2's disk has no backup; back it up first with `backup: node2`"
+        "restore: node2's disk has no backup; create one first with `backup: node2`"
     )
 
 

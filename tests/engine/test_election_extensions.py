@@ -273,8 +273,8 @@ class TestTransfer:
     @pytest.mark.parametrize(
         ("before", "target", "message"),
         [
-            ([], "node1", "node1 is already the leader; choose one of node2, node3"),
-            ([], "node9", "transfer.to: there is no node 'node9'"),
+            ([], "node1", "node1 is already the leader; choose a different node (node2, node3)"),
+            ([], "node9", "transfer.to: node 'node9' does not exist"),
             ([{"crash": "node1"}], "node2", "transfer: the cluster has no leader"),
             ([{"pause": "node1"}], "node2", "transfer: node1 is paused; resume node1 first"),
         ],

@@ -262,7 +262,7 @@ class TestFork:
 
     @pytest.mark.parametrize("at", [0, -1, 10**6, "3", 1.5, True])
     def test_fork_at_invalid_event_is_rejected(self, at):
-        with pytest.raises(CommandError, match="there is no event"):
+        with pytest.raises(CommandError, match=r"event \S+ does not exist"):
             storm(upto=1).fork(at=at)
 
 
@@ -326,5 +326,5 @@ class TestAtomicity:
             assert all(event.kind != "command" for event in sim.run_to(time_us))
         assert sim.command_log == [{"run_to": 396_000}]
         assert dump(sim.fork(at=len(sim.events) - 3)) == dump(sim)[:-3]
-        with pytest.raises(CommandError, match="cannot advance the time"):
+        with pytest.raises(CommandError, match="cannot advance the clock"):
             sim.run_to(1)

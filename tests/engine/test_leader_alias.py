@@ -162,6 +162,6 @@ def test_split_follows_node_order_without_leader() -> None:
 
 def test_split_sizes_must_add_up_to_cluster_size() -> None:
     with pytest.raises(
-        CommandError, match="split: the two sides add up to 4 nodes, but the cluster has 3"
+        CommandError, match="split: the partition sizes add up to 4, but the cluster has 3 nodes"
     ):
         cluster_with_leader().do({"split": [1, 3]})

@@ -226,8 +226,8 @@ class TestRejectedChanges:
     @pytest.mark.parametrize("name", ["4", "no de", "-x", "n" * 21, "ärger"])
     def test_new_node_needs_valid_name(self, name):
         assert rejection_message(cluster_with_leader(), {"add_node": name}) == (
-            f"add_node: {name!r} is not a valid node name; start with a letter, and use up to 20 "
-            "letters, digits, hyphens and underscores"
+            f"add_node: {name!r} is not a valid node name; use up to 20 "
+            "letters, digits, hyphens or underscores, starting with a letter"
         )
 
     def test_cluster_is_limited_to_nine_nodes(self):
@@ -235,12 +235,12 @@ class TestRejectedChanges:
         sim.do({"timeout": "node1"})
         sim.do({"settle": True})
         assert rejection_message(sim, {"add_node": "node10"}, LimitError) == (
-            "add_node: there are already 9 nodes, and the limit is 9"
+            "add_node: the cluster already has 9 nodes (limit: 9)"
         )
         sim.do({"remove_node": "node9"})
         sim.do({"settle": True})
         assert rejection_message(sim, {"add_node": "node10"}, LimitError).endswith(
-            "; choose one of node9"
+            "; reuse an existing node (node9)"
         )
 
     def test_membership_change_requires_leader(self):
@@ -266,13 +266,13 @@ class TestRejectedChanges:
         [
             (
                 {"remove_node": "node3"},
-                "remove_node: 'node3' is not a member of the cluster; did you mean 'node2'? If not, "
-                "use one of node1, node2",
+                "remove_node: 'node3' is not a member of the cluster; did you mean 'node2'? "
+                "Valid choices: node1, node2",
             ),
             (
                 {"transfer": {"to": "node3"}},
-                "transfer.to: 'node3' is not a member of the cluster; did you mean 'node2'? If not, "
-                "use one of node2",
+                "transfer.to: 'node3' is not a member of the cluster; did you mean 'node2'? "
+                "Valid choices: node2",
             ),
             (
                 {"reconfigure": ["node1", "node9"]},
@@ -284,15 +284,15 @@ class TestRejectedChanges:
                 "reconfigure: node1 is listed twice; list each node only once",
             ),
             ({"reconfigure": ["node2", "node1"]},
-             "reconfigure: the cluster already has exactly these members; specify a different set of nodes"),
+             "reconfigure: the cluster already has this configuration; specify a different set of nodes"),
             (
                 {"remove_node": "node8"},
-                "remove_node: 'node8' is not a member of the cluster; did you mean 'node2'? If not, "
-                "use one of node1, node2",
+                "remove_node: 'node8' is not a member of the cluster; did you mean 'node2'? "
+                "Valid choices: node1, node2",
             ),
             (
                 {"transfer": {"to": "node8"}},
-                "transfer.to: there is no node 'node8'; did you mean 'node3'? If not, use one of "
+                "transfer.to: node 'node8' does not exist; did you mean 'node3'? Valid choices: "
                 "node1, node2, node3",
             ),
         ],
@@ -311,7 +311,7 @@ class TestRejectedChanges:
         sim.do({"timeout": "node1"})
         sim.do({"settle": True})
         assert rejection_message(sim, {"add_node": "node4"}) == (
-            "add_node: no entry from term 1 is committed yet; send a write first, or enable the "
+            "add_node: no entry from term 1 has been committed yet; send a write first, or enable the "
             "noop_on_election option"
         )
         assert "node4" not in sim.node_ids, "no node is created"
@@ -320,14 +320,14 @@ class TestRejectedChanges:
         sim = cluster_with_leader()
         sim.do({"add_node": "node4"})
         assert rejection_message(sim, {"remove_node": "node2"}) == (
-            "remove_node: node4 must catch up first; wait for the current membership change to commit"
+            "remove_node: node4 must catch up with the leader first; wait for the current membership change to commit"
         )
         sim = cluster_with_leader()
         sim.do({"isolate": "node1"})
         sim.do({"remove_node": "node3"})
         assert rejection_message(sim, {"add_node": "node4"}) == (
-            "add_node: the membership change at index 2 is not committed yet; wait for it to commit, "
-            "because only one change is allowed at a time (dissertation §4.1)"
+            "add_node: the membership change at index 2 is not committed yet; wait for it to commit "
+            "before starting another change (dissertation §4.1)"
         )
 
 
@@ -395,13 +395,13 @@ class TestOptionConflicts:
         [
             (
                 ["vote-twise"],
-                "options.bugs: there is no bug named 'vote-twise'; did you mean 'vote-twice'? "
-                "If not, use one of ",
+                "options.bugs: unknown bug 'vote-twise'; did you mean 'vote-twice'? "
+                "Valid choices: ",
             ),
-            ([3], "options.bugs: there is no bug named 3; "),
+            ([3], "options.bugs: unknown bug 3; "),
             (
                 "vote-twice",
-                "options.bugs: 'vote-twice' is not a list of bugs; use a list of bug names",
+                "options.bugs: 'vote-twice' is not a list of bugs; specify the bug names as a list",
             ),
         ],
     )
@@ -422,7 +422,7 @@ class TestOptionConflicts:
         [
             (
                 {"membership": "both"},
-                "options.membership: 'both' is not valid; use one of single, joint",
+                "options.membership: 'both' is not valid; valid choices: single, joint",
             ),
             (
                 {"snapshot_threshold": 0},
@@ -440,7 +440,7 @@ class TestOptionConflicts:
             ),
             (
                 {"read_mode": "lasy"},
-                "options.read_mode: 'lasy' is not valid; use one of linearizable, lease, local",
+                "options.read_mode: 'lasy' is not valid; valid choices: linearizable, lease, local",
             ),
         ],
     )

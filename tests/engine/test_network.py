@@ -173,7 +173,7 @@ class TestMessagesInFlight:
     def test_duplication_is_limited_by_max_in_flight_messages(self):
         sim = make_cluster()
         sim.do({"timeout": "node1"})
-        with pytest.raises(LimitError, match=r"would put .* messages in flight"):
+        with pytest.raises(LimitError, match=r"too many messages would be in flight \(.+\)"):
             for _ in range(20):
                 sim.do({"duplicate": "all"})
         assert len(in_flight(sim)) == 512
@@ -184,7 +184,7 @@ class TestMessagesInFlight:
         with pytest.raises(CommandError, match="no messages are in flight"):
             sim.do({command: "all"})
         sim.do({"timeout": "node1"})
-        with pytest.raises(CommandError, match="currently in flight: RequestVote node1→node2"):
+        with pytest.raises(CommandError, match="messages in flight: RequestVote node1→node2"):
             sim.do({command: {"from": "node2"}})
 
     def test_settle_fires_no_timers(self):
@@ -224,6 +224,7 @@ def test_network_command_sets_and_resets_all_links():
 
 def test_reversed_latency_range_is_rejected():
     with pytest.raises(
-        CommandError, match=r"network\.latency: the minimum 80 is greater than the maximum 50"
+        CommandError,
+        match=r"network\.latency: the minimum latency \(80\) is greater than the maximum \(50\)",
     ):
         make_cluster().do({"network": {"latency": [80, 50]}})

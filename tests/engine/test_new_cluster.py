@@ -102,12 +102,12 @@ def test_leader_without_followers_can_force_new_cluster():
         (
             [{"force_new_cluster": "node3"}],
             "node3",
-            "node3 is already a single-node cluster; use add_node to add more nodes",
+            "node3 is already the only member of its cluster; use add_node to add more nodes",
         ),
         (
             [*ELECT, *write(1), {"add_node": "node4"}],
             "node4",
-            "node4 does not belong to a cluster yet; choose a node that has been a member",
+            "node4 does not belong to a cluster yet; choose a current or former member",
         ),
     ],
 )

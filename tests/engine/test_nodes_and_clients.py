@@ -78,7 +78,7 @@ class TestCrash:
             ({"resume": "node1"}, "is not paused"),
             (
                 {"timer": {"node": "node1", "name": "coffee"}},
-                "choose one of its active timers: heartbeat",
+                "active timers: heartbeat",
             ),
         ],
     )
@@ -219,7 +219,7 @@ class TestOptionsAndInjection:
         ("change", "message"),
         [
             ({"type": "RequestVotes"}, "did you mean 'RequestVote'"),
-            ({"to": "node7"}, "there is no node 'node7'"),
+            ({"to": "node7"}, "node 'node7' does not exist"),
             ({"to": "node1"}, "cannot send a message to itself"),
             ({"term": "x"}, "'x' is not valid"),
             ({"term": -1}, "-1 is not valid"),
@@ -253,7 +253,7 @@ class TestRunUntil:
     def test_run_until_error_names_unmet_condition(self):
         with pytest.raises(ScriptError, match="timed out after 20 ms while waiting for a leader"):
             Simulation(3, timers="auto").do({"run_until": {"leader": True, "within": 20}})
-        with pytest.raises(ScriptError, match="timers are manual"):
+        with pytest.raises(ScriptError, match="timers are in manual mode"):
             Simulation(3).do({"run_until": {"leader": True}})
-        with pytest.raises(ScriptError, match="went idle after 0 of 1 steps"):
+        with pytest.raises(ScriptError, match="ran out of scheduled events after 0 of 1 steps"):
             Simulation(3).do({"step": 1})

@@ -78,7 +78,7 @@ def test_raft_only_features_are_rejected_by_name(protocol: str) -> None:
         ),
         (
             lambda: Simulation(protocol=protocol, given={"node1": {"term": 3}}),
-            f"{name} does not support a given initial state",
+            f"{name} does not support custom initial states",
         ),
         (
             lambda: Simulation(protocol=protocol, options={"pre_vote": True}),

@@ -352,7 +352,7 @@ def test_diagnosis_works_at_any_past_event_without_side_effects():
     assert any("1 of the 2 required replicas" in wording for wording in seen)
     assert sim.waiting(len(sim.events)) == sim.waiting()
     for nowhere in (0, len(sim.events) + 1, "1"):
-        with pytest.raises(CommandError, match="there is no event"):
+        with pytest.raises(CommandError, match=r"event \S+ does not exist"):
             sim.waiting(nowhere)
 
 

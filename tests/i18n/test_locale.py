@@ -60,12 +60,12 @@ def test_errors_use_the_language_of_the_command(
     monkeypatch: pytest.MonkeyPatch, capsys: Capture
 ) -> None:
     assert main(["run", "nothing", "--lang", "zh"]) == 2
-    assert capsys.readouterr().err.startswith("raftviz: 没有课程 'nothing'；")
+    assert capsys.readouterr().err.startswith("raftviz: 没有名为 'nothing' 的课程；")
     assert main(["run", "nothing", "--lang", "tlh"]) == 2
     assert "tlh" in capsys.readouterr().err
     monkeypatch.setenv("LC_ALL", "zh_CN.UTF-8")
     assert main(["run", "nothing", "--format", "events"]) == 2
-    assert capsys.readouterr().err.startswith("raftviz: 没有课程 'nothing'；")
+    assert capsys.readouterr().err.startswith("raftviz: 没有名为 'nothing' 的课程；")
     assert main(["run", "nothing", "--lang", "en"]) == 2
     assert capsys.readouterr().err.startswith("raftviz: there is no lesson named 'nothing'")
 
@@ -81,5 +81,5 @@ def test_status_messages_use_the_system_language(
     assert capsys.readouterr().out == "ok   mine：3 步（mine.yaml）\n"
     assert main(["new", "mine"]) == 2
     assert capsys.readouterr().err == (
-        "raftviz: mine.yaml：已经有这个文件；请用 -o 另取一个名字，或者加上 --force 覆盖它\n"
+        "raftviz: mine.yaml：文件已存在；请用 -o 另取一个名字，或者加上 --force 覆盖它\n"
     )

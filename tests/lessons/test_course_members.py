@@ -13,7 +13,7 @@ CHANGING = "changing-members"
 
 def test_leader_must_commit_in_its_term_before_changing_membership() -> None:
     simulation = at(CHANGING, step(CHANGING, "Can node2 start a change?"))
-    with pytest.raises(CommandError, match="no entry from term 2 is committed yet"):
+    with pytest.raises(CommandError, match="no entry from term 2 has been committed yet"):
         simulation.do({"remove_node": "node1"})
     simulation.do({"option": {"noop_on_election": True}})
     simulation.do({"timeout": "node3"})

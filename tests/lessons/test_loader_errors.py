@@ -97,7 +97,7 @@ def test_runtime_error_reports_its_line() -> None:
         ("[{}]", "item 1 of `steps` is empty; use the keys title, say, do and expect"),
         (
             "[{do: settle}]",
-            "`do` cannot be the text 'settle'; use a command or a list of commands",
+            "`do` cannot be the string 'settle'; use a command or a list of commands",
         ),
         ("[{do: 7}]", "`do` cannot be 7; use a command"),
     ],
@@ -121,7 +121,7 @@ def test_failing_prediction_reports_its_line() -> None:
         changed(28, "  - predict:\n      field: node2.term\n      after: {heal: node8}")
     )
     assert error.line == 30
-    assert "no node 'node8'" in error.message
+    assert "node 'node8' does not exist" in error.message
 
 
 def test_prediction_answer_must_be_among_the_choices() -> None:
@@ -140,7 +140,7 @@ def test_prediction_answer_must_be_among_the_choices() -> None:
         ("# nothing\n", "this file is empty"),
         ("- a\n- b\n", "a lesson must be a mapping"),
         ("hello", "a lesson must be a mapping"),
-        ("x" * 1_000_001, "larger than 1,000,000 bytes"),
+        ("x" * 1_000_001, "exceeds the size limit of 1,000,000 bytes"),
         ("[" * 2000, "nested more than 40 levels deep"),
         ("a: " + "[" * 50 + "]" * 50, "nested more than 40 levels deep"),
         ("a: &a [*a]", "this alias refers to itself"),
@@ -183,7 +183,7 @@ def test_missing_file_is_reported(tmp_path: Path) -> None:
         ("partition", "my-own"),
         (
             "left-too-early.yaml",
-            "left-too-early.yaml: file not found; did you mean `left-too-early`? If not, check the path",
+            "left-too-early.yaml: file not found; did you mean `left-too-early`? (check the path)",
         ),
     ],
 )
@@ -201,7 +201,7 @@ def test_library_id_is_used_unless_a_file_has_that_name(
 
 
 def test_folder_is_rejected(tmp_path: Path) -> None:
-    with pytest.raises(LessonError, match="this is a folder"):
+    with pytest.raises(LessonError, match="expected a file, but found a folder"):
         lessons.load(tmp_path)
 
 
@@ -209,7 +209,7 @@ def test_non_utf8_file_is_rejected(tmp_path: Path) -> None:
     file = tmp_path / "latin.yaml"
     file.write_bytes(b"id: x\ntitle: caf\xe9\n")
     with pytest.raises(
-        LessonError, match=r"latin\.yaml:2: this is not UTF-8 text; save it as UTF-8"
+        LessonError, match=r"latin\.yaml:2: this file is not valid UTF-8; save it as UTF-8"
     ):
         lessons.load(file)
 
@@ -217,7 +217,7 @@ def test_non_utf8_file_is_rejected(tmp_path: Path) -> None:
 def test_oversized_file_is_rejected(tmp_path: Path) -> None:
     file = tmp_path / "huge.yaml"
     file.write_text("é" * 600_000, "utf-8")
-    with pytest.raises(LessonError, match="larger than"):
+    with pytest.raises(LessonError, match="exceeds the size limit"):
         lessons.load(file)
 
 
@@ -225,7 +225,7 @@ def test_oversized_file_is_rejected(tmp_path: Path) -> None:
     ("name", "expected"),
     [
         ("elektion", "did you mean `election`?"),
-        ("zzz", f"use one of {', '.join(ORDER)}, or a file path"),
+        ("zzz", f"specify a file path or a built-in lesson: {', '.join(ORDER)}"),
         ("none.yaml", "file not found"),
     ],
 )

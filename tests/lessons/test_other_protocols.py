@@ -39,12 +39,12 @@ EXPECTED = [
 ]
 
 REJECTED = [
-    ({"given": {"node1": {"ballot": 11}}}, "Multi-Paxos does not support a given initial state"),
+    ({"given": {"node1": {"ballot": 11}}}, "Multi-Paxos does not support custom initial states"),
     ({"cluster": {"protocol": "multipaxo"}}, "did you mean `multipaxos`?"),
     ({"steps": [{"beside": "multipaxos"}]}, "this lesson already uses `multipaxos`"),
     (
         {"cluster": {}, "given": {"node1": {"term": 2}}, "steps": [{"beside": "multipaxos"}]},
-        "a run that starts from a given state cannot be shown under another protocol",
+        "a run with a custom initial state cannot be replayed with another protocol",
     ),
     ({"steps": [{"expect": {"node1": {"votedFor": 1}}}]}, "unknown key `votedFor`"),
     ({"steps": [{"expect": {"node1": {"state": "candidate"}}}]}, "preparing"),

@@ -158,7 +158,7 @@ def test_run_prints_the_translation(folder: Path, capsys: Capture) -> None:
     narration = [json.loads(line)["text"] for line in capsys.readouterr().out.splitlines()]
     assert "触发 node1 的选举定时器。" in narration
     assert main(["run", "sound.yaml", "--lang", "tlh"]) == 2
-    assert "the language 'tlh' is not supported; use one of en, zh" in capsys.readouterr().err
+    assert "unsupported language 'tlh'; valid choices: en, zh" in capsys.readouterr().err
 
 
 def test_chinese_lines_fit_the_terminal(capsys: Capture) -> None:

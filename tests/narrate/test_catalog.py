@@ -122,5 +122,5 @@ def test_nested_sentence_is_translated() -> None:
 def test_unknown_language_is_rejected() -> None:
     with pytest.raises(KeyError):
         catalog("../en")
-    with pytest.raises(Error, match="the language 'tlh' is not supported; use one of en, zh"):
+    with pytest.raises(Error, match="unsupported language 'tlh'; valid choices: en, zh"):
         require_language("tlh")

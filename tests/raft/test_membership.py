@@ -120,7 +120,7 @@ class TestOneChangeAtATime:
             with pytest.raises(CommandError) as caught:
                 lab.order(order, argument)
             assert str(caught.value) == (
-                f"{order}: no entry from term 2 is committed yet; "
+                f"{order}: no entry from term 2 has been committed yet; "
                 "send a write first, or enable the noop_on_election option"
             )
         assert lab.terms == [1]
@@ -130,7 +130,7 @@ class TestOneChangeAtATime:
     def test_commit_from_earlier_term_does_not_allow_change(self):
         lab = Lab(3, term=1, log=[1]).append("s2", 1, (1, 1), commit=1).elected()
         assert lab.commit_index == 1
-        with pytest.raises(CommandError, match="no entry from term 2 is committed yet"):
+        with pytest.raises(CommandError, match="no entry from term 2 has been committed yet"):
             lab.order("remove_node", "s3")
 
     def test_change_is_rejected_while_another_is_uncommitted(self):
@@ -139,7 +139,7 @@ class TestOneChangeAtATime:
             lab.order("remove_node", "s2")
         assert str(caught.value) == (
             "remove_node: the membership change at index 2 is not committed yet; "
-            "wait for it to commit, because only one change is allowed at a time (dissertation §4.1)"
+            "wait for it to commit before starting another change (dissertation §4.1)"
         )
         assert lab.voters == "s1 s2"
         lab.stored("s2", 2).order("remove_node", "s2")
@@ -150,7 +150,7 @@ class TestOneChangeAtATime:
         with pytest.raises(CommandError) as caught:
             lab.order("remove_node", "s3")
         assert str(caught.value) == (
-            "remove_node: s4 must catch up first; wait for the current membership change to commit"
+            "remove_node: s4 must catch up with the leader first; wait for the current membership change to commit"
         )
         assert lab.voters == THREE
 
@@ -181,12 +181,12 @@ class TestOneChangeAtATime:
             (
                 "remove_node",
                 "s4",
-                "remove_node: 's4' is not a member of the cluster; use one of s1, s2, s3",
+                "remove_node: 's4' is not a member of the cluster; valid choices: s1, s2, s3",
             ),
             (
                 "reconfigure",
                 ["s3", "s1", "s2"],
-                "reconfigure: the cluster already has exactly these members; specify a different set of nodes",
+                "reconfigure: the cluster already has this configuration; specify a different set of nodes",
             ),
         ],
     )
@@ -407,7 +407,7 @@ class TestCampaignEligibility:
         with pytest.raises(CommandError) as caught:
             lab.order("transfer", "s9")
         assert str(caught.value) == (
-            "transfer.to: 's9' is not a member of the cluster; use one of s2, s3"
+            "transfer.to: 's9' is not a member of the cluster; valid choices: s2, s3"
         )
 
 

@@ -58,7 +58,7 @@ def test_clients_over_the_connection_limit_get_an_error(
     inside = [join(narrow) for _ in range(MAX_OPEN_FILES // 2)]
     late = RawSocket(narrow, joined=False)
     late.send(b"40")
-    assert "the server is full" in late.socket.recv()
+    assert "the server is at capacity" in late.socket.recv()
     late.close()
     assert requests.get(f"{narrow.url}/healthz", timeout=DEADLINE).json()["ok"]
     inside[0].open(lesson="election")

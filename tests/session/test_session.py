@@ -137,9 +137,9 @@ def at(file: dict[str, Any], *path: Any, value: Any) -> None:
 
 INVALID_FIELDS: list[tuple[tuple[Any, ...], Any, str, str]] = [
     (("format",), "x", "session.format", "raftviz-session"),
-    (("version",), 3, "session.version", "reads versions 1 to 2"),
-    (("version",), True, "session.version", "reads versions 1 to 2"),
-    (("zork",), 1, "session", "use one of format"),
+    (("version",), 3, "session.version", "format version 1 to 2"),
+    (("version",), True, "session.version", "format version 1 to 2"),
+    (("zork",), 1, "session", "valid choices: format"),
     (("title",), 7, "session.title", "use a title"),
     (("title",), "a\u0000b", "session.title", "plain text"),
     (("cluster", "nodes"), [], "session.cluster.nodes", "1 to 9"),
@@ -152,7 +152,7 @@ INVALID_FIELDS: list[tuple[tuple[Any, ...], Any, str, str]] = [
     (("cluster", "nodes"), ["<b>"], "session.cluster: nodes", "letters"),
     (("cluster", "seed"), -1, "session.cluster.seed", "an integer"),
     (("cluster", "protocol"), "gossip", "session.cluster.protocol", "raft"),
-    (("cluster", "options", "zork"), 1, "session.cluster: ", "use one of"),
+    (("cluster", "options", "zork"), 1, "session.cluster: ", "valid choices:"),
     (("cluster", "timing", "latency"), [30, 10], "session.cluster: timing.latency", "[min, max]"),
     (("cluster", "given"), {"node9": {"term": 1}}, "session.cluster: given", "node1"),
     (("branches",), [], "session.branches", "1 to 64"),
@@ -160,7 +160,7 @@ INVALID_FIELDS: list[tuple[tuple[Any, ...], Any, str, str]] = [
     (("branches", 0, "log", 0, "run_to"), -1, "session.branches[0].log[0].run_to", "an integer"),
     (("branches", 0, "log", 0, "run_to"), 1e9, "session.branches[0].log[0].run_to", "an integer"),
     (("branches", 0, "log", 0), {"run_to": 1, "command": {"settle": True}}, "log[0]", "either"),
-    (("branches", 0, "log", 0), {"command": {"zork": 1}}, "branches[0].log[0]", "use one of"),
+    (("branches", 0, "log", 0), {"command": {"zork": 1}}, "branches[0].log[0]", "valid choices:"),
     (
         ("branches", 0, "log", 0),
         {"command": {"crash": "node9"}},
@@ -169,11 +169,11 @@ INVALID_FIELDS: list[tuple[tuple[Any, ...], Any, str, str]] = [
     ),
     (("branches", 0, "log", 2), {"run_to": 5}, "branches[0].log[2]: run_to", "420000 or greater"),
     (("branches", 0, "events"), "many", "session.branches[0].events", "an integer"),
-    (("branches", 1, "parent"), "b9", "session.branches[1].parent", "use one of main"),
+    (("branches", 1, "parent"), "b9", "session.branches[1].parent", "valid choices: main"),
     (("branches", 1, "at"), 10**6, "session.branches[1].at: fork", "from 1 to"),
     (("branches", 1, "id"), "main", "session.branches[1].id", "a unique id"),
     (("branches", 0, "parent"), "b1", "session.branches[0]", "every branch except the first"),
-    (("moment", "branch"), "b9", "session.moment.branch", "use one of main"),
+    (("moment", "branch"), "b9", "session.moment.branch", "valid choices: main"),
     (("moment", "event"), 10**6, "session.moment.event", "from 0 to"),
 ]
 

@@ -161,7 +161,7 @@ def test_simulation_round_trips_through_worker_process():
     again.do({"crash": "node1"})
     assert [event.to_json() for event in events] == dump(again)[-len(events) :]
     assert isinstance(refused, Error)
-    assert refused.hint == "did you mean 'node3'? If not, use one of node1, node2, node3"
+    assert refused.hint == "did you mean 'node3'? Valid choices: node1, node2, node3"
 
 
 @pytest.mark.parametrize("copied", [copy.copy, copy.deepcopy])

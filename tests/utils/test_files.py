@@ -68,9 +68,11 @@ def test_sessions_are_decoded_like_lessons(raw: bytes, capsys: Capture) -> None:
 @pytest.mark.parametrize(
     ("raw", "line", "expected"),
     [
-        (b"id: x\ntitle: caf\xe9 noir\n", 2, "UTF-8 text; save it as UTF-8 (the character after 'title: caf'"),
-        (b"id: x\r\ntitle: \xb7\xd6\xc7\xf8\r\n", 2, "UTF-8 text; save it as UTF-8 (the character after 'title:'"),
-        (codecs.BOM_UTF16_LE + b"i\0d", 1, "UTF-16 text; save it as UTF-8"),
+        (b"id: x\ntitle: caf\xe9 noir\n", 2,
+         "UTF-8; save it as UTF-8 (the first invalid character comes after 'title: caf'"),
+        (b"id: x\r\ntitle: \xb7\xd6\xc7\xf8\r\n", 2,
+         "UTF-8; save it as UTF-8 (the first invalid character comes after 'title:'"),
+        (codecs.BOM_UTF16_LE + b"i\0d", 1, "UTF-16; save it as UTF-8"),
     ],
     ids=["Windows of the west", "Windows in Chinese", "cut short"],
 )  # fmt: skip
@@ -80,7 +82,7 @@ def test_unsupported_encoding_is_reported_with_its_line(
     Path("odd").write_bytes(raw)
     for command in (["check"], ["replay"], ["run"]):
         assert main([*command, "odd"]) == 2
-        assert f"raftviz: odd:{line}: this is not {expected}" in capsys.readouterr().err
+        assert f"raftviz: odd:{line}: this file is not valid {expected}" in capsys.readouterr().err
 
 
 def test_data_output_is_utf8_regardless_of_the_system_encoding(

@@ -218,7 +218,7 @@ def test_duel_without_new_clients_is_skipped_in_leader_based_protocol() -> None:
     run.do({"duel": ["node1", "node2"]})
     run.do({"duel": ["node1", "node2"]})
     (skipped,) = under(run, protocol="raft").skipped
-    assert "only the leader proposes" in skipped.reason
+    assert "only its leader can propose values" in skipped.reason
 
 
 ROLE_MAPPED_COMMANDS: dict[str, tuple[list[Any], str]] = {
@@ -329,7 +329,7 @@ def test_run_with_given_state_cannot_change_protocol() -> None:
     with pytest.raises(ClusterError) as caught:
         under(run, protocol="multipaxos")
     assert str(caught.value) == (
-        "protocol: this run starts from a given Raft state, which has no equivalent in "
+        "protocol: this run starts from a custom Raft state that has no equivalent in "
         "Multi-Paxos; compare a run that starts with empty logs"
     )
 
@@ -372,7 +372,7 @@ def test_truncated_command_ends_at_same_time_in_variant() -> None:
 @pytest.mark.parametrize(
     ("options", "message"),
     [
-        ({"prevote": True}, "there is no option named 'prevote'; did you mean 'pre_vote'?"),
+        ({"prevote": True}, "unknown option 'prevote'; did you mean 'pre_vote'?"),
         ({"read_mode": "lease"}, "leases require check_quorum"),
         (["pre_vote"], "is not valid; use the form {name: value}"),
     ],
@@ -418,7 +418,7 @@ def test_variant_exceeding_event_limit_is_rejected() -> None:
         with pytest.raises(LimitError) as caught:
             under(run, {"pre_vote": True}, max_events=200)
         assert str(caught.value) == (
-            "variant: with these options, the run exceeds 200 events; compare a shorter run"
+            "variant: with these options, the run exceeds the limit of 200 events; compare a shorter run"
         )
 
 

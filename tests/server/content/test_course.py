@@ -97,7 +97,7 @@ def test_every_library_prediction_has_an_outcome(served: LessonLibrary) -> None:
 
 @pytest.mark.parametrize("step", [0, 1, 99])
 def test_no_outcome_without_a_prediction(served: LessonLibrary, step: int) -> None:
-    with pytest.raises(RequestError, match=f"step {step} of the lesson election has no prediction"):
+    with pytest.raises(RequestError, match=f"step {step} of lesson election has no prediction"):
         served.outcome("election", step)
 
 
@@ -125,7 +125,9 @@ def test_only_the_presenter_can_read_notes(join: Callable[..., Client]) -> None:
     steps = presenter.request_ok("notes", {"language": "en"})["steps"]
     assert len(steps) == len(opened["session"]["lesson"]["steps"])
     assert "hiccup" in steps[0]["html"] and steps[0]["seconds"] == 20
-    assert "view-only access to this room" in str(viewer.request("notes", {"language": "en"}))
+    assert "only the presenter can control this room" in str(
+        viewer.request("notes", {"language": "en"})
+    )
     chinese = presenter.request_ok("notes", {"language": "zh"})["steps"]
     assert [each["seconds"] for each in chinese] == [each["seconds"] for each in steps]
     own = join()

@@ -78,7 +78,7 @@ def test_failed_expectation_is_reported_with_its_line(server: Server) -> None:
         (LESSON + BOMB, 13, "the aliases expand to more than 50,000 values"),
         (LESSON.replace("timers: manual", "timers: auto").replace(
             "do: {settle: true}", "do: [" + ", ".join(["{advance: 10000}"] * 100) + "]"
-        ), 11, "exceeds 20,000 events"),
+        ), 11, "exceeds the limit of 20,000 events"),
     ],
     ids=["empty", "key", "type", "node", "span", "code", "bomb", "events"],
 )  # fmt: skip
@@ -98,7 +98,7 @@ def test_invalid_draft_is_reported_with_its_line(
     ("body", "kind", "status", "expected"),
     [
         (LESSON, "text/plain", 400, "send the lesson as application/yaml"),
-        (b"\xff\xfe", "application/yaml", 400, "this is not UTF-8 text"),
+        (b"\xff\xfe", "application/yaml", 400, "the lesson is not valid UTF-8"),
         (b"#" * 10_000_000, "application/yaml", 413, "too large (10,000,000 bytes)"),
     ],
 )
@@ -191,7 +191,7 @@ def test_run_can_be_recorded_as_a_lesson(join: Join) -> None:
     assert result["id"] == "what-i-did"
     assert yaml.safe_load(result["lesson"])["title"] == "What I did"
     assert lessons.run(lessons.loads(result["lesson"], "x.yaml")).ok
-    assert "there is no branch 'b9'" in author.error("record", {"branch": "b9"})["message"]
+    assert "branch 'b9' does not exist" in author.error("record", {"branch": "b9"})["message"]
 
 
 def test_lesson_source_and_schema_are_served(server: Server) -> None:

@@ -68,7 +68,7 @@ def test_translation_endpoint_matches_the_translated_run(
 @pytest.mark.parametrize(
     ("path", "status", "expected"),
     [
-        ("election.tlh.json", 404, "the lesson election has no 'tlh' translation"),
+        ("election.tlh.json", 404, "lesson election has no 'tlh' translation"),
         ("electoin.zh.json", 404, "did you mean 'election'?"),
         ("election.zh", 404, ""),
     ],
@@ -102,7 +102,7 @@ def test_unknown_lesson_page_suggests_existing_lessons(server: Server) -> None:
     all_of_them = page(server, "/lesson/xyzzy?lang=en")
     for lesson in LIBRARY:
         assert f'<a href="/lesson/{lesson.id}">' in all_of_them
-    assert "“nodes=1” is not valid" in page(server, "/sandbox?nodes=1&lang=en")
+    assert "“nodes=1” is not a valid URL parameter" in page(server, "/sandbox?nodes=1&lang=en")
 
 
 @pytest.mark.parametrize("lang", ["en", "zh"])

@@ -202,12 +202,12 @@ def test_session_over_the_room_limits_is_rejected(served: LessonLibrary) -> None
     sim.run_to(2_000_000)
     file = session.save(session.Session.of(sim))
     for limits, spare, limit in ((Limits(session_events=500), 10**9, 500), (Limits(), 0, 0)):
-        with pytest.raises(RequestError, match=f"more than {limit} events") as rejected:
+        with pytest.raises(RequestError, match=f"limit of {limit} events") as rejected:
             replay_saved(file, served, limits, spare)
         assert rejected.value.code is ErrorCode.LIMIT
     branch = {**file["branches"][0], "parent": "main", "at": 1}
     many = [file["branches"][0], *({**branch, "id": f"b{n}"} for n in range(30))]
-    with pytest.raises(RequestError, match="31 branches"):
+    with pytest.raises(RequestError, match=r"too many branches \(31\)"):
         replay_saved({**file, "branches": many}, served)
     long = {"command": {"write": {"key": "k", "value": "x" * 5_000}}}
     file["branches"][0]["log"] = [long]
@@ -248,7 +248,7 @@ def test_viewer_can_save_a_session_and_open_it_in_a_new_room(join: Join) -> None
     ("file", "where", "hint"),
     [
         ({}, "session.format", "raftviz-session"),
-        ({"format": "raftviz-session", "version": 9}, "session.version", "versions 1 to 2"),
+        ({"format": "raftviz-session", "version": 9}, "session.version", "version 1 to 2"),
         ({"format": "raftviz-session", "version": 1}, "session", "give"),
     ],
 )

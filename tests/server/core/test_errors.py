@@ -58,7 +58,7 @@ def test_message_is_capitalized_and_ends_with_a_period() -> None:
         ({"restart": "node1"}, "node1 "),
         (
             {"run_until": {"elected": True, "within": 5}},
-            "The simulation went idle while waiting for a new leader; ",
+            "The simulation ran out of scheduled events while waiting for a new leader; ",
         ),
     ):
         with pytest.raises(Error) as caught:

@@ -82,9 +82,9 @@ def test_viewer_can_request_a_diagnosis_without_a_broadcast(join: Join) -> None:
     ("request_", "where", "message"),
     [
         ({"branch": "main"}, "why.seq", "this field is required"),
-        ({"branch": "main", "seq": 0}, "waiting", "there is no event 0"),
-        ({"branch": "main", "seq": 10**9}, "waiting", "there is no event 1000000000"),
-        ({"branch": "b9", "seq": 1}, "branch", "there is no branch 'b9' in this room"),
+        ({"branch": "main", "seq": 0}, "waiting", "event 0 does not exist"),
+        ({"branch": "main", "seq": 10**9}, "waiting", "event 1000000000 does not exist"),
+        ({"branch": "b9", "seq": 1}, "branch", "branch 'b9' does not exist in this room"),
     ],
 )
 def test_invalid_diagnosis_request_is_rejected(

@@ -85,7 +85,7 @@ def test_long_session_can_be_reopened(join: Callable[..., Client]) -> None:
         ("no base64!", "corrupted"),
         (base64.b64encode(b"never deflated").decode(), "corrupted"),
         (deflated([])[:-6], "corrupted"),
-        (deflated("x" * (LIMITS.session_bytes + 1)), "larger than 8,000,000 bytes"),
+        (deflated("x" * (LIMITS.session_bytes + 1)), "size limit of 8,000,000 bytes"),
     ],
 )
 def test_session_that_cannot_be_decompressed_is_rejected(

@@ -186,7 +186,7 @@ def test_long_replay_yields_to_other_tasks_and_is_limited() -> None:
         made, _ = variants(limits, tick=SLICE_SECONDS * 1.1)
         for _ in range(2):  # The first failure leaves no replay in progress.
             with pytest.raises(
-                RequestError, match="too many to replay with other options"
+                RequestError, match="too long to replay with different options"
             ) as rejected:
                 request_variant(made, branch, "careful")
             assert rejected.value.code is ErrorCode.LIMIT
@@ -230,7 +230,7 @@ def test_viewer_can_request_a_variant_without_a_broadcast(
     [
         ({"branch": "main"}, "variant.rules", "this field is required"),
         ({"branch": "main", "rules": "papers"}, "rules", "there is no preset named 'papers'"),
-        ({"branch": "b9", "rules": "paper"}, "branch", "there is no branch 'b9' in this room"),
+        ({"branch": "b9", "rules": "paper"}, "branch", "branch 'b9' does not exist in this room"),
         ({"branch": "main", "rules": "protocol:zap"}, "protocol", "unknown protocol 'zap'"),
         ({"branch": "main", "rules": "paper", "at": 3}, "variant", "unknown field 'at'"),
     ],

@@ -21,56 +21,56 @@ from tests.server.process import DEADLINE, Server
 OPTIONS = list(Options().view())
 EXPECTED_MESSAGES = {
     "/lesson/partition?step=abc": (
-        "“step=abc” is not valid. Use a step number (1 or greater).",
-        "“step=abc”无效。请用步骤的编号，从 1 起。",
+        "“step=abc” is not a valid URL parameter. Use a step number (1 or greater).",
+        "URL 参数“step=abc”无效。请用步骤的编号，从 1 起。",
     ),
     "/lesson/partition?event=-1": (
-        "“event=-1” is not valid. Use an event number (0 or greater).",
-        "“event=-1”无效。请用事件的编号，从 0 起。",
+        "“event=-1” is not a valid URL parameter. Use an event number (0 or greater).",
+        "URL 参数“event=-1”无效。请用事件的编号，从 0 起。",
     ),
     "/room/zzz": (
         "This session has ended. Reopen the lesson or the sandbox to start a new one.",
         "这个会话已经结束。请重新打开课程或沙盒，开始新的会话。",
     ),
     "/sandbox?nodes=99": (
-        "“nodes=99” is not valid. Use an integer from 3 to 9.",
-        "“nodes=99”无效。请用 3 到 9 之间的整数。",
+        "“nodes=99” is not a valid URL parameter. Use an integer from 3 to 9.",
+        "URL 参数“nodes=99”无效。请用 3 到 9 之间的整数。",
     ),
     "/sandbox?nodes=many": (
-        "“nodes=many” is not valid. Use an integer from 3 to 9.",
-        "“nodes=many”无效。请用 3 到 9 之间的整数。",
+        "“nodes=many” is not a valid URL parameter. Use an integer from 3 to 9.",
+        "URL 参数“nodes=many”无效。请用 3 到 9 之间的整数。",
     ),
     "/sandbox?seed=x": (
-        "“seed=x” is not valid. Use a non-negative integer with at most 15 digits.",
-        "“seed=x”无效。请用不小于 0 的整数，最多 15 位。",
+        "“seed=x” is not a valid URL parameter. Use a non-negative integer with at most 15 digits.",
+        "URL 参数“seed=x”无效。请用不小于 0 的整数，最多 15 位。",
     ),
     "/sandbox?protocol=raff": (
-        f"Unknown protocol “raff”. Did you mean “raft”? If not, use one of {', '.join(PROTOCOLS)}.",
-        f"没有协议 “raff”。是不是“raft”？可用的有：{'、'.join(PROTOCOLS)}。",
+        f"Unknown protocol “raff”. Did you mean “raft”? Valid choices: {', '.join(PROTOCOLS)}.",
+        f"未知协议 “raff”。是不是“raft”？可选值：{'、'.join(PROTOCOLS)}。",
     ),
     "/sandbox?options=zzz": (
-        f"There is no option named “options”. Use one of {', '.join(OPTIONS)}.",
-        f"没有名为“options”的选项。可用的有：{'、'.join(OPTIONS)}。",
+        f"Unknown option “options”. Valid choices: {', '.join(OPTIONS)}.",
+        f"未知选项 “options”。可选值：{'、'.join(OPTIONS)}。",
     ),
     "/sandbox?prevote=1": (
-        f"There is no option named “prevote”. Did you mean “pre_vote”? If not, use one of {', '.join(OPTIONS)}.",
-        f"没有名为“prevote”的选项。是不是“pre_vote”？可用的有：{'、'.join(OPTIONS)}。",
+        f"Unknown option “prevote”. Did you mean “pre_vote”? Valid choices: {', '.join(OPTIONS)}.",
+        f"未知选项 “prevote”。是不是“pre_vote”？可选值：{'、'.join(OPTIONS)}。",
     ),
     "/sandbox?bugs=zzz": (
-        f"There is no bug named “zzz”. Use one of {', '.join(BUGS)}.",
-        f"没有名为“zzz”的缺陷。可用的有：{'、'.join(BUGS)}。",
+        f"Unknown bug “zzz”. Valid choices: {', '.join(BUGS)}.",
+        f"未知缺陷 “zzz”。可选值：{'、'.join(BUGS)}。",
     ),
     "/sandbox?bugs=vote-twise": (
-        f"There is no bug named “vote-twise”. Did you mean “vote-twice”? If not, use one of {', '.join(BUGS)}.",
-        f"没有名为“vote-twise”的缺陷。是不是“vote-twice”？可用的有：{'、'.join(BUGS)}。",
+        f"Unknown bug “vote-twise”. Did you mean “vote-twice”? Valid choices: {', '.join(BUGS)}.",
+        f"未知缺陷 “vote-twise”。是不是“vote-twice”？可选值：{'、'.join(BUGS)}。",
     ),
     "/sandbox?pre_vote=perhaps": (
-        "“pre_vote=perhaps” is not valid. Use 1 (on, true) or 0 (off, false).",
-        "“pre_vote=perhaps”无效。请用 1（开，true）或 0（关，false）。",
+        "“pre_vote=perhaps” is not a valid URL parameter. Use 1 or true to turn it on, and 0 or false to turn it off.",
+        "URL 参数“pre_vote=perhaps”无效。开启请用 1 或 true，关闭请用 0 或 false。",
     ),
     "/sandbox?read_mode=yes": (
-        "“read_mode=yes” is not valid. Use one of these: linearizable, lease, local.",
-        "“read_mode=yes”无效。请用以下之一：linearizable、lease、local。",
+        "“read_mode=yes” is not a valid URL parameter. Valid choices: linearizable, lease, local.",
+        "URL 参数“read_mode=yes”无效。可选值：linearizable、lease、local。",
     ),
     "/sandbox?read_mode=lease": (
         "Leases require check_quorum. "
@@ -78,42 +78,42 @@ EXPECTED_MESSAGES = {
         "租约需要 check_quorum。请打开 check_quorum 和 leader_stickiness，或选用别的 read_mode。",
     ),
     "/sandbox?max_inflight=0": (
-        "“max_inflight=0” is not valid. Use an integer from 1 to 1,000, or omit it.",
-        "“max_inflight=0”无效。请用 1 到 1,000 之间的整数，或省略它。",
+        "“max_inflight=0” is not a valid URL parameter. Use an integer from 1 to 1,000, or omit it.",
+        "URL 参数“max_inflight=0”无效。请用 1 到 1,000 之间的整数，或省略它。",
     ),
     "/sandbox?heartbeat=0": (
-        "“heartbeat=0” is not valid. Use a value from 1 to 60,000 ms.",
-        "“heartbeat=0”无效。请用 1 到 60,000 毫秒。",
+        "“heartbeat=0” is not a valid URL parameter. Use a value from 1 to 60,000 ms.",
+        "URL 参数“heartbeat=0”无效。请用 1 到 60,000 毫秒。",
     ),
     "/sandbox?latency=20-10": (
-        "“latency=20-10” is not valid. "
+        "“latency=20-10” is not a valid URL parameter. "
         "Use a range such as 150-300, with values from 0 to 60,000 ms.",
-        "“latency=20-10”无效。请写出最小值和最大值，例如 150-300，单位为毫秒，从 0 到 60,000。",
+        "URL 参数“latency=20-10”无效。请写出最小值和最大值，例如 150-300，单位为毫秒，从 0 到 60,000。",
     ),
     "/sandbox?latency=fast": (
-        "“latency=fast” is not valid. Use a whole number of milliseconds, or a range such as 150-300.",
-        "“latency=fast”无效。请用整数毫秒，或形如 150-300 的范围。",
+        "“latency=fast” is not a valid URL parameter. Use a whole number of milliseconds, or a range such as 150-300.",
+        "URL 参数“latency=fast”无效。请用整数毫秒，或形如 150-300 的范围。",
     ),
     "/embed?lesson=partition&theme=blue": (
-        "“theme=blue” is not valid. Use one of these: auto, light, dark.",
-        "“theme=blue”无效。请用以下之一：auto、light、dark。",
+        "“theme=blue” is not a valid URL parameter. Valid choices: auto, light, dark.",
+        "URL 参数“theme=blue”无效。可选值：auto、light、dark。",
     ),
     "/embed?lesson=partition&autoplay=x": (
-        "“autoplay=x” is not valid. Use 1 (on, true) or 0 (off, false).",
-        "“autoplay=x”无效。请用 1（开，true）或 0（关，false）。",
+        "“autoplay=x” is not a valid URL parameter. Use 1 or true to turn it on, and 0 or false to turn it off.",
+        "URL 参数“autoplay=x”无效。开启请用 1 或 true，关闭请用 0 或 false。",
     ),
     "/embed": ("No lesson was specified. Available lessons:", "没有指明是哪一课。可用的课程："),
     "/embed?lesson=nope": (
         "There is no lesson named “nope”. Available lessons:",
-        "没有课程“nope”。可用的课程：",
+        "没有名为 “nope” 的课程。可用的课程：",
     ),
     "/lesson/nope": (
         "There is no lesson named “nope”. Available lessons:",
-        "没有课程“nope”。可用的课程：",
+        "没有名为 “nope” 的课程。可用的课程：",
     ),
     "/nowhere": (
-        "There is no page at /nowhere. Go to the home page",
-        "/nowhere 处没有页面。请返回首页",
+        "Page not found: /nowhere. Go to the home page",
+        "找不到页面：/nowhere。请返回首页",
     ),
 }
 

@@ -17,7 +17,7 @@ Join = Callable[..., Client]
 
 BAD: list[tuple[str, Any, str, str, str]] = [
     # Message name, payload, error code, text expected in the error, text expected in the hint.
-    ("do", {"command": {"explode": "node1"}}, "unknown_command", "'explode'", "use one of timeout"),
+    ("do", {"command": {"explode": "node1"}}, "unknown_command", "'explode'", "valid choices: timeout"),
     ("do", {"command": {"timeot": "node1"}}, "unknown_command", "'timeot'", "did you mean 'timeout'"),
     ("do", {"command": {"timeout": "node9"}}, "command", "'node9'", "node1, node2, node3"),
     ("do", {"command": {"timeout": 7}}, "command", "7", "node"),
@@ -28,7 +28,7 @@ BAD: list[tuple[str, Any, str, str, str]] = [
     ("do", {"command": {"advance": 3_000_000}}, "limit", "3,000,000", "at most"),
     ("do", {"command": {"write": {"key": "k", "value": "x" * 5_000}}}, "limit", "5,000", "at most"),
     ("do", {"command": {"write": {"key": "<script>" * 40, "value": 1}}}, "command", "320 characters", "1 to 200"),
-    ("do", {"command": {"option": {"no_such": True}}}, "command", "no_such", "use one of"),
+    ("do", {"command": {"option": {"no_such": True}}}, "command", "no_such", "valid choices:"),
     ("do", {"command": {"crash": "node1", "restart": "node1"}}, "bad_request", "crash", "one command"),
     ("do", {"command": "crash"}, "bad_request", "'crash'", "one command"),
     ("do", {}, "bad_request", "required", "one command"),
@@ -36,7 +36,8 @@ BAD: list[tuple[str, Any, str, str, str]] = [
     ("do", "crash", "bad_request", "a string", "one object"),
     ("do", [[[[]]]], "bad_request", "a list", "one object"),
     ("do", {"command": {"crash": "node1"}, "at": {"branch": "zz", "seq": 1}}, "bad_request", "zz", "main"),
-    ("do", {"command": {"crash": "node1"}, "at": {"branch": "main", "seq": 999}}, "bad_request", "999", "latest event"),
+    ("do", {"command": {"crash": "node1"}, "at": {"branch": "main", "seq": 999}}, "bad_request", "999",
+     "use event 4 or earlier"),
     ("play", {"rate": 1000}, "bad_request", "1000", "0.01 to 10"),
     ("branch", {"id": "<b>"}, "bad_request", "<b>", "main"),
     ("resync", {"branch": "main", "have": "all"}, "bad_request", "'all'", "number"),
@@ -46,12 +47,12 @@ BAD: list[tuple[str, Any, str, str, str]] = [
     ("open", {"protocol": 1, "sandbox": {"nodes": "many"}}, "bad_request", "'many'", "3 to 9"),
     ("open", {"protocol": 1, "sandbox": {"nodes": 3.5}}, "bad_request", "3.5", "3 to 9"),
     ("open", {"protocol": 1, "sandbox": {"noodles": 3}}, "bad_request", "noodles", "nodes"),
-    ("open", {"protocol": 1, "sandbox": {"options": {"x": 1}}}, "command", "'x'", "use one of"),
+    ("open", {"protocol": 1, "sandbox": {"options": {"x": 1}}}, "command", "'x'", "valid choices:"),
     ("open", {"protocol": 1, "sandbox": {"timing": {"heartbeat": -5}}}, "command", "-5", "1 to 60,000 ms"),
     ("open", {"protocol": 1, "lesson": "electoin"}, "lesson", "'electoin'", "did you mean 'election'"),
     ("open", {"protocol": 1, "room": "nosuchroom"}, "gone", "ended", "reopen"),
     ("open", {"protocol": 99, "lesson": "election"}, "bad_request", "99", "reload"),
-    ("zork", {}, "bad_request", "'zork'", "use one of open"),
+    ("zork", {}, "bad_request", "'zork'", "Valid choices: open"),
 ]  # fmt: skip
 
 
@@ -90,7 +91,7 @@ def test_script_tag_in_a_key_is_plain_text(join: Join) -> None:
 
 def test_messages_before_open_are_rejected(join: Join) -> None:
     error = join().error("do", {"command": {"crash": "node1"}})
-    assert (error["code"], error["remedy"]) == ("bad_request", 'send "open" before anything else')
+    assert (error["code"], error["remedy"]) == ("bad_request", 'send an "open" message first')
 
 
 @pytest.mark.parametrize("size", [530_000, 10_000_000])

@@ -58,7 +58,7 @@ def test_guessing_join_codes_is_rate_limited(
     _, room = lecture
     answers = [get(server, "/join?code=0000000", "guesser") for _ in range(12)]
     assert [each.status_code for each in answers] == [404] * 10 + [429] * 2
-    assert "no class has the code" in answers[0].text.lower()
+    assert "no class was found with the code" in answers[0].text.lower()
     assert get(server, f"/join?code={room['code']}", "guesser").status_code == 429
     assert get(server, f"/join?code={room['code']}", "another").status_code == 303
 

@@ -146,7 +146,7 @@ def test_command_is_rejected_when_the_disk_is_full(stored: StoredRooms) -> None:
         before = observable_state(room)
     assert isinstance(result, Error) and result.kind == "rooms.full"
     assert room.save_error is result
-    assert "free some space" in str(result)
+    assert "free up disk space" in str(result)
     again = stored.load(room.id)
     assert observable_state(again) == before
     stored.disk.database._connection.execute("PRAGMA max_page_count = 100000")
@@ -217,7 +217,7 @@ def test_older_database_is_migrated(tmp_path: Path) -> None:
     later = Database(path, MEGABYTES, steps, newest=2)
     assert later.read("SELECT * FROM a") == [(1, 2)]
     later.close()
-    with pytest.raises(Error, match="a newer version of raftviz in format 2"):
+    with pytest.raises(Error, match=r"a newer version of raftviz \(it uses format 2"):
         Database(path, MEGABYTES, steps, newest=1)
     broken = {**steps, 3: "ALTER TABLE a ADD d; ALTER TABLE nothing ADD e;"}
     with pytest.raises(Error):

@@ -47,7 +47,7 @@ def test_valid_message_is_parsed(name: str, value: Any, request_: Any) -> None:
 
 WRONG: list[tuple[str, tuple[Any, ...], str, str]] = [
     # Message name, arguments, error location, text expected in the hint.
-    ("zork", ({},), "None", "use one of open"),
+    ("zork", ({},), "None", "Valid choices: open"),
     ("opne", ({},), "None", "did you mean 'open'"),
     ("do", ({}, {}), "do", "one object"),
     ("do", ("timeout",), "do", "one object"),
@@ -66,8 +66,8 @@ WRONG: list[tuple[str, tuple[Any, ...], str, str]] = [
     ("open", ({"lesson": "x"},), "open.protocol", "reload"),
     ("open", ({"protocol": 2, "lesson": "x"},), "open.protocol", "reload"),
     ("open", ({"protocol": True, "lesson": "x"},), "open.protocol", "reload"),
-    ("open", ({"protocol": 1},), "open", "one of room, lesson, sandbox"),
-    ("open", ({"protocol": 1, "lesson": "x", "sandbox": {}},), "open", "one of room"),
+    ("open", ({"protocol": 1},), "open", "one of these fields: room, lesson, sandbox"),
+    ("open", ({"protocol": 1, "lesson": "x", "sandbox": {}},), "open", "one of these fields: room"),
     ("open", ({"protocol": 1, "lesson": 5},), "open.lesson", "a lesson id"),
     ("open", ({"protocol": 1, "sandbox": 5},), "open.sandbox", "nodes"),
     ("open", ({"protocol": 1, "room": "x" * 500},), "open.room", "id"),
@@ -78,7 +78,7 @@ WRONG: list[tuple[str, tuple[Any, ...], str, str]] = [
     ("play", ({"rate": "fast"},), "play.rate", "0.01 to 10"),
     ("play", ({"rate": True},), "play.rate", "0.01 to 10"),
     ("play", ({"rate": float("nan")},), "play.rate", "0.01 to 10"),
-    ("pause", ({"now": 1},), "pause", "send {}"),
+    ("pause", ({"now": 1},), "pause", "send an empty object ({})"),
     ("fork", ({},), "fork.at", "an event number"),
     ("branch", ({},), "branch.id", "a branch id"),
     ("resync", ({"branch": "main"},), "resync.have", "number"),
