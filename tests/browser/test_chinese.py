@@ -91,7 +91,7 @@ def test_each_client_sees_a_shared_room_in_its_own_language(
 
 
 REJECTED = (
-    ("heartbeat", "node1 是跟随者，没有心跳定时器；它的定时器有：选举。"),
+    ("heartbeat", "node1 是跟随者，没有心跳定时器；当前运行的定时器：选举。"),
     ("restart", "node1 正在运行；请先让 node1 崩溃。"),
     ("resume", "node1 没有暂停。"),
     ("unstall", "node1 的磁盘没有停滞。"),

@@ -287,7 +287,7 @@ def test_unsaved_warning_stays_until_the_room_is_saved_or_it_is_dismissed(
     unlimited = resource.RLIM_INFINITY
     resource.prlimit(server.process.pid, resource.RLIMIT_FSIZE, (1, unlimited))
     room = open_room("/sandbox?nodes=3", url=server.url, **PHONE)
-    warning = room.page.get_by_role("alert").filter(has_text="room is not saved")
+    warning = room.page.get_by_role("alert").filter(has_text="room has not been saved")
     expect(warning).to_be_visible()
     room.do("crash: 'node1'")
     room.page.evaluate("raftviz.dispatch({type: 'dismissError'})")  # As when a notice times out.

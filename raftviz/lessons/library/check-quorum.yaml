@@ -1,4 +1,4 @@
-# A leader that can send but not receive blocks both elections and clients: first under Figure 2 alone, then with
+# A leader that can send but not receive blocks both elections and clients: first in basic Raft, then with
 # CheckQuorum.
 id: check-quorum
 title: A leader that cannot receive

@@ -1,4 +1,4 @@
-# The same node is isolated twice: first under Figure 2 alone, then with PreVote.
+# The same node is isolated twice: first in basic Raft, then with PreVote.
 id: prevote
 title: Rejoining with and without PreVote
 summary: A node that rejoins after a partition forces the leader to step down, unless it first checks whether it could win.
