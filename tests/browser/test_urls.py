@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 
 import pytest
@@ -53,7 +54,7 @@ def test_valid_position_shows_no_notice(context: Contexts, server: Server, addre
     page = context().new_page()
     page.goto(server.url + address)
     expect(page.locator("[data-node]").first).to_be_visible()
-    expect(page.get_by_text("there is no")).to_have_count(0)
+    expect(page.get_by_text(re.compile("there is no|does not exist"))).to_have_count(0)
 
 
 def test_future_event_in_a_live_room_shows_the_latest_with_a_notice(

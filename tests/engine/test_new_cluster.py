@@ -102,7 +102,7 @@ def test_leader_without_followers_can_force_new_cluster():
         (
             [{"force_new_cluster": "node3"}],
             "node3",
-            "node3 is already the only member of its cluster; use add_node to add more nodes",
+            "node3 is the only member of the cluster; use add_node to add more nodes",
         ),
         (
             [*ELECT, *write(1), {"add_node": "node4"}],

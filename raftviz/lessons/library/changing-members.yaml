@@ -109,9 +109,9 @@ steps:
     sources: ["dissertation §4.2.1"]
     mark: [node1, node4]
     notes: |
-      That is the point of a learner: no write has to wait for it, however slow it is. The prediction runs on a copy of
-      the cluster. There, node4 becomes a member once it acknowledges the entry, but two out of four is not a majority
-      either.
+      That is the point of a learner: no write has to wait for it, however slow it is. The prediction runs in a copy of
+      the simulation. There, node4 becomes a member once it acknowledges the entry, but two out of four is not a
+      majority either.
     seconds: 30
 
   - title: Effective as soon as it is appended

@@ -2,7 +2,7 @@
 # CheckQuorum.
 id: check-quorum
 title: A leader that cannot receive
-summary: A leader that gets no replies can block its cluster forever, unless it checks that a majority is still responding.
+summary: A leader that gets no replies can stall the cluster indefinitely unless it checks that a majority is still responding.
 goal: You can explain how a running leader can stall a whole cluster, and how CheckQuorum makes it step down.
 level: intermediate
 minutes: 9
@@ -184,7 +184,7 @@ steps:
       It is time for the first check. node1 and node3 have both replied since node2 was elected. Counting node2 itself,
       that makes three out of three.
 
-      node2 remains the leader and starts a new count.
+      node2 remains the leader and resets its count.
     mark: node2
     sources: ["dissertation §6.2"]
     do:

@@ -40,7 +40,7 @@ steps:
       wrong:
         1 1 3 2 3: |
           All of these terms could have existed, but not in this order. A leader appends entries from its own term after
-          older ones, so terms never decrease along a log.
+          older ones, so the terms in a log never decrease.
         1 1 _ 4 4: |
           You might be thinking of an entry that was lost in transit. But a follower accepts an entry only if it has the
           previous one. A log can be too short, but it never has a hole.
@@ -186,13 +186,14 @@ steps:
         everything before it. S5 can no longer win, because its log ends in term 3 and three logs end in term 4.
       wrong:
         "2": |
-          That was true a moment ago, when no entry from term 4 was on a majority. With S3's replica, one now is.
+          That was true a moment ago, when no entry from term 4 was on a majority. Now that S3 has a copy, the entry at
+          index 4 is on a majority.
         "3": |
           Index 3 does become safe now, but not on its own. It is committed at the same moment as index 4.
     sources: ["Raft §5.4.2", "Figure 2: Leaders 4"]
     mark: [S1 4, S2 4, S3]
     notes: |
-      One more replica commits two entries. Ask why S3's replica of index 3 did not have the same effect.
+      One more replica commits two entries. Ask why replicating entry 3 to S3 did not have the same effect.
     seconds: 50
 
   - title: Five continents
@@ -252,8 +253,8 @@ steps:
           It might seem that heartbeats would now arrive too late. But if one is sent every 50 ms, one arrives every 50
           ms, no matter how far it travels.
         the size of a majority: |
-          A smaller quorum might be quicker to collect. But then two groups with no node in common could make
-          conflicting decisions. Distance does not change what counts as a majority.
+          A smaller quorum might respond faster. But then two groups with no node in common could make conflicting
+          decisions. Distance does not change what counts as a majority.
     sources: ["Raft §5.6"]
     notes: |
       The paper requires the broadcast time to be far below the election timeout, and the election timeout to be far
@@ -329,14 +330,14 @@ steps:
     sources: ["Figure 2: State", "Raft §5.4.1", "dissertation §3.8"]
     mark: [S3, S4]
     notes: |
-      Section 3.8 of the dissertation draws the conclusion: a node that has lost any persistent state must not rejoin
-      under its old name.
+      Section 3.8 of the dissertation spells out the consequence: a node that has lost any persistent state must not
+      rejoin with its old identity.
     expect: {leader: S1, messages: []}
     seconds: 65
 
   - title: A late acknowledgment
     say: |
-      Messages to S1 now take 500 ms. Ben sent S1 a write to w. All the other nodes stored it, but their replies are
+      Messages to S1 now take 500 ms. Ben asked S1 to write key w. All the other nodes stored it, but their replies are
       still in flight. Since then, S2 has won term {S2.term} without S1's knowledge.
     predict:
       question: |
@@ -437,8 +438,8 @@ steps:
     sources: ["Raft §6", "dissertation §4.2.2"]
     mark: [S1, S2, S3]
     notes: |
-      To simulate stepping down, we restart S2 in the copy of the cluster. That makes it a follower and leaves its log
-      intact.
+      To simulate stepping down, we make a copy of the simulation and restart S2 there. That makes it a follower and
+      leaves its log intact.
     do:
       - network: {latency: usual}
       - settle: true
@@ -503,10 +504,10 @@ steps:
     seconds: 60
 
 recap: |
-  - Along a log, terms never decrease and no index is missing, but terms can be skipped.
+  - A log has no gaps, and its terms never decrease, though they can skip values.
   - nextIndex is only a guess, and a wrong guess costs a few messages. The leader uses **matchIndex** to count replicas.
   - A lost vote can give a term two leaders, and a lost entry can undo a committed write. So both must be **durable**
-    before a node replies. If a node loses either one, remove it and add it back under a new name.
+    before a node replies. If a node loses either one, remove it and add it back with a new ID.
   - Timing affects liveness, but never safety.
   - An old leader can still commit an entry that a majority stored before seeing the newer term. The new leader has that
     entry too.

@@ -39,7 +39,7 @@ steps:
     shows: [messages, signs]
     mark: node1
     say: |
-      Each follower waits a random time to hear from a leader. This wait is its **election timeout**.
+      Each follower waits a random amount of time to hear from a leader. This wait is its **election timeout**.
 
       node1 times out first and starts an election. It becomes a **candidate**, moves to term {node1.term} and votes for
       itself. Then it sends a **RequestVote** message to the other two nodes. A request and its reply make up a remote

@@ -221,7 +221,7 @@ steps:
     focus: logs
     mark: [S3 2, S5 2]
     notes: |
-      This runs on a copy of the cluster, and the lesson continues with the other ending. It is worth taking a minute
+      This runs in a copy of the simulation, and the lesson continues with the other ending. It is worth taking a minute
       afterward to branch here and run it by hand.
     seconds: 50
 
@@ -293,7 +293,7 @@ steps:
     panel: logs
     say: |
       S1 restarts. S2 wins term {S2.term} and brings every log into line with its own. The entry x=3 is gone, which is
-      fine because no client was told that it succeeded.
+      fine because it was never acknowledged to a client.
 
       That is how the commit rule works. Next, we replay the same scenario without it.
     sources: ["Raft §5.3"]

@@ -209,8 +209,8 @@ steps:
         - node1 keeps it in its own log
       answer: node1 replaces it with the no-op
       why: |
-        The no-op was chosen for slot 3, so every node must end up with it there. Only node1 accepted x=5, and Ann was
-        never told that it succeeded.
+        The no-op was chosen for slot 3, so every node must end up with it there. Only node1 accepted x=5, and Ann never
+        received an acknowledgment.
       wrong:
         node1 proposes it again in slot 5: |
           That would help Ann, but node1 is no longer the leader, and the crash erased its record of her request. If she

@@ -2,7 +2,7 @@
 # switch and no stable leader. Timers run automatically, with a fixed seed.
 id: half-dead-switch
 title: A faulty switch
-summary: One link fails in a three-node cluster, and no leader lasts. Based on a real incident in November 2020.
+summary: One link fails in a three-node cluster, and leadership keeps changing hands. Based on a real incident in November 2020.
 goal: You can explain how a single failed link can leave a cluster without a stable leader, and how to prevent that.
 level: advanced
 minutes: 11
@@ -160,8 +160,8 @@ steps:
 
   - title: And back again
     say: |
-      Now node3 is the one without heartbeats, because node1 cannot reach it. It starts an election, wins node2's vote
-      and becomes the leader for term {node3.term}. node1 sees that term in node2's next reply and steps down.
+      Now node3 is the one not getting heartbeats, because node1 cannot reach it. It starts an election, wins node2's
+      vote and becomes the leader for term {node3.term}. node1 sees that term in node2's next reply and steps down.
     mark: [node3, node1]
     sources: ["Raft §5.1, §5.2"]
     do:
@@ -272,8 +272,8 @@ steps:
       node2: {state: follower, term: 10, log: [1, 10], commitIndex: 2, stateMachine: {primary: db2}}
       node3: {state: precandidate, term: 10, log: [1], commitIndex: 1}
     notes: |
-      Jensen, Howard and Mortier write that PreVote might have prevented the outage. Stress the word "might": a real
-      outage involves more than any model of it.
+      Jensen, Howard and Mortier write that PreVote might have prevented the outage. Stress the word "might": no model
+      captures everything about a real outage.
     seconds: 35
 
   - title: What we know and what we simplified
@@ -283,7 +283,8 @@ steps:
       rebuilt. The API and dashboard were degraded for 6 hours and 33 minutes.
 
       Our simulation is simpler: it has one cleanly cut link and only the rules in Figure 2. The postmortem describes
-      tied votes, which did not occur here. A later study found that etcd itself behaves differently from such a model.
+      split votes, which did not occur here. A later study found that etcd does not behave the way this simple model
+      predicts.
     sources: ["Cloudflare 2020", "Jensen, Howard and Mortier 2021"]
     expect:
       leader: node1

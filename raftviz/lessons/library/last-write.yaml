@@ -308,7 +308,7 @@ recap: |
     even if the acknowledgments never arrive.
   - In Raft and in ZooKeeper, only a node that has such a write can become the next leader. In Multi-Paxos, a new leader
     that lacks the write learns it from the promises.
-  - In all three protocols, a client without a definite reply has to retry or read the value back.
+  - In all three protocols, a client that does not get a definitive answer has to retry or read the value back.
 try: |
   - Isolate node3 and send it a write. Make node1 time out, and deliver all messages. Send node1 a write and heal the
     network. Have node1 send a heartbeat, and deliver all messages. Which write survives?

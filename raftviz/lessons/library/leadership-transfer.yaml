@@ -101,8 +101,8 @@ steps:
         - advance: 24
       choices: [node1, node3, none]
       why: |
-        node3 moves to term 2 and requests votes. node1 and node2 deny them, because its log is behind. But its term is
-        higher, so node1 steps down anyway. Now there is no leader, which is exactly what you wanted to avoid.
+        node3 moves to term 2 and requests votes. node1 and node2 both refuse, because node3's log is behind. But its
+        term is higher, so node1 steps down anyway. Now there is no leader, which is exactly what you wanted to avoid.
       wrong:
         node1: |
           node1 does have the more up-to-date log, and it denies its vote. But node3's request carries term 2. A leader
@@ -169,8 +169,8 @@ steps:
 
   - title: 36 milliseconds
     say: |
-      node3 is the leader for term {node3.term}. Starting with TimeoutNow, the handoff took three messages in a row, or
-      36 ms. node1 stepped down as soon as it received node3's vote request.
+      node3 is the leader for term {node3.term}. Counting from TimeoutNow, the handoff took three message delays, or 36
+      ms. node1 stepped down as soon as it received node3's vote request.
 
       Ben follows the redirect to node3, and his write succeeds.
     sources: ["dissertation §3.10"]
@@ -260,8 +260,8 @@ steps:
         - step down and wait for an election
       answer: abort and serve clients again
       why: |
-        node3 is still the leader, so it can simply resume work. It aborts the transfer after about one election
-        timeout, so clients wait about as long as they would after a crash.
+        node3 is still the leader, so it can simply resume normal operation. It aborts the transfer after about one
+        election timeout, so clients wait about as long as they would after a crash.
       wrong:
         keep waiting until node2 responds: |
           Waiting seems safe, because node2 could take over at any moment. But node2 could also be down, and then
@@ -271,7 +271,8 @@ steps:
           meant to avoid exactly that delay.
     sources: ["dissertation §3.10"]
     notes: |
-      Ask what could go wrong if node3 resumes work and node2 takes over after all. The next steps show what happens.
+      Ask what could go wrong if node3 starts accepting requests again and node2 takes over after all. The next steps
+      show what happens.
     seconds: 30
 
   - title: node3 aborts the transfer
@@ -340,8 +341,8 @@ recap: |
   - First, it stops accepting requests and brings that follower up to date. Otherwise the follower could lose, leaving
     the cluster without a leader.
   - Nodes vote despite leader stickiness, because the request says that the leader asked for this election.
-  - If no node takes over within an election timeout, the old leader resumes work. A failed transfer costs time and
-    perhaps an extra election, but never a committed entry.
+  - If no node takes over within an election timeout, the old leader resumes normal operation. A failed transfer costs
+    time and perhaps an extra election, but never a committed entry.
 try: |
   - Crash the leader without transferring leadership. With leader stickiness on, how long must the followers wait before
     one of them can be elected?

@@ -69,8 +69,8 @@ steps:
           Look at c again. Its log ends in term 6, just like L's, so length breaks the tie: eleven entries to ten. That
           makes c's log more up to date, so c denies its vote.
         all six of them: |
-          All six do get a fresh vote in the new term. But each one also compares logs, and c and d have logs that are
-          more up to date than L's.
+          It is true that all six are free to vote again in the new term. But each one also compares logs, and c and d
+          have logs that are more up to date than L's.
     sources: ["Raft §5.4.1"]
     notes: |
       Students usually argue about f, because its eleven entries outnumber L's. But its last term is 3, and that settles
@@ -106,7 +106,8 @@ steps:
       f: {term: 8, votedFor: L}
     notes: |
       Ask whether d should be the leader instead, since it has the newest entries. It could be, but so could any
-      candidate that wins a majority. No other node has d's last two entries, so no client was told that they succeeded.
+      candidate that wins a majority. No other node has d's last two entries, so those writes were never acknowledged to
+      a client.
     seconds: 35
 
   - title: L starts with a guess
@@ -262,7 +263,7 @@ steps:
       Node b matches L through index 4 and appends six entries. Node f matches only through index 3. It deletes eight
       entries from terms 2 and 3, and then appends seven.
 
-      None of those eight entries was committed, so no client was told that any of them succeeded.
+      None of those eight entries was committed, so none was acknowledged to a client.
     sources: ["Raft §5.3, Figure 7"]
     do:
       - advance: 24

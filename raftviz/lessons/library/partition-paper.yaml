@@ -197,7 +197,8 @@ steps:
       node1: {state: follower, log: []}
       node2: {log: []}
     notes: |
-      Ask what a well-designed client does now. It retries with another node. At least a rejection is a definite answer.
+      Ask what a well-designed client does now. It retries with another node. At least a rejection is a definitive
+      answer.
     seconds: 30
 
   - title: node1 is reelected

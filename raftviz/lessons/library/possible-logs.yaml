@@ -46,7 +46,7 @@ steps:
       answer: "1 3 2 4"
       why: |
         A leader tags each new entry with its current term, which is never lower than any term already in its log. So
-        terms never decrease along a log. Here, a 2 follows a 3.
+        the terms in a log never decrease. Here, a 2 follows a 3.
       wrong:
         "1 1 4 4": |
           The jump from 1 to 4 looks odd, but it is legal. Perhaps terms 2 and 3 had no leader, or none of their entries
@@ -313,7 +313,7 @@ steps:
     seconds: 40
 
 recap: |
-  - Terms never decrease along a log. They can skip values, and a log does not have to start with term 1.
+  - The terms in a log never decrease. They can skip values, and a log does not have to start with term 1.
   - A log has no holes, because a follower rejects entries that fail the consistency check.
   - **Log Matching**: if two logs have an entry with the same index and term, they are identical up to that entry.
   - A term has at most one leader, and a leader only appends. So a term's entries start at the same index in every log

@@ -2,7 +2,7 @@
 # The questions are our own; the idea of asking about concrete logs comes from the Raft user study's quiz (CC-BY 4.0).
 id: predict-it
 title: Predict what happens
-summary: A quiz on the whole course. Most answers are checked by running the scenario on a copy of the cluster.
+summary: A quiz on the whole course. Most answers are checked by running the scenario in a copy of the simulation.
 goal: You can predict what a Raft cluster will do next, and name the rule behind it.
 level: advanced
 minutes: 13
@@ -67,7 +67,7 @@ steps:
         - "[(set, x=1), (set, x=2), (set, y=5), (set, x=4)]"
       why: |
         The logs conflict at index 3. S1 deletes that entry and everything after it, and then stores the leader's entry.
-        The writes x=3 and x=4 were on only two of the five nodes, and no client was told that they succeeded.
+        The writes x=3 and x=4 were on only two of the five nodes, and they were never acknowledged to a client.
       wrong:
         "[(set, x=1), (set, x=2), (set, x=3), (set, x=4)]": |
           S1 would keep its log only if it had no conflict with the leader's. A leader never deletes its own entries, so

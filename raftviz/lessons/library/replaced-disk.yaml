@@ -2,8 +2,8 @@
 # shortcut, which works once and then loses a committed write. No options or injected bugs are involved.
 id: replaced-disk
 title: Replacing a disk
-summary: A node loses its disk and rejoins empty under its old name. The first time it gets away with it, but the second time a committed write is lost.
-goal: You can explain why a node that has lost its disk must rejoin under a new name, and what can be lost if it does not.
+summary: A node loses its disk and rejoins with its old identity. The first time it gets away with it, but the second time a committed write is lost.
+goal: You can explain why a node that has lost its disk must rejoin with a new identity, and what can be lost if it does not.
 level: intermediate
 minutes: 9
 sources: ["dissertation §3.8, §4.1", "Raft §5.2, §5.4.1, §6"]
@@ -54,7 +54,7 @@ steps:
       answer: as node4, a new member
       why: |
         node2 cast votes and acknowledged entries, and the other nodes rely on it to remember them. That persistent
-        state is gone and cannot be recovered. A node with a new name has no past votes or acknowledgments to
+        state is gone and cannot be recovered. A node with a new identity has no past votes or acknowledgments to
         contradict.
       wrong:
         as node2, with an empty disk: |
@@ -307,7 +307,7 @@ steps:
 
 recap: |
   - A node's disk holds its **persistent state**: its term, its vote and the entries it has acknowledged.
-  - A node that loses any of this state must not rejoin under its old name. Remove it and add a new member.
+  - A node that loses any of this state must not rejoin with its old identity. Remove it and add a new member.
   - Here the shortcut usually appears to work, because the leader refills the log before the next election. Nothing
     guarantees that, and the lost vote cannot be restored.
   - If a majority of the nodes lose their disks, committed entries can be lost permanently, because the remaining nodes

@@ -169,7 +169,7 @@ steps:
           to node1 right now.
         yes, if node1 agrees: |
           That sounds reasonable, but asking takes another round of messages, which can also be lost. Starting a new
-          term is simpler, and it gives every node a fresh vote.
+          term is simpler, and it lets every node vote again.
     sources: ["Raft §5.2, §5.4", "Figure 2: votedFor is persistent"]
     notes: |
       "Yes, if node1 agrees" sounds reasonable. Ask what it would cost: another round of messages, and then the nodes

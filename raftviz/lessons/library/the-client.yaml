@@ -300,8 +300,8 @@ steps:
         - only if node2 sent it a separate notice before crashing
       answer: yes, it applied the entry and recorded its number
       why: |
-        Every node applies the same log, so every node builds the same sessions. Ann's name and serial number are in the
-        entry itself.
+        Every node applies the same log, so every node ends up with the same session table. Ann's name and serial number
+        are in the entry itself.
       wrong:
         "no, only node2 knows about it, and node2 is down": |
           That would be true if the leader tracked clients only in its own memory. The table would then be lost exactly
@@ -400,9 +400,9 @@ recap: |
 try: |
   - Turn `client_sessions` off again and isolate the leader. Send a write from Ann, crash the leader, elect a new one,
     and have Ann retry. How many times is her command executed? What if a follower stored it before the crash?
-  - Restart any crashed nodes and heal all links. Start an automatic client (`client`), and crash the leader while the
+  - Restart any crashed nodes and heal all links. Start an automated client (`client`), and crash the leader while the
     client is waiting. Which node does it try next?
-  - Restart any crashed nodes, and elect a leader if there is none. Have Bob claim a free key with a compare-and-set.
+  - Restart any crashed nodes, and elect a leader if there is none. Have Bob claim an unused key with a compare-and-set.
     Once the followers have stored the entry, crash the leader before it can reply, and elect a new one. What reply does
     Bob get when he retries, with and without sessions?
 needs: [leader-crash]

@@ -133,7 +133,7 @@ steps:
           itself, and node1 is cut off.
     sources: ["Raft §5.4.1, Figure 3: Leader Completeness"]
     notes: |
-      This experiment runs on a copy of the cluster. The lesson's own run keeps the election restriction.
+      This experiment runs in a copy of the simulation. The lesson's own run keeps the election restriction.
     seconds: 40
 
   - title: Can a new leader miss committed entries?

@@ -308,8 +308,7 @@ steps:
     say: |
       node1 and node2 have replaced their two uncommitted entries with node3's entry. All five logs now match.
 
-      Every committed entry survived. The minority's writes are gone, but no client was ever told that they had
-      succeeded.
+      Every committed entry survived. The minority's writes are gone, but they were never acknowledged to a client.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 3, 4 and 5"]
     do:
       - heartbeat: node3

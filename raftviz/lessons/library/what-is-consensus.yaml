@@ -287,7 +287,7 @@ steps:
         - "[(set, x=1), (set, x=3), (set, x=2)]"
       why: |
         x=3 is committed, and Ben was told that it succeeded, so it must stay where it is. x=2 reached only one log, and
-        Ann was never told that it succeeded.
+        Ann never received an acknowledgment.
       wrong:
         "[(set, x=1), (set, x=2)]": |
           node1 wrote its entry first, so it might seem to have priority. But Ben was told that x=3 succeeded, and the

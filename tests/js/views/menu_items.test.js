@@ -245,13 +245,13 @@ test('offers to cut, heal and degrade a link in one or both directions', () => {
   const two = /** @type {any} */ ({ ...model({ a: {}, b: {} }), session: { timing } });
   const link = (/** @type {Record<string, object>} */ links) => ({ ...two, view: { ...two.view, links } });
   const selection = /** @type {const} */ ({ kind: 'link', id: 'a>b' });
-  assert.deepEqual(disabledReasons(link({}), selection), { 'Heal both ways': 'This link is not cut.' });
+  assert.deepEqual(disabledReasons(link({}), selection), { 'Heal both directions': 'This link is not cut.' });
   const half = menuFor(link({ 'a>b': { cut: true } }), selection);
   assert.deepEqual(
     half?.items.slice(0, 4).map(({ label, why }) => [label, why]),
     [
-      ['Cut both ways', null],
-      ['Heal both ways', null],
+      ['Cut both directions', null],
+      ['Heal both directions', null],
       ['Heal a → b', null],
       ['Cut b → a', null],
     ],
