@@ -448,7 +448,7 @@ terms:
     name: deduplication
     forms: [deduplicate]
     definition: >-
-      Recognizing a repeated request by its client id and sequence number, and returning the stored result instead of
+      Recognizing a repeated request by its client id and serial number, and returning the stored result instead of
       executing it again.
     lesson: the-client
     step: 12

@@ -305,7 +305,7 @@ recap: |
   - It can still finish committing an entry that a majority stored before seeing the higher term. That is harmless,
     because the new leader also has that entry.
   - A client either gets no reply or learns that the outcome is unknown. It then retries with another node.
-  - A resource outside the cluster has to check an increasing number itself: a **fencing token**.
+  - An external resource has to protect itself by checking a **fencing token**, a monotonically increasing number.
 try: |
   - In the step *node1 wakes up as a leader*, read `lock` from node1 with and without `mode: local`. Which read returns
     a stale value, and what happens to the other?

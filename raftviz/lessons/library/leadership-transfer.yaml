@@ -151,8 +151,8 @@ steps:
       after: [{heartbeat: node1}, {advance: 24}]
       choices: ["1", "3", "null"]
       why: |
-        This RequestVote carries a flag saying that the leader itself asked for the election. The leader does not need
-        protecting, so node2 votes by the usual rules.
+        This RequestVote carries a flag saying that the leader itself asked for the election. There is no need to
+        protect the leader from disruption, so node2 follows the normal voting rules.
       wrong:
         "1": |
           For any other request, you would be right: node2 would ignore it and stay in term 1, where it voted for node1.

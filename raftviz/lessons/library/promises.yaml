@@ -40,8 +40,8 @@ steps:
   - title: Bob is in a hurry
     mark: node2
     say: |
-      Just then, Bob asks node2 for coffee. node2 starts ballot {node2.ballot}, makes its own promise for that ballot,
-      and sends a Prepare to node1 and node3.
+      Just then, Bob asks node2 for coffee. node2 starts ballot {node2.ballot}, records its own promise, and sends a
+      Prepare to node1 and node3.
 
       A Prepare carries a ballot but no value. The acceptors cannot tell that node2 wants coffee.
     sources: ["Paxos Made Simple §2.2"]
@@ -61,7 +61,7 @@ steps:
   - title: Can node3 promise again?
     mark: node3
     ask:
-      question: node3 has promised ballot 11 to node1. Now node2's Prepare for ballot 12 arrives. What should node3 do?
+      question: node3 has sent node1 a promise for ballot 11. Now node2's Prepare for ballot 12 arrives. What should node3 do?
       choices:
         - reject it, because node1 asked first
         - promise, because 12 is higher than 11

@@ -121,15 +121,15 @@ steps:
       node2: {log: [1, 1, 1, 2, 2], snapshot: null}
     notes: |
       Doesn't this violate the principle that only the leader makes decisions? The paper's answer is that these entries
-      have already been agreed on, so no decisions can conflict. The snapshot also includes the cluster membership and
-      what the node remembers about its clients.
+      have already been agreed on, so no decisions can conflict. The snapshot also includes the cluster configuration
+      and the client sessions.
     seconds: 40
 
   - title: The numbering continues
     say: |
-      The next point goes into index 6, not index 1. As always, node1's request identifies the preceding entry: index 5,
-      term 2. That entry is gone, but the snapshot records its index and term, so node2 can still run the consistency
-      check.
+      The entry for the next point is appended at index 6, not index 1. As always, node1's request identifies the
+      preceding entry: index 5, term 2. That entry is gone, but the snapshot records its index and term, so node2 can
+      still run the consistency check.
     sources: ["Raft §7, Figure 12", "Figure 2: AppendEntries receiver 2"]
     mark: [node1 6, node2 5, node2 6]
     do:

@@ -1,7 +1,7 @@
 # Three ways to serve a read (from memory, with ReadIndex and under a lease), and what each one assumes.
 id: stale-reads
 title: Stale reads
-summary: A deposed leader serves an outdated value. A round of heartbeats prevents this, and so does a lease with good clocks.
+summary: A deposed leader serves an outdated value. A round of heartbeats prevents this, and so does a lease, as long as clock drift is bounded.
 goal: You can explain why a leader cannot simply read from memory, and how a round of heartbeats or a lease makes reads safe.
 level: intermediate
 minutes: 11
