@@ -137,7 +137,7 @@ def test_rejected_command_shows_an_error_and_changes_nothing(open_room: Open) ->
     expect(alert).to_be_hidden()
     huge = "{write: {key: 'k', value: 'x'.repeat(10_000_000)}}"
     room.page.evaluate(f"raftviz.dispatch({{type: 'command', command: {huge}}})")
-    expect(room.page.get_by_role("alert").filter(has_text="at most")).to_be_visible()
+    expect(room.page.get_by_role("alert").filter(has_text="too large")).to_be_visible()
     assert room.model("connection") == "open"
 
 

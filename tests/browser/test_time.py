@@ -206,7 +206,7 @@ def test_lost_message_is_restored_when_seeking_back(open_room: Open) -> None:
         room.wait_until_drawn()
         expect(message).to_have_class(re.compile(r"\bdead\b") if dead else "message")
         title = str(message.get_attribute("title"))
-        assert ("lost" in title) == dead, title
+        assert ("dropped" in title) == dead, title
         expect(message.locator(".message-death")).to_be_visible(visible=dead)
 
 

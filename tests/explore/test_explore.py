@@ -286,11 +286,11 @@ class TestCommand:
             (["--budget", "many"], "use an integer from 1 to 1,000,000,000"),
             (["--workers", "0"], "use an integer from 1 to 64"),
             (["--nodes", "99"], "use an integer from 2 to 7"),
-            (["--options", "pre_vote"], "write pre_vote=true"),
+            (["--options", "pre_vote"], "use pre_vote=true"),
             (["--options", "pre_vot=true"], "did you mean 'pre_vote'?"),
             (["--options", "read_mode=lease"], "leases require check_quorum"),
             (["--property", "Election Safty"], "did you mean 'Election Safety'?"),
-            (["--output", "/nowhere/found.yaml"], "the folder '/nowhere' does not exist"),
+            (["--output", "/nowhere/found.yaml"], "folder '/nowhere' does not exist"),
         ],
     )
     def test_invalid_arguments_are_rejected(self, arguments, expected, capsys) -> None:

@@ -277,7 +277,7 @@ def test_placeholder_for_a_node_not_yet_added_is_an_error() -> None:
             NOOP,
         )
     assert str(caught.value) == (
-        "x.yaml:7: `node4` does not exist yet; "
+        "x.yaml:7: node `node4` does not exist yet; "
         "add it with add_node or reconfigure in this step or an earlier one"
     )
 
@@ -308,7 +308,7 @@ def test_prediction_for_a_missing_node_reports_its_line() -> None:
             "  - do: {add_node: node4}\n",
             NOOP,
         )
-    assert (caught.value.line, caught.value.message) == (8, "`node4` does not exist yet")
+    assert (caught.value.line, caught.value.message) == (8, "node `node4` does not exist yet")
 
 
 @pytest.mark.parametrize(

@@ -73,7 +73,7 @@ def test_snapshot_cell_spans_the_entries_it_covers() -> None:
         simulation.do(command)
     snapshot, whole = (row.cells for row in scene_of(simulation).rows)
     assert [(cell.kind, cell.text, cell.span) for cell in snapshot] == [
-        ("snapshot", "1–4 snapshot", 4)
+        ("snapshot", "snapshot 1–4", 4)
     ]
     assert [cell.text for cell in whole] == ["x=1", "x=2", "x=3", "y=1"]
 

@@ -78,8 +78,8 @@ def test_shutdown_does_not_call_an_unsaved_room_kept(
     with caplog.at_level(logging.INFO, "raftviz.rooms"):
         close_rooms(stored.io, stored.rooms)
     assert [(each.levelname, each.args[0]) for each in caplog.records] == [
-        ("ERROR", 1),
-        ("INFO", 2),
+        ("ERROR", "1 room"),
+        ("INFO", "2 rooms"),
     ]
     assert stored.notices()[1:] == [("ending", "teacher"), ("ending.kept", None)]
     assert stored.io.emit.call_args.kwargs["skip_sid"] == ["teacher"]
