@@ -421,6 +421,9 @@
  *   unchanged.
  * @property {LessonInfo|null} lesson Null in a sandbox, and on a branch forked from a lesson.
  * @property {import('./store/lesson_screen.js').Screen} screen The layout requested by the lesson and the user.
+ * @property {WireEvent|null} violation The latest safety violation at or before the cursor.
+ * @property {boolean} inspect Whether the Inspect drawer is open.
+ * @property {boolean} trying Whether a lesson shows the sandbox's tools.
  * @property {number} step The 0-based step at the cursor; -1 if there is none.
  * @property {boolean} ended Whether the lesson summary is shown.
  * @property {import('./store/prediction_round.js').ShownRound|null} guess The state of free prediction while it is on.
@@ -547,6 +550,9 @@
  *   | {type: 'predict'}
  *   | {type: 'swap'}
  *   | {type: 'everything'}
+ *   | {type: 'arrange', arrangement: import('./store/lesson_screen.js').Arrangement}
+ *   | {type: 'inspect', open?: boolean}
+ *   | {type: 'tryIt'}
  *   | {type: 'slides'}
  *   | {type: 'notes'}
  *   | {type: 'guess', guess: import('./store/prediction.js').Guess|null}

@@ -228,6 +228,15 @@ export function withLessonActions(
       const focus = focusOf(store.lesson()?.steps[Math.max(0, lessonPlayer.step())], uiState.phone);
       uiState.swapped = uiState.swapped === focus ? null : focus;
     },
+    arrange({ arrangement }) {
+      uiState.arranged = arrangement;
+    },
+    inspect({ open = !uiState.inspect }) {
+      uiState.inspect = open;
+    },
+    tryIt() {
+      uiState.trying = !uiState.trying;
+    },
     everything() {
       uiState.everything = !uiState.everything;
       writeStored(SHOW_EVERYTHING_KEY, uiState.everything ? 'yes' : null);

@@ -23,6 +23,8 @@ const OTHER_FEATURES = ['term', 'votedFor', 'commitIndex', 'nextIndex', 'message
 
 const ALL_FEATURES = [...Object.keys(PANELS), ...OTHER_FEATURES];
 
+/** @typedef {'ring'|'rows'} Arrangement */
+
 /**
  * @typedef {object} Screen
  * @property {string[]} hidden The features that are not introduced yet or are left to a later lesson, by the name used
@@ -30,6 +32,7 @@ const ALL_FEATURES = [...Object.keys(PANELS), ...OTHER_FEATURES];
  * @property {string[]} absent The element ids of the hidden panels.
  * @property {boolean} gradual Whether the lesson has features left to introduce.
  * @property {boolean} large Whether the panels occupy the main area instead of the cluster.
+ * @property {Arrangement} arrangement How the node cards are arranged.
  * @property {string|null} panel The id of the panel that the step opens.
  * @property {string[]} marked The nodes and entries that the step highlights: "node3", "node3 4".
  * @property {string|null} beside The protocol of a side-by-side run of the same commands.
@@ -38,6 +41,7 @@ const ALL_FEATURES = [...Object.keys(PANELS), ...OTHER_FEATURES];
 /**
  * @typedef {object} Reader The user's device and layout preferences.
  * @property {boolean} phone Whether the screen fits only one view beside the text.
+ * @property {Arrangement|null} arranged The arrangement that the user chose; null to follow the lesson.
  * @property {boolean} everything Whether to show features that the lesson has not introduced yet.
  * @property {string|null} swapped The focus for which the user swapped the cluster and the panels: a panel name, or ""
  *   for the cluster. The swap applies while the step has that focus.
@@ -82,14 +86,15 @@ export function focusOf(step, phone) {
 export function createScreenCache() {
   /** @type {(Reader & {steps: LessonStep[]|null, at: number, screen: Screen})|null} */
   let cached = null;
-  return (lesson, at, { phone, everything, swapped }) => {
+  return (lesson, at, { phone, everything, swapped, arranged }) => {
     const steps = lesson?.steps ?? null;
     if (
       cached?.steps === steps &&
       cached.at === at &&
       cached.phone === phone &&
       cached.everything === everything &&
-      cached.swapped === swapped
+      cached.swapped === swapped &&
+      cached.arranged === arranged
     ) {
       return cached.screen;
     }
@@ -101,12 +106,13 @@ export function createScreenCache() {
       hidden: unseen,
       absent: unseen.flatMap((each) => PANELS[each] ?? []),
       gradual: upcoming.length > 0,
+      arrangement: arranged ?? (step?.focus === 'logs' ? 'rows' : 'ring'),
       large: (focus !== '') !== (swapped === focus),
       panel: PANELS[focus || (step?.panel ?? '')] ?? null,
       marked: step?.mark ?? NONE,
       beside: step?.beside ?? null,
     };
-    cached = { steps, at, phone, everything, swapped, screen };
+    cached = { steps, at, phone, everything, swapped, arranged, screen };
     return screen;
   };
 }

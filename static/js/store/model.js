@@ -14,6 +14,7 @@ import { maySendCommand, emptyClassroom } from './classroom.js';
 import { shownRound } from './prediction_round.js';
 import { flightsAt, nodesAt } from './queries.js';
 import { createScreenCache } from './lesson_screen.js';
+import { violationAt } from './violations.js';
 import { createTimeWindows } from './time_window.js';
 
 /** @typedef {import('../types.js').Model} Model */
@@ -31,7 +32,7 @@ import { createTimeWindows } from './time_window.js';
  *   (
  *     | 'selection' | 'question' | 'waits' | 'observer' | 'tool' | 'connection' | 'reason' | 'savedRunKind' | 'room'
  *     | 'error' | 'notice' | 'warning' | 'compare' | 'toOtherModel' | 'answers' | 'theme' | 'pointed' | 'moments'
- *     | 'classroom' | 'tab' | 'parallelRun'
+ *     | 'classroom' | 'tab' | 'parallelRun' | 'inspect' | 'trying'
  *   )
  * > & import('./lesson_screen.js').Reader & {
  *   timeWindows: import('./time_window.js').TimeWindows,
@@ -83,6 +84,9 @@ export function createUiState() {
     phone: false,
     everything: readStored(SHOW_EVERYTHING_KEY) === 'yes',
     swapped: null,
+    arranged: null,
+    inspect: false,
+    trying: false,
     timeWindows: createTimeWindows(),
     round: null,
   };
@@ -169,7 +173,7 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
   const protocol = protocolNamed(session.cluster?.protocol);
   const isViewer = store.role() === 'viewer';
   const follows = !store.lesson() && (store.playing().on || isViewer) && !(isViewer && uiState.classroom.following);
-  const { timeWindows, round, phone, everything, swapped, ...chosen } = uiState;
+  const { timeWindows, round, phone, everything, swapped, arranged, ...chosen } = uiState;
   const playing = lessonPlayer.playing() || (player.moving() && !(player.following() && !store.playing().on));
   /** @type {[number, number]} */
   const span = [journal.pOf(journal.first - 1), journal.end()];
@@ -203,7 +207,8 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     session,
     nodes: nodesAt(view, session),
     lesson: store.lesson(),
-    screen: screenOf(store.lesson(), lessonPlayer.step(), { phone, everything, swapped }),
+    screen: screenOf(store.lesson(), lessonPlayer.step(), { phone, everything, swapped, arranged }),
+    violation: violationAt(journal, player.seq()),
     step: lessonPlayer.step(),
     ended: lessonPlayer.ended(),
     aside: lessonPlayer.aside(),
