@@ -8,7 +8,7 @@ from typing import Any
 
 from raftviz.engine.actions.leader import LEADER
 from raftviz.errors import Hint, LessonError, Part
-from raftviz.lessons import template, typos
+from raftviz.lessons import links, template, typos
 from raftviz.lessons.document import LessonDocument, QuestionDocument, StepDocument
 from raftviz.lessons.schema_parts import node_schema_for, protocol_of
 from raftviz.lessons.yaml_tree import Path, Tree
@@ -16,6 +16,8 @@ from raftviz.protocols import vocabulary
 from raftviz.protocols.description import Description
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 from raftviz.validation import hint_with_suggestion
+
+_LINK_TARGET = re.compile(r"[\w-]+(\.[\w-]+)*", re.ASCII)
 
 
 class Checker:
@@ -58,6 +60,46 @@ class Checker:
         for key in keys:
             for placeholder in template.placeholders(str(mapping.get(key, ""))):
                 self.check_field(placeholder, (*path, key))
+
+    def check_links(self, text: str, path: Path) -> None:
+        """Raise LessonError, at the link's own line, if a link to the picture in `text` is invalid."""
+        for target, is_closed in links.find_links(text):
+            try:
+                if not (is_closed and _LINK_TARGET.fullmatch(target)):
+                    raise self.error("lesson.link", path, target=target)
+                self._check_link(target, path)
+            except LessonError as error:
+                line = self._line_of(f"@{target}{')' if is_closed else ''}", path)
+                raise LessonError.of(error, file=self.file, line=line) from None
+
+    def _check_link(self, target: str, path: Path) -> None:
+        """Raise LessonError unless `target` names a node, a field, a log entry or a message."""
+        head, *rest = target.split(".")
+        # Message types are capitalized and fields are not, so a node may be named "message".
+        if head == links.MESSAGE and (head not in self.known_nodes or "".join(rest)[:1].isupper()):
+            if not 1 <= len(rest) <= 3:
+                raise self.error("lesson.link", path, target=target)
+            if rest[0] not in self.description.requests:
+                hint = vocabulary.hint(
+                    self.description, "message", rest[0], self.description.requests
+                )
+                raise self.error("lesson.no_type", path, name=repr(rest[0]), right=hint)
+            for node in rest[1:]:
+                self.check_node(node, path)
+            return
+        self.check_node(head, path)
+        fields = (*self.node_schema.fields, *links.card_fields(self.description.name))
+        if rest and rest[0] not in fields:
+            hint = vocabulary.hint(self.description, "field", rest[0], fields)
+            raise self.error("lesson.field", path, name=rest[0], right=hint)
+        if len(rest) > 1 and not re.fullmatch(r"log\.[1-9]\d*", ".".join(rest)):
+            raise self.error("lesson.link", path, target=target)
+
+    def _line_of(self, fragment: str, path: Path) -> int:
+        """Return the first line at or after `path` that contains `fragment`, or else that of `path`."""
+        first = self.tree.line(path)
+        lines = self.tree.text.split("\n")[first - 1 :]
+        return next((first + i for i, line in enumerate(lines) if fragment in line), first)
 
     def check_field(self, field: str, path: Path) -> None:
         """Raise LessonError unless `field` is a valid field reference.

@@ -82,6 +82,7 @@ class StepDocument(TypedDict, total=False):
     ask: QuestionDocument
     predict: QuestionDocument
     shows: str | list[str]
+    layout: str
     focus: str
     panel: str
     mark: str | list[str]
@@ -103,6 +104,7 @@ class LessonDocument(_Try, total=False):
     level: str
     minutes: int
     picture: int
+    layout: str
     focus: str
     panel: str
     hides: str | list[str]

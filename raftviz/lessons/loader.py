@@ -306,6 +306,7 @@ class _Reader(Checker):
         for name in comments:
             self.check_node(name, (*path, "comments", name))
         self.check_placeholders(step, ("title", "say"), path)
+        self.check_links(step.get("say", ""), (*path, "say"))
         expected = step.get("expect", {})
         self._check_expect(expected, (*path, "expect"))
         differs = step.get("differs")
@@ -334,6 +335,8 @@ class _Reader(Checker):
     def _screen(self, step: StepDocument, path: Path) -> Screen:
         """Build and validate a step's display settings."""
         focus = step.get("focus", self.document.get("focus"))
+        # A step's own `focus: logs` asks for rows, whatever the lesson's layout is.
+        default_layout = None if step.get("focus") == "logs" else self.document.get("layout")
         marked = _as_tuple(step.get("mark", []))
         for each in marked:
             self.check_node(each.split()[0], (*path, "mark"))
@@ -349,6 +352,7 @@ class _Reader(Checker):
             panel=step.get("panel", self.document.get("panel")),
             mark=marked,
             beside=beside,
+            layout=step.get("layout", default_layout),
         )
 
     def _check_members(self, given: Mapping[str, Any], path: Path) -> None:

@@ -58,6 +58,7 @@ class Screen:
     - `panel`: the panel that is open next to the cluster.
     - `mark`: the nodes or log entries to highlight.
     - `beside`: another protocol that runs the same commands, shown next to this run.
+    - `layout`: the arrangement of the nodes, "ring" or "rows", or None if unspecified.
     """
 
     shows: tuple[str, ...] | None = None
@@ -66,6 +67,7 @@ class Screen:
     panel: str | None = None
     mark: tuple[str, ...] = ()
     beside: str | None = None
+    layout: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -245,7 +247,8 @@ class Prediction:
 class StepResult:
     """The result of running one step, which produced events `start_seq + 1` to `end_seq`.
 
-    `whole` is false if an error interrupted the step.
+    `whole` is false if an error interrupted the step. A link to the picture is plain text in `say`,
+    and a `span` with a `data-link` attribute in `say_html`.
     """
 
     index: int

@@ -18,6 +18,7 @@ from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import LessonError
 from raftviz.lessons.document import Expect, LessonDocument, StepDocument, expect_nodes
+from raftviz.lessons.links import escape_links
 from raftviz.lessons.model import Lesson, Translation
 from raftviz.lessons.schema_parts import GAP
 from raftviz.lessons.yaml_writer import dumping
@@ -254,7 +255,7 @@ class _Recorder:
         sentences = [_narrate(event, simulation.event_log, self._lang) for event in step.notable]
         narration = " ".join(dict.fromkeys(sentences))
         if narration and step.do:
-            written["say"] = narration
+            written["say"] = escape_links(narration)
         if step.do:
             written["do"] = step.do
         expected = self._expect_changes()

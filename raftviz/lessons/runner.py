@@ -11,6 +11,7 @@ from raftviz.engine.state_lines import entry_text
 from raftviz.errors import Error, LessonError
 from raftviz.lessons import expect, template
 from raftviz.lessons.choices import choice_labels, value_type_of
+from raftviz.lessons.links import strip_links
 from raftviz.lessons.model import (
     Differs,
     Failure,
@@ -174,8 +175,8 @@ def _run_step(
 
     title, body = fill(step.title, "title"), fill(step.say, "say")
     differs = step.differs and Differs(
-        fill(step.differs.document, "differs", "document"),
-        fill(step.differs.paper, "differs", "paper"),
+        strip_links(fill(step.differs.document, "differs", "document")),
+        strip_links(fill(step.differs.paper, "differs", "paper")),
     )
     prediction = None
     if step.predict:
@@ -183,7 +184,7 @@ def _run_step(
     return StepResult(
         index=index,
         title=title,
-        say=body,
+        say=strip_links(body),
         say_html=template.html(body),
         sources=step.sources,
         start_seq=start,

@@ -92,6 +92,7 @@ _shown = {"enum": [*_elements, "everything"]}
 _hidden = {"enum": _elements}
 _panel = {"enum": list(PANELS)}
 _focus = {"enum": [*PANELS, "cluster"], "description": Part("lesson.focus")}
+_layout = {"enum": ["ring", "rows"], "description": Part("lesson.layout")}
 _marked = {
     "type": "string",
     "pattern": NODE_NAME[:-1] + r"( \d+)?$",
@@ -135,6 +136,7 @@ def _step(expect: Schema) -> Schema:
                 "anyOf": [_shown, {"type": "array", "items": _shown, "maxItems": 15}],
                 "description": Part("lesson.shows"),
             },
+            "layout": _layout,
             "focus": _focus,
             "panel": {**_panel, "description": Part("lesson.panel")},
             "mark": {
@@ -191,6 +193,7 @@ def lesson_schema(protocol: str | None = None) -> Schema:
                 "maximum": 200,
                 "description": Part("lesson.picture"),
             },
+            "layout": _layout,
             "focus": _focus,
             "panel": {**_panel, "description": Part("lesson.panel")},
             "hides": {

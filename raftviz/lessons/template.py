@@ -38,6 +38,19 @@ def _join_wide(state: StateCore) -> None:
                 child.type, child.tag = "text", ""
 
 
+def _mark_picture_links(state: StateCore) -> None:
+    """Render links to the picture as spans, which look like plain text outside the lesson pane."""
+    for token in state.tokens:
+        to_picture = False
+        for child in token.children or ():
+            if child.type == "link_open":
+                target = str(child.attrs["href"])
+                if to_picture := target.startswith("@"):
+                    child.tag, child.attrs = "span", {"data-link": target[1:]}
+            elif child.type == "link_close" and to_picture:
+                child.tag = "span"
+
+
 def _yield_rule(*_: object) -> bool:
     """Act as a parser rule that matches nothing, to put a yield point before every token."""
     yield_point()
@@ -48,6 +61,7 @@ _markdown = MarkdownIt("commonmark", {"html": False})
 _markdown.block.ruler.before("code", "yield", _yield_rule)
 _markdown.inline.ruler.before("text", "yield", _yield_rule)
 _markdown.core.ruler.push("join_wide", _join_wide)
+_markdown.core.ruler.push("picture_links", _mark_picture_links)
 
 
 def placeholders(text: str) -> list[str]:

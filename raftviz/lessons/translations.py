@@ -17,6 +17,7 @@ from raftviz.lessons import template
 from raftviz.lessons.checker import Checker
 from raftviz.lessons.choices import choice_labels
 from raftviz.lessons.document import QuestionDocument, StepDocument, document_of
+from raftviz.lessons.links import strip_links
 from raftviz.lessons.model import (
     Ask,
     Differs,
@@ -161,6 +162,7 @@ class _Reader(Checker):
         if "title" in source_item:
             self._require(step, source_item, "title", path)
         self.check_placeholders(step, ("title", "say"), path)
+        self.check_links(step.get("say", ""), (*path, "say"))
         differs = step.get("differs")
         if differs:
             self.check_placeholders(differs, ("document", "paper"), (*path, "differs"))
@@ -351,11 +353,11 @@ def _translate_step(
 
     body, differs = fill(texts.say), texts.differs
     if differs is not None:
-        differs = Differs(fill(differs.document), fill(differs.paper))
+        differs = Differs(strip_links(fill(differs.document)), strip_links(fill(differs.paper)))
     return replace(
         step,
         title=template.fill_title(texts.title, value_of) or template.default_title(kind, language),
-        say=body,
+        say=strip_links(body),
         say_html=template.html(body),
         sources=texts.sources,
         differs=differs,

@@ -96,6 +96,7 @@ class StepTexts(TypedDict):
 class _ScreenSettings(TypedDict, total=False):
     shows: list[str]
     hides: list[str]
+    layout: str
     focus: str
     panel: str
     mark: list[str]
@@ -244,6 +245,8 @@ def _screen(screen: Screen) -> _ScreenSettings:
         settings["shows"] = list(screen.shows)
     if screen.hides:
         settings["hides"] = list(screen.hides)
+    if screen.layout is not None:
+        settings["layout"] = screen.layout
     if screen.focus is not None:
         settings["focus"] = screen.focus
     if screen.panel is not None:

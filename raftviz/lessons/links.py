@@ -1,0 +1,45 @@
+"""Links from lesson text to the picture: Markdown links whose target starts with @."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from raftviz.utils.yielding import yield_between
+
+MESSAGE = "message"
+"""The first part of a target that names a message instead of a node."""
+
+_LITERAL = r"\\.|(?<!`)(?P<ticks>`{1,9})(?!`).+?(?<!`)(?P=ticks)(?!`)"
+_LABEL = r"(?:\\.|[^\[\]\\]|\[[^\[\]]{0,200}\]){0,400}"
+#: Matches a link. It also matches escapes and code, so that a link inside them is skipped.
+_LINK = re.compile(
+    rf"{_LITERAL}|\[(?P<label>{_LABEL})\]\(\s*@(?P<target>[^()\n]{{0,200}})(?P<close>\)?)",
+    re.DOTALL,
+)
+
+
+def find_links(text: str) -> Iterator[tuple[str, bool]]:
+    """Yield each link's target in Markdown `text`, without the @, and whether it ends with ")"."""
+    if "@" not in text:
+        return
+    for match in yield_between(_LINK.finditer(text)):
+        if match["target"] is not None:
+            yield match["target"], bool(match["close"])
+
+
+def strip_links(text: str) -> str:
+    """Replace each link to the picture in Markdown `text` with its label."""
+    if "@" not in text:
+        return text
+    return _LINK.sub(lambda match: match["label"] if match["close"] else match[0], text)
+
+
+def escape_links(text: str) -> str:
+    """Escape anything in `text` that would be read as a link to the picture."""
+    return re.sub(r"\](?=\(\s*@)", r"]\\", text)
+
+
+def card_fields(protocol: str) -> tuple[str, ...]:
+    """Return the parts of a node card that a link can name in addition to the node's fields."""
+    return ("timer", "promised", "accepted") if protocol.endswith("paxos") else ("timer",)
