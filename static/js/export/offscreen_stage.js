@@ -5,20 +5,11 @@
  * @module export/offscreen_stage
  */
 
-import { attr, html, style, svg } from '../lib/dom.js';
-import { createClients } from '../views/stage/clients.js';
-import { createLayoutCache } from '../views/stage/layout.js';
-import { createLinks } from '../views/stage/links.js';
-import { createMessages } from '../views/stage/messages.js';
-import { createNodes } from '../views/stage/nodes.js';
-import { createSides, sideLayers } from '../views/stage/sides.js';
-import { createWallStops } from '../views/stage/wall.js';
+import { html, style } from '../lib/dom.js';
+import { composeStage } from '../views/stage/composition.js';
 
 /** @typedef {import('../types.js').Model} Model */
-/**
- * @typedef {{width: number, height: number, scale?: number, minFontSize?: number}} Size The stage size, px. `scale`
- *   multiplies font sizes and line widths (default 1); `minFontSize` is the minimum font size.
- */
+/** @typedef {import('../views/stage/layout.js').Size} Size */
 
 /**
  * @typedef {object} Stage
@@ -29,69 +20,12 @@ import { createWallStops } from '../views/stage/wall.js';
  * @property {(model: Model, size: Size) => void} draw
  */
 
-const noop = () => {};
-
 /**
  * Creates a non-interactive stage.
  * @param {HTMLElement} root The container element.
  * @returns {Stage}
  */
-export function createStaticStage(root) {
-  const layer = (/** @type {string} */ name) => svg('g', { class: `layer-${name}` });
-  const layers = {
-    ...sideLayers(),
-    clientLines: layer('client-lines'),
-    links: layer('links'),
-    nodes: layer('nodes'),
-    marks: layer('marks'),
-    clients: layer('clients'),
-  };
-  const hatch = svg(
-    'pattern',
-    { id: 'hatch', width: 7, height: 7, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' },
-    [svg('line', { x1: 0, y1: 0, x2: 0, y2: 7, class: 'hatch-line' })],
-  );
-  const picture = svg('svg', { class: 'stage-picture' }, [
-    svg('defs', {}, [hatch]),
-    layers.areas,
-    layers.clientLines,
-    layers.links,
-    layers.walls,
-    layers.marks,
-    layers.names,
-    layers.wallLabels,
-    layers.nodes,
-    layers.clients,
-  ]);
-  const dials = svg('svg', { class: 'stage-dials' });
-  const air = html('div', { class: 'stage-air' });
-  root.append(dials, picture, air);
-
-  const sides = createSides(layers);
-  const links = createLinks(layers.links, layers.marks, noop);
-  const nodes = createNodes(layers.nodes, dials, noop);
-  const messages = createMessages(air, noop, noop);
-  const clients = createClients(layers.clientLines, layers.clients, noop);
-  const layouts = createLayoutCache();
-  const stops = createWallStops();
-
-  return {
-    root,
-    dials,
-    picture,
-    air,
-    draw(model, { width, height, scale = 1, minFontSize }) {
-      const layout = layouts(model, { width, height, scale, minFontSize });
-      for (const each of [picture, dials]) attr(each, 'viewBox', `0 0 ${width} ${height}`);
-      clients.update(model, layout);
-      const { wall, boxes, wallAreas: standing } = sides(model, layout, clients.boxes());
-      const written = [...layout.outlines, ...clients.boxes(), ...boxes];
-      links.update(model, layout, written, wall);
-      nodes.update(model, layout);
-      messages.update(stops(model, wall), layout, [...written, ...standing, ...links.boxes()]);
-    },
-  };
-}
+export const createStaticStage = (root) => composeStage(root);
 
 /**
  * @param {'light'|'dark'} theme

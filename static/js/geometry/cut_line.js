@@ -4,7 +4,9 @@
  * @module geometry/cut_line
  */
 
-import { linesCross } from './message_path.js';
+import { centerOf } from './labels.js';
+import { firstCrossing } from './message_path.js';
+import { pairsOf, routePoints } from './routes.js';
 
 /** @typedef {import('./message_path.js').Point} Point */
 /** @typedef {[a: string, b: string]} Pair The two nodes of a link, in ring order. */
@@ -19,15 +21,14 @@ import { linesCross } from './message_path.js';
 /**
  * @param {Point} from
  * @param {Point} to
- * @param {string[]} ids The nodes in ring order.
- * @param {Record<string, Point>} positions
- * @returns {Pair[]} The links that the line crosses.
+ * @param {import('./wall.js').StageGeometry} stage
+ * @returns {Pair[]} The links that the line crosses. A line between two rows also crosses the links that span the gap.
  */
-export function crossedLinks(from, to, ids, positions) {
-  return ids.flatMap((a, i) =>
-    ids
-      .slice(i + 1)
-      .flatMap((b) => (linesCross(from, to, positions[a], positions[b]) ? [/** @type {Pair} */ ([a, b])] : [])),
+export function crossedLinks(from, to, { ids, arrangement, boxes, link }) {
+  const crosses = (/** @type {Point[]} */ path) => firstCrossing(path, [from, to]) !== null;
+  return pairsOf(ids).filter(
+    ([a, b]) =>
+      crosses(routePoints(link(a, b))) || (arrangement === 'rows' && crosses([centerOf(boxes[a]), centerOf(boxes[b])])),
   );
 }
 

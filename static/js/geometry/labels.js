@@ -93,3 +93,17 @@ export function textWidth(text, size, mono = false) {
   const fullWidth = text.match(FULL_WIDTH)?.length ?? 0;
   return (fullWidth + (text.length - fullWidth) * (mono ? 0.61 : 0.56)) * size;
 }
+
+/** @param {Box} box @returns {{x: number, y: number}} The center of the box. */
+export const centerOf = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 });
+
+/**
+ * @param {{x: number, y: number}} point
+ * @param {Box} box
+ * @returns {number} The distance from the point to the box; negative inside it.
+ */
+export function distanceToBox(point, { x, y, width, height }) {
+  const dx = Math.max(x - point.x, point.x - x - width);
+  const dy = Math.max(y - point.y, point.y - y - height);
+  return dx > 0 && dy > 0 ? Math.hypot(dx, dy) : Math.max(dx, dy);
+}

@@ -182,3 +182,30 @@ export function timerFractionLeft(timer, time) {
   if (duration <= 0) return 0;
   return Math.max(0, Math.min(1, (timer.due - time) / duration));
 }
+
+/** @param {Point} a @param {Point} b @param {number} fraction @returns {Point} The point between `a` and `b`. */
+export const lerp = (a, b, fraction) => ({ x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction });
+
+/** @param {Point} a @param {Point} b */
+export const distance = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
+
+/**
+ * @param {Point[]} path
+ * @param {Point[]} line
+ * @returns {number|null} The fraction of `path` at which it first meets the polyline `line`; null if it never does.
+ */
+export function firstCrossing(path, line) {
+  for (let i = 1; i < path.length; i += 1) {
+    const [a, b] = [path[i - 1], path[i]];
+    for (let j = 1; j < line.length; j += 1) {
+      const [c, d] = [line[j - 1], line[j]];
+      const cross = (b.x - a.x) * (d.y - c.y) - (b.y - a.y) * (d.x - c.x);
+      const onPath = ((c.x - a.x) * (d.y - c.y) - (c.y - a.y) * (d.x - c.x)) / cross;
+      const onLine = ((c.x - a.x) * (b.y - a.y) - (c.y - a.y) * (b.x - a.x)) / cross;
+      if (Math.max(Math.abs(onPath - 0.5), Math.abs(onLine - 0.5)) <= 0.5 + 1e-9) {
+        return (i - 1 + onPath) / (path.length - 1);
+      }
+    }
+  }
+  return null;
+}

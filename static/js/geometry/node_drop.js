@@ -4,9 +4,12 @@
  * @module geometry/node_drop
  */
 
-import { convexHull, distanceToSegment, distanceOutside } from './sides.js';
+import { distanceToBox } from './labels.js';
+import { distance, firstCrossing } from './message_path.js';
+import { convexHull, distanceOutside } from './sides.js';
 
 /** @typedef {import('./message_path.js').Point} Point */
+/** @typedef {import('./labels.js').Box} Box */
 /** @typedef {Record<string, {cut: boolean}>} Links The links by "from>to". */
 
 /**
@@ -14,13 +17,16 @@ import { convexHull, distanceToSegment, distanceOutside } from './sides.js';
  * @typedef {{kind: 'stay'|'all'|'own'} | {kind: 'join', ids: string[]}} Target
  */
 
-/**
- * @typedef {object} DropContext The stage geometry needed to resolve a drop.
- * @property {Record<string, Point>} positions
- * @property {Point} center
- * @property {number} radius The radius of a node, px.
- * @property {number} margin How far the area of a side extends beyond its nodes, px.
- */
+/** The radius of the target that reconnects all nodes, and how far a side extends beyond its cards, px. */
+export const DROP = Object.freeze({ radius: 28, margin: 14 });
+
+/** @param {Box} box @returns {Point[]} The corners of the box, in order. */
+const cornersOf = ({ x, y, width, height }) => [
+  { x, y },
+  { x: x + width, y },
+  { x: x + width, y: y + height },
+  { x, y: y + height },
+];
 
 /**
  * Returns what dropping a dragged node at a point would do: nothing, rejoin all nodes, start a new partition side, or
@@ -28,20 +34,19 @@ import { convexHull, distanceToSegment, distanceOutside } from './sides.js';
  * @param {Point} at Where the node was dropped.
  * @param {string} id
  * @param {string[][]} groups The current sides; one group if there is no partition.
- * @param {DropContext} context
+ * @param {{boxes: Record<string, Box>, center: Point, scale: number}} stage
  * @returns {Target}
  */
-export function dropTarget(at, id, groups, { positions, center, radius, margin }) {
-  const distanceTo = (/** @type {Point} */ point) => Math.hypot(point.x - at.x, point.y - at.y);
-  if (distanceTo(positions[id]) < radius * 1.25) return { kind: 'stay' };
-  if (groups.length > 1 && distanceTo(center) < radius) return { kind: 'all' };
+export function dropTarget(at, id, groups, { boxes, center, scale }) {
+  if (distanceToBox(at, boxes[id]) <= 0) return { kind: 'stay' };
+  if (groups.length > 1 && distance(at, center) < DROP.radius * scale) return { kind: 'all' };
   const near = groupsWithout(id, groups)
     .map((ids) => ({
       ids,
-      far: distanceOutside(convexHull(ids.map((each) => positions[each])), at),
-      nearest: Math.min(...ids.map((each) => distanceTo(positions[each]))),
+      far: distanceOutside(convexHull(ids.flatMap((each) => cornersOf(boxes[each]))), at),
+      nearest: Math.min(...ids.map((each) => distanceToBox(at, boxes[each]))),
     }))
-    .filter(({ far }) => far <= margin)
+    .filter(({ far }) => far <= DROP.margin * scale)
     .sort((a, b) => a.far - b.far || a.nearest - b.nearest);
   return near.length > 0 ? { kind: 'join', ids: near[0].ids } : { kind: 'own' };
 }
@@ -77,13 +82,15 @@ export function regroup(id, groups, target) {
  * @param {Point} from The start of the drag.
  * @param {Point} to
  * @param {[string[], string[]]} between The nodes on both sides of the wall.
- * @param {Record<string, Point>} positions
- * @param {number} radius The radius of a node, px.
+ * @param {Record<string, Box>} boxes
  * @returns {{moved: string[], side: string[]}} The nodes that change sides, and the nodes of the side that they join.
  */
-export function sweptNodes(from, to, between, positions, radius) {
-  const distanceTo = (/** @type {string} */ id) => Math.hypot(positions[id].x - from.x, positions[id].y - from.y);
-  const touched = between.flat().filter((id) => distanceToSegment(positions[id], from, to) < radius);
+export function sweptNodes(from, to, between, boxes) {
+  const distanceTo = (/** @type {string} */ id) => distanceToBox(from, boxes[id]);
+  const touched = between.flat().filter((id) => {
+    const corners = cornersOf(boxes[id]);
+    return firstCrossing([from, to], [...corners, corners[0]]) !== null;
+  });
   if (touched.length === 0) return { moved: [], side: [] };
   const first = touched.reduce((best, each) => (distanceTo(each) < distanceTo(best) ? each : best));
   const [home, side] = between[0].includes(first) ? between : [between[1], between[0]];

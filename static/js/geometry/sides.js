@@ -1,34 +1,27 @@
 /**
- * Computes the sides of a network partition and the shaded area behind each side.
+ * Computes the sides of a network partition, their quorums, and their places in the ring.
  *
  * @module geometry/sides
  */
 
-import { t } from '../lib/i18n.js';
-import { linesCross } from './message_path.js';
-
-/** @typedef {{x: number, y: number}} Point */
+/** @typedef {import('./message_path.js').Point} Point */
+/** @typedef {Record<string, {cut: boolean}|undefined>} Links The links by "from>to". */
 
 /**
  * @typedef {object} Side
- * @property {string} key A stable key for this set of nodes.
  * @property {string[]} ids The nodes in ring order.
- * @property {'majority'|'minority'|'none'} kind `none` if no side has a majority.
- * @property {string} name For example "majority side · 2 of 3".
- * @property {string} brief For example "2 of 3".
+ * @property {boolean} hasQuorum
+ * @property {Array<{here: number, of: number}>} counts The side's running voters and all voters, for each configuration.
+ *   The old configuration comes first.
  */
 
 /**
- * Groups the nodes into the sides of a network partition.
- *
- * Two nodes are on the same side if they can reach each other, possibly through other nodes. Only voting members count
- * toward a majority. During joint consensus, a side needs a majority of both configurations.
+ * Groups the nodes that can reach each other in both directions, possibly through other nodes.
  * @param {string[]} ids The nodes in ring order.
- * @param {Record<string, {cut: boolean}>} links The links by "from>to" that differ from the default.
- * @param {{members: string[], old: string[]}|null} [voting] The voting members; defaults to all nodes.
- * @returns {Side[]} Empty if all nodes reach each other.
+ * @param {Links} links
+ * @returns {string[][]} A single group if there is no partition.
  */
-export function partitionSides(ids, links, voting = null) {
+export function connectedGroups(ids, links) {
   const reach = ids.map((from) => ids.map((to) => !links[`${from}>${to}`]?.cut));
   for (let via = 0; via < ids.length; via += 1) {
     for (let from = 0; from < ids.length; from += 1) {
@@ -44,22 +37,47 @@ export function partitionSides(ids, links, voting = null) {
     if (group) group.push(i);
     else groups.push([i]);
   });
+  return groups.map((group) => group.map((i) => ids[i]));
+}
+
+/**
+ * Returns the sides of a network partition. A side has a quorum if its running voters are a majority of all voters.
+ * During joint consensus, it needs a majority of both configurations.
+ * @param {string[]} ids The nodes in ring order.
+ * @param {Links} links
+ * @param {{members: string[], old: string[]}|null} [voting] The voting members; defaults to all nodes.
+ * @param {string[]} [stopped] The nodes that are not running.
+ * @returns {Side[]} Empty if all nodes reach each other.
+ */
+export function partitionSides(ids, links, voting = null, stopped = []) {
+  const groups = connectedGroups(ids, links);
   if (groups.length < 2) return [];
-  const configurations = [voting?.members.length ? voting.members : ids, ...(voting?.old.length ? [voting.old] : [])];
-  const count = (/** @type {number[]} */ group, /** @type {string[]} */ configuration) =>
-    group.filter((i) => configuration.includes(ids[i])).length;
-  const hasMajority = (/** @type {number[]} */ group) =>
-    configurations.every((configuration) => count(group, configuration) * 2 > configuration.length);
-  const anyMajority = groups.some(hasMajority);
+  const configurations = [...(voting?.old.length ? [voting.old] : []), voting?.members.length ? voting.members : ids];
   return groups.map((group) => {
-    const kind = hasMajority(group) ? 'majority' : anyMajority ? 'minority' : 'none';
-    const members = group.map((i) => ids[i]);
-    const title = t(`side.${kind}`);
-    const counts = [...configurations]
-      .reverse()
-      .map((configuration) => t('side.count', { here: count(group, configuration), of: configuration.length }));
-    const brief = counts.join(t('comma.clause'));
-    return { key: members.join(' '), ids: members, kind, name: `${title} · ${brief}`, brief };
+    const counts = configurations.map((voters) => ({
+      here: group.filter((id) => voters.includes(id) && !stopped.includes(id)).length,
+      of: voters.length,
+    }));
+    return { ids: group, hasQuorum: counts.every(({ here, of }) => here * 2 > of), counts };
+  });
+}
+
+/**
+ * Orders the nodes around the ring so that each group is contiguous, moving few of them.
+ * @param {string[]} ids The nodes in their usual order.
+ * @param {string[][]} groups
+ * @returns {string[]}
+ */
+export function ringOrder(ids, groups) {
+  const owners = groups.flatMap((group) => group.map(() => group));
+  const rotations = ids.map((_, turn) => ids.map((_id, i) => owners[(i + turn) % ids.length]));
+  const staying = (/** @type {string[][]} */ slots) => ids.filter((id, i) => slots[i].includes(id));
+  const best = rotations.reduce((a, b) => (staying(b).length > staying(a).length ? b : a), owners);
+  const placed = new Set(staying(best));
+  return ids.map((id, i) => {
+    const next = best[i].includes(id) ? id : (best[i].find((each) => !placed.has(each)) ?? id);
+    placed.add(next);
+    return next;
   });
 }
 
@@ -101,7 +119,7 @@ function crossProduct(a, b, c) {
  * @param {Point} b
  * @returns {number} The distance from the point to the segment a–b.
  */
-export function distanceToSegment(point, a, b) {
+function distanceToSegment(point, a, b) {
   const dx = b.x - a.x;
   const dy = b.y - a.y;
   const along = ((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1);
@@ -118,35 +136,4 @@ export function distanceOutside(shape, point) {
   if (shape.length > 2 && shape.every((each, i) => crossProduct(each, shape[(i + 1) % shape.length], point) >= 0))
     return 0;
   return Math.min(...shape.map((each, i) => distanceToSegment(point, each, shape[(i + 1) % shape.length])));
-}
-
-/**
- * Returns a polygon's edges as pairs of consecutive vertices, including the closing edge.
- * @param {Point[]} shape
- * @returns {Array<[Point, Point]>}
- */
-function edges(shape) {
-  return shape.map((each, i) => [each, shape[(i + 1) % shape.length]]);
-}
-
-/**
- * Returns the outline of the shaded area behind a partition side, to be stroked with a thick line and round joins. The
- * outline is the side's convex hull, or one dot per node if the hull would overlap another side's nodes or hull.
- * @param {Point[]} members
- * @param {Point[][]} others The nodes of the other sides.
- * @param {number} margin Half the stroke width, px.
- * @returns {string} An SVG path.
- */
-export function areaPath(members, others, margin) {
-  const shape = convexHull(members);
-  const clear = others.every((side) => {
-    const theirs = convexHull(side);
-    return (
-      side.every((each) => distanceOutside(shape, each) > margin) &&
-      !edges(shape).some((a) => edges(theirs).some((b) => linesCross(...a, ...b)))
-    );
-  });
-  if (!clear) return members.map((each) => `M${each.x} ${each.y}h.01`).join('');
-  if (shape.length === 1) return `M${shape[0].x} ${shape[0].y}h.01`;
-  return `M${shape.map((each) => `${each.x} ${each.y}`).join('L')}Z`;
 }

@@ -6,8 +6,9 @@
  */
 
 import { crossedLinks, planCut } from '../../geometry/cut_line.js';
-import { dropTarget, linksBetween, partitionCommand, regroup, sweptNodes } from '../../geometry/node_drop.js';
-import { partitionSides } from '../../geometry/sides.js';
+import { DROP, dropTarget, linksBetween, partitionCommand, regroup, sweptNodes } from '../../geometry/node_drop.js';
+import { pairsOf } from '../../geometry/routes.js';
+import { connectedGroups } from '../../geometry/sides.js';
 import { attr, html, svg, text, toggle } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { createSides, sideLayers } from './sides.js';
@@ -27,16 +28,6 @@ const DRAG_THRESHOLD = 8;
 const EMPTY_PLAN = { kind: 'none', pairs: [], commands: [] };
 
 /**
- * @param {Model} model
- * @param {Layout} layout
- * @returns {string[][]} The current sides; one group if there is no partition.
- */
-function groupsOf(model, layout) {
-  const found = partitionSides(layout.ids, model.view.links);
-  return found.length > 0 ? found.map(({ ids }) => ids) : [layout.ids];
-}
-
-/**
  * Sets up the drag gestures that cut links and partition the network in the cluster view.
  * @param {SVGSVGElement} svgRoot
  * @param {SVGGElement} links The layer of the links, each with `data-link`.
@@ -51,11 +42,10 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
   const line = svg('line', { class: 'cut-stroke' });
   const pull = svg('path', { class: 'wall-pull' });
   const ghost = svg('g', { class: 'node-ghost' }, [
-    svg('circle'),
+    svg('rect', { x: -48, y: -20, width: 96, height: 40, rx: 10 }),
     svg('text', { 'text-anchor': 'middle', dy: '.35em' }),
   ]);
   const hint = html('p', { class: 'stage-says', hidden: true });
-  svgRoot.prepend(layers.areas);
   links.after(layers.walls);
   svgRoot.append(layers.names, layers.wallLabels, middle, pull, line, ghost);
   root.append(hint);
@@ -115,7 +105,7 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
    */
   function dragCutLine(from, to, model, layout) {
     for (const [name, value] of Object.entries({ x1: from.x, y1: from.y, x2: to.x, y2: to.y })) attr(line, name, value);
-    const now = planCut(crossedLinks(from, to, layout.ids, layout.ring.positions), model.view.links);
+    const now = planCut(crossedLinks(from, to, layout), model.view.links);
     attr(line, 'data-kind', now.kind);
     const changed = now.pairs.flatMap(([a, b]) => [`${a}>${b}`, `${b}>${a}`]);
     const cut = now.kind === 'cut';
@@ -137,16 +127,11 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
     const { links: now } = model.view;
     const shown = command ? linksBetween(result) : now;
     previewSides(model, layout, shown);
-    /** @param {boolean} cut @returns {Array<[string, string]>} */
-    const changedPairs = (cut) =>
-      layout.ids.flatMap((a, i) =>
-        layout.ids.slice(i + 1).flatMap((b) => {
-          const was = Boolean(now[`${a}>${b}`]?.cut && now[`${b}>${a}`]?.cut);
-          return was !== cut && Boolean(shown[`${a}>${b}`]?.cut) === cut
-            ? [/** @type {[string, string]} */ ([a, b])]
-            : [];
-        }),
-      );
+    const changedPairs = (/** @type {boolean} */ cut) =>
+      pairsOf(layout.ids).filter(([a, b]) => {
+        const was = Boolean(now[`${a}>${b}`]?.cut && now[`${b}>${a}`]?.cut);
+        return was !== cut && Boolean(shown[`${a}>${b}`]?.cut) === cut;
+      });
     const cuts = command ? changedPairs(true) : [];
     const kind = cuts.length > 0 ? 'cut' : command ? 'mend' : 'none';
     highlightLinks({ kind, pairs: command && kind === 'mend' ? changedPairs(false) : cuts, commands: [] });
@@ -162,8 +147,8 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
    * @returns {Plan}
    */
   function dragWall({ points, between }, from, to, model, layout) {
-    const { moved, side } = sweptNodes(from, to, between, layout.ring.positions, layout.radius);
-    let result = groupsOf(model, layout);
+    const { moved, side } = sweptNodes(from, to, between, layout.boxes);
+    let result = connectedGroups(layout.ids, model.view.links);
     for (const id of moved) result = regroup(id, result, { kind: 'join', ids: side });
     const now = plan(moved.length > 0 ? partitionCommand(result, model.view.links) : null, result, model, layout);
     const [a, b] = [points[0], points[points.length - 1]];
@@ -184,20 +169,15 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
    * @returns {Plan}
    */
   function dragNode(id, to, model, layout) {
-    const groups = groupsOf(model, layout);
-    const { positions, center } = layout.ring;
+    const groups = connectedGroups(layout.ids, model.view.links);
+    const { center, scale } = layout;
     const inside = to.x >= 0 && to.y >= 0 && to.x <= layout.width && to.y <= layout.height;
-    const margin = layout.radius + 30 * layout.scale;
-    const goal = inside
-      ? dropTarget(to, id, groups, { positions, center, radius: layout.radius, margin })
-      : { kind: /** @type {const} */ ('stay') };
+    const goal = inside ? dropTarget(to, id, groups, layout) : { kind: /** @type {const} */ ('stay') };
     const result = regroup(id, groups, goal);
     const command = goal.kind === 'stay' ? null : partitionCommand(result, model.view.links);
     const now = plan(command, result, model, layout);
-    attr(ghost, 'transform', `translate(${to.x} ${to.y})`);
-    for (const each of [ghost.firstElementChild, middle]) {
-      if (each) attr(each, 'r', layout.radius);
-    }
+    attr(ghost, 'transform', `translate(${to.x} ${to.y}) scale(${scale})`);
+    attr(middle, 'r', DROP.radius * scale);
     text(/** @type {Element} */ (ghost.lastElementChild), id);
     attr(middle, 'cx', center.x);
     attr(middle, 'cy', center.y);

@@ -5,7 +5,7 @@
  * @module views/stage/keyboard
  */
 
-import { laneBetween } from '../../geometry/message_path.js';
+import { pairsOf, routePath } from '../../geometry/routes.js';
 import { attr, svg } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { linkState } from './link_state.js';
@@ -127,18 +127,17 @@ export function createStageKeyboard(root, svgRoot, clients, messageLayer, open) 
   /** @param {Model} model @param {Layout} layout */
   function drawStops(model, layout) {
     if (!lastLayout || lastLayout.ids !== layout.ids) {
-      const pairs = layout.ids.flatMap((a, i) => layout.ids.slice(i + 1).map((b) => `${a}>${b}`));
+      const pairs = pairsOf(layout.ids).map((pair) => pair.join('>'));
       stops.replaceChildren(
         ...pairs.map((id) =>
-          svg('line', { class: 'link-stop', role: 'button', 'data-link': id, 'aria-haspopup': 'dialog' }),
+          svg('path', { class: 'link-stop', role: 'button', 'data-link': id, 'aria-haspopup': 'dialog' }),
         ),
       );
       setTabStop(stops);
     }
     for (const stop of stops.children) {
       const [a, b] = (stop.getAttribute('data-link') ?? '').split('>');
-      const on = laneBetween(layout.ring.positions[a], layout.ring.positions[b], layout.gap, 0);
-      for (const name of /** @type {const} */ (['x1', 'y1', 'x2', 'y2'])) attr(stop, name, on[name].toFixed(1));
+      attr(stop, 'd', routePath(layout.link(a, b)));
       attr(stop, 'aria-label', t('link.says', { a, b, state: linkState(model, a, b) }));
     }
   }

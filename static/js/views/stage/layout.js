@@ -1,137 +1,143 @@
 /**
- * Computes the stage layout for a given size and list of nodes.
+ * Computes where the cards, clients and message paths go on a stage of a given size.
  *
  * @module views/stage/layout
  */
 
-import { layoutNodeLabels } from '../../geometry/node_labels.js';
-import { interpolateRing, ringLayout } from '../../geometry/ring.js';
+import { placeRing } from '../../geometry/ring.js';
+import { ringRoute, rowRoute } from '../../geometry/routes.js';
+import { placeRows, rowsFit } from '../../geometry/rows.js';
+import { connectedGroups, ringOrder } from '../../geometry/sides.js';
 import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
 
-/** @typedef {import('../../geometry/ring.js').Ring} Ring */
+/** @typedef {import('../../geometry/labels.js').Box} Box */
+/** @typedef {import('../../geometry/routes.js').Route} Route */
 /** @typedef {import('../../types.js').Model} Model */
 /**
- * @typedef {{width: number, height: number, scale: number, minFontSize?: number}} Size Stage size, px. `scale` is the
- *   scale factor for text and lines, and `minFontSize` is the minimum font size.
+ * @typedef {{width: number, height: number, scale?: number, minFontSize?: number}} Size The stage size, px. `scale`
+ *   multiplies font sizes and line widths (default 1), and `minFontSize` is the minimum font size.
  */
 
 /**
- * @typedef {object} Layout An immutable stage layout, replaced whenever the size or the nodes change.
- * @property {number} width px.
- * @property {number} height px.
- * @property {number} scale Scale factor for text and lines; 1.5 in projector mode on a laptop.
- * @property {number} minFontSize The smallest font size, px.
- * @property {string[]} ids
- * @property {Ring} ring
- * @property {number} radius The radius of a node.
- * @property {number} gap Distance from a node's center to the start of its links.
- * @property {number} lane A lane's offset from its link's center line.
- * @property {import('../../geometry/node_labels.js').LabelLayout} labels
- * @property {import('../../geometry/labels.js').Box[]} obstacles The nodes and their labels.
- * @property {import('../../geometry/labels.js').Box[]} outlines Like `obstacles`, but with each node's circle
- *   approximated by three boxes.
+ * @typedef {object} Layout An immutable stage layout, in stage px.
+ * @property {number} width
+ * @property {number} height
+ * @property {number} scale The scale factor for cards, text and lines.
+ * @property {number} minFontSize
+ * @property {string[]} ids The nodes. The array keeps its identity while they are unchanged.
+ * @property {string[]} order The nodes as they are placed: around the ring, or from top to bottom.
+ * @property {'ring'|'rows'} arrangement The arrangement in use, which differs from the requested one if that cannot fit.
+ * @property {Record<string, Box>} boxes The card of each node.
+ * @property {import('../../geometry/ring.js').Card} card The shape and size of all cards, before scaling.
+ * @property {(from: string, to: string) => Route} route Returns the path of a message between two different nodes.
+ * @property {(a: string, b: string) => Route} link Returns the center line between the two lanes of a link.
+ * @property {import('../../geometry/message_path.js').Point} center The middle of the space in which messages travel.
+ * @property {Box} clientArea The space reserved for clients.
+ * @property {Box|null} chosenArea The space reserved for the chosen value of single-decree Paxos.
+ * @property {Box[]} obstacles The cards, in `order`.
  */
 
-/**
- * @param {{x: number, y: number}} at
- * @param {number} radius
- * @returns {import('../../geometry/labels.js').Box[]} Three boxes that approximate a circle.
- */
-const circleBoxes = ({ x, y }, radius) =>
-  [
-    [1, 0.4],
-    [0.75, 0.75],
-    [0.4, 1],
-  ].map(([wide, high]) => ({
-    x: x - wide * radius,
-    y: y - high * radius,
-    width: 2 * wide * radius,
-    height: 2 * high * radius,
-  }));
+/** The minimum stage width for a ring, px. */
+const MIN_RING_WIDTH = 560;
+
+/** A lane's offset from the center line of its link, px. */
+const LANE = 7;
+
+/** On a stage larger than this, px, everything grows by up to the factor `growth`. */
+const LARGE_STAGE = Object.freeze({ width: 1280, height: 640, growth: 1.35 });
 
 /**
- * Completes the cluster view's layout from the node positions, adding labels, link spacing and the areas to keep clear.
+ * Lays out a stage.
  * @param {string[]} ids
- * @param {Ring} placed
  * @param {Size} size
+ * @param {object} [options]
+ * @param {'ring'|'rows'} [options.arrangement] The preferred arrangement.
+ * @param {string[][]} [options.groups] The sides of the partition. The cards of each side are placed together.
+ * @param {boolean} [options.hasChosen] Whether to reserve space for the chosen value.
+ * @param {boolean} [options.hasVacancy] Whether to leave a place for a node that is about to join.
  * @returns {Layout}
  */
-function buildLayout(ids, placed, { width, height, scale, minFontSize = 9 * scale }) {
-  const { radius } = placed;
-  const labels = layoutNodeLabels(placed, width, height, scale);
-  const lane = Math.max(4, Math.min(7, radius * 0.15)) * scale;
+export function computeLayout(ids, size, options = {}) {
+  const { arrangement = 'ring', groups = [ids], hasChosen = false, hasVacancy = false } = options;
+  const { width, height, scale: baseScale = 1, minFontSize = 11 * baseScale } = size;
+  const room = Math.min(width / LARGE_STAGE.width, height / LARGE_STAGE.height) / baseScale;
+  let scale = baseScale * Math.max(1, Math.min(LARGE_STAGE.growth, Math.floor(room * 20) / 20));
+  const stage = () => ({ width: width / scale, height: height / scale });
+  const vacancies = hasVacancy ? 1 : 0;
+  const counts = groups.map((group, i) => group.length + (i === groups.length - 1 ? vacancies : 0));
+  const fit = rowsFit(counts, stage(), hasChosen);
+  const wantsRing = stage().width >= MIN_RING_WIDTH && (arrangement === 'ring' || fit < 0.8);
+  const ring = wantsRing ? placeRing(ids.length + vacancies, stage(), hasChosen) : null;
+  if (!ring) scale *= fit;
+  const { card, slots, center, clientArea, chosenArea } = ring ?? placeRows(counts, stage(), hasChosen);
+
+  /** @param {Box} box @returns {Box} */
+  const scaled = (box) => ({
+    x: box.x * scale,
+    y: box.y * scale,
+    width: box.width * scale,
+    height: box.height * scale,
+  });
+  const order = ring ? ringOrder(ids, groups) : groups.flat();
+  const obstacles = order.map((_, i) => scaled(slots[i]));
+  const boxes = Object.fromEntries(order.map((id, i) => [id, obstacles[i]]));
+  const space = { obstacles, scale, center: { x: center.x * scale, y: center.y * scale } };
+  /** @param {number} lane @returns {(from: string, to: string) => Route} A memoized function. */
+  const router = (lane) => {
+    /** @type {Record<string, Record<string, Route>>} */
+    const routes = Object.fromEntries(ids.map((id) => [id, Object.create(null)]));
+    return (from, to) => (routes[from][to] ??= (ring ? ringRoute : rowRoute)(boxes[from], boxes[to], lane, space));
+  };
   return {
+    ...space,
     width,
     height,
-    scale,
-    minFontSize,
+    minFontSize: minFontSize * Math.min(1, scale / baseScale),
     ids,
-    ring: placed,
-    radius,
-    gap: radius + 12 * scale,
-    lane,
-    labels,
-    obstacles: labels.boxes,
-    outlines: [
-      ...Object.values(placed.positions).flatMap((at) => circleBoxes(at, radius + 9 * scale)),
-      ...labels.texts,
-    ],
+    order,
+    arrangement: ring ? 'ring' : 'rows',
+    boxes,
+    card,
+    route: router(LANE * scale),
+    link: router(0),
+    clientArea: scaled(clientArea),
+    chosenArea: chosenArea && scaled(chosenArea),
   };
 }
 
 /**
- * Returns the node that is about to join the cluster, while the others make room for it. The result depends only on the
- * cursor position, so scrubbing moves the nodes back and forth.
+ * Returns whether a node is about to join the cluster, so that the others can make room for it first.
  * @param {Pick<Model, 'p'|'roles'|'view'>} model
- * @returns {{id: string, share: number}|null} `share` is the animation's progress, from 0 to 1.
+ * @returns {boolean}
  */
-export function joiningNode({ p, roles, view }) {
-  for (const [id, [first]] of Object.entries(roles)) {
-    const ahead = first.p - p;
-    if (first.p > 0 && ahead >= 0 && ahead < ARRIVAL_GAP && !view.nodes[id]) {
-      const share = 1 - ahead / ARRIVAL_GAP;
-      return { id, share: share * share * (3 - 2 * share) };
-    }
-  }
-  return null;
+export function isNodeJoining({ p, roles, view }) {
+  return Object.entries(roles).some(
+    ([id, [first]]) => first.p > 0 && first.p >= p && first.p - p < ARRIVAL_GAP && !view.nodes[id],
+  );
 }
 
-/** @returns {(model: Model, size: Size) => Layout} A memoized function that computes the stage layout. */
+/** @returns {(model: Model, size: Size) => Layout} A function that returns the same layout until its inputs change. */
 export function createLayoutCache() {
   /** @type {Layout|null} */
   let cached = null;
-  let key = '';
-  /**
-   * The two most recent rings. Each frame needs both while the nodes make room for a new one.
-   * @type {Map<string, Ring>}
-   */
-  const rings = new Map();
-  /** @param {string[]} ids @param {Size} size */
-  const ringOf = (ids, { width, height, scale }) => {
-    const name = `${ids.join(' ')}/${width}/${height}/${scale}`;
-    const ring = rings.get(name) ?? ringLayout(ids, width, height, scale);
-    rings.delete(name);
-    rings.set(name, ring);
-    if (rings.size > 2) rings.delete([...rings.keys()][0]);
-    return ring;
-  };
+  let lastKey = '';
+  /** @type {string[]} */
+  let ids = [];
+  /** @type {Model['view']['links']|null} */
+  let links = null;
+  /** @type {string[][]} */
+  let groups = [];
   return (model, size) => {
-    const { nodes: ids } = model;
-    const joining = joiningNode(model);
-    const now = [
-      ids.join(' '),
-      size.width,
-      size.height,
-      size.scale,
-      size.minFontSize,
-      joining?.id,
-      joining?.share,
-    ].join('/');
-    if (cached && now === key) return cached;
-    key = now;
-    const here = ringOf(ids, size);
-    const placed = joining ? interpolateRing(here, ringOf([...ids, joining.id], size), joining.share) : here;
-    cached = buildLayout(cached && cached.ids.join(' ') === ids.join(' ') ? cached.ids : ids, placed, size);
+    if (model.nodes.join() !== ids.join()) [ids, links] = [model.nodes, null];
+    if (model.view.links !== links) groups = connectedGroups(ids, model.view.links);
+    links = model.view.links;
+    const { arrangement } = model.screen;
+    const hasChosen = Boolean(model.protocol.oneDecision);
+    const hasVacancy = isNodeJoining(model);
+    const { width, height, scale, minFontSize } = size;
+    const key = [ids, ...groups, width, height, scale, minFontSize, arrangement, hasChosen, hasVacancy].join('/');
+    if (!cached || key !== lastKey) cached = computeLayout(ids, size, { arrangement, groups, hasChosen, hasVacancy });
+    lastKey = key;
     return cached;
   };
 }

@@ -1,233 +1,175 @@
 /**
- * Draws a partition: a wall between the sides and a name for each. If a wall cannot separate the sides, each gets a
- * shaded area.
+ * Draws a partition: a wall between the sides, and a label that says whether each side has a quorum.
  *
  * @module views/stage/sides
  */
 
 import { placeLabels, textWidth } from '../../geometry/labels.js';
-import { areaPath, partitionSides } from '../../geometry/sides.js';
+import { ROW_GAP } from '../../geometry/rows.js';
+import { partitionSides } from '../../geometry/sides.js';
 import { wallBetween, wallBoxes } from '../../geometry/wall.js';
-import { attr, keyed, svg, text } from '../../lib/dom.js';
+import { svg } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
 import { currentConfiguration } from '../parts/roles.js';
 import { createWall } from './wall.js';
 
-/** @typedef {import('../../types.js').Model} Model */
-/** @typedef {import('../../geometry/sides.js').Side} Side */
-/** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('../../geometry/labels.js').Box} Box */
-
-/** @type {Box[]} */
-const NO_BOXES = [];
-
-/** The height of a name, px. */
-const NAME_HEIGHT = 20;
-
+/** @typedef {import('../../geometry/sides.js').Side} Side */
 /** @typedef {import('../../geometry/wall.js').Wall} Wall */
+/** @typedef {import('../../types.js').Model} Model */
+/** @typedef {import('./layout.js').Layout} Layout */
 
-/** @returns The SVG layers for a partition, from bottom to top. The links go between the first two. */
+/**
+ * @typedef {object} Partition
+ * @property {Wall|null} wall
+ * @property {Box|null} button The position of the button that heals the partition.
+ * @property {Box[]} boxes The areas that the labels cover.
+ * @property {Box[]} wallAreas The areas that the wall covers.
+ */
+
+/** The size of a side's label, and its distance from the card, px. */
+const LABEL = Object.freeze({ height: 18, fontSize: 13, gap: 3 });
+
+/** @returns The SVG layers for a partition, from bottom to top. */
 export const sideLayers = () => ({
-  areas: svg('g', { class: 'layer-areas' }),
   walls: svg('g', { class: 'layer-walls' }),
   names: svg('g', { class: 'layer-side-names' }),
   wallLabels: svg('g', { class: 'layer-wall-signs' }),
 });
 
 /**
- * @typedef {object} Partition
- * @property {Side[]} sides Empty if all nodes reach each other.
- * @property {Wall|null} wall
- * @property {Box|null} button The position of the button that heals the partition.
- * @property {Box[]} boxes The bounding boxes of the names.
- * @property {Box[]} wallAreas The areas that the wall covers.
+ * Returns the texts of a side's label, longest first.
+ * @param {Side} side
+ * @param {string[]} stopped The nodes that are not running.
+ * @returns {Array<[verdict: string, detail: string]>}
  */
+export function sideCaptions({ ids, hasQuorum, counts }, stopped) {
+  const verdict = t(hasQuorum ? 'side.quorum' : 'side.no_quorum');
+  const brief = counts.map((count) => t('side.count', count)).join(t('comma.clause'));
+  const full =
+    counts.length > 1
+      ? t('side.joint', { old: t('side.count', counts[0]), new: t('side.count', counts[1]) })
+      : t(ids.some((id) => stopped.includes(id)) ? 'side.running' : 'side.nodes', counts[0]);
+  return [
+    [verdict, ` · ${full}`],
+    [verdict, ` · ${brief}`],
+    [verdict, ''],
+  ];
+}
+
+/**
+ * Returns the positions for a side's label, best first: above its cards, then below them.
+ * @param {Side} side
+ * @param {number} width
+ * @param {Layout} layout
+ * @returns {Array<Box & {alignRight: boolean}>}
+ */
+function labelPositions(side, width, { boxes, center, scale, arrangement, obstacles }) {
+  const height = LABEL.height * scale;
+  const cards = side.ids.map((id) => boxes[id]).sort((a, b) => a.y - b.y);
+  // In rows, the space above the first card belongs to the index header.
+  const above = cards.filter((card) => arrangement === 'ring' || card !== obstacles[0]);
+  return [
+    ...above.map((card) => ({ card, y: card.y - height - LABEL.gap * scale })),
+    ...cards.reverse().map((card) => ({ card, y: card.y + card.height + LABEL.gap * scale })),
+  ].map(({ card, y }) => {
+    const alignRight = card.x > center.x;
+    return { x: alignRight ? card.x + card.width - width : card.x, y, width, height, alignRight };
+  });
+}
+
+/**
+ * Returns the texts for the wall's label, longest first. Rows that have no room for the labels of the sides say on the
+ * wall where the quorum is.
+ * @param {Wall} wall
+ * @param {Side[]} sides
+ * @param {boolean} isTight
+ * @returns {string[]}
+ */
+function wallNames({ arms }, sides, isTight) {
+  const name = t(arms.some(({ open }) => open) ? 'wall.way' : 'wall.name');
+  if (!isTight) return [name];
+  const quorum = sides.findIndex((side) => side.hasQuorum);
+  if (quorum < 0) return [`${name} · ${t('wall.no_quorum')}`, name];
+  if (quorum === 0) return [`${name} · ${t('wall.no_quorum.below')}`, name];
+  return [`${name} · ${t('wall.no_quorum.above')}`, name];
+}
 
 /**
  * @param {ReturnType<typeof sideLayers>} layers
- * @returns {(model: Model, layout: Layout, taken?: Box[], canHeal?: boolean) => Partition} A function that draws the
- *   partition. `taken` lists areas that names must avoid, and the last argument reserves space for the heal button next
- *   to the wall's name. It returns the same object until something changes.
+ * @returns {(model: Model, layout: Layout, canHeal?: boolean) => Partition} A function that draws the partition.
+ *   `canHeal` reserves space for the Heal button. It returns the same object until something changes.
  */
-export function createSides({ areas, walls, names, wallLabels: labelLayer }) {
-  /** @type {Record<string, any>|null} */
-  let links = null;
-  /** @type {Layout|null} */
-  let lastLayout = null;
-  /** @type {Side[]} */
-  let currentSides = [];
+export function createSides({ walls, names, wallLabels }) {
+  const drawWall = createWall(walls, wallLabels);
   /** @type {Partition} */
-  let partition = { sides: [], wall: null, button: null, boxes: [], wallAreas: [] };
-  const drawWall = createWall(walls, labelLayer);
-
-  const drawAreas = keyed(
-    areas,
-    (/** @type {Side} */ side) => side.key,
-    () => svg('path', { class: 'side-area' }),
-    (path, side) => {
-      if (!lastLayout) return;
-      const layout = lastLayout;
-      const margin = layout.radius + 30 * layout.scale;
-      const at = (/** @type {string} */ id) => layout.ring.positions[id];
-      const others = currentSides.filter((each) => each !== side).map((each) => each.ids.map(at));
-      attr(path, 'd', areaPath(side.ids.map(at), others, margin + layout.radius * 0.6));
-      attr(path, 'stroke-width', margin * 2);
-      attr(path, 'data-kind', side.kind);
-    },
-  );
-
-  const drawNames = keyed(
-    names,
-    (/** @type {Side} */ side) => side.key,
-    () => svg('text', { class: 'side-name', 'text-anchor': 'middle' }),
-    (name, side) => {
-      attr(name, 'data-kind', side.kind);
-    },
-  );
+  let partition = { wall: null, button: null, boxes: [], wallAreas: [] };
+  /** @type {{view: Model['view'], layout: Layout, canHeal: boolean, key: string}|null} */
+  let last = null;
 
   /**
-   * Places each side's name where it covers no node, wall or other text.
+   * Draws each side's label where it covers nothing. A label that fits nowhere is left out.
+   * @param {Side[]} sides
+   * @param {string[]} stopped
    * @param {Layout} layout
    * @param {Box[]} taken
-   * @returns {Box[]} The bounding boxes of the placed names.
+   * @returns {Box[]} The boxes of the labels.
    */
-  function placeNames(layout, taken) {
-    const lineHeight = NAME_HEIGHT * layout.scale;
-    const labels = currentSides.map((side) => {
-      const texts = [side.name, side.brief].map((caption) => ({
-        caption,
-        boxes: nameCandidates(side, caption, layout),
-      }));
-      const candidates = texts.flatMap(({ boxes }) => boxes);
-      return { id: side.key, weight: side.ids.length, candidates, texts };
+  function drawLabels(sides, stopped, layout, taken) {
+    const labels = sides.map((side, id) => ({
+      id,
+      weight: side.ids.length,
+      candidates: sideCaptions(side, stopped).flatMap((caption) => {
+        const width = textWidth(caption.join(''), LABEL.fontSize * layout.scale);
+        return labelPositions(side, width, layout).map((box) => ({ ...box, caption }));
+      }),
+    }));
+    const chosen = placeLabels(labels, taken, { x: 0, y: 0, width: layout.width, height: layout.height });
+    names.replaceChildren();
+    return labels.flatMap(({ id, candidates }) => {
+      const box = candidates[chosen.get(id) ?? -1];
+      if (!box) return [];
+      const position = { x: box.x + (box.alignRight ? box.width : 0), y: box.y + box.height / 2, dy: '.35em' };
+      const [verdict, detail] = box.caption;
+      const kind = sides[id].hasQuorum ? 'majority' : 'minority';
+      names.append(
+        svg(
+          'text',
+          { class: 'side-name', 'data-kind': kind, 'text-anchor': box.alignRight ? 'end' : 'start', ...position },
+          [svg('tspan', { text: verdict }), detail],
+        ),
+      );
+      return [box];
     });
-    const { client } = layout.ring;
-    const reserved = {
-      x: client.x - 50 * layout.scale,
-      y: client.y - 56 * layout.scale,
-      width: 100 * layout.scale,
-      height: 78 * layout.scale,
-    };
-    const clients = layout.ring.corners.length > 0 ? [] : [reserved];
-    const free = placeLabels(labels, [...layout.outlines, ...clients, ...taken]);
-    /** @type {Box[]} */
-    const nameBoxes = [];
-    labels.forEach((label, i) => {
-      const at = free.get(label.id);
-      const element = names.children[i];
-      // Hide the name if no position is free.
-      attr(element, 'visibility', at === undefined ? 'hidden' : null);
-      if (at === undefined) return;
-      const box = label.candidates[at];
-      nameBoxes.push(box);
-      text(element, label.texts.find(({ boxes }) => boxes.includes(box))?.caption ?? '');
-      attr(element, 'x', box.x + box.width / 2);
-      attr(element, 'y', box.y + lineHeight * 0.72);
-    });
-    return nameBoxes;
   }
 
-  let lastMembershipKey = '';
-  let lastCanHeal = false;
-  /** The other labels' boxes at the last placement. @type {Box[]} */
-  let others = [];
-
-  return (model, layout, taken = NO_BOXES, canHeal = false) => {
+  return (model, layout, canHeal = false) => {
+    const { view } = model;
+    const isSame = last?.layout === layout && last.view.links === view.links && last.canHeal === canHeal;
+    if (isSame && last?.view.nodes === view.nodes) return partition;
     const configuration = currentConfiguration(model);
-    const membershipKey = configuration ? `${configuration.members} ${configuration.old}` : '';
-    const same = model.view.links === links && layout === lastLayout && membershipKey === lastMembershipKey;
-    if (same && taken === others && canHeal === lastCanHeal) return partition;
-    others = taken;
-    lastCanHeal = canHeal;
-    links = model.view.links;
-    lastLayout = layout;
-    lastMembershipKey = membershipKey;
-    currentSides = partitionSides(layout.ids, model.view.links, configuration);
-    const { ring, ids, radius, gap, scale, width, height } = layout;
+    const stopped = layout.ids.filter((id) => view.nodes[id]?.crashed || view.nodes[id]?.paused);
+    const key = `${configuration?.members}/${configuration?.old}/${stopped}`;
+    const isCurrent = isSame && key === last?.key;
+    last = { view, layout, canHeal, key };
+    if (isCurrent) return partition;
+
+    const sides = partitionSides(layout.ids, view.links, configuration, stopped);
     const wall = wallBetween(
-      currentSides.map((side) => side.ids),
-      model.view.links,
-      {
-        ids,
-        positions: ring.positions,
-        center: ring.center,
-        radius,
-        gap,
-        scale,
-        width,
-        height,
-        texts: layout.labels.texts,
-      },
+      sides.map(({ ids }) => ids),
+      view.links,
+      layout,
     );
-    drawAreas(wall?.isComplete ? [] : currentSides);
-    drawNames(currentSides);
-    const standing = wallBoxes(wall?.arms ?? [], 6 * scale);
-    const nameBoxes = placeNames(layout, [...taken, ...standing]);
-    const { labelBox, button } = drawWall(wall, layout, [...layout.outlines, ...taken, ...nameBoxes], canHeal);
-    partition = {
-      sides: currentSides,
-      wall,
-      button,
-      boxes: labelBox ? [...nameBoxes, labelBox] : nameBoxes,
-      wallAreas: standing,
-    };
+    const { obstacles, clientArea, chosenArea, scale } = layout;
+    const taken = [...obstacles, clientArea, ...(chosenArea ? [chosenArea] : [])];
+    const wallAreas = wallBoxes(wall?.arms ?? [], 4 * scale);
+    const isTight =
+      layout.arrangement === 'rows' &&
+      obstacles.slice(1).every((card, i) => card.y - obstacles[i].y - card.height < (ROW_GAP.labeledWall - 1) * scale);
+    const labels = drawLabels(wall && isTight ? [] : sides, stopped, layout, [...taken, ...wallAreas]);
+    const captions = wall ? wallNames(wall, sides, isTight) : [];
+    const { labelBox, button } = drawWall(wall, captions, layout, [...taken, ...labels], canHeal);
+    partition = { wall, button, boxes: labelBox ? [...labels, labelBox] : labels, wallAreas };
     return partition;
   };
-}
-
-/**
- * Returns candidate boxes for the caption of one side of a network partition, best first: above the side, below it,
- * then next to each of its nodes.
- * @param {Side} side
- * @param {string} caption
- * @param {Layout} layout
- * @returns {Box[]}
- */
-function nameCandidates(side, caption, layout) {
-  const { scale } = layout;
-  const lineHeight = NAME_HEIGHT * scale;
-  const reach = layout.radius + 32 * scale;
-  const width = textWidth(caption, 13 * scale) + 8;
-  const positions = side.ids.map((id) => layout.ring.positions[id]);
-  const top = Math.min(...positions.map((each) => each.y)) - reach - lineHeight;
-  const bottom = Math.max(...positions.map((each) => each.y)) + reach;
-  const middle = positions.reduce((sum, each) => sum + each.x, 0) / positions.length;
-  const highest = positions.reduce((best, each) => (each.y < best.y ? each : best));
-  const lowest = positions.reduce((best, each) => (each.y > best.y ? each : best));
-  // A large stage shows a hint along its bottom edge.
-  const lower = layout.ring.corners.length > 0 ? 4 : 26 * scale;
-  const box = (/** @type {number} */ x, /** @type {number} */ y) => ({
-    x: Math.max(4, Math.min(layout.width - width - 4, x - width / 2)),
-    y: Math.max(2, Math.min(layout.height - lineHeight - lower, y)),
-    width,
-    height: lineHeight,
-  });
-  const adjacent = positions.flatMap((each) =>
-    [each.side === 'left' ? -1 : 1, each.side === 'left' ? 1 : -1].flatMap((direction) => {
-      const x = each.x + direction * (reach + width / 2 - 18 * scale);
-      return [box(x, each.y + 24 * scale), box(x, each.y - reach - lineHeight), box(x, each.y + reach)];
-    }),
-  );
-  const between = positions.map((each, i) => {
-    const next = positions[(i + 1) % positions.length];
-    return box((each.x + next.x) / 2, (each.y + next.y) / 2 + (each.y > layout.ring.center.y ? 14 : -34) * scale);
-  });
-  return [
-    box(middle, top),
-    box(highest.x, top),
-    box(middle, bottom),
-    box(lowest.x, bottom),
-    ...adjacent,
-    ...between,
-  ].filter((each) => side.ids.includes(nearestNode(each, layout)));
-}
-
-/**
- * @param {Box} box
- * @param {Layout} layout
- * @returns {string} The node closest to the box's center.
- */
-function nearestNode({ x, y, width, height }, { ids, ring: { positions } }) {
-  const distanceTo = (/** @type {string} */ id) =>
-    Math.hypot(positions[id].x - x - width / 2, positions[id].y - y - height / 2);
-  return ids.reduce((best, each) => (distanceTo(each) < distanceTo(best) ? each : best));
 }

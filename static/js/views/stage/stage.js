@@ -1,43 +1,27 @@
 /**
- * The stage: the main view of the cluster. It combines nodes, links, messages, clients and partitions, turns clicks
- * into selections and commands, and adapts the layout to the available space.
+ * The interactive stage. It turns clicks into selections and commands, and redraws when its size changes.
  *
  * @module views/stage/stage
  */
 
-import { overlap } from '../../geometry/labels.js';
-import { attr, html, style, svg, text, toggle } from '../../lib/dom.js';
+import { centerOf } from '../../geometry/labels.js';
+import { routePoint } from '../../geometry/routes.js';
+import { attr, hide, html, style, text } from '../../lib/dom.js';
 import { createWhenIdle } from '../../lib/idle.js';
 import { t } from '../../lib/i18n.js';
-import { prefersReducedMotion, stageSize } from '../parts/when_visible.js';
-import { createClients } from './clients.js';
+import { stageSize } from '../parts/when_visible.js';
+import { composeStage } from './composition.js';
 import { createGestures } from './gestures.js';
 import { createStageKeyboard } from './keyboard.js';
-import { createLayoutCache } from './layout.js';
-import { createLinks } from './links.js';
 import { createMessageCanvas } from './message_canvas.js';
 import { createMessages } from './messages.js';
 import { describeNode } from './node_description.js';
-import { createNodes } from './nodes.js';
-import { createSides, sideLayers } from './sides.js';
-import { createWallStops } from './wall.js';
 
 /** @typedef {import('../../types.js').Dispatch} Dispatch */
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').Selection} Selection */
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('./menu.js').Anchor} Anchor */
-
-/** Returns the SVG definition of the hatch pattern for nodes that are down. */
-function definitions() {
-  return svg('defs', {}, [
-    svg(
-      'pattern',
-      { id: 'hatch', width: 7, height: 7, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' },
-      [svg('line', { x1: 0, y1: 0, x2: 0, y2: 7, class: 'hatch-line' })],
-    ),
-  ]);
-}
 
 /**
  * Creates the stage, the interactive view of the cluster's nodes, links, messages and clients.
@@ -46,32 +30,8 @@ function definitions() {
  * @returns {import('../../types.js').ViewPart}
  */
 export function createStage(root, dispatch) {
-  const layer = (/** @type {string} */ name) => svg('g', { class: `layer-${name}` });
-  const layers = {
-    ...sideLayers(),
-    clientLines: layer('client-lines'),
-    links: layer('links'),
-    nodes: layer('nodes'),
-    marks: layer('marks'),
-    clients: layer('clients'),
-  };
-  const svgRoot = svg('svg', { class: 'stage-picture', role: 'group', 'aria-label': t('stage.name') }, [
-    definitions(),
-    layers.areas,
-    layers.clientLines,
-    layers.links,
-    layers.walls,
-    layers.marks,
-    layers.names,
-    layers.wallLabels,
-    layers.nodes,
-    layers.clients,
-  ]);
-  const dials = svg('svg', { class: 'stage-dials', 'aria-hidden': 'true' });
-  const messageLayer = html('div', { class: 'stage-air' });
   const hint = html('p', { class: 'stage-hint' });
   const description = html('p', { class: 'visually-hidden', id: 'stage-words' });
-  attr(svgRoot, 'aria-describedby', 'stage-words');
   const healButton = html(
     'button',
     {
@@ -83,7 +43,6 @@ export function createStage(root, dispatch) {
     },
     [html('span', { text: t('wall.mend') })],
   );
-  root.append(dials, svgRoot, messageLayer, healButton, hint, description);
 
   /** @type {Model|null} */
   let latest = null;
@@ -115,16 +74,24 @@ export function createStage(root, dispatch) {
     dispatch({ type: 'select', selection: same ? null : selection });
   }
 
-  const sides = createSides(layers);
-  const links = createLinks(layers.links, layers.marks, pickLink);
-  const nodes = createNodes(layers.nodes, dials, pickNode);
-  const messages = createMessages(
-    messageLayer,
-    (id) => select({ kind: 'message', id }),
-    (message) => dispatch({ type: 'point', message }),
-    createMessageCanvas(messageLayer),
-  );
-  const clients = createClients(layers.clientLines, layers.clients, (id) => select({ kind: 'client', id }));
+  const stage = composeStage(root, {
+    onNode: pickNode,
+    onLink: pickLink,
+    onClient: (id) => select({ kind: 'client', id }),
+    createMessages: (air) =>
+      createMessages(
+        air,
+        (id) => select({ kind: 'message', id }),
+        (message) => dispatch({ type: 'point', message }),
+        createMessageCanvas(air),
+      ),
+  });
+  const { picture: svgRoot, air: messageLayer, layers, clients, messages } = stage;
+  attr(svgRoot, 'role', 'group');
+  attr(svgRoot, 'aria-label', t('stage.name'));
+  attr(svgRoot, 'aria-describedby', 'stage-words');
+  root.append(healButton, hint, description);
+
   const keyboard = createStageKeyboard(root, svgRoot, layers.clients, messageLayer, (selection) =>
     dispatch({ type: 'select', selection }),
   );
@@ -133,7 +100,7 @@ export function createStage(root, dispatch) {
     (/** @type {Model} */ _model, /** @type {Layout} */ _layout, /** @type {Anchor|null} */ at) => at !== null,
   );
   /** @type {import('./sides.js').Partition} */
-  let partition = { sides: [], wall: null, button: null, boxes: [], wallAreas: [] };
+  let partition = { wall: null, button: null, boxes: [], wallAreas: [] };
   createGestures(svgRoot, layers.links, root, dispatch, () => latest && layout && { model: latest, layout, partition });
   layers.walls.addEventListener('click', () => {
     if (latest?.tool === 'cut') healButton.click();
@@ -153,9 +120,9 @@ export function createStage(root, dispatch) {
   function anchor(model) {
     const { selection } = model;
     if (!selection || !layout) return null;
-    const { positions } = layout.ring;
-    if (selection.kind === 'node' && positions[selection.id]) {
-      return { ...positions[selection.id], clear: layout.radius + 18 };
+    const { boxes } = layout;
+    if (selection.kind === 'node' && boxes[selection.id]) {
+      return { ...centerOf(boxes[selection.id]), clear: boxes[selection.id].width / 2 + 14 };
     }
     if (selection.kind === 'message') {
       const at = messages.at(selection.id);
@@ -166,82 +133,36 @@ export function createStage(root, dispatch) {
       return at && { x: at.x, y: at.y, clear: 52 * layout.scale };
     }
     if (selection.kind !== 'link') return null;
-    const [a, b] = selection.id.split('>').map((each) => positions[each]);
-    return a && b ? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2, clear: 22 } : null;
-  }
-
-  /**
-   * Animates a ripple around each node whose role or commitIndex changed.
-   * @param {Model} current
-   * @param {Model|null} previous
-   */
-  function animateChanges(current, previous) {
-    if (
-      !previous ||
-      current.branch !== previous.branch ||
-      current.seq <= previous.seq ||
-      current.seq - previous.seq > 400 ||
-      prefersReducedMotion()
-    ) {
-      return;
-    }
-    for (const id of current.nodes) {
-      const node = current.view.nodes[id];
-      const before = previous.view.nodes[id];
-      if (!node || !before || node === before) continue;
-      if (node.state !== before.state && node.state !== 'follower') nodes.pulse(id, node.state);
-      else if (node.commitIndex > before.commitIndex) nodes.pulse(id, 'commit');
-    }
+    const [a, b] = selection.id.split('>');
+    return boxes[a] && boxes[b] ? { ...routePoint(layout.link(a, b), 0.5), clear: 22 } : null;
   }
 
   /** @param {import('../../geometry/labels.js').Box|null} box */
   function placeHealButton(box) {
-    healButton.hidden = !box;
+    hide(healButton, !box);
     if (!box) return;
     const { x, y, width, height } = box;
     style(healButton, 'left', `${(x + width / 2).toFixed(1)}px`);
     style(healButton, 'top', `${(y + height / 2).toFixed(1)}px`);
     style(healButton, '--wide', `${width.toFixed(1)}px`);
+    style(healButton, '--k', layout?.scale ?? 1);
     style(healButton, '--high', `${height.toFixed(1)}px`);
   }
 
   /** @type {Model|null} */
   let lastModel = null;
-  const layouts = createLayoutCache();
-  const stops = createWallStops();
-  /** The hint's bounding box, if it is displayed. @type {import('../../geometry/labels.js').Box[]} */
-  let hintBoxes = [];
   /** @param {Model} model */
   function draw(model) {
     if (size.width < 40 || size.height < 40) return;
     const previous = layout;
-    layout = layouts(model, size);
-    if (layout !== previous) {
-      for (const each of [svgRoot, dials]) attr(each, 'viewBox', `0 0 ${layout.width} ${layout.height}`);
-    }
-    clients.update(model, layout);
-    partition = sides(model, layout, clients.boxes(), model.may('heal'));
-    const { wall, boxes } = partition;
+    ({ layout, partition } = stage.draw(model, size));
     placeHealButton(partition.button);
-    const toolChanged = lastModel?.tool !== model.tool || lastModel.role !== model.role;
-    text(hint, t(`stage.hint.${model.role === 'viewer' ? 'watch' : model.tool}`));
-    if (toolChanged || layout !== previous) {
-      hintBoxes =
-        hint.offsetWidth > 0
-          ? [{ x: hint.offsetLeft - 4, y: hint.offsetTop, width: hint.offsetWidth + 8, height: hint.offsetHeight }]
-          : [];
-    }
-    const obstacles = [...layout.outlines, ...clients.boxes(), ...boxes];
-    const hintFits =
-      hintBoxes.length > 0 && ![...obstacles, ...partition.wallAreas].some((each) => overlap(each, hintBoxes[0]));
-    toggle(hint, 'folded', !hintFits);
-    const reserved = hintFits ? [...obstacles, ...hintBoxes] : obstacles;
-    links.update(model, layout, reserved, wall);
-    const all = [...reserved, ...partition.wallAreas, ...links.boxes()];
-    nodes.update(model, layout);
-    messages.update(stops(model, wall), layout, all);
+    const hasHint = model.tool !== 'select' && model.role !== 'viewer';
+    hide(hint, !hasHint);
+    text(hint, hasHint ? t(`stage.hint.${model.tool}`) : '');
     keyboard.update(model, layout);
     if (
+      layout !== previous ||
       model.selection !== lastModel?.selection ||
       model.view !== lastModel?.view ||
       model.flights !== lastModel?.flights
@@ -257,7 +178,6 @@ export function createStage(root, dispatch) {
           .join(' '),
       );
     }
-    animateChanges(model, lastModel);
     lastModel = model;
   }
 

@@ -1,0 +1,97 @@
+/**
+ * Computes the paths between cards. Each direction has its own lane, so a request and its reply do not overlap.
+ *
+ * @module geometry/routes
+ */
+
+import { centerOf, distanceToBox } from './labels.js';
+import { curvePoints, distance, lerp } from './message_path.js';
+
+/** @typedef {import('./labels.js').Box} Box */
+/** @typedef {import('./message_path.js').Point} Point */
+/** @typedef {{start: Point, control: Point, end: Point}} Route A quadratic curve from card edge to card edge. */
+
+/** How far a path may bend toward the middle of the ring, best first: 0 is straight, and 1 aims at the middle. */
+const BENDS = [0, 0.2, 0.35, 0.5, 0.65, 0.8, 1, 1.25, 1.5, 1.8];
+
+/** The distance that a path keeps from other cards, and the length that it needs to show a message, px. */
+const ROOM = Object.freeze({ clearance: 14, length: 64 });
+
+/** @param {Route} route @returns {Point[]} The route as a polyline. */
+export const routePoints = ({ start, control, end }) => curvePoints(start, control, end, 20);
+
+/** @param {Route} route @param {number} fraction @returns {Point} The point at a fraction of the route. */
+export const routePoint = ({ start, control, end }, fraction) =>
+  lerp(lerp(start, control, fraction), lerp(control, end, fraction), fraction);
+
+/** @param {Route} route @returns {string} The route as an SVG path. */
+export function routePath({ start, control, end }) {
+  const [a, b, c] = [start, control, end].map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`);
+  return `M${a}Q${b} ${c}`;
+}
+
+/**
+ * @param {Box} box
+ * @param {Point} from A point inside the box.
+ * @param {Point} toward
+ * @returns {Point} The point at which the ray leaves the box.
+ */
+function exitPoint({ x, y, width, height }, from, toward) {
+  const [dx, dy] = [toward.x - from.x, toward.y - from.y];
+  const alongX = dx === 0 ? Infinity : ((dx > 0 ? x + width : x) - from.x) / dx;
+  const alongY = dy === 0 ? Infinity : ((dy > 0 ? y + height : y) - from.y) / dy;
+  return lerp(from, toward, Math.min(alongX, alongY));
+}
+
+/**
+ * Returns the path between two cards of a ring: straight if possible, otherwise bent toward the middle.
+ * @param {Box} from
+ * @param {Box} to
+ * @param {number} lane The offset to the right of the link's center line, px.
+ * @param {{obstacles: Box[], center: Point, scale: number}} ring
+ * @returns {Route}
+ */
+export function ringRoute(from, to, lane, { obstacles, center, scale }) {
+  const [a, b] = [centerOf(from), centerOf(to)];
+  const others = obstacles.filter((box) => box !== from && box !== to);
+  /** @param {number} bend @param {number} offset @returns {Route} */
+  const build = (bend, offset) => {
+    const share = offset / distance(a, b);
+    const shift = (/** @type {Point} */ { x, y }) => ({ x: x - (b.y - a.y) * share, y: y + (b.x - a.x) * share });
+    const control = shift(lerp(lerp(a, b, 0.5), center, bend));
+    return { start: exitPoint(from, shift(a), control), control, end: exitPoint(to, shift(b), control) };
+  };
+  let best = { bend: 0, cost: Infinity };
+  for (const bend of BENDS) {
+    const route = build(bend, 0);
+    const points = routePoints(route);
+    const clearance = Math.min(...others.flatMap((box) => points.map((point) => distanceToBox(point, box))));
+    const length = distance(route.start, points[10]) + distance(points[10], route.end);
+    const cost = 10 * Math.max(0, ROOM.clearance * scale - clearance) + Math.max(0, ROOM.length * scale - length);
+    if (cost < best.cost - 0.01) best = { bend, cost };
+    if (cost === 0) break;
+  }
+  return build(best.bend, lane);
+}
+
+/**
+ * Returns the arc between two rows. Arcs between distant rows reach further into the gutter.
+ * @param {Box} from
+ * @param {Box} to
+ * @param {number} lane The offset from the link's center line, px. Downward messages take the outer lane.
+ * @param {{obstacles: Box[], center: Point}} rows `center` is the middle of the gutter.
+ * @returns {Route}
+ */
+export function rowRoute(from, to, lane, { obstacles, center }) {
+  const x = from.x + from.width;
+  const direction = Math.sign(to.y - from.y);
+  const span = Math.abs(obstacles.indexOf(to) - obstacles.indexOf(from)) / Math.max(2, obstacles.length - 1);
+  const reach = (center.x - x) * (0.7 + 0.7 * span) + (direction * lane) / 2;
+  const start = { x, y: centerOf(from).y - lane };
+  const end = { x, y: centerOf(to).y + lane };
+  return { start, control: { x: x + 2 * reach, y: (start.y + end.y) / 2 }, end };
+}
+
+/** @param {string[]} ids @returns {Array<[string, string]>} Every pair of nodes, once. */
+export const pairsOf = (ids) =>
+  ids.flatMap((a, i) => ids.slice(i + 1).map((b) => /** @type {[string, string]} */ ([a, b])));

@@ -1,0 +1,98 @@
+/**
+ * Arranges cards as rows, with a gutter on the right for messages and a gap for each partition wall.
+ *
+ * @module geometry/rows
+ */
+
+/** @typedef {import('./ring.js').Placement} Placement */
+
+/** The size limits of a row, px. */
+const ROW = Object.freeze({ minWidth: 300, maxWidth: 1000, minHeight: 36, goodHeight: 56, maxHeight: 96 });
+
+/** The space between rows, px. At a wall, it holds the wall's label or also the labels of both sides. */
+export const ROW_GAP = Object.freeze({ min: 3, max: 10, wall: 30, labeledWall: 52 });
+
+/** The space above the first row, for the index header, and below the last, px. */
+const MARGIN = Object.freeze({ top: 22, bottom: 4 });
+
+/** The height of the strips below the rows, px. */
+const STRIP = Object.freeze({ clients: 38, chosen: 52 });
+
+/** The stage width from which clients have a column of their own, and the width of that column, px. */
+const CLIENT_COLUMN = Object.freeze({ from: 760, width: 116 });
+
+/** The minimum stage width, px. */
+const MIN_WIDTH = ROW.minWidth + 50;
+
+/**
+ * @param {number} width
+ * @param {boolean} hasChosen
+ * @returns {number} The height of the strips below the rows.
+ */
+const stripHeight = (width, hasChosen) =>
+  (width < CLIENT_COLUMN.from ? STRIP.clients : 0) + (hasChosen ? STRIP.chosen : 0);
+
+/**
+ * Returns the factor, at most 1, by which the rows must shrink to fit a stage.
+ * @param {number[]} groups The number of cards on each side of the partition.
+ * @param {{width: number, height: number}} stage
+ * @param {boolean} hasChosen
+ * @returns {number}
+ */
+export function rowsFit(groups, { width, height }, hasChosen) {
+  const count = groups.reduce((sum, each) => sum + each, 0);
+  const rows = count * ROW.minHeight + (count - groups.length) * ROW_GAP.min + (groups.length - 1) * ROW_GAP.wall;
+  const needed = MARGIN.top + rows + stripHeight(width, hasChosen) + MARGIN.bottom;
+  return Math.min(1, width / MIN_WIDTH, height / (needed + 1));
+}
+
+/**
+ * Arranges cards as rows on a stage that is large enough, according to `rowsFit`.
+ * @param {number[]} groups The number of cards on each side of the partition.
+ * @param {{width: number, height: number}} stage
+ * @param {boolean} hasChosen Whether to reserve space for the chosen value.
+ * @returns {Placement}
+ */
+export function placeRows(groups, stage, hasChosen) {
+  const count = groups.reduce((sum, each) => sum + each, 0);
+  const walls = groups.length - 1;
+  const isWide = stage.width >= CLIENT_COLUMN.from;
+  const margin = isWide ? 24 : hasChosen ? 14 : 10;
+  const column = isWide ? CLIENT_COLUMN.width + 12 : 0;
+  const spare = stage.width - margin - column;
+  const gutter = Math.min(spare - ROW.minWidth, isWide ? 132 : Math.max(60, stage.width * 0.16));
+  const width = Math.floor(Math.min(ROW.maxWidth, spare - gutter));
+  const x = margin + Math.floor((spare - gutter - width) / 2);
+
+  const strip = stripHeight(stage.width, hasChosen);
+  const room = stage.height - MARGIN.top - MARGIN.bottom - strip;
+  /** @param {number} wallCount @param {number} wallGap @param {number} rowGap */
+  const heightWith = (wallCount, wallGap, rowGap) =>
+    Math.floor((room - wallCount * wallGap - Math.max(0, count - 1 - wallCount) * rowGap) / count);
+  // Leave room for one wall even without a partition, so that the cards keep their size when it appears.
+  const reserved = Math.max(walls, Math.min(1, count - 1));
+  const isRoomy = isWide && heightWith(reserved, ROW_GAP.labeledWall, 6) >= ROW.goodHeight;
+  const wallGap = isRoomy ? ROW_GAP.labeledWall : ROW_GAP.wall;
+  const height = Math.max(ROW.minHeight, Math.min(ROW.maxHeight, heightWith(reserved, wallGap, isRoomy ? 6 : 4)));
+  const rowGaps = count - 1 - walls;
+  const free = room - count * height - walls * wallGap;
+  const rowGap = Math.min(ROW_GAP.max, Math.floor(free / Math.max(1, rowGaps)));
+
+  const top = MARGIN.top + Math.floor((free - rowGaps * rowGap) / 2);
+  let y = top;
+  const slots = groups.flatMap((size) =>
+    Array.from({ length: size }, (_, i) => {
+      const slot = { x, y, width, height };
+      y += height + (i === size - 1 ? wallGap : rowGap);
+      return slot;
+    }),
+  );
+  const bottom = y - wallGap;
+  const right = x + width;
+  const chosenArea = hasChosen ? { x, y: bottom + 6, width, height: STRIP.chosen - 6 } : null;
+  const clientArea = isWide
+    ? { x: right + gutter, y: MARGIN.top, width: CLIENT_COLUMN.width, height: room + strip }
+    : { x, y: bottom + strip - STRIP.clients + 4, width: stage.width - 2 * x, height: STRIP.clients - 4 };
+  const center = { x: right + gutter / 2, y: (top + bottom) / 2 };
+  return { card: { shape: 'row', width, height }, slots, center, clientArea, chosenArea };
+}

@@ -1,0 +1,87 @@
+/**
+ * Composes the stage from its parts: cards, links, partition, clients and messages. The interactive stage, Compare,
+ * embeds and exports all draw with it.
+ *
+ * @module views/stage/composition
+ */
+
+import { attr, html, style, svg } from '../../lib/dom.js';
+import { createClients } from './clients.js';
+import { createLayoutCache } from './layout.js';
+import { createLinks } from './links.js';
+import { createMessages } from './messages.js';
+import { createNodes } from './nodes.js';
+import { createSides, sideLayers } from './sides.js';
+import { createWallStops } from './wall.js';
+
+/** @typedef {import('../../types.js').Model} Model */
+/** @typedef {import('./layout.js').Layout} Layout */
+/** @typedef {import('./layout.js').Size} Size */
+
+/**
+ * @typedef {object} Interaction The hooks of an interactive stage.
+ * @property {(id: string) => void} onNode
+ * @property {(id: string) => void} onLink
+ * @property {(id: string) => void} onClient
+ * @property {(air: HTMLElement) => ReturnType<typeof createMessages>} createMessages
+ */
+
+const noop = () => {};
+
+/**
+ * Creates the layers and parts of a stage.
+ * @param {HTMLElement} root The container element.
+ * @param {Interaction} [interaction] Omitted for a static stage.
+ */
+export function composeStage(root, interaction) {
+  const layer = (/** @type {string} */ name) => svg('g', { class: `layer-${name}` });
+  // From bottom to top.
+  const layers = {
+    clientLines: layer('client-lines'),
+    links: layer('links'),
+    chosen: layer('chosen'),
+    ...sideLayers(),
+    marks: layer('marks'),
+    nodes: layer('nodes'),
+    clients: layer('clients'),
+  };
+  const picture = svg('svg', { class: 'stage-picture' }, Object.values(layers));
+  const dials = svg('svg', { class: 'stage-dials', 'aria-hidden': 'true' });
+  const air = html('div', { class: 'stage-air' });
+  root.append(dials, picture, air);
+
+  const layouts = createLayoutCache();
+  const sides = createSides(layers);
+  const links = createLinks(layers.links, layers.marks, interaction?.onLink ?? noop);
+  const nodes = createNodes(layers.nodes, dials, interaction?.onNode ?? noop);
+  const clients = createClients(layers.clientLines, layers.clients, interaction?.onClient ?? noop);
+  const messages = interaction?.createMessages(air) ?? createMessages(air, noop, noop);
+  const stops = createWallStops();
+
+  /**
+   * @param {Model} model
+   * @param {Size} size
+   * @returns {{layout: Layout, partition: import('./sides.js').Partition}}
+   */
+  function draw(model, size) {
+    const layout = layouts(model, size);
+    for (const each of [picture, dials]) attr(each, 'viewBox', `0 0 ${layout.width} ${layout.height}`);
+    for (const each of [picture, dials, air]) style(each, '--k', layout.scale);
+    attr(picture, 'data-arrangement', layout.arrangement);
+    const partition = sides(model, layout, interaction !== undefined && model.may('heal'));
+    links.update(model, layout, partition);
+    nodes.update(model, layout);
+    clients.update(model, layout);
+    const obstacles = [
+      ...layout.obstacles,
+      ...clients.boxes(),
+      ...partition.boxes,
+      ...partition.wallAreas,
+      ...links.boxes(),
+    ];
+    messages.update(stops(model, partition.wall, layout), layout, obstacles, nodes.cellAt);
+    return { layout, partition };
+  }
+
+  return { root, picture, dials, air, layers, clients, messages, draw };
+}
