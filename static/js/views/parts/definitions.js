@@ -8,6 +8,7 @@ import { cardPosition } from '../../geometry/card_position.js';
 import { html, style } from '../../lib/dom.js';
 import { createTermFinder, fetchGlossary } from '../../lib/glossary.js';
 import { t } from '../../lib/i18n.js';
+import { textNodes } from './rich_text.js';
 
 /** @typedef {import('../../lib/glossary.js').Term} Term */
 
@@ -95,17 +96,6 @@ function createTooltip() {
       word.addEventListener('blur', hide);
     },
   };
-}
-
-/**
- * @param {Element} root
- * @returns {Text[]} The text nodes in which terms can be marked.
- */
-function textNodes(root) {
-  if (root.matches('a, pre, details, .glossary-term')) return [];
-  return [...root.childNodes].flatMap((child) =>
-    child instanceof Text ? [child] : child instanceof Element ? textNodes(child) : [],
-  );
 }
 
 /**

@@ -18,50 +18,25 @@ import { richText } from './rich_text.js';
 
 /**
  * @param {LessonInfo} lesson
- * @param {((action: {type: 'slides'}|{type: 'notes'}) => void)|null} present Starts the presentation; null for viewers.
  * @param {boolean} linked Whether the page can link to other lessons.
  * @returns {HTMLElement} The lesson's introduction: its learning goal, level, duration and prerequisites.
  */
-export function createGoal(lesson, present, linked) {
-  const details = [
+export function createGoal(lesson, linked) {
+  const facts = [
     t(`level.${/** @type {Level} */ (lesson.level)}`),
     ...(lesson.minutes ? [t('lesson.minutes', { count: lesson.minutes })] : []),
-    t('lesson.steps', { count: lesson.steps.length }),
-  ];
-  return html('div', { class: 'lesson-goal' }, [
+  ].join(' · ');
+  const prerequisites = (lesson.builds ?? []).flatMap(({ id, title }, i) => [
+    i > 0 ? t('comma.list') : '',
+    linked ? html('a', { href: urlOf(`/lesson/${encodeURIComponent(id)}`), text: title }) : title,
+  ]);
+  return html('div', { class: 'lesson-goal lesson-facts' }, [
     lesson.goal
       ? html('p', {}, [html('strong', { text: t('lesson.heading', { heading: t('lesson.goal') }) }), lesson.goal])
       : null,
-    html('div', { class: 'lesson-facts lesson-talk' }, [
-      html('span', { text: details.join(' · ') }),
-      lesson.builds?.length
-        ? html('span', {}, [
-            `${t('catalogue.builds')} `,
-            ...lesson.builds.flatMap(({ id, title }, i) => [
-              i > 0 ? t('comma.list') : '',
-              linked ? html('a', { href: urlOf(`/lesson/${encodeURIComponent(id)}`), text: title }) : title,
-            ]),
-          ])
-        : null,
-      ...(present
-        ? [
-            html('button', {
-              class: 'quiet',
-              type: 'button',
-              text: t('talk.slides'),
-              title: t('talk.slides.hint'),
-              onclick: () => present({ type: 'slides' }),
-            }),
-            html('button', {
-              class: 'quiet',
-              type: 'button',
-              text: t('talk.notes'),
-              title: t('talk.notes.hint'),
-              onclick: () => present({ type: 'notes' }),
-            }),
-          ]
-        : []),
-    ]),
+    prerequisites.length > 0
+      ? html('details', {}, [html('summary', { text: `${facts} · ${t('catalogue.builds')}` }), ...prerequisites])
+      : html('p', { text: facts }),
   ]);
 }
 

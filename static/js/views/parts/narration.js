@@ -1,6 +1,5 @@
 /**
- * Parts of the lesson panel: questions with feedback, notes on common misconceptions, and the list of notable
- * recent events.
+ * Parts of the narration: the notable recent events, failed expectations, and notes on common misconceptions.
  *
  * @module views/parts/narration
  */
@@ -8,12 +7,9 @@
 import { firstAtLeast } from '../../geometry/time_scale.js';
 import { html } from '../../lib/dom.js';
 import { failureText } from '../../lib/failure_text.js';
-import { gradeChoice } from '../../lib/choice_verdict.js';
 import { t } from '../../lib/i18n.js';
 import { richText } from './rich_text.js';
 
-/** @typedef {import('../../types.js').Ask} Ask */
-/** @typedef {import('../../types.js').Predict} Predict */
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').WireEvent} WireEvent */
 /** @typedef {import('../../lib/protocol.js').Protocol} Protocol */
@@ -179,80 +175,6 @@ export function createHeadlines() {
     const causes = new Set(collected.map(({ cause }) => cause));
     return collected.filter((each) => each.kind !== 'command' || !causes.has(each.seq)).slice(0, MAX_SHOWN);
   };
-}
-
-/**
- * @param {string} choice
- * @returns {string} The CSS classes for an answer choice. Lists of log terms get wider spacing than words.
- */
-const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice digits' : 'choice');
-
-/**
- * Renders a multiple-choice question.
- *
- * Once it is answered, the chosen answer comes first and the correct one next, each with its explanation, so that both
- * are visible. The other choices follow and reveal their explanations when clicked.
- * @param {Ask|Predict} question
- * @param {string} heading
- * @param {number} given The index of the chosen answer in the lesson; -1 if unanswered.
- * @param {number[]} order The indices of the choices, in display order.
- * @param {(choice: number) => void} answer
- * @returns {HTMLElement}
- */
-export function createQuestion(question, heading, given, order, answer) {
-  const unanswered = given < 0;
-  const correct = question.choices.findIndex((choice) => choice === question.answer);
-
-  /** @param {number} index */
-  function answeredChoice(index) {
-    const choice = question.choices[index];
-    const isChosen = index === given;
-    const { mark, explanation } = gradeChoice(question, index, given);
-    const feedback = html('p', {
-      class: isChosen ? 'feedback' : 'reason',
-      role: isChosen ? 'status' : null,
-      tabindex: isChosen ? -1 : null,
-      'data-right': isChosen ? String(index === correct) : null,
-      hidden: mark === 'other',
-      text: explanation,
-    });
-    const button = html('button', {
-      class: choiceClass(choice),
-      type: 'button',
-      'data-mark': mark,
-      disabled: mark !== 'other' || explanation === '',
-      'aria-expanded': mark === 'other' && explanation ? 'false' : null,
-      text: choice,
-      onclick() {
-        feedback.hidden = !feedback.hidden;
-        button.setAttribute('aria-expanded', String(!feedback.hidden));
-      },
-    });
-    return html('li', {}, [button, feedback]);
-  }
-
-  const explained = new Set([given, correct]);
-  const choices = unanswered
-    ? html(
-        'div',
-        { class: 'choices', role: 'group', 'aria-label': question.question },
-        order.map((index) =>
-          html('button', {
-            class: choiceClass(question.choices[index]),
-            type: 'button',
-            text: question.choices[index],
-            onclick: () => answer(index),
-          }),
-        ),
-      )
-    : html('ul', { class: 'choices', 'aria-label': question.question }, [
-        ...[...explained].map(answeredChoice),
-        ...order.filter((index) => !explained.has(index)).map(answeredChoice),
-      ]);
-  return html('section', { class: 'question' }, [
-    html('p', {}, [html('strong', { text: t('lesson.heading', { heading }) }), question.question]),
-    choices,
-  ]);
 }
 
 /**

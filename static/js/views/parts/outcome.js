@@ -101,7 +101,6 @@ export function createOutcome(model, step, predict, dispatch) {
   });
   if (!shown) return html('div', { class: 'outcome' }, [show]);
   const back = html('button', {
-    class: 'primary',
     type: 'button',
     text: t('outcome.back'),
     onclick: () => dispatch({ type: 'rejoin' }),

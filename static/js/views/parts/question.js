@@ -1,0 +1,73 @@
+/**
+ * A lesson's multiple-choice question, with feedback once it is answered.
+ *
+ * @module views/parts/question
+ */
+
+import { gradeChoice } from '../../lib/choice_verdict.js';
+import { html } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+
+/**
+ * @param {string} choice
+ * @returns {string} The CSS classes for an answer choice. Lists of log terms get wider spacing than words.
+ */
+const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice digits' : 'choice');
+
+/**
+ * Renders a multiple-choice question.
+ *
+ * Once it is answered, the choices keep their order. The chosen and the correct one show their explanations, and the
+ * others reveal theirs when clicked.
+ * @param {import('../../types.js').Ask|import('../../types.js').Predict} question
+ * @param {string} heading
+ * @param {number} given The index of the chosen answer in the lesson; -1 if unanswered.
+ * @param {number[]} order The indices of the choices, in display order.
+ * @param {(choice: number) => void} answer
+ * @returns {HTMLElement}
+ */
+export function createQuestion(question, heading, given, order, answer) {
+  /** @param {number} index */
+  function openChoice(index) {
+    const choice = question.choices[index];
+    return html('button', { class: choiceClass(choice), type: 'button', text: choice, onclick: () => answer(index) });
+  }
+
+  /** @param {number} index */
+  function answeredChoice(index) {
+    const choice = question.choices[index];
+    const isChosen = index === given;
+    const { mark, explanation } = gradeChoice(question, index, given);
+    const feedback = html('p', {
+      class: isChosen ? 'feedback' : 'reason',
+      role: isChosen ? 'status' : null,
+      tabindex: isChosen ? -1 : null,
+      'data-right': isChosen ? String(mark === 'right') : null,
+      hidden: mark === 'other',
+      text: explanation,
+    });
+    const button = html('button', {
+      class: choiceClass(choice),
+      type: 'button',
+      'data-mark': mark,
+      disabled: mark !== 'other' || explanation === '',
+      'aria-expanded': mark === 'other' && explanation ? 'false' : null,
+      text: choice,
+      onclick() {
+        feedback.hidden = !feedback.hidden;
+        button.setAttribute('aria-expanded', String(!feedback.hidden));
+      },
+    });
+    return html('li', {}, [button, feedback]);
+  }
+
+  return html('section', { class: 'question' }, [
+    html('p', { class: 'question-text', tabindex: -1 }, [
+      html('strong', { text: t('lesson.heading', { heading }) }),
+      question.question,
+    ]),
+    given < 0
+      ? html('div', { class: 'choices', role: 'group', 'aria-label': question.question }, order.map(openChoice))
+      : html('ul', { class: 'choices', 'aria-label': question.question }, order.map(answeredChoice)),
+  ]);
+}
