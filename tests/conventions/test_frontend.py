@@ -37,13 +37,15 @@ MAY_IMPORT: dict[str, list[str]] = {
     "catalog": ["lib", "npm", "ui"],
     "classroom": ["lib", "ui"],
     "compare": ["geometry", "lib", "store", "export", "ui", "views"],
+    "demo": ["export", "lib", "net", "store", "ui", "views"],
     "editor": ["lib", "npm"],
     "export": ["geometry", "lib", "npm", "store", "ui", "views"],
     "controllers": [
         "classroom", "compare", "export", "geometry", "lib", "net", "store", "ui", "views",
     ],
     "pages": [
-        "catalog", "controllers", "editor", "export", "lib", "net", "npm", "store", "ui", "views",
+        "catalog", "controllers", "demo", "editor", "export", "lib", "net", "npm", "store", "ui",
+        "views",
     ],
 }  # fmt: skip
 

@@ -12,6 +12,9 @@ from raftviz.server.http.locale import translate, ui_catalogs
 #: The chapter for lessons that are not built in.
 CUSTOM_CHAPTER = "own"
 
+#: The lessons that the home page recommends to a beginner, in order.
+BEGINNER_PATH = ("what-is-consensus", "election", "leader-crash", "two-sides", "log-repair")
+
 
 def build_catalog(lessons: Sequence[Lesson], language: str) -> list[dict[str, object]]:
     """Return the non-empty chapters with their lesson cards, in `language` where available.
@@ -34,6 +37,13 @@ def build_catalog(lessons: Sequence[Lesson], language: str) -> list[dict[str, ob
         for chapter, members in names.items()
     ]
     return [chapter for chapter in chapters if chapter["lessons"]]
+
+
+def beginner_path(lessons: Sequence[Lesson], language: str) -> list[dict[str, object]]:
+    """Return the cards of the beginner's lessons, or of the first lessons if none are served."""
+    known = {lesson.id: lesson for lesson in lessons}
+    path = [known[name] for name in BEGINNER_PATH if name in known] or lessons[: len(BEGINNER_PATH)]
+    return [_card(lesson, index, path, language) for index, lesson in enumerate(path)]
 
 
 def _card(lesson: Lesson, index: int, order: Sequence[Lesson], language: str) -> dict[str, object]:

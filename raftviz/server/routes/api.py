@@ -16,12 +16,14 @@ from raftviz.errors import format_user_value
 from raftviz.i18n import narration
 from raftviz.lessons import lesson_schema, starter_lesson
 from raftviz.lessons.exercises import exercise_file
+from raftviz.server.content.demo import record_demo
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.lectures import find_exercise
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import MAX_NODES, MIN_NODES
 from raftviz.server.content.thumbnails import THEMES, Thumbnails
 from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.core.once import compute_once
 from raftviz.server.http import catalogs, locale
 from raftviz.server.http.teacher_key import has_teacher_access, require_teacher_access
 from raftviz.server.http.visitors import visitor
@@ -56,6 +58,7 @@ def blueprint(
     """Return the blueprint with the API routes."""
     api = flask.Blueprint("api", __name__)
     thumbnails = Thumbnails(lesson_library)
+    recordings: dict[str, bytes] = {}
 
     def cacheable(response: flask.Response, lesson_id: str) -> flask.Response:
         """Add an ETag and a cache lifetime to a lesson response.
@@ -113,6 +116,15 @@ def blueprint(
             "rates": [MIN_RATE, MAX_RATE],
             "nodes": [MIN_NODES, MAX_NODES],
         }
+
+    @api.get("/api/demo.json")
+    def demo() -> flask.Response:
+        body = compute_once(recordings, "demo", lambda: json_response(record_demo()).get_data())
+        response = flask.Response(body, mimetype="application/json")
+        response.add_etag()
+        response.cache_control.max_age = CACHE_SECONDS
+        response.make_conditional(flask.request.environ)
+        return response
 
     @api.get("/api/lessons.json")
     def lessons() -> dict[str, object]:

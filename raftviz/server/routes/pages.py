@@ -10,7 +10,7 @@ import flask
 
 from raftviz.engine.core.settings import DEFAULT_TIMING
 from raftviz.lessons import Lesson
-from raftviz.server.content.catalog import build_catalog
+from raftviz.server.content.catalog import beginner_path, build_catalog
 from raftviz.server.content.glossary import glossary_by_letter
 from raftviz.server.content.lectures import exercise_cards, find_exercise, translated_plans
 from raftviz.server.content.library import LessonLibrary, lesson_title
@@ -62,9 +62,12 @@ def blueprint(
 
     @pages.get("/")
     def home() -> str:
-        chapters = build_catalog(lesson_library.lessons(), locale.request_language())
+        lessons, language = lesson_library.lessons(), locale.request_language()
         context = {
-            "chapters": chapters,
+            "chapters": build_catalog(lessons, language),
+            "path": beginner_path(lessons, language),
+            "lesson_count": len(lessons),
+            "searching": any(map(flask.request.args.get, ("q", "level"))),
             "protocols": list(PROTOCOLS),
             "options": PROTOCOLS[DEFAULT_PROTOCOL].offered_options,
             "levels": LEVELS,

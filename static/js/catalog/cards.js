@@ -79,13 +79,13 @@ function renderCardProgress(card, progress) {
  * Creates the view that shows progress on the catalog's lesson cards and links to the lesson to resume.
  * @param {HTMLElement[]} cards The lesson cards, in catalog order.
  * @param {object} parts
+ * @param {HTMLElement[]} parts.beginner The cards of the beginner's path, which repeat some of the lessons.
  * @param {Element} parts.walked The element that shows the number of completed lessons.
  * @param {HTMLAnchorElement|null} parts.resume The link to the lesson to resume.
  * @param {(line: string) => void} parts.announce Announces a message to screen readers.
  */
-export function createCards(cards, { walked, resume, announce }) {
+export function createCards(cards, { beginner, walked, resume, announce }) {
   const path = cards.map(listedLessonOf);
-  const introText = walked.textContent;
   const first = resume?.textContent ?? '';
   /** The most recently reset progress, saved for undo. @type {string|null} */
   let resetBackup = null;
@@ -138,13 +138,13 @@ export function createCards(cards, { walked, resume, announce }) {
       });
       walked.replaceChildren(html('span', { text: t('catalogue.forgotten') }), button);
     } else {
-      walked.textContent = introText;
+      walked.replaceChildren();
     }
   }
 
   /** @param {ReturnType<typeof recommendLesson>} recommendation */
   function renderRecommendation(recommendation) {
-    for (const card of cards) {
+    for (const card of [...cards, ...beginner]) {
       const here = card.querySelector('.card-here');
       const isRecommended = card.dataset.lesson === recommendation?.id;
       card.toggleAttribute('data-here', isRecommended);
@@ -161,7 +161,10 @@ export function createCards(cards, { walked, resume, announce }) {
 
   function show() {
     const all = readProgress();
-    cards.forEach((card, index) => renderCardProgress(card, summarizeProgress(all[path[index].id], path[index].steps)));
+    for (const card of [...cards, ...beginner]) {
+      const { id, steps } = listedLessonOf(card);
+      renderCardProgress(card, summarizeProgress(all[id], steps));
+    }
     renderSummary(all);
     renderRecommendation(recommendLesson(path, all));
   }

@@ -7,6 +7,7 @@
 
 import { fetchWhenIdle } from '../lib/idle.js';
 import { hasTranslation, t } from '../lib/i18n.js';
+import { unfold } from './folds.js';
 import { toQueryString, normalizeText, matches, parseQuery, suggestionsFor, wordsOf } from './search.js';
 
 /** @typedef {import('./search.js').Query} Query */
@@ -140,9 +141,11 @@ export function createFinder(cards, { form, found, nothing, terms }) {
       target.closest('textarea, select, [contenteditable], input:not([type="radio"], [type="checkbox"])');
     if (key !== '/' || typing || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
+    unfold(form);
     field.focus();
     field.select();
   });
   addEventListener('popstate', () => setQuery(parseQuery(location.search, levels)));
   setQuery(parseQuery(location.search, levels));
+  if ((field.value || currentQuery().level) && !location.hash) form.closest('details')?.scrollIntoView();
 }

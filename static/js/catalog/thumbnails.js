@@ -95,7 +95,7 @@ export function createThumbnails(cards) {
       if (each === still) each.classList.add('on');
       else each.remove();
     }
-    const caption = html('span', { class: 'card-frame', hidden: true });
+    const caption = html('span', { class: 'card-step', hidden: true });
     holder.replaceChildren(svg, caption);
     thumbnails.set(card, { holder, svg, frames, still, caption, since: null });
     if (card.matches(':hover, :focus-within')) play(card);

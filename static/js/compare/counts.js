@@ -1,5 +1,5 @@
 /**
- * Shows the statistics of two runs side by side: messages, round trips, elections, and log repairs by the latest
+ * Shows the statistics of each compared run: messages, round trips, elections, and log repairs by the latest
  * leader. The server computes the values.
  *
  * @module compare/counts
@@ -54,17 +54,17 @@ export function countText({ steps, seq }, count) {
 }
 
 /**
- * Creates the line that shows the statistics of two compared runs side by side.
- * @returns {{root: HTMLElement, draw: (sides: [here: Side, there: Side]|null) => void}}
+ * Creates the line of statistics above one run's stage.
+ * @returns {{root: HTMLElement, draw: (side?: Side, other?: Side) => void}} Values that differ from `other` are marked.
  */
 export function createCountLine() {
   const items = SHOWN.map((count) => {
-    const sides = [html('b'), html('b')];
+    const value = html('dd');
     const root = html('div', { title: t(`compare.count.${count}.hint`) }, [
       html('dt', { text: t(`compare.count.${count}`) }),
-      html('dd', {}, [sides[0], html('span', { text: '|' }), sides[1]]),
+      value,
     ]);
-    return { count, root, sides };
+    return { count, root, value };
   });
   const root = html(
     'dl',
@@ -73,13 +73,13 @@ export function createCountLine() {
   );
   return {
     root,
-    draw(shown) {
-      hide(root, !shown);
-      if (!shown) return;
+    draw(side, other) {
+      hide(root, !side);
+      if (!side || !other) return;
       for (const item of items) {
-        const [here, there] = shown.map((side) => countText(side, item.count));
-        attr(item.root, 'data-differs', here !== there);
-        [here, there].forEach((value, i) => text(item.sides[i], value));
+        const value = countText(side, item.count);
+        text(item.value, value);
+        attr(item.root, 'data-differs', value !== countText(other, item.count));
       }
     },
   };

@@ -73,7 +73,7 @@ export function protocolName({ protocol, view }) {
 }
 
 /** @param {any} vote */
-const vote = (vote) => (vote === null ? '–' : String(vote));
+const vote = (vote) => (vote === null ? t('compare.vote.none') : String(vote));
 
 /**
  * Describes the end of a log by its last index and, if known, its last term.
@@ -90,10 +90,10 @@ function logEnd({ last, term }, protocol) {
 /**
  * @param {Difference} difference
  * @param {Protocol} protocol The protocol of this run.
- * @returns {string} The values in both runs, for example "term 2 | 1".
+ * @returns {string} The values in both runs, for example "term 2 vs. 1".
  */
 function fieldText({ field, a, b }, protocol) {
-  const sides = (/** @type {(value: any) => string} */ format) => `${format(a)} | ${format(b)}`;
+  const sides = (/** @type {(value: any) => string} */ format) => t('compare.versus', { a: format(a), b: format(b) });
   switch (field) {
     case 'there':
       return sides((value) => t(value ? 'compare.there' : 'compare.missing'));
@@ -110,7 +110,7 @@ function fieldText({ field, a, b }, protocol) {
         ? t('compare.log', { sides: sides((end) => logEnd(end, protocol)) })
         : t('compare.log.from', { index: a.from });
     case 'commitIndex':
-      return t('node.commit', { index: sides(String) });
+      return t('compare.commit', { sides: sides(String) });
     case 'stateMachine':
       return t('compare.store', { sides: sides((values) => values || t('compare.store.empty')) });
     case 'snapshot':
@@ -133,7 +133,7 @@ export function differenceTexts(found, protocol) {
   /** @type {Map<string, string[]>} */
   const lines = new Map();
   for (const each of found) lines.set(each.node, [...(lines.get(each.node) ?? []), fieldText(each, protocol)]);
-  return [...lines].map(([node, parts]) => ({ node, summary: parts.join(t('comma.list')) }));
+  return [...lines].map(([node, parts]) => ({ node, summary: parts.join(' · ') }));
 }
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Replaces the page's stage with two captioned stages side by side, and lists their differences below.
+ * Replaces the page's stage with two captioned stages, and lists their differences below.
  *
  * @module compare/two_stages
  */
@@ -13,12 +13,12 @@ import { icon } from '../views/parts/icons.js';
 import { stageSize } from '../views/parts/when_visible.js';
 import { describeNode } from '../views/stage/node_description.js';
 import { createCountLine } from './counts.js';
-import { markDifferences } from './difference_marks.js';
 import { differenceTexts, nodeMappingText } from './texts.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../store/differences.js').Difference} Difference */
 /** @typedef {import('./other_run.js').Skipped} Skipped */
+/** @typedef {import('./counts.js').Side} Side */
 
 /**
  * @typedef {object} ButtonActions The button callbacks.
@@ -39,7 +39,7 @@ import { differenceTexts, nodeMappingText } from './texts.js';
  * @property {Difference[]} found
  * @property {string} nameHere
  * @property {string} nameThere
- * @property {Parameters<ReturnType<typeof createCountLine>['draw']>[0]} counts
+ * @property {[here: Side, there: Side]|null} counts
  * @property {Skipped[]} skipped
  * @property {Record<string, string>} nodeMapping The mapping from nodes in this run to their counterparts in the other
  *   run.
@@ -56,6 +56,18 @@ function summaryText({ here, there, found, lagging: left, over, crossProtocol: a
   if (left) return t(here.aside ? 'compare.aside' : 'compare.behind');
   if (found.length) return t('compare.verdict', { count: found.length });
   return t(across ? 'compare.same.held' : 'compare.same');
+}
+
+/**
+ * Lists each card's differing fields in its `data-differs` attribute, which compare.css turns into outlines.
+ * @param {Element} stage
+ * @param {Difference[]} found An empty list removes all marks.
+ */
+function markDifferences(stage, found) {
+  for (const card of stage.querySelectorAll('.node[data-node]')) {
+    const fields = found.filter(({ node }) => node === card.getAttribute('data-node')).map(({ field }) => field);
+    attr(card, 'data-differs', fields.join(' ') || null);
+  }
 }
 
 /**
@@ -93,7 +105,15 @@ export function createTwoStages(stage, actions) {
     style(sheet, '--y', `${Math.round(bottom)}px`);
   });
   const parts = html('span', { class: 'compare-parts', title: t('compare.parts.hint') });
-  const there = html('div', { class: 'compare-caption', 'data-side': 'there' }, [nameThere, parts, skipped, sheet]);
+  const counts = [createCountLine(), createCountLine()];
+  const captionHere = html('div', { class: 'compare-caption', 'data-side': 'here' }, [nameHere, counts[0].root]);
+  const there = html('div', { class: 'compare-caption', 'data-side': 'there' }, [
+    nameThere,
+    parts,
+    skipped,
+    counts[1].root,
+    sheet,
+  ]);
   const root = html('div', { class: 'stage', inert: true });
   const description = html('p', { class: 'visually-hidden', id: 'compare-words' });
   const other = html(
@@ -154,21 +174,7 @@ export function createTwoStages(stage, actions) {
   const tabs = document.getElementById('tabs');
   tabs?.querySelector('.tab-list')?.after(sides);
   tabs?.setAttribute('data-whose', '');
-  /** Toggles the panels, because a phone in landscape has little room for them beside two stages. */
-  const panels = html('button', {
-    type: 'button',
-    class: 'soft compare-panels',
-    'aria-controls': 'tabs',
-    text: t('tab.panels'),
-    onclick: () => setPanelsVisible(!page.hasAttribute('data-panels')),
-  });
-  function setPanelsVisible(/** @type {boolean} */ on) {
-    attr(page, 'data-panels', on);
-    attr(panels, 'aria-expanded', on ? 'true' : 'false');
-  }
-  const counts = createCountLine();
   const bar = html('section', { class: 'compare-bar', 'aria-label': t('compare.differences') }, [
-    counts.root,
     html('div', { class: 'compare-told', tabindex: 0, role: 'group', 'aria-label': t('compare.differences') }, [
       verdict,
       lines,
@@ -177,16 +183,16 @@ export function createTwoStages(stage, actions) {
       button(t('compare.first'), actions.first),
       button(t('compare.next'), actions.next),
       button(t('compare.other'), actions.choose),
-      panels,
       swap,
       leave,
     ]),
   ]);
   const otherStage = createStaticStage(root);
-  stage.before(nameHere);
-  stage.after(there, other, bar);
+  const runs = html('div', { class: 'compare-runs' }, [captionHere, there, other]);
+  const frame = html('div', { class: 'compare' }, [runs, bar]);
+  stage.before(frame);
+  captionHere.after(stage);
   attr(page, 'data-compare', true);
-  setPanelsVisible(stage.closest('[data-narration="sandbox"]') === null);
 
   let size = { width: 0, height: 0, scale: 1, minFontSize: 0 };
   /** @type {Shown|null} */
@@ -261,14 +267,14 @@ export function createTwoStages(stage, actions) {
       attr(nameThere, 'data-told', shown.right);
       swap.hidden = !shown.branch;
       attr(there, 'aria-busy', shown.stale || shown.lagging ? 'true' : null);
-      attr(bar, 'data-left', shown.lagging);
-      attr(bar, 'data-over', shown.over);
+      attr(frame, 'data-left', shown.lagging);
+      style(runs, '--nodes', Math.max(here.nodes.length, shown.there.nodes.length));
       text(parts, nodeMappingText(shown.nodeMapping));
       parts.hidden = parts.textContent === '';
       skipped.hidden = shown.skipped.length === 0;
       text(skipped, t('compare.skipped', { count: shown.skipped.length }));
       if (sheet.matches(':popover-open')) drawSkipped(shown.skipped);
-      counts.draw(shown.counts);
+      counts.forEach((line, i) => line.draw(shown.counts?.[i], shown.counts?.[1 - i]));
       drawOther(shown);
       markDifferences(stage, found);
       const nodeDescriptions = shown.there.nodes
@@ -284,9 +290,10 @@ export function createTwoStages(stage, actions) {
     close() {
       resizeObserver.disconnect();
       markDifferences(stage, []);
-      for (const each of [nameHere, there, other, bar, sides]) each.remove();
+      frame.replaceWith(stage);
+      sides.remove();
       tabs?.removeAttribute('data-whose');
-      for (const each of ['data-compare', 'data-panels']) attr(page, each, null);
+      attr(page, 'data-compare', null);
     },
   };
 }

@@ -21,18 +21,13 @@ import { icon } from '../views/parts/icons.js';
 import { comparisonText, createMisconception } from '../views/parts/narration.js';
 import { richText } from '../views/parts/rich_text.js';
 import { createTermMarker } from '../views/parts/term_marker.js';
-import { prefersReducedMotion } from '../views/parts/when_visible.js';
+import { prefersReducedMotion, stageSize } from '../views/parts/when_visible.js';
 import { describeNode } from '../views/stage/node_description.js';
 
 /** @typedef {import('../types.js').Opened} Opened */
 
 /** The playback rate, in virtual seconds per real second. */
 const RATE = 1 / 50;
-
-/**
- * The minimum layout size of the stage, px. In less space the stage is scaled down, so that labels do not overlap.
- */
-const MIN_STAGE_SIZE = Object.freeze({ width: 530, height: 320 });
 
 const page = document.body.dataset;
 const pageLanguage = document.documentElement.lang;
@@ -146,6 +141,7 @@ function draw(now) {
   lessonPlayer.tick(now);
   player.tick(now);
   const model = createModel(store, player, lessonPlayer, uiState, () => null);
+  style(byId('stage'), '--nodes', model.nodes.length);
   if (size.width > 0) stage.draw({ ...model, playing: false }, size);
   if (!player.moving()) {
     const nodes = model.nodes.map((id) => (model.view.nodes[id] ? describeNode(id, model) : ''));
@@ -190,24 +186,13 @@ function goToUrlPosition() {
   if (page.plays) lessonPlayer.play(wallNow());
 }
 
-/** Scales the cluster view to fit its container, now and whenever the container is resized. */
+/** Lays out the stage for its container, now and whenever the container is resized. */
 function fitStage() {
-  style(byId('stage'), '--k', 1);
-  new ResizeObserver(
-    ([
-      {
-        contentRect: { width, height },
-      },
-    ]) => {
-      if (width < 40 || height < 40) return;
-      const smaller = Math.max(1, MIN_STAGE_SIZE.width / width, MIN_STAGE_SIZE.height / height);
-      size = { width: Math.round(width * smaller), height: Math.round(height * smaller) };
-      style(byId('stage'), 'width', `${size.width}px`);
-      style(byId('stage'), 'height', `${size.height}px`);
-      style(byId('stage'), 'transform', `scale(${1 / smaller})`);
-      loop.request();
-    },
-  ).observe(byId('picture'));
+  new ResizeObserver(([{ contentRect }]) => {
+    if (contentRect.width < 40 || contentRect.height < 40) return;
+    size = stageSize(byId('stage'), contentRect.width, contentRect.height);
+    loop.request();
+  }).observe(byId('stage'));
   loop.request();
   document.body.dataset.ready = '';
 }

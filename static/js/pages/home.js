@@ -1,21 +1,24 @@
 /**
  * The entry point of the home and error pages. It sets up the theme and the lesson catalog and, when the browser is
- * idle, the sandbox form and the session file picker.
+ * idle, the live cluster, the sandbox form and the session file picker.
  *
  * @module pages/home
  */
 
 import { createCards } from '../catalog/cards.js';
 import { createFinder } from '../catalog/finder.js';
+import { unfold, unfoldAnchors } from '../catalog/folds.js';
 import { createThumbnails } from '../catalog/thumbnails.js';
-import { fetchWhenIdle } from '../lib/idle.js';
+import { html } from '../lib/dom.js';
+import { fetchWhenIdle, onceIdle } from '../lib/idle.js';
 import { taughtRooms } from '../lib/taught_rooms.js';
 import { urlOf } from '../lib/urls.js';
-import { fetchTranslations, setLanguage } from '../lib/i18n.js';
+import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
 import { createTheme } from '../ui/theme.js';
 
 const theme = createTheme(() => {});
 document.getElementById('theme')?.addEventListener('click', theme.flip);
+unfoldAnchors();
 
 const pageLanguage = document.documentElement.lang;
 setLanguage(pageLanguage, await fetchTranslations(urlOf(`/static/words/${pageLanguage}.json`)));
@@ -33,6 +36,7 @@ if (finder instanceof HTMLFormElement && found && walked && nothing && terms && 
   const cards = [...document.querySelectorAll('.card')].map((each) => /** @type {HTMLElement} */ (each));
   createFinder(cards, { form: finder, found, nothing, terms });
   createCards(cards, {
+    beginner: [...document.querySelectorAll('.path-lesson')].map((each) => /** @type {HTMLElement} */ (each)),
     walked,
     resume: resume instanceof HTMLAnchorElement ? resume : null,
     announce: (line) => {
@@ -40,6 +44,15 @@ if (finder instanceof HTMLFormElement && found && walked && nothing && terms && 
     },
   });
   createThumbnails(cards);
+}
+
+/** The longest wait for idle time before the live cluster is loaded, ms. */
+const DEMO_DELAY = 300;
+
+const demo = document.getElementById('demo');
+if (demo) {
+  const onerror = () => demo.querySelector('.demo-caption')?.replaceChildren(t('demo.offline'));
+  onceIdle(() => document.head.append(html('script', { type: 'module', src: demo.dataset.src, onerror })), DEMO_DELAY);
 }
 
 const [actions] = document.querySelectorAll('.page-error .page-actions');
@@ -59,6 +72,8 @@ if (roomList && taughtRooms().length > 0) {
 }
 
 const opener = document.getElementById('opener');
+// A file can be dropped anywhere on the page, and the picker shows what is wrong with it.
+if (opener) addEventListener('drop', () => unfold(opener));
 const form = document.querySelector('.sandbox-form');
 fetchWhenIdle(async () => {
   if (opener) {

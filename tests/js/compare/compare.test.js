@@ -280,7 +280,7 @@ test('describes differences in per-node options', () => {
   const view = (/** @type {object} */ more) => /** @type {any} */ ({ nodes: { a: { ...node, ...more } } });
   const found = createDifferences()(view({ options: { pre_vote: true, max_inflight: 2 } }), view({}));
   assert.deepEqual(differenceTexts(found, protocolNamed('raft')), [
-    { node: 'a', summary: 'node options PreVote on, Pipelining 2 | none' },
+    { node: 'a', summary: 'node options PreVote on, Pipelining 2 vs. none' },
   ]);
 });
 
@@ -299,11 +299,11 @@ test('compares runs of different protocols by role and content, ignoring terms',
   const cases = [
     ['equivalent state', {}, null],
     ['the same with a counter', { log: [entry(1, 31, { counter: 1, ...x })] }, null],
-    ['another role', { state: 'leader' }, 'candidate | leader'],
-    ['a longer log', { log: [entry(1, 31, x), entry(2, 31, x)] }, 'log ends at 1 | ends at 2'],
+    ['another role', { state: 'leader' }, 'candidate vs. leader'],
+    ['a longer log', { log: [entry(1, 31, x), entry(2, 31, x)] }, 'log ends at index 1 vs. ends at index 2'],
     ['another command', { log: [entry(1, 31, { noop: true })] }, 'logs diverge at index 1'],
-    ['less committed', { commitIndex: 0, stateMachine: {} }, 'commit 1 | 0'],
-    ['other values', { stateMachine: { x: 1 } }, 'store x=1 y=2 | x=1'],
+    ['less committed', { commitIndex: 0, stateMachine: {} }, 'commit index 1 vs. 0'],
+    ['other values', { stateMachine: { x: 1 } }, 'store x=1 y=2 vs. x=1'],
   ];
   for (const [what, theirs, expected] of cases) {
     const found = createDifferences(true)(view(raft), view({ ...paxos, ...theirs }));

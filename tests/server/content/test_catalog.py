@@ -9,7 +9,12 @@ import requests
 
 from raftviz import lessons
 from raftviz.lessons.loader import CHAPTERS, ORDER
-from raftviz.server.content.catalog import CUSTOM_CHAPTER, build_catalog
+from raftviz.server.content.catalog import (
+    BEGINNER_PATH,
+    CUSTOM_CHAPTER,
+    beginner_path,
+    build_catalog,
+)
 from raftviz.server.http.locale import ui_catalogs
 from tests.server.process import DEADLINE, Server
 
@@ -52,8 +57,21 @@ def test_custom_lessons_get_their_own_chapter() -> None:
 
 def test_home_page_renders_all_cards_on_the_server(server: Server) -> None:
     page = unescape(requests.get(f"{server.url}/?lang=en", timeout=DEADLINE).text)
-    assert re.findall(r'<a class="card-title" href="/lesson/([\w-]+)">', page) == list(ORDER)
+    linked = re.findall(r'<a class="card-title" href="/lesson/([\w-]+)">', page)
+    assert linked == [*BEGINNER_PATH, *ORDER]
     assert page.count('href="#chapter-') == len(CHAPTERS)
-    assert 'href="/edit"' in page and 'href="#sandbox"' in page
+    assert 'href="/edit"' in page and 'href="/sandbox"' in page and 'id="sandbox"' in page
     for name in re.findall(r'href="#([\w-]+)"', page):
         assert f'id="{name}"' in page, name
+
+
+def test_beginner_path_falls_back_to_the_served_lessons() -> None:
+    own = lessons.loads(lessons.starter_lesson(), "mine.yaml")
+    assert [card["id"] for card in beginner_path([own], "en")] == [own.id]
+    assert beginner_path([], "en") == []
+
+
+def test_catalog_is_expanded_only_for_a_search(server: Server) -> None:
+    for query, expanded in (("", False), ("?q=leader", True), ("?level=advanced", True)):
+        page = requests.get(f"{server.url}/{query}", timeout=DEADLINE).text
+        assert ('id="lessons" open>' in page) == expanded, query
