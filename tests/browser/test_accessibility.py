@@ -81,7 +81,7 @@ def _without_its_status(route: Route) -> None:
         ("/glossary", ".glossary dt"),
         ("/lesson/nothing", "h1"),
         ("/lectures?answers=1", "#exercises"),
-        ("/edit", "text=All expectations pass"),
+        ("/edit", "text=All checks passed"),
         ("/embed?lesson=nothing", "h1"),
     ),
 )

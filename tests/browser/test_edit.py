@@ -64,7 +64,7 @@ def test_draft_is_edited_validated_saved_and_opened(
     big = tmp_path / "big.yaml"
     big.write_text("#" * 10_000_000, "utf-8")
     page.locator("#file").set_input_files(big)
-    expect(page.get_by_text("This lesson is 10000 KB")).to_be_visible()
+    expect(page.get_by_text("too large to preview (10000 KB")).to_be_visible()
 
     with page.expect_download() as download:
         page.get_by_role("button", name="Download").click()

@@ -233,7 +233,7 @@ def test_gif_duration_is_shown_and_follows_the_chosen_speed(
     sheet = dialog(room)
     choose(sheet, "Format", "GIF")
     speed = sheet.get_by_role("combobox", name="Speed")
-    expect(speed).to_have_accessible_description(re.compile(r"^4\ss at 1/400×\."))
+    expect(speed).to_have_accessible_description(re.compile(r"^Length: 4\ss at 1/400×\."))
     shown = sheet.locator(".takeaway-preview")
     # The last frame.
     expect(shown).to_have_attribute("alt", re.compile("node1: leader[^.]*log length 1"))
@@ -242,17 +242,17 @@ def test_gif_duration_is_shown_and_follows_the_chosen_speed(
     speed.focus()
     room.page.keyboard.press("ArrowDown")
     expect(speed).to_have_value("page")
-    expect(speed).to_have_accessible_description(re.compile(r"^0\.5\ss at 1/50×\."))
+    expect(speed).to_have_accessible_description(re.compile(r"^Length: 0\.5\ss at 1/50×\."))
     file = save(sheet, "GIF", tmp_path)
     _, _, delays = gif_frames(file.read_bytes())
     assert (len(delays), set(delays[:-1]), delays[-1]) == (11, {5}, 160)
 
     speed.select_option("1/1000×")
-    expect(speed).to_have_accessible_description(re.compile(r"^10\ss at 1/1000×\."))
+    expect(speed).to_have_accessible_description(re.compile(r"^Length: 10\ss at 1/1000×\."))
     speed.evaluate(CLOSE_AND_PRESS_S)
     expect(sheet).to_be_visible()  # The settings are remembered.
     speed = sheet.get_by_role("combobox", name="Speed")
-    expect(speed).to_have_accessible_description(re.compile(r"^10\ss at 1/1000×\."))
+    expect(speed).to_have_accessible_description(re.compile(r"^Length: 10\ss at 1/1000×\."))
     choose(sheet, "Range to export", "Custom")
     sheet.get_by_role("spinbutton", name="From").fill("0")
     expect(sheet.get_by_role("alert")).to_contain_text("seconds at 1/1000×")
@@ -289,7 +289,7 @@ def test_webm_export_is_playable(open_room: Open, tmp_path: Path) -> None:
     choose(sheet, "Content", "Cluster")
     choose(sheet, "Size", "0.75×")
     speed = sheet.get_by_role("combobox", name="Speed")
-    expect(speed).to_have_accessible_description(re.compile(r"^4\ss .* another 1\.6\ss"))
+    expect(speed).to_have_accessible_description(re.compile(r"^Length: 4\ss .* extra 1\.6\ss"))
     speed.select_option("1/200×")
     player = room.page.context.new_page()  # Our own page may not play the video.
     played = player.evaluate(PLAYED, base64_of(save(sheet, "WebM", tmp_path)))

@@ -82,7 +82,7 @@ def test_every_listed_shortcut_works(open_room: Open) -> None:
     page.keyboard.press("o")
     room.wait_for("model.toOtherModel !== null")
     page.keyboard.press("Shift+O")
-    room.wait_for("model.notice?.includes('not a branch')")
+    room.wait_for("model.notice?.includes('two branches')")
     page.keyboard.press("Escape")
     room.wait_for("model.notice === null")
     page.keyboard.press("x")
