@@ -20,6 +20,7 @@ from raftviz.cli.plain_output import (
 )
 from raftviz.cli.side_by_side import ProtocolRun, protocol_name, runs_by_protocol
 from raftviz.drawing import text_art
+from raftviz.drawing.pen import PALETTE
 from raftviz.drawing.terminal import WIDTH as DRAWING
 from raftviz.engine.changes import View
 from raftviz.lessons import Ask, Prediction, Run, StepResult
@@ -28,17 +29,21 @@ from raftviz.simulation import Simulation
 
 #: Rich styles, by drawing color name and by narration tone.
 STYLES = {
-    "leader": "bold green",
-    "candidate": "bold yellow",
-    "precandidate": "yellow",
-    "follower": "cyan",
-    "crashed": "dim",
-    "paused": "dim",
+    "leader": "bold reverse",
+    "candidate": "bold underline",
+    "precandidate": "underline",
+    "crashed": "red",
+    "paused": "red",
     "link": "bright_black",
     "cut": "bold red",
-    "message": "bold blue",
-    "good": "green",
-    "warn": "yellow",
+    "message": "bold",
+    **{
+        name: f"{PALETTE['on-term'][0]} on {light}"
+        for name, (light, _) in PALETTE.items()
+        if name.startswith("term-")
+    },
+    "good": "bold",
+    "warn": "italic",
     "bad": "bold red",
 }
 

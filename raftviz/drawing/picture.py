@@ -1,4 +1,4 @@
-"""A self-contained SVG drawing of a cluster: the ring of nodes, links and messages, above the logs."""
+"""A self-contained SVG drawing of a cluster: a card for each node, with links and messages."""
 
 from __future__ import annotations
 
@@ -6,238 +6,193 @@ from collections.abc import Iterator, Mapping
 from html import escape
 from typing import Any
 
+from raftviz.drawing import arrangement
+from raftviz.drawing.network import draw_faults, draw_message, draw_routes, message_position
+from raftviz.drawing.node_card import draw_chip, draw_frame, draw_log, head_ink
+from raftviz.drawing.pen import Box, Pen, number, point, shorten
 from raftviz.drawing.scene import (
-    COLORS,
-    DrawnMessage,
     Point,
-    color_name,
+    card_role,
+    entry_at,
+    entry_label,
     in_flight_messages,
-    is_cut,
     label,
-    max_commit_index,
+    last_indexes,
+    node_name,
     node_status,
-    pairs,
-    ring_position,
-    short_entry,
-    short_term,
+    term_color,
 )
 from raftviz.protocols.description import Description
 
-WIDTH, RING = 640, 380
-ROW, CELL, LEFT = 26, 92, 90
-VISIBLE_ENTRIES = 5
-"""Number of log entries shown, counted from the end."""
+WIDTH = 800
 MAX_LABELED_MESSAGES = 6
 """Messages are labeled only if at most this many are in flight."""
 
-_MIDDLE = (WIDTH / 2, RING / 2 + 4)
-_TERM_COLORS = (
-    "#d9dbde",
-    "#8fcaf0",
-    "#f3c26d",
-    "#8ed6b6",
-    "#e5aecb",
-    "#f0e285",
-    "#f2a98c",
-    "#b9b5ee",
-)
-
-#: The text color, and a white outline that keeps text readable over lines.
-_TEXT_COLOR = "#191c20"
-_HALO = {"paint_order": "stroke", "stroke": "#fff", "stroke_width": 4}
+_MARGIN, _TOP = 16, 36
+_CARD_WIDTH, _CARD_HEIGHT, _HEAD_HEIGHT = 236, 112, 28
+_ROW_HEIGHT, _ARC_ROOM = 50, 130
+_RING_HEIGHTS = {1: _CARD_HEIGHT, 2: _CARD_HEIGHT, 3: 320, 4: 440, 5: 440}
+_PEN = Pen()
 
 
 def svg(view: Mapping[str, Any], protocol: Description | None = None) -> str:
-    """Render a cluster view (`Simulation.view()`) as an SVG image with a white background.
+    """Render a cluster view (`Simulation.view()`) as an SVG image with a light background.
 
     `protocol` is the description of the protocol that the cluster runs.
     """
-    names = list(view["nodes"])
-    height = RING + 30 + ROW * len(names)
+    count = len(view["nodes"])
+    area = Box(_MARGIN, _TOP, WIDTH - 2 * _MARGIN, _RING_HEIGHTS.get(count, count * 56))
+    if count > arrangement.MAX_RING:
+        layout = arrangement.rows(view, area, _ROW_HEIGHT, _ARC_ROOM)
+        indexes = last_indexes(view, 6, 6, protocol)
+    else:
+        layout = arrangement.ring(view, area, _CARD_WIDTH, _CARD_HEIGHT)
+        indexes = last_indexes(view, 3, 4, protocol)
+    height = number(area.bottom + _MARGIN)
     text = "; ".join(_describe_node(name, node, protocol) for name, node in view["nodes"].items())
+    time = f"{view['time'] / 1000:g} ms"
     sent = in_flight_messages(view)
-    title = f"A {len(names)}-node cluster at {view['time'] / 1000:g} ms"
     parts = [
         f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {WIDTH} {height}" width="{WIDTH}"'
-        f' height="{height}" role="img" font-family="Inter, system-ui, sans-serif" font-size="12">',
-        f"<title>{escape(title)}</title><desc>{escape(text)}</desc>",
-        f'<rect width="{WIDTH}" height="{height}" rx="10" fill="#fff" stroke="#e3e0d7"/>',
-        _text(14, 22, f"{view['time'] / 1000:g} ms", "#626973"),
-        *_links(view, names),
-        *(_message(each, names, len(sent) <= MAX_LABELED_MESSAGES) for each in sent),
-        *(_node(view, name, names, protocol) for name in names),
-        *_logs(view, names, protocol),
-        "</svg>",
+        f' height="{height}" role="img" font-family="Inter, system-ui, sans-serif" font-size="11"'
+        ' font-weight="600" stroke-width="1.2" stroke-linecap="round">',
+        f"<title>A {count}-node cluster at {time}</title><desc>{escape(text)}</desc>",
+        _PEN.rect(Box(0, 0, WIDTH, area.bottom + _MARGIN), 10, "stage"),
+        _PEN.text(_MARGIN, 22, time, "ink-3", 12),
+        *draw_routes(_PEN, view, layout, sent),
+        *draw_faults(_PEN, view, layout),
     ]
-    return "".join(parts)
+    for row, (name, box) in enumerate(layout.boxes.items()):
+        role = card_role(view, name, protocol)
+        card = _Card(name, view["nodes"][name], role, box, indexes, protocol)
+        drawn = card.as_row(numbered=row == 0) if layout.arc_room else card.in_full()
+        parts += [f'<g class="picture-{role}">', *drawn, "</g>"]
+    labels: dict[tuple[str, Point], list[str]] = {}
+    for each in sent:
+        at = message_position(view, layout, each)
+        parts.append(draw_message(_PEN, each, at, protocol))
+        labels.setdefault((each.start, at), []).append(each.kind)
+    if len(sent) <= MAX_LABELED_MESSAGES:
+        parts += [
+            _message_label(", ".join(dict.fromkeys(kinds)), sender, at, layout)
+            for (sender, at), kinds in labels.items()
+        ]
+    return "".join([*parts, "</svg>"])
 
 
 def _describe_node(name: str, node: Mapping[str, Any], protocol: Description | None) -> str:
+    facts = ", ".join(filter(None, _facts(node, protocol)))
     term = f"{label('term', protocol)} {node['term']}"
-    return f"{name} is a {node_status(node)} in {term}, commitIndex {node['commitIndex']}"
+    return f"{name} is a {node_status(node)} in {term}, {facts}"
 
 
-def _text(x: float, y: float, text: str, color: str = _TEXT_COLOR, **more: Any) -> str:
-    marks = "".join(f' {key.replace("_", "-")}="{value}"' for key, value in more.items())
-    return f'<text x="{x:.1f}" y="{y:.1f}" fill="{color}"{marks}>{escape(text)}</text>'
+def _facts(node: Mapping[str, Any], protocol: Description | None) -> tuple[str, str]:
+    """Return what a node has voted for or promised, and how much it knows to be committed.
+
+    A crashed node has lost the latter.
+    """
+    index = node["commitIndex"]
+    if "acceptedEpoch" in node:
+        entry = entry_at(node, index)
+        last = entry_label(entry, protocol) if entry else "snapshot" if index else "–"
+        first, second = f"acceptedEpoch {node['acceptedEpoch']}", f"committed {last}"
+    elif "votedFor" in node:
+        first = f"votedFor {shorten(node_name(node['votedFor']), 9)}"
+        second = f"commitIndex {index}"
+    else:
+        first, second = f"promised {node['term'] or '–'}", f"chosen through {index}"
+        if protocol and protocol.single_decree:
+            entry = entry_at(node, 1)
+            second = f"accepted {entry['term'] if entry else '–'}"
+            return first, second
+    return first, "" if node["crashed"] else second
 
 
-def _radius(count: int) -> float:
-    return 38 if count <= 5 else 30
+def _message_label(text: str, sender: str, at: Point, layout: arrangement.Arrangement) -> str:
+    """Return SVG for a message's label, on the side that faces away from its sender."""
+    x, y = at
+    is_left = not layout.arc_room and x < layout.boxes[sender].center[0]
+    place: dict[str, str | float] = {
+        "x": x - 11 if is_left else x + 11,
+        "y": y + 4,
+        "text-anchor": "end" if is_left else "start",
+        "paint-order": "stroke",
+        "stroke-width": 4,
+        "stroke-linejoin": "round",
+    }
+    return _PEN.element("text", place, "ink-3", "stage", content=escape(text))
 
 
-def _position(name: str, names: list[str]) -> Point:
-    x, y = ring_position(names.index(name), len(names))
-    reach = 128 if len(names) <= 5 else 140
-    return _MIDDLE[0] + x * reach * 1.25, _MIDDLE[1] + y * reach
+class _Card:
+    """One node's card, with the fields of its protocol."""
 
+    def __init__(
+        self,
+        name: str,
+        node: Mapping[str, Any],
+        role: str,
+        box: Box,
+        indexes: range,
+        protocol: Description | None,
+    ) -> None:
+        self.name = name
+        self.node = node
+        self.role = role
+        self.box = box
+        self.indexes = indexes
+        self.protocol = protocol
 
-def _lane(start: str, end: str, names: list[str]) -> tuple[Point, Point]:
-    """Return the endpoints of the line between two nodes, offset to give each direction a lane."""
-    (x1, y1), (x2, y2) = _position(start, names), _position(end, names)
-    distance = ((x2 - x1) ** 2 + (y2 - y1) ** 2) ** 0.5
-    ux, uy = (x2 - x1) / distance, (y2 - y1) / distance
-    gap, side = _radius(len(names)) + 3, 4
-    return (
-        (x1 + ux * gap - uy * side, y1 + uy * gap + ux * side),
-        (x2 - ux * gap - uy * side, y2 - uy * gap + ux * side),
-    )
+    def in_full(self) -> Iterator[str]:
+        """Yield SVG for the card with its header above the log."""
+        box = self.box
+        head = Box(box.x, box.y, box.width, _HEAD_HEIGHT)
+        log = Box(box.x + 10, box.bottom - 46, box.width - 20, 34)
+        yield from draw_frame(_PEN, box, head, self.role)
+        yield from self._title()
+        yield from self._fields(head.bottom + 17, "ink-3")
+        yield from self._log(log, numbers_y=log.y - 5)
 
+    def as_row(self, numbered: bool) -> Iterator[str]:
+        """Yield SVG for the card with its header next to the log, under the indexes if `numbered`."""
+        box = self.box
+        head = Box(box.x, box.y, _CARD_WIDTH, box.height)
+        log = Box(head.right + 10, box.y + 7, box.width - head.width - 20, 34)
+        yield from draw_frame(_PEN, box, head, self.role)
+        yield from self._title()
+        yield from self._fields(box.y + 40, head_ink(self.role))
+        yield from self._log(log, numbers_y=box.y - 6 if numbered else None)
 
-def _links(view: Mapping[str, Any], names: list[str]) -> Iterator[str]:
-    for first, second in pairs(names):
-        for start, end in ((first, second), (second, first)):
-            (x1, y1), (x2, y2) = _lane(start, end, names)
-            closed = is_cut(view, start, end)
-            color = COLORS["cut"] if closed else "#dcd9cf"
-            dashes = ' stroke-dasharray="5 4"' if closed else ""
-            yield f'<path d="M{x1:.1f} {y1:.1f}L{x2:.1f} {y2:.1f}" stroke="{color}"{dashes}/>'
-            if closed:
-                x, y = (x1 + x2) / 2, (y1 + y2) / 2
-                cross = f"M{x - 4:.1f} {y - 4:.1f}l8 8m0 -8l-8 8"
-                yield f'<path d="{cross}" stroke="{COLORS["cut"]}" stroke-width="2"/>'
-
-
-def _message(each: DrawnMessage, names: list[str], named: bool) -> str:
-    (x1, y1), (x2, y2) = _lane(each.start, each.end, names)
-    x, y = x1 + (x2 - x1) * each.progress, y1 + (y2 - y1) * each.progress
-    color, inside = COLORS["message"], "#fff" if each.reply else COLORS["message"]
-    text = escape(f"{each.kind}{' reply' if each.reply else ''} to {each.end}")
-    # Put the label on the side where the nearest node does not cover it.
-    near = _position(each.start if each.progress < 0.5 else each.end, names)
-    side, anchor = (-10, "end") if x < near[0] else (10, "start")
-    return (
-        f'<circle cx="{x:.1f}" cy="{y:.1f}" r="5" fill="{inside}" stroke="{color}" stroke-width="2">'
-        f"<title>{text}</title></circle>"
-        + (
-            _text(x + side, y - 1, each.kind, color, text_anchor=anchor, font_size=9, **_HALO)
-            if named
-            else ""
+    def _title(self) -> Iterator[str]:
+        node, ink = self.node, head_ink(self.role)
+        term = f"{label('term', self.protocol)} {node['term']}"
+        width = 12 + 6 * len(term)
+        chip = Box(self.box.x + _CARD_WIDTH - width - 8, self.box.y + 5, width, 18)
+        status = "old leader" if self.role == "old-leader" else node_status(node)
+        status_ink = "danger" if self.role in ("crashed", "paused") else ink
+        room = chip.x - self.box.x - 20 - 6 * len(status)
+        content = escape(shorten(self.name, max(5, int(room / 8)))) + _PEN.element(
+            "tspan", {"dx": 6, "font-size": 11, "font-weight": 500}, status_ink, content=status
         )
-    )
+        place = {"x": self.box.x + 10, "y": self.box.y + 18.5, "font-size": 13}
+        yield _PEN.element("text", place, ink, content=content)
+        yield draw_chip(_PEN, chip, term, term_color(node["term"], self.protocol))
 
+    def _fields(self, y: float, ink: str) -> Iterator[str]:
+        first, second = _facts(self.node, self.protocol)
+        yield _PEN.text(self.box.x + 10, y, first, ink)
+        yield _PEN.text(self.box.x + _CARD_WIDTH - 10, y, second, ink, anchor="end")
 
-def _term_color(term: int, protocol: Description | None) -> str:
-    """Return the color of a term, or of the node that owns it if the protocol has per-node terms."""
-    owner = term % 10 if protocol and protocol.owned_terms else term
-    return _TERM_COLORS[owner % len(_TERM_COLORS)]
-
-
-def _uses_term_color(node: Mapping[str, Any], protocol: Description | None) -> bool:
-    """Return whether a node is drawn in its term's color instead of its role's."""
-    return bool(protocol and protocol.owned_terms and color_name(node, protocol) == "candidate")
-
-
-def _node(
-    view: Mapping[str, Any], name: str, names: list[str], protocol: Description | None
-) -> str:
-    node = view["nodes"][name]
-    x, y = _position(name, names)
-    size, kind = _radius(len(names)), color_name(node, protocol)
-    owns = _uses_term_color(node, protocol)
-    color = _term_color(node["term"], protocol) if owns else COLORS[kind]
-    text_color = _TEXT_COLOR if owns else "#fff"
-    dashes = ' stroke-dasharray="6 4"' if "candidate" in kind else ""
-    vote = node.get("votedFor")
-    voted = (
-        f"{label('votedFor', protocol)} {'–' if vote is None else vote} · "
-        if "votedFor" in node
-        else ""
-    )
-    ring = f'<circle cx="{x:.1f}" cy="{y:.1f}" r="{size + 4}" fill="none" stroke="{color}" stroke-width="2"/>'
-    return "".join(
-        [
-            ring if kind == "leader" else "",
-            f'<circle cx="{x:.1f}" cy="{y:.1f}" r="{size}" fill="{color}"'
-            f' stroke="{_TEXT_COLOR if dashes else color}"{dashes}/>',
-            _text(x, y - 6, name[:10], text_color, text_anchor="middle", font_weight=600),
-            _text(x, y + 8, node_status(node), text_color, text_anchor="middle", font_size=10),
-            _text(
-                x,
-                y + 21,
-                f"{label('term', protocol)} {node['term']}",
-                text_color,
-                text_anchor="middle",
-                font_size=10,
-            ),
-            _text(
-                x,
-                y + size + 17,
-                f"{voted}commit {node['commitIndex']}",
-                "#454b53",
-                text_anchor="middle",
-                font_size=10,
-                **_HALO,
-            ),
-        ]
-    )
-
-
-def _logs(view: Mapping[str, Any], names: list[str], protocol: Description | None) -> Iterator[str]:
-    """Yield SVG for each node's log as a row, with dashed borders for uncommitted entries."""
-    last = max(
-        (_first_index(node) + len(node["log"]) - 1 for node in view["nodes"].values()), default=0
-    )
-    start = max(1, last - VISIBLE_ENTRIES + 1)
-    for index in range(start, start + VISIBLE_ENTRIES):
-        x = LEFT + (index - start + 0.5) * (CELL + 8)
-        yield _text(x, RING + 22, str(index), "#626973", text_anchor="middle", font_size=10)
-    committed = max_commit_index(view)
-    for row, name in enumerate(names):
-        node = view["nodes"][name]
-        y = RING + 28 + row * ROW
-        color = (
-            _TEXT_COLOR if _uses_term_color(node, protocol) else COLORS[color_name(node, protocol)]
-        )
-        yield _text(14, y + 15, name[:12], color, font_weight=600)
-        for offset, entry in enumerate(node["log"]):
-            index = _first_index(node) + offset
-            if index >= start:
-                is_committed = index <= node["commitIndex"]
-                yield _cell(LEFT + (index - start) * (CELL + 8), y, entry, is_committed, protocol)
-        if node["snapshot"] and node["snapshot"]["index"] >= start:
-            text = f"snapshot 1–{node['snapshot']['index']}"
-            yield _text(LEFT, y + 15, text, "#84386f", font_size=10)
-    if committed:
-        yield _text(WIDTH - 14, 22, f"committed up to {committed}", "#17704f", text_anchor="end")
-
-
-def _first_index(node: Mapping[str, Any]) -> int:
-    """Return the index of a node's first log entry after its snapshot."""
-    return int(node["snapshot"]["index"]) + 1 if node["snapshot"] else 1
-
-
-def _cell(
-    x: float, y: float, entry: Mapping[str, Any], is_committed: bool, protocol: Description | None
-) -> str:
-    """Return SVG for one log entry, colored by its term, or for an empty slot."""
-    dashes = "" if is_committed else ' stroke-dasharray="3 3"'
-    term = entry.get("term")
-    fill = "#fff" if term is None else _term_color(term, protocol)
-    named = "" if term is None else short_term(term, protocol)
-    return (
-        f'<rect x="{x:.1f}" y="{y:.1f}" width="{CELL}" height="{ROW - 5}" rx="4" fill="{fill}"'
-        f' stroke="{_TEXT_COLOR}"{dashes}/>'
-        + _text(x + 6, y + 15, short_entry(entry)[:11], font_size=10)
-        + _text(x + CELL - 5, y + 15, named, text_anchor="end", font_size=9)
-    )
+    def _log(self, box: Box, numbers_y: float | None) -> Iterator[str]:
+        """Yield SVG for the cells, their indexes, and the rail under the committed prefix."""
+        yield from draw_log(_PEN, self.node, box, self.indexes, self.protocol)
+        if self.protocol and self.protocol.single_decree:
+            return
+        pitch = (box.width + 3) / len(self.indexes)
+        if numbers_y is not None:
+            for column, index in enumerate(self.indexes):
+                x = box.x + (column + 0.5) * pitch - 1.5
+                yield _PEN.text(x, numbers_y, str(index), "ink-3", anchor="middle")
+        committed = sum(index <= self.node["commitIndex"] for index in self.indexes)
+        if committed:
+            rail = f"M{point(box.x, box.bottom + 4)}h{number(committed * pitch - 1.5)}v-40"
+            yield _PEN.path(rail, "ink", 1.8, part="rail")

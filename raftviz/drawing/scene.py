@@ -10,7 +10,7 @@ from typing import Any
 from raftviz.engine.state_lines import entry_text
 from raftviz.protocols.description import Description, RoleKind
 
-#: The page's color name for each kind of role.
+#: The name of the style in which each kind of role is drawn.
 _COLOR_BY_ROLE_KIND = {
     RoleKind.PASSIVE: "follower",
     RoleKind.CAMPAIGNING: "candidate",
@@ -28,18 +28,8 @@ SYMBOLS = {
     "paused": "‖",
 }
 
-#: The page's colors, for a white background.
-COLORS = {
-    "leader": "#1b7f5a",
-    "candidate": "#cf8207",
-    "precandidate": "#b3873a",
-    "follower": "#52739f",
-    "crashed": "#9b9d9f",
-    "paused": "#9b9d9f",
-    "cut": "#c2332a",
-    "message": "#2559d6",
-}
-
+_TERM_COLORS = 8
+"""Number of term colors before they repeat (static/css/tokens.css)."""
 
 Point = tuple[float, float]
 """An (x, y) position, with y pointing down."""
@@ -68,6 +58,61 @@ def color_name(node: Mapping[str, Any], protocol: Description | None) -> str:
         return status
     role = protocol.role(status)
     return _TENTATIVE if role.tentative else _COLOR_BY_ROLE_KIND[role.kind]
+
+
+def card_role(view: Mapping[str, Any], name: str, protocol: Description | None) -> str:
+    """Return a node's `color_name`, or "old-leader" if a later term is known to have a leader."""
+    node = view["nodes"][name]
+    role = color_name(node, protocol)
+    if role == "leader" and any(
+        other["term"] > node["term"] and other["leader"] for other in view["nodes"].values()
+    ):
+        return "old-leader"
+    return role
+
+
+def term_color(term: int, protocol: Description | None) -> int:
+    """Return the number of a term's color. A ballot has the color of the node that owns it."""
+    owner = term % 10 if protocol and protocol.owned_terms else term
+    return (owner - 1) % _TERM_COLORS + 1 if owner else 0
+
+
+def node_name(vote: int | str | None) -> str:
+    """Return the name of the node in a vote field, or a dash if there is no vote."""
+    return f"node{vote}" if isinstance(vote, int) else vote or "–"
+
+
+def snapshot_index(node: Mapping[str, Any]) -> int:
+    """Return the last log index covered by the node's snapshot, or 0 without one."""
+    return int(node["snapshot"]["index"]) if node["snapshot"] else 0
+
+
+def last_index(node: Mapping[str, Any]) -> int:
+    """Return the index of the node's last log entry, or 0 without one."""
+    return snapshot_index(node) + len(node["log"])
+
+
+def entry_at(node: Mapping[str, Any], index: int) -> Mapping[str, Any] | None:
+    """Return the node's log entry at `index`, or None if it is missing or in the snapshot."""
+    offset = index - snapshot_index(node) - 1
+    return node["log"][offset] if 0 <= offset < len(node["log"]) else None
+
+
+def last_indexes(
+    view: Mapping[str, Any], fewest: int, most: int, protocol: Description | None
+) -> range:
+    """Return the log indexes that all cards show: the end of the longest log."""
+    if protocol and protocol.single_decree:
+        return range(1, 2)
+    last = max(fewest, *map(last_index, view["nodes"].values()))
+    return range(max(1, last - most + 1), last + 1)
+
+
+def entry_label(entry: Mapping[str, Any], protocol: Description | None) -> str:
+    """Return an entry's zxid, such as "2:5", or else its abbreviated term."""
+    if "counter" in entry:
+        return f"{entry['term']}:{entry['counter']}"
+    return short_term(entry["term"], protocol)
 
 
 def label(name: str, protocol: Description | None) -> str:
@@ -101,13 +146,17 @@ def pairs(names: Sequence[str]) -> Iterator[tuple[str, str]]:
 
 @dataclass(frozen=True, slots=True)
 class DrawnMessage:
-    """An in-flight message between two nodes. `progress` is its progress, from 0 to 1."""
+    """An in-flight message between two nodes.
+
+    `progress` runs from 0 to 1. `entry_term` is the term of the last entry that it carries, if any.
+    """
 
     kind: str
     reply: bool
     start: str
     end: str
     progress: float
+    entry_term: int | None = None
 
 
 def in_flight_messages(view: Mapping[str, Any]) -> list[DrawnMessage]:
@@ -124,11 +173,7 @@ def in_flight_messages(view: Mapping[str, Any]) -> list[DrawnMessage]:
                     message["from"],
                     message["to"],
                     min(1.0, max(0.0, progress)),
+                    message["entries"][-1].get("term") if message.get("entries") else None,
                 )
             )
     return found
-
-
-def max_commit_index(view: Mapping[str, Any]) -> int:
-    """Return the highest commitIndex of any node in `view`."""
-    return max(int(node["commitIndex"]) for node in view["nodes"].values())

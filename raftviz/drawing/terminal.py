@@ -1,4 +1,4 @@
-"""Text-art drawing of a cluster for terminals: a ring of nodes with links, cuts and messages."""
+"""Text-art drawing of a cluster for terminals: nodes with their logs, cuts and messages."""
 
 from __future__ import annotations
 
@@ -9,17 +9,24 @@ from typing import Any
 from raftviz.drawing.scene import (
     SYMBOLS,
     color_name,
+    entry_at,
     in_flight_messages,
     is_cut,
+    last_indexes,
     pairs,
     ring_position,
+    short_entry,
     short_term,
+    snapshot_index,
+    term_color,
 )
 from raftviz.protocols.description import Description
 
 WIDTH, HEIGHT = 44, 13
 MAX_NODES_WITH_LINKS = 5
 """Largest cluster for which all links are drawn. Larger ones show only cuts and messages."""
+VISIBLE_ENTRIES = 8
+"""Number of log entries shown, counted from the end of the longest log."""
 
 _ARROWS = {(0, 1): "↓", (0, -1): "↑", (1, 0): "→", (-1, 0): "←"}
 _SLANTS = {(1, 1): "↘", (-1, -1): "↖", (1, -1): "↗", (-1, 1): "↙"}
@@ -27,7 +34,10 @@ _SLANTS = {(1, 1): "↘", (-1, -1): "↖", (1, -1): "↗", (-1, 1): "↙"}
 
 @dataclass(frozen=True, slots=True)
 class InkedText:
-    """A span of text with one color name: a role, "link", "cut", "message", or "" for blank space."""
+    """A span of text with one color name.
+
+    The name is a role, "term-0" to "term-8", "link", "cut", "message", or "" for blank space.
+    """
 
     text: str
     ink: str
@@ -40,7 +50,8 @@ Drawing = tuple[tuple[InkedText, ...], ...]
 def text_art(view: Mapping[str, Any], protocol: Description | None = None) -> Drawing:
     """Draw a cluster view (`Simulation.view()`) as text art of at most 13 lines and 44 columns.
 
-    `protocol` is the description of the protocol that the cluster runs.
+    Each node has its log under its name: ■ for an entry that it knows to be committed, □ for any
+    other. `protocol` is the description of the protocol that the cluster runs.
     """
     names = list(view["nodes"])
     grid = [[InkedText(" ", "")] * WIDTH for _ in range(HEIGHT)]
@@ -62,20 +73,51 @@ def text_art(view: Mapping[str, Any], protocol: Description | None = None) -> Dr
         cells = list(_line(start, end))
         x, y = cells[round((0.25 + each.progress / 2) * (len(cells) - 1))]
         put(x, y, _arrow(start, end), "message")
+    indexes = last_indexes(view, 1, VISIBLE_ENTRIES, protocol)
     for name in names:
         node = view["nodes"][name]
         ink = color_name(node, protocol)
-        label = f"{SYMBOLS[ink]} {name[:8]} {short_term(node['term'], protocol)}"
+        head = [
+            InkedText(f"{SYMBOLS[ink]} {name[:8]} ", ink),
+            InkedText(short_term(node["term"], protocol), _term_ink(node["term"], protocol)),
+        ]
+        width = sum(len(span.text) for span in head)
         x, y = _cell_of(name, names)
-        left = min(max(0, x - len(label) // 2), WIDTH - len(label))
-        for i, char in enumerate(label):
-            put(left + i, y, char, ink)
+        left = min(max(0, x - width // 2), WIDTH - width)
+        for row, spans in enumerate((head, _log(node, indexes, protocol))):
+            characters = [(char, span.ink) for span in spans for char in span.text]
+            for i, (char, color) in enumerate(characters[:width]):
+                put(left + i, y + row, char, color)
     return tuple(tuple(_merge_spans(line)) for line in grid)
+
+
+def _term_ink(term: int, protocol: Description | None) -> str:
+    return f"term-{term_color(term, protocol)}"
+
+
+def _log(
+    node: Mapping[str, Any], indexes: range, protocol: Description | None
+) -> Iterator[InkedText]:
+    """Yield a character for each of the node's entries at `indexes`, or the one accepted value."""
+    for index in indexes:
+        entry = entry_at(node, index)
+        if index <= snapshot_index(node):
+            yield InkedText("■", "term-0")
+        elif entry and "gap" in entry:
+            yield InkedText("–", "link")
+        elif entry:
+            cell = "■" if index <= node["commitIndex"] else "□"
+            if protocol and protocol.single_decree:
+                cell += f" {short_entry(entry).rpartition('=')[2]}"
+            yield InkedText(cell, _term_ink(entry["term"], protocol))
 
 
 def _cell_of(name: str, names: list[str]) -> tuple[int, int]:
     x, y = ring_position(names.index(name), len(names))
-    return round(WIDTH / 2 + x * (WIDTH / 2 - 7)), round((HEIGHT - 1) / 2 * (1 + y))
+    across = round(x * (WIDTH / 2 - 7))
+    if 0 < abs(across) < 7:  # Neighbors at the bottom of a large ring would touch.
+        across = 7 if across > 0 else -7
+    return WIDTH // 2 + across, round((HEIGHT - 2) / 2 * (1 + y))
 
 
 def _line(start: tuple[int, int], end: tuple[int, int]) -> Iterator[tuple[int, int]]:

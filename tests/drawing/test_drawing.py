@@ -5,6 +5,8 @@ from __future__ import annotations
 import io
 import re
 import xml.etree.ElementTree as ET
+from itertools import combinations
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -12,11 +14,14 @@ from rich.console import Console
 
 from raftviz import Simulation, lessons
 from raftviz.cli import color_output, main
-from raftviz.drawing import svg, text_art
+from raftviz.drawing import Frame, card, svg, text_art
+from raftviz.drawing.pen import PALETTE, Box, Pen
 from raftviz.drawing.terminal import HEIGHT, WIDTH
 from tests.lessons.cached_runs import played
 
 SVG = "{http://www.w3.org/2000/svg}"
+ELECT: list[dict[str, Any]] = [{"timeout": "node1"}, {"settle": True}]
+WRITE = {"write": {"key": "x", "value": 1}}
 
 
 def cluster(nodes: int = 3, *commands: dict[str, Any]) -> Simulation:
@@ -34,6 +39,98 @@ def inks(simulation: Simulation) -> set[tuple[str, str]]:
     return {(p.text.strip(), p.ink) for line in text_art(simulation.view()) for p in line if p.ink}
 
 
+def parts(image: str, name: str) -> list[ET.Element]:
+    """Return the elements of an SVG image that show the part called `name`."""
+    root = ET.fromstring(image)
+    return [each for each in root.iter() if f"picture-{name}" in each.get("class", "").split()]
+
+
+def boxes(image: str) -> list[Box]:
+    return [
+        Box(*(float(each.attrib[name]) for name in ("x", "y", "width", "height")))
+        for each in parts(image, "frame")
+    ]
+
+
+def images(simulation: Simulation) -> list[str]:
+    """Return a notebook image and both kinds of thumbnail."""
+    view, protocol = simulation.view(), simulation.description
+    thumbnails = (card([Frame(1, view)], 1, "", protocol=protocol, rows=r) for r in (False, True))
+    return [svg(view, protocol), *thumbnails]
+
+
+def test_palette_matches_the_style_sheet() -> None:
+    tokens = (Path(__file__).parents[2] / "static/css/tokens.css").read_text(encoding="utf-8")
+    for name, (light, dark) in PALETTE.items():
+        assert f"--{name}: var(--light, {light}) var(--dark, {dark});" in tokens
+
+
+@pytest.mark.parametrize(
+    ("nodes", "apart"), [(n, apart) for n in range(1, 10) for apart in range(n // 2 + 1)]
+)
+def test_cards_fit_without_overlap_and_a_wall_divides_the_sides(nodes: int, apart: int) -> None:
+    simulation = cluster(nodes)
+    names = list(simulation.node_ids)
+    if apart:
+        simulation.do({"partition": [names[:apart], names[apart:]]})
+    for image in images(simulation):
+        cards = boxes(image)
+        _, _, width, height = map(float, ET.fromstring(image).attrib["viewBox"].split())
+        assert len(cards) == nodes
+        assert all(0 <= b.x < b.right <= width and 0 <= b.y < b.bottom <= height for b in cards)
+        assert not any(a.overlaps(b) for a, b in combinations(cards, 2))
+        assert len(parts(image, "wall")) == bool(apart)
+        for wall in parts(image, "wall"):
+            x1, y1, x2, _ = map(float, re.findall(r"[\d.]+", wall.attrib["d"]))
+            assert sum(b.x > x1 if x1 == x2 else b.y > y1 for b in cards) == apart
+
+
+@pytest.mark.parametrize(
+    ("fault", "part"),
+    [
+        ({"crash": "node2"}, "crashed"),
+        ({"pause": "node2"}, "paused"),
+        ({"cut": {"from": "node1", "to": "node3"}}, "cut"),
+        ({"isolate": "node2"}, "wall"),
+    ],
+)
+def test_red_appears_only_with_a_fault(fault: dict[str, Any], part: str) -> None:
+    red = Pen().color("danger")
+    assert not any(red in image for image in images(cluster(3, *ELECT, WRITE)))
+    for image in images(cluster(3, *ELECT, WRITE, fault)):
+        assert red in image and parts(image, part)
+
+
+def test_replaced_leader_is_drawn_as_an_old_leader() -> None:
+    simulation = cluster(3, *ELECT, {"isolate": "node1"}, {"timeout": "node2"}, {"settle": True})
+    for image in images(simulation):
+        found = [
+            next(each.iter(f"{SVG}text")).text
+            for r in ("old-leader", "leader")
+            for each in parts(image, r)
+        ]
+        assert found == ["node1", "node2"]
+
+
+@pytest.mark.parametrize(
+    ("protocol", "expected"),
+    [
+        ("raft", {"term 1", "commitIndex 1", "t1"}),
+        ("paxos", {"promised 11", "accepted 11", "b11"}),
+        ("multipaxos", {"chosen through 1"}),
+        ("zab", {"epoch 1", "acceptedEpoch 1", "committed 1:1", "1:1"}),
+    ],
+)
+def test_card_has_the_fields_of_its_protocol(protocol: str, expected: set[str]) -> None:
+    simulation = Simulation(protocol=protocol, timers="auto", seed=1)
+    write = {"write": {"key": "x", "value": 1, "to": "node1"}} if protocol == "paxos" else WRITE
+    for command in ({"advance": 1500}, write, {"advance": 200}):
+        simulation.do(command)
+    image = simulation._repr_svg_()
+    assert expected <= {each.text for each in ET.fromstring(image).iter(f"{SVG}text")}
+    assert ("commitIndex" in image) == (protocol == "raft")
+
+
 @pytest.mark.parametrize("nodes", range(1, 10))
 def test_every_cluster_size_fits_and_labels_every_node(nodes: int) -> None:
     simulation = cluster(nodes)
@@ -48,10 +145,13 @@ def test_every_cluster_size_fits_and_labels_every_node(nodes: int) -> None:
 @pytest.mark.parametrize(
     ("commands", "style"),
     [
-        ([{"timeout": "node1"}], ("◌ node1 t1", "candidate")),
-        ([{"timeout": "node1"}, {"settle": True}], ("◉ node1 t1", "leader")),
-        ([{"crash": "node2"}], ("✕ node2 t0", "crashed")),
-        ([{"pause": "node2"}], ("‖ node2 t0", "paused")),
+        ([{"timeout": "node1"}], ("◌ node1", "candidate")),
+        ([{"timeout": "node1"}], ("t1", "term-1")),
+        ([{"timeout": "node1"}, {"settle": True}], ("◉ node1", "leader")),
+        ([*ELECT, WRITE], ("□", "term-1")),
+        ([*ELECT, WRITE, {"settle": True}], ("■", "term-1")),
+        ([{"crash": "node2"}], ("✕ node2", "crashed")),
+        ([{"pause": "node2"}], ("‖ node2", "paused")),
         ([{"cut": ["node1", "node2"]}], ("╳", "cut")),
         ([{"timeout": "node1"}], ("↘", "message")),
     ],
@@ -65,7 +165,7 @@ def test_text_art_shows_each_state_change(
 
 def test_svg_shows_votes_as_the_page_does() -> None:
     drawn = svg(cluster(3, {"timeout": "node1"}).view())
-    assert [drawn.count(f"votedFor {vote} · commit 0") for vote in ("–", "1")] == [2, 1]
+    assert [drawn.count(f">votedFor {vote}<") for vote in ("–", "node1")] == [2, 1]
 
 
 def test_paxos_log_is_drawn_with_ballots_and_gaps() -> None:
@@ -88,20 +188,22 @@ def test_paxos_log_is_drawn_with_ballots_and_gaps() -> None:
 
 
 @pytest.mark.parametrize(
-    ("protocol", "node", "fill"),
+    ("protocol", "node", "hue"),
     [
-        ("multipaxos", "node1", "#8fcaf0"),
-        ("multipaxos", "node2", "#f3c26d"),
-        ("raft", "node1", "#cf8207"),
-        ("raft", "node2", "#cf8207"),
+        ("multipaxos", "node1", 1),
+        ("multipaxos", "node2", 2),
+        ("raft", "node1", 1),
+        ("raft", "node2", 1),
     ],
 )
-def test_candidate_has_the_color_of_its_own_ballot(protocol: str, node: str, fill: str) -> None:
+def test_candidate_is_hatched_and_has_the_color_of_its_term(
+    protocol: str, node: str, hue: int
+) -> None:
     simulation = Simulation(protocol=protocol, timing={"latency": [10, 10]})
     simulation.do({"timeout": node})
-    drawn = ET.fromstring(svg(simulation.view(), simulation.description))
-    discs = [each.get("fill") for each in drawn.iter(f"{SVG}circle") if each.get("r") == "38"]
-    assert discs.count(fill) == 1
+    for image in images(simulation):
+        fills = [each.get("fill") for each in parts(image, "chip")]
+        assert fills.count(Pen().color("term", hue)) == len(parts(image, "hatch")) == 1
 
 
 def test_svg_shows_roles_logs_and_messages() -> None:
@@ -116,10 +218,12 @@ def test_svg_shows_roles_logs_and_messages() -> None:
     assert "node1 is a leader in term 1" in (root.findtext(f"{SVG}desc") or "")
     texts = [each.text for each in root.iter(f"{SVG}text")]
     assert "x=<&>" in texts and "term 1" in texts
-    flying = [each.findtext(f"{SVG}title") for each in root.iter(f"{SVG}circle")]
+    flying = [each.findtext(f"{SVG}title") for each in root.iter(f"{SVG}g")]
     assert "AppendEntries to node2" in flying
-    cells = [each for each in root.iter(f"{SVG}rect") if each.get("stroke-dasharray")]
-    assert len(cells) == 1, "an uncommitted entry has a dashed border"
+    cells = parts(simulation._repr_svg_(), "open")
+    assert len(cells) == 1 and cells[0].get("stroke-dasharray"), (
+        "an uncommitted entry has a dashed border"
+    )
     for command in ({"settle": True}, {"heartbeat": "node1"}, {"settle": True}):
         simulation.do(command)
     root = ET.fromstring(svg(simulation.view()))
@@ -127,9 +231,10 @@ def test_svg_shows_roles_logs_and_messages() -> None:
 
 
 def test_message_label_points_away_from_its_sender() -> None:
-    root = ET.fromstring(svg(cluster(3, {"timeout": "node1"}).view()))
+    image = svg(cluster(3, {"timeout": "node1"}).view())
+    root = ET.fromstring(image)
     texts = {each: float(each.get("x", 0)) for each in root.iter(f"{SVG}text")}
-    (sender,) = (x for each, x in texts.items() if each.text == "node1" and each.get("text-anchor"))
+    sender, _ = boxes(image)[0].center
     sides = {
         (x < sender, each.get("text-anchor"))
         for each, x in texts.items()

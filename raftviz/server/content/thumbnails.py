@@ -6,7 +6,9 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from raftviz.drawing import Frame, card
-from raftviz.drawing.scene import is_cut, node_status, pairs
+from raftviz.drawing.arrangement import sides
+from raftviz.drawing.pen import THEMES
+from raftviz.drawing.scene import is_cut, last_index, node_status, pairs
 from raftviz.engine.changes import View, copy_view, put
 from raftviz.errors import format_user_value
 from raftviz.lessons import Run
@@ -18,11 +20,15 @@ from raftviz.utils.yielding import yield_point
 
 MAX_FRAMES = 6
 """Maximum number of frames in an animated thumbnail."""
-
-THEMES = ("light", "dark")
+MAX_LENGTH = 40_000
+"""An animated thumbnail has fewer frames if it would reach this many characters."""
 
 _MAX_SCORED_MESSAGES = 4
 """In-flight messages beyond this number do not raise a view's score."""
+_MAX_SINGLE_CUTS = 3
+"""More cut links than this are hard to read, unless they form one partition."""
+_MIN_ROW_ENTRIES = 4
+"""A thumbnail shows rows instead of a ring once a log has this many entries."""
 _EVENT_BONUS = {"invariant_violated": 9, "role_changed": 2, "snapshot_installed": 3}
 """Score bonus for the moment right after an event, by event kind."""
 
@@ -73,27 +79,44 @@ def draw(run: Run, step: int | None = None, animated: bool = False, theme: str =
     """
     best = list(_best_moments(run))
     still = step or run.lesson.picture or _best_step(best)
-    numbers = _animation_steps(best, still) if animated else [still]
-    frames = [Frame(each, run.simulation.view_at(best[each - 1][1])) for each in numbers]
-    return card(frames, still, run.lesson.title, theme, run.simulation.description)
+    simulation = run.simulation
+    view = simulation.view_at(best[still - 1][1])
+    has_long_log = any(last_index(node) >= _MIN_ROW_ENTRIES for node in view["nodes"].values())
+    rows = has_long_log and (not _count_cuts(view) or sides(view) is not None)
+    steps = _animation_steps(best, still) if animated else [still]
+    frames = [Frame(each, simulation.view_at(best[each - 1][1])) for each in steps]
+    while True:
+        yield_point()
+        ordered = sorted(frames, key=lambda frame: frame.step)
+        image = card(ordered, still, run.lesson.title, theme, simulation.description, rows=rows)
+        if len(image) < MAX_LENGTH or len(frames) == 1:
+            return image
+        frames.pop()
+
+
+def _count_cuts(view: Mapping[str, Any]) -> int:
+    """Count the pairs of nodes whose link is cut in at least one direction."""
+    return sum(is_cut(view, a, b) or is_cut(view, b, a) for a, b in pairs(list(view["nodes"])))
 
 
 def score_view(view: Mapping[str, Any], protocol: Description) -> int:
     """Score how interesting a cluster view looks.
 
-    Messages, cut links, leaders, candidates and failed nodes all count.
+    Messages, cut links, leaders, candidates, failed nodes and logs that differ all count.
     """
-    names = list(view["nodes"])
+    cuts = _count_cuts(view)
+    is_tangled = cuts > _MAX_SINGLE_CUTS and sides(view) is None
     roles = [node_status(node) for node in view["nodes"].values()]
     leaders = roles.count(LEADER)
     campaigning = [role.name for role in protocol.roles if role.kind is RoleKind.CAMPAIGNING]
+    ends = {
+        (last_index(node), node["log"][-1].get("term") if node["log"] else None)
+        for node in view["nodes"].values()
+    }
     return (
-        2 * min(_MAX_SCORED_MESSAGES, len(view["messages"]))
-        + (
-            4
-            if any(is_cut(view, *pair) or is_cut(view, *pair[::-1]) for pair in pairs(names))
-            else 0
-        )
+        2 * min(3, len(ends))
+        + 2 * min(_MAX_SCORED_MESSAGES, len(view["messages"]))
+        + (4 if cuts and not is_tangled else 0)
         + (8 if leaders > 1 else 3 * leaders)
         + 2 * min(2, sum(role in campaigning for role in roles))
         + 2 * min(2, roles.count("crashed") + roles.count("paused"))
@@ -135,13 +158,10 @@ def _best_step(best: list[tuple[int, int]]) -> int:
 
 
 def _animation_steps(best: list[tuple[int, int]], still: int) -> list[int]:
-    """Return the lesson steps to show in an animated thumbnail, in order.
+    """Return the lesson steps to show in an animated thumbnail, most important first.
 
     These are the step `still` and the most interesting others, according to the scores in `best`.
     """
-    candidates = [i + 1 for i, (value, _) in enumerate(best) if value >= 0 or i + 1 == still]
-    while len(candidates) > MAX_FRAMES:
-        candidates.remove(
-            min((n for n in candidates if n != still), key=lambda n: (best[n - 1][0], n))
-        )
-    return candidates
+    others = [i + 1 for i, (score, _) in enumerate(best) if score >= 0 and i + 1 != still]
+    others.sort(key=lambda number: (best[number - 1][0], number), reverse=True)
+    return [still, *others][:MAX_FRAMES]

@@ -11,7 +11,17 @@ from dataclasses import dataclass
 from typing import Any
 
 from raftviz.drawing import Frame, card
-from raftviz.drawing.scene import in_flight_messages, label, short_entry
+from raftviz.drawing.scene import (
+    card_role,
+    entry_label,
+    in_flight_messages,
+    label,
+    last_index,
+    node_name,
+    short_entry,
+    snapshot_index,
+    term_color,
+)
 from raftviz.lessons import Lesson, Run, template
 from raftviz.lessons.translations import translate_run
 from raftviz.protocols.description import Description
@@ -23,9 +33,6 @@ MAX_COLUMNS = 14
 """Number of log columns that fit on a page."""
 MAX_LABELED_COLUMNS = 8
 """With more columns than this, no-op entries show only their term."""
-
-_TERM_COLORS = 8
-"""Number of term colors before they repeat (static/css/tokens.css)."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,10 +51,16 @@ class Cell:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One node's table row: its role, one value per heading of the scene, and its log."""
+    """One node's table row: its role and term, one value per heading of the scene, and its log.
+
+    `style` is the style in which the role is drawn, and `color` is the number of the term's color.
+    """
 
     name: str
     role: str
+    style: str
+    term: str
+    color: int
     values: tuple[str, ...]
     cells: tuple[Cell, ...]
 
@@ -57,7 +70,8 @@ class Scene:
     """The printable state of a cluster at one moment.
 
     `rules` lists the enabled options and injected bugs, `sent` the in-flight
-    messages, and `members` the membership-change entries by index.
+    messages, and `members` the membership-change entries by index. `has_promises` is whether
+    a node's term is a promised ballot, and `single_decree` whether its log is one accepted value.
     """
 
     svg: str
@@ -67,6 +81,8 @@ class Scene:
     indexes: tuple[int, ...]
     rows: tuple[Row, ...]
     members: tuple[tuple[int, str], ...]
+    has_promises: bool
+    single_decree: bool
 
 
 def scene(view: Mapping[str, Any], protocol: Description, title: str, language: str) -> Scene:
@@ -74,7 +90,10 @@ def scene(view: Mapping[str, Any], protocol: Description, title: str, language: 
     fields = [
         field
         for field in protocol.fields
-        if field.line and field.type in (Holds.NUMBER, Holds.VOTE) and field.name != "term"
+        if (field.line or field.name == "acceptedEpoch")
+        and field.type in (Holds.NUMBER, Holds.VOTE)
+        and field.name != "term"
+        and not protocol.single_decree
     ]
     indexes = _columns(view["nodes"].values())
     return Scene(
@@ -83,47 +102,41 @@ def scene(view: Mapping[str, Any], protocol: Description, title: str, language: 
         tuple(_in_flight(view, language)),
         tuple(field.display_name for field in fields),
         indexes,
-        tuple(
-            _row(name, node, fields, indexes, protocol, language)
-            for name, node in view["nodes"].items()
-        ),
+        tuple(_row(view, name, fields, indexes, protocol, language) for name in view["nodes"]),
         tuple(_members(view, indexes, language)),
+        protocol.owned_terms,
+        protocol.single_decree,
     )
-
-
-def _snapshot_index(node: Mapping[str, Any]) -> int:
-    """Return the last log index covered by the node's snapshot, or 0 without one."""
-    return int(node["snapshot"]["index"]) if node["snapshot"] else 0
-
-
-def _last_index(node: Mapping[str, Any]) -> int:
-    return _snapshot_index(node) + len(node["log"])
 
 
 def _columns(nodes: Collection[Mapping[str, Any]]) -> tuple[int, ...]:
     """Return the log indexes to show: all if they fit, otherwise the end of each log and the latest indexes."""
-    first = max(1, min(map(_snapshot_index, nodes)))
-    last = max(map(_last_index, nodes))
-    ends = sorted({each for node in nodes if (each := _last_index(node)) >= first}, reverse=True)
+    first = max(1, min(map(snapshot_index, nodes)))
+    last = max(map(last_index, nodes))
+    ends = sorted({each for node in nodes if (each := last_index(node)) >= first}, reverse=True)
     wanted = [*ends, *(index for index in range(last, first - 1, -1) if index not in ends)]
     return tuple(sorted(wanted[:MAX_COLUMNS]))
 
 
 def _row(
+    view: Mapping[str, Any],
     name: str,
-    node: Mapping[str, Any],
     fields: list[Field],
     indexes: tuple[int, ...],
     protocol: Description,
     language: str,
 ) -> Row:
+    node = view["nodes"][name]
     term = translate(f"fact.{label('term', protocol)}", language, term=node["term"])
     role = translate("role.crashed" if node["crashed"] else f"role.{node['state']}", language)
     if node["paused"]:
         role += translate("comma.clause", language) + translate("node.paused", language)
     return Row(
         name,
-        role + translate("comma.clause", language) + term,
+        role,
+        card_role(view, name, protocol),
+        term,
+        term_color(node["term"], protocol),
         tuple(_format_field(node[field.name], field) for field in fields),
         tuple(_cells(node, indexes, protocol, language)),
     )
@@ -131,23 +144,21 @@ def _row(
 
 def _format_field(value: int | str | None, field: Field) -> str:
     """Format a field value as a number, a node name or a dash."""
-    if field.type is Holds.VOTE and isinstance(value, int):
-        return f"node{value}"
-    return "–" if value is None else str(value)
+    return node_name(value) if field.type is Holds.VOTE else str(value)
 
 
 def _cells(
     node: Mapping[str, Any], indexes: tuple[int, ...], protocol: Description, language: str
 ) -> Iterator[Cell]:
-    snapshot_index = _snapshot_index(node)
-    if covered := sum(index <= snapshot_index for index in indexes):
-        snapshot_text = translate("log.snapshot", language, index=snapshot_index)
+    compacted = snapshot_index(node)
+    if covered := sum(index <= compacted for index in indexes):
+        snapshot_text = translate("log.snapshot", language, index=compacted)
         yield Cell("snapshot", snapshot_text, span=covered)
     for index in indexes[covered:]:
-        if index > _last_index(node):
+        if index > last_index(node):
             yield Cell()
             continue
-        entry = node["log"][index - snapshot_index - 1]
+        entry = node["log"][index - compacted - 1]
         kind = "committed" if index <= node["commitIndex"] else "open"
         text = short_entry(entry)
         if "configuration" in entry:
@@ -158,13 +169,11 @@ def _cells(
         if term is None:
             yield Cell(kind, text)
             continue
-        owner = term % 10 if protocol.owned_terms else term
-        yield Cell(
-            kind,
-            text,
-            translate(f"fact.{label('term', protocol)}.short", language, term=term),
-            (owner - 1) % _TERM_COLORS + 1 if owner else 0,
-        )
+        if "counter" in entry:
+            short = entry_label(entry, protocol)
+        else:
+            short = translate(f"fact.{label('term', protocol)}.short", language, term=term)
+        yield Cell(kind, text, short, term_color(term, protocol))
 
 
 def _members(
@@ -172,7 +181,7 @@ def _members(
 ) -> Iterator[tuple[int, str]]:
     """Return the index and description of each membership-change entry in the visible columns."""
     found = {
-        (_snapshot_index(node) + offset, _members_text(entry["configuration"], language))
+        (snapshot_index(node) + offset, _members_text(entry["configuration"], language))
         for node in view["nodes"].values()
         for offset, entry in enumerate(node["log"], 1)
         if "configuration" in entry

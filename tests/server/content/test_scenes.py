@@ -44,11 +44,13 @@ def test_long_logs_are_reduced_to_their_last_entries(
 @pytest.mark.parametrize(
     ("language", "expected", "role"),
     [
-        ("en", "members node1, node2", "leader, term 1"),
-        ("zh", "成员 node1、node2", "领导者，任期 1"),
+        ("en", "members node1, node2", ("leader", "term 1")),
+        ("zh", "成员 node1、node2", ("领导者", "任期 1")),
     ],
 )
-def test_membership_change_lists_the_members(language: str, expected: str, role: str) -> None:
+def test_membership_change_lists_the_members(
+    language: str, expected: str, role: tuple[str, str]
+) -> None:
     simulation = Simulation(nodes=3, timers="manual", timing={"latency": [10, 10]})
     commands: list[dict[str, Any]] = [
         {"timeout": "node1"},
@@ -61,7 +63,8 @@ def test_membership_change_lists_the_members(language: str, expected: str, role:
         simulation.do(command)
     found = scene_of(simulation, language)
     assert found.members == ((2, expected),)
-    assert (found.rows[0].role, found.rows[0].values) == (role, ("node1", "1"))
+    assert (found.rows[0].role, found.rows[0].term) == role
+    assert (found.rows[0].style, found.rows[0].values) == ("leader", ("node1", "1"))
     assert found.sent == ("AppendEntries: node1 → node2",)
 
 
@@ -76,6 +79,22 @@ def test_snapshot_cell_spans_the_entries_it_covers() -> None:
         ("snapshot", "snapshot 1–4", 4)
     ]
     assert [cell.text for cell in whole] == ["x=1", "x=2", "x=3", "y=1"]
+
+
+@pytest.mark.parametrize(
+    ("protocol", "headings", "has_promises"),
+    [
+        ("raft", ("votedFor", "commitIndex"), False),
+        ("paxos", (), True),
+        ("multipaxos", ("commitIndex",), True),
+        ("zab", ("vote", "commitIndex", "acceptedEpoch"), False),
+    ],
+)
+def test_scene_has_the_fields_of_its_protocol(
+    protocol: str, headings: tuple[str, ...], has_promises: bool
+) -> None:
+    found = scene_of(Simulation(protocol=protocol))
+    assert (found.headings, found.has_promises) == (headings, has_promises)
 
 
 def test_scene_lists_enabled_options_and_bugs() -> None:

@@ -29,7 +29,7 @@ def visible_steps(svg: str) -> list[int]:
 
 
 def classes(frame: ET.Element) -> list[str]:
-    return [each.attrib["class"] for each in frame.iter() if "class" in each.attrib]
+    return [name for each in frame.iter() for name in each.get("class", "").split()]
 
 
 @pytest.mark.integration
@@ -39,13 +39,40 @@ def test_every_lesson_has_a_nonempty_thumbnail(lesson: str) -> None:
     still = draw(run)
     (frame,) = frames(still).values()
     seen = classes(frame)
-    assert seen.count("picture-disc") >= min(3, len(run.simulation.node_ids))
-    assert {"picture-request", "picture-reply", "picture-cross", "picture-crashed"} & set(seen)
+    assert seen.count("picture-frame") >= min(3, len(run.simulation.node_ids))
+    assert {
+        "picture-request",
+        "picture-reply",
+        "picture-cross",
+        "picture-wall",
+        "picture-crashed",
+    } & set(seen)
     moving = draw(run, animated=True)
     assert visible_steps(moving) == visible_steps(still)
     assert 3 <= len(frames(moving)) <= MAX_FRAMES
     assert list(frames(moving)) == sorted(frames(moving))
     assert len(moving) < 40_000
+
+
+@pytest.mark.integration
+def test_no_two_lessons_share_a_thumbnail() -> None:
+    library = lessons.library()
+    drawn = {
+        b"".join(
+            ET.tostring(part)
+            for frame in frames(draw(played(lesson.id))).values()
+            for part in frame
+        )
+        for lesson in library
+    }
+    assert len(drawn) == len(library)
+
+
+@pytest.mark.parametrize(("lesson", "in_rows"), [("election", False), ("gaps", True)])
+def test_long_logs_are_drawn_in_rows(lesson: str, in_rows: bool) -> None:
+    (frame,) = frames(draw(played(lesson))).values()
+    lefts = {each.get("x") for each in frame.iter() if "picture-frame" in each.get("class", "")}
+    assert (len(lefts) == 1) == in_rows
 
 
 def test_thumbnail_shows_the_state_at_the_step() -> None:

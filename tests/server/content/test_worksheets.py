@@ -59,9 +59,9 @@ def test_worksheet_shows_the_compared_protocol() -> None:
     (item,) = build_worksheet(lessons.run(lesson), "en").items
     assert item.beside == "multipaxos"
     assert item.scene and item.other
-    assert [item.scene.rows[0].role, item.other.rows[0].role] == [
-        "candidate, term 1",
-        "preparing, ballot 11",
+    assert [(each.rows[0].role, each.rows[0].term) for each in (item.scene, item.other)] == [
+        ("candidate", "term 1"),
+        ("preparing", "ballot 11"),
     ]
 
 
