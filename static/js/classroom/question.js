@@ -44,15 +44,24 @@ export function choiceFeedback(model, question, index) {
 }
 
 /**
+ * @param {Pick<Model, 'room'|'session'>} model
+ * @param {ClassQuestion} question
+ * @returns {number[]} The indexes of the choices in the order of their letters, which is the same for the whole class.
+ */
+function askedOrder(model, question) {
+  const { choices } = lessonQuestion(model, question) ?? question;
+  const { step } = question;
+  return step === undefined ? choices.map((_, index) => index) : choiceOrder(choices, model.room, step);
+}
+
+/**
  * @param {Pick<Model, 'room'|'session'|'classroom'>} model
  * @param {ClassQuestion} question
  * @returns {number[]} The indexes of the choices in display order. Once the answer is revealed, the student's choice
  *   comes first and the correct one second, so that both are visible on a phone.
  */
 export function displayOrder(model, question) {
-  const { choices } = lessonQuestion(model, question) ?? question;
-  const order =
-    question.step === undefined ? choices.map((_, index) => index) : choiceOrder(choices, model.room, question.step);
+  const order = askedOrder(model, question);
   const own = model.classroom.votes[question.id];
   if (question.open || question.right === undefined || own === undefined) return order;
   return [...new Set([own, question.right, ...order])];
@@ -121,7 +130,7 @@ export function createQuestionCard(dispatch, save, richText) {
     type: 'button',
     onclick: () => dispatch({ type: 'next' }),
   });
-  const root = html('section', { class: 'card class-question', 'aria-labelledby': title.id, hidden: true }, [
+  const root = html('section', { class: 'class-question', 'aria-labelledby': title.id, hidden: true }, [
     before,
     title,
     list,
@@ -162,10 +171,11 @@ export function createQuestionCard(dispatch, save, richText) {
       const isPending = open && pendingVote?.question === question.id;
       const mine = (isPending ? pendingVote.choice : votes[question.id]) === choiceIndex;
       const isViewer = latest.role === 'viewer';
-      const maxCount = Math.max(1, ...(counts ?? []));
+      const total = counts?.reduce((sum, each) => sum + each, 0) || 1;
       text(choice, (lessonQuestion(latest, question) ?? question).choices[choiceIndex]);
       text(count, counts ? counts[choiceIndex] : '');
-      style(bar, 'width', counts ? `${(100 * counts[choiceIndex]) / maxCount}%` : '0');
+      style(bar, '--share', `${(100 * (counts?.[choiceIndex] ?? 0)) / total}%`);
+      attr(button, 'data-letter', String.fromCharCode(65 + askedOrder(latest, question).indexOf(choiceIndex)));
       attr(button, 'aria-pressed', isViewer ? String(mine) : null);
       attr(button, 'data-mark', mark);
       text(reason, explanation);

@@ -8,7 +8,6 @@
 import { attr, html, text } from '../lib/dom.js';
 import { propertyName } from '../lib/property_names.js';
 import { t } from '../lib/i18n.js';
-import { icon } from './parts/icons.js';
 import { propertyViolatedBy, bugDescription, activeBugs } from './parts/rules.js';
 
 /** @typedef {import('../types.js').Model} Model */
@@ -52,22 +51,25 @@ export function bugNoticeText(bugs, corrected) {
  * @returns {import('../types.js').ViewPart}
  */
 export function createBugNotice(root) {
-  const label = html('span');
-  const badge = html('p', { class: 'mistake-badge', role: 'note' }, [icon('warning'), label]);
+  const label = html('strong');
+  const detail = html('span');
+  const badge = html('p', { class: 'mistake-badge', role: 'note' }, [label, ' ', detail]);
   root.append(badge);
   root.hidden = true;
-  const desk = root.closest('.desk');
 
   let lastNotice = '';
   return {
-    update(model) {
+    update(model, previous) {
+      if (previous?.view === model.view) return;
       const bugs = injectedBugs(model.view);
       const notice = bugNoticeText(bugs, model.session.cluster?.corrected ?? []);
       if (lastNotice === notice) return;
       lastNotice = notice;
-      root.hidden = bugs.length === 0;
-      if (desk) attr(desk, 'data-notes', bugs.length > 0);
+      // The notice keeps its space once it has appeared, so that scrubbing past the change does not resize the stage.
+      root.hidden = false;
+      attr(badge, 'data-empty', bugs.length === 0);
       text(label, notice);
+      text(detail, bugs.length === 1 ? bugDescription(bugs[0].name, model.protocol) : '');
       badge.title = bugs
         .map(({ name }) =>
           t('mistake.hint', {

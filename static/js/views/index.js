@@ -8,7 +8,9 @@
 import { createWhenIdle } from '../lib/idle.js';
 import { createBackToNow } from './back_to_now.js';
 import { createBranches } from './branches.js';
+import { createCaption } from './caption.js';
 import { createHeader } from './header.js';
+import { createLegend } from './legend.js';
 import { createLesson } from './lesson.js';
 import { createLogs } from './logs.js';
 import { createBugNotice } from './bug_notice.js';
@@ -21,7 +23,7 @@ import { createStatus } from './status.js';
 import { createTabs } from './tabs.js';
 import { createToolbar } from './toolbar.js';
 import { createTransport } from './transport.js';
-import { createFaultButtons } from './faults.js';
+import { createViolation } from './violation.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
@@ -58,10 +60,12 @@ const VIEWS = Object.freeze([
   ['header', createHeader],
   ['status', createStatus],
   ['stage', createStage],
+  ['legend', createLegend],
   ['stage-tools', createToolbar],
   ['stage-notes', createBugNotice],
   ['stage-observer', createObserverBanner],
-  ['trouble', createFaultButtons],
+  ['violation', createViolation],
+  ['caption', createCaption],
   ['lesson', createLesson],
   ['tabs', createTabs],
   ['panel-logs', createLogs],

@@ -1,201 +1,239 @@
 /**
- * The toolbar above the stage, and the button that opens the full command form.
+ * The sandbox tools: one-click writes and faults, the buttons that open the bug menu and the More menu, and Undo.
  *
  * @module views/toolbar
  */
 
-import { attr, hide, html, text } from '../lib/dom.js';
-import { milliseconds } from '../lib/format.js';
+import { attr, firstClickOnly, hide, html, text } from '../lib/dom.js';
 import { fetchWhenIdle } from '../lib/idle.js';
-import { nonDefaultName } from '../lib/protocol.js';
+import { hasLeaders } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
 import { icon } from './parts/icons.js';
-import { currentConfiguration } from './parts/roles.js';
+import {
+  crashTarget,
+  duelCommand,
+  healCommands,
+  nextWrite,
+  requestCount,
+  restartCommands,
+  sendCommands,
+  splitCommand,
+  splitSizes,
+  writeCommand,
+} from './parts/quick_commands.js';
 
 /** @typedef {import('../types.js').Model} Model */
-/** @typedef {import('../types.js').Tool} Tool */
-
-/** @type {ReadonlyArray<Tool>} */
-const TOOLS = ['select', 'cut', 'isolate', 'crash', 'write'];
-
-/** Tools that students get when the class is allowed to act. Each is named after its command. */
-const CLASS_TOOLS = ['cut', 'isolate', 'crash'];
-
-/** Frames between clock updates during playback, so that it stays readable. */
-const CLOCK_FRAMES = 6;
+/** @typedef {import('./parts/quick_commands.js').Command} Command */
 
 /**
- * Creates the toolbar above the cluster view, with the button that opens the command form.
+ * @typedef {object} Fault The state of a fault button.
+ * @property {boolean} shown
+ * @property {string} label
+ * @property {string} hint What the button does, or why it is disabled.
+ * @property {Command[]} commands Empty if the button is disabled.
+ */
+
+/** The commands for which the More menu has an item that a student can use. */
+const CLASS_COMMANDS = ['cut', 'isolate', 'crash'];
+
+/** @param {Model} model @returns {Fault} */
+function partitionFault(model) {
+  const [sizes] = splitSizes(model.nodes.length);
+  return {
+    shown: model.may('split'),
+    label: t('tool.partition'),
+    hint: sizes ? t('trouble.split.hint', { here: sizes[0], there: sizes[1] }) : t('not.single'),
+    commands: sizes ? [splitCommand(model, sizes)] : [],
+  };
+}
+
+/** @param {Model} model @returns {Fault} */
+function crashFault(model) {
+  const target = crashTarget(model);
+  const node = target?.named ? target.crash : null;
+  return {
+    shown: target !== null && model.may('crash'),
+    label: node ? t('trouble.crash.node', { node }) : t('trouble.crash'),
+    hint: node ? t('trouble.crash.node.hint', { node }) : t(target?.crash ? 'trouble.crash.hint' : 'not.nobody'),
+    commands: target?.crash ? [{ crash: node ?? 'leader' }] : [],
+  };
+}
+
+/** @param {Model} model @returns {Fault} */
+function duelFault(model) {
+  const command = duelCommand(model);
+  return {
+    shown: !hasLeaders(model.protocol) && model.may('duel'),
+    label: t('trouble.duel'),
+    hint: t(command ? 'trouble.duel.hint' : 'not.duel'),
+    commands: command ? [command] : [],
+  };
+}
+
+/**
+ * Describes the button that heals the network. When only crashed nodes are left to fix, it offers to restart them.
+ * @param {Model} model
+ * @returns {Fault}
+ */
+export function healFault(model) {
+  const [heal, restart] = [healCommands(model), restartCommands(model)].map((commands) =>
+    commands.filter((command) => Object.keys(command).every(model.may)),
+  );
+  const shown = model.may('heal') || model.may('restart');
+  return heal.length === 0 && (restart.length > 0 || !model.may('heal'))
+    ? { shown, label: t('verb.restart'), hint: t('tool.restart.hint'), commands: restart }
+    : { shown, label: t('tool.heal'), hint: t(heal.length > 0 ? 'tool.heal.hint' : 'not.faulty'), commands: heal };
+}
+
+/**
+ * Creates the sandbox tools.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}
  */
 export function createToolbar(root, dispatch) {
-  const time = html('span');
-  const clock = html('p', { class: 'stage-clock' }, [
-    html('span', { class: 'stage-clock-name', text: `${t('stage.clock')} ` }),
-    time,
-  ]);
-  const buttons = TOOLS.map((tool) =>
-    html(
-      'button',
-      {
-        class: 'tool soft',
-        type: 'button',
-        'data-tool': tool,
-        'aria-label': t(`tool.${tool}`),
-        onclick: () => dispatch({ type: 'tool', tool }),
-      },
-      [
-        icon(tool),
-        html('span', { text: t(`tool.${tool}`), 'data-short': tool === 'cut' ? t('tool.cut.short') : null }),
-      ],
-    ),
-  );
-  const more = html(
-    'button',
-    {
-      class: 'tool soft',
-      type: 'button',
-      'data-tool': 'act',
-      'aria-label': t('tool.act'),
-      'aria-expanded': 'false',
-      'aria-controls': 'acts',
-      onclick: () => toggleCommandForm(),
-    },
-    [icon('act'), html('span', { text: t('tool.act') })],
-  );
-  const tools = html('div', { class: 'tools', role: 'toolbar', 'aria-label': t('tool.title') }, [...buttons, more]);
-  let commandSent = false;
-  // Phones have no space for this button in its usual spot next to the branches.
-  const compare = html(
-    'button',
-    {
-      class: 'tool soft compare-tool',
-      type: 'button',
-      'aria-haspopup': 'dialog',
-      'aria-label': t('transport.compare'),
-      title: t('transport.compare.hint'),
-      onclick: () => dispatch({ type: 'compare' }),
-    },
-    [icon('compare'), html('span', { text: t('transport.compare') })],
-  );
-  const sheet = html('div', { class: 'acts', id: 'acts', hidden: true, role: 'dialog', 'aria-label': t('act.title') });
-  /** @type {import('./parts/command_form.js').CommandForm|null} */
-  let acts = null;
-  const form = fetchWhenIdle(async () => {
-    const { createCommandForm } = await import('./parts/command_form.js');
-    acts = createCommandForm((action) => {
-      commandSent = action.type === 'command';
-      dispatch(action);
-    });
-    sheet.append(acts.root);
-    return acts;
+  /** @type {Model|null} */
+  let latest = null;
+  /** The request count after the last click on Write. The displayed state lags behind rapid clicks. */
+  let sentCount = 0;
+
+  /** @param {string} name @param {Record<string, any>} attributes @param {Element[]} children */
+  const button = (name, attributes, children) =>
+    html('button', { class: 'tool', type: 'button', 'data-tool': name, ...attributes }, children);
+
+  const writeLabel = html('span');
+  const writeValue = html('code');
+  const write = button('write', { class: 'tool primary', onclick: sendWrite }, [writeLabel, writeValue]);
+
+  /**
+   * @param {string} name
+   * @param {(model: Model) => Fault} describe
+   * @param {string} widest The button's longest label, for which it reserves space.
+   */
+  function faultButton(name, describe, widest) {
+    const label = html('span');
+    const onclick = firstClickOnly(() => sendCommands(dispatch, latest ? describe(latest).commands : []));
+    return { label, describe, element: button(name, { 'data-widest': widest, onclick }, [label]) };
+  }
+  const faults = [
+    faultButton('partition', partitionFault, t('tool.partition')),
+    faultButton('crash-leader', crashFault, t('trouble.crash')),
+    faultButton('duel', duelFault, t('trouble.duel')),
+    faultButton('heal', healFault, t('verb.restart')),
+  ];
+
+  /** @param {'bugs'|'more'} name */
+  function menuButton(name) {
+    const onclick = () =>
+      void loadMenus().then(
+        (loaded) => latest && loaded.toggle(name, latest),
+        () => {}, // The next click retries.
+      );
+    const attributes = { class: 'tool tool-plain', 'aria-haspopup': 'menu', 'aria-expanded': 'false', onclick };
+    return button(name, attributes, [html('span', { text: t(`tool.${name}`) }), icon('expand')]);
+  }
+  const bugs = menuButton('bugs');
+  const more = menuButton('more');
+  /** @type {import('./parts/tool_menus.js').ToolMenus|null} */
+  let menus = null;
+  const loadMenus = fetchWhenIdle(async () => {
+    const { createToolMenus } = await import('./parts/tool_menus.js');
+    return (menus = createToolMenus(root, { bugs, more }, dispatch));
   });
-  const joint = html('span', { class: 'stage-joint', hidden: true }, [
-    html('span', { text: t('stage.joint') }),
-    'C',
-    html('sub', { text: 'old,new' }),
-  ]);
-  const heading = html('h2', { class: 'eyebrow' });
-  root.append(
-    html('div', { class: 'stage-title' }, [html('div', { class: 'stage-what' }, [heading, joint]), clock]),
-    tools,
-    compare,
-    sheet,
+
+  const undo = button(
+    'undo',
+    { class: 'tool tool-plain', title: t('tool.undo.hint'), onclick: () => dispatch({ type: 'undo' }) },
+    [icon('undo'), html('span', { text: t('keys.undo') })],
   );
+  const scope = html('span', { class: 'tools-scope', hidden: true });
+  const buttons = [write, ...faults.map(({ element }) => element), bugs, more, undo];
+  const tools = html('div', { class: 'tools', role: 'toolbar', 'aria-label': t('tool.title') }, [scope, ...buttons]);
+  root.append(tools);
 
   tools.addEventListener('keydown', (event) => {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-    if (!step) return;
-    const all = [...buttons, more];
-    const at = all.indexOf(/** @type {HTMLButtonElement} */ (document.activeElement));
-    all[(at + step + all.length) % all.length].focus();
+    // After a click, the arrow keys still step through the run.
+    if (!step || clicked) return;
+    const shown = buttons.filter(({ hidden }) => !hidden);
+    const at = shown.findIndex((each) => each === document.activeElement);
+    shown[(at + step + shown.length) % shown.length].focus();
     event.preventDefault();
     event.stopPropagation();
   });
-  sheet.addEventListener('keydown', (event) => {
-    if (event.key !== 'Escape') return;
-    toggleCommandForm(false);
-    more.focus();
-    event.stopPropagation();
-  });
-  document.addEventListener('pointerdown', (event) => {
-    if (!sheet.hidden && event.target instanceof Node && !root.contains(event.target)) toggleCommandForm(false);
-  });
+  let clicked = false;
+  tools.addEventListener('click', ({ detail }) => (clicked = detail > 0));
+  tools.addEventListener('focusout', () => (clicked = false));
 
-  /**
-   * @param {boolean} [open]
-   * @param {string} [act] The command to preselect.
-   */
-  function toggleCommandForm(open = Boolean(sheet.hidden), act) {
-    sheet.hidden = !open;
-    attr(more, 'aria-expanded', open ? 'true' : 'false');
-    commandSent = false;
-    if (!open && lastModel?.tool === 'write') dispatch({ type: 'tool', tool: 'select' });
-    if (open && lastModel?.selection) dispatch({ type: 'select', selection: null });
-    if (!open) return;
-    form().then(
-      (loadedForm) => {
-        if (sheet.hidden || !lastModel) return;
-        if (act) loadedForm.choose(act);
-        loadedForm.update(lastModel);
-        sheet.querySelector('select')?.focus();
-      },
-      () => toggleCommandForm(false),
-    );
+  function sendWrite() {
+    if (!latest) return;
+    const count = Math.max(sentCount, requestCount(latest));
+    const command = writeCommand(latest, count);
+    if (!command) return;
+    sentCount = count + 1;
+    dispatch({ type: 'command', command });
+    // A leaderless cluster waits, paused, for its first proposal.
+    const isWaiting = count === 0 && !hasLeaders(latest.protocol) && latest.session.timers === 'auto';
+    if (isWaiting && !latest.playing && latest.role === 'presenter') dispatch({ type: 'play' });
+    drawWrite(latest);
   }
 
   /** @param {Model} model */
-  function drawJoint(model) {
-    const configuration = currentConfiguration(model);
-    const old = configuration?.old ?? [];
-    hide(joint, old.length === 0);
-    attr(
-      joint,
-      'title',
-      old.length > 0 && configuration
-        ? t('stage.joint.hint', {
-            old: old.join(t('comma.list')),
-            members: configuration.members.join(t('comma.list')),
-          })
-        : null,
-    );
+  function drawWrite(model) {
+    const count = Math.max(sentCount, requestCount(model));
+    const { key, value } = nextWrite(model, count);
+    const kind = hasLeaders(model.protocol) ? 'write' : 'propose';
+    hide(write, !model.may('write'));
+    text(writeLabel, t(`tool.${kind}`));
+    text(writeValue, `${key}=${value}`);
+    attr(write, 'title', t(`tool.${kind}.hint`));
+    attr(write, 'aria-disabled', writeCommand(model, count) ? null : 'true');
   }
 
-  /** @type {Model|null} */
-  let lastModel = null;
-  let frames = 0;
+  /** @param {Model} model */
+  function draw(model) {
+    drawWrite(model);
+    for (const { element, label, describe } of faults) {
+      const fault = describe(model);
+      hide(element, !fault.shown);
+      text(label, fault.label);
+      attr(element, 'title', fault.hint);
+      // Unlike `disabled`, this keeps the focus on a button whose own click disables it.
+      attr(element, 'aria-disabled', fault.commands.length > 0 ? null : 'true');
+    }
+    hide(bugs, !model.may('option'));
+    hide(more, !CLASS_COMMANDS.some(model.may));
+    hide(undo, model.role !== 'presenter');
+    attr(more, 'data-active', model.tool !== 'select');
+    hide(scope, !model.compare);
+    text(scope, t(model.parallelRun ? 'trouble.both' : 'trouble.left'));
+  }
+
+  const isRecorded = 'recorded' in document.body.dataset;
   return {
     update(model) {
-      const previous = lastModel;
-      lastModel = model;
-      frames += 1;
-      if (previous?.protocol !== model.protocol) {
-        const protocol = nonDefaultName(model.protocol);
-        text(heading, protocol ?? t('stage.title'));
-        attr(heading, 'data-protocol', protocol !== null);
-      }
-      if (!model.playing || frames % CLOCK_FRAMES === 0) text(time, milliseconds(model.time));
-      if (previous?.classroom !== model.classroom || previous.role !== model.role) {
-        const viewerCanAct = model.role === 'viewer' && CLASS_TOOLS.some(model.may);
-        attr(root, 'data-role', viewerCanAct ? 'class' : model.role);
-        for (const each of [...buttons, more]) {
-          const tool = String(each.getAttribute('data-tool'));
-          hide(each, viewerCanAct && tool !== 'select' && !(CLASS_TOOLS.includes(tool) && model.may(tool)));
-        }
-      }
-      if (previous?.view.nodes !== model.view.nodes) drawJoint(model);
-      if (previous?.tool !== model.tool) {
-        TOOLS.forEach((tool, i) => attr(buttons[i], 'aria-pressed', tool === model.tool ? 'true' : 'false'));
-        if (model.tool === 'write' && previous) {
-          toggleCommandForm(true, 'write');
-        }
-      }
-      // The command succeeded, so close the form to reveal the stage.
-      if (commandSent && !model.error && previous && (previous.last !== model.last || previous.branch !== model.branch))
-        toggleCommandForm(false);
-      if (!sheet.hidden && (previous?.view !== model.view || previous?.error !== model.error)) acts?.update(model);
+      const previous = latest;
+      latest = model;
+      if (previous && (model.seq < previous.seq || (model.error && model.error !== previous.error))) sentCount = 0;
+      const isOffered = !isRecorded && model.nodes.length > 0 && (model.lesson === null || model.trying);
+      if (isOffered && (root.hidden || model.parallelRun || hasChanged(model, previous))) draw(model);
+      hide(root, !isOffered || buttons.every(({ hidden }) => hidden));
+      menus?.update(model);
     },
   };
+}
+
+/**
+ * @param {Model} model
+ * @param {Model|null} previous
+ * @returns {boolean} Whether anything that the buttons depend on has changed.
+ */
+function hasChanged(model, previous) {
+  const parts = /** @type {const} */ (['nodes', 'links', 'clients']);
+  const fields = /** @type {const} */ (['protocol', 'role', 'classroom', 'tool', 'compare', 'parallelRun', 'error']);
+  return (
+    !previous ||
+    parts.some((name) => model.view[name] !== previous.view[name]) ||
+    fields.some((name) => model[name] !== previous[name])
+  );
 }

@@ -15,7 +15,7 @@ import { describeOverrides } from '../parts/rules.js';
 import { lastMessageText } from './clients.js';
 import { clientMenuItems, linkMenuItems, messageMenuItems } from './link_menu_items.js';
 import { linkState } from './link_state.js';
-import { nodeMenuItems } from './node_menu_items.js';
+import { nodeMenuItems, quickNodeItems } from './node_menu_items.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').Selection} Selection */
@@ -29,6 +29,7 @@ import { nodeMenuItems } from './node_menu_items.js';
  * @typedef {object} MenuItem
  * @property {'raft'|'client'|'network'|'machine'|'cuts'|'quality'|'flight'|'why'} group The group of the item.
  * @property {string} label
+ * @property {string} [detail] A value shown after the label.
  * @property {Array<Record<string, any>>} [commands] The commands that are sent as one action.
  * @property {FormKind} [form] Opens a small form instead.
  * @property {import('../../types.js').Action} [action] An action that does not change the cluster.
@@ -211,6 +212,20 @@ export function menuFor(model, selection) {
 }
 
 /**
+ * Returns the short list of actions that a node's popover opens with.
+ * @param {Model} model
+ * @param {string} id An existing node.
+ * @returns {MenuItem[]}
+ */
+export function quickItemsFor(model, id) {
+  const about = topicOfSelection({ kind: 'node', id });
+  return [
+    ...quickNodeItems(model, id).filter((item) => isOffered(model, item)),
+    { group: 'why', label: t('verb.why.node'), action: { type: 'ask', about } },
+  ];
+}
+
+/**
  * Returns the context menu for the selected node, link, message or client; null if there is none.
  * @param {Model} model
  * @param {Selection} selection
@@ -236,23 +251,4 @@ function clientMenu(model, id) {
     summary: client ? lastMessageText(client) : t('not.asked'),
     items: clientMenuItems(model, id),
   };
-}
-
-/**
- * Returns the narration for an event and its chain of causes, back to the originating command.
- * @param {Model} model
- * @param {number} seq
- * @param {number} [max]
- * @returns {Array<{seq: number, text: string, sources: string[]}>} The event itself comes first. Events without
- *   narration are omitted.
- */
-export function causeSentences(model, seq, max = 6) {
-  const out = [];
-  for (let at = model.event(seq), steps = 0; at && out.length < max && steps < 64; steps += 1) {
-    const sentence = model.explain(at);
-    if (sentence) out.push({ seq: at.seq, text: sentence.text, sources: sentence.sources });
-    if (at.cause === null || at.cause === undefined || at.cause >= at.seq) break;
-    at = model.event(at.cause);
-  }
-  return out;
 }

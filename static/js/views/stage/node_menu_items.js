@@ -7,6 +7,7 @@
 import { snapshotIndex } from '../../lib/log.js';
 import { hasLeaders } from '../../lib/protocol.js';
 import { t } from '../../lib/i18n.js';
+import { nextWrite } from '../parts/quick_commands.js';
 import { configurationOf, currentConfiguration, leaderOf, membershipOf } from '../parts/roles.js';
 
 /** @typedef {import('../../types.js').Model} Model */
@@ -52,6 +53,35 @@ export function nodeMenuItems(model, id) {
     ...networkItems(model, id),
     ...machineItems(model, id, down),
     observeItem,
+  ];
+}
+
+/**
+ * Returns the actions that a node's popover offers before More is clicked, apart from "Why?".
+ * @param {Model} model
+ * @param {string} id
+ * @returns {MenuItem[]}
+ */
+export function quickNodeItems(model, id) {
+  const { crashed, state } = model.view.nodes[id];
+  const why = crashed ? t('not.down', { node: id }) : null;
+  const isLeaderless = !hasLeaders(model.protocol);
+  const write = nextWrite(model);
+  const [isolate, reconnect] = networkItems(model, id);
+  return [
+    isLeaderless || (state === 'leader' && !crashed)
+      ? {
+          group: 'client',
+          label: t(isLeaderless ? 'verb.propose.here' : 'verb.write.here'),
+          detail: `${write.key}=${write.value}`,
+          commands: [{ write: { ...write, to: id } }],
+          why,
+        }
+      : { group: 'raft', label: t('verb.timeout'), commands: [{ timeout: id }], why },
+    crashed
+      ? { group: 'machine', label: t('verb.restart'), commands: [{ restart: id }] }
+      : { group: 'machine', label: t('verb.crash'), commands: [{ crash: id }] },
+    isolate.why && !reconnect.why ? reconnect : isolate,
   ];
 }
 

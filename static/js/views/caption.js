@@ -1,0 +1,99 @@
+/**
+ * The line below the stage. In a sandbox or on a branch, it narrates the latest notable event. It also says when the
+ * cluster is in joint consensus.
+ *
+ * @module views/caption
+ */
+
+import { attr, hide, html, text } from '../lib/dom.js';
+import { hasLeaders } from '../lib/protocol.js';
+import { t } from '../lib/i18n.js';
+import { createHeadlines } from './parts/narration.js';
+import { currentConfiguration } from './parts/roles.js';
+
+/** @typedef {import('../types.js').Model} Model */
+
+/**
+ * @param {Model} model
+ * @returns {import('../lib/i18n.js').TranslationKey} The hint to show until there is an event to narrate.
+ */
+function openingHint({ role, session, protocol }) {
+  if ('recorded' in document.body.dataset) return 'caption.recorded';
+  if (role === 'viewer') return 'caption.watch';
+  if (!hasLeaders(protocol)) return 'caption.propose';
+  return session.timers === 'manual' ? 'caption.manual' : 'caption.free';
+}
+
+/**
+ * @param {string} sentence
+ * @param {string[]} nodes
+ * @returns {Array<Element|string>} The parts of the sentence, with node names in bold.
+ */
+const withBoldNames = (sentence, nodes) =>
+  sentence.split(/([\w-]+)/).map((word) => (nodes.includes(word) ? html('b', { text: word }) : word));
+
+/**
+ * Creates the caption below the stage.
+ * @param {HTMLElement} root
+ * @param {import('../types.js').Dispatch} dispatch
+ * @returns {import('../types.js').ViewPart}
+ */
+export function createCaption(root, dispatch) {
+  /** @type {import('../types.js').WireEvent|undefined} */
+  let event;
+  let shownText = '';
+  const headlines = createHeadlines();
+  const joint = html('span', { class: 'stage-joint', hidden: true }, [
+    t('stage.joint'),
+    'C',
+    html('sub', { text: 'old,new' }),
+  ]);
+  const hint = html('p', { class: 'caption-hint', hidden: true });
+  const sentence = html('span', { class: 'caption-text' });
+  const button = html(
+    'button',
+    {
+      class: 'caption-event',
+      type: 'button',
+      hidden: true,
+      onclick: () => event && dispatch({ type: 'why', question: { kind: 'event', seq: event.seq } }),
+    },
+    [sentence, html('span', { class: 'caption-why', text: t('tab.why') })],
+  );
+  root.append(joint, hint, button);
+
+  /** @param {Model} model */
+  function drawJoint(model) {
+    const { old = [], members = [] } = currentConfiguration(model) ?? {};
+    const comma = t('comma.list');
+    hide(joint, old.length === 0);
+    if (old.length === 0) return;
+    attr(joint, 'title', t('stage.joint.hint', { old: old.join(comma), members: members.join(comma) }));
+  }
+
+  /** @param {Model} model */
+  function drawEvent(model) {
+    const isFree = model.lesson === null && model.nodes.length > 0;
+    // A violation has its own banner.
+    event = isFree
+      ? headlines(model).find(({ seq, kind }) => seq > model.origin.seq && kind !== 'invariant_violated')
+      : undefined;
+    const words = (event && model.explain(event)?.text) ?? '';
+    hide(button, !words);
+    hide(hint, !isFree || Boolean(words));
+    text(hint, t(openingHint(model)));
+    if (words === shownText) return;
+    shownText = words;
+    sentence.replaceChildren(...withBoldNames(words, model.nodes));
+    attr(button, 'title', words);
+  }
+
+  return {
+    update(model, previous) {
+      if (previous?.view.nodes !== model.view.nodes) drawJoint(model);
+      const inputs = /** @type {const} */ (['seq', 'branch', 'lesson', 'role', 'session']);
+      // The narration loads after the first picture, so retry while an event has no text.
+      if (inputs.some((name) => previous?.[name] !== model[name]) || (event && !shownText)) drawEvent(model);
+    },
+  };
+}

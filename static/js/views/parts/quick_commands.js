@@ -1,0 +1,138 @@
+/**
+ * Builds the commands behind the one-click tools: write, partition, crash the leader, duel and heal.
+ *
+ * @module views/parts/quick_commands
+ */
+
+import { hasLeaders } from '../../lib/protocol.js';
+import { leaderOf } from './roles.js';
+
+/** @typedef {import('../../types.js').Model} Model */
+/** @typedef {Record<string, any>} Command */
+
+/** The keys that one-click writes cycle through. */
+const KEYS = ['x', 'y', 'z'];
+
+/** Values wrap around after this one, so that they fit the button and a log cell. */
+const MAX_VALUE = 999;
+
+/** @param {Model} model @returns {string[]} The nodes that are neither crashed nor paused. */
+const runningNodes = ({ view, nodes }) => nodes.filter((id) => !view.nodes[id]?.crashed && !view.nodes[id]?.paused);
+
+/** @param {Model} model @returns {number} The number of requests that all clients have sent. */
+export const requestCount = ({ view }) => Object.values(view.clients).reduce((sum, { serial }) => sum + serial, 0);
+
+/**
+ * Returns the next write in the sequence x=1, y=2, z=3, x=4. Proposals for a single decision all use x.
+ * @param {Model} model
+ * @param {number} [count] The number of earlier requests.
+ * @returns {{key: string, value: number}}
+ */
+export function nextWrite(model, count = requestCount(model)) {
+  return { key: KEYS[model.protocol.oneDecision ? 0 : count % KEYS.length], value: (count % MAX_VALUE) + 1 };
+}
+
+/**
+ * Builds the next write, addressed to the leader with the highest term. Without a leader, the running nodes take turns.
+ * @param {Model} model
+ * @param {number} count The number of earlier requests.
+ * @returns {Command|null} The command; null if no node is running.
+ */
+export function writeCommand(model, count) {
+  const write = nextWrite(model, count);
+  const leader = leaderOf(model);
+  // Without an address, each of two compared runs picks its own leader.
+  if (leader && model.parallelRun) return { write };
+  const running = runningNodes(model);
+  const to = leader ?? running[count % running.length];
+  return to ? { write: { ...write, to } } : null;
+}
+
+/**
+ * Lists the partition sizes to offer: the largest minority, an even split, and the leader alone.
+ * @param {number} count The number of nodes.
+ * @returns {Array<[here: number, there: number]>} The sizes, with the leader's side first.
+ */
+export function splitSizes(count) {
+  const sizes = new Set([Math.floor((count - 1) / 2), Math.floor(count / 2), 1]);
+  return [...sizes].filter((size) => size > 0 && size < count).map((size) => [size, count - size]);
+}
+
+/**
+ * @param {Model} model
+ * @returns {Command[]} The commands that heal cut links and end message loss, duplication and delays.
+ */
+export function healCommands({ view }) {
+  const links = Object.values(view.links);
+  return [
+    ...(links.some(({ cut }) => cut) ? [{ heal: true }] : []),
+    ...(links.some(({ loss, duplicate, latency }) => loss || duplicate || latency)
+      ? [{ network: { loss: 0, duplicate: 0, latency: 'usual' } }]
+      : []),
+  ];
+}
+
+/**
+ * @param {Model} model
+ * @returns {Command[]} The commands that restart all crashed nodes.
+ */
+export function restartCommands({ view, nodes }) {
+  return nodes.filter((id) => view.nodes[id]?.crashed).map((restart) => ({ restart }));
+}
+
+/**
+ * @param {Model} model
+ * @returns {Command|null} The command that starts a duel between two proposers; null if a value is already chosen or
+ *   fewer than two nodes are running.
+ */
+export function duelCommand(model) {
+  const running = runningNodes(model);
+  const chosen = model.nodes.some((id) => model.view.nodes[id]?.commitIndex > 0);
+  return chosen || running.length < 2 ? null : { duel: running.slice(0, 2) };
+}
+
+/**
+ * @param {Model} model
+ * @param {[here: number, there: number]} sizes
+ * @returns {Command} The command that partitions the cluster with the leader on the first side. If the compared run has
+ *   a different leader, that node joins the first side too, so that both runs get the same partition.
+ */
+export function splitCommand(model, sizes) {
+  const { nodes } = model;
+  const [ours, theirs] = [model, model.parallelRun?.at(model)].map((run) => run && leaderOf(run));
+  const leaders = [ours, theirs].flatMap((id) => id ?? []);
+  const [size] = sizes;
+  if (!theirs || theirs === ours || leaders.length > size) return { split: sizes };
+  const contiguousGroups = nodes.map((_, from) => [...nodes, ...nodes].slice(from, from + size));
+  const side =
+    contiguousGroups.find((some) => leaders.every((id) => some.includes(id))) ??
+    [...leaders, ...nodes.filter((id) => !leaders.includes(id))].slice(0, size);
+  return { partition: [side, nodes.filter((id) => !side.includes(id))] };
+}
+
+/**
+ * Chooses the node for the one-click crash button.
+ *
+ * When two protocols are compared, each run crashes its own leader. In other comparisons, the same node crashes in both
+ * runs and the button names it.
+ * @param {Model} model
+ * @returns {{crash: string|null, named: boolean}|null} The node to crash, if any, and whether the button names it; null
+ *   if neither protocol has leaders.
+ */
+export function crashTarget(model) {
+  const otherRun = model.parallelRun?.at(model);
+  const [here, there] = [model, otherRun ?? model].map(({ protocol }) => hasLeaders(protocol));
+  if (!here && !there) return null;
+  const crash = leaderOf(here || !otherRun ? model : otherRun);
+  return { crash, named: Boolean(otherRun && crash) && !(here && there && otherRun?.protocol !== model.protocol) };
+}
+
+/**
+ * Sends commands as one action, which a single Undo reverts.
+ * @param {import('../../types.js').Dispatch} dispatch
+ * @param {Command[]} commands
+ */
+export function sendCommands(dispatch, commands) {
+  if (commands.length === 1) dispatch({ type: 'command', command: commands[0] });
+  else if (commands.length > 1) dispatch({ type: 'gesture', commands });
+}

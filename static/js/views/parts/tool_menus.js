@@ -1,0 +1,262 @@
+/**
+ * The toolbar's bug menu and More menu, and the command form that More opens. Loaded on first use.
+ *
+ * @module views/parts/tool_menus
+ */
+
+import { attr, html, style } from '../../lib/dom.js';
+import { propertyName } from '../../lib/property_names.js';
+import { t } from '../../lib/i18n.js';
+import { createCommandForm } from './command_form.js';
+import { icon } from './icons.js';
+import { healCommands, restartCommands, sendCommands, splitCommand, splitSizes } from './quick_commands.js';
+import { activeBugs, bugDescription } from './rules.js';
+
+/** @typedef {import('../../types.js').Model} Model */
+/** @typedef {import('./quick_commands.js').Command} Command */
+/** @typedef {'bugs'|'more'} MenuName */
+/** @typedef {{toggle: (name: MenuName, model: Model) => void, update: (model: Model) => void}} ToolMenus */
+
+/**
+ * @typedef {object} Item A menu item. It has one of `commands`, `tool` and `form`.
+ * @property {string} label
+ * @property {string} [detail] A second line.
+ * @property {string} [hint]
+ * @property {boolean} [checked]
+ * @property {Command[]} [commands] Empty if the item is disabled.
+ * @property {import('../../types.js').Tool} [tool]
+ * @property {string} [form] The command to select in the form; empty to keep the selection.
+ */
+
+/** @typedef {{title: string, items: Item[]}} Group */
+
+/** Message loss rate of the lossy network. */
+const LOSS = 0.3;
+
+/** Latency multiplier of the slow network. */
+const SLOWDOWN = 5;
+
+/** The pointer tools. All but the first are named after the command they send. */
+const POINTER_TOOLS = /** @type {const} */ (['select', 'cut', 'isolate', 'crash']);
+
+/**
+ * @param {Model} model
+ * @param {(link: import('../../types.js').LinkView) => boolean} predicate
+ * @returns {boolean} Whether there are links, and all of them have custom settings that satisfy the predicate.
+ */
+function everyLink({ view: { links }, nodes }, predicate) {
+  const keys = nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => `${from}>${to}`));
+  return keys.length > 0 && keys.every((key) => links[key] && predicate(links[key]));
+}
+
+/** @param {Model} model @returns {Item[]} The faults that have no button of their own. */
+function faultItems(model) {
+  const lossy = everyLink(model, ({ loss }) => loss > 0);
+  const slow = everyLink(model, ({ latency }) => Boolean(latency));
+  const latency = slow ? 'usual' : model.session.timing.latency.map((each) => (each / 1000) * SLOWDOWN);
+  return [
+    {
+      label: t('trouble.lose'),
+      hint: t('trouble.lose.hint', { share: LOSS * 100 }),
+      checked: lossy,
+      commands: [{ network: { loss: lossy ? 0 : LOSS } }],
+    },
+    {
+      label: t('trouble.slow'),
+      hint: t('trouble.slow.hint', { times: SLOWDOWN }),
+      checked: slow,
+      commands: [{ network: { latency } }],
+    },
+    ...splitSizes(model.nodes.length)
+      .slice(1)
+      .map(([here, there]) => ({
+        label: t('trouble.split', { here, there }),
+        hint: t('trouble.split.hint', { here, there }),
+        commands: [splitCommand(model, [here, there])],
+      })),
+    { label: t('trouble.heal'), commands: [...healCommands(model), ...restartCommands(model)] },
+  ];
+}
+
+/**
+ * Lists the items of the More menu that the user may use.
+ * @param {Model} model
+ * @returns {Group[]}
+ */
+export function moreGroups(model) {
+  const isPresenter = model.role === 'presenter';
+  const tools = POINTER_TOOLS.filter((tool) => tool === 'select' || model.may(tool));
+  const toolItems = tools.map((tool) => ({ label: t(`tool.${tool}`), checked: tool === model.tool, tool }));
+  const forms = [
+    { label: t('tool.request'), form: 'write' },
+    { label: t('tool.act'), form: '' },
+  ];
+  return [
+    { title: t('tool.pointer'), items: tools.length > 1 ? toolItems : [] },
+    { title: t('trouble.title'), items: isPresenter ? faultItems(model) : [] },
+    { title: t('tool.commands'), items: isPresenter ? forms : [] },
+  ].filter(({ items }) => items.length > 0);
+}
+
+/**
+ * Lists the protocol's bugs. Choosing one turns it on or off for the whole cluster.
+ * @param {Model} model
+ * @returns {Group[]}
+ */
+export function bugGroups({ protocol, view }) {
+  const active = activeBugs(view.options);
+  const items = Object.entries(protocol.mistakes).map(([name, breaks]) => {
+    const checked = active.includes(name);
+    return {
+      label: name,
+      detail: t('mistake.option', { what: bugDescription(name, protocol), breaks: propertyName(breaks) }),
+      checked,
+      commands: [{ option: { bugs: checked ? active.filter((each) => each !== name) : [...active, name] } }],
+    };
+  });
+  return [{ title: t('tool.bugs.about'), items }];
+}
+
+/**
+ * Creates the toolbar's menus and the command form.
+ * @param {HTMLElement} root
+ * @param {Record<MenuName, HTMLElement>} buttons The button that opens each menu.
+ * @param {import('../../types.js').Dispatch} dispatch
+ * @returns {ToolMenus}
+ */
+export function createToolMenus(root, buttons, dispatch) {
+  /** @type {Model|null} */
+  let latest = null;
+  /** @type {MenuName|'form'|null} */
+  let open = null;
+  let commandSent = false;
+
+  const menu = html('div', { class: 'tool-menu', role: 'menu', popover: 'manual' });
+  const form = createCommandForm((action) => {
+    commandSent = action.type === 'command';
+    dispatch(action);
+  });
+  const sheet = html('div', { class: 'acts', id: 'acts', hidden: true, role: 'dialog', 'aria-label': t('act.title') }, [
+    html('div', { class: 'menu-head' }, [
+      html('strong', { text: t('act.title') }),
+      html('button', { class: 'icon quiet', type: 'button', 'aria-label': t('keys.close'), onclick: () => close() }, [
+        icon('close'),
+      ]),
+    ]),
+    form.root,
+  ]);
+  root.append(menu, sheet);
+
+  const opener = () => buttons[open === 'bugs' ? 'bugs' : 'more'];
+
+  /** @param {boolean} [restoreFocus] */
+  function close(restoreFocus = true) {
+    if (!open) return;
+    if (restoreFocus) opener().focus();
+    attr(opener(), 'aria-expanded', 'false');
+    if (open === 'form') sheet.hidden = true;
+    else menu.hidePopover();
+    open = null;
+  }
+
+  /** Places a menu or the form above its button, within the window. @param {HTMLElement} element */
+  function place(element) {
+    const { left, top } = opener().getBoundingClientRect();
+    style(element, '--left', `${Math.round(left)}px`);
+    style(element, '--bottom', `${Math.round(innerHeight - top)}px`);
+  }
+
+  /** @param {string} command */
+  function openForm(command) {
+    if (!latest) return;
+    open = 'form';
+    commandSent = false;
+    sheet.hidden = false;
+    place(sheet);
+    if (command) form.choose(command);
+    form.update(latest);
+    sheet.querySelector('select')?.focus();
+  }
+
+  /** @param {Item} item */
+  function createItem({ label, detail, hint, checked, commands, tool, form: command }) {
+    const isDisabled = commands?.length === 0;
+    const attributes = {
+      class: 'menu-verb',
+      type: 'button',
+      role: tool ? 'menuitemradio' : checked === undefined ? 'menuitem' : 'menuitemcheckbox',
+      'aria-checked': checked === undefined ? null : String(checked),
+      'aria-disabled': isDisabled ? 'true' : null,
+      title: hint,
+      onclick() {
+        if (isDisabled) return;
+        close();
+        if (tool) dispatch({ type: 'tool', tool });
+        else if (commands) sendCommands(dispatch, commands);
+        else openForm(command ?? '');
+      },
+    };
+    const words = detail ? [html('code', { text: label }), ' ', html('small', { text: detail })] : [label];
+    return html('button', attributes, [html('span', {}, words), icon('check')]);
+  }
+
+  /** @param {MenuName} name @param {Model} model */
+  function openMenu(name, model) {
+    open = name;
+    const groups = (name === 'bugs' ? bugGroups : moreGroups)(model);
+    menu.replaceChildren(
+      ...groups.map(({ title, items }) =>
+        html('div', { role: 'group', 'aria-label': title }, [
+          html('p', { class: 'eyebrow', 'aria-hidden': 'true', text: title }),
+          ...items.map(createItem),
+        ]),
+      ),
+    );
+    attr(menu, 'aria-label', t(`tool.${name}`));
+    attr(menu, 'data-menu', name);
+    attr(opener(), 'aria-expanded', 'true');
+    place(menu);
+    menu.showPopover();
+    menu.scrollTop = 0;
+    menu.querySelector('button')?.focus();
+    if (model.selection) dispatch({ type: 'select', selection: null });
+  }
+
+  menu.addEventListener('keydown', (event) => {
+    const items = [...menu.querySelectorAll('button')];
+    const at = items.findIndex((each) => each === document.activeElement);
+    const next = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: -1 }[event.key];
+    if (event.key === 'Tab') close();
+    if (next === undefined) return;
+    items.at(next % items.length)?.focus();
+    event.preventDefault();
+  });
+  root.addEventListener('keydown', (event) => {
+    if (event.key !== 'Escape' || !open) return;
+    close();
+    event.stopPropagation();
+  });
+  document.addEventListener('pointerdown', ({ target }) => {
+    const isInside = target instanceof Node && [menu, sheet, opener()].some((each) => each.contains(target));
+    if (!isInside) close(false);
+  });
+  addEventListener('resize', () => open && place(open === 'form' ? sheet : menu));
+
+  return {
+    toggle(name, model) {
+      latest = model;
+      const wasOpen = open !== null && opener() === buttons[name];
+      close();
+      if (!wasOpen) openMenu(name, model);
+    },
+    update(model) {
+      const previous = latest;
+      latest = model;
+      if (root.hidden) close(false);
+      if (open !== 'form' || !previous) return;
+      // The command succeeded, so close the form to reveal the stage.
+      if (commandSent && !model.error && (previous.last !== model.last || previous.branch !== model.branch)) close();
+      else if (previous.view !== model.view || previous.error !== model.error) form.update(model);
+    },
+  };
+}

@@ -1,0 +1,91 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { protocolNamed } from '../../../static/js/lib/protocol.js';
+import { nextWrite, splitSizes, writeCommand } from '../../../static/js/views/parts/quick_commands.js';
+import { bugGroups, moreGroups } from '../../../static/js/views/parts/tool_menus.js';
+import { quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
+import { healFault } from '../../../static/js/views/toolbar.js';
+
+/**
+ * Returns a model of a three-node cluster.
+ * @param {Record<string, any>} [changes] `allowed` makes the user a student who may send these commands.
+ * @returns {any}
+ */
+function cluster({ protocol = 'raft', nodes = {}, links = {}, clients = {}, options = {}, allowed } = {}) {
+  const follower = { state: 'follower', term: 1 };
+  return {
+    protocol: protocolNamed(protocol),
+    nodes: ['a', 'b', 'c'],
+    view: { nodes: { a: follower, b: follower, c: follower, ...nodes }, links, clients, options },
+    session: { timing: { latency: [10000, 20000] } },
+    tool: 'select',
+    role: allowed ? 'viewer' : 'presenter',
+    may: (/** @type {string} */ command) => !allowed || allowed.includes(command),
+  };
+}
+
+/** @param {Array<{label: string}>} items */
+const labels = (items) => items.map(({ label }) => label);
+
+test('writes cycle through three keys, with a value that counts the requests', () => {
+  const after = (/** @type {number} */ serial) => nextWrite(cluster({ clients: { client: { serial } } }));
+  assert.deepEqual(nextWrite(cluster()), { key: 'x', value: 1 });
+  assert.deepEqual(after(1), { key: 'y', value: 2 });
+  assert.deepEqual(after(9), { key: 'x', value: 10 });
+  assert.deepEqual(after(999), { key: 'x', value: 1 });
+  assert.deepEqual(nextWrite(cluster({ protocol: 'paxos' }), 1), { key: 'x', value: 2 });
+});
+
+test('a write goes to the leader with the highest term, or else to a running node', () => {
+  const leaders = { a: { state: 'leader', term: 1 }, c: { state: 'leader', term: 2 } };
+  const down = { crashed: true };
+  assert.equal(writeCommand(cluster({ nodes: leaders }), 0)?.write.to, 'c');
+  assert.equal(writeCommand(cluster({ nodes: { a: down } }), 0)?.write.to, 'b');
+  assert.equal(writeCommand(cluster({ nodes: { a: down, b: down, c: down } }), 0), null);
+});
+
+test('the first partition leaves the leader in a minority', () => {
+  const sizes = [1, 2, 3, 4, 5, 6].map((count) => splitSizes(count).map((each) => each.join('|')));
+  assert.deepEqual(sizes, [[], ['1|1'], ['1|2'], ['1|3', '2|2'], ['2|3', '1|4'], ['2|4', '3|3', '1|5']]);
+});
+
+test('Heal fixes only the network, and offers Restart once the network works', () => {
+  const nodes = { b: { crashed: true } };
+  const links = { 'a>b': { cut: true }, 'a>c': { loss: 0.5 } };
+  const offer = (/** @type {object} */ changes) => {
+    const { label, commands } = healFault(cluster(changes));
+    return [label, ...commands.flatMap(Object.keys)];
+  };
+  assert.deepEqual(offer({}), ['Heal']);
+  assert.deepEqual(offer({ nodes, links }), ['Heal', 'heal', 'network']);
+  assert.deepEqual(offer({ nodes }), ['Restart', 'restart']);
+  assert.deepEqual(offer({ nodes, links, allowed: ['heal'] }), ['Heal', 'heal']);
+});
+
+test('choosing a bug toggles it and keeps the others', () => {
+  const [{ items }] = bugGroups(cluster({ options: { bugs: ['vote-twice'] } }));
+  const commands = (/** @type {string} */ name) => items.find(({ label }) => label === name)?.commands;
+  assert.deepEqual(commands('vote-twice'), [{ option: { bugs: [] } }]);
+  assert.deepEqual(commands('forget-vote'), [{ option: { bugs: ['vote-twice', 'forget-vote'] } }]);
+});
+
+test('the More menu offers a student only the allowed tools', () => {
+  const offered = (/** @type {string[]} */ allowed) => moreGroups(cluster({ allowed })).flatMap(({ items }) => items);
+  assert.deepEqual(labels(offered(['crash'])), ['Select', 'Crash']);
+  assert.deepEqual(offered(['write']), []);
+});
+
+test("a node's four actions follow its state", () => {
+  const isolated = Object.fromEntries(['a>b', 'b>a', 'a>c', 'c>a'].map((key) => [key, { cut: true }]));
+  /** @type {Array<[changes: object, actions: string[]]>} */
+  const cases = [
+    [{}, ['Time out', 'Crash', 'Isolate']],
+    [{ nodes: { a: { state: 'leader' } } }, ['Write here', 'Crash', 'Isolate']],
+    [{ nodes: { a: { state: 'leader', crashed: true } }, links: isolated }, ['Time out', 'Restart', 'Reconnect']],
+    [{ protocol: 'paxos' }, ['Propose here', 'Crash', 'Isolate']],
+    [{ allowed: ['crash'] }, ['Crash']],
+  ];
+  for (const [changes, actions] of cases) {
+    assert.deepEqual(labels(quickItemsFor(cluster(changes), 'a')), [...actions, 'Why this state?']);
+  }
+});
