@@ -51,6 +51,12 @@ const COLUMN = Object.freeze({ clients: 124, chosen: 156 });
 /** The minimum height of a free corner, px. */
 const MIN_CORNER_HEIGHT = 56;
 
+/** The width of the chosen value in a corner, px. */
+const CHOSEN_WIDTH = 244;
+
+/** The minimum width of the space inside the ring, px. */
+const MIN_MIDDLE_WIDTH = 100;
+
 /** The horizontal distance between cards that fits a labeled message, px. Cards get narrower to make room for it. */
 const ROOMY_GAP = 170;
 
@@ -80,6 +86,16 @@ const areApart = (slots, gapX, gapY) =>
   );
 
 /**
+ * @param {Placement} placement
+ * @param {number} gapX
+ * @returns {boolean} Whether there is room between the leftmost and the rightmost card.
+ */
+function hasOpenMiddle({ slots, card }, gapX) {
+  const xs = slots.map(({ x }) => x);
+  return slots.length === 1 || Math.max(...xs) - Math.min(...xs) >= card.width + Math.max(gapX, MIN_MIDDLE_WIDTH);
+}
+
+/**
  * Places cards of a given size. Clients and the chosen value go in the top corners, or in columns beside the ring.
  * @param {number} count
  * @param {{width: number, height: number}} stage
@@ -90,7 +106,7 @@ const areApart = (slots, gapX, gapY) =>
  */
 function place(count, stage, card, hasChosen, inCorners) {
   const [left, right] = inCorners ? [0, 0] : [COLUMN.clients, hasChosen ? COLUMN.chosen : 0];
-  const maxWidth = count === 1 ? card.width : count < 5 ? 2 * card.width + 280 : 1280;
+  const maxWidth = count === 1 ? card.width : count < 5 ? 2 * card.width + 280 : Math.min(1280, 3.2 * stage.height);
   const width = Math.min(stage.width - 2 * MARGIN.x - left - right, maxWidth);
   const height = Math.min(stage.height - MARGIN.top - MARGIN.bottom, count < 5 ? 490 : 680);
   if (width < card.width || height < Math.max(card.height, hasChosen ? 150 : 0)) return null;
@@ -110,9 +126,9 @@ function place(count, stage, card, hasChosen, inCorners) {
   }
   const top = y - MARGIN.top + 8;
   const corner = { y: top, width: card.width, height: slots[(count - 3) / 2].y - 24 - top };
-  if (corner.height < MIN_CORNER_HEIGHT || (hasChosen && card.width < 200)) return null;
-  if (slots[(count - 1) / 2].x < x + card.width + 16) return null;
-  const chosenArea = hasChosen ? { ...corner, x: x + width - card.width } : null;
+  if (corner.height < MIN_CORNER_HEIGHT) return null;
+  if (slots[(count - 1) / 2].x < x + Math.max(card.width, hasChosen ? CHOSEN_WIDTH : 0) + 16) return null;
+  const chosenArea = hasChosen ? { ...corner, x: x + width - CHOSEN_WIDTH, width: CHOSEN_WIDTH } : null;
   return { card, slots, center, clientArea: { ...corner, x }, chosenArea };
 }
 
@@ -131,7 +147,7 @@ export function placeRing(count, stage, hasChosen) {
       let found = null;
       for (let width = maxWidth; width >= minWidth; width -= 2) {
         const placement = place(count, stage, { shape, width, height }, hasChosen, inCorners);
-        if (!placement || !areApart(placement.slots, gapX, gapY)) continue;
+        if (!placement || !areApart(placement.slots, gapX, gapY) || !hasOpenMiddle(placement, gapX)) continue;
         found = placement;
         // Give up at most half of the shape's range of widths for more room between the cards.
         if (areApart(found.slots, ROOMY_GAP, gapY) || width <= (minWidth + maxWidth) / 2) break;

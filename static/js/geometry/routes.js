@@ -14,8 +14,8 @@ import { curvePoints, distance, lerp } from './message_path.js';
 /** How far a path may bend toward the middle of the ring, best first: 0 is straight, and 1 aims at the middle. */
 const BENDS = [0, 0.2, 0.35, 0.5, 0.65, 0.8, 1, 1.25, 1.5, 1.8];
 
-/** The distance that a path keeps from other cards, and the length that it needs to show a message, px. */
-const ROOM = Object.freeze({ clearance: 14, length: 64 });
+/** A path's distance from other cards and from cards behind a wall, and the length that can show a message, px. */
+const ROOM = Object.freeze({ card: 20, wall: 64, length: 64 });
 
 /** @param {Route} route @returns {Point[]} The route as a polyline. */
 export const routePoints = ({ start, control, end }) => curvePoints(start, control, end, 20);
@@ -48,12 +48,15 @@ function exitPoint({ x, y, width, height }, from, toward) {
  * @param {Box} from
  * @param {Box} to
  * @param {number} lane The offset to the right of the link's center line, px.
- * @param {{obstacles: Box[], center: Point, scale: number}} ring
+ * @param {{obstacles: Box[], center: Point, scale: number, sides: Box[][]}} ring `sides` groups the cards by partition.
  * @returns {Route}
  */
-export function ringRoute(from, to, lane, { obstacles, center, scale }) {
+export function ringRoute(from, to, lane, { obstacles, center, scale, sides }) {
   const [a, b] = [centerOf(from), centerOf(to)];
   const others = obstacles.filter((box) => box !== from && box !== to);
+  // A path within one side of a partition leaves room for the wall around the other sides.
+  const side = sides.find((cards) => cards.includes(from) && cards.includes(to));
+  const margins = others.map((box) => (side && !side.includes(box) ? ROOM.wall : ROOM.card) * scale);
   /** @param {number} bend @param {number} offset @returns {Route} */
   const build = (bend, offset) => {
     const share = offset / distance(a, b);
@@ -65,9 +68,9 @@ export function ringRoute(from, to, lane, { obstacles, center, scale }) {
   for (const bend of BENDS) {
     const route = build(bend, 0);
     const points = routePoints(route);
-    const clearance = Math.min(...others.flatMap((box) => points.map((point) => distanceToBox(point, box))));
+    const shortfalls = others.flatMap((box, i) => points.map((point) => 1 - distanceToBox(point, box) / margins[i]));
     const length = distance(route.start, points[10]) + distance(points[10], route.end);
-    const cost = 10 * Math.max(0, ROOM.clearance * scale - clearance) + Math.max(0, ROOM.length * scale - length);
+    const cost = 400 * Math.max(0, ...shortfalls) + Math.max(0, ROOM.length - length / scale);
     if (cost < best.cost - 0.01) best = { bend, cost };
     if (cost === 0) break;
   }

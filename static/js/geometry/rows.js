@@ -16,7 +16,7 @@ export const ROW_GAP = Object.freeze({ min: 3, max: 10, wall: 30, labeledWall: 5
 const MARGIN = Object.freeze({ top: 22, bottom: 4 });
 
 /** The height of the strips below the rows, px. */
-const STRIP = Object.freeze({ clients: 38, chosen: 52 });
+const STRIP = Object.freeze({ clients: 38, chosen: 62 });
 
 /** The stage width from which clients have a column of their own, and the width of that column, px. */
 const CLIENT_COLUMN = Object.freeze({ from: 760, width: 116 });

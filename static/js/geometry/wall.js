@@ -40,7 +40,13 @@ const STEP = 12;
 const CLEARANCE = 14;
 
 /** Candidate curvatures for the wall inside the ring, as fractions of the distance that it spans, best first. */
-const CURVATURES = [0.4, 0.3, 0.55, 0.2, 0.75, 0.1, 1, 1.4];
+const CURVATURES = [0.4, 0.28, 0.55, 0.18, 0.75, 0.11, 0.06, 1.1];
+
+/** Candidate curvatures for the two ends of a curve. Symmetric curves come first. */
+const CURVATURE_PAIRS = [
+  ...CURVATURES.map((each) => [each, each]),
+  ...CURVATURES.flatMap((a) => CURVATURES.filter((b) => b !== a).map((b) => [a, b])),
+];
 
 /** @param {Point} from @param {Point} direction @param {number} length @returns {Point} */
 const advance = (from, direction, length) => ({ x: from.x + direction.x * length, y: from.y + direction.y * length });
@@ -106,18 +112,20 @@ function extend(from, direction, { width, height, scale, obstacles, clientArea, 
 
 /**
  * Returns the wall's path inside the ring that best avoids the cards and the links within each side.
- * @param {(curvature: number) => Point[]} build
+ * @param {(curvatures: number[]) => Point[]} build
  * @param {Point[][]} working The links within the sides.
  * @param {StageGeometry} stage
  * @returns {Point[]}
  */
 function bestCurve(build, working, { obstacles, scale }) {
   let best = { points: /** @type {Point[]} */ ([]), cost: Infinity };
-  for (const curvature of CURVATURES) {
-    const points = build(curvature);
+  for (const curvatures of CURVATURE_PAIRS) {
+    const points = build(curvatures);
     const clearance = Math.min(...obstacles.flatMap((box) => points.map((at) => distanceToBox(at, box))));
+    const tightness = Math.max(0, CLEARANCE - clearance / scale) ** 2;
+    if (tightness >= best.cost) continue;
     const crossings = working.filter((path) => firstCrossing(path, points) !== null).length;
-    const cost = Math.max(0, CLEARANCE - clearance / scale) + crossings * 2;
+    const cost = tightness + Math.min(1, crossings) * 60 + crossings;
     if (cost < best.cost - 0.01) best = { points, cost };
     if (cost === 0) break;
   }
@@ -142,12 +150,12 @@ function ringLines(borders, sides, stage) {
   /** @param {Gap} gap @param {Point} goal @param {number} curvature */
   const handle = ({ inner, out }, goal, curvature) => advance(inner, out, -curvature * distance(inner, goal));
   if (sides.length === 2) {
-    const build = (/** @type {number} */ curvature) =>
-      curve([from.inner, handle(from, to.inner, curvature), handle(to, from.inner, curvature), to.inner]);
+    const build = (/** @type {number[]} */ [first, second]) =>
+      curve([from.inner, handle(from, to.inner, first), handle(to, from.inner, second), to.inner]);
     return [[...ends[0], ...bestCurve(build, working, stage), ...ends[1].reverse().slice(1)]];
   }
   return gaps.map((gap, i) => {
-    const build = (/** @type {number} */ curvature) => {
+    const build = (/** @type {number[]} */ [curvature]) => {
       const control = handle(gap, center, curvature);
       return curve([gap.inner, control, lerp(control, center, 0.5), center]);
     };

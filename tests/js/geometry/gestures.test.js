@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import { partitionCommand, linksBetween, regroup, dropTarget } from '../../../static/js/geometry/node_drop.js';
-import { ringLayout } from '../../../static/js/geometry/ring.js';
+import { centerOf } from '../../../static/js/geometry/labels.js';
+import { computeLayout } from '../../../static/js/views/stage/layout.js';
 import { partitionSides } from '../../../static/js/geometry/sides.js';
 import { treeRows, treeStep } from '../../../static/js/geometry/branch_tree.js';
 import { createUndoGroups, lastScriptedEvent, owningPosition } from '../../../static/js/store/undo_groups.js';
@@ -11,9 +12,9 @@ import '../english.js';
 import { gestureText } from '../../../static/js/ui/gesture_text.js';
 
 const IDS = ['node1', 'node2', 'node3', 'node4', 'node5'];
-const placed = ringLayout(IDS, 900, 600);
-const { positions, center, radius } = placed;
-const context = { positions, center, radius, margin: radius + 30 };
+const context = computeLayout(IDS, { width: 970, height: 560 });
+const { boxes, center } = context;
+const positions = Object.fromEntries(IDS.map((id) => [id, centerOf(boxes[id])]));
 const cutBoth = (/** @type {string[][]} */ pairs) =>
   Object.fromEntries(
     pairs.flatMap(([a, b]) => [
@@ -23,13 +24,22 @@ const cutBoth = (/** @type {string[][]} */ pairs) =>
   );
 
 test("a line past a node crosses only that node's links, and a line outside the ring crosses none", () => {
-  const { x, y } = positions.node1;
-  const below = y + radius + 20;
+  const { x, y, width, height } = boxes.node3;
+  const below = y + height + 5;
+  assert.deepEqual(crossedLinks({ x, y: below }, { x: x + width, y: below }, context), [
+    ['node1', 'node3'],
+    ['node3', 'node5'],
+  ]);
+  assert.deepEqual(crossedLinks({ x: 1, y: 1 }, { x: 1, y: 500 }, context), []);
+});
+
+test('a line between two rows crosses every link that spans the gap', () => {
+  const rows = computeLayout(IDS, { width: 390, height: 430 });
+  const y = rows.boxes.node2.y - 2;
   assert.deepEqual(
-    crossedLinks({ x: x - 250, y: below }, { x: x + 250, y: below }, IDS, positions),
+    crossedLinks({ x: 20, y }, { x: 300, y }, rows),
     IDS.slice(1).map((id) => ['node1', id]),
   );
-  assert.deepEqual(crossedLinks({ x: 1, y: 1 }, { x: 1, y: 500 }, IDS, positions), []);
 });
 
 test('a line cuts intact and one-way links, and heals only if every crossed link is cut', () => {
@@ -71,7 +81,7 @@ test('a node dropped on a side joins it, and one dropped in the center merges al
     ['node3', pairs[1]],
   ])) {
     assert.deepEqual(
-      dropTarget(positions[id], 'node5', pairs, { ...context, margin: 10_000 }),
+      dropTarget(positions[id], 'node5', pairs, { ...context, scale: 1000, center: { x: -1e6, y: 0 } }),
       { kind: 'join', ids },
       'the nearest of those within reach',
     );

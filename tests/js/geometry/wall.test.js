@@ -1,38 +1,24 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { distanceToBox } from '../../../static/js/geometry/labels.js';
+import { firstCrossing } from '../../../static/js/geometry/message_path.js';
 import { sweptNodes } from '../../../static/js/geometry/node_drop.js';
-import { intersections, wallBetween, wallPath } from '../../../static/js/geometry/wall.js';
-import { createLayoutCache } from '../../../static/js/views/stage/layout.js';
+import { pairsOf, routePoint, routePoints } from '../../../static/js/geometry/routes.js';
+import { partitionSides } from '../../../static/js/geometry/sides.js';
+import { stopFraction, wallBetween, wallPath } from '../../../static/js/geometry/wall.js';
+import { computeLayout } from '../../../static/js/views/stage/layout.js';
+import { sideCaptions } from '../../../static/js/views/stage/sides.js';
+import '../english.js';
+import { STAGES, names, split } from './stages.js';
 
 /** @typedef {import('../../../static/js/geometry/wall.js').Wall} Wall */
 
-const names = (/** @type {number} */ count) => Array.from({ length: count }, (_, i) => `node${i + 1}`);
+const ARRANGEMENTS = /** @type {const} */ (['ring', 'rows']);
 
-/** @param {string} groups For example "12|345". */
-const split = (groups) => groups.split('|').map((side) => [...side].map((digit) => `node${digit}`));
-
-/** @param {number} count */
-function stage(count, width = 820, height = 520) {
-  const ids = names(count);
-  const model = /** @type {any} */ ({ nodes: ids, p: 0, roles: {}, view: { nodes: {} } });
-  return createLayoutCache()(model, { width, height, scale: 1 });
-}
-
-/** @param {import('../../../static/js/views/stage/layout.js').Layout} layout */
-function wallGeometry({ ids, ring, radius, gap, scale, width, height, labels }) {
-  return {
-    ids,
-    positions: ring.positions,
-    center: ring.center,
-    radius,
-    gap,
-    scale,
-    width,
-    height,
-    texts: labels.texts,
-  };
-}
+/** @param {string[][]} groups @param {'ring'|'rows'} [arrangement] */
+const stage = (groups, arrangement = 'ring', size = STAGES[0]) =>
+  computeLayout(names(groups.flat().length), size, { groups, arrangement });
 
 /**
  * @param {string[][]} sides
@@ -47,87 +33,100 @@ const links = (sides, cut = () => true) =>
     ),
   );
 
-/** @param {Wall} wall @param {{x: number, y: number}} a @param {{x: number, y: number}} b */
-const crossings = ({ arms }, a, b) => arms.flatMap(({ points }) => intersections(points, a, b)).length;
+/** Partitions into adjacent, interleaved and many sides. */
+const PARTITIONS = [
+  ...['1|2', '12|3', '1|23', '13|2', '1|2|3', '12|34', '13|24', '1|234', '12|345', '1|2345', '1245|3', '13|245'],
+  ...['12|34|5', '1|2|3|4|5', '123|456', '123|4567', '12|345|67', '1357|2468', '1234|56789', '147|258|369'],
+];
 
-test('a wall crosses exactly the cut links and touches no node', () => {
-  for (const groups of ['12|3', '1|23', '12|34', '12|345', '1|2345', '123|4567', '12|34|5', '1|2|3', '12|345|67']) {
-    const sides = split(groups);
-    const layout = stage(sides.flat().length);
-    const wall = wallBetween(sides, links(sides), wallGeometry(layout));
-    assert.ok(wall?.isComplete, groups);
-    const { positions } = layout.ring;
-    for (const a of layout.ids) {
-      for (const b of layout.ids.filter((each) => each > a)) {
+test('a wall crosses the cut links and touches no card', () => {
+  for (const sides of PARTITIONS.map(split)) {
+    for (const layout of STAGES.flatMap((size) => ARRANGEMENTS.map((each) => stage(sides, each, size)))) {
+      const where = `${sides.join('|')} in ${layout.width}×${layout.height}, ${layout.arrangement}`;
+      const wall = wallBetween(sides, links(sides), layout);
+      assert.ok(wall, where);
+      for (const [a, b] of pairsOf(layout.ids)) {
         const parted = !sides.some((side) => side.includes(a) && side.includes(b));
-        const count = crossings(wall, positions[a], positions[b]);
-        assert.ok(parted ? count > 0 : count === 0, `${groups}: ${a} to ${b} crosses it ${count} times`);
-        assert.equal(wall.stops.has(`${a}>${b}`), parted);
+        const path = routePoints(layout.link(a, b));
+        const crosses = wall.arms.some(({ points }) => firstCrossing(path, points) !== null);
+        assert.equal(crosses, parted, `${where}: ${a} to ${b}`);
+        assert.equal(wall.blocked.has(`${a}>${b}`), parted);
       }
-      for (const at of wall.arms.flatMap(({ points }) => points)) {
-        const away = Math.hypot(at.x - positions[a].x, at.y - positions[a].y);
-        assert.ok(away > layout.radius + 7, `${groups}: ${a} is ${away} from the wall`);
+      const points = wall.arms.flatMap((arm) => arm.points);
+      const away = Math.min(...points.flatMap((at) => layout.obstacles.map((box) => distanceToBox(at, box))));
+      assert.ok(away > 5 * layout.scale, `${where}: a card is ${away} from the wall`);
+    }
+  }
+});
+
+test('a message stops just short of the wall from either direction', () => {
+  const sides = split('12|3');
+  const layout = stage(sides);
+  const wall = /** @type {Wall} */ (wallBetween(sides, links(sides), layout));
+  for (const [from, to, sign] of /** @type {const} */ ([
+    ['node1', 'node3', 1],
+    ['node3', 'node1', -1],
+  ])) {
+    const route = layout.route(from, to);
+    const short = sign * (wall.arms[0].points[0].x - routePoint(route, stopFraction(route, wall, 1)).x);
+    assert.ok(short > 5 && short < 20, `${from} stops ${short} before the wall`);
+  }
+});
+
+test('a one-way wall has gaps with arrows in the open direction', () => {
+  const sides = split('12|3');
+  for (const arrangement of ARRANGEMENTS) {
+    for (const [deaf, sign] of [
+      [1, -1],
+      [0, 1],
+    ]) {
+      const wall = /** @type {Wall} */ (
+        wallBetween(
+          sides,
+          links(sides, (_, to) => to === deaf),
+          stage(sides, arrangement),
+        )
+      );
+      assert.equal(wall.blocked.size, 2);
+      const { line, arrows } = wallPath(wall.arms[0], 1);
+      const shafts = arrows.split('M').filter((_, i) => i % 2 === 1);
+      assert.ok(shafts.length > 1);
+      assert.equal(line.match(/M/g)?.length, shafts.length + 1);
+      // node3 is on the right or at the bottom, so its outgoing messages travel left or up.
+      for (const shaft of shafts) {
+        const [x1, y1, x2, y2] = shaft.split(/[ L]/).map(Number);
+        assert.equal(Math.sign(arrangement === 'ring' ? x2 - x1 : y2 - y1), sign);
       }
     }
   }
 });
 
-test('a message stops at the wall from either direction', () => {
-  const sides = split('1|2345');
-  const { stops } = /** @type {Wall} */ (wallBetween(sides, links(sides), wallGeometry(stage(5))));
-  assert.ok(Number(stops.get('node1>node3')) < 0.4);
-  assert.ok(Number(stops.get('node3>node1')) > 0.6);
-});
-
-test('a one-way wall has gaps with arrows in the open direction', () => {
-  const sides = split('12|3');
-  for (const [deaf, sign] of /** @type {const} */ ([
-    [1, -1],
-    [0, 1],
-  ])) {
-    const wall = /** @type {Wall} */ (
-      wallBetween(
-        sides,
-        links(sides, (_, to) => to === deaf),
-        wallGeometry(stage(3)),
-      )
-    );
-    assert.equal(wall.stops.size, 2);
-    const { path, arrows } = wallPath(wall.arms[0], 1);
-    assert.ok(arrows.length > 1);
-    assert.equal(path.match(/M/g)?.length, arrows.length + 1);
-    // node3 is on the right, so its outgoing messages travel left.
-    for (const { angle } of arrows) assert.equal(Math.sign(Math.cos((angle * Math.PI) / 180)), sign);
-  }
-});
-
-test('draws separate wall segments between sides that interleave on the ring', () => {
-  const sides = split('13|245');
-  const layout = stage(5);
-  const wall = /** @type {Wall} */ (wallBetween(sides, links(sides), wallGeometry(layout)));
-  assert.equal(wall.isComplete, false);
-  assert.equal(wall.arms.length, 4);
-  const { positions } = layout.ring;
-  for (const [a, b] of ['13', '24', '25', '45'].map((pair) => [...pair].map((digit) => positions[`node${digit}`]))) {
-    assert.equal(crossings(wall, a, b), 0);
-  }
-});
-
-test('draws no wall without sides or with one-way cuts between three sides', () => {
+test('draws no wall without sides, between interleaved cards, or with one-way cuts between three sides', () => {
   const sides = split('1|2|3');
-  assert.equal(wallBetween([], {}, wallGeometry(stage(3))), null);
+  assert.equal(wallBetween([], {}, stage(sides)), null);
+  assert.equal(wallBetween(split('13|24'), links(split('13|24')), stage([names(4)])), null);
   assert.equal(
     wallBetween(
       sides,
       links(sides, (from, to) => from < to),
-      wallGeometry(stage(3)),
+      stage(sides),
     ),
     null,
   );
 });
 
+test('only running nodes count toward the quorum of a side', () => {
+  const captions = (/** @type {string[]} */ stopped) =>
+    partitionSides(names(5), links(split('12|345')), null, stopped).map((side) =>
+      sideCaptions(side, stopped)[0].join(''),
+    );
+  assert.deepEqual(captions([]), ['No quorum · 2 of 5 nodes', 'Quorum · 3 of 5 nodes']);
+  assert.deepEqual(captions(['node4']), ['No quorum · 2 of 5 nodes', 'No quorum · 2 of 5 nodes running']);
+});
+
 test('dragging a wall moves the nodes that it sweeps over to the other side', () => {
-  const positions = { a: { x: 0, y: 0 }, b: { x: 100, y: 0 }, c: { x: 200, y: 0 }, d: { x: 300, y: 0 } };
+  const card = (/** @type {number} */ x) => ({ x: x - 20, y: -20, width: 40, height: 40 });
+  const boxes = { a: card(0), b: card(100), c: card(200), d: card(300) };
   const swept = (/** @type {number} */ to) =>
     sweptNodes(
       { x: 150, y: 0 },
@@ -136,8 +135,7 @@ test('dragging a wall moves the nodes that it sweeps over to the other side', ()
         ['a', 'b'],
         ['c', 'd'],
       ],
-      positions,
-      20,
+      boxes,
     );
   assert.deepEqual(swept(170), { moved: [], side: [] });
   assert.deepEqual(swept(195), { moved: ['c'], side: ['a', 'b'] });

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { interpolateRing, ringLayout } from '../../../static/js/geometry/ring.js';
 import { partitionSides } from '../../../static/js/geometry/sides.js';
 import { ARRIVAL_GAP, COMMAND_GAP } from '../../../static/js/lib/presentation_gaps.js';
 import { createJournal } from '../../../static/js/store/journal.js';
@@ -9,7 +8,8 @@ import { nodesAt } from '../../../static/js/store/queries.js';
 import { nodesWithLines } from '../../../static/js/views/parts/reveal_limit.js';
 import { currentConfiguration, membershipOf, voters } from '../../../static/js/views/parts/roles.js';
 import { isHeadline } from '../../../static/js/views/parts/narration.js';
-import { joiningNode, createLayoutCache } from '../../../static/js/views/stage/layout.js';
+import { createLayoutCache, isNodeJoining } from '../../../static/js/views/stage/layout.js';
+import { sideCaptions } from '../../../static/js/views/stage/sides.js';
 import { event } from '../recorded.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */
@@ -73,35 +73,19 @@ test('adding a node gets a longer presentation gap than other commands', () => {
   assert.equal(journal.pOf(4), journal.pOf(3));
 });
 
-test('existing nodes make room for a new one smoothly and deterministically', () => {
+test('existing nodes make room for a new one before it appears', () => {
   const { at, came } = growingCluster();
   const layouts = createLayoutCache();
-  const size = { width: 805, height: 500, scale: 1 };
-  assert.equal(joiningNode(at(came - ARRIVAL_GAP)), null);
-  assert.equal(joiningNode(at(came)), null, 'the node has joined');
-  assert.deepEqual(joiningNode(at(came, 3)), { id: 'node4', share: 1 }, 'at its command, before its own event');
-  let last = layouts(at(came - ARRIVAL_GAP), size).ring.positions;
-  for (let p = came - ARRIVAL_GAP; p <= came; p += ARRIVAL_GAP / 60) {
-    const { positions } = layouts(at(p), size).ring;
-    for (const id of names(3)) {
-      assert.ok(Math.hypot(positions[id].x - last[id].x, positions[id].y - last[id].y) < 25, `${id} jumps at ${p}`);
-    }
-    last = positions;
-  }
-  assert.deepEqual(layouts(at(came), size).ring, ringLayout(names(4), 805, 500));
-  const middle = layouts(at(came - ARRIVAL_GAP / 3), size).ring;
-  layouts(at(0), size);
-  assert.deepEqual(layouts(at(came - ARRIVAL_GAP / 3), size).ring, middle);
-  const still = layouts(at(20_000), size);
-  assert.equal(layouts(at(30_000), size), still, 'the layout is cached while nothing moves');
-});
-
-test('ring interpolation starts at the first layout and ends at the second', () => {
-  const [three, four] = [ringLayout(names(3), 805, 500), ringLayout(names(4), 805, 500)];
-  assert.deepEqual(interpolateRing(three, four, 0).positions, three.positions);
-  const end = interpolateRing(three, four, 1);
-  for (const id of names(3)) assert.deepEqual(end.positions[id], four.positions[id]);
-  assert.equal(end.radius, four.radius);
+  const layoutAt = (/** @type {number} */ p) =>
+    layouts({ ...at(p), .../** @type {any} */ ({ screen: {}, protocol: {} }) }, { width: 970, height: 560 });
+  assert.equal(isNodeJoining(at(came - ARRIVAL_GAP)), false);
+  assert.equal(isNodeJoining(at(came)), false, 'the node has joined');
+  assert.equal(isNodeJoining(at(came, 3)), true, 'at its command, before its own event');
+  const before = layoutAt(came - ARRIVAL_GAP / 3).obstacles;
+  assert.deepEqual(before, layoutAt(came).obstacles.slice(0, 3));
+  const still = layoutAt(20_000);
+  assert.notDeepEqual(still.obstacles, before);
+  assert.equal(layoutAt(30_000), still, 'the layout is cached while nothing moves');
 });
 
 /** @param {Record<string, object>} nodes @returns {Model} */
@@ -166,12 +150,13 @@ const cut = (/** @type {string[]} */ left, /** @type {string[]} */ right) =>
 
 test('a majority counts only voters and needs both halves of a joint configuration', () => {
   const links = cut(['node1', 'node2'], ['node3', 'node4', 'node5']);
-  const named = (/** @type {any} */ voting) => partitionSides(names(5), links, voting).map(({ name }) => name);
-  assert.deepEqual(named(null), ['minority side · 2 of 5', 'majority side · 3 of 5']);
-  assert.deepEqual(named({ members: names(3), old: [] }), ['majority side · 2 of 3', 'minority side · 1 of 3']);
+  const named = (/** @type {any} */ voting) =>
+    partitionSides(names(5), links, voting).map((side) => sideCaptions(side, [])[0].join(''));
+  assert.deepEqual(named(null), ['No quorum · 2 of 5 nodes', 'Quorum · 3 of 5 nodes']);
+  assert.deepEqual(named({ members: names(3), old: [] }), ['Quorum · 2 of 3 nodes', 'No quorum · 1 of 3 nodes']);
   assert.deepEqual(named({ members: ['node3', 'node4', 'node5'], old: names(3) }), [
-    'no majority · 2 of 3, 0 of 3',
-    'no majority · 1 of 3, 3 of 3',
+    'No quorum · 2 of 3 old, 0 of 3 new',
+    'No quorum · 1 of 3 old, 3 of 3 new',
   ]);
   assert.deepEqual(named({ members: [], old: [] }), named(null), 'the voters are unknown');
 });

@@ -6,6 +6,7 @@
  */
 
 import { attr, html, style, svg } from '../../lib/dom.js';
+import { createChosen } from './chosen.js';
 import { createClients } from './clients.js';
 import { createLayoutCache } from './layout.js';
 import { createLinks } from './links.js';
@@ -56,6 +57,7 @@ export function composeStage(root, interaction) {
   const nodes = createNodes(layers.nodes, dials, interaction?.onNode ?? noop);
   const clients = createClients(layers.clientLines, layers.clients, interaction?.onClient ?? noop);
   const messages = interaction?.createMessages(air) ?? createMessages(air, noop, noop);
+  const chosen = createChosen(layers.chosen);
   const stops = createWallStops();
 
   /**
@@ -74,6 +76,7 @@ export function composeStage(root, interaction) {
     clients.update(model, layout);
     const obstacles = [
       ...layout.obstacles,
+      ...chosen(model, layout),
       ...clients.boxes(),
       ...partition.boxes,
       ...partition.wallAreas,

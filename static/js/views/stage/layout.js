@@ -81,12 +81,14 @@ export function computeLayout(ids, size, options = {}) {
   const order = ring ? ringOrder(ids, groups) : groups.flat();
   const obstacles = order.map((_, i) => scaled(slots[i]));
   const boxes = Object.fromEntries(order.map((id, i) => [id, obstacles[i]]));
+  const sides = groups.map((group) => group.map((id) => boxes[id]));
   const space = { obstacles, scale, center: { x: center.x * scale, y: center.y * scale } };
   /** @param {number} lane @returns {(from: string, to: string) => Route} A memoized function. */
   const router = (lane) => {
     /** @type {Record<string, Record<string, Route>>} */
     const routes = Object.fromEntries(ids.map((id) => [id, Object.create(null)]));
-    return (from, to) => (routes[from][to] ??= (ring ? ringRoute : rowRoute)(boxes[from], boxes[to], lane, space));
+    return (from, to) =>
+      (routes[from][to] ??= (ring ? ringRoute : rowRoute)(boxes[from], boxes[to], lane, { ...space, sides }));
   };
   return {
     ...space,

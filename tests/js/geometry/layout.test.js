@@ -1,0 +1,168 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { bracketLines } from '../../../static/js/geometry/bracket.js';
+import { distanceToBox, overlap } from '../../../static/js/geometry/labels.js';
+import { distance, lerp } from '../../../static/js/geometry/message_path.js';
+import { linksBetween } from '../../../static/js/geometry/node_drop.js';
+import { pairsOf, routePoint, routePoints } from '../../../static/js/geometry/routes.js';
+import { ringOrder } from '../../../static/js/geometry/sides.js';
+import { computeLayout, createLayoutCache } from '../../../static/js/views/stage/layout.js';
+import { linkFaults } from '../../../static/js/views/stage/links.js';
+import '../english.js';
+import { STAGES, SWEEP, names, split } from './stages.js';
+
+/** @typedef {import('../../../static/js/views/stage/layout.js').Layout} Layout */
+
+const LESSON = { width: 970, height: 560 };
+
+/** The minimum and maximum width and height of each card shape. */
+const LIMITS = {
+  full: [244, 320, 170, 170],
+  compact: [200, 260, 114, 114],
+  mini: [130, 228, 56, 56],
+  row: [300, Infinity, 36, 96],
+};
+
+/**
+ * Yields a layout for each size, node count and arrangement, with and without the chosen value.
+ * @param {typeof STAGES} sizes
+ * @param {(ids: string[]) => string[][]} [groupsOf]
+ * @returns {Generator<[Layout, string]>} Each layout with its description.
+ */
+function* layouts(sizes, groupsOf = (ids) => [ids]) {
+  for (const size of sizes) {
+    for (let count = 1; count <= 9; count += 1) {
+      for (const arrangement of /** @type {const} */ (['ring', 'rows'])) {
+        for (const hasChosen of [false, true]) {
+          const ids = names(count);
+          const layout = computeLayout(ids, size, { arrangement, hasChosen, groups: groupsOf(ids) });
+          yield [layout, `${count} in ${size.width}×${size.height}, ${arrangement}, chosen ${hasChosen}`];
+        }
+      }
+    }
+  }
+}
+
+test('nothing overlaps or is clipped, at any stage size and with any number of nodes or sides', () => {
+  for (const [layout, where] of [...layouts(SWEEP), ...layouts(SWEEP, (ids) => ids.map((id) => [id]))]) {
+    const { obstacles, clientArea, chosenArea, card, scale } = layout;
+    const areas = [...obstacles, clientArea, ...(chosenArea ? [chosenArea] : [])];
+    areas.forEach((box, i) => {
+      const spare = Math.min(box.x, box.y, layout.width - box.x - box.width, layout.height - box.y - box.height);
+      assert.ok(spare >= 0, `${where}: area ${i} is clipped`);
+      assert.ok(!areas.slice(i + 1).some((other) => overlap(box, other)), `${where}: area ${i} overlaps`);
+    });
+    const [minWidth, maxWidth, minHeight, maxHeight] = LIMITS[card.shape];
+    assert.ok(card.width >= minWidth && card.width <= maxWidth, `${where}: ${card.width} wide`);
+    assert.ok(card.height >= minHeight && card.height <= maxHeight, `${where}: ${card.height} high`);
+    assert.equal(card.shape === 'row', layout.arrangement === 'rows', where);
+    if (card.shape === 'row') assert.ok(obstacles[0].y >= 18 * scale, `${where}: no room for the index header`);
+  }
+});
+
+test('uses the largest cards that fit, at full scale on the usual stages', () => {
+  for (const [count, width, height, shape] of /** @type {const} */ ([
+    [3, 970, 450, 'full'],
+    [5, 970, 560, 'full'],
+    [5, 970, 450, 'compact'],
+    [5, 1366, 600, 'full'],
+    [7, 826, 600, 'compact'],
+    [9, 1366, 600, 'mini'],
+    [3, 559, 600, 'row'],
+    [9, 390, 430, 'row'],
+    [9, 600, 420, 'row'],
+  ])) {
+    const { card, scale } = computeLayout(names(count), { width, height });
+    assert.deepEqual([card.shape, scale], [shape, 1], `${count} in ${width}×${height}`);
+  }
+});
+
+test('a route runs from card edge to card edge, on the stage and around other cards, in its own lane', () => {
+  for (const [layout, where] of layouts(STAGES)) {
+    const { boxes, route, scale, width, height } = layout;
+    for (const [a, b] of pairsOf(layout.ids)) {
+      for (const [from, to] of [
+        [a, b],
+        [b, a],
+      ]) {
+        const { start, end } = route(from, to);
+        assert.ok(Math.abs(distanceToBox(start, boxes[from])) + Math.abs(distanceToBox(end, boxes[to])) < 0.01, where);
+        const isClear = routePoints(route(from, to)).every(
+          (at) => at.x < width && at.y < height && layout.obstacles.every((box) => distanceToBox(at, box) > -0.01),
+        );
+        assert.ok(isClear, `${where}: ${from} to ${to} crosses a card`);
+      }
+      const apart = distance(routePoint(route(a, b), 0.5), routePoint(route(b, a), 0.5));
+      assert.ok(apart > 6 * scale, `${where}: the lanes of ${a} and ${b} are ${apart} apart`);
+    }
+  }
+});
+
+test('the bracket to the chosen value crosses no card', () => {
+  for (const [layout, where] of layouts(STAGES)) {
+    if (!layout.chosenArea) continue;
+    for (const line of bracketLines(layout.obstacles, layout.chosenArea, layout)) {
+      const points = line.slice(1).flatMap((to, i) => Array.from({ length: 20 }, (_, n) => lerp(line[i], to, n / 20)));
+      const isClear = points.every(
+        (at) => at.x > 0 && at.x < layout.width && layout.obstacles.every((box) => distanceToBox(at, box) > -0.01),
+      );
+      assert.ok(isClear, where);
+    }
+  }
+});
+
+test('three nodes form a triangle with two on the left and one on the right', () => {
+  const { node1, node2, node3 } = computeLayout(names(3), LESSON).boxes;
+  assert.equal(node1.x, node2.x);
+  assert.ok(node1.y < node3.y && node3.y < node2.y && node3.x > node1.x);
+});
+
+test('a partition moves cards in the ring only if its sides interleave', () => {
+  for (const groups of ['12|345', '15|234', '1245|3', '15|2|34']) {
+    assert.deepEqual(ringOrder(names(5), split(groups)), names(5), groups);
+  }
+  assert.equal(ringOrder(names(5), split('13|245')).filter((id, i) => id !== names(5)[i]).length, 2);
+});
+
+test('rows are grouped by side and keep their size when a partition appears', () => {
+  for (const size of STAGES.slice(0, 6)) {
+    const whole = computeLayout(names(5), size, { arrangement: 'rows' });
+    const parted = computeLayout(names(5), size, { arrangement: 'rows', groups: split('135|24') });
+    assert.deepEqual(parted.order, split('13524')[0]);
+    assert.deepEqual(parted.card, whole.card);
+  }
+});
+
+test('the layout is replaced only when its inputs change', () => {
+  const layoutOf = createLayoutCache();
+  /** @param {object} links @param {string} [arrangement] @returns {any} */
+  const model = (links, arrangement = 'ring') => ({
+    nodes: names(3),
+    roles: {},
+    protocol: {},
+    screen: { arrangement },
+    view: { nodes: {}, links },
+  });
+  const first = layoutOf(model({}), LESSON);
+  assert.equal(layoutOf(model({ 'node1>node2': { cut: true } }), { ...LESSON }), first);
+  const rows = layoutOf(model(linksBetween(split('13|2')), 'rows'), LESSON);
+  assert.deepEqual([rows.arrangement, rows.order], ['rows', split('132')[0]]);
+  assert.equal(rows.ids, first.ids);
+});
+
+test('draws the links that have a fault which no wall shows, and a fault of all links once', () => {
+  const layout = computeLayout(names(3), LESSON);
+  /** @param {any} links @param {string[]} [walled] */
+  const drawn = (links, walled) =>
+    linkFaults(links, layout, new Set(walled)).faults.map(({ link, isOneWay, note }) => [link, isOneWay, note]);
+  const cut = { cut: true };
+  assert.deepEqual(drawn({}), []);
+  assert.deepEqual(drawn({ 'node1>node2': cut, 'node2>node1': cut }), [['node1>node2', false, '']]);
+  assert.deepEqual(drawn({ 'node2>node1': cut }), [['node1>node2', true, '']]);
+  assert.deepEqual(drawn({ 'node2>node1': cut }, ['node2>node1']), []);
+  assert.deepEqual(drawn({ 'node1>node3': { loss: 0.3 } }), [['node1>node3', true, 'drops 30%']]);
+  /** @type {any} */
+  const lossy = Object.fromEntries(Object.keys(linksBetween([names(3)])).map((id) => [id, { loss: 0.1 }]));
+  assert.deepEqual(linkFaults(lossy, layout), { faults: [], shared: 'drops 10%' });
+});
