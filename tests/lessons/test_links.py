@@ -9,6 +9,7 @@ import pytest
 from raftviz import lessons
 from raftviz.errors import LessonError
 from raftviz.lessons import template
+from raftviz.lessons.links import escape_links
 from raftviz.lessons.model import Screen
 from raftviz.lessons.translations import translate_run
 from raftviz.server.wire.lessons import wire_step
@@ -129,3 +130,8 @@ def test_translation_links_are_checked_and_rendered(tmp_path: Path) -> None:
     with pytest.raises(LessonError) as raised:
         lessons.load(lesson)
     assert (raised.value.file, raised.value.line) == (str(translation), 6)
+
+
+def test_escaped_value_that_looks_like_a_link_stays_text() -> None:
+    """A recorded lesson escapes its narration, which may quote a client's value."""
+    assert "x=[a](@b)" in run_saying(escape_links("x=[a](@b)")).say_html

@@ -138,6 +138,7 @@ export function createLesson(root, dispatch) {
     text(title, content.title);
     richText(lessonText, content.html, { links: true });
     text(sources, content.sources.join(' · '));
+    sources.nextElementSibling?.remove(); // The goal follows the first step only.
     hide(sources, content.sources.length === 0);
     linkedWords.mark(model);
     markTerms(model);
@@ -191,6 +192,7 @@ export function createLesson(root, dispatch) {
     const total = lesson.steps.length;
     if (drawText(model, `step ${lesson.id} ${step.index}`, step)) {
       progress.update(t('lesson.step', { step: step.index + 1, of: total }), step.index + 1, total);
+      if (step.index === 0) sources.after(createGoal(lesson, !recorded));
     }
     drawExtra(`${answer} ${model.aside?.from} ${model.aside?.end}`, () => {
       const count = lesson.steps.reduce((sum, each) => sum + each.failures.length, 0);
@@ -200,7 +202,6 @@ export function createLesson(root, dispatch) {
         questionOf(model, step, answer),
         step.differs ? createMisconception(step.differs) : null,
         recorded && step.beside ? html('p', { class: 'lesson-facts', text: comparisonText(step.beside) }) : null,
-        step.index === 0 ? createGoal(lesson, !recorded) : null,
       ].filter((part) => part !== null);
     });
   }
