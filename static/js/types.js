@@ -424,6 +424,8 @@
  * @property {WireEvent|null} violation The latest safety violation at or before the cursor.
  * @property {boolean} inspect Whether the Inspect drawer is open.
  * @property {boolean} trying Whether a lesson shows the sandbox's tools.
+ * @property {boolean} everything Whether the user chose to show features that a lesson has not introduced yet.
+ * @property {TimeWindow} scrub The time range of the scrubber.
  * @property {number} step The 0-based step at the cursor; -1 if there is none.
  * @property {boolean} ended Whether the lesson summary is shown.
  * @property {import('./store/prediction_round.js').ShownRound|null} guess The state of free prediction while it is on.
@@ -442,6 +444,7 @@
  * @property {NodeId|null} observer The node whose view of the cluster is shown; null to show the whole cluster.
  * @property {Tool} tool
  * @property {boolean} playing
+ * @property {boolean} [isVideoFrame] Whether the model is a frame of an exported video, in which messages move.
  * @property {'reading'|'question'|null} waiting What autoplay is waiting for between lesson steps: reading time or an
  *   answer.
  * @property {number} rate Virtual seconds per real second.
@@ -479,7 +482,7 @@
  * @property {boolean} partial Whether the branch extends beyond the visible window, so that an overview is needed.
  * @property {readonly Moment[]} moments The kinds of moments that "next moment" jumps to.
  * @property {import('./store/classroom.js').Classroom} classroom
- * @property {string|null} tab The panel last selected by the user or the teacher; null if there is none yet.
+ * @property {string|null} tab The selected tab of the Inspect drawer.
  * @property {number|null} pointed The message under the pointer, anywhere on the page.
  * @property {(event: WireEvent) => Sentence|null} explain Returns an event's narration; null if it has none.
  * @property {(seq: number) => WireEvent|undefined} event Returns the event with this sequence number.
@@ -508,7 +511,7 @@
  *   | {type: 'rate', value: number}
  *   | {type: 'slower'}
  *   | {type: 'faster'}
- *   | {type: 'seek', p: number}
+ *   | {type: 'seek', p: number, step?: number}
  *   | {type: 'seekSeq', seq: number}
  *   | {type: 'zoom', factor: number, p?: number}
  *   | {type: 'pan', share: number}
@@ -553,6 +556,7 @@
  *   | {type: 'arrange', arrangement: import('./store/lesson_screen.js').Arrangement}
  *   | {type: 'inspect', open?: boolean}
  *   | {type: 'tryIt'}
+ *   | {type: 'replay'}
  *   | {type: 'slides'}
  *   | {type: 'notes'}
  *   | {type: 'guess', guess: import('./store/prediction.js').Guess|null}

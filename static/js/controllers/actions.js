@@ -225,11 +225,16 @@ export function createHandlers({
     uiState.notice = null;
     if (store.lesson()) lessonPlayer.play(now());
     else if (store.playing().on) player.live(now());
-    else if (player.seq() < player.journal().last()) {
-      player.moveTo(player.journal().last(), now(), { arrived: requestPlay });
-    } else {
-      requestPlay();
-    }
+    else if (player.seq() < player.journal().last()) playRecorded();
+    else requestPlay();
+  }
+
+  /** Plays the events after the cursor and then continues live. Like the server, it pauses at a safety violation. */
+  function playRecorded() {
+    const journal = player.journal();
+    const violation = nextMark(journal.marks, player.seq(), ['violation']);
+    if (violation) player.moveTo(Math.max(violation.seq, journal.seqAt(violation.p)), now());
+    else player.moveTo(journal.last(), now(), { arrived: requestPlay });
   }
 
   /**
@@ -270,11 +275,11 @@ export function createHandlers({
     lessonPlayer.locate();
   }
 
-  /** @param {() => void} move */
-  function jump(move) {
+  /** @param {() => void} move @param {number} [step] The lesson step to stay in. */
+  function jump(move, step) {
     stopPlayback();
     move();
-    lessonPlayer.locate();
+    lessonPlayer.locate(step);
   }
 
   /** Advances time from the head of the branch until the next election or commit. @param {'election'|'commit'} kind */
@@ -319,23 +324,25 @@ export function createHandlers({
   /**
    * Switches to another branch: for the whole room if this page is the presenter, otherwise locally.
    * @param {string} id
+   * @param {() => void} [arrived]
    */
-  function toBranch(id) {
+  function toBranch(id, arrived) {
     const shown = store.role() === 'presenter' ? room.switchTo(id) : room.visit(id);
-    shown.then(changed, showError);
+    shown.then(arrived).then(changed, showError);
   }
 
   /**
    * Runs a lesson navigation callback. If another branch is displayed, switches to the lesson's branch instead.
    * @param {() => void} move
+   * @param {boolean} [afterSwitch] Whether to also run the callback after switching.
    */
-  function inLesson(move) {
+  function inLesson(move, afterSwitch = false) {
     if (store.lesson()) {
       move();
       return;
     }
     const own = store.branches().find((branch) => branch.lesson);
-    if (own) toBranch(own.id);
+    if (own) toBranch(own.id, afterSwitch ? move : undefined);
   }
 
   /**
@@ -392,7 +399,13 @@ export function createHandlers({
     rate: ({ value }) => setRate(value),
     slower: () => setRate(nextRate(player.rate(), -1)),
     faster: () => setRate(nextRate(player.rate(), 1)),
-    seek: ({ p }) => jump(() => player.seek(p)),
+    seek({ p, step }) {
+      const end = lessonPlayer.aside() ? undefined : store.lesson()?.steps[step ?? -1]?.end;
+      jump(() => {
+        player.seek(p);
+        if (end !== undefined && player.seq() > end) player.seekSeq(end); // The next step can start at the same time.
+      }, step);
+    },
     seekSeq: ({ seq }) => jump(() => player.seekSeq(seq)),
     moment: ({ direction }) => toMoment(direction),
     earlier: () => jump(() => void fetchAndSeek({ store, player, uiState, room, changed }, store.journal().first - 1)),
@@ -401,7 +414,7 @@ export function createHandlers({
     pan: ({ share }) => uiState.timeWindows.pan(share),
     timeWindow: ({ timeWindow }) => uiState.timeWindows.show(timeWindow),
     point: ({ message }) => void (uiState.pointed = message),
-    lessonStep: ({ index }) => inLesson(() => lessonPlayer.go(index)),
+    lessonStep: ({ index }) => inLesson(() => lessonPlayer.go(index), true),
     next() {
       uiState.notice = null;
       inLesson(() => lessonPlayer.next(now()));

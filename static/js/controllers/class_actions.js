@@ -52,6 +52,9 @@ const NAVIGATION_ACTIONS = /** @type {const} */ ([
   'guess',
   'tab',
   'swap',
+  'arrange',
+  'inspect',
+  'replay',
 ]);
 
 /** The minimum interval between broadcasts of the teacher's position, ms. */
@@ -116,7 +119,8 @@ export function withClassActions(context, handlers) {
       selection: uiState.selection,
       why: uiState.question,
       tab: uiState.tab,
-      swapped: uiState.swapped,
+      inspect: uiState.inspect,
+      override: uiState.override,
       compare: uiState.compare,
       dismissed: classroom().dismissed,
     };
@@ -217,7 +221,8 @@ export function withClassActions(context, handlers) {
       else uiState.question = null;
     }
     if (position.tab) uiState.tab = position.tab;
-    uiState.swapped = position.swapped ?? null;
+    uiState.inspect = position.inspect ?? uiState.inspect;
+    uiState.override = position.override ?? null;
     if (position.compare !== uiState.compare) context.compareWith(position.compare);
     changed();
   }
@@ -261,9 +266,6 @@ export function withClassActions(context, handlers) {
 
   /** @type {Pick<Handlers, ClassAction>} */
   const classHandlers = {
-    tab({ id }) {
-      uiState.tab = id;
-    },
     teach() {
       const { taught } = classroom();
       if (taught) {

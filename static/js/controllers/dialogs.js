@@ -97,7 +97,8 @@ export function createDialogs(source, dispatch, store) {
   }
 
   function share() {
-    if (uiState.room) sharePanel.use((panel) => panel.show(document.getElementById('share-button')));
+    const anchor = uiState.phone ? 'more-button' : 'share-button';
+    if (uiState.room) sharePanel.use((panel) => panel.show(document.getElementById(anchor)));
   }
 
   function print() {

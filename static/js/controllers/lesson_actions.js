@@ -6,15 +6,13 @@
  */
 
 import { createAnswerKeys } from './answer_keys.js';
+import { createScreenActions } from './screen_actions.js';
 import { createDispatch } from '../lib/dispatch.js';
 import { fetchOrExplain } from '../lib/fetch_or_explain.js';
 import { protocolNamed } from '../lib/protocol.js';
-import { writeStored } from '../lib/storage.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { wallNow } from '../store/clock.js';
-import { focusOf } from '../store/lesson_screen.js';
-import { SHOW_EVERYTHING_KEY } from '../store/model.js';
 import { nextTurn } from '../store/prediction.js';
 import { newRound, pendingGuess, withTurn } from '../store/prediction_round.js';
 
@@ -53,6 +51,7 @@ export function withLessonActions(
   /** Cached outcome requests, by URL. @type {Map<string, Promise<{events: WireEvent[], now: number}>>} */
   const outcomes = new Map();
   const answerKeys = createAnswerKeys({ store, uiState, room, changed });
+  const screen = createScreenActions({ store, player, lessonPlayer, uiState }, handlers);
 
   /** @param {unknown} error */
   function showError(error) {
@@ -202,6 +201,7 @@ export function withLessonActions(
   /** @type {Handlers} */
   const all = {
     ...handlers,
+    ...screen.handlers,
     answer,
     outcome: ({ step }) => showOutcome(step),
     rejoin: lessonPlayer.rejoin,
@@ -223,24 +223,7 @@ export function withLessonActions(
     },
     step,
     next,
-    swap() {
-      if (uiState.compare) return; // A comparison already fills the main area.
-      const focus = focusOf(store.lesson()?.steps[Math.max(0, lessonPlayer.step())], uiState.phone);
-      uiState.swapped = uiState.swapped === focus ? null : focus;
-    },
-    arrange({ arrangement }) {
-      uiState.arranged = arrangement;
-    },
-    inspect({ open = !uiState.inspect }) {
-      uiState.inspect = open;
-    },
-    tryIt() {
-      uiState.trying = !uiState.trying;
-    },
-    everything() {
-      uiState.everything = !uiState.everything;
-      writeStored(SHOW_EVERYTHING_KEY, uiState.everything ? 'yes' : null);
-    },
+    replay: () => lessonPlayer.replay(now()),
     slides: () => withSlideshow((each) => each.slides()),
     notes: () => withSlideshow((each) => each.notes()),
   };
@@ -250,6 +233,7 @@ export function withLessonActions(
     part: {
       update(model) {
         answerKeys.update();
+        screen.update();
         slideshow?.update(model);
       },
     },

@@ -15,13 +15,18 @@
 /** @typedef {'resumeRun'|'saveRun'|'discardRun'} RunAction The actions handled in controllers/run_autosave.js. */
 
 /**
- * @typedef {'outcome'|'rejoin'|'tryOut'|'predict'|'guess'|'draftGuess'|'slides'|'notes'|'swap'|'everything'}
+ * @typedef {'outcome'|'rejoin'|'tryOut'|'predict'|'guess'|'draftGuess'|'slides'|'notes'|'replay'|ScreenAction}
  *   LessonAction The actions handled in controllers/lesson_actions.js.
  */
 
 /**
+ * @typedef {'arrange'|'swap'|'inspect'|'tab'|'tryIt'|'everything'} ScreenAction The actions handled in
+ *   controllers/screen_actions.js.
+ */
+
+/**
  * @typedef {(
- *   | 'tab' | 'teach' | 'endClass' | 'followClass' | 'tryHere' | 'composeQuestion' | 'askClass' | 'closeQuestion'
+ *   | 'teach' | 'endClass' | 'followClass' | 'tryHere' | 'composeQuestion' | 'askClass' | 'closeQuestion'
  *   | 'replyClass' | 'dismissQuestion' | 'allowClass' | 'dropBranch'
  * )} ClassAction The classroom actions; see controllers/class_actions.js.
  */

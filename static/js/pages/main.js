@@ -15,7 +15,7 @@ import { createLessonUrlSync } from '../controllers/lesson_url.js';
 import { createDispatch } from '../lib/dispatch.js';
 import { readDraft } from '../lib/draft.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
-import { deferIdleUntilDrawn, whenIdle } from '../lib/idle.js';
+import { deferIdleUntilDrawn } from '../lib/idle.js';
 import { createProgress } from '../lib/lesson_progress.js';
 import { urlOf } from '../lib/urls.js';
 import { fetchTranslations, language, setLanguage, t } from '../lib/i18n.js';
@@ -37,7 +37,6 @@ import { createStore } from '../store/store.js';
 import { createAnnouncer } from '../ui/announce.js';
 import { listenToQuestions } from '../ui/ask_why.js';
 import { copy } from '../ui/clipboard.js';
-import { isFirstUse } from '../ui/first_time.js';
 import { listenToKeys } from '../ui/keys.js';
 import { createPhrases, fetchCatalog } from '../ui/phrases.js';
 import { createProgressBanner } from '../ui/progress.js';
@@ -52,9 +51,6 @@ const MAX_REPLAY_GAP = 1000;
 
 /** How long the page waits for the room before drawing an empty one, ms. Drawing earlier would delay connecting. */
 const EMPTY_ROOM_DELAY = 300;
-
-/** How long after page load the tour may still open automatically, ms. */
-const TOUR_DEADLINE = 120_000;
 
 const pageLanguage = document.documentElement.lang;
 const page = document.body.dataset;
@@ -105,6 +101,7 @@ const store = createStore(texts);
 const uiState = createUiState();
 const phone = matchMedia('(width <= 760px), (height <= 500px)');
 uiState.phone = phone.matches;
+if (phone.matches) uiState.inspect = false; // The drawer would replace the lesson's text.
 phone.addEventListener('change', () => {
   uiState.phone = phone.matches;
   changed();
@@ -277,17 +274,11 @@ function stateLines() {
 /** @returns {Promise<boolean>} */
 const copyState = () => copy(stateLines().join('\n'));
 
-/** @returns {{p0: number, p1: number}|null} The displayed time window of the space-time diagram. */
-function diagramWindow() {
-  const [p0, p1] = (document.getElementById('spacetime')?.dataset.window ?? '').split(' ').map(Number);
-  return p1 > p0 ? { p0, p1 } : null;
-}
-
 const dialogs = createDialogs(
   {
     model,
     journal: () => player.journal(),
-    window: diagramWindow,
+    window: () => model().timeWindow,
     lines: stateLines,
     ask: autosave.ask,
     uiState,
@@ -322,14 +313,7 @@ const classroom = withClassActions(
   { ...lessonHandlers, ...autosave.handlers, composeQuestion: classView.composeQuestion },
 );
 const { handlers } = classroom;
-const dispatch = createDispatch(handlers, (action) => {
-  changed();
-  // Offer the tour to a first-time presenter at the first pause, after something has happened. Later, or during a
-  // comparison, it would be an interruption.
-  const pauses = action.type === 'pause' || (action.type === 'toggle' && shown?.playing);
-  const welcome = performance.now() < TOUR_DEADLINE && uiState.compare === null;
-  if (pauses && welcome && store.role() === 'presenter' && isFirstUse('tour')) whenIdle(dialogs.tour);
-});
+const dispatch = createDispatch(handlers, changed);
 const region = document.getElementById('announce');
 const parts = [
   ...createViews(dispatch),

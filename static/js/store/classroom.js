@@ -35,7 +35,8 @@
  * @property {Selection|null} selection
  * @property {Question|null} why
  * @property {string|null} tab
- * @property {string|null} [swapped] See store/lesson_screen.js.
+ * @property {boolean} [inspect] Whether the teacher opened the Inspect drawer.
+ * @property {import('./lesson_screen.js').Override|null} [override]
  * @property {string|null} compare
  * @property {number} [dismissed] The id of the last question that the teacher dismissed.
  */

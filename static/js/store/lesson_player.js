@@ -4,7 +4,7 @@
  * @module store/lesson_player
  */
 
-import { stepAt } from './queries.js';
+import { nextMark, stepAt } from './queries.js';
 
 /** @typedef {import('../types.js').LessonInfo} LessonInfo */
 /** @typedef {import('../types.js').LessonStep} LessonStep */
@@ -52,11 +52,12 @@ export function readingTime(step) {
  * @property {(steps: Iterable<number>) => void} restoreSeen Marks the steps from an earlier visit as viewed.
  * @property {(now: number) => void} next
  * @property {() => void} back
+ * @property {(now: number) => void} replay Plays the current step again, or the prediction's outcome if one is shown.
  * @property {(index: number) => void} go Jumps to the end of a step.
  * @property {(now: number) => void} play Starts autoplay of the remaining steps.
  * @property {() => void} stop
  * @property {(hint?: number) => void} locate Updates the current step after the cursor was moved externally. The hint
- *   breaks the tie if several steps end at the cursor.
+ *   names the step to prefer if the cursor is within it or at one of its ends.
  * @property {() => Aside|null} aside Returns the prediction outcome shown instead of the lesson's run, if any.
  * @property {(index: number, events: WireEvent[], time: number, now: number) => void} show Plays a prediction's
  *   outcome: its events, up to a virtual time in µs.
@@ -118,7 +119,8 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     const seq = player.seq();
     // The step at which the user left the lesson before a reload.
     if (hint !== undefined && hint >= 0 && !lessonOf()) lastStep = hint;
-    setStep(hint !== undefined && steps()[hint]?.end === seq ? hint : stepAt(lessonOf(), seq));
+    const hinted = steps()[hint ?? -1];
+    setStep(hinted && hinted.start - 1 <= seq && seq <= hinted.end ? Number(hint) : stepAt(lessonOf(), seq));
   }
 
   function rejoin() {
@@ -185,7 +187,9 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
   function arrived(index, now) {
     if (!playing) return;
     if (hasOpenQuestion(index)) pausedAtStep = index;
-    if (index >= steps().length - 1 || hasOpenQuestion(index)) playing = false;
+    const { start, end } = steps()[index];
+    const violation = nextMark(player.journal().marks, start - 1, ['violation']);
+    if (index >= steps().length - 1 || hasOpenQuestion(index) || (violation && violation.seq <= end)) playing = false;
     else resumeAt = Math.max(now, lastTick) + readingTime(steps()[index]);
   }
 
@@ -210,6 +214,17 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     }
     player.seekSeq(here.end);
     moveTo(step + 1, now);
+  }
+
+  /** @param {number} now */
+  function replay(now) {
+    const here = steps()[Math.max(0, step)];
+    if (!here) return;
+    stop();
+    player.seekSeq(outcome?.aside.from ?? here.start - 1);
+    player.settle();
+    if (outcome) player.moveTo(outcome.aside.end, now, { maxDuration: MAX_OUTCOME_TIME });
+    else moveTo(Math.max(0, step), now);
   }
 
   function back() {
@@ -269,6 +284,7 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     waiting,
     next,
     back,
+    replay,
     go,
     play,
     stop,

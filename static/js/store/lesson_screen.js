@@ -1,13 +1,13 @@
 /**
- * Computes the layout that a lesson step requests: the focused panel, the open panel, the highlighted items, and the
- * features hidden until they are introduced.
+ * Computes the layout that a lesson step requests: the arrangement of the cards, the open panel, the highlighted items,
+ * and the features hidden until they are introduced.
  *
  * @module store/lesson_screen
  */
 
 /** @typedef {import('./lesson_texts.js').LessonStep} LessonStep */
 
-/** Panel element ids, by the name used in lessons. @type {Readonly<Record<string, string>>} */
+/** The tabs of the Inspect drawer, by the name used in lessons. @type {Readonly<Record<string, string>>} */
 export const PANELS = Object.freeze({
   diagram: 'spacetime',
   logs: 'panel-logs',
@@ -17,6 +17,9 @@ export const PANELS = Object.freeze({
   why: 'panel-why',
   safety: 'panel-safety',
 });
+
+/** The panels whose content is on the stage, so that a step does not open the drawer for them. */
+const ON_STAGE = ['logs', 'key-value', 'state'];
 
 /** The features other than panels that a lesson can introduce. */
 const OTHER_FEATURES = ['term', 'votedFor', 'commitIndex', 'nextIndex', 'messages', 'signs', 'time', 'tools'];
@@ -29,22 +32,36 @@ const ALL_FEATURES = [...Object.keys(PANELS), ...OTHER_FEATURES];
  * @typedef {object} Screen
  * @property {string[]} hidden The features that are not introduced yet or are left to a later lesson, by the name used
  *   in lessons.
- * @property {string[]} absent The element ids of the hidden panels.
+ * @property {string[]} absent The ids of the hidden tabs.
  * @property {boolean} gradual Whether the lesson has features left to introduce.
- * @property {boolean} large Whether the panels occupy the main area instead of the cluster.
  * @property {Arrangement} arrangement How the node cards are arranged.
- * @property {string|null} panel The id of the panel that the step opens.
+ * @property {string|null} panel The tab on which the step opens the drawer; null if it does not.
+ * @property {boolean} pinned Whether the raw state is shown under the stage.
  * @property {string[]} marked The nodes and entries that the step highlights: "node3", "node3 4".
  * @property {string|null} beside The protocol of a side-by-side run of the same commands.
  */
 
 /**
+ * @typedef {object} Override The user's changes to a step's layout. They last until the step changes.
+ * @property {number} step The 0-based step; -1 in a sandbox.
+ * @property {Arrangement} [arrangement]
+ * @property {boolean} [violated] Whether the arrangement was chosen after a safety violation.
+ * @property {boolean} [tab] Whether the user selected another tab.
+ * @property {boolean} [closed] Whether the user closed the drawer.
+ */
+
+/**
  * @typedef {object} Reader The user's device and layout preferences.
  * @property {boolean} phone Whether the screen fits only one view beside the text.
- * @property {Arrangement|null} arranged The arrangement that the user chose; null to follow the lesson.
  * @property {boolean} everything Whether to show features that the lesson has not introduced yet.
- * @property {string|null} swapped The focus for which the user swapped the cluster and the panels: a panel name, or ""
- *   for the cluster. The swap applies while the step has that focus.
+ * @property {Override|null} override
+ */
+
+/**
+ * @typedef {object} Situation
+ * @property {number} [violation] The sequence number of the safety violation in effect; 0 if there is none.
+ * @property {boolean} [branched] Whether the user has left the step for another branch. The stage then stays as it was,
+ *   but nothing is hidden or highlighted.
  */
 
 /** @type {string[]} */
@@ -64,55 +81,65 @@ export function hiddenFeatures(steps, at) {
 }
 
 /**
- * Returns the view that a lesson step puts in the main area. A phone has no room for a panel beside the cluster, so
- * there the step's panel, or the logs if the step highlights entries, replaces the cluster. The state panel does not,
- * because the cluster also shows the state.
+ * Returns the arrangement for a step. A new safety violation switches to rows, whatever the step requests.
  * @param {LessonStep|undefined} step
- * @param {boolean} phone
- * @returns {string} The name of a panel; "" for the cluster.
+ * @param {number} violation
+ * @param {Override|null} override
+ * @returns {Arrangement}
  */
-export function focusOf(step, phone) {
-  if (!step || step.focus) return step?.focus ?? '';
-  if (!phone || step.beside) return '';
-  if (step.panel && step.panel !== 'state') return step.panel;
-  return step.mark?.some((each) => each.includes(' ')) ? 'logs' : '';
+function arrangementOf(step, violation, override) {
+  if (override?.arrangement && (override.violated || !violation)) return override.arrangement;
+  if (step?.layout && !(violation >= step.start)) return step.layout;
+  const isAboutLogs = step?.focus ? step.focus === 'logs' : step?.mark?.some((each) => each.includes(' '));
+  return violation || isAboutLogs ? 'rows' : 'ring';
+}
+
+/** Returns whether a step shows the raw state. @param {LessonStep} step */
+const showsState = ({ panel, focus }) => panel === 'state' || focus === 'state';
+
+/**
+ * @param {LessonStep[]} steps
+ * @param {number} at
+ * @param {Reader} reader
+ * @param {Situation} situation
+ * @returns {Screen}
+ */
+function screenAt(steps, at, { phone, everything, override }, { violation = 0, branched = false }) {
+  const origin = steps.at(Math.max(0, at));
+  const step = branched ? undefined : origin;
+  const upcoming = step ? hiddenFeatures(steps, Math.max(0, at)) : NONE;
+  const hidden = everything || !step ? NONE : [...new Set([...upcoming, ...(step.hides ?? NONE)])];
+  const own = override?.step === at ? override : null;
+  const panel = [step?.focus, step?.panel].find((each) => each && each in PANELS && !ON_STAGE.includes(each));
+  // If most steps show the raw state, all of them do, so that the stage keeps its size.
+  const pinned = origin !== undefined && (showsState(origin) || 2 * steps.filter(showsState).length > steps.length);
+  return {
+    hidden,
+    absent: hidden.flatMap((each) => PANELS[each] ?? []),
+    gradual: upcoming.length > 0,
+    arrangement: arrangementOf(origin, violation, own),
+    // On a phone the drawer would replace the text, and next to a comparison it would leave no space for the stages.
+    panel: panel && !phone && !step?.beside && !own?.closed ? PANELS[panel] : null,
+    pinned: pinned && !hidden.includes('state'),
+    marked: step?.mark ?? NONE,
+    beside: step?.beside ?? null,
+  };
 }
 
 /**
  * Creates a function that computes which panels and features a lesson step shows. It returns the same object while its
  * inputs are unchanged.
- * @returns {(lesson: {steps: LessonStep[]}|null, at: number, reader: Reader) => Screen}
+ * @returns {(lesson: {steps: LessonStep[]}|null, at: number, reader: Reader, situation?: Situation) => Screen}
  */
 export function createScreenCache() {
-  /** @type {(Reader & {steps: LessonStep[]|null, at: number, screen: Screen})|null} */
+  /** @type {{inputs: unknown[], screen: Screen}|null} */
   let cached = null;
-  return (lesson, at, { phone, everything, swapped, arranged }) => {
-    const steps = lesson?.steps ?? null;
-    if (
-      cached?.steps === steps &&
-      cached.at === at &&
-      cached.phone === phone &&
-      cached.everything === everything &&
-      cached.swapped === swapped &&
-      cached.arranged === arranged
-    ) {
-      return cached.screen;
+  return (lesson, at, reader, situation = {}) => {
+    const { phone, everything, override } = reader;
+    const inputs = [lesson?.steps, at, phone, everything, override, situation.violation, situation.branched];
+    if (!cached?.inputs.every((each, i) => each === inputs[i])) {
+      cached = { inputs, screen: screenAt(lesson?.steps ?? [], at, reader, situation) };
     }
-    const step = steps?.[Math.max(0, at)];
-    const focus = focusOf(step, phone);
-    const upcoming = steps ? hiddenFeatures(steps, Math.max(0, at)) : NONE;
-    const unseen = everything ? NONE : [...new Set([...upcoming, ...(step?.hides ?? NONE)])];
-    const screen = {
-      hidden: unseen,
-      absent: unseen.flatMap((each) => PANELS[each] ?? []),
-      gradual: upcoming.length > 0,
-      arrangement: arranged ?? (step?.focus === 'logs' ? 'rows' : 'ring'),
-      large: (focus !== '') !== (swapped === focus),
-      panel: PANELS[focus || (step?.panel ?? '')] ?? null,
-      marked: step?.mark ?? NONE,
-      beside: step?.beside ?? null,
-    };
-    cached = { steps, at, phone, everything, swapped, arranged, screen };
-    return screen;
+    return cached.screen;
   };
 }

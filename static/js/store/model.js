@@ -13,7 +13,7 @@ import { branchOrigin } from './branch_origin.js';
 import { maySendCommand, emptyClassroom } from './classroom.js';
 import { shownRound } from './prediction_round.js';
 import { flightsAt, nodesAt } from './queries.js';
-import { createScreenCache } from './lesson_screen.js';
+import { PANELS, createScreenCache } from './lesson_screen.js';
 import { violationAt } from './violations.js';
 import { createTimeWindows } from './time_window.js';
 
@@ -42,6 +42,12 @@ import { createTimeWindows } from './time_window.js';
 
 /** The storage key for the preference to show all features in every lesson. */
 export const SHOW_EVERYTHING_KEY = 'raftviz:everything';
+
+/** The storage key for whether the Inspect drawer is open. */
+export const INSPECT_KEY = 'raftviz:inspect';
+
+/** The ids of the drawer's tabs. */
+const TABS = [...Object.values(PANELS), 'branches', 'panel-compare'];
 
 /** @type {Session} A placeholder shown until the session arrives. */
 const NO_SESSION = {
@@ -83,9 +89,8 @@ export function createUiState() {
     tab: null,
     phone: false,
     everything: readStored(SHOW_EVERYTHING_KEY) === 'yes',
-    swapped: null,
-    arranged: null,
-    inspect: false,
+    override: null,
+    inspect: readStored(INSPECT_KEY) === 'open',
     trying: false,
     timeWindows: createTimeWindows(),
     round: null,
@@ -157,6 +162,50 @@ function cachedShownRound(round, view, protocol) {
 }
 
 /**
+ * Combines the layout that the lesson step requests with the user's choices.
+ * @param {Store} store
+ * @param {Player} player
+ * @param {LessonPlayer} lessonPlayer
+ * @param {UiState} uiState
+ * @returns {Pick<Model, 'screen'|'violation'|'inspect'|'tab'|'trying'>}
+ */
+export function layoutAt(store, player, lessonPlayer, uiState) {
+  const lesson = store.session()?.lesson ?? null;
+  const step = lessonPlayer.lastStep();
+  const branched = lesson !== null && !store.lesson();
+  const violation = violationAt(player.journal(), player.seq());
+  const screen = screenOf(lesson, step, uiState, { violation: violation?.seq, branched });
+  const { override, tab } = uiState;
+  const chosen = tab !== null && TABS.includes(tab) ? tab : TABS[0];
+  return {
+    screen,
+    violation,
+    inspect: uiState.inspect || screen.panel !== null,
+    tab: override?.step === step && override.tab ? chosen : (screen.panel ?? chosen),
+    trying: uiState.trying || branched,
+  };
+}
+
+/**
+ * Returns the time range of the scrubber: the current step in a lesson, and the whole run otherwise.
+ * @param {Store} store
+ * @param {Player} player
+ * @param {LessonPlayer} lessonPlayer
+ * @returns {import('../types.js').TimeWindow}
+ */
+function scrubRange(store, player, lessonPlayer) {
+  const journal = player.journal();
+  const aside = lessonPlayer.aside();
+  const step = store.lesson()?.steps[Math.max(0, lessonPlayer.step())];
+  const from = aside?.from ?? (step ? step.start - 1 : 0);
+  const to = aside?.end ?? step?.end ?? Infinity;
+  const p0 = journal.pOf(Math.max(journal.first - 1, from));
+  if (to <= from) return { p0, p1: p0 };
+  if (player.following()) return { p0, p1: player.p() };
+  return { p0, p1: to >= journal.last() ? journal.end() : journal.pOf(to) };
+}
+
+/**
  * Builds the model that the views draw for one frame, from the store, the cursor position and the UI state.
  * @param {Store} store
  * @param {Player} player
@@ -173,7 +222,7 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
   const protocol = protocolNamed(session.cluster?.protocol);
   const isViewer = store.role() === 'viewer';
   const follows = !store.lesson() && (store.playing().on || isViewer) && !(isViewer && uiState.classroom.following);
-  const { timeWindows, round, phone, everything, swapped, arranged, ...chosen } = uiState;
+  const { timeWindows, round, phone, override, ...chosen } = uiState;
   const playing = lessonPlayer.playing() || (player.moving() && !(player.following() && !store.playing().on));
   /** @type {[number, number]} */
   const span = [journal.pOf(journal.first - 1), journal.end()];
@@ -207,8 +256,8 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     session,
     nodes: nodesAt(view, session),
     lesson: store.lesson(),
-    screen: screenOf(store.lesson(), lessonPlayer.step(), { phone, everything, swapped, arranged }),
-    violation: violationAt(journal, player.seq()),
+    ...layoutAt(store, player, lessonPlayer, uiState),
+    scrub: scrubRange(store, player, lessonPlayer),
     step: lessonPlayer.step(),
     ended: lessonPlayer.ended(),
     aside: lessonPlayer.aside(),

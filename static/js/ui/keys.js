@@ -49,6 +49,8 @@ export const BINDINGS = Object.freeze([
   { key: 'o', shift: true, shown: 'Shift O', label: 'keys.swapSides', action: { type: 'swapSides' } },
   { key: 's', shown: 'S', label: 'keys.takeAway', action: { type: 'openExport' } },
   { key: 'l', shown: 'L', label: 'keys.swap', action: { type: 'swap' } },
+  { key: 'i', shown: 'I', label: 'keys.inspect', action: { type: 'inspect' } },
+  { key: 'r', shown: 'R', label: 'keys.replay', action: { type: 'replay' } },
   { key: 'p', ctrl: true, shown: 'Ctrl P', label: 'keys.print', action: { type: 'print' } },
   { key: 'p', shift: false, shown: 'P', label: 'keys.predict', action: { type: 'predict' } },
   { key: 'f', shown: 'F', label: 'keys.slides', action: { type: 'slides' } },

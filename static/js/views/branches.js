@@ -1,14 +1,13 @@
 /**
- * The branch picker: a button with the current branch's name that opens a tree of the room's branches.
+ * The Branches tab: a tree of the room's branches, and controls to rename or delete the current one.
  *
  * @module views/branches
  */
 
 import { treeRows, treeStep } from '../geometry/branch_tree.js';
-import { attr, html, keyed, style, text, toggle } from '../lib/dom.js';
+import { attr, html, keyed, text } from '../lib/dom.js';
 import { branchName, milliseconds } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
-import { icon } from './parts/icons.js';
 
 /** @typedef {import('../types.js').Branch} Branch */
 /** @typedef {import('../types.js').Model} Model */
@@ -57,26 +56,13 @@ function forkPointText({ parent, at, forked }) {
 }
 
 /**
- * Creates the branch picker, a button that opens a tree of the room's branches.
+ * Creates the tree of the room's branches.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}
  */
 export function createBranches(root, dispatch) {
-  const name = html('span', { class: 'branch-name' });
-  const count = html('span', { class: 'branch-count' });
-  const button = html(
-    'button',
-    {
-      type: 'button',
-      class: 'soft branch-button',
-      'aria-haspopup': 'dialog',
-      'aria-expanded': 'false',
-      popovertarget: 'branch-popover',
-    },
-    [icon('branch'), name, ' ', count],
-  );
-  const tree = html('div', { class: 'branch-tree', role: 'tree', 'aria-labelledby': 'branch-title' });
+  const tree = html('div', { class: 'branch-tree', role: 'tree', 'aria-label': t('tree.title') });
   const input = html('input', { type: 'text', autocomplete: 'off', spellcheck: 'false' });
   const errorElement = html('p', { class: 'complaint', id: 'branch-complaint', role: 'alert' });
   const rename = html('form', { class: 'branch-rename', novalidate: true }, [
@@ -90,29 +76,10 @@ export function createBranches(root, dispatch) {
     text: t('tree.drop'),
     onclick: () => {
       if (latest) dispatch({ type: 'dropBranch', id: latest.branch });
-      popover.hidePopover();
-      button.focus();
+      focusRow();
     },
   });
-  const popover = html(
-    'div',
-    {
-      class: 'branch-popover',
-      id: 'branch-popover',
-      popover: 'auto',
-      role: 'dialog',
-      'aria-labelledby': 'branch-title',
-    },
-    [
-      html('h2', { id: 'branch-title', text: t('tree.title') }),
-      html('p', { class: 'branch-about', text: t('tree.about') }),
-      tree,
-      rename,
-      drop,
-    ],
-  );
-  root.append(button);
-  document.body.append(popover); // In browsers without popover support, an enclosing container would displace it.
+  root.append(html('p', { class: 'branch-about', text: t('tree.about') }), tree, rename, drop);
 
   /** @type {Model|null} */
   let latest = null;
@@ -167,17 +134,17 @@ export function createBranches(root, dispatch) {
   /** @param {string} id */
   function choose(id) {
     if (id !== latest?.branch) dispatch({ type: 'branch', id });
-    popover.hidePopover();
-    button.focus();
   }
 
   /** @param {Model} model */
   function drawTree(model) {
+    const hadFocus = root.contains(document.activeElement);
     shown = treeRows(model.branches);
     if (!shown.some(({ branch }) => branch.id === focus)) focus = model.branch;
     draw(shown);
     rename.hidden = model.role !== 'presenter';
     drop.hidden = rename.hidden || model.branches.find(({ id }) => id === model.branch)?.parent === null;
+    if (hadFocus && !root.contains(document.activeElement)) focusRow();
   }
 
   tree.addEventListener('keydown', (event) => {
@@ -209,8 +176,7 @@ export function createBranches(root, dispatch) {
       return;
     }
     if (latest) dispatch({ type: 'rename', id: latest.branch, name: newName });
-    popover.hidePopover();
-    button.focus();
+    focusRow();
   });
 
   /** Focuses the active row of the tree. */
@@ -218,23 +184,6 @@ export function createBranches(root, dispatch) {
     const row = [...tree.children].find((each) => each.getAttribute('data-branch') === focus);
     if (row instanceof HTMLElement) row.focus();
   }
-
-  popover.addEventListener('beforetoggle', (event) => {
-    if (/** @type {ToggleEvent} */ (event).newState !== 'open' || !latest) return;
-    const buttonRect = button.getBoundingClientRect();
-    style(popover, 'right', `${Math.max(8, innerWidth - buttonRect.right)}px`);
-    style(popover, 'bottom', `${innerHeight - buttonRect.top + 6}px`);
-    style(popover, '--room', `${buttonRect.top - 14}px`);
-    focus = latest.branch;
-    drawTree(latest);
-    input.value = branchName(latest.branches.find(({ id }) => id === latest?.branch)?.name ?? '');
-    showError(null);
-  });
-  popover.addEventListener('toggle', (event) => {
-    const open = /** @type {ToggleEvent} */ (event).newState === 'open';
-    attr(button, 'aria-expanded', open ? 'true' : 'false');
-    if (open) focusRow();
-  });
 
   return {
     update(model) {
@@ -248,13 +197,14 @@ export function createBranches(root, dispatch) {
       ) {
         return;
       }
-      const currentName = branchName(model.branches.find(({ id }) => id === model.branch)?.name ?? '');
-      text(name, currentName);
-      text(count, model.branches.length > 1 ? model.branches.length : '');
-      attr(button, 'aria-label', t('tree.button', { name: currentName, count: model.branches.length }));
-      attr(button, 'title', t('tree.button', { name: currentName, count: model.branches.length }));
-      toggle(root, 'lone', model.branches.length < 2);
-      if (popover.matches(':popover-open')) drawTree(model);
+      /** @param {Model|null} of */
+      const nameIn = (of) => branchName(of?.branches.find(({ id }) => id === of.branch)?.name ?? '');
+      if (previous?.branch !== model.branch || nameIn(previous) !== nameIn(model)) {
+        focus = model.branch;
+        input.value = nameIn(model);
+        showError(null);
+      }
+      drawTree(model);
     },
   };
 }

@@ -1,16 +1,16 @@
 /**
- * The page header: the lesson or sandbox title, the connection status, and buttons for sharing, export, projector mode,
- * theme and help.
+ * The page header: the title with the lesson or cluster menu, connection problems, and the page-wide buttons.
  *
  * @module views/header
  */
 
-import { attr, hide, html, style, text } from '../lib/dom.js';
-import { languageLinks } from '../lib/languages.js';
+import { attr, hide, html, text, toggle } from '../lib/dom.js';
 import { sandboxTitle } from '../lib/protocol.js';
 import { readStored, writeStored } from '../lib/storage.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
+import { attachDropdown } from './parts/dropdown.js';
+import { canTeach, clusterMenu, isRecorded, lessonMenu, overflowMenu } from './parts/header_menus.js';
 import { icon } from './parts/icons.js';
 
 /** @typedef {import('../types.js').Model} Model */
@@ -19,153 +19,122 @@ import { icon } from './parts/icons.js';
 const PROJECTOR_STORAGE_KEY = 'raftviz:projector';
 
 /**
- * Creates the page header with the title, connection status and page-wide buttons.
+ * Creates the page header.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}
  */
 export function createHeader(root, dispatch) {
-  const title = html('h1', { class: 'header-title', text: root.dataset.title ?? '' });
-  const number = html('p', { class: 'header-number' });
-  const connection = html('span', { class: 'pill connection', 'data-state': 'connecting' }, [
-    html('span', { class: 'dot' }),
-    html('span', { class: 'connection-word', text: t('connection.connecting') }),
-  ]);
-  const share = html(
-    'button',
-    {
+  const page = document.documentElement;
+  const recorded = isRecorded();
+  const phone = matchMedia('(width <= 760px), (height <= 500px)');
+
+  /**
+   * @param {string} id
+   * @param {string} label
+   * @param {string} title
+   * @param {import('../types.js').Action} action
+   */
+  const dialogButton = (id, label, title, action) =>
+    html('button', {
+      id,
       type: 'button',
-      class: 'wordy',
-      hidden: true,
-      id: 'share-button',
-      'aria-haspopup': 'dialog',
-      title: t('header.share.hint'),
-      onclick: () => dispatch({ type: 'share' }),
-    },
-    [icon('share'), html('span', { text: t('header.share') })],
-  );
-  const teach = html(
-    'button',
-    {
-      type: 'button',
-      class: 'wordy wide-only',
+      class: 'plain wide-only',
       hidden: true,
       'aria-haspopup': 'dialog',
-      title: t('teach.button.hint'),
-      onclick: () => dispatch({ type: 'teach' }),
-    },
-    [icon('teach'), html('span', { text: t('teach.button') })],
-  );
-  const exportButton = html(
-    'button',
-    {
-      type: 'button',
-      class: 'wordy',
-      hidden: true,
-      'aria-haspopup': 'dialog',
-      title: t('header.takeaway.hint'),
-      onclick: () => dispatch({ type: 'openExport' }),
-    },
-    [icon('download'), html('span', { text: t('header.takeaway') })],
-  );
-  const projector = html(
-    'button',
-    {
-      type: 'button',
-      class: 'wide-only wordy',
-      'aria-pressed': 'false',
-      title: t('header.projector.hint'),
-      onclick: () => setProjectorMode(!document.documentElement.hasAttribute('data-projector')),
-    },
-    [icon('projector'), html('span', { text: t('header.projector') })],
-  );
-  const theme = html(
-    'button',
-    {
-      type: 'button',
-      class: 'icon',
-      'aria-label': t('header.theme'),
-      title: t('header.theme.hint'),
-      onclick: () => dispatch({ type: 'theme' }),
-    },
-    [icon('theme')],
-  );
-  const help = html('button', {
+      title,
+      text: label,
+      onclick: () => dispatch(action),
+    });
+  const teach = dialogButton('teach-button', t('teach.button'), t('teach.button.hint'), { type: 'teach' });
+  const save = dialogButton('export-button', t('header.takeaway'), t('header.takeaway.hint'), { type: 'openExport' });
+  const share = dialogButton('share-button', t('header.share'), t('header.share.hint'), { type: 'share' });
+  const inspect = html('button', {
     type: 'button',
-    class: 'icon',
-    'aria-label': t('header.keyboard'),
-    title: t('header.keyboard.hint'),
-    text: '?',
-    onclick: () => dispatch({ type: 'help' }),
+    class: 'plain phone-only inspect-button',
+    'aria-controls': 'tabs',
+    text: t('inspect.title'),
+    onclick: () => dispatch({ type: 'inspect' }),
   });
-  /** An exported page has no links to other pages. */
-  const recorded = 'recorded' in document.body.dataset;
+  const more = html(
+    'button',
+    { id: 'more-button', type: 'button', class: 'plain icon', 'aria-label': t('header.more'), title: t('header.more') },
+    [icon('more')],
+  );
+  const lessonTitle = html('span');
+  const lessonButton = html('button', { id: 'lesson-button', type: 'button', class: 'plain', hidden: true }, [
+    lessonTitle,
+    icon('down'),
+  ]);
+  const plainTitle = html('span', {
+    text: document.body.dataset.kind === 'sandbox' ? t('home.sandbox') : root.dataset.title,
+  });
+  const title = html('h1', { class: 'header-title' }, [plainTitle, lessonButton]);
+  const cluster = html('span');
+  const clusterButton = html(
+    'button',
+    { id: 'cluster-button', type: 'button', class: 'plain header-cluster', hidden: true },
+    [cluster, icon('down')],
+  );
+  const number = html('p', { class: 'header-number wide-only' });
+  const connection = html('span', { class: 'pill connection visually-hidden', text: t('connection.connecting') });
+  const name = html('span', { text: 'raftviz' });
   root.append(
     recorded
-      ? html('span', { class: 'brand', text: 'raftviz' })
-      : html('a', { class: 'brand', href: urlOf('/'), text: 'raftviz', title: t('header.home') }),
+      ? html('span', { class: 'brand wide-only' }, [name])
+      : html('a', { class: 'brand', href: urlOf('/') }, [icon('left'), name]),
     title,
+    clusterButton,
     number,
-    html('span', { class: 'header-space' }),
-    html('div', { class: 'header-actions' }, [
-      connection,
-      teach,
-      share,
-      exportButton,
-      projector,
-      ...(recorded ? [] : [languageLinks('header-languages')]),
-      theme,
-      help,
-    ]),
+    html('div', { class: 'header-actions' }, [connection, teach, save, share, inspect, more]),
   );
 
-  // Status banners start after the title (css/status.css).
-  new ResizeObserver(() => {
-    style(document.documentElement, '--title-end', `${title.offsetLeft + title.offsetWidth}px`);
-  }).observe(title);
-
-  /** @param {boolean} on */
-  function setProjectorMode(on) {
-    document.documentElement.toggleAttribute('data-projector', on);
-    attr(projector, 'aria-pressed', on ? 'true' : 'false');
-    writeStored(PROJECTOR_STORAGE_KEY, on ? 'on' : 'off');
+  function toggleProjector() {
+    writeStored(PROJECTOR_STORAGE_KEY, page.toggleAttribute('data-projector') ? 'on' : 'off');
   }
-  if (readStored(PROJECTOR_STORAGE_KEY) === 'on') setProjectorMode(true);
+  page.toggleAttribute('data-projector', readStored(PROJECTOR_STORAGE_KEY) === 'on');
 
   /** @type {Model|null} */
-  let lastModel = null;
+  let latest = null;
+  attachDropdown(lessonButton, t('header.menu.lesson'), () =>
+    latest?.session.lesson ? lessonMenu(latest, latest.session.lesson, dispatch) : [],
+  );
+  attachDropdown(clusterButton, t('header.new'), () => (latest ? clusterMenu(latest) : []));
+  attachDropdown(more, t('header.more'), () => {
+    const isProjecting = page.hasAttribute('data-projector');
+    return latest ? overflowMenu(latest, dispatch, { isPhone: phone.matches, isProjecting, toggleProjector }) : [];
+  });
+
+  /** @param {Model} model */
+  function drawTitle({ session, nodes, protocol }) {
+    const { lesson } = session;
+    hide(plainTitle, Boolean(lesson));
+    hide(lessonButton, !lesson);
+    hide(clusterButton, Boolean(lesson));
+    text(plainTitle, t('home.sandbox'));
+    text(lessonTitle, session.title);
+    attr(title, 'aria-label', lesson ? null : sandboxTitle(session.nodes.length, protocol));
+    text(cluster, t('header.cluster', { protocol: t(`protocol.${protocol.name}`), count: nodes.length }));
+    text(number, lesson && !recorded ? t('header.number', { number: lesson.number }) : '');
+  }
+
   return {
     update(model) {
-      if (lastModel?.connection !== model.connection || lastModel.role !== model.role) {
-        attr(connection, 'data-state', model.connection);
-        const watching = model.connection === 'open' && model.role === 'viewer';
-        text(
-          connection.children[1],
-          t(recorded ? 'connection.recorded' : watching ? 'connection.watching' : `connection.${model.connection}`),
-        );
+      const previous = latest;
+      latest = model;
+      if (previous?.connection !== model.connection || previous.role !== model.role) {
+        const state = model.connection;
+        const watching = state === 'open' && model.role === 'viewer';
+        attr(connection, 'data-state', state);
+        toggle(connection, 'visually-hidden', recorded || state === 'open' || state === 'connecting');
+        text(connection, t(`connection.${recorded ? 'recorded' : watching ? 'watching' : state}`));
       }
-      if (lastModel?.room !== model.room) {
-        share.hidden = !model.room || recorded;
-        exportButton.hidden = !model.room;
-      }
-      hide(teach, !model.room || recorded || model.role === 'viewer' || model.classroom.taught);
-      if (lastModel?.session !== model.session) {
-        const { lesson } = model.session;
-        text(
-          title,
-          model.session.kind === 'sandbox' && model.session.nodes.length > 0
-            ? sandboxTitle(model.session.nodes.length, model.protocol)
-            : model.session.title,
-        );
-        text(number, lesson && !recorded ? t('header.lesson', { number: lesson.number, of: lesson.of }) : '');
-      }
-      if (!model.session.lesson && (lastModel?.nodes !== model.nodes || lastModel.session !== model.session)) {
-        text(
-          number,
-          model.nodes.length > 0 ? t('header.sandbox', { count: model.nodes.length, seed: model.session.seed }) : '',
-        );
-      }
-      lastModel = model;
+      hide(share, !model.room || recorded);
+      hide(save, !model.room || Boolean(model.session.lesson));
+      hide(teach, !canTeach(model));
+      attr(inspect, 'aria-expanded', String(model.inspect));
+      const changed = previous?.session !== model.session || previous.nodes !== model.nodes;
+      if (changed && model.session.nodes.length > 0) drawTitle(model);
     },
   };
 }

@@ -7,16 +7,14 @@
 
 import { createWhenIdle } from '../lib/idle.js';
 import { createBackToNow } from './back_to_now.js';
-import { createBranches } from './branches.js';
+import { createDesk } from './desk.js';
 import { createCaption } from './caption.js';
 import { createHeader } from './header.js';
 import { createLegend } from './legend.js';
 import { createLesson } from './lesson.js';
-import { createLogs } from './logs.js';
 import { createBugNotice } from './bug_notice.js';
 import { createObserverBanner } from './observer.js';
 import { createScrub } from './scrub.js';
-import { createSpacetime } from './spacetime.js';
 import { createStage } from './stage/stage.js';
 import { createState } from './state.js';
 import { createStatus } from './status.js';
@@ -33,30 +31,37 @@ import { createViolation } from './violation.js';
  */
 
 /**
+ * Returns a factory for a view in the Inspect drawer. The view is loaded when the browser is idle or it is first
+ * needed, and it is updated only while it is visible.
+ * @param {string|null} tab The tab that shows the view; null if all tabs do.
  * @param {() => Promise<ViewFactory>} load
- * @param {(model: Model, root: HTMLElement) => boolean} [needed]
- * @returns {ViewFactory} A factory that loads an initially hidden view when the browser is idle or the view is first
- *   needed.
+ * @returns {ViewFactory}
  */
-const lazyView =
-  (load, needed = (_, root) => !root.hidden) =>
-  (root, dispatch) =>
-    createWhenIdle(
-      async () => {
-        const part = (await load())(root, dispatch);
-        let isFirstUpdate = true;
-        return {
-          update(/** @type {Model} */ model, /** @type {Model|null} */ previous) {
-            part.update(model, isFirstUpdate ? null : previous);
-            isFirstUpdate = false;
-          },
-        };
-      },
-      (model) => needed(model, root),
-    );
+const inDrawer = (tab, load) => (root, dispatch) => {
+  const view = createWhenIdle(
+    async () => {
+      const part = (await load())(root, dispatch);
+      /** @type {Model|null} */
+      let previous = null;
+      return {
+        update(/** @type {Model} */ model) {
+          part.update(model, previous);
+          previous = model;
+        },
+      };
+    },
+    () => true,
+  );
+  return {
+    update(model) {
+      if (model.inspect && (tab === null || model.tab === tab)) view.update(model);
+    },
+  };
+};
 
 /** @type {ReadonlyArray<[id: string, create: ViewFactory]>} */
 const VIEWS = Object.freeze([
+  ['desk', createDesk],
   ['header', createHeader],
   ['status', createStatus],
   ['stage', createStage],
@@ -68,22 +73,18 @@ const VIEWS = Object.freeze([
   ['caption', createCaption],
   ['lesson', createLesson],
   ['tabs', createTabs],
-  ['panel-logs', createLogs],
-  ['panel-keyvalue', lazyView(() => import('./key_values.js').then((module) => module.createKeyValue))],
-  ['panel-events', lazyView(() => import('./events.js').then((module) => module.createEvents))],
-  ['panel-safety', lazyView(() => import('./safety.js').then((module) => module.createSafety))],
-  ['panel-why', lazyView(() => import('./why.js').then((module) => module.createWhy))],
+  ['inspect-head', inDrawer(null, async () => (await import('./inspect_head.js')).createInspectHead)],
+  ['spacetime', inDrawer('spacetime', async () => (await import('./spacetime.js')).createSpacetime)],
+  ['overview', inDrawer('spacetime', async () => (await import('./overview.js')).createOverview)],
+  ['panel-events', inDrawer('panel-events', async () => (await import('./events.js')).createEvents)],
+  ['panel-why', inDrawer('panel-why', async () => (await import('./why.js')).createWhy)],
+  ['panel-safety', inDrawer('panel-safety', async () => (await import('./safety.js')).createSafety)],
+  ['branches', inDrawer('branches', async () => (await import('./branches.js')).createBranches)],
+  ['panel-compare', inDrawer('panel-compare', async () => (await import('./compare_tab.js')).createCompareTab)],
+  ['panel-logs', inDrawer('panel-logs', async () => (await import('./logs.js')).createLogs)],
+  ['panel-keyvalue', inDrawer('panel-keyvalue', async () => (await import('./key_values.js')).createKeyValue)],
   ['state', createState],
   ['transport', createTransport],
-  ['branches', createBranches],
-  ['spacetime', createSpacetime],
-  [
-    'overview',
-    lazyView(
-      () => import('./overview.js').then((module) => module.createOverview),
-      (model) => model.partial,
-    ),
-  ],
   ['scrub', createScrub],
   ['behind', createBackToNow],
 ]);

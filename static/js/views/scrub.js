@@ -1,68 +1,46 @@
 /**
- * The scrub bar: a slider over the same time window as the space-time diagram above it, with a mark for each notable
- * moment.
+ * The scrubber: a slider over the current lesson step, or over the whole run with a few labeled marks.
  *
  * @module views/scrub
  */
 
 import { textWidth } from '../geometry/labels.js';
-import { firstAtLeast, marksToLabel, autoScrollSpeed, toP, toX } from '../geometry/time_scale.js';
+import { firstAtLeast, marksToLabel, toP, toX } from '../geometry/time_scale.js';
 import { attr, html, keyed, style, text, toggle } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
-import { createFrameLoop } from '../lib/frame_loop.js';
 import { momentOf } from '../lib/moment_kinds.js';
 import { moveAlong } from '../lib/motion.js';
-import { termColor } from '../lib/protocol.js';
+import { hasLeaders, termText } from '../lib/protocol.js';
 import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
-import { revealLimit } from './parts/reveal_limit.js';
 import { fontScale } from './parts/when_visible.js';
 
 /** @typedef {import('../types.js').Mark} Mark */
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../types.js').TimeWindow} TimeWindow */
 
-/** Marks that are closer than this are drawn as one, px. */
-const MIN_MARK_SPACING = 9;
-
 /** How far a label may extend past the ends of the bar, px. */
 const LABEL_OVERHANG = 10;
-
-/** Distance from either end of the bar within which dragging auto-scrolls, px. */
-const AUTO_SCROLL_ZONE = 4;
-
-/**
- * How far inside the window the cursor stays while auto-scrolling, as a fraction of the window. This prevents a jump to
- * the next page.
- */
-const CURSOR_INSET = 0.002;
-
-/** Pointer movement below which a press is not a drag, px. */
-const DRAG_THRESHOLD = 5;
 
 /** How far PageUp and PageDown move, as a fraction of the bar. */
 const PAGE_FRACTION = 1 / 12;
 
-/** Label priority for each kind of mark, used when not all labels fit. @type {Record<string, number>} */
-const WEIGHT = {
-  violation: 9,
-  leader: 6,
-  members: 6,
-  crash: 5,
-  cut: 5,
-  heal: 5,
-  commit: 4,
-  election: 4,
-  restart: 3,
-  snapshot: 3,
-  term: 3,
-  write: 2,
-  command: 1,
-  vote: 0,
-};
+/** The kinds of mark that the scrubber shows, and their priority when not all fit. @type {Record<string, number>} */
+const WEIGHT = { violation: 9, crash: 7, cut: 7, leader: 6, members: 5, heal: 4, restart: 3, snapshot: 2 };
 
-/** @param {Mark} mark */
-const weight = (mark) => WEIGHT[mark.kind] ?? 0;
+/** A protocol without leaders has no terms to show, so its marks are the ballots. @type {Record<string, number>} */
+const LEADERLESS_WEIGHT = { ...WEIGHT, election: 6, commit: 5 };
+
+/** The maximum number of marks to choose from, so that a long run stays cheap. */
+const MAX_CANDIDATES = 200;
+
+/** Returns a mark's label. @param {Mark} mark @param {Model} model */
+function labelOf({ kind, label, from }, model) {
+  if (kind === 'violation') return t('mark.violation');
+  if (kind === 'cut') return t('mark.partition');
+  const term = kind === 'leader' ? model.event(from)?.data.term : undefined;
+  return term === undefined ? label : termText(model.protocol, term);
+}
 
 /**
  * Creates the timeline slider, with a mark for each notable event.
@@ -72,7 +50,6 @@ const weight = (mark) => WEIGHT[mark.kind] ?? 0;
  */
 export function createScrub(root, dispatch) {
   const fill = html('div', { class: 'scrub-fill' });
-  const revealedBar = html('div', { class: 'scrub-seen' });
   const knob = html('div', { class: 'scrub-knob' });
   const track = html(
     'div',
@@ -83,7 +60,7 @@ export function createScrub(root, dispatch) {
       'aria-label': t('time.title'),
       'aria-orientation': 'horizontal',
     },
-    [html('div', { class: 'scrub-line' }, [revealedBar, fill]), knob],
+    [html('div', { class: 'scrub-line' }, [fill]), knob],
   );
   const marks = html('div', { class: 'scrub-marks', role: 'list', 'aria-label': t('time.marks') });
   root.append(html('div', { class: 'scrub-bar' }, [track, marks]));
@@ -91,92 +68,41 @@ export function createScrub(root, dispatch) {
   /** @type {Model|null} */
   let latest = null;
   let width = 0;
-  /** The start and current position of the pointer that drags the knob, px. @type {{from: number, x: number}|null} */
-  let drag = null;
-  /** When auto-scrolling started, and the time of its last frame, ms. @type {{since: number, last: number}|null} */
-  let autoScroll = null;
+  let isDragging = false;
 
   new ResizeObserver(([entry]) => {
     width = entry.contentRect.width;
     if (latest) draw(latest, true);
   }).observe(track);
 
-  /**
-   * @returns {-1|0|1} The direction in which to auto-scroll; 0 unless the drag is at an end of the bar with more time
-   *   beyond it.
-   */
-  function endReached() {
-    if (!drag || !latest || Math.abs(drag.x - drag.from) < DRAG_THRESHOLD) return 0;
-    if (drag.x <= AUTO_SCROLL_ZONE && bar.p0 > latest.span[0]) return -1;
-    return drag.x >= width - AUTO_SCROLL_ZONE && bar.p1 < latest.span[1] ? 1 : 0;
-  }
-
-  const autoScrollLoop = createFrameLoop((now) => {
-    const direction = endReached();
-    if (!direction) {
-      if (autoScroll) seekToPointer(); // The window has scrolled since the pointer last moved.
-      autoScroll = null;
-      return false;
-    }
-    const { since, last } = autoScroll ?? { since: now, last: now };
-    autoScroll = { since, last: now };
-    const length = bar.p1 - bar.p0;
-    const delta = (direction * length * autoScrollSpeed(now - since) * (now - last)) / 1000;
-    dispatch({ type: 'timeWindow', timeWindow: { p0: bar.p0 + delta, p1: bar.p1 + delta } });
-    const p = (direction > 0 ? bar.p1 - length * CURSOR_INSET : bar.p0 + length * CURSOR_INSET) + delta;
-    dispatch({ type: 'seek', p });
-    return true;
-  });
-
-  /** Moves the cursor to the pointer. */
-  function seekToPointer() {
-    if (!latest || !drag) return;
-    const [p0, p1] = latest.span;
-    const p = toP(bar, Math.max(0, Math.min(width, drag.x)), width);
-    dispatch({ type: 'seek', p: Math.max(p0, Math.min(p1, bar.p1, p)) });
+  /** Moves the cursor within the bar. A lesson stays on its step, even at the bar's ends. @param {number} p */
+  function seek(p) {
+    const step = latest?.lesson ? latest.step : undefined;
+    dispatch({ type: 'seek', p: Math.max(bar.p0, Math.min(bar.p1, p)), step });
   }
 
   /** @param {PointerEvent} event */
-  function seek(event) {
-    const x = event.clientX - track.getBoundingClientRect().left;
-    drag = { from: drag?.from ?? x, x };
-    if (endReached()) autoScrollLoop.request();
-    else seekToPointer();
-  }
+  const seekToPointer = (event) => seek(toP(bar, event.clientX - track.getBoundingClientRect().left, width));
   track.addEventListener('pointerdown', (event) => {
     if (event.button !== 0) return;
-    drag = null;
+    isDragging = true;
     track.setPointerCapture(event.pointerId);
-    seek(event);
+    seekToPointer(event);
   });
-  track.addEventListener('pointermove', (event) => {
-    if (drag) seek(event);
-  });
-  for (const end of ['pointerup', 'pointercancel']) track.addEventListener(end, () => (drag = null));
+  track.addEventListener('pointermove', (event) => isDragging && seekToPointer(event));
+  for (const end of ['pointerup', 'pointercancel']) track.addEventListener(end, () => (isDragging = false));
   track.addEventListener('keydown', (event) => {
     if (!latest) return;
-    const [p0, p1] = latest.span;
+    const { p, lesson } = latest;
     const page = (bar.p1 - bar.p0) * PAGE_FRACTION;
-    const { p } = latest;
-    /** @type {import('../types.js').Action|undefined} */
-    const action = {
-      ArrowRight: { type: /** @type {const} */ ('step') },
-      ArrowUp: { type: /** @type {const} */ ('step') },
-      ArrowLeft: { type: /** @type {const} */ ('stepBack') },
-      ArrowDown: { type: /** @type {const} */ ('stepBack') },
-      Home: { type: /** @type {const} */ ('seek'), p: p0 },
-      End: { type: /** @type {const} */ ('seek'), p: p1 },
-      ...(latest.lesson
-        ? {}
-        : {
-            PageUp: { type: /** @type {const} */ ('seek'), p: Math.min(p1, p + page) },
-            PageDown: { type: /** @type {const} */ ('seek'), p: Math.max(p0, p - page) },
-          }),
-    }[event.key];
-    if (!action || event.shiftKey) return;
+    const direction = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 }[event.key];
+    // In a lesson, PageUp and PageDown change the step.
+    const to = { Home: bar.p0, End: bar.p1, ...(!lesson && { PageUp: p + page, PageDown: p - page }) }[event.key];
+    if (event.shiftKey || (!direction && to === undefined)) return;
     event.preventDefault();
     event.stopPropagation();
-    dispatch(action);
+    if (direction) dispatch({ type: direction > 0 ? 'step' : 'stepBack' });
+    else seek(Number(to));
   });
 
   /** @param {Element|null} element */
@@ -207,8 +133,6 @@ export function createScrub(root, dispatch) {
   /** @type {Element|null} */
   let tabStop = null;
 
-  /** @type {Set<Mark>} */
-  let labeledMarks = new Set();
   /** The time window that the bar shows. @type {TimeWindow} */
   let bar = { p0: 0, p1: 1 };
   const drawMarks = keyed(
@@ -217,9 +141,11 @@ export function createScrub(root, dispatch) {
     () =>
       html('div', { class: 'scrub-mark', role: 'listitem' }, [
         html('button', { class: 'scrub-dot', type: 'button', tabindex: -1 }),
+        html('span', { class: 'scrub-name', 'aria-hidden': 'true' }),
       ]),
     (element, mark) => {
-      const [dot] = element.children;
+      if (!latest) return;
+      const [dot, name] = element.children;
       const x = toX(bar, mark.p, width);
       style(element, 'transform', `translateX(${x.toFixed(1)}px)`);
       attr(element, 'data-kind', mark.kind);
@@ -227,9 +153,8 @@ export function createScrub(root, dispatch) {
       attr(element, 'data-seq', mark.seq);
       attr(dot, 'data-ask', whyTopic('event', mark.from));
       attr(dot, 'title', null);
-      setMarkLabel(element, labeledMarks.has(mark) ? mark.label : '', x);
-      if (!latest) return;
-      attr(element, 'data-owner', mark.ballot ? termColor(mark.ballot, latest.protocol) : null);
+      text(name, labelOf(mark, latest));
+      style(name, '--shift', `${(labelCenter(mark, latest) - x).toFixed(0)}px`);
       const params = {
         kind: t(`moment.${momentOf(mark.kind, latest.protocol)}`),
         mark: mark.label,
@@ -244,23 +169,13 @@ export function createScrub(root, dispatch) {
     { recycle: true },
   );
 
-  /**
-   * Sets a mark's label, creating the element only when it is first needed.
-   * @param {Element} element
-   * @param {string} labelText
-   * @param {number} x
-   */
-  function setMarkLabel(element, labelText, x) {
-    if (!labelText && !element.children[1]) return;
-    if (!element.children[1]) element.append(html('span', { class: 'scrub-name', 'aria-hidden': 'true' }));
-    const label = element.children[1];
-    text(label, labelText);
-    const half = textWidth(labelText, 11 * fontScale()) / 2 + 4;
-    style(
-      label,
-      '--shift',
-      `${Math.max(half - x - LABEL_OVERHANG, Math.min(0, width + LABEL_OVERHANG - x - half)).toFixed(0)}px`,
-    );
+  /** Returns the width of a mark's label with its margins, px. @param {Mark} mark @param {Model} model */
+  const labelWidth = (mark, model) => textWidth(labelOf(mark, model), 11 * fontScale()) + 4;
+
+  /** Returns the center of a mark's label, which stays near the bar, px. @param {Mark} mark @param {Model} model */
+  function labelCenter(mark, model) {
+    const inset = labelWidth(mark, model) / 2 - LABEL_OVERHANG;
+    return Math.max(inset, Math.min(width - inset, toX(bar, mark.p, width)));
   }
 
   marks.addEventListener('pointerover', (event) => {
@@ -271,33 +186,19 @@ export function createScrub(root, dispatch) {
     attr(dot, 'title', [dot.getAttribute('aria-label'), sentence?.text].filter(Boolean).join('\n'));
   });
 
-  /** Places the marks that fit. @param {Model} model @param {number} limit The last event that may be shown. */
-  function placeMarks(model, limit) {
-    /** @type {Mark[]} */
-    const visible = [];
-    let edge = -Infinity;
-    for (let i = firstAtLeast(model.marks, bar.p0, (each) => each.p); i < model.marks.length; i += 1) {
-      const mark = model.marks[i];
-      if (mark.seq > limit || mark.p > bar.p1) break;
-      const x = toX(bar, mark.p, width);
-      const last = visible[visible.length - 1];
-      if (x - edge < MIN_MARK_SPACING && last) {
-        if (weight(mark) > weight(last)) visible[visible.length - 1] = mark;
-        continue;
-      }
-      visible.push(mark);
-      edge = x;
-    }
-    const size = 11 * fontScale();
-    const half = (/** @type {Mark} */ mark) => textWidth(mark.label, size) / 2 + 4;
-    labeledMarks = marksToLabel(
-      visible,
-      (mark) =>
-        Math.max(half(mark) - LABEL_OVERHANG, Math.min(width + LABEL_OVERHANG - half(mark), toX(bar, mark.p, width))),
-      weight,
-      (mark) => textWidth(mark.label, size),
+  /** Draws the marks whose labels fit. @param {Model} model @param {number} count The number of marks reached. */
+  function placeMarks(model, count) {
+    const weights = hasLeaders(model.protocol) ? WEIGHT : LEADERLESS_WEIGHT;
+    const all = model.marks.slice(0, count).filter(({ kind, p }) => kind in weights && p >= bar.p0);
+    const stride = Math.ceil(all.length / MAX_CANDIDATES);
+    const candidates = all.filter(({ kind }, i) => i % stride === 0 || kind === 'violation');
+    const labeled = marksToLabel(
+      candidates,
+      (mark) => labelCenter(mark, model),
+      (mark) => weights[mark.kind],
+      (mark) => labelWidth(mark, model),
     );
-    drawMarks(visible);
+    drawMarks(candidates.filter((mark) => labeled.has(mark)));
     if (!tabStop?.isConnected) {
       tabStop = null;
       setTabStop(marks.firstElementChild);
@@ -310,25 +211,19 @@ export function createScrub(root, dispatch) {
   /** @param {Model} model @param {boolean} all */
   function draw(model, all) {
     if (width <= 0) return;
-    bar = model.timeWindow;
-    const x = toX(bar, model.p, width);
-    const on = x >= -1 && x <= width + 1;
-    const inside = Math.max(0, Math.min(width, x));
-    moveAlong(fill, 'scaleX(0)', 'scaleX(1)', inside / width);
-    moveAlong(knob, 'translateX(0px)', `translateX(${width}px)`, inside / width);
-    toggle(knob, 'off', !on);
-    const limit = revealLimit(model);
-    const revealedTime = limit >= model.last ? model.span[1] : model.pOf(limit);
-    moveAlong(revealedBar, 'scaleX(0)', 'scaleX(1)', toX(bar, revealedTime, width) / width);
-    const shownMarks = firstAtLeast(model.marks, limit + 1, (each) => each.seq);
-    const key = [model.branch, bar.p0, bar.p1, width, shownMarks, model.marks.at(-1)?.seq].join(' ');
-    const needsLayout = all || key !== layoutKey;
-    if (needsLayout) {
+    bar = model.scrub;
+    const length = bar.p1 - bar.p0;
+    const share = length > 0 ? Math.max(0, Math.min(1, (model.p - bar.p0) / length)) : 1;
+    moveAlong(fill, 'scaleX(0)', 'scaleX(1)', share);
+    moveAlong(knob, 'translateX(0px)', `translateX(${width}px)`, share);
+    toggle(root, 'still', length <= 0);
+    const limit = Math.max(model.reveal, model.seq);
+    const count = model.lesson || length <= 0 ? 0 : firstAtLeast(model.marks, limit + 1, (each) => each.seq);
+    // While the run grows, the marks are placed again only when they have moved by about a pixel.
+    const key = count ? [model.branch, bar.p0, Math.round(Math.log(length) * width), count].join() : '';
+    if (all || key !== layoutKey) {
       layoutKey = key;
-      placeMarks(model, limit);
-    }
-    if (needsLayout || announcedSeq !== model.seq) {
-      for (const mark of marks.children) toggle(mark, 'ahead', seqOf(mark) > model.seq);
+      placeMarks(model, count);
     }
     if (announcedSeq !== model.seq) {
       announcedSeq = model.seq;

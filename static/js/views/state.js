@@ -1,17 +1,16 @@
 /**
  * The state panel: one line per node, in the notation of views/notation. Each line's textContent is exactly that text,
- * even while another tab covers the panel.
+ * even while the panel is hidden.
  *
  * @module views/state
  */
 
-import { html, keyed, style, text, toggle } from '../lib/dom.js';
+import { html, keyed, text, toggle } from '../lib/dom.js';
 import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { changedFields, trailingComment, notationLines, lineText } from './notation.js';
 import { describeHeard } from './parts/heard_text.js';
 import { phaseLabel } from './parts/phase_word.js';
-import { icon } from './parts/icons.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('./notation.js').Line} Line */
@@ -28,20 +27,13 @@ const MAX_DIFF_LENGTH = 4000;
  */
 export function createState(root, dispatch) {
   const body = html('div', { class: 'state-lines', tabindex: 0, role: 'group', 'aria-label': t('state.nodes') });
-  const copy = html('button', { class: 'quiet', type: 'button', onclick: () => dispatch({ type: 'copyState' }) }, [
-    icon('copy'),
-    t('state.copy'),
-  ]);
-  const head = html('div', { class: 'card-head' }, [html('h2', { class: 'eyebrow', text: t('state.title') }), copy]);
-  root.append(head, body);
-
-  /** Limits the panel's height to whole lines. */
-  new ResizeObserver(([entry]) => {
-    const line = parseFloat(getComputedStyle(body).lineHeight);
-    const available = entry.contentRect.height - head.offsetHeight;
-    if (line > 0 && available > 0)
-      style(body, '--whole-lines', `${(Math.floor(available / line + 0.02) * line).toFixed(2)}px`);
-  }).observe(root);
+  const copy = html('button', {
+    class: 'plain state-copy',
+    type: 'button',
+    text: t('state.copy'),
+    onclick: () => dispatch({ type: 'copyState' }),
+  });
+  root.append(body, copy);
 
   /** @type {Row[]} */
   let rows = [];
@@ -55,6 +47,7 @@ export function createState(root, dispatch) {
         // Not a button element, because button text cannot wrap across lines.
         html('span', {
           class: 'ask',
+          'data-field': part.name,
           role: 'button',
           tabindex: 0,
           title: t('state.why', { field: part.label, node: line.id }),

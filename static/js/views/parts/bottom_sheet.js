@@ -1,5 +1,5 @@
 /**
- * The bottom sheet that holds the panels on phones. It has three heights (low, half and high), which the user changes
+ * The bottom sheet that holds the lesson or the drawer on phones. It has three heights (low, half and high), which the user changes
  * by dragging or tapping the handle.
  *
  * @module views/parts/bottom_sheet
@@ -17,13 +17,14 @@ const DRAG_THRESHOLD = 8;
 /** @typedef {typeof HEIGHTS[number]} Height */
 
 /**
- * Turns the panel container into a bottom sheet that phone users can resize.
- * @param {HTMLElement} root The sheet element.
- * @returns {{handle: HTMLElement, expand: () => void}} `expand` opens the sheet to at least half height, so that its
- *   content is readable.
+ * Creates the handle with which phone users resize the sheet.
+ * @param {HTMLElement} desk Contains the lesson and the drawer.
+ * @returns {HTMLElement}
  */
-export function createBottomSheet(root) {
-  const handle = html('button', { class: 'sheet-handle', type: 'button', 'aria-controls': root.id });
+export function createBottomSheet(desk) {
+  const handle = html('button', { class: 'sheet-handle', type: 'button', 'aria-controls': 'lesson tabs' });
+  /** The element that is being dragged. @type {Element} */
+  let root = desk;
   /** @type {Height} */
   let height = 'half';
 
@@ -44,6 +45,7 @@ export function createBottomSheet(root) {
   let dragged = false;
   handle.addEventListener('pointerdown', (event) => {
     if (event.button !== 0) return;
+    root = desk.querySelector(desk.hasAttribute('data-inspect') ? '#tabs' : '#lesson') ?? desk;
     drag = { y: event.clientY, at: root.getBoundingClientRect().height, moved: false };
     dragged = false;
     handle.setPointerCapture(event.pointerId);
@@ -80,10 +82,5 @@ export function createBottomSheet(root) {
   });
 
   setHeight('half');
-  return {
-    handle,
-    expand() {
-      if (height === 'low') setHeight('half');
-    },
-  };
+  return handle;
 }

@@ -1,0 +1,76 @@
+/**
+ * Action handlers for the page's layout: the arrangement of the cards, the Inspect drawer, and the tools in a lesson.
+ *
+ * @module controllers/screen_actions
+ */
+
+import { writeStored } from '../lib/storage.js';
+import { INSPECT_KEY, SHOW_EVERYTHING_KEY, layoutAt } from '../store/model.js';
+
+/** @typedef {import('../lib/dispatch.js').Handlers} Handlers */
+
+/**
+ * Creates the layout handlers, and extends the handlers whose result appears in the drawer so that they open it.
+ * @param {Pick<import('./actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'>} context
+ * @param {Pick<Handlers, 'why'|'ask'|'zoom'>} handlers
+ * @returns {{handlers: Pick<Handlers, import('../lib/dispatch.js').ScreenAction|'why'|'ask'|'zoom'>, update(): void}}
+ *   Call `update` on every frame.
+ */
+export function createScreenActions({ store, player, lessonPlayer, uiState }, handlers) {
+  const layout = () => layoutAt(store, player, lessonPlayer, uiState);
+
+  /** @param {Partial<import('../store/lesson_screen.js').Override>} changes */
+  function override(changes) {
+    const step = lessonPlayer.lastStep();
+    uiState.override = { ...(uiState.override?.step === step && uiState.override), ...changes, step };
+  }
+
+  /** @param {import('../store/lesson_screen.js').Arrangement} arrangement */
+  const arrange = (arrangement) => override({ arrangement, violated: layout().violation !== null });
+
+  /** @param {string} id */
+  function openTab(id) {
+    const { inspect, tab } = layout();
+    if (inspect && tab === id) return;
+    if (!inspect) uiState.inspect = true;
+    uiState.tab = id;
+    override({ tab: true });
+  }
+
+  return {
+    handlers: {
+      arrange: ({ arrangement }) => arrange(arrangement),
+      swap: () => arrange(layout().screen.arrangement === 'ring' ? 'rows' : 'ring'),
+      inspect({ open = !layout().inspect }) {
+        uiState.inspect = open;
+        if (!open) override({ closed: true });
+        if (!uiState.phone) writeStored(INSPECT_KEY, open ? 'open' : null);
+      },
+      tab: ({ id }) => openTab(id),
+      tryIt() {
+        uiState.trying = !uiState.trying;
+        if (!uiState.trying) uiState.tool = 'select';
+      },
+      everything() {
+        uiState.everything = !uiState.everything;
+        writeStored(SHOW_EVERYTHING_KEY, uiState.everything ? 'yes' : null);
+      },
+      why(action) {
+        handlers.why(action);
+        openTab('panel-why');
+      },
+      ask(action) {
+        const before = uiState.question;
+        handlers.ask(action);
+        if (uiState.question !== before) openTab('panel-why');
+      },
+      zoom(action) {
+        handlers.zoom(action);
+        openTab('spacetime');
+      },
+    },
+    update() {
+      if (uiState.override && uiState.override.step !== lessonPlayer.lastStep()) uiState.override = null;
+    },
+  };
+}

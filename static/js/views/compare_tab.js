@@ -1,0 +1,25 @@
+/**
+ * The Compare tab of the Inspect drawer, which starts or changes a side-by-side comparison.
+ *
+ * @module views/compare_tab
+ */
+
+import { attr, html } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+import { icon } from './parts/icons.js';
+
+/**
+ * Creates the Compare tab.
+ * @param {HTMLElement} root
+ * @param {import('../types.js').Dispatch} dispatch
+ * @returns {import('../types.js').ViewPart}
+ */
+export function createCompareTab(root, dispatch) {
+  const button = html(
+    'button',
+    { id: 'compare-button', type: 'button', 'aria-haspopup': 'dialog', onclick: () => dispatch({ type: 'compare' }) },
+    [icon('compare'), t('transport.compare')],
+  );
+  root.append(html('p', { text: t('tab.compare.about') }), button);
+  return { update: (model) => attr(button, 'aria-pressed', String(model.compare !== null)) };
+}

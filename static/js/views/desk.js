@@ -1,0 +1,27 @@
+/**
+ * Sets the attributes that select the page's layout in css/grid.css.
+ *
+ * @module views/desk
+ */
+
+import { attr } from '../lib/dom.js';
+import { createBottomSheet } from './parts/bottom_sheet.js';
+
+/**
+ * Creates the view that keeps the layout in sync with the model.
+ * @param {HTMLElement} root
+ * @returns {import('../types.js').ViewPart}
+ */
+export function createDesk(root) {
+  root.append(createBottomSheet(root));
+  return {
+    update(model, previous) {
+      // Until the session arrives, the layout stays as the server rendered it.
+      if (model.session.nodes.length > 0) attr(root, 'data-mode', model.session.lesson ? 'lesson' : 'sandbox');
+      attr(root, 'data-inspect', model.inspect);
+      attr(root, 'data-predict', model.guess !== null);
+      attr(root, 'data-tools', model.session.lesson ? model.trying : root.dataset.mode === 'sandbox');
+      if (previous?.screen !== model.screen) attr(root, 'data-hidden', model.screen.hidden.join(' '));
+    },
+  };
+}

@@ -1,0 +1,106 @@
+/**
+ * The head of the Inspect drawer: event stepping, the virtual time, and a menu of places to jump to.
+ *
+ * @module views/inspect_head
+ */
+
+import { attr, hide, html, text } from '../lib/dom.js';
+import { milliseconds } from '../lib/format.js';
+import { t } from '../lib/i18n.js';
+import { ALL_MOMENTS } from '../lib/moment_kinds.js';
+import { supportsAction } from '../lib/protocol.js';
+import { attachDropdown, dropdownGroup, dropdownItem } from './parts/dropdown.js';
+import { icon } from './parts/icons.js';
+import { createPlayButton, createSpeedButton, iconButton } from './parts/playback.js';
+
+/** @typedef {import('../types.js').Dispatch} Dispatch */
+/** @typedef {import('../types.js').Model} Model */
+
+/** Frames between updates of the position during playback, so that it stays readable. */
+const CLOCK_FRAMES = 6;
+
+/**
+ * Builds the Jump menu, including the filter for the kinds of key moment.
+ * @param {Model} model
+ * @param {Dispatch} dispatch
+ */
+function jumpMenu({ protocol, moments }, dispatch) {
+  /** @param {string} label @param {import('../types.js').Action} action @param {string} key */
+  const item = (label, action, key) => dropdownItem(label, () => dispatch(action), key);
+  const offered = ALL_MOMENTS.filter((each) => protocol.moments.includes(each));
+  const boxes = offered.map((moment) =>
+    html('input', {
+      type: 'checkbox',
+      value: moment,
+      checked: moments.includes(moment),
+      onchange: () => dispatch({ type: 'moments', moments: offered.filter((_, i) => boxes[i].checked) }),
+    }),
+  );
+  const labels = boxes.map((box, i) => html('label', { class: 'tick' }, [box, t(`moment.${offered[i]}`)]));
+  return [
+    dropdownGroup([
+      item(t('keys.toStart'), { type: 'toStart' }, 'Home'),
+      item(t('keys.toEnd'), { type: 'toEnd' }, 'End'),
+    ]),
+    dropdownGroup([
+      supportsAction(protocol, 'nextElection') && item(t('transport.election'), { type: 'nextElection' }, 'E'),
+      item(t('transport.commit'), { type: 'nextCommit' }, 'C'),
+      item(t('moment.next'), { type: 'moment', direction: 1 }, 'N'),
+      item(t('moment.previous'), { type: 'moment', direction: -1 }, 'Shift N'),
+    ]),
+    dropdownGroup([html('div', { class: 'moment-kinds' }, labels)], t('moment.choose')),
+  ];
+}
+
+/**
+ * Creates the head of the drawer.
+ * @param {HTMLElement} root
+ * @param {Dispatch} dispatch
+ * @returns {import('../types.js').ViewPart}
+ */
+export function createInspectHead(root, dispatch) {
+  /** @param {string} name @param {'step'|'stepBack'} type @param {Element[]} children */
+  const stepButton = (name, type, children) =>
+    html('button', { type: 'button', 'aria-label': name, title: name, onclick: () => dispatch({ type }) }, children);
+  const word = () => html('span', { class: 'inspect-word', text: t('inspect.event') });
+  const back = stepButton(t('inspect.previous'), 'stepBack', [icon('left'), word()]);
+  const forward = stepButton(t('inspect.next'), 'step', [word(), icon('right')]);
+  const [event, time] = [html('span'), html('span')];
+  const play = createPlayButton(dispatch);
+  const speed = createSpeedButton('inspect-speed', dispatch);
+  const jump = html('button', { id: 'jump-button', class: 'plain', type: 'button' }, [t('inspect.jump'), icon('down')]);
+  const close = iconButton(t('inspect.close'), 'close', () => dispatch({ type: 'inspect', open: false }));
+  close.classList.add('plain');
+  root.append(
+    html('h2', { text: t('inspect.title') }),
+    play.element,
+    speed.element,
+    back,
+    html('p', { class: 'inspect-position' }, [event, ' ', time]),
+    forward,
+    jump,
+    close,
+  );
+
+  /** @type {Model|null} */
+  let latest = null;
+  attachDropdown(jump, t('inspect.jump'), () => (latest ? jumpMenu(latest, dispatch) : []));
+
+  let frames = 0;
+  return {
+    update(model) {
+      latest = model;
+      // Outside a lesson, the bottom bar has these controls.
+      attr(root, 'data-playback', model.lesson !== null);
+      for (const control of [play, speed]) {
+        hide(control.element, !model.lesson);
+        control.update(model);
+      }
+      attr(back, 'disabled', model.p <= model.span[0]);
+      frames += 1;
+      if (model.playing && frames % CLOCK_FRAMES !== 0) return;
+      text(event, `#${model.seq}`);
+      text(time, milliseconds(model.time));
+    },
+  };
+}

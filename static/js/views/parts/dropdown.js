@@ -1,0 +1,99 @@
+/**
+ * A menu that opens from a button in the header, the bottom bar or the drawer.
+ *
+ * @module views/parts/dropdown
+ */
+
+import { attr, html, style } from '../../lib/dom.js';
+
+/** The gap between a menu and its button or the edge of the window, px. */
+const GAP = 6;
+
+/**
+ * Attaches a menu to a button. The content is built each time the menu opens, so a closed menu costs nothing.
+ * @param {HTMLButtonElement} button It must have an id.
+ * @param {string} name The menu's accessible name.
+ * @param {() => Array<Element|null>} build
+ */
+export function attachDropdown(button, name, build) {
+  const id = `${button.id}-menu`;
+  const menu = html('div', { class: 'dropdown', id, popover: 'auto', role: 'dialog', 'aria-label': name });
+  attr(button, 'popovertarget', id);
+  attr(button, 'aria-haspopup', 'dialog');
+  attr(button, 'aria-expanded', 'false');
+  document.body.append(menu); // In browsers without popover support, an enclosing container would displace it.
+
+  /** @returns {HTMLElement[]} */
+  const items = () => [...menu.querySelectorAll('a, button:enabled, input, select')].map((e) => /** @type {any} */ (e));
+
+  menu.addEventListener('beforetoggle', (event) => {
+    if (/** @type {ToggleEvent} */ (event).newState !== 'open') return;
+    menu.replaceChildren(...build().filter((each) => each !== null));
+    const { left, right, top, bottom } = button.getBoundingClientRect();
+    const opensUp = top > innerHeight / 2;
+    const opensLeft = left > innerWidth / 2;
+    style(menu, 'top', opensUp ? null : `${bottom + GAP}px`);
+    style(menu, 'bottom', opensUp ? `${innerHeight - top + GAP}px` : null);
+    style(menu, 'max-height', `${(opensUp ? top : innerHeight - bottom) - 2 * GAP}px`);
+    style(menu, '--offset', `${opensLeft ? innerWidth - right : left}px`);
+    attr(menu, 'data-side', opensLeft ? 'right' : 'left');
+  });
+  menu.addEventListener('toggle', (event) => {
+    const open = /** @type {ToggleEvent} */ (event).newState === 'open';
+    attr(button, 'aria-expanded', String(open));
+    if (open && !menu.contains(document.activeElement)) {
+      (items().find((each) => each.hasAttribute('aria-current')) ?? items()[0])?.focus();
+    }
+  });
+  // Close the menu before the item's action runs, so that a dialog that it opens returns the focus to the button.
+  menu.addEventListener(
+    'click',
+    ({ target }) => {
+      if (!(target instanceof Element && target.closest('button.dropdown-item'))) return;
+      menu.hidePopover();
+      button.focus();
+    },
+    true,
+  );
+  menu.addEventListener('keydown', (event) => {
+    const delta = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    const target = /** @type {HTMLElement} */ (event.target);
+    if (!delta || target.matches('select, [type=range], [type=radio]')) return;
+    event.preventDefault();
+    const all = items();
+    all.at((all.indexOf(target) + delta) % all.length)?.focus();
+  });
+}
+
+/**
+ * Creates a menu item: a button for an action, or a link for a URL.
+ * @param {string} label
+ * @param {(() => void)|string} target
+ * @param {string} [note] A shortcut or value to show at the end. It is not part of the accessible name.
+ * @param {Record<string, any>} [attributes]
+ * @returns {HTMLElement}
+ */
+export function dropdownItem(label, target, note = '', attributes = {}) {
+  const children = [
+    html('span', { text: label }),
+    note ? html('span', { class: 'dropdown-note', 'aria-hidden': 'true', text: note }) : null,
+  ];
+  return typeof target === 'string'
+    ? html('a', { class: 'button dropdown-item', href: target, ...attributes }, children)
+    : html('button', { class: 'dropdown-item', type: 'button', onclick: target, ...attributes }, children);
+}
+
+/**
+ * Creates a section of a menu.
+ * @param {Array<Element|null|false|undefined>} children
+ * @param {string} [title]
+ * @returns {HTMLElement|null} The section; null if it would be empty.
+ */
+export function dropdownGroup(children, title) {
+  const shown = /** @type {Element[]} */ (children.filter(Boolean));
+  if (shown.length === 0) return null;
+  return html('div', { class: 'dropdown-group', role: title && 'group', 'aria-label': title }, [
+    title ? html('p', { class: 'dropdown-title', 'aria-hidden': 'true', text: title }) : null,
+    ...shown,
+  ]);
+}

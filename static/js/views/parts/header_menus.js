@@ -1,0 +1,159 @@
+/**
+ * The contents of the header's menus: the lesson menu, the cluster menu and the overflow menu.
+ *
+ * @module views/parts/header_menus
+ */
+
+import { html } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { languageLinks } from '../../lib/languages.js';
+import { PROTOCOLS } from '../../lib/protocols.js';
+import { urlOf } from '../../lib/urls.js';
+import { dropdownGroup, dropdownItem } from './dropdown.js';
+import { activeRules, describeNodeOverrides, describeRules } from './rules.js';
+
+/** @typedef {import('../../types.js').Dispatch} Dispatch */
+/** @typedef {import('../../types.js').Model} Model */
+
+const NODE_COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+/** Returns whether this is an exported page, which has no server and no links to other pages. */
+export const isRecorded = () => 'recorded' in document.body.dataset;
+
+/** Returns whether the page can start a class. @param {Model} model */
+export const canTeach = ({ room, role, classroom }) =>
+  Boolean(room) && !isRecorded() && role !== 'viewer' && !classroom.taught;
+
+/** Creates a line with the protocol options in effect; null if there is nothing to report. @param {Model} model */
+function optionsLine({ protocol, view }) {
+  const overrides = describeNodeOverrides(view);
+  const summary = describeRules(protocol, view.options, overrides);
+  const title = [t('transport.options'), ...activeRules(view.options), ...overrides].join('\n');
+  return summary ? html('p', { class: 'dropdown-text rules', title, text: summary }) : null;
+}
+
+/** Creates the links to the catalog and the glossary. */
+const siteLinks = () =>
+  dropdownGroup([
+    dropdownItem(t('header.home'), urlOf('/lessons')),
+    dropdownItem(t('glossary.title'), urlOf('/glossary')),
+  ]);
+
+/**
+ * Builds the lesson menu: the steps, the neighboring lessons, and links to the rest of the site.
+ * @param {Model} model
+ * @param {import('../../types.js').LessonInfo} lesson
+ * @param {Dispatch} dispatch
+ */
+export function lessonMenu(model, lesson, dispatch) {
+  const steps = dropdownGroup(
+    lesson.steps.map(({ title, index }) =>
+      dropdownItem(title, () => dispatch({ type: 'lessonStep', index }), String(index + 1), {
+        'aria-current': index === model.step && 'step',
+      }),
+    ),
+    t('header.steps'),
+  );
+  steps?.classList.add('dropdown-steps');
+  if (isRecorded()) return [steps, dropdownGroup([optionsLine(model)])];
+  /** @param {string} label @param {string} id */
+  const link = (label, id) => dropdownItem(label, urlOf(`/lesson/${encodeURIComponent(id)}`));
+  return [
+    steps,
+    dropdownGroup([
+      ...(lesson.builds ?? []).map(({ id, title }) => link(t('header.builds', { lesson: title }), id)),
+      lesson.next ? link(t('lesson.onward', { lesson: lesson.nextTitle ?? lesson.next }), lesson.next) : null,
+    ]),
+    siteLinks(),
+    dropdownGroup([optionsLine(model)]),
+  ];
+}
+
+/**
+ * Creates a group of radio buttons that look like a segmented control.
+ * @param {string} title
+ * @param {string} name
+ * @param {Array<[value: string|number, label: string|number]>} options
+ * @param {string|number} current
+ */
+function choices(title, name, options, current) {
+  return html(
+    'div',
+    { class: 'segments', role: 'radiogroup', 'aria-label': title },
+    options.map(([value, label]) =>
+      html('label', {}, [
+        html('input', { type: 'radio', name, value, checked: value === current }),
+        html('span', { text: label }),
+      ]),
+    ),
+  );
+}
+
+/** Builds the cluster menu: this run's settings, and a form that opens a new sandbox. @param {Model} model */
+export function clusterMenu(model) {
+  const facts = dropdownGroup([
+    html('p', { class: 'dropdown-text', text: t('header.seed', { seed: model.session.seed }) }),
+    optionsLine(model),
+  ]);
+  if (isRecorded()) return [facts];
+  const form = html('form', { class: 'dropdown-group dropdown-form', action: urlOf('/sandbox') }, [
+    html('p', { class: 'dropdown-title', text: t('header.new.protocol') }),
+    choices(
+      t('header.new.protocol'),
+      'protocol',
+      Object.values(PROTOCOLS).map(({ name }) => [name, t(`protocol.${name}`)]),
+      model.protocol.name,
+    ),
+    html('p', { class: 'dropdown-title', text: t('header.new.nodes') }),
+    choices(
+      t('header.new.nodes'),
+      'nodes',
+      NODE_COUNTS.map((count) => [count, count]),
+      model.nodes.length,
+    ),
+    html('button', { class: 'primary', type: 'submit', text: t('header.new') }),
+  ]);
+  return [form, siteLinks(), facts];
+}
+
+/**
+ * Builds the overflow menu. On a phone it also holds the buttons that do not fit in the header or the bottom bar.
+ * @param {Model} model
+ * @param {Dispatch} dispatch
+ * @param {{isPhone: boolean, isProjecting: boolean, toggleProjector: () => void}} page
+ */
+export function overflowMenu(model, dispatch, { isPhone, isProjecting, toggleProjector }) {
+  /**
+   * @param {import('../../lib/i18n.js').TranslationKey} label
+   * @param {import('../../types.js').Action} action
+   * @param {string} [key]
+   * @param {boolean} [on] The state of an item that toggles.
+   */
+  const item = (label, action, key = '', on = undefined) =>
+    dropdownItem(t(label), () => dispatch(action), isPhone ? '' : key, { 'aria-pressed': on?.toString() });
+  const inLesson = Boolean(model.session.lesson);
+  const isOpen = Boolean(model.room);
+  const isLive = isOpen && !isRecorded();
+  const presents = inLesson && model.role === 'presenter';
+  const { gradual, hidden } = model.screen;
+  return [
+    dropdownGroup([
+      isPhone && isLive && Boolean(model.lesson) && item('transport.try', { type: 'tryIt' }, '', model.trying),
+      isPhone && isLive && item('header.share', { type: 'share' }),
+      isOpen && (isPhone || inLesson) && item('header.takeaway', { type: 'openExport' }, 'S'),
+      isPhone && canTeach(model) && item('teach.button', { type: 'teach' }),
+    ]),
+    dropdownGroup([
+      !isPhone && dropdownItem(t('header.projector'), toggleProjector, '', { 'aria-pressed': String(isProjecting) }),
+      presents && item('talk.slides', { type: 'slides' }, 'F'),
+      presents && item('talk.notes', { type: 'notes' }, 'V'),
+    ]),
+    dropdownGroup([
+      item('guess.toggle', { type: 'predict' }, 'P', model.guess !== null),
+      (gradual || hidden.length > 0 || (inLesson && model.everything)) &&
+        item(model.everything ? 'screen.less' : 'screen.everything', { type: 'everything' }),
+    ]),
+    dropdownGroup([item('header.theme', { type: 'theme' }, 'T'), !isRecorded() && languageLinks()]),
+    dropdownGroup([item('header.keyboard', { type: 'help' }, '?'), item('keys.tour', { type: 'tour' })]),
+  ];
+}
