@@ -1,6 +1,6 @@
 /**
  * Finds the chosen value of single-decree Paxos. A value is chosen once a majority has durably accepted it in the same
- * ballot, and stays chosen whatever the acceptors do later, so the current state alone cannot tell.
+ * ballot, and stays chosen whatever the acceptors do later, so the current state alone is not enough.
  *
  * @module store/chosen_value
  */

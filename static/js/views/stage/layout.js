@@ -1,5 +1,5 @@
 /**
- * Computes where the cards, clients and message paths go on a stage of a given size.
+ * Places the cards, clients and message paths on a stage of a given size.
  *
  * @module views/stage/layout
  */

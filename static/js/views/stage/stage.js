@@ -157,9 +157,9 @@ export function createStage(root, dispatch) {
     const previous = layout;
     ({ layout, partition } = stage.draw(model, size));
     placeHealButton(partition.button);
-    const hasHint = model.tool !== 'select' && model.role !== 'viewer';
-    hide(hint, !hasHint);
-    text(hint, hasHint ? t(`stage.hint.${model.tool}`) : '');
+    const hintText = model.tool === 'select' || model.role === 'viewer' ? '' : t(`stage.hint.${model.tool}`);
+    hide(hint, !hintText);
+    text(hint, hintText);
     keyboard.update(model, layout);
     if (
       layout !== previous ||
