@@ -107,7 +107,7 @@ export function createExportContent(source, model, typedRange) {
    * @param {number} [seq]
    */
   function frame(p, seq) {
-    const at = modelAt(model, journal, p, seq);
+    const at = { ...modelAt(model, journal, p, seq), isVideoFrame: true };
     return chosen.take === 'step' ? { ...at, step: model.step } : at;
   }
 

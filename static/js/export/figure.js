@@ -44,13 +44,13 @@ import { FONT_FAMILIES, shorten, svgElement, toXml, widthOf } from './svg_markup
  */
 
 /** The width of a figure, px. */
-const WIDTH = 960;
+const WIDTH = 1120;
 
 /** The margin around a figure's contents, px. */
 const MARGIN = 28;
 
-/** The height of the stage, px. */
-const STAGE_HEIGHT = 560;
+/** The height of the stage, px. A ring of five full cards fits. */
+const STAGE_HEIGHT = 640;
 
 /** The height of a node's lane in the diagram, px. */
 const LANE_HEIGHT = 46;

@@ -14,6 +14,7 @@ export function isQuiet(message) {
   if (!message.reply) return isHeartbeat(message);
   if (purposeOf(message.type) !== 'tells') return false;
   if (message.slots) return message.accepted && message.slots.length === 0 && message.lacks === undefined;
+  if (message.type === 'Ping') return true;
   return Boolean(message.success) && !(message.matchIndex > message.prevLogIndex);
 }
 

@@ -10,7 +10,7 @@ import { style } from './dom.js';
 /** The nominal duration of an animation, ms. Animations are always paused. */
 const DURATION = 1000;
 
-/** @typedef {{from: string, to: string, at: number, animation: Animation}} Motion */
+/** @typedef {{transforms: string[], at: number, animation: Animation}} Motion */
 
 /** @type {Map<Element, Motion>} */
 const motions = new Map();
@@ -32,17 +32,28 @@ function cancelMotion(element) {
  * @param {number} fraction The progress, from 0 at the start to 1 at the end.
  */
 export function moveAlong(element, from, to, fraction) {
+  moveThrough(element, [from, to], fraction);
+}
+
+/**
+ * Positions an element along a path, skipping the write if the position is unchanged.
+ * @param {HTMLElement} element
+ * @param {string[]} transforms The CSS transforms at evenly spaced points of the path, all using the same functions.
+ * @param {number} fraction The progress, from 0 at the start to 1 at the end.
+ */
+export function moveThrough(element, transforms, fraction) {
   const at = Math.round(Math.max(0, Math.min(1, fraction)) * 1e5) / 1e5;
   let motion = motions.get(element);
-  if (!motion || motion.from !== from || motion.to !== to) {
+  if (motion?.transforms.length !== transforms.length || motion.transforms.some((each, i) => each !== transforms[i])) {
     cancelMotion(element);
     // Clean up detached elements here, so that callers can remove elements without canceling their animations.
     for (const each of motions.keys()) {
       if (!each.isConnected) cancelMotion(each);
     }
-    const animation = element.animate([{ transform: from }, { transform: to }], { duration: DURATION, fill: 'both' });
+    const frames = transforms.map((transform) => ({ transform }));
+    const animation = element.animate(frames, { duration: DURATION, fill: 'both' });
     animation.pause();
-    motion = { from, to, at: -1, animation };
+    motion = { transforms, at: -1, animation };
     motions.set(element, motion);
   }
   if (motion.at === at) return;

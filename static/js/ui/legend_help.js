@@ -1,31 +1,24 @@
 /**
- * The legend of stage icons in the help dialog.
+ * The legend in the help dialog.
  *
  * @module ui/legend_help
  */
 
+import { shapeOf, shapePath } from '../geometry/message_shapes.js';
 import { CLIENT_ICONS } from '../lib/client_icons.js';
 import { html, svg } from '../lib/dom.js';
-import { logMarksOf, logIcon } from '../lib/log_icons.js';
-import { hasLeaders, hasOwnerColor, roleStyle, supportsCommand, purposeOf } from '../lib/protocol.js';
-import { BARS, CLOCK, DOTS, DRUM, HOURGLASS, PLATTER } from '../lib/icon_shapes.js';
 import { hasTranslation, t } from '../lib/i18n.js';
+import { hasLeaders, roleStyle, supportsCommand } from '../lib/protocol.js';
+import { sampleCells } from '../views/legend.js';
+
+/** @typedef {import('../lib/protocol.js').Protocol} Protocol */
 
 const STANDINGS = /** @type {const} */ (['learner', 'outside']);
-
-/** The node icons: CSS class, disk state, and legend key. */
-const NODE_ICONS = /** @type {const} */ ([
-  ['node-disk', 'written', 'written'],
-  ['node-disk', 'unwritten', 'unwritten'],
-  ['node-disk', 'stalled', 'stalled'],
-  ['node-lease', null, 'lease'],
-  ['node-clock', null, 'clock'],
-]);
 
 const CLIENT_EVENTS = /** @type {Array<keyof typeof CLIENT_ICONS>} */ (Object.keys(CLIENT_ICONS));
 
 /**
- * @param {Element} icon
+ * @param {Element|null} icon
  * @param {string} name
  * @param {string} meaning
  */
@@ -35,71 +28,27 @@ const row = (icon, name, meaning) =>
     html('td', {}, [html('b', { text: name }), ` ${meaning}`]),
   ]);
 
-/** Returns a striped gradient of several node colors, for icons that take the color of a node. */
-const ownerGradient = () =>
-  svg('defs', {}, [
-    svg(
-      'linearGradient',
-      { id: 'owners' },
-      [0, 1, 2].flatMap((i) => [i, i + 1].map((edge) => svg('stop', { offset: edge / 3, 'data-owner': i + 1 }))),
-    ),
-  ]);
+/** @param {Element[]} rows */
+const table = (rows) => html('table', { class: 'signs' }, [html('tbody', {}, rows)]);
 
-/**
- * Creates a miniature node in a given role for the help dialog's legend.
- * @param {string} role
- * @param {string} [standing]
- * @param {string} [state]
- */
-function roleIcon(role, standing, state = '') {
-  const owned = hasOwnerColor(role);
-  const circles = [
-    ['node-ring', 13],
-    ['node-disc', 10.5],
-  ].map(([name, r]) => svg('circle', { class: String(name), r }));
-  return svg('svg', { viewBox: '-16 -16 32 32' }, [
-    ...(owned ? [ownerGradient()] : []),
-    svg(
-      'g',
-      { class: `node ${state}`, 'data-role': roleStyle(role), 'data-standing': standing ?? null, 'data-owned': owned },
-      circles,
-    ),
-  ]);
-}
+/** @param {string} role @returns {HTMLElement} A miniature card header. */
+const roleIcon = (role) => html('span', { class: 'sign-role', 'data-look': roleStyle(role) });
 
-/**
- * Creates a node's disk, lease or clock icon for the help dialog's legend.
- * @param {string} kind
- * @param {string|null} state
- */
-function nodeStatusIcon(kind, state) {
-  const paths =
-    {
-      'node-disk': [
-        ['disk-drum', DRUM],
-        ['disk-top', PLATTER],
-        ['disk-bars', BARS],
-        ['disk-dots', DOTS],
-      ],
-      'node-lease': [['', HOURGLASS]],
-      'node-clock': [['', CLOCK]],
-    }[kind] ?? [];
-  const wide = state !== null && state !== 'written';
-  return svg('svg', { viewBox: wide ? '-10 -14 28 28' : '-12 -12 24 24' }, [
-    svg('g', { class: 'node', 'data-role': 'leader' }, [
-      svg(
-        'g',
-        { class: `${kind} on`, 'data-disk': state },
-        paths.map(([name, d]) => svg('path', { class: name, d })),
-      ),
-    ]),
-  ]);
+/** @param {'path'|'circle'|'rect'} tag @param {Record<string, any>} attributes */
+const icon = (tag, attributes) => svg('svg', { viewBox: '-12 -12 24 24' }, [svg(tag, attributes)]);
+
+/** @param {string} type @returns {SVGElement} The marker of a message type in the space-time diagram. */
+function messageIcon(type) {
+  const shape = shapeOf(type);
+  return shape === 'dot'
+    ? icon('circle', { class: 'message-dot', r: 4 })
+    : icon('path', { class: 'message-dot', d: shapePath(shape, 4) });
 }
 
 /**
  * Returns the legend's explanation of a message type; empty if there is none.
  * @param {string} type
- * @param {import('../lib/protocol.js').Protocol} protocol
+ * @param {Protocol} protocol
  */
 function messageMeaning(type, { heartbeat }) {
   const keys = [...(type === heartbeat ? [`sign.${type}.heartbeat`] : []), `sign.${type}`];
@@ -107,49 +56,41 @@ function messageMeaning(type, { heartbeat }) {
   return key ? t(key) : '';
 }
 
-/** @param {string} type */
-const messageIcon = (type) =>
-  html('span', { class: 'message', 'data-purpose': purposeOf(type), 'data-owned': hasOwnerColor(type) }, [
-    html('span', { class: 'message-dot' }),
-  ]);
-
-/** Returns an icon with three dots in different node colors. */
-const ownerIcon = () =>
-  svg(
-    'svg',
-    { viewBox: '-12 -12 24 24' },
-    [1, 2, 3].map((owner) => svg('circle', { class: 'owner-dot', 'data-owner': owner, cx: (owner - 2) * 7, r: 3.4 })),
-  );
-
 /**
- * @param {import('../lib/protocol.js').Protocol} protocol
- * @returns {HTMLElement} A table of the icons that the protocol uses.
+ * @param {Protocol} protocol
+ * @returns {HTMLElement} The symbols of the stage, followed by a collapsed list of those of the space-time diagram.
  */
 export function createIconLegend(protocol) {
   const roles = /** @type {import('../types.js').Role[]} */ (Object.keys(protocol.roles));
-  return html('table', { class: 'signs' }, [
-    html('tbody', {}, [
-      ...roles.map((role) => row(roleIcon(role), t(`role.${role}`), t(`sign.${role}`))),
-      row(roleIcon('crashed'), t('role.crashed'), t('sign.crashed')),
-      ...(hasLeaders(protocol)
-        ? [row(roleIcon('leader', undefined, 'replaced'), t('role.replaced'), t(`sign.replaced.${protocol.term}`))]
-        : []),
-      ...(supportsCommand(protocol, 'add_node') ? STANDINGS : []).map((standing) =>
-        row(roleIcon('follower', standing), t(`standing.${standing}`), t(`sign.${standing}`)),
+  const decided = protocol.owned ? 'chosen' : 'committed';
+  const envelope = icon('rect', { class: 'message-frame', x: -11, y: -7, width: 22, height: 14, rx: 4 });
+  const stage = [
+    ...roles.map((role) => row(roleIcon(role), t(`role.${role}`), t(`sign.${role}`))),
+    ...(hasLeaders(protocol)
+      ? [row(roleIcon('replaced'), t('role.replaced'), t(`sign.replaced.${protocol.term}`))]
+      : []),
+    row(roleIcon('crashed'), t('role.crashed'), t('sign.crashed')),
+    ...(supportsCommand(protocol, 'add_node') ? STANDINGS : []).map((standing) =>
+      row(roleIcon('outside'), t(`standing.${standing}`), t(`sign.${standing}`)),
+    ),
+    row(sampleCells('solid'), t('sign.solid'), t(`sign.solid.${decided}`)),
+    row(sampleCells('dashed'), t('sign.dashed'), t(`sign.dashed.${decided}`)),
+    row(envelope, t('sign.envelope'), t('sign.envelope.says')),
+    row(icon('circle', { class: 'message-dot', r: 3.5 }), t('sign.dot'), t('sign.dot.says')),
+    row(icon('path', { class: 'message-death', d: 'M-5 -5L5 5M5 -5L-5 5' }), t('sign.cross'), t('sign.cross.says')),
+  ];
+  const diagram = [
+    ...Object.keys(protocol.messages).map((type) => row(messageIcon(type), type, messageMeaning(type, protocol))),
+    ...CLIENT_EVENTS.filter((name) => name !== 'redirect' || hasLeaders(protocol)).map((name) =>
+      row(
+        html('span', { class: 'client-sign', text: CLIENT_ICONS[name] }),
+        t(`client.sign.${name}`),
+        t(`sign.client.${name}`),
       ),
-      ...NODE_ICONS.filter(([, , name]) => name !== 'lease' || protocol.readModes.includes(name)).map(
-        ([kind, state, name]) => row(nodeStatusIcon(kind, state), t(`disk.${name}`), t(`sign.${name}`)),
-      ),
-      ...logMarksOf(protocol).map(({ mark, name }) => row(logIcon(mark), t(`log.mark.${name}`), t(`sign.log.${name}`))),
-      ...CLIENT_EVENTS.filter((name) => name !== 'redirect' || hasLeaders(protocol)).map((name) =>
-        row(
-          html('span', { class: 'client-sign', text: CLIENT_ICONS[name] }),
-          t(`client.sign.${name}`),
-          t(`sign.client.${name}`),
-        ),
-      ),
-      ...Object.keys(protocol.messages).map((type) => row(messageIcon(type), type, messageMeaning(type, protocol))),
-      ...(protocol.owned ? [row(ownerIcon(), t('sign.owner'), t('sign.owner.says'))] : []),
-    ]),
+    ),
+  ];
+  return html('div', {}, [
+    table(stage),
+    html('details', { class: 'sign-more' }, [html('summary', { text: t('sign.diagram') }), table(diagram)]),
   ]);
 }

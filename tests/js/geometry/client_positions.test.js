@@ -1,19 +1,11 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { placeClients, placeClientLabel } from '../../../static/js/geometry/client_positions.js';
+import { clientRoute, placeClients, placeClientLabel } from '../../../static/js/geometry/client_positions.js';
 import { overlap } from '../../../static/js/geometry/labels.js';
-import { clientBox } from '../../../static/js/geometry/node_labels.js';
-import { createLayoutCache } from '../../../static/js/views/stage/layout.js';
+import { pointOnRoute } from '../../../static/js/geometry/message_placement.js';
 
-const names = (/** @type {number} */ count) => Array.from({ length: count }, (_, i) => `node${i + 1}`);
-
-/** @param {number} nodes @param {number} width @param {number} height @param {number} [scale] */
-const stageOf = (nodes, width, height, scale = 1) =>
-  createLayoutCache()(/** @type {any} */ ({ nodes: names(nodes), p: 0, roles: {}, view: { nodes: {} } }), {
-    width,
-    height,
-    scale,
-  });
+/** @param {number} width @param {number} height The size of the client area. */
+const stageOf = (width, height) => ({ clientArea: { x: 600, y: 10, width, height }, width: 1000, scale: 1 });
 
 /** @param {Record<string, [sent: number, done: number|null]>} times */
 const clientsOf = (times) =>
@@ -23,74 +15,37 @@ const clientsOf = (times) =>
 
 const FOUR = clientsOf({ ann: [1, 2], ben: [3, null], carol: [0, 9], dan: [5, 6] });
 
-/** @type {Array<[what: string, nodes: number, width: number, height: number, shown: string]>} */
-const STAGES = [
-  ['a laptop', 3, 805, 500, 'ann ben carol dan'],
-  ['a phone', 3, 390, 290, 'ann ben carol dan'],
-  ['a phone with five nodes', 5, 390, 290, 'ann ben carol dan'],
-  ['a wide and low stage', 3, 595, 200, 'ben carol dan'],
-  ['a low phone', 3, 360, 180, 'ann ben carol dan'],
-  ['half of a phone', 3, 195, 210, 'carol dan'],
+/** @type {Array<[what: string, width: number, height: number, shown: string]>} */
+const AREAS = [
+  ['a corner', 260, 140, 'ann ben carol dan'],
+  ['a column', 90, 200, 'ann ben carol dan'],
+  ['a strip', 380, 32, 'ben carol dan'],
+  ['a short strip', 250, 32, 'carol dan'],
+  ['a tiny area', 70, 30, 'carol'],
 ];
 
-for (const [what, nodes, width, height, shown] of STAGES) {
-  test(`on ${what}, shows the most recently active clients without overlaps`, () => {
-    const stage = stageOf(nodes, width, height);
-    const list = placeClients(FOUR, stage);
+for (const [what, width, height, shown] of AREAS) {
+  test(`in ${what}, shows the most recently active clients without overlaps`, () => {
+    const list = placeClients(FOUR, stageOf(width, height));
     assert.equal(list.map(({ id }) => id).join(' '), shown);
-    const boxes = list.map((each) => clientBox(each, 1));
+    const boxes = list.flatMap(({ box, status }) => (status.width > 0 ? [box, status] : [box]));
     boxes.forEach((box, i) => {
-      assert.ok(box.x >= 0 && box.x + box.width <= width && box.y >= 0 && box.y + box.height <= height, list[i].id);
-      assert.ok(!boxes.slice(i + 1).some((other) => overlap(box, other)), `${list[i].id} covers another client`);
-      const pills = stage.labels.texts.filter((label) => overlap(box, label));
-      assert.deepEqual(pills, [], `${list[i].id} covers a label`);
-      for (const { x, y } of Object.values(stage.ring.positions)) {
-        const [dx, dy] = [Math.abs(box.x + box.width / 2 - x), Math.abs(box.y + box.height / 2 - y)];
-        const apart = Math.hypot(Math.max(0, dx - box.width / 2), Math.max(0, dy - box.height / 2));
-        assert.ok(apart > stage.radius, `${list[i].id} covers a node`);
-      }
+      assert.ok(box.x >= 600 && box.x + box.width <= 600 + width && box.y >= 10 && box.y + box.height <= 10 + height);
+      assert.ok(!boxes.slice(i + 1).some((other) => overlap(box, other)));
     });
   });
 }
 
 test("shortens or hides a client's text to avoid overlaps", () => {
-  /** @type {Array<[width: number, height: number, text: Array<string|undefined>]>} */
-  const cases = [
-    [805, 500, ['unknown: x=1', 'unknown: x=1', 'unknown: x=1']],
-    [390, 290, ['unknown: x=1', 'unknown: x=1', 'unknown']],
-    [195, 190, [undefined, undefined]],
-    [260, 150, ['unknown: x=1', undefined, 'unknown']],
-  ];
-  for (const [width, height, text] of cases) {
-    const stage = stageOf(3, width, height);
-    const list = placeClients(clientsOf({ ann: [1, 2], ben: [3, 4], carol: [5, 6] }), stage);
-    /** @type {import('../../../static/js/geometry/labels.js').Box[]} */
-    const labelBoxes = [];
-    const found = list.map((each) => {
-      const word = placeClientLabel(each, ['unknown: x=1', 'unknown'], list, labelBoxes, stage);
-      if (word) labelBoxes.push(word.box);
-      return word?.text;
-    });
-    assert.deepEqual(found, text, `${width}×${height}`);
-  }
+  const textIn = (/** @type {number} */ width) => {
+    const [client] = placeClients(clientsOf({ ann: [1, 2] }), stageOf(width, 32));
+    return placeClientLabel(client, ['unknown: x=1', 'unknown'], 12)?.text;
+  };
+  assert.deepEqual([200, 140, 70].map(textIn), ['unknown: x=1', 'unknown', undefined]);
 });
 
-test('nodes do not overlap on the smallest stages', () => {
-  for (const [nodes, width, height, scale] of [
-    [3, 226, 130, 0.8],
-    [3, 226, 100, 0.8],
-    [3, 195, 140, 1],
-    [5, 226, 130, 0.8],
-    [3, 195, 400, 0.8],
-  ]) {
-    const { ring, radius } = stageOf(nodes, width, height, scale);
-    const all = Object.values(ring.positions);
-    for (const [i, a] of all.entries()) {
-      assert.ok(a.x > radius && a.x < width - radius && a.y > radius && a.y < height - radius, `${width}×${height}`);
-      for (const b of all.slice(i + 1)) {
-        const apart = Math.hypot(a.x - b.x, a.y - b.y) - 2 * radius;
-        assert.ok(apart >= 8, `${nodes} nodes in ${width}×${height}: ${apart}`);
-      }
-    }
-  }
+test("a client's arrow bends around a card that is in the way", () => {
+  const [client, other, target] = [20, 200, 500].map((x) => ({ x, y: 200, width: 100, height: 60 }));
+  const route = clientRoute(client, target, [other, target], { width: 700, height: 460 });
+  for (let i = 0; i <= 20; i += 1) assert.ok(!overlap({ ...pointOnRoute(route, i / 20), width: 1, height: 1 }, other));
 });

@@ -4,18 +4,25 @@
  * @module views/stage/clients
  */
 
-import { placeClients, placeClientLabel } from '../../geometry/client_positions.js';
-import { bendAround, curvePoints } from '../../geometry/message_path.js';
-import { clientBox } from '../../geometry/node_labels.js';
+import { clientRoute, placeClients, placeClientLabel } from '../../geometry/client_positions.js';
 import { attr, keyed, svg, text, toggle } from '../../lib/dom.js';
 import { value as printed } from '../../lib/format.js';
 import { whyTopic } from '../../lib/why_topic.js';
 import { hasTranslation, t } from '../../lib/i18n.js';
-import { prefersReducedMotion } from '../parts/when_visible.js';
+import { headPath, linePath } from './message_arrows.js';
 
 /** @typedef {import('../../types.js').ClientView} ClientView */
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('./layout.js').Layout} Layout */
+
+/** @typedef {import('../../geometry/labels.js').Box} Box */
+/** @typedef {import('../../geometry/client_positions.js').PlacedClient} PlacedClient */
+
+/** How long the arrow of a response stays in a sandbox, µs of virtual time. A lesson keeps it for the text to refer to. */
+const RESPONSE_DURATION = 150_000;
+
+/** The font size, px before scaling. */
+const FONT_SIZE = 12;
 
 /** @param {string} text @param {number} maxLength */
 function truncate(text, maxLength) {
@@ -61,6 +68,9 @@ export function lastMessageText(client, brief = false) {
 /** @param {ClientView} client @returns {string} The client's label without the request. */
 const briefText = (client) => lastMessageText(client, true).replace(/^\s+|[\s:：]+$/g, '');
 
+/** @param {Layout} layout */
+const fontSizeOf = ({ scale, minFontSize }) => Math.max(minFontSize, FONT_SIZE * scale);
+
 /**
  * Creates the view that draws the clients with their latest requests and responses.
  * @param {SVGGElement} lines The layer below the nodes.
@@ -68,164 +78,98 @@ const briefText = (client) => lastMessageText(client, true).replace(/^\s+|[\s:�
  * @param {(id: string) => void} onSelect Called when a client was clicked.
  * @returns {{
  *   update: (model: Model, layout: Layout) => void,
- *   boxes: () => import('../../geometry/labels.js').Box[],
+ *   boxes: () => Box[],
  *   at: (id: string) => {x: number, y: number}|null,
  * }}
  */
 export function createClients(lines, boxes, onSelect) {
-  /** @type {Record<string, ClientView>|null} */
-  let lastClients = null;
-  /** @type {Layout|null} */
-  let lastLayout = null;
-  /** @type {import('../../geometry/client_positions.js').PlacedClient[]} */
+  /** @type {{clients: Record<string, ClientView>, layout: Layout, state: string}|null} */
+  let last = null;
+  /** @type {PlacedClient[]} */
   let list = [];
-  /** @type {import('../../geometry/labels.js').Box[]} */
+  /** @type {Box[]} */
   let taken = [];
 
-  /** Bounding boxes of the visible client labels. @type {import('../../geometry/labels.js').Box[]} */
-  let labelBoxes = [];
-
-  /** @typedef {(typeof list)[number]} Item */
-
-  /**
-   * @param {Item} item
-   * @param {Layout} layout
-   * @returns {(
-   *   | {to: import('../../geometry/message_path.js').Point, control: import('../../geometry/message_path.js').Point}
-   *   | null
-   * )} The curve to the node that received the request.
-   */
-  function curveToNode(item, layout) {
-    const { positions } = layout.ring;
-    const node = item.client ? positions[item.client.to] : null;
-    if (!item.client || !node) return null;
-    const others = layout.ids.filter((id) => id !== item.client?.to).map((id) => positions[id]);
-    const control = bendAround(item, node, others, layout.radius + 12 * layout.scale, layout);
-    const length = Math.hypot(node.x - control.x, node.y - control.y) || 1;
-    const stop = (length - layout.gap) / length;
-    return { control, to: { x: control.x + (node.x - control.x) * stop, y: control.y + (node.y - control.y) * stop } };
-  }
+  /** @typedef {PlacedClient & {label: ReturnType<typeof placeClientLabel>, layout: Layout, isIdle: boolean}} Item */
 
   const drawLines = keyed(
     lines,
-    (/** @type {Item} */ item) => item.id,
-    () => svg('path', { class: 'client-line' }),
-    (line, item) => {
-      const found = lastLayout && curveToNode(item, lastLayout);
-      toggle(line, 'on', Boolean(found));
-      if (found) {
-        const [x, y, cx, cy] = [found.to.x, found.to.y, found.control.x, found.control.y].map((each) =>
-          each.toFixed(1),
-        );
-        attr(line, 'd', `M${item.x} ${item.y}Q${cx} ${cy} ${x} ${y}`);
-      }
-      attr(line, 'data-outcome', item.client?.outcome ?? null);
+    (/** @type {Item} */ { id }) => id,
+    () =>
+      svg('g', { class: 'client-arrow' }, [
+        svg('path', { class: 'message-line' }),
+        svg('path', { class: 'message-head' }),
+      ]),
+    (group, { client, box, layout }) => {
+      if (!client) return;
+      const { start, control, end } = clientRoute(
+        box,
+        layout.boxes[client.to],
+        [...layout.obstacles, ...taken],
+        layout,
+      );
+      const isAnswered = client.outcome === 'ok' || client.outcome === 'failed';
+      const route = isAnswered ? { start: end, control, end: start } : { start, control, end };
+      attr(group, 'data-outcome', client.outcome);
+      attr(group.children[0], 'd', linePath(route));
+      attr(group.children[1], 'd', headPath(route, 8 * layout.scale));
     },
   );
 
   const drawBoxes = keyed(
     boxes,
-    (/** @type {Item} */ item) => item.id,
-    ({ id }) => {
-      const group = svg('g', { class: 'client', 'data-client': id, onclick: () => onSelect(id) }, [
+    (/** @type {Item} */ { id }) => id,
+    ({ id }) =>
+      svg('g', { class: 'client', 'data-client': id, onclick: () => onSelect(id) }, [
         svg('rect', { class: 'client-box' }),
         svg('text', { class: 'client-name', 'text-anchor': 'middle' }),
         ' ',
-        svg('rect', { class: 'client-pill' }),
-        svg('text', { class: 'client-word', 'text-anchor': 'middle' }),
-        svg('circle', { class: 'client-dot', r: 5 }),
-      ]);
-      return group;
-    },
-    (group, item) => {
-      if (!lastLayout) return;
-      const { scale } = lastLayout;
-      const [body, name, pill, word] = group.children;
-      attr(group, 'transform', `translate(${item.x} ${item.y})`);
-      const own = clientBox(item, scale);
-      const { width: wide, height: high } = own;
-      for (const [key, each] of Object.entries({
-        x: -wide / 2,
-        y: -high / 2,
-        width: wide,
-        height: high,
-        rx: high / 2,
-      })) {
-        attr(body, key, each);
-      }
-      text(
-        name,
-        item.id === 'client' ? t('client.name') : truncate(item.id, Math.min(9, Math.floor((wide / scale - 12) / 7.5))),
-      );
-      attr(name, 'y', 5 * scale);
-      attr(group, 'data-outcome', item.client?.outcome ?? null);
-      attr(group, 'data-ask', item.client ? whyTopic('client', item.id) : null);
-      const label = item.client ? lastMessageText(item.client) : '';
-      attr(group, 'aria-label', t('client.open', { client: item.id, says: label || t('not.asked') }));
-      const texts = item.client ? [label, briefText(item.client)] : [];
-      const found = placeClientLabel(item, texts, list, labelBoxes, lastLayout);
-      toggle(group, 'spoken', found !== null);
-      text(word, found?.text ?? label);
-      if (found) {
-        const { x, y, width, height } = found.box;
-        labelBoxes.push(found.box);
-        attr(word, 'x', x + width / 2 - item.x);
-        attr(word, 'y', y + 16 * scale - item.y);
-        for (const [key, each] of Object.entries({ x: x - item.x, y: y - item.y, width, height, rx: height / 2 })) {
-          attr(pill, key, each);
-        }
-      }
-      taken.push(own);
-      if (found) taken.push(found.box);
+        svg('text', { class: 'client-word' }),
+      ]),
+    (group, { id, client, box, status, anchor, label, layout, isIdle }) => {
+      const [pill, name, word] = group.children;
+      const fontSize = fontSizeOf(layout);
+      for (const [key, each] of Object.entries({ ...box, rx: box.height / 2 })) attr(pill, key, each);
+      text(name, id === 'client' ? t('client.name') : truncate(id, 8));
+      attr(name, 'x', box.x + box.width / 2);
+      attr(name, 'y', box.y + box.height / 2 + fontSize * 0.35);
+      text(word, label?.text ?? '');
+      attr(word, 'text-anchor', anchor);
+      attr(word, 'x', status.x + status.width * { start: 0, middle: 0.5, end: 1 }[anchor]);
+      attr(word, 'y', status.y + status.height / 2 + fontSize * 0.35);
+      attr(group, 'font-size', fontSize);
+      toggle(group, 'idle', isIdle);
+      attr(group, 'data-outcome', client?.outcome ?? null);
+      attr(group, 'data-ask', client ? whyTopic('client', id) : null);
+      const says = client ? lastMessageText(client) : t('not.asked');
+      attr(group, 'aria-label', t('client.open', { client: id, says }));
     },
   );
-
-  /**
-   * Animates a dot between a client and a node to show a request or a response.
-   * @param {Item} item
-   * @param {boolean} outward
-   * @param {Layout} layout
-   */
-  function animateDot(item, outward, layout) {
-    const found = curveToNode(item, layout);
-    const group = [...boxes.children].find((_, i) => list[i] === item);
-    const dot = group?.querySelector('.client-dot');
-    if (!found || !dot || prefersReducedMotion()) return;
-    const points = curvePoints(
-      { x: 0, y: 0 },
-      { x: found.control.x - item.x, y: found.control.y - item.y },
-      { x: found.to.x - item.x, y: found.to.y - item.y },
-      10,
-    );
-    if (!outward) points.reverse();
-    dot.animate(
-      points.map(({ x, y }) => ({ transform: `translate(${x}px, ${y}px)`, opacity: 1 })),
-      { duration: 420, easing: 'ease-in-out' },
-    );
-  }
 
   return {
     update(model, layout) {
       const { clients } = model.view;
-      if (clients === lastClients && layout === lastLayout) return;
-      const before = lastClients;
-      const moved = layout !== lastLayout;
-      lastClients = clients;
-      lastLayout = layout;
+      const connected = Object.values(clients)
+        .filter(({ done }) => done === null || model.lesson || model.time - done < RESPONSE_DURATION)
+        .map(({ id }) => id);
+      const hidesIdle = Boolean(model.lesson) && !model.trying;
+      const state = `${hidesIdle} ${connected}`;
+      if (last?.clients === clients && last.layout === layout && last.state === state) return;
+      last = { clients, layout, state };
       list = placeClients(clients, layout);
-      taken = [];
-      labelBoxes = [];
-      drawLines(list);
-      drawBoxes(list);
-      if (moved || !before || !model.playing) return;
-      for (const item of list) {
-        const previous = before[item.id];
-        if (!item.client || item.client === previous) continue;
-        if (item.client.outcome === 'waiting') animateDot(item, true, layout);
-        else if (previous?.outcome === 'waiting') animateDot(item, false, layout);
-      }
+      const items = list.map((item) => {
+        const texts = item.client ? [lastMessageText(item.client), briefText(item.client)] : [];
+        const label = placeClientLabel(item, texts, fontSizeOf(layout));
+        return { ...item, label, layout, isIdle: hidesIdle && !item.client };
+      });
+      taken = items.flatMap(({ box, label, isIdle }) => (isIdle ? [] : label ? [box, label.box] : [box]));
+      drawLines(items.filter(({ id, client }) => client && connected.includes(id) && layout.boxes[client.to]));
+      drawBoxes(items);
     },
     boxes: () => taken,
-    at: (id) => list.find((each) => each.id === id) ?? null,
+    at(id) {
+      const box = list.find((each) => each.id === id)?.box;
+      return box ? { x: box.x + box.width / 2, y: box.y + box.height / 2 } : null;
+    },
   };
 }

@@ -5,16 +5,19 @@
  * @module views/stage/message_canvas
  */
 
-import { shapeOf, traceShape } from '../../geometry/message_shapes.js';
+import { pointOnRoute } from '../../geometry/message_placement.js';
 import { isQuiet } from '../../geometry/message_weight.js';
 import { hide, html, style, toggle } from '../../lib/dom.js';
-import { canvasColors, messageColor } from '../parts/canvas_colors.js';
-import { messagePositions } from './message_positions.js';
+import { termColor } from '../../lib/protocol.js';
+import { TERM_COLORS, canvasColors } from '../parts/canvas_colors.js';
+import { prefersReducedMotion } from '../parts/when_visible.js';
 
 /** @typedef {import('../../types.js').Flight} Flight */
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('../parts/canvas_colors.js').CanvasColors} CanvasColors */
+
+/** @typedef {(message: Flight['message']) => import('../../geometry/message_placement.js').Route} RouteOf */
 
 /** The canvas is used above `from` messages, until their number drops to `until`. */
 const CANVAS_THRESHOLD = Object.freeze({ from: 80, until: 60 });
@@ -24,37 +27,24 @@ const CANVAS_THRESHOLD = Object.freeze({ from: 80, until: 60 });
  */
 const UPDATE_INTERVAL = Object.freeze({ normal: 40, pointed: 6 });
 
-/** Size and opacity of a heartbeat, relative to other messages. */
-const QUIET = Object.freeze({ size: 0.65, opacity: 0.75 });
-
-/** @typedef {import('../../geometry/message_shapes.js').Shape|'cross'} Shape */
+/** @typedef {'request'|'reply'|'envelope'|'cross'} Shape */
 
 /**
- * Draws a message's marker, or a cross, at the canvas origin.
- * @param {import('../../types.js').Canvas2D} context A context whose origin is the shape's center.
+ * Draws a message's marker at the canvas origin.
+ * @param {import('../../types.js').Canvas2D} context
  * @param {Shape} shape
- * @param {string} color
- * @param {string} fill
+ * @param {CanvasColors} colors
+ * @param {keyof CanvasColors} fill The color of an envelope.
  */
-function paintDot(context, shape, color, fill) {
-  Object.assign(context, {
-    strokeStyle: color,
-    fillStyle: fill,
-    lineWidth: 2.5,
-    lineCap: 'round',
-    lineJoin: 'round',
-  });
-  context.beginPath();
-  if (shape === 'cross') {
-    context.moveTo(-5, -5);
-    context.lineTo(5, 5);
-    context.moveTo(5, -5);
-    context.lineTo(-5, 5);
-  } else {
-    traceShape(context, shape, 0, 0, 4.5);
-    context.fill();
-  }
-  context.stroke();
+function paintMarker(context, shape, colors, fill) {
+  context.strokeStyle = colors[shape === 'cross' ? 'danger' : 'ink-3'];
+  context.fillStyle = colors[shape === 'request' ? 'ink-3' : fill];
+  context.lineWidth = shape === 'cross' ? 2 : 1.25;
+  context.lineCap = 'round';
+  const path = new Path2D({ cross: 'M-4 -4l8 8m0 -8l-8 8', envelope: 'M-6 -4.5h12v9h-12Z' }[String(shape)]);
+  if (shape === 'request' || shape === 'reply') path.arc(0, 0, 3, 0, 2 * Math.PI);
+  context.fill(path);
+  context.stroke(path);
 }
 
 /** @type {{colors: CanvasColors, pixelRatio: number, sprites: Map<string, ImageBitmap>}|null} */
@@ -64,22 +54,22 @@ let spriteCache = null;
  * Returns a function that renders each message shape once and caches the bitmap.
  * @param {CanvasColors} colors
  * @param {number} scale
- * @returns {(color: keyof CanvasColors, shape: Shape, hollow?: boolean) => ImageBitmap}
+ * @returns {(shape: Shape, fill?: keyof CanvasColors) => ImageBitmap}
  */
 function createSpriteFactory(colors, scale) {
   const pixelRatio = window.devicePixelRatio * scale;
   if (spriteCache?.colors !== colors || spriteCache.pixelRatio !== pixelRatio)
     spriteCache = { colors, pixelRatio, sprites: new Map() };
   const { sprites } = spriteCache;
-  return (color, shape, hollow = false) => {
-    const key = `${color} ${shape} ${hollow}`;
+  return (shape, fill = 'card') => {
+    const key = `${shape} ${fill}`;
     const cached = sprites.get(key);
     if (cached) return cached;
     const size = Math.ceil(16 * pixelRatio);
     const offscreen = new OffscreenCanvas(size, size);
     const context = offscreen.getContext('2d');
     context?.setTransform(pixelRatio, 0, 0, pixelRatio, 8 * pixelRatio, 8 * pixelRatio);
-    if (context) paintDot(context, shape, colors[color], hollow ? colors.card : colors[color]);
+    if (context) paintMarker(context, shape, colors, fill);
     const sprite = offscreen.transferToImageBitmap();
     sprites.set(key, sprite);
     return sprite;
@@ -119,45 +109,45 @@ export function createMessageCanvas(layer) {
     context?.clearRect(0, 0, width, height);
   }
 
-  /** @param {Model} model @param {Layout} layout */
-  function paint({ flights, theme }, layout) {
+  /** @param {Flight[]} flights @param {Model} model @param {Layout} layout @param {RouteOf} routeOf */
+  function paint(flights, { theme, protocol, playing }, layout, routeOf) {
     if (!context) return;
     fit(layout);
-    const dot = createSpriteFactory(canvasColors(layer, theme), layout.scale);
+    const sprite = createSpriteFactory(canvasColors(layer, theme), layout.scale);
     const half = 8 * layout.scale;
-    const positions = messagePositions(flights, layout);
-    const quiet = flights.filter(({ message, fade }) => fade === 0 && isQuiet(message));
-    for (const { id, message } of quiet) {
-      const position = positions.get(id);
-      if (!position) continue;
-      context.globalAlpha = QUIET.opacity;
-      const r = half * QUIET.size;
-      context.drawImage(dot('accent', 'dot', message.reply), position.x - r, position.y - r, 2 * r, 2 * r);
+    const still = playing && prefersReducedMotion();
+    // Heartbeats come first, so that they stay below the other messages.
+    for (const quiet of [true, false]) {
+      for (const { message, fade, fraction, dies } of flights) {
+        if (isQuiet(message) !== quiet) continue;
+        const { x, y } = pointOnRoute(
+          routeOf(message),
+          fade > 0 ? (dies ?? fraction) : still ? (dies ?? 1) / 2 : fraction,
+        );
+        const marker = quiet
+          ? sprite(message.reply ? 'reply' : 'request')
+          : sprite('envelope', message.reply ? 'card' : TERM_COLORS[termColor(message.term, protocol)]);
+        context.globalAlpha = Math.max(0, 1 - fade ** 2);
+        context.drawImage(fade > 0 ? sprite('cross') : marker, x - half, y - half, 2 * half, 2 * half);
+      }
     }
-    for (const { id, message, fade } of flights) {
-      const position = positions.get(id);
-      if (!position || (fade === 0 && isQuiet(message))) continue;
-      context.globalAlpha = fade > 0 ? Math.max(0, 1 - fade ** 2) : 1;
-      const sprite =
-        fade > 0 ? dot('danger', 'cross') : dot(messageColor(message), shapeOf(message.type), message.reply);
-      context.drawImage(sprite, position.x - half, position.y - half, 2 * half, 2 * half);
-    }
-    context.globalAlpha = 1;
   }
 
   return {
     /**
+     * @param {Flight[]} flights
      * @param {Model} model
      * @param {Layout} layout
+     * @param {RouteOf} routeOf
      * @returns {'alone'|'follow'|'wait'} `alone` if only the elements draw the messages. Otherwise the canvas does, and
      *   the elements are either updated in this frame (`follow`) or not (`wait`).
      */
-    draw(model, layout) {
-      crowded = model.flights.length > (crowded ? CANVAS_THRESHOLD.until : CANVAS_THRESHOLD.from);
+    draw(flights, model, layout, routeOf) {
+      crowded = flights.length > (crowded ? CANVAS_THRESHOLD.until : CANVAS_THRESHOLD.from);
       toggle(layer, 'crowded', crowded);
       hide(canvas, !crowded);
       if (!crowded) return 'alone';
-      paint(model, layout);
+      paint(flights, model, layout, routeOf);
       frame += 1;
       if (model.playing && frame % (moved ? UPDATE_INTERVAL.pointed : UPDATE_INTERVAL.normal) !== 0) return 'wait';
       moved = false;

@@ -1,26 +1,45 @@
 /**
- * Draws in-flight messages. Requests are filled, replies are hollow, heartbeats are small, and a lost message turns
- * into a cross. Labels are hidden if they would overlap.
+ * Draws in-flight messages. Votes and entries travel in labeled envelopes, and heartbeats are dots.
  *
  * Messages are separate elements above the SVG, so a frame only moves them and the browser does not repaint.
  *
  * @module views/stage/messages
  */
 
-import { placeLabels, textWidth } from '../../geometry/labels.js';
-import { laneBetween, pointOnLane } from '../../geometry/message_path.js';
+import { placeMessages, pointOnRoute, routeUpTo } from '../../geometry/message_placement.js';
 import { isQuiet } from '../../geometry/message_weight.js';
-import { attr, html, keyed, style, svg, text, toggle } from '../../lib/dom.js';
-import { moveAlong, moveTo } from '../../lib/motion.js';
-import { ownerOf, purposeOf } from '../../lib/protocol.js';
-import { whyTopic } from '../../lib/why_topic.js';
+import { attr, html, keyed, style, toggle } from '../../lib/dom.js';
 import { hasTranslation, t } from '../../lib/i18n.js';
-import { messagePositions } from './message_positions.js';
+import { moveThrough, moveTo } from '../../lib/motion.js';
+import { purposeOf } from '../../lib/protocol.js';
+import { whyTopic } from '../../lib/why_topic.js';
+import { prefersReducedMotion } from '../parts/when_visible.js';
+import { TRANSFER_SHARE, createEntryTransfers, transfersOf } from './entry_transfers.js';
+import { DOT, drawForm, formsOf } from './envelopes.js';
+import { createMessageArrows } from './message_arrows.js';
 
 /** @typedef {import('../../types.js').Flight} Flight */
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('./layout.js').Layout} Layout */
+/** @typedef {import('./envelopes.js').Form} Form */
 /** @typedef {import('../../geometry/labels.js').Box} Box */
+/** @typedef {import('../../geometry/message_placement.js').Route} Route */
+/** @typedef {import('../../geometry/message_placement.js').Placement} Placement */
+
+/**
+ * @typedef {object} Drawing The cached forms of a message, and what its element shows.
+ * @property {string} key The inputs of `forms`.
+ * @property {ReturnType<typeof formsOf>|null} forms Computed on first use, because most messages are only dots.
+ * @property {Form|null} form
+ * @property {number} scale
+ * @property {{x: number, y: number}} center
+ */
+
+/** In a cluster with more nodes, an envelope that has entries shows nothing else. */
+const MAX_NODES_WITH_NAMES = 5;
+
+/** With more messages in flight, heartbeats stay dots even in a paused lesson. */
+const MAX_LABELED_HEARTBEATS = 4;
 
 /** @param {Flight} flight @returns {string} Localized text for the reason the message was lost. */
 function lossReasonText({ why }) {
@@ -28,81 +47,36 @@ function lossReasonText({ why }) {
   return hasTranslation(key) ? t(key) : t('lost.other');
 }
 
-/**
- * Returns the priority of a message's label when there is no space for all labels. Votes and entries rank above
- * heartbeats.
- * @param {Flight} flight
- * @returns {number}
- */
-function labelWeight(flight) {
-  const { message } = flight;
-  if (flight.fade > 0) return 5;
+/** @param {Flight} flight @returns {number} The message's claim to space. Entries and votes come first. */
+function priorityOf({ message, fade }) {
   if (isQuiet(message)) return 0;
-  const purpose = purposeOf(message.type);
-  if (purpose === 'asks' || purpose === 'sounds out') return message.reply ? 4 : 3;
-  if (purpose !== 'tells' || !message.reply) return 3;
-  return message.success || message.accepted ? 1 : 4;
+  if (fade > 0) return 1;
+  if (message.entries?.length) return 5;
+  if (purposeOf(message.type) !== 'tells' || !message.reply) return 4;
+  return message.success === false || message.accepted === false ? 3 : 2;
 }
+
+/** @param {Flight} flight @returns {number} How far the message has traveled toward its end, from 0 to 1. */
+function progressOf({ fraction, dies, fade, message }) {
+  if (fade > 0) return 1;
+  const wait = message.entries?.length ? TRANSFER_SHARE : 0;
+  return Math.max(0, Math.min(1, (fraction / (dies || 1) - wait) / (1 - 2 * wait)));
+}
+
+/** @param {Flight} flight */
+const opacityOf = ({ fade }) => Math.max(0, 1 - fade ** 2);
 
 /** @param {{x: number, y: number}} position */
 const toTranslate = ({ x, y }) => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
 
-/**
- * @param {Flight} flight
- * @param {string} detail
- * @returns {string} Tooltip text with the message's type, details, sender and receiver.
- */
-function messageTitle({ label, message }, detail) {
-  return t('message.says', { label, detail, from: message.from, to: message.to });
-}
+/** The keyframes of each track. @type {WeakMap<Placement['track'], string[]>} */
+const keyframes = new WeakMap();
 
-/**
- * A message's elements and layout state. The label and the cross are created lazily, because most messages need
- * neither.
- * @typedef {{
- *   group: HTMLElement,
- *   label: HTMLElement|null,
- *   detail: HTMLElement|null,
- *   lossMark: SVGElement|null,
- *   detailText: string,
- *   width: number,
- *   nameWidth: number,
- *   scale: number,
- *   labelIndex: number,
- *   x: number,
- *   y: number,
- *   angle: number,
- * }} Parts
- */
-
-/**
- * @param {Parts} part
- * @param {Flight} flight
- * @returns {HTMLElement} The message's label element, created on first use.
- */
-function labelOf(part, flight) {
-  if (!part.label) {
-    part.detail = html('span', { class: 'message-detail', text: part.detailText });
-    part.label = html('span', { class: 'message-label' }, [
-      html('span', { class: 'message-name', text: flight.label }),
-      ' ',
-      part.detail,
-    ]);
-    part.group.append(part.label);
-  }
-  return part.label;
-}
-
-/**
- * Adds the cross that marks a lost message to the message's element, unless it already has one.
- * @param {Parts} part
- */
-function ensureCross(part) {
-  if (part.lossMark) return;
-  part.lossMark = svg('svg', { class: 'message-death', viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, [
-    svg('path', { d: 'M-6 -6L6 6M6 -6L-6 6' }),
-  ]);
-  part.group.firstElementChild?.after(part.lossMark);
+/** @param {HTMLElement} element @param {Placement} placement */
+function moveOnTrack(element, { track, at }) {
+  const frames = keyframes.get(track) ?? track.map(toTranslate);
+  keyframes.set(track, frames);
+  moveThrough(element, frames, at);
 }
 
 /**
@@ -111,252 +85,195 @@ function ensureCross(part) {
  * @param {(id: string) => void} onSelect Called when a message was clicked.
  * @param {(id: number|null) => void} onHover Called when the pointer is over a message.
  * @param {import('./message_canvas.js').MessageCanvas|null} [messageCanvas] Draws the messages when there are very
- *   many.
- *   Exported images do not use it.
+ *   many. Exported images do not use it.
  * @returns {{
- *   update: (model: Model, layout: Layout, taken: Box[]) => void,
+ *   update: (model: Model, layout: Layout, obstacles: Box[], cellAt: import('./entry_transfers.js').CellAt) => void,
  *   at: (id: string) => {x: number, y: number}|null,
  * }}
  */
 export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
-  /** @type {Map<number, Parts>} */
-  const parts = new Map();
-  const laneHighlight = html('div', { class: 'message-lane' });
-  layer.before(laneHighlight);
-  /** @type {Layout|null} */
-  let lastLayout = null;
-  /** @type {ReturnType<typeof messagePositions>} */
-  let positions = new Map();
-  /** @type {Model|null} */
-  let lastModel = null;
-  /** Whether the canvas draws the messages. */
-  let crowded = false;
-  /** Cache key of the other labels' positions in the previous frame. */
-  let obstaclesKey = '';
+  const drawArrows = createMessageArrows(layer);
+  const drawTransfers = createEntryTransfers(layer);
+  /** @type {Map<number, Drawing>} */
+  const drawings = new Map();
+  /** @type {Map<number, Placement>} */
+  let placements = new Map();
+  /** The routes of the current layout. @type {Map<string, Route>} */
+  let routes = new Map();
+  /** @type {{model: Model, layout: Layout, obstacles: string}|null} */
+  let last = null;
 
-  /** @param {Flight} flight */
-  const detailOf = (flight) => (lastModel?.screen.hidden.includes('nextIndex') ? flight.plain : flight.detail);
+  /** @param {Layout} layout @param {Flight['message']} message @param {number|null} end Where the route is cut short. */
+  function routeOf(layout, { from, to }, end) {
+    const key = `${from}>${to} ${end?.toFixed(2)}`;
+    let route = routes.get(key);
+    if (!route) {
+      route = end === null ? layout.route(from, to) : routeUpTo(layout.route(from, to), end);
+      routes.set(key, route);
+    }
+    return route;
+  }
 
+  /** @param {Flight} flight @param {Model} model */
+  function drawingOf(flight, model) {
+    const drawing = drawings.get(flight.id) ?? { key: '', forms: null, form: null, scale: 0, center: { x: 0, y: 0 } };
+    drawings.set(flight.id, drawing);
+    const key = `${flight.fade > 0 && flight.why !== 'cut'} ${flight.label} ${flight.detail} ${model.screen.hidden}`;
+    if (drawing.key !== key) Object.assign(drawing, { key, forms: null });
+    return drawing;
+  }
+
+  /** @param {Flight} flight @param {Model} model @param {boolean} moving @returns {Form[]} */
+  function allowedForms(flight, model, moving) {
+    const { message, fade, why } = flight;
+    const drawing = drawingOf(flight, model);
+    const selected = isSelected(flight, model);
+    const hasTimeToRead = !moving || model.session.timers !== 'auto';
+    const labelsHeartbeats = model.lesson && hasTimeToRead && model.flights.length <= MAX_LABELED_HEARTBEATS;
+    if (isQuiet(message) && !selected && !labelsHeartbeats) return [DOT];
+    // A cut needs no explanation, because it is drawn on the stage.
+    drawing.forms ??= formsOf(flight, model, fade > 0 && why !== 'cut' ? lossReasonText(flight) : '');
+    const { named, brief } = drawing.forms;
+    if (isQuiet(message)) return [...named, DOT];
+    const isRoutine = priorityOf(flight) === 2 && !hasTimeToRead;
+    const isBrief = brief.length > 0 && (isRoutine || model.nodes.length > MAX_NODES_WITH_NAMES);
+    return [...(isBrief && !selected ? [] : named), ...brief, DOT];
+  }
+
+  /** @param {Flight} flight @param {Model} model */
+  const isSelected = ({ id }, { selection }) => selection?.kind === 'message' && selection.id === String(id);
+
+  /** @typedef {{flight: Flight, model: Model, scale: number, route: Route, unloaded: boolean}} Item */
   const draw = keyed(
     layer,
-    (/** @type {Flight} */ flight) => flight.id,
-    (flight) => {
-      const { message } = flight;
-      const group = html(
-        'div',
-        {
-          class: 'message',
-          'data-message': flight.id,
-          'data-ask': whyTopic('message', flight.id),
-          'data-type': message.type,
-          'data-purpose': purposeOf(message.type),
-          'data-owner': ownerOf(message) || null,
-          'data-reply': message.reply ? 'true' : null,
-          'data-weight': isQuiet(message) ? 'light' : null,
-          title: messageTitle(flight, detailOf(flight)),
-          onclick: () => onSelect(String(flight.id)),
-          onpointerenter: () => onHover(flight.id),
-          onpointerleave: () => onHover(null),
-        },
-        [html('span', { class: 'message-dot' })],
-      );
-      parts.set(flight.id, {
-        group,
-        label: null,
-        detail: null,
-        lossMark: null,
-        detailText: detailOf(flight),
-        width: 0,
-        nameWidth: 0,
-        scale: 0,
-        labelIndex: -1,
-        x: 0,
-        y: 0,
-        angle: 0,
-      });
-      return group;
-    },
-    (group, flight) => {
-      const part = parts.get(flight.id);
-      if (!part || !lastLayout) return;
-      const position = positions.get(flight.id);
-      if (!position) return;
-      const { lane: on, fraction, offset: aside } = position;
-      part.x = position.x;
-      part.y = position.y;
-      part.angle = on.angle;
-      if (crowded) moveTo(group, toTranslate(pointOnLane(on, fraction)));
-      else moveAlong(group, toTranslate(pointOnLane(on, 0)), toTranslate(pointOnLane(on, 1)), fraction);
-      // Round to whole pixels, which change less often. Style changes cost more than the smoother motion is worth.
-      const offset = [aside.x, aside.y].map(Math.round);
-      style(group, 'translate', offset.some(Boolean) ? offset.map((each) => `${each}px`).join(' ') : null);
-      const isLost = flight.fade > 0;
-      toggle(group, 'dead', isLost);
-      style(group, 'opacity', isLost ? Math.max(0, 1 - flight.fade ** 2).toFixed(2) : null);
-      const detailText = isLost ? lossReasonText(flight) : detailOf(flight);
-      if (isLost) ensureCross(part);
-      const changed = detailText !== part.detailText;
-      if (changed) {
-        part.detailText = detailText;
-        if (part.detail) text(part.detail, detailText);
-        attr(group, 'title', messageTitle(flight, detailText));
+    (/** @type {Item} */ { flight }) => flight.id,
+    ({ flight: { id, message } }) =>
+      html('div', {
+        class: 'message',
+        'data-message': id,
+        'data-ask': whyTopic('message', id),
+        'data-type': message.type,
+        'data-from': message.from,
+        'data-to': message.to,
+        'data-reply': message.reply ? 'true' : null,
+        'data-weight': isQuiet(message) ? 'light' : null,
+        onclick: () => onSelect(String(id)),
+        onpointerenter: () => onHover(id),
+        onpointerleave: () => onHover(null),
+      }),
+    (element, { flight, model, scale, route, unloaded }) => {
+      const { id, message, fade, label } = flight;
+      const drawing = drawings.get(id) ?? drawingOf(flight, model);
+      const placement = placements.get(id);
+      const form = /** @type {Form} */ (placement?.form ?? DOT);
+      if (drawing.form !== form || drawing.scale !== scale) element.replaceChildren(drawForm(form, scale));
+      Object.assign(drawing, { form, scale });
+      if (placement) {
+        const { x, y, width, height } = placement.box;
+        drawing.center = { x: x + width / 2, y: y + height / 2 };
+        moveOnTrack(element, placement);
+      } else {
+        drawing.center = pointOnRoute(route, fade > 0 ? 1 : Math.min(1, flight.fraction / (flight.dies || 1)));
+        moveTo(element, toTranslate(drawing.center));
       }
-      if (part.scale === lastLayout.scale && !isLost && !changed) return;
-      part.scale = lastLayout.scale;
-      part.nameWidth = textWidth(flight.label, 13.5 * lastLayout.scale) + 4;
-      part.width = Math.max(part.nameWidth, textWidth(detailText, 12 * lastLayout.scale, true) + 4);
+      const summary = model.screen.hidden.includes('nextIndex') ? flight.plain : flight.detail;
+      const detail = fade > 0 ? lossReasonText(flight) : summary;
+      attr(element, 'title', t('message.says', { label, detail, from: message.from, to: message.to }));
+      style(element, 'opacity', fade > 0 ? opacityOf(flight).toFixed(2) : null);
+      toggle(element, 'dead', fade > 0);
+      toggle(element, 'dot', form === DOT);
+      toggle(element, 'unloaded', unloaded);
+      toggle(element, 'selected', isSelected(flight, model));
+      toggle(element, 'pointed', id === model.pointed);
     },
   );
 
   /**
-   * @param {Part} part
-   * @param {number} scale
-   * @param {boolean} brief Whether the label has only the type of the message.
-   * @returns {LabelBox[]} Candidate label boxes next to the message, starting on the lane's outer side.
-   */
-  function labelCandidates(part, scale, brief) {
-    const width = brief ? part.nameWidth : part.width;
-    const height = (brief ? 17 : 33) * scale;
-    const gap = 12 * scale;
-    const boxAt = (/** @type {number} */ dx, /** @type {number} */ dy) => ({
-      x: part.x + dx,
-      y: part.y + dy,
-      width,
-      height,
-      dx,
-      dy,
-      brief,
-    });
-    const right = boxAt(gap, -height / 2);
-    const left = boxAt(-gap - width, -height / 2);
-    const above = boxAt(-width / 2, -gap - height);
-    const below = boxAt(-width / 2, gap);
-    const steep = Math.abs(Math.sin(part.angle)) > 0.8;
-    const outwardLeft = Math.sin(part.angle) > 0;
-    const outwardBelow = Math.cos(part.angle) > 0;
-    if (steep) return outwardLeft ? [left, right, above, below] : [right, left, above, below];
-    return outwardBelow ? [below, above, right, left] : [above, below, right, left];
-  }
-
-  /** @typedef {Parts} Part */
-  /** @typedef {Box & {dx: number, dy: number, brief: boolean}} LabelBox `dx` and `dy` are offsets from the message. */
-
-  /**
+   * Returns one arrow for each route in use, including the route of a message that is hovered in another view.
    * @param {Flight[]} flights
-   * @param {(flight: Flight) => boolean} wantsLabel Whether a message has a label if there is space.
-   * @param {Layout} layout
-   * @param {Box[]} taken
-   */
-  function placeMessageLabels(flights, wantsLabel, layout, taken) {
-    const dot = 9 * layout.scale;
-    // A small stage falls back to one-line labels, which fit more easily.
-    const small = layout.ring.corners.length > 0 ? [false, true] : [false];
-    const all = [...taken];
-    const wanted = [];
-    for (const flight of flights) {
-      const part = parts.get(flight.id);
-      if (!part) continue;
-      all.push({ x: part.x - dot, y: part.y - dot, width: dot * 2, height: dot * 2 });
-      if (!wantsLabel(flight)) {
-        if (part.label) toggle(part.label, 'folded', true);
-        continue;
-      }
-      wanted.push({
-        id: flight.id,
-        flight,
-        weight: labelWeight(flight),
-        candidates: small.flatMap((brief) => labelCandidates(part, layout.scale, brief)),
-        previous: part.labelIndex,
-      });
-    }
-    const within = { x: 2, y: 2, width: layout.width - 4, height: layout.height - 4 };
-    const shownAt = placeLabels(wanted, all, within);
-    for (const { id, flight, candidates } of wanted) {
-      const part = parts.get(id);
-      if (!part) continue;
-      const index = shownAt.get(id);
-      if (index === undefined) {
-        if (part.label) toggle(part.label, 'folded', true);
-        continue;
-      }
-      const label = labelOf(part, flight);
-      toggle(label, 'folded', false);
-      part.labelIndex = index;
-      const box = candidates[index];
-      toggle(label, 'brief', box.brief);
-      const align = box.dx > 0 ? 'start' : box.dx + box.width < 0 ? 'end' : 'center';
-      style(label, 'transform', toTranslate({ x: box.dx, y: box.dy }));
-      style(label, 'width', `${Math.ceil(box.width)}px`);
-      style(label, 'align-items', align);
-    }
-  }
-
-  /**
-   * Highlights the lane of the hovered message if that message is not in flight.
    * @param {Model} model
    * @param {Layout} layout
    */
-  function highlightLane({ pointed, arrow }, layout) {
-    const message = pointed === null || parts.has(pointed) ? undefined : arrow(pointed)?.message;
-    const [from, to] = message ? [layout.ring.positions[message.from], layout.ring.positions[message.to]] : [];
-    toggle(laneHighlight, 'on', Boolean(from && to));
-    if (!from || !to) return;
-    const on = laneBetween(from, to, layout.gap, layout.lane);
-    style(laneHighlight, 'width', `${Math.hypot(on.x2 - on.x1, on.y2 - on.y1).toFixed(1)}px`);
-    style(
-      laneHighlight,
-      'transform',
-      `translate(${on.x1.toFixed(1)}px, ${on.y1.toFixed(1)}px) rotate(${on.angle.toFixed(4)}rad)`,
-    );
+  function arrowsOf(flights, model, layout) {
+    /** @type {Map<string, import('./message_arrows.js').RouteArrow>} */
+    const arrows = new Map();
+    /** @param {Flight['message']} message @param {number|null} end @param {number} opacity @param {boolean} highlighted */
+    function add(message, end, opacity, highlighted) {
+      const key = `${message.from}>${message.to} ${end?.toFixed(2)}`;
+      const other = arrows.get(key);
+      arrows.set(key, {
+        key,
+        route: routeOf(layout, message, end),
+        blocked: end !== null,
+        quiet: isQuiet(message) && other?.quiet !== false,
+        highlighted: highlighted || other?.highlighted === true,
+        opacity: Math.max(opacity, other?.opacity ?? 0),
+      });
+    }
+    for (const flight of flights) {
+      // A random loss is not revealed before it happens.
+      const end = flight.fade > 0 || flight.why === 'cut' ? flight.dies : null;
+      add(flight.message, end, opacityOf(flight), isSelected(flight, model) || flight.id === model.pointed);
+    }
+    const pointed = model.pointed === null || drawings.has(model.pointed) ? null : model.arrow(model.pointed)?.message;
+    if (pointed && layout.boxes[pointed.from] && layout.boxes[pointed.to]) add(pointed, null, 1, true);
+    return arrows.values();
   }
 
   return {
-    update(model, layout, taken) {
-      const others = taken.map(({ x, y, width }) => `${Math.round(x)} ${Math.round(y)} ${Math.round(width)}`).join();
+    update(model, layout, obstacles, cellAt) {
+      const others = obstacles
+        .map(({ x, y, width }) => `${Math.round(x)} ${Math.round(y)} ${Math.round(width)}`)
+        .join();
       const same =
-        lastModel &&
-        layout === lastLayout &&
-        model.flights === lastModel.flights &&
-        model.screen === lastModel.screen &&
-        model.selection === lastModel.selection &&
-        model.pointed === lastModel.pointed &&
-        others === obstaclesKey;
-      obstaclesKey = others;
+        last?.layout === layout &&
+        last.obstacles === others &&
+        model.flights === last.model.flights &&
+        model.screen === last.model.screen &&
+        model.selection === last.model.selection &&
+        model.pointed === last.model.pointed &&
+        model.playing === last.model.playing &&
+        model.theme === last.model.theme;
       if (same) return;
-      const mode = messageCanvas?.draw(model, layout) ?? 'alone';
+      if (last?.layout !== layout) routes = new Map();
+      last = { model, layout, obstacles: others };
+
+      const flights = model.flights.filter(({ message }) => layout.boxes[message.from] && layout.boxes[message.to]);
+      const mode = messageCanvas?.draw(flights, model, layout, (message) => routeOf(layout, message, null)) ?? 'alone';
       if (mode === 'wait') return;
-      lastLayout = layout;
-      lastModel = model;
-      crowded = mode === 'follow';
-      positions = messagePositions(model.flights, layout);
-      draw(model.flights);
-      if (parts.size > model.flights.length) {
-        const alive = new Set(model.flights.map((each) => each.id));
-        for (const id of parts.keys()) {
-          if (!alive.has(id)) parts.delete(id);
-        }
-      }
-      const selectedId = model.selection?.kind === 'message' ? model.selection.id : null;
-      // During playback with automatic timers, heartbeats pass too quickly to read.
-      const hideHeartbeatLabels = model.playing && model.session.timers === 'auto';
-      const isHighlighted = (/** @type {Flight} */ { id }) => String(id) === selectedId || id === model.pointed;
-      const wantsLabel = (/** @type {Flight} */ flight) =>
-        !hideHeartbeatLabels || flight.fade > 0 || !isQuiet(flight.message) || isHighlighted(flight);
-      placeMessageLabels(
-        mode === 'alone' ? model.flights : model.flights.filter(isHighlighted),
-        wantsLabel,
-        layout,
-        taken,
+      const alive = new Set(flights.map(({ id }) => id));
+      for (const id of drawings.keys()) if (!alive.has(id)) drawings.delete(id);
+
+      const moving = model.playing || model.isVideoFrame === true;
+      const still = model.playing && prefersReducedMotion();
+      const scale = Math.max(layout.scale, layout.minFontSize / 11);
+      const shown = mode === 'alone' ? flights : flights.filter((flight) => isSelected(flight, model));
+      placements = placeMessages(
+        shown.map((flight) => ({
+          id: flight.id,
+          route: routeOf(layout, flight.message, flight.dies),
+          progress: still ? 0.5 : progressOf(flight),
+          priority: isSelected(flight, model) ? Infinity : priorityOf(flight),
+          forms: allowedForms(flight, model, moving),
+        })),
+        { width: layout.width, height: layout.height, obstacles: layout.obstacles, scale },
+        obstacles,
+        placements,
+        moving,
       );
-      for (const [id, part] of parts) {
-        toggle(part.group, 'selected', String(id) === selectedId);
-        toggle(part.group, 'pointed', id === model.pointed);
-      }
-      highlightLane(model, layout);
+      /** @type {import('./entry_transfers.js').Transfer[]} */
+      const transfers = [];
+      const items = flights.map((flight) => {
+        const placement = /** @type {(Placement & {form: Form})|undefined} */ (placements.get(flight.id));
+        const isTransferring = placement && moving && !still && flight.message.entries?.length;
+        const own = isTransferring ? transfersOf(flight, placement, model, cellAt) : [];
+        transfers.push(...own);
+        return { flight, model, scale, route: routeOf(layout, flight.message, flight.dies), unloaded: own.length > 0 };
+      });
+      draw(items);
+      drawTransfers(transfers);
+      drawArrows(arrowsOf(shown, model, layout), scale);
     },
-    at(id) {
-      const part = parts.get(Number(id));
-      return part ? { x: part.x, y: part.y } : null;
-    },
+    at: (id) => drawings.get(Number(id))?.center ?? null,
   };
 }

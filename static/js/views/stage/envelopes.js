@@ -1,0 +1,187 @@
+/**
+ * Describes and draws the forms of a message: an envelope with its name and contents, smaller envelopes, and a dot.
+ *
+ * @module views/stage/envelopes
+ */
+
+import { textWidth } from '../../geometry/labels.js';
+import { svg } from '../../lib/dom.js';
+import { MAX_ABBREVIATION, entryLabel, value } from '../../lib/format.js';
+import { purposeOf, termColor, termText } from '../../lib/protocol.js';
+
+/** @typedef {import('../../types.js').Entry} Entry */
+/** @typedef {import('../../types.js').Flight} Flight */
+/** @typedef {import('../../types.js').Model} Model */
+
+/**
+ * @typedef {object} Item One thing in an envelope.
+ * @property {'name'|'detail'|'reason'|'chip'|'cell'|'yes'|'no'} kind
+ * @property {string} text
+ * @property {number} width
+ * @property {number} height
+ * @property {number} [color] The term's color.
+ * @property {number} [index] The log index of a cell.
+ */
+
+/** @typedef {Item & {x: number, y: number}} PlacedItem */
+/** @typedef {{width: number, height: number, items: PlacedItem[]}} Form Sizes are px, before scaling. */
+
+/** The smallest form. @type {Form} */
+export const DOT = Object.freeze({ width: 10, height: 10, items: [] });
+
+/** The maximum number of cells in an envelope, and of characters in a cell. */
+const MAX = Object.freeze({ cells: 3, characters: 12 });
+
+const MARKS = Object.freeze({ yes: 'M1 6.5l3.5 3.5l6.5 -7.5', no: 'M2 2l8 8m0 -8l-8 8' });
+
+/** @param {'name'|'detail'|'reason'} kind @param {string} text @returns {Item} */
+const label = (kind, text) => ({
+  kind,
+  text,
+  width: Math.ceil(kind === 'name' ? textWidth(text, 12) : textWidth(text, 11) * 0.95),
+  height: kind === 'name' ? 15 : 13,
+});
+
+/** @param {'chip'|'cell'} kind @param {string} text @param {number} color @param {number} [index] @returns {Item} */
+const tile = (kind, text, color, index) => ({
+  kind,
+  text,
+  color,
+  index,
+  width: Math.ceil(textWidth(text, 11.5, true)) + (kind === 'chip' ? 14 : 10),
+  height: kind === 'chip' ? 19 : 22,
+});
+
+/**
+ * Arranges rows of items in an envelope.
+ * @param {...Item[]} rows
+ * @returns {Form}
+ */
+function envelope(...rows) {
+  const gapAfter = (/** @type {Item} */ { kind }) => (kind === 'cell' ? 3 : 6);
+  const isText = (/** @type {Item|undefined} */ item) => Boolean(item?.text) && item?.color === undefined;
+  const widths = rows.map((row) => row.reduce((sum, item, i) => sum + item.width + (i ? gapAfter(row[i - 1]) : 0), 0));
+  const [left, right] = [rows[0][0], rows[0].at(-1)].map((item) => (isText(item) ? 8 : 5));
+  const inner = Math.max(...widths);
+  /** @type {PlacedItem[]} */
+  const items = [];
+  let y = 5;
+  rows.forEach((row, i) => {
+    const height = Math.max(...row.map((item) => item.height));
+    if (i > 0) y += isText(row[0]) ? 1 : 3;
+    let x = left + (inner - widths[i]) / 2;
+    for (const item of row) {
+      items.push({ ...item, x, y: y + (height - item.height) / 2 });
+      x += item.width + gapAfter(item);
+    }
+    y += height;
+  });
+  return { width: left + inner + right, height: y + 5, items };
+}
+
+/** @param {Entry} entry @param {Model['protocol']} protocol @returns {Item} */
+function cellOf(entry, protocol) {
+  const full = protocol.oneDecision && entry.set ? value(Object.values(entry.set)[0]) : entryLabel(entry);
+  const text = [
+    ...(full.length > MAX.characters && !protocol.oneDecision ? entryLabel(entry, MAX_ABBREVIATION) : full),
+  ];
+  const shown = text.length > MAX.characters ? [...text.slice(0, MAX.characters - 1), '…'] : text;
+  return tile('cell', shown.join(''), termColor(entry.term, protocol), entry.index);
+}
+
+/**
+ * @param {import('../../types.js').Message} message
+ * @returns {'yes'|'no'|null} Whether a reply grants or rejects its request; null for a request.
+ */
+function verdictOf({ reply, type, voteGranted, success, accepted, promised, term, requestTerm }) {
+  if (!reply) return null;
+  const granted = voteGranted ?? success ?? (type === 'Prepare' ? promised : accepted);
+  return (granted ?? !(term > requestTerm)) ? 'yes' : 'no';
+}
+
+/**
+ * Returns the forms of a message.
+ * @param {Flight} flight
+ * @param {Pick<Model, 'protocol'|'screen'>} model
+ * @param {string} reason Why the message was dropped; empty if there is nothing to explain.
+ * @returns {{named: Form[], brief: Form[]}} The forms with and without the message's name, each largest first.
+ */
+export function formsOf(flight, { protocol, screen: { hidden } }, reason) {
+  const { message } = flight;
+  const name = label('name', flight.label);
+  /** @type {Entry[]} */
+  const entries = (message.entries ?? []).filter((/** @type {Entry} */ { gap }) => !gap);
+  const verdict = verdictOf(message);
+  /** @type {Item[]} */
+  const mark = verdict ? [{ kind: verdict, text: '', width: 12, height: 12 }] : [];
+  const color = termColor(message.term, protocol);
+  const showsTerm = !hidden.includes('term');
+  const chip = showsTerm ? [tile('chip', termText(protocol, message.term), color)] : [];
+  /** @type {Form[]} */
+  const named = reason ? [envelope([name], [label('reason', reason)])] : [];
+  /** @type {Form[]} */
+  const brief = [];
+
+  if (entries.length > 0) {
+    const [first, last] = [entries[0], entries[entries.length - 1]];
+    const cells = entries.slice(0, MAX.cells).map((entry) => cellOf(entry, protocol));
+    const span = entries.length > 1 ? `${first.index}–${last.index}` : `#${first.index}`;
+    const range = tile('cell', span, termColor(last.term, protocol), first.index);
+    if (entries.length > MAX.cells) {
+      const rest = `+${entries.length - MAX.cells + 1}`;
+      cells[MAX.cells - 1] = tile('cell', rest, termColor(last.term, protocol), entries[MAX.cells - 1].index);
+    }
+    // In Paxos, the ballot decides what happens to the entries, and a promise reports entries from older ballots.
+    if (protocol.owned && showsTerm) named.push(envelope([name, ...chip], cells));
+    if (cells.length === 1) named.push(envelope([name, ...cells]));
+    named.push(envelope([name], cells));
+    brief.push(envelope(cells));
+    if (range.width < brief[0].width - 10) brief.push(envelope([range]));
+  } else if (purposeOf(message.type) === 'asks' || purposeOf(message.type) === 'sounds out') {
+    if (showsTerm) named.push(envelope([name, ...chip]), envelope([name], chip));
+    named.push(envelope([name]));
+    if (!verdict && showsTerm) brief.push(envelope([tile('chip', termText(protocol, message.term, true), color)]));
+  } else {
+    const detail = hidden.includes('nextIndex') ? flight.plain : flight.detail;
+    if (showsTerm || !detail.includes(termText(protocol, message.term))) {
+      named.push(envelope([name], [label('detail', detail)]));
+    }
+    named.push(envelope([name]));
+  }
+  if (verdict) brief.push(envelope(mark));
+  return { named: hidden.includes('messages') ? [] : named, brief };
+}
+
+/** @param {PlacedItem} item @returns {SVGElement} */
+export function drawItem({ kind, text, color, x, y, width, height }) {
+  if (kind === 'yes' || kind === 'no') {
+    return svg('path', { class: 'message-mark', d: MARKS[kind], transform: `translate(${x} ${y})` });
+  }
+  const words = { x: x + width / 2, y: y + height / 2 + 4, 'text-anchor': 'middle', text };
+  if (color === undefined) return svg('text', { class: `message-${kind}`, ...words });
+  return svg('g', { class: `message-${kind}`, 'data-term': color }, [
+    svg('rect', { x, y, width, height, rx: kind === 'chip' ? height / 2 : 4 }),
+    svg('text', words),
+  ]);
+}
+
+/**
+ * Wraps shapes in an SVG element.
+ * @param {{width: number, height: number}} size Before scaling.
+ * @param {number} scale
+ * @param {SVGElement[]} shapes
+ */
+export const picture = ({ width, height }, scale, shapes) =>
+  svg(
+    'svg',
+    { width: width * scale, height: height * scale, viewBox: `0 0 ${width} ${height}`, 'aria-hidden': 'true' },
+    shapes,
+  );
+
+/** @param {Form} form @param {number} scale @returns {SVGElement} */
+export function drawForm(form, scale) {
+  if (form === DOT) return picture(form, scale, [svg('circle', { class: 'message-dot', cx: 5, cy: 5, r: 3.5 })]);
+  const { width, height, items } = form;
+  const frame = svg('rect', { class: 'message-frame', width, height, rx: width === height ? height / 2 : 8 });
+  return picture(form, scale, [frame, ...items.map(drawItem)]);
+}

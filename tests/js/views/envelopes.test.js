@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { messageDetail, messageLabel } from '../../../static/js/lib/format.js';
+import { protocolNamed } from '../../../static/js/lib/protocol.js';
+import { legendTexts } from '../../../static/js/views/legend.js';
+import { transfersOf } from '../../../static/js/views/stage/entry_transfers.js';
+import { formsOf } from '../../../static/js/views/stage/envelopes.js';
+
+/** @param {any} fields @returns {any} */
+function flightOf(fields) {
+  const message = { from: 'node1', to: 'node2', term: 2, ...fields };
+  return {
+    id: 1,
+    message,
+    fade: 0,
+    dies: null,
+    endSeq: 5,
+    label: messageLabel(message),
+    detail: messageDetail(message),
+  };
+}
+
+/** @param {number} count */
+const append = (count) =>
+  flightOf({
+    type: 'AppendEntries',
+    entries: Array.from({ length: count }, (_, i) => ({ index: i + 4, term: 2, set: { x: i } })),
+  });
+
+/** @param {any} flight @param {string[]} [hidden] */
+const forms = (flight, hidden = []) =>
+  formsOf(flight, /** @type {any} */ ({ protocol: protocolNamed('raft'), screen: { hidden } }), '');
+
+/** @param {import('../../../static/js/views/stage/envelopes.js').Form} form */
+const contents = ({ items }) => items.map(({ text, kind }) => text || kind).join(' ');
+
+test('an envelope with many entries counts those that it does not show', () => {
+  const { named, brief } = forms(append(1000));
+  assert.deepEqual([...named, ...brief].map(contents), ['AppendEntries x=0 x=1 +998', 'x=0 x=1 +998', '4–1003']);
+});
+
+test('a reply shrinks to a mark that shows its outcome', () => {
+  const markOf = (/** @type {any} */ fields) => forms(flightOf({ reply: true, ...fields })).brief.map(contents);
+  assert.deepEqual(markOf({ type: 'RequestVote', voteGranted: true }), ['yes']);
+  assert.deepEqual(markOf({ type: 'AppendEntries', success: false }), ['no']);
+  assert.deepEqual(markOf({ type: 'Accept', accepted: false }), ['no']);
+  assert.deepEqual(markOf({ type: 'InstallSnapshot', requestTerm: 1 }), ['no']);
+});
+
+test('an envelope omits what the lesson has not introduced', () => {
+  const vote = flightOf({ type: 'RequestVote' });
+  assert.equal(contents(forms(vote).named[0]), 'RequestVote term 2');
+  assert.deepEqual(forms(vote, ['term']).named.map(contents), ['RequestVote']);
+  assert.deepEqual(forms(vote, ['messages']).named, []);
+});
+
+test("an entry lifts off the sender's log, and lands only if the receiver stores it", () => {
+  const [form] = forms(append(1)).brief;
+  /** @param {number} fraction @param {string} field The receiver's field that changes on delivery. */
+  function visited(fraction, field) {
+    /** @type {string[]} */
+    const cells = [];
+    /** @type {any} */
+    const model = { event: () => ({ kind: 'any', changes: [[['nodes', 'node2', field], 1]] }) };
+    transfersOf({ ...append(1), fraction }, { form, box: { ...form, x: 0, y: 0 } }, model, (id, index) => {
+      cells.push(`${id} ${index}`);
+      return null;
+    });
+    return cells.join();
+  }
+  assert.deepEqual(
+    [visited(0.1, 'log'), visited(0.5, 'log'), visited(0.9, 'log'), visited(0.9, 'term')],
+    ['node1 4', '', 'node2 4', ''],
+  );
+});
+
+test("the legend uses each protocol's terms", () => {
+  const texts = (/** @type {string} */ name) => Object.values(legendTexts(protocolNamed(name))).join(', ');
+  assert.equal(texts('raft'), 'solid: committed, dashed: not known to be committed, color: term');
+  assert.equal(texts('multipaxos'), 'solid: chosen, dashed: not known to be chosen, color: ballot');
+  assert.equal(texts('zab'), 'solid: committed, dashed: not known to be committed, color: epoch');
+});
