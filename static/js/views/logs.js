@@ -26,8 +26,7 @@ import { changedPositions, highlightedPositions } from './parts/log_changes.js';
 import { createLogKeyboard } from './parts/log_keyboard.js';
 import { createLogLegend } from './parts/log_legend.js';
 import { createAnsweredLookup } from './parts/replication.js';
-import { applyRoleColor } from './parts/role_color.js';
-import { leaderOf } from './parts/roles.js';
+import { inkRole, leaderOf } from './parts/roles.js';
 import { fontScale, whenVisible } from './parts/when_visible.js';
 
 /** @typedef {import('../types.js').Model} Model */
@@ -269,11 +268,9 @@ export function createLogs(root, dispatch) {
         }),
       ]),
     (element, id) => {
-      const node = lastModel?.view.nodes[id];
       toggle(element, 'counted', lastModel !== null && leaderOf(lastModel) === id);
       toggle(element, 'spoken', lastModel !== null && lastModel.screen.marked.includes(id));
-      const role = node?.crashed ? 'crashed' : (node?.state ?? 'absent');
-      if (lastModel) applyRoleColor(element.children[0], role, id, lastModel);
+      if (lastModel) attr(element.children[0], 'data-role', inkRole(lastModel, id));
     },
   );
 

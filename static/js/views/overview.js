@@ -24,15 +24,15 @@ const STEP = 0.1;
 
 /**
  * The color and relative height of each kind of mark in the overview.
- * @type {Record<string, readonly [keyof import('./parts/canvas_colors.js').CanvasColors, number]>}
+ * @type {Record<string, readonly ['danger'|'ink-3', number]>}
  */
 const MARK_STYLES = {
   violation: ['danger', 1],
   crash: ['danger', 0.4],
   cut: ['danger', 0.4],
-  heal: ['leader', 0.4],
-  restart: ['leader', 0.4],
-  write: ['accent', 0.4],
+  heal: ['ink-3', 0.4],
+  restart: ['ink-3', 0.4],
+  write: ['ink-3', 0.4],
 };
 
 /** Marks closer than this are drawn as one, px. */
@@ -182,14 +182,14 @@ export function createOverview(root, dispatch) {
     });
     const nodes = nodesWithLines(model, model.last);
     const step = height / (nodes.length || 1);
-    const thick = Math.max(1.25, Math.min(3, step * 0.6));
     nodes.forEach((id, i) => {
       const spans = model.roles[id] ?? [];
       spans.forEach((span, k) => {
-        if (!span.crashed && roleStyle(span.role) === 'follower') return;
+        if (span.crashed) return;
+        const thick = Math.max(1, Math.min(roleStyle(span.role) === 'follower' ? 2 : 4, step * 0.7));
         const x0 = toX(whole, span.p, width);
         const x1 = toX(whole, spans[k + 1]?.p ?? model.span[1], width);
-        context.fillStyle = colors[roleSpanColor(span, i + 1, model.protocol)];
+        context.fillStyle = colors[span.role === 'leader' ? 'ink' : roleSpanColor(span, i + 1, model.protocol)];
         context.fillRect(x0, step * (i + 0.5) - thick / 2, Math.max(1, x1 - x0), thick);
       });
     });

@@ -1,5 +1,5 @@
 /**
- * The space-time diagram: a line per node, colored by role, and an arrow per message. The canvas is redrawn only when
+ * The space-time diagram: a line per node, colored by term, and an arrow per message. The canvas is redrawn only when
  * its content changes. The cursor and the overlay that hides the future are separate moving elements.
  *
  * @module views/spacetime
@@ -14,10 +14,11 @@ import { t } from '../lib/i18n.js';
 import { canvasColors } from './parts/canvas_colors.js';
 import { createClientLane } from './parts/client_lane.js';
 import { arrowPosition, arrowsIn, drawDiagram, nearestArrow, nextArrow, rowY } from './parts/diagram.js';
+import { drawLabels } from './parts/diagram_labels.js';
 import { listenToDragAndZoom } from './parts/drag_zoom.js';
 import { icon } from './parts/icons.js';
-import { applyRoleColor } from './parts/role_color.js';
 import { linesValidUntil, nodesWithLines, revealLimit } from './parts/reveal_limit.js';
+import { inkRole } from './parts/roles.js';
 import { fontScale } from './parts/when_visible.js';
 
 /** @typedef {import('../types.js').Arrow} Arrow */
@@ -179,12 +180,10 @@ export function createSpacetime(root, dispatch) {
   /** Whether the diagram itself set the current highlight, and should therefore clear it. */
   let ownsHighlight = false;
 
-  /** @param {number} x @param {number} y */
-  function showTip(x, y) {
-    const left = x > size.width * 0.66;
-    const across = Math.round(left ? x - 12 : x + 12);
-    const at = `translate(${across}px, ${Math.round(Math.min(y + 12, size.height - 24))}px)`;
-    style(tip, 'transform', left ? `${at} translateX(-100%)` : at);
+  /** Shows the tip below the pointer, or above it in the lower half. @param {number} y */
+  function showTip(y) {
+    const above = y > size.height / 2;
+    style(tip, 'transform', `translateY(${Math.round(above ? y - 16 : y + 16)}px) translateY(${above ? -100 : 0}%)`);
     tip.hidden = false;
   }
 
@@ -207,7 +206,7 @@ export function createSpacetime(root, dispatch) {
       const arrow = latest && at && nearestArrow(latest, latest.timeWindow, size, at.x, at.y);
       if (arrow && at) {
         text(tip, describeArrow(arrow));
-        showTip(at.x, at.y);
+        showTip(at.y);
       } else {
         tip.hidden = true;
       }
@@ -272,8 +271,7 @@ export function createSpacetime(root, dispatch) {
     (/** @type {string} */ id) => id,
     (id) => html('span', { class: 'spacetime-name', text: id, title: id }),
     (element, id, index) => {
-      const node = latest?.view.nodes[id];
-      if (latest) applyRoleColor(element, !node ? 'absent' : node.crashed ? 'crashed' : node.state, id, latest);
+      if (latest) attr(element, 'data-role', inkRole(latest, id));
       style(element, 'top', `${rowY(index, rows, size).toFixed(1)}px`);
     },
   );
@@ -353,6 +351,7 @@ export function createSpacetime(root, dispatch) {
         const colors = canvasColors(root, model.theme);
         const on = nodesWithLines(model, revealedSeq);
         arrows = drawDiagram(context, { ...model, playing }, timeWindow, size, colors, revealedSeq);
+        drawLabels(context, { ...model, playing }, size, colors, revealedSeq);
         clients.draw(context, model, timeWindow, size, colors, revealedSeq, (id) =>
           on.includes(id) ? rowY(on.indexOf(id), on.length, size) : null,
         );
@@ -382,7 +381,6 @@ export function createSpacetime(root, dispatch) {
     update(model) {
       latest = model;
       highlightedId = model.pointed;
-      style(root, '--nodes', Math.max(Object.keys(model.roles).length, model.nodes.length) || 3);
       draw(model);
     },
   };

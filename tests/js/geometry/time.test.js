@@ -1,7 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { firstAtLeast, marksToLabel, samplingStep, toP, toX } from '../../../static/js/geometry/time_scale.js';
+import {
+  firstAtLeast,
+  marksToLabel,
+  samplingStep,
+  toP,
+  toX,
+  roundTicks,
+} from '../../../static/js/geometry/time_scale.js';
 
 test('a time window maps time to pixels and back', () => {
   const window = { p0: 1000, p1: 3000 };
@@ -41,5 +48,18 @@ test('labels only the higher-priority one of overlapping marks', () => {
   assert.deepEqual(
     [...found].map((mark) => mark.p).sort((a, b) => a - b),
     [10, 100],
+  );
+});
+
+test('ticks fall on round virtual times, also after a pause', () => {
+  const timeAt = (/** @type {number} */ p) => (p < 150_000 ? p : Math.max(150_000, p - 40_000));
+  const ticks = roundTicks({ p0: 30_000, p1: 400_000 }, timeAt, 5);
+  assert.deepEqual(
+    ticks.map(({ p, time }) => [Math.round(p / 1000), time / 1000]),
+    [
+      [100, 100],
+      [240, 200],
+      [340, 300],
+    ],
   );
 });

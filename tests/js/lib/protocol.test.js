@@ -49,24 +49,21 @@ test('the legend explains configuration entries only if one is visible', () => {
   assert.deepEqual([explained(1, 3), explained(1, 2), explained(4, 9)], [true, false, false]);
 });
 
-test("a proposer has its ballot's color and other nodes have their role's color", () => {
-  /** @type {Array<[protocol: string, role: any, index: number, color: string]>} */
+test("a node's line has its term's color, and a proposer's line has that of its own ballot", () => {
+  /** @type {Array<[protocol: string, role: any, position: number, term: number, color: string]>} */
   const cases = [
-    ['paxos', 'preparing', 1, 'owner-1'],
-    ['paxos', 'proposing', 1, 'owner-1'],
-    ['paxos', 'proposing', 2, 'owner-2'],
-    ['paxos', 'proposing', 9, 'owner-1'],
-    ['paxos', 'acceptor', 2, 'follower-track'],
-    ['multipaxos', 'preparing', 2, 'owner-2'],
-    ['multipaxos', 'leader', 2, 'leader'],
-    ['raft', 'candidate', 2, 'candidate'],
-    ['raft', 'precandidate', 2, 'precandidate'],
-    ['zab', 'leader', 2, 'leader'],
+    ['paxos', 'preparing', 1, 11, 'term-1'],
+    ['paxos', 'proposing', 1, 22, 'term-1'],
+    ['paxos', 'proposing', 9, 19, 'term-1'],
+    ['paxos', 'acceptor', 2, 13, 'term-3'],
+    ['multipaxos', 'leader', 2, 13, 'term-2'],
+    ['raft', 'follower', 2, 0, 'term-0'],
+    ['raft', 'candidate', 2, 3, 'term-3'],
+    ['raft', 'leader', 2, 9, 'term-1'],
+    ['zab', 'leader', 2, 4, 'term-4'],
   ];
-  for (const [name, role, index, color] of cases) {
-    const protocol = protocolNamed(name);
-    assert.equal(roleSpanColor({ role, crashed: false }, index, protocol), color, `${name}: ${role}, node${index}`);
-    assert.equal(roleSpanColor({ role, crashed: true }, index, protocol), 'dead');
+  for (const [name, role, position, term, color] of cases) {
+    assert.equal(roleSpanColor({ role, term }, position, protocolNamed(name)), color, `${name}: ${role} in ${term}`);
   }
 });
 

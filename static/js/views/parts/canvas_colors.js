@@ -4,9 +4,8 @@
  * @module views/parts/canvas_colors
  */
 
-import { proposerColor, roleStyle, ownerOf, purposeOf } from '../../lib/protocol.js';
+import { roleStyle, termColor } from '../../lib/protocol.js';
 
-/** @typedef {import('../../lib/protocol.js').Purpose} Purpose */
 /** @typedef {import('../../types.js').RoleSpan} RoleSpan */
 
 /** Term color names, indexed by `termColor`. */
@@ -37,66 +36,29 @@ export const OWNER_COLORS = /** @type {const} */ ([
   'owner-8',
 ]);
 
-const NAMES = /** @type {const} */ ([
-  'leader',
-  'candidate',
-  'precandidate',
-  'question',
-  'snapshot',
-  'follower-track',
-  'follower',
-  'dead',
-  'danger',
-  'accent',
-  'ink-3',
-  'line',
-  'card',
-  'dead-soft',
-  ...TERM_COLORS,
-  ...OWNER_COLORS,
-]);
-
-/** @typedef {Record<(typeof NAMES)[number], string>} CanvasColors */
-
-/** The color for each message purpose. @type {Readonly<Partial<Record<Purpose, keyof CanvasColors>>>} */
-const MESSAGE_COLORS = Object.freeze({
-  asks: 'candidate',
-  'sounds out': 'question',
-  'hands over': 'leader',
-  repairs: 'snapshot',
-});
+const NAMES = /** @type {const} */ (['danger', 'ink', 'ink-2', 'ink-3', 'line', 'card', ...TERM_COLORS]);
 
 /**
- * @param {import('../../types.js').Message} message
- * @returns {keyof CanvasColors} The message's color: that of the node that owns its term, or else that of its purpose.
+ * `edges` has a darker shade of each term's color, for thin lines. Without it, they are drawn in ink.
+ * @typedef {Record<(typeof NAMES)[number], string> & {edges?: string[]}} CanvasColors
  */
-export const messageColor = (message) =>
-  OWNER_COLORS[ownerOf(message) - 1] ?? MESSAGE_COLORS[purposeOf(message.type)] ?? 'accent';
-
-/** @type {Readonly<Record<string, keyof CanvasColors>>} */
-const ROLE_COLORS = Object.freeze({
-  follower: 'follower-track',
-  precandidate: 'precandidate',
-  candidate: 'candidate',
-  leader: 'leader',
-});
 
 /**
- * @param {Pick<RoleSpan, 'role'|'crashed'>} span
+ * @param {Pick<RoleSpan, 'role'|'term'>} span
  * @param {number} position The node's 1-based position in the ring.
  * @param {import('../../lib/protocol.js').Protocol} protocol
- * @returns {keyof CanvasColors} The color of a span on a node's line in the diagram.
+ * @returns {(typeof TERM_COLORS)[number]} The color of the node's term during a span. A proposer has the color of its
+ *   own ballot, although it may have promised a later one.
  */
-export function roleSpanColor({ role, crashed }, position, protocol) {
-  if (crashed) return 'dead';
-  return OWNER_COLORS[proposerColor(role, position, protocol) - 1] ?? ROLE_COLORS[roleStyle(role)] ?? 'follower-track';
+export function roleSpanColor({ role, term }, position, protocol) {
+  return TERM_COLORS[termColor(protocol.owned && roleStyle(role) !== 'follower' ? position : term, protocol)];
 }
 
 /**
  * System colors for forced-colors mode, in which shapes distinguish items of the same color.
  * @type {Partial<Record<(typeof NAMES)[number], string>>}
  */
-const FORCED_COLORS = { card: 'Canvas', 'dead-soft': 'Canvas', line: 'GrayText', dead: 'GrayText' };
+const FORCED_COLORS = { card: 'Canvas', line: 'GrayText' };
 
 /** @type {{key: string, colors: CanvasColors}|null} */
 let cache = null;
@@ -120,6 +82,11 @@ export function canvasColors(container, theme) {
     probe.style.color = forced ? (FORCED_COLORS[name] ?? 'CanvasText') : `var(--${name})`;
     colors[name] = getComputedStyle(probe).color;
   }
+  colors.edges = TERM_COLORS.map((_, i) => {
+    probe.dataset.term = String(i);
+    probe.style.color = forced ? 'CanvasText' : 'var(--term-edge)';
+    return getComputedStyle(probe).color;
+  });
   probe.remove();
   cache = { key, colors };
   return colors;

@@ -8,6 +8,7 @@
 import { firstAtLeast, toX } from '../../geometry/time_scale.js';
 import { CLIENT_ICONS } from '../../lib/client_icons.js';
 import { t } from '../../lib/i18n.js';
+import { drawSprite, textSprite } from './text_sprite.js';
 
 /** @typedef {import('../../lib/client_icons.js').ClientIcon} ClientIcon */
 /** @typedef {import('../../types.js').Model} Model */
@@ -15,61 +16,13 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('../../types.js').WireEvent} WireEvent */
 
 /** Height that the lane adds to the diagram, px at normal font size. */
-const HEIGHT = 9;
+const HEIGHT = 20;
+
+/** A request that failed or went unanswered is a fault. @type {Partial<Record<ClientIcon, 'danger'>>} */
+const ICON_COLORS = { failed: 'danger', unknown: 'danger', timeout: 'danger' };
 
 /** Minimum spacing between icons, px. A later icon is shifted right to keep it. */
-const ICON_SPACING = 8;
-
-/** @typedef {{picture: HTMLCanvasElement, width: number, height: number}} TextSprite */
-
-/** @type {Map<string, TextSprite>} */
-const spriteCache = new Map();
-
-/** Maximum number of cached text sprites. Each theme and font size needs its own. */
-const MAX_SPRITES = 200;
-
-/**
- * Renders text to a cached image. Setting the font on a visible canvas forces a style recalculation, which takes longer
- * than the rest of the frame.
- * @param {string} text
- * @param {number} weight
- * @param {number} fontSize The font size, px.
- * @param {string} color
- * @returns {TextSprite}
- */
-function textSprite(text, weight, fontSize, color) {
-  const pixelRatio = window.devicePixelRatio;
-  const key = [text, weight, fontSize, color, pixelRatio].join('|');
-  const cached = spriteCache.get(key);
-  if (cached) return cached;
-  const picture = document.createElement('canvas');
-  const context = picture.getContext('2d');
-  const font = `${weight} ${fontSize}px sans-serif`;
-  if (context) context.font = font;
-  const width = Math.ceil(context?.measureText(text).width ?? 0);
-  const height = Math.ceil(fontSize * 1.5);
-  Object.assign(picture, { width: Math.max(1, Math.ceil(width * pixelRatio)), height: Math.ceil(height * pixelRatio) });
-  if (context) {
-    context.scale(pixelRatio, pixelRatio);
-    Object.assign(context, { font, fillStyle: color, textBaseline: 'middle' });
-    context.fillText(text, 0, height / 2);
-  }
-  const sprite = { picture, width, height };
-  if (spriteCache.size >= MAX_SPRITES) spriteCache.clear();
-  spriteCache.set(key, sprite);
-  return sprite;
-}
-
-/**
- * Draws a prerendered image centered at (x, y).
- * @param {Canvas2D} context
- * @param {TextSprite} sprite
- * @param {number} x The image's center.
- * @param {number} y The image's center.
- */
-function drawSprite(context, { picture, width, height }, x, y) {
-  context.drawImage(picture, x - width / 2, y - height / 2, width, height);
-}
+const ICON_SPACING = 11;
 
 /**
  * @param {WireEvent} event
@@ -143,14 +96,14 @@ export function createClientLane() {
       const laneHeight = Math.round(HEIGHT * size.scale);
       context.clearRect(0, size.height, size.width, laneHeight + 1);
       if (list.length === 0) return;
-      const y = size.height + 2 * size.scale;
+      const y = size.height + laneHeight / 2;
       context.strokeStyle = colors.line;
       context.lineWidth = 1;
       context.beginPath();
       context.moveTo(0, y);
       context.lineTo(size.width, y);
       context.stroke();
-      const name = textSprite(t('client.name'), 500, 10 * size.scale, colors['ink-3']);
+      const name = textSprite(t('client.name'), 500, 11 * size.scale, colors['ink-3']);
       drawSprite(context, name, 2 + name.width / 2, y);
       let edge = name.width + 6;
       for (let i = firstAtLeast(list, window.p0, (each) => each.p); i < list.length; i += 1) {
@@ -160,14 +113,7 @@ export function createClientLane() {
         const x = Math.max(exactX, edge + ICON_SPACING * size.scale * 0.5);
         const row = node && (!model.observer || node === model.observer) ? rowOf(node) : null;
         if (model.observer && node !== model.observer) continue;
-        const color =
-          icon === 'failed'
-            ? colors.danger
-            : icon === 'unknown' || icon === 'timeout'
-              ? colors.candidate
-              : icon === 'ok'
-                ? colors.leader
-                : colors.accent;
+        const color = colors[ICON_COLORS[icon] ?? 'ink-2'];
         if (row !== null) {
           context.strokeStyle = color;
           context.globalAlpha = 0.55;
@@ -179,7 +125,7 @@ export function createClientLane() {
           context.setLineDash([]);
           context.globalAlpha = 1;
         }
-        drawSprite(context, textSprite(CLIENT_ICONS[icon], 700, 11 * size.scale, color), x, y);
+        drawSprite(context, textSprite(CLIENT_ICONS[icon], 700, 13 * size.scale, color), x, y);
         edge = x + ICON_SPACING * size.scale * 0.5;
       }
     },

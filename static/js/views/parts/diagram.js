@@ -4,32 +4,30 @@
  * @module views/parts/diagram
  */
 
-import { shapeOf, traceShape } from '../../geometry/message_shapes.js';
 import { crossSize, isQuiet, quietDotSize, quietOpacity } from '../../geometry/message_weight.js';
 import { samplingStep, firstAtLeast, toX } from '../../geometry/time_scale.js';
-import { roleStyle, termColor } from '../../lib/protocol.js';
-import { TERM_COLORS, messageColor, roleSpanColor } from './canvas_colors.js';
+import { termColor } from '../../lib/protocol.js';
+import { drawCross, drawLines, rowY } from './diagram_lines.js';
 import { nodesWithLines, revealLimit } from './reveal_limit.js';
+
+export { rowY };
 
 /** @typedef {import('../../types.js').Arrow} Arrow */
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').Canvas2D} Canvas2D */
 /** @typedef {import('../../geometry/time_scale.js').Window} Window */
-/** @typedef {{width: number, height: number, scale: number, dense: number}} Size */
+/** @typedef {import('./diagram_lines.js').Size} Size */
 /** @typedef {{x0: number, y0: number, x1: number, y1: number}} ArrowPosition The position of an arrow, px. */
 /** @typedef {import('./canvas_colors.js').CanvasColors} CanvasColors */
 
 /** Maximum number of quiet arrows, and of other arrows, to draw. Beyond this, arrows are sampled. */
 const MAX_ARROWS = 1400;
 
-/**
- * How far role lines extend past the last event during live playback, µs. The overlay after the cursor hides the excess
- * until the next event arrives.
- */
-const LOOKAHEAD = 12_000;
-
 /** Opacity of the remaining path of an in-flight message. */
 const PENDING_OPACITY = 0.35;
+
+/** Opacity of heartbeats where they are sparse. */
+const QUIET_OPACITY = 0.6;
 
 /** Minimum opacity of a lost message's cross. */
 const MIN_CROSS_OPACITY = 0.5;
@@ -50,20 +48,6 @@ const MIN_FILLED_FRACTION = 0.25;
 const DASHES = [4, 3];
 /** @type {number[]} */
 const SOLID = [];
-
-/**
- * @param {number} index
- * @param {number} count
- * @param {Size} size
- * @returns {number} The position of a node's line, px from the top.
- */
-export function rowY(index, count, size) {
-  const top = (count > 5 ? 28 : 34) * size.scale;
-  const bottom = size.height - (count > 5 ? 8 : 14) * size.scale;
-  if (count < 2) return (top + bottom) / 2;
-  const step = Math.min((bottom - top) / (count - 1), 52 * size.scale);
-  return top + (bottom - top - step * (count - 1)) / 2 + step * index;
-}
 
 /**
  * @param {Arrow} arrow
@@ -172,11 +156,13 @@ export function drawDiagram(context, model, window, size, colors, revealedSeq, k
     });
   };
   drawQuiet(context, placed(quiet), colors, opacity, size);
-  drawRoles(context, model, window, size, colors, revealedSeq);
+  context.globalAlpha = 1;
+  drawLines(context, model, window, size, colors, revealedSeq);
   const appearance = {
     quiet: opacity,
     crosses: crossSize(lost, size.width) * size.scale,
-    dots: others.length <= MAX_ARROWS,
+    heads: others.length <= MAX_ARROWS,
+    protocol: model.protocol,
   };
   drawArrows(context, placed(others), window, size, colors, revealedSeq, knownUntil, appearance);
   return quiet.length + others.length;
@@ -205,63 +191,6 @@ function drawSteps(context, model, window, size, colors, revealedSeq) {
 }
 
 /**
- * Draws each node's line in the space-time diagram, colored by its role over time.
- * @param {Canvas2D} context
- * @param {Model} model
- * @param {Window} window
- * @param {Size} size
- * @param {CanvasColors} colors
- * @param {number} revealedSeq
- */
-function drawRoles(context, model, window, size, colors, revealedSeq) {
-  const nodes = nodesWithLines(model, revealedSeq);
-  const thick = Math.max(3, Math.min(6, 60 / nodes.length)) * size.scale;
-  const next = model.playing ? revealedSeq + 1 : revealedSeq;
-  const until = revealedSeq < model.last ? model.pOf(next) : model.span[1] + (model.live ? LOOKAHEAD : 0);
-  const endX = Math.min(size.width, toX(window, until, size.width));
-  nodes.forEach((id, i) => {
-    const y = rowY(i, nodes.length, size);
-    const spans = model.roles[id] ?? [];
-    const begin = spans.length > 0 && spans[0].p > 0 ? Math.max(0, toX(window, spans[0].p, size.width)) : 0;
-    context.fillStyle = colors['follower-track'];
-    context.globalAlpha = 0.45;
-    context.fillRect(begin, y - thick * 0.2, Math.max(0, size.width - begin), thick * 0.4);
-    context.globalAlpha = 1;
-    const first = Math.max(0, firstAtLeast(spans, window.p0, (each) => each.p) - 1);
-    for (let at = first; at < spans.length; at += 1) {
-      const span = spans[at];
-      if (span.p > window.p1 || span.seq > revealedSeq) break;
-      const x0 = Math.max(0, toX(window, span.p, size.width));
-      const next = spans[at + 1];
-      const x1 = Math.min(next && next.seq <= revealedSeq ? toX(window, next.p, size.width) : endX, size.width);
-      if (x1 <= x0) continue;
-      const role = span.crashed ? 'crashed' : roleStyle(span.role);
-      context.fillStyle = colors[roleSpanColor(span, i + 1, model.protocol)];
-      if (role === 'crashed') {
-        for (let x = x0; x < x1; x += 8) context.fillRect(x, y - thick * 0.25, Math.min(4, x1 - x), thick * 0.5);
-      } else if (role === 'precandidate') {
-        context.fillRect(x0, y - thick / 2, x1 - x0, thick);
-        context.fillStyle = colors.candidate;
-        for (let x = x0; x < x1; x += 8) context.fillRect(x, y - thick / 2, Math.min(3, x1 - x), thick);
-      } else {
-        const height = role === 'follower' ? thick * 0.6 : thick;
-        context.fillRect(x0, y - height / 2, x1 - x0, height);
-        context.fillStyle = colors.card;
-        // A leader gets a stripe in its term's color. A candidate is dashed, as on the stage.
-        if (role === 'leader') {
-          // The node may know of a later term that is not its own.
-          const term = model.protocol.owned ? i + 1 : span.term;
-          context.fillStyle = colors[TERM_COLORS[termColor(term, model.protocol)]];
-          context.fillRect(x0, y - thick * 0.2, x1 - x0, thick * 0.4);
-        } else if (role === 'candidate') {
-          for (let x = x0 + 8; x < x1; x += 10) context.fillRect(x, y - thick / 2, Math.min(2, x1 - x), thick);
-        }
-      }
-    }
-  });
-}
-
-/**
  * Draws heartbeats and their replies as a single path, so that dense regions form an even, faint area instead of a dark
  * mesh.
  * @param {Canvas2D} context
@@ -271,8 +200,8 @@ function drawRoles(context, model, window, size, colors, revealedSeq) {
  * @param {Size} size
  */
 function drawQuiet(context, positions, colors, opacity, size) {
-  context.globalAlpha = opacity;
-  context.strokeStyle = context.fillStyle = colors.accent;
+  context.globalAlpha = opacity * QUIET_OPACITY;
+  context.strokeStyle = context.fillStyle = colors['ink-3'];
   context.lineWidth = size.scale;
   context.beginPath();
   for (const { x0, y0, x1, y1 } of positions) {
@@ -280,7 +209,7 @@ function drawQuiet(context, positions, colors, opacity, size) {
     context.lineTo(x1, y1);
   }
   context.stroke();
-  const radius = 3 * quietDotSize(opacity) * size.scale;
+  const radius = 2 * quietDotSize(opacity) * size.scale;
   if (radius < MIN_DOT_RADIUS) return;
   for (const reply of [false, true]) {
     context.beginPath();
@@ -295,7 +224,7 @@ function drawQuiet(context, positions, colors, opacity, size) {
 }
 
 /**
- * Draws the message arrows in the space-time diagram.
+ * Draws the message arrows in the space-time diagram: requests in the color of their term, and replies in gray.
  * @param {Canvas2D} context
  * @param {Array<ArrowPosition & {arrow: Arrow}>} positions
  * @param {Window} window
@@ -303,13 +232,14 @@ function drawQuiet(context, positions, colors, opacity, size) {
  * @param {CanvasColors} colors
  * @param {number} revealedSeq
  * @param {number|null} knownUntil
- * @param {{quiet: number, crosses: number, dots: boolean}} appearance The opacity of quiet arrows, the scale of
- *   crosses, and whether there is space for dots.
+ * @param {{quiet: number, crosses: number, heads: boolean, protocol: Model['protocol']}} appearance The opacity of quiet
+ *   arrows, the scale of crosses, and whether there is space for arrowheads.
  */
-function drawArrows(context, positions, window, size, colors, revealedSeq, knownUntil, { quiet, crosses, dots }) {
+function drawArrows(context, positions, window, size, colors, revealedSeq, knownUntil, appearance) {
+  const { quiet, crosses, heads, protocol } = appearance;
   const roomy = positions.length < 500;
-  const radius = (roomy ? 3 : 2) * size.scale;
-  context.lineWidth = (roomy ? 1.4 : 1) * size.scale;
+  const headLength = (roomy ? 7 : 5) * size.scale;
+  context.lineWidth = (roomy ? 1.25 : 1) * size.scale;
   for (const { arrow, ...at } of positions) {
     const { message } = arrow;
     const opacity = isQuiet(message) ? quiet : 1;
@@ -320,7 +250,9 @@ function drawArrows(context, positions, window, size, colors, revealedSeq, known
       : 1;
     const x = at.x0 + (at.x1 - at.x0) * progress;
     const y = at.y0 + (at.y1 - at.y0) * progress;
-    const color = colors[messageColor(message)];
+    const color = message.reply
+      ? colors['ink-3']
+      : (colors.edges?.[termColor(message.term, protocol)] ?? colors['ink-2']);
     context.globalAlpha = opacity;
     context.strokeStyle = color;
     if (lost) context.setLineDash(DASHES);
@@ -338,36 +270,30 @@ function drawArrows(context, positions, window, size, colors, revealedSeq, known
     } else if (lost) {
       context.globalAlpha = Math.max(opacity, MIN_CROSS_OPACITY);
       drawCross(context, at.x1, at.y1, (opacity < MIN_CROSS_OPACITY ? 2.5 : 4) * crosses, colors.danger);
-    } else if (dots) {
-      context.beginPath();
-      traceShape(context, shapeOf(message.type), at.x1, at.y1, radius);
-      context.fillStyle = message.reply ? colors.card : color;
-      context.fill();
-      if (message.reply) context.stroke();
+    } else if (heads) {
+      drawArrowhead(context, at, headLength, color);
     }
   }
   context.globalAlpha = 1;
 }
 
 /**
- * Draws an × centered at (x, y).
+ * Draws the head at the end of an arrow.
  * @param {Canvas2D} context
- * @param {number} x
- * @param {number} y
- * @param {number} r
+ * @param {ArrowPosition} position
+ * @param {number} length px
  * @param {string} color
  */
-function drawCross(context, x, y, r, color) {
-  const { lineWidth } = context;
-  context.strokeStyle = color;
-  context.lineWidth = lineWidth * 1.35;
+function drawArrowhead(context, { x0, y0, x1, y1 }, length, color) {
+  const angle = Math.atan2(y0 - y1, x0 - x1);
+  context.fillStyle = color;
   context.beginPath();
-  context.moveTo(x - r, y - r);
-  context.lineTo(x + r, y + r);
-  context.moveTo(x + r, y - r);
-  context.lineTo(x - r, y + r);
-  context.stroke();
-  context.lineWidth = lineWidth;
+  context.moveTo(x1, y1);
+  for (const side of [angle - 0.42, angle + 0.42]) {
+    context.lineTo(x1 + length * Math.cos(side), y1 + length * Math.sin(side));
+  }
+  context.closePath();
+  context.fill();
 }
 
 /**

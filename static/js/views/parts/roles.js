@@ -4,6 +4,7 @@
  * @module views/parts/roles
  */
 
+import { roleStyle } from '../../lib/protocol.js';
 import { entryAt, lastIndex } from '../../lib/log.js';
 import { t } from '../../lib/i18n.js';
 
@@ -56,6 +57,17 @@ export function isStaleLeader({ view: { nodes }, roles = {}, seq = 0 }, id) {
       spans.some((span) => span.role === 'leader' && isLater(span.term) && span.seq <= seq),
     )
   );
+}
+
+/**
+ * @param {Model} model
+ * @param {NodeId} id
+ * @returns {string} The style in which a panel shows the node's name: a role style, `replaced`, `crashed` or `absent`.
+ */
+export function inkRole(model, id) {
+  const node = model.view.nodes[id];
+  if (!node) return 'absent';
+  return node.crashed ? 'crashed' : isStaleLeader(model, id) ? 'replaced' : roleStyle(node.state);
 }
 
 /**
