@@ -12,7 +12,7 @@ from raftviz.server.wire.serialize import Encoded
 #: The latency is above the default, so that entries stay in flight long enough to be read.
 _CLUSTER = {"nodes": 3, "seed": 1, "timing": {"latency": [20, 28], "heartbeat": 80}}
 
-_WRITES = (("x", 1), ("y", 2), ("x", 3), ("y", 4))
+_WRITES = (("x", 1), ("y", 2), ("z", 3), ("x", 4))
 _WRITES_AT_START = 2
 _WRITE_INTERVAL_MS = 160
 
@@ -34,6 +34,7 @@ def record_demo() -> dict[str, object]:
         ends.append(len(simulation.event_log))
     branch.collect()
     branch.sent = branch.last
+    branch.take_log_update()  # The browser needs the commands to open a room from this run.
     return {
         "session": start.session,
         "branches": [branch.to_json()],

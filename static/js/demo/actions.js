@@ -6,12 +6,16 @@
 
 import { t } from '../lib/i18n.js';
 import { lastIndex } from '../lib/log.js';
-import { healCommands } from '../views/faults.js';
+import {
+  healCommands,
+  requestCount,
+  restartCommands,
+  splitSizes,
+  writeCommand,
+} from '../views/parts/quick_commands.js';
 import { leaderOf } from '../views/parts/roles.js';
 
 /** @typedef {Pick<import('../types.js').Model, 'nodes'|'view'>} Cluster */
-
-const KEYS = ['x', 'y'];
 
 /**
  * Returns the commands that a button sends; empty if it does not apply at the moment.
@@ -20,16 +24,12 @@ const KEYS = ['x', 'y'];
  * @returns {Array<Record<string, any>>}
  */
 export function demoCommands(name, model) {
-  if (name === 'heal') return healCommands(model);
+  if (name === 'heal') return [...healCommands(model), ...restartCommands(model)];
   const leader = leaderOf(model);
   if (leader === null) return [];
   if (name === 'crash') return [{ crash: leader }];
-  if (name === 'partition') {
-    const isCut = Object.values(model.view.links).some(({ cut }) => cut);
-    return isCut ? [] : [{ partition: [[leader], model.nodes.filter((id) => id !== leader)] }];
-  }
-  const count = lastIndex(model.view.nodes[leader]);
-  return [{ write: { key: KEYS[count % KEYS.length], value: count + 1, to: leader } }];
+  if (name === 'write') return [writeCommand(model, requestCount(model)) ?? []].flat();
+  return healCommands(model).length > 0 ? [] : [{ split: splitSizes(model.nodes.length)[0] }];
 }
 
 /**

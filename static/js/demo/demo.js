@@ -62,24 +62,28 @@ export async function startDemo(root) {
     run.player.tick(now);
     const model = createModel(run.store, run.player, lessonPlayer, uiState, () => null);
     if (size.width > 0) stage.draw(model, size);
-    drawControls(model);
+    if (model.view !== shown?.view) drawControls(model);
+    drawCaption(model);
     shown = model;
     return run.player.moving() || run.player.fading();
   }
 
   /** @param {Model} model */
-  function drawControls(model) {
+  function drawCaption(model) {
     // Screen readers hear only what the visitor caused, not the endless recording.
     attr(caption, 'aria-live', run.recorded() && !run.problem() ? 'off' : 'polite');
     text(caption, run.problem() ?? narrate(model));
     attr(caption, 'data-problem', run.problem() !== null);
     attr(root, 'data-opening', run.opening());
+  }
+
+  /** @param {Model} model */
+  function drawControls(model) {
     for (const button of buttons) {
       if (button === playButton) continue;
       // A disabled button would lose the keyboard focus.
       attr(button, 'aria-disabled', String(demoCommands(button.name, model).length === 0));
     }
-    for (const card of surface.querySelectorAll('.node')) attr(card, 'tabindex', 0);
   }
 
   function syncPlayback() {

@@ -25,7 +25,9 @@ def test_room_opened_from_the_recording_has_the_same_events(
         "format": "raftviz-session",
         "version": 2,
         "cluster": recording["session"]["cluster"],
-        "branches": [{"id": "main", "name": "", "log": branch["log"], "events": branch["last"]}],
+        "branches": [
+            {"id": "main", "name": "Main", "log": branch["log"], "events": branch["last"]}
+        ],
     }
     assert 1 < recording["start"] < branch["last"]
     assert join().open(session=saved)["events"] == recording["events"]
