@@ -7,7 +7,7 @@
 import { lastIndex } from '../../lib/log.js';
 import { supportersOf, roleStyle, isAsking, termText, voteOf } from '../../lib/protocol.js';
 import { t } from '../../lib/i18n.js';
-import { describeHeard } from '../parts/heard_text.js';
+import { describeHeard, heardCommit, heardTerm } from '../parts/heard_text.js';
 import { phaseLabel } from '../parts/phase_word.js';
 import { membershipOf, membershipLabel } from '../parts/roles.js';
 import { clockRateText, iconDescriptions } from './node_icons.js';
@@ -51,6 +51,30 @@ export function describeNode(id, model) {
   return t('node.says', { id, facts: joinClauses(...clauses, ...iconDescriptions(node)) });
 }
 
+/**
+ * @param {import('./card/card.js').Card} card
+ * @returns {string} The card's name for screen readers, such as "node1 leader term 2 votedFor 1 commit 3".
+ */
+export function accessibleName({ id, node, status, replaced, member, scene }) {
+  const vote = node.heard === undefined ? voteOf(node) : null;
+  const whom = vote?.whom ?? '–';
+  const fields = [
+    id,
+    roleLabels(replaced ? 'replaced' : status, member, node)[0],
+    termText(scene.protocol, heardTerm(node)),
+    vote && (vote.name === 'vote' ? t('node.vote', { whom }) : `${vote.name} ${whom}`),
+    t('node.commit', { index: heardCommit(node) }),
+    clockRateText(node),
+  ];
+  const isAtStake = scene.violation?.entry && scene.violation.holder === id;
+  return joinClauses(
+    fields.filter(Boolean).join(' '),
+    voteCountText(status, node),
+    ...iconDescriptions(node),
+    isAtStake ? t('card.alarm', { index: scene.violation?.entry?.index ?? 0 }) : '',
+  );
+}
+
 /** @param {...string} clauses @returns {string} The nonempty texts, joined with commas. */
 export const joinClauses = (...clauses) => clauses.filter(Boolean).join(t('comma.clause'));
 
@@ -77,7 +101,7 @@ function transferSuffix(node) {
  * @param {ReturnType<typeof nodeStatus>|'replaced'} status
  * @param {import('../parts/roles.js').Membership} member
  * @param {NodeView} node
- * @returns {string[]} Candidate labels for the line under the node's name, with shorter fallbacks for small nodes.
+ * @returns {string[]} Candidate labels for the node's role, with shorter fallbacks for small cards.
  */
 export function roleLabels(status, member, node) {
   const role = t(`role.${status}`);

@@ -1,172 +1,259 @@
 /**
- * Manages the node elements on the stage, keyboard navigation between them, and the election timer arc around each.
+ * Manages the node cards on the stage: their elements, position, selection and keyboard navigation.
  *
  * @module views/stage/nodes
  */
 
-import { timerFractionLeft } from '../../geometry/message_path.js';
-import { attr, text, toggle } from '../../lib/dom.js';
-import { ageText } from '../parts/heard_text.js';
-import { isStaleLeader, leaderOf } from '../parts/roles.js';
-import { createNode, placeNode, updateNode } from './node_drawing.js';
+import { overlap } from '../../geometry/labels.js';
+import { attr, svg, toggle } from '../../lib/dom.js';
+import { entryAt, snapshotIndex } from '../../lib/log.js';
+import { roleStyle } from '../../lib/protocol.js';
+import { whyTopic } from '../../lib/why_topic.js';
+import { prefersReducedMotion } from '../parts/when_visible.js';
+import { cellBox, drawCard, drawRowHeadings } from './card/card.js';
+import { createDial } from './card/dial.js';
+import { round } from './card/marks.js';
+import { paint, slideFrom } from './card/paint.js';
+import { regionsOf } from './card/regions.js';
+import { cardOf, columnsFor, createSceneCache } from './card/scene.js';
+import { accessibleName } from './node_description.js';
 
+/** @typedef {import('../../geometry/labels.js').Box} Box */
 /** @typedef {import('../../types.js').Model} Model */
-/** @typedef {import('../../types.js').NodeView} NodeView */
+/** @typedef {import('./card/card.js').Card} Card */
 /** @typedef {import('./layout.js').Layout} Layout */
-/** @typedef {import('./node_drawing.js').Parts} Parts */
+/**
+ * @typedef {object} Parts A card's elements, and what they show.
+ * @property {SVGGElement} group
+ * @property {SVGGElement} body
+ * @property {ReturnType<typeof createDial>} dial
+ * @property {Card|null} card
+ * @property {Box|null} box
+ */
 
 /** Frames between timer updates during playback, which still looks smooth. */
 const DIAL_FRAMES = 3;
 
+/** The duration of a card's move to a new position, ms. */
+const GLIDE = 400;
+
+/** A jump over more events than this is not animated. */
+const MAX_ANIMATED_EVENTS = 60;
+
+/** The size at which a selected compact or mini card is shown. */
+const ENLARGED = regionsOf({ shape: 'full', width: 260, height: 170 });
+
+/** @param {Box} box @param {number} scale */
+const transformOf = ({ x, y }, scale) => `translate(${round(x)} ${round(y)}) scale(${scale})`;
+
 /**
- * @param {Event} event
- * @returns {boolean} Whether the click was on a value next to a node, which opens a "why?" explanation.
+ * @param {Record<string, any>} a
+ * @param {Record<string, any>} b
+ * @param {string[]} ignored
+ * @returns {boolean} Whether two objects have identical values, apart from the ignored ones.
  */
-function isWhyClick({ target }) {
-  return target instanceof Element && target.matches('[data-tool="select"] .ask');
+const matches = (a, b, ignored) =>
+  Object.keys({ ...a, ...b }).every((key) => a[key] === b[key] || ignored.includes(key));
+
+/** @param {Card} a @param {Card} b @returns {boolean} Whether two cards look the same. Most events only reset a timer. */
+const looksSame = (a, b) =>
+  matches(a, b, ['node', 'memory']) &&
+  matches(a.node, b.node, ['timers', 'nextIndex', 'matchIndex']) &&
+  Boolean(a.node.timers?.election) === Boolean(b.node.timers?.election);
+
+/** @param {Box} box @param {Layout} layout @returns {Box} A full card's box around a smaller one, within the stage. */
+function enlarge(box, layout) {
+  const [width, height] = [ENLARGED.width * layout.scale, ENLARGED.height * layout.scale];
+  const x = Math.max(6, Math.min(layout.width - width - 6, box.x + (box.width - width) / 2));
+  const y = Math.max(10, Math.min(layout.height - height - 6, box.y + (box.height - height) / 2));
+  return { x, y, width, height };
 }
 
 /**
- * Creates the view that draws the nodes and their election timers.
+ * Shows a card's new state.
+ * @param {Parts} parts
+ * @param {Card} card
+ * @param {boolean} animated
+ */
+function show({ group, body, dial, card: before }, card, animated) {
+  const { id, node, scene } = card;
+  const { violation } = scene;
+  attr(group, 'data-role', roleStyle(card.status));
+  attr(group, 'data-shape', card.regions.shape);
+  attr(group, 'data-standing', card.member);
+  attr(group, 'aria-label', accessibleName(card));
+  toggle(group, 'replaced', card.replaced);
+  toggle(group, 'paused', node.paused && !node.crashed);
+  toggle(group, 'veiled', node.heard !== undefined);
+  toggle(
+    group,
+    'spoken',
+    scene.marked.some((each) => each.split(' ')[0] === id),
+  );
+  toggle(group, 'at-fault', violation !== null && !violation.entry && violation.nodes.includes(id));
+  toggle(group, 'animated', animated);
+  paint(body, drawCard(card), animated && before?.regions === card.regions, (index) => {
+    const old = before && index > snapshotIndex(node) ? entryAt(before.node, index) : null;
+    return Boolean(old?.term) && old?.term !== entryAt(node, index)?.term;
+  });
+  dial.place(card);
+}
+
+/**
+ * Creates the view that draws the node cards.
  * @param {SVGGElement} layer
- * @param {SVGElement} dials A separate layer for the timers, behind the main SVG, so that running timers repaint only
- *   this layer.
- * @param {(id: string) => void} onSelect Called when a node is clicked or activated with the keyboard.
- * @returns {{update: (model: Model, layout: Layout) => void, pulse: (id: string, kind: string) => void}}
+ * @param {SVGElement} dials A separate layer for the timers, so that running timers repaint only this layer.
+ * @param {(id: string) => void} onSelect Called when a card is clicked or activated with the keyboard.
+ * @returns {{update: (model: Model, layout: Layout) => void, cellAt: (id: string, index: number) => Box|null}}
+ *   `cellAt` returns the box of a log index on a node's card, in stage px.
  */
 export function createNodes(layer, dials, onSelect) {
   /** @type {Map<string, Parts>} */
-  const nodes = new Map();
-  /** @type {Layout|null} */
-  let lastLayout = null;
-  /** @type {Record<string, NodeView>} */
-  let lastNodes = {};
-  /** @type {string|null} */
-  let selected = null;
+  const cards = new Map();
+  const headings = svg('g', { class: 'card-headings', 'aria-hidden': 'true' });
+  layer.append(headings);
+  // Cards are opaque, so their timers must be in front of them.
+  layer.ownerSVGElement?.after(dials);
+  const sceneOf = createSceneCache();
+  /** @type {{model: Model, layout: Layout, selected: string|null} & Pick<Card, 'scene'|'regions'|'columns'>|null} */
+  let last = null;
   let time = -1;
   let skipped = 0;
-  /** Cache key of the leaders and voting members in the previous frame. */
-  let lastMembershipKey = '';
 
-  /** @param {Model} model */
-  function membershipKey(model) {
-    const leader = leaderOf(model);
-    const node = leader === null ? null : model.view.nodes[leader];
-    const replaced = model.nodes.filter((id) => isStaleLeader(model, id));
-    return `${leader} ${replaced} ${node?.members} ${node?.oldMembers} ${node?.learners}`;
-  }
-
-  /** Adds and removes node elements. Remaining nodes keep their elements and focus. @param {string[]} ids */
+  /** Adds and removes cards. Remaining cards keep their elements and focus. @param {string[]} ids */
   function build(ids) {
-    for (const [id, parts] of nodes) {
+    for (const [id, parts] of cards) {
       if (ids.includes(id)) continue;
-      nodes.delete(id);
+      cards.delete(id);
       parts.group.remove();
-      parts.dial.remove();
+      parts.dial.group.remove();
     }
     for (const id of ids) {
-      if (nodes.has(id)) continue;
-      const parts = createNode(id);
-      parts.group.addEventListener('click', (event) => {
-        if (isWhyClick(event)) return;
+      if (cards.has(id)) continue;
+      const body = svg('g');
+      const attributes = { class: 'node', role: 'button', 'data-node': id, 'data-ask': whyTopic('node', id) };
+      const group = svg('g', { ...attributes, tabindex: -1 }, [body]);
+      group.addEventListener('click', (event) => {
+        // A click on the term, the vote or commitIndex opens a "why?" explanation instead.
+        if (/** @type {Element} */ (event.target).closest('[data-tool="select"] .ask')) return;
         event.preventDefault();
         onSelect(id);
       });
-      parts.group.addEventListener('keydown', (event) => onKey(event, id));
-      nodes.set(id, parts);
-      layer.append(parts.group);
-      dials.append(parts.dial);
+      group.addEventListener('keydown', (event) => onKey(event, id));
+      const dial = createDial();
+      cards.set(id, { group, body, dial, card: null, box: null });
+      layer.append(group);
+      dials.append(dial.group);
     }
-    const hasTabStop = [...nodes.values()].some(({ group }) => group.getAttribute('tabindex') === '0');
-    const first = nodes.get(ids[0]);
+    const hasTabStop = [...cards.values()].some(({ group }) => group.getAttribute('tabindex') === '0');
+    const first = cards.get(ids[0]);
     if (first && !hasTabStop) attr(first.group, 'tabindex', 0);
   }
 
   /** @param {KeyboardEvent} event @param {string} id */
   function onKey(event, id) {
-    const ids = [...nodes.keys()];
+    const ids = last?.layout.ids ?? [];
     const turn = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
     if (event.key === 'Enter' || event.key === ' ') onSelect(id);
     else if (turn) {
-      const next = nodes.get(ids[(ids.indexOf(id) + turn + ids.length) % ids.length]);
-      for (const parts of nodes.values()) attr(parts.group, 'tabindex', parts === next ? 0 : -1);
+      const next = cards.get(ids[(ids.indexOf(id) + turn + ids.length) % ids.length]);
+      for (const parts of cards.values()) attr(parts.group, 'tabindex', parts === next ? 0 : -1);
       next?.group.focus();
     } else return;
     event.preventDefault();
     event.stopPropagation();
   }
 
-  /**
-   * @param {Parts} parts
-   * @param {NodeView} node
-   * @param {number} now
-   */
-  function drawTimer(parts, node, now) {
-    const timer = node.timers?.election;
-    const running = Boolean(timer) && !node.crashed && node.state !== 'leader';
-    toggle(parts.group, 'timed', running);
-    toggle(parts.dial, 'timed', running);
-    if (!running) return;
-    const isManual = timer.due === null;
-    toggle(parts.group, 'by-hand', isManual);
-    toggle(parts.dial, 'by-hand', isManual);
-    const left = isManual ? 100 : Math.round(timerFractionLeft(timer, now) * 400) / 4;
-    attr(parts.arc, 'stroke-dasharray', left >= 100 ? null : `${left} 100`);
-    toggle(parts.dial, 'nearly', !isManual && left < 22);
+  /** Puts one card in front and the others in order. The focused card is not moved, which would blur it. @param {Parts|undefined} front */
+  function stack(front) {
+    const order = [...cards.values()]
+      .sort((a, b) => Number(a === front) - Number(b === front))
+      .map(({ group }) => group);
+    const at = Math.max(
+      0,
+      order.findIndex((group) => group === document.activeElement),
+    );
+    order[at]?.before(...order.slice(0, at));
+    order[at]?.after(...order.slice(at + 1));
   }
 
-  /** The items that the current lesson step highlights. @type {string[]} */
-  let lastMarked = [];
+  /** @param {Parts} parts @param {Box} box @param {number} scale @param {boolean} animated */
+  function move(parts, box, scale, animated) {
+    const from = parts.box;
+    parts.box = box;
+    for (const each of [parts.group, parts.dial.group]) attr(each, 'transform', transformOf(box, scale));
+    if (!from || !animated || Math.hypot(from.x - box.x, from.y - box.y) < 6) return;
+    for (const each of [parts.body, parts.dial.body])
+      slideFrom(each, (from.x - box.x) / scale, (from.y - box.y) / scale, GLIDE);
+  }
+
+  /** @param {Model} model @param {Layout} layout @param {Card['scene']} scene @param {string|null} selected */
+  function draw(model, layout, scene, selected) {
+    const { nodes } = model.view;
+    const { scale } = layout;
+    const moved = layout !== last?.layout;
+    if (layout.ids !== last?.layout.ids) build(layout.ids);
+    const regions = last && matches(layout.card, last.layout.card, []) ? last.regions : regionsOf(layout.card);
+    const fresh = columnsFor(nodes, scene, regions);
+    const same = last?.columns.length === fresh.length && last.columns.every((each, i) => matches(each, fresh[i], []));
+    const columns = last && same ? last.columns : fresh;
+    const lively = last !== null && !prefersReducedMotion() && !layer.closest('.studio');
+    const step = model.seq - (last?.model.seq ?? 0);
+    const animated = lively && step > 0 && step <= MAX_ANIMATED_EVENTS && !(model.playing && model.rate >= 0.5);
+    const reduced = regions.shape === 'compact' || regions.shape === 'mini';
+    const front = reduced && selected !== null && layout.boxes[selected] ? cards.get(selected) : undefined;
+    const frontBox = front && enlarge(layout.boxes[String(selected)], layout);
+    if (selected !== (last?.selected ?? null) || (selected && moved)) stack(front);
+    let above = 0;
+    for (const id of layout.ids) {
+      const parts = cards.get(id);
+      if (!parts || !nodes[id]) continue;
+      const box = (parts === front && frontBox) || layout.boxes[id];
+      const headroom = scene.violation ? (box.y - above) / scale : 0;
+      above = box.y + box.height;
+      const own =
+        parts === front ? { regions: ENLARGED, columns: columnsFor(nodes, scene, ENLARGED) } : { regions, columns };
+      const card = cardOf(model, id, { ...own, scene, headroom });
+      if (!parts.card || !looksSame(parts.card, card)) show(parts, card, animated);
+      parts.card = card;
+      if (box !== parts.box) move(parts, box, scale, lively && moved);
+      toggle(parts.group, 'selected', id === selected);
+      toggle(parts.dial.group, 'covered', Boolean(frontBox && parts !== front && overlap(frontBox, box)));
+      parts.dial.update(nodes[id], model.time);
+    }
+    if (moved || columns !== last?.columns || scene !== last.scene) {
+      const [top] = Object.values(layout.boxes).sort((a, b) => a.y - b.y);
+      if (top) attr(headings, 'transform', transformOf(top, scale));
+      paint(headings, regions.shape === 'row' ? drawRowHeadings({ regions, columns, scene }) : []);
+    }
+    last = { model, layout, selected, scene, regions, columns };
+  }
+
   return {
     update(model, layout) {
-      const moved = layout !== lastLayout;
-      if (moved) {
-        if (!lastLayout || lastLayout.ids !== layout.ids) build(layout.ids);
-        for (const [id, parts] of nodes) placeNode(parts, id, layout, model.protocol);
-        lastLayout = layout;
+      const scene = sceneOf(model);
+      const selected = model.selection?.kind === 'node' ? model.selection.id : null;
+      const { nodes, clients } = model.view;
+      const same = layout === last?.layout && scene === last.scene && selected === last.selected;
+      if (!same || nodes !== last?.model.view.nodes || clients !== last.model.view.clients) {
+        draw(model, layout, scene, selected);
       }
-      const currentKey = model.view.nodes === lastNodes ? lastMembershipKey : membershipKey(model);
-      const membershipChanged = currentKey !== lastMembershipKey;
-      lastMembershipKey = currentKey;
-      const now = model.time;
-      skipped = now === time ? 0 : skipped + 1;
-      const turn = now !== time && (!model.playing || skipped % DIAL_FRAMES === 0);
-      for (const [id, parts] of nodes) {
-        const node = model.view.nodes[id];
-        if (!node) continue;
-        const changed = moved || membershipChanged || node !== lastNodes[id];
-        if (changed) updateNode(parts, model, id, layout);
-        if (changed || turn) drawTimer(parts, node, now);
-        if (turn && node.heard) text(parts.vote, ageText(node, now));
-      }
-      lastNodes = model.view.nodes;
-      if (turn) time = now;
-      if (model.screen.marked !== lastMarked || moved) {
-        lastMarked = model.screen.marked;
-        for (const [id, parts] of nodes)
-          toggle(
-            parts.group,
-            'spoken',
-            lastMarked.some((each) => each.split(' ')[0] === id),
-          );
-      }
-      const selectedId = model.selection?.kind === 'node' ? model.selection.id : null;
-      if (selectedId !== selected || moved) {
-        selected = selectedId;
-        for (const [id, parts] of nodes) toggle(parts.group, 'selected', id === selectedId);
-      }
+      skipped += 1;
+      if (model.time === time || (model.playing && skipped < DIAL_FRAMES)) return;
+      [time, skipped] = [model.time, 0];
+      for (const [id, { dial }] of cards) if (nodes[id]) dial.update(nodes[id], time);
     },
-    pulse(id, kind) {
-      const halo = nodes.get(id)?.halo;
-      if (!halo) return;
-      attr(halo, 'data-pulse', kind);
-      halo.animate(
-        [
-          { opacity: 0.9, transform: 'scale(.92)' },
-          { opacity: 0, transform: 'scale(1.42)' },
-        ],
-        { duration: 900, easing: 'cubic-bezier(.2,.7,.2,1)' },
-      );
+    cellAt(id, index) {
+      const { card, box } = cards.get(id) ?? {};
+      const cell = card && cellBox(card, index);
+      if (!cell || !box || !last) return null;
+      const { scale } = last.layout;
+      return {
+        x: box.x + cell.x * scale,
+        y: box.y + cell.y * scale,
+        width: cell.width * scale,
+        height: cell.height * scale,
+      };
     },
   };
 }

@@ -1,0 +1,153 @@
+/**
+ * Chooses the range of log indexes that all cards on a stage share, and divides it into cells, slivers and folded
+ * ranges. The number of columns is bounded, however long the logs are.
+ *
+ * @module geometry/log_columns
+ */
+
+import { entryLabel } from '../lib/format.js';
+import { entryAt, lastIndex, snapshotIndex } from '../lib/log.js';
+
+/** @typedef {import('../types.js').NodeView} NodeView */
+/**
+ * A cell has room for a command, a sliver shows only a term's color, and a fold stands for several indexes.
+ * @typedef {{kind: 'cell'|'sliver'|'fold', first: number, last: number, x: number, width: number}} Column
+ */
+/** @typedef {Omit<Column, 'x'>} Span A column before placement. Its width includes the gap after it. */
+
+/** The smallest column widths, including the gap after each, px. */
+const MIN_WIDTH = Object.freeze({ cell: 32, sliver: 7, fold: 15 });
+
+/** The space after each kind of column, px. */
+const GAP = Object.freeze({ cell: 5, sliver: 2.5, fold: 3 });
+
+/** A longer log is folded. */
+const MAX_UNFOLDED = 12;
+
+/** The number of columns in an empty log, if they fit. */
+const EMPTY_COLUMNS = 6;
+
+/** The number of open slots that are searched for a conflict in Paxos. */
+const MAX_OPEN_SLOTS = 64;
+
+/**
+ * @param {NodeView} a
+ * @param {NodeView} b
+ * @param {boolean} bySlot
+ * @returns {number} The first index at which two logs hold different entries; Infinity if there is none.
+ */
+function conflictBetween(a, b, bySlot) {
+  const differs = (/** @type {number} */ index) => {
+    const [one, other] = [entryAt(a, index), entryAt(b, index)];
+    if (!one?.term || !other?.term) return false;
+    return bySlot ? !one.unknown && !other.unknown && entryLabel(one) !== entryLabel(other) : one.term !== other.term;
+  };
+  let low = Math.max(snapshotIndex(a), snapshotIndex(b)) + 1;
+  let high = Math.min(lastIndex(a), lastIndex(b));
+  if (bySlot) {
+    low = Math.max(low, Math.min(a.commitIndex, b.commitIndex) + 1);
+    for (let index = low; index <= Math.min(high, low + MAX_OPEN_SLOTS); index += 1) if (differs(index)) return index;
+    return Infinity;
+  }
+  // Logs that agree at an index agree at all earlier ones (Log Matching, Raft §5.3).
+  if (low > high || !differs(high)) return Infinity;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (differs(middle)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+/**
+ * Finds the first index at which any two logs hold different entries.
+ * @param {NodeView[]} nodes
+ * @param {boolean} bySlot Whether slots are decided independently, as in Paxos, where only different commands conflict.
+ * @returns {number} The index, or 0 if the logs do not conflict.
+ */
+export function firstConflict(nodes, bySlot) {
+  const first = Math.min(...nodes.flatMap((a, i) => nodes.slice(0, i).map((b) => conflictBetween(a, b, bySlot))));
+  return Number.isFinite(first) ? first : 0;
+}
+
+/** @param {number} last @param {number} count @returns {number[]} The last `count` indexes of a log. */
+const tail = (last, count) => Array.from({ length: Math.min(last, count) }, (_, i) => last - i);
+
+/** @param {Span[]} spans */
+const totalWidth = (spans) => spans.reduce((sum, { width }) => sum + width, 0);
+
+/**
+ * Gives each of `cells` and `slivers` its own column, and folds the indexes between them.
+ * @param {number[]} cells
+ * @param {number[]} slivers
+ * @param {number} cellWidth
+ * @param {boolean} labeled Whether the first fold needs room for its range.
+ * @returns {Span[]}
+ */
+function spansOf(cells, slivers, cellWidth, labeled) {
+  /** @type {Span[]} */
+  const spans = [];
+  /** @param {Span['kind']} kind @param {number} first @param {number} last @param {number} [width] */
+  const add = (kind, first, last, width = MIN_WIDTH[kind]) => spans.push({ kind, first, last, width });
+  let next = 1;
+  for (const index of [...new Set([...cells, ...slivers])].sort((a, b) => a - b)) {
+    // Two slivers are no wider than the fold that would replace them.
+    if (index - next <= 2) for (; next < index; next += 1) add('sliver', next, next);
+    else add('fold', next, index - 1, labeled && next === 1 ? `1–${index - 1}`.length * 6.7 + 10 : undefined);
+    if (cells.includes(index)) add('cell', index, index, cellWidth);
+    else add('sliver', index, index);
+    next = index + 1;
+  }
+  return spans;
+}
+
+/**
+ * Stretches or squeezes the spans to fill a width.
+ * @param {Span[]} spans
+ * @param {number} width
+ * @returns {Column[]}
+ */
+function place(spans, width) {
+  const factor = width / totalWidth(spans);
+  let x = 0;
+  return spans.map((span) => {
+    const gap = GAP[span.kind] * Math.min(1, factor);
+    const column = { ...span, x: x + gap / 2, width: span.width * factor - gap };
+    x += span.width * factor;
+    return column;
+  });
+}
+
+/**
+ * Divides the space for a log into columns.
+ * @param {object} log
+ * @param {number} log.last The highest index on any node.
+ * @param {number[]} [log.pinned] Indexes that are never folded.
+ * @param {number[]} [log.featured] Indexes that always get a cell.
+ * @param {number} log.width The available width, px.
+ * @param {number} log.cellWidth The width at which a cell shows its whole command, px.
+ * @param {number} [log.maxCells] A longer log shows its older entries as slivers.
+ * @returns {Column[]} Consecutive columns from index 1 to at least `last`.
+ */
+export function logColumns({ last: highest, pinned = [], featured = [], width, cellWidth, maxCells = EMPTY_COLUMNS }) {
+  const last = Math.max(highest, ...featured);
+  if (last <= maxCells && last * MIN_WIDTH.cell <= width) {
+    const count = Math.max(1, last, Math.min(EMPTY_COLUMNS, Math.floor(width / cellWidth)));
+    return place(spansOf(tail(count, count), [], cellWidth, false), width);
+  }
+  const pins = pinned.filter((index) => index >= 1 && index <= last);
+  const recent = Math.max(2, maxCells - EMPTY_COLUMNS);
+  /** @type {Span[]} */
+  let spans = [];
+  // Give up detail in this order: extra cells, slivers, the width of cells, the last two commands, the fold's label.
+  for (let cells = recent; cells >= 0; cells -= 1) {
+    const fewest = cells > 2 || (cells > 0 && last <= MAX_UNFOLDED) ? MAX_UNFOLDED : Math.max(1, cells);
+    for (const each of cells > 2 ? [cellWidth] : [cellWidth, (cellWidth + MIN_WIDTH.cell) / 2, MIN_WIDTH.cell]) {
+      for (let shown = MAX_UNFOLDED; shown >= fewest; shown -= 1) {
+        spans = spansOf([...featured, ...tail(last, cells)], [...pins, ...tail(last, shown)], each, true);
+        if (totalWidth(spans) <= width) return place(spans, width);
+      }
+    }
+  }
+  return place(spansOf(featured, [...pins, last], MIN_WIDTH.cell, false), width);
+}

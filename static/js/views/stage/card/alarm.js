@@ -1,0 +1,72 @@
+/**
+ * Draws a safety violation on a card: the entry at stake as a red block, and a note where it was overwritten.
+ *
+ * @module views/stage/card/alarm
+ */
+
+import { entryLabel } from '../../../lib/format.js';
+import { t } from '../../../lib/i18n.js';
+import { entryAt } from '../../../lib/log.js';
+import { whyTopic } from '../../../lib/why_topic.js';
+import { fitCommand, termLabels } from './log.js';
+import { MIN_FONT_SIZE, centered, firstFit, group, measure, rect } from './marks.js';
+import { isSameEntry } from './violation.js';
+
+/** @typedef {import('./card.js').Card} Card */
+/** @typedef {import('./marks.js').Box} Box */
+
+/** The narrowest block that has room for its verdict, px. */
+export const ALARM_WIDTH = 112;
+
+/**
+ * @param {Card} card
+ * @param {Box} cell The box of the entry at stake.
+ * @param {number} taken Where the commitIndex label ends, px.
+ * @returns {import('./marks.js').Mark|null}
+ */
+export function drawAlarm({ id, node, regions, headroom, scene: { violation, protocol } }, cell, taken) {
+  const entry = violation?.entry;
+  if (!violation || !entry) return null;
+  if (id !== violation.holder) {
+    const current = entryAt(node, entry.index);
+    const line = regions.commit;
+    if (!line || !current || !violation.holders.includes(id) || isSameEntry(current, entry, protocol)) return null;
+    const text = t('card.overwrote', { entry: entryLabel(entry) });
+    const width = measure(text, MIN_FONT_SIZE) + 12;
+    const box = { x: Math.max(taken + 6, cell.x + (cell.width - width) / 2), y: line.y - 11.5, width, height: 15 };
+    if (box.x + width > line.x + line.width) return null;
+    return group('note', {}, [rect('alarm-note', box, 5), centered('alarm-verdict', text, box)]);
+  }
+  const top = regions.shape === 'row' ? -Math.max(4, Math.min(44, headroom - 2)) : regions.band.height + 4;
+  const bottom = cell.y + cell.height + 3;
+  const { log } = regions;
+  const width = Math.min(log.width, Math.max(cell.width + 2, 72));
+  const x = Math.max(log.x, Math.min(log.x + log.width - width, cell.x + (cell.width - width) / 2));
+  const height = bottom - top;
+  const tag = { x: x + 4, y: top + 4, width: width - 8, height: height >= 84 ? 22 : 16 };
+  const verdicts = [t(`card.alarm.${violation.verdict}`), t(`card.alarm.${violation.verdict}.short`)];
+  const size = measure(verdicts[0], 13) <= tag.width - 6 && height >= 84 ? 13 : MIN_FONT_SIZE;
+  const verdict = height >= 38 ? firstFit(verdicts, tag.width - 2, size) : '';
+  const index = t(protocol.owned ? 'card.slot' : 'card.index', { index: entry.index });
+  const places = [
+    ...termLabels(entry, protocol)
+      .slice(0, 2)
+      .map((term) => `${index} · ${term}`),
+    index,
+  ];
+  const place = height >= 68 ? firstFit(places, width - 6, MIN_FONT_SIZE) : '';
+  const from = verdict ? tag.y + tag.height : top;
+  const middle = { x, y: from, width, height: bottom - from - (place ? 17 : 0) };
+  const command = fitCommand(
+    entry,
+    width - 10,
+    Math.max(MIN_FONT_SIZE, Math.min(42, Math.floor(middle.height * 0.82))),
+  );
+  return group('alarm', { class: 'card-alarm', 'data-ask': whyTopic('entry', id, entry.index) }, [
+    rect('alarm-box', { x, y: top, width, height }, 6),
+    verdict !== '' && rect('alarm-tag', tag, 4),
+    centered('alarm-verdict', verdict, tag, { size }),
+    centered('alarm-command', command.text, middle, { size: command.size, mono: true }),
+    centered('alarm-place', place, { x, y: bottom - 20, width, height: 16 }),
+  ]);
+}

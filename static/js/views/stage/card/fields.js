@@ -1,0 +1,187 @@
+/**
+ * Draws a card's smaller fields: its vote, the votes it has collected, its ZAB phase and its store.
+ *
+ * @module views/stage/card/fields
+ */
+
+import { value } from '../../../lib/format.js';
+import { t } from '../../../lib/i18n.js';
+import { entryAt } from '../../../lib/log.js';
+import { supportersOf, voteOf } from '../../../lib/protocol.js';
+import { whyTopic } from '../../../lib/why_topic.js';
+import { configurationOf, voters } from '../../parts/roles.js';
+import { MIN_FONT_SIZE, centered, field, group, label, measure, path, rect, round, title, truncate } from './marks.js';
+import { keyOf } from './violation.js';
+
+/** @typedef {import('./card.js').Card} Card */
+/** @typedef {import('./marks.js').Mark} Mark */
+/** @typedef {import('./regions.js').Line} Line */
+
+/** The distance between two vote dots, px. */
+const DOT_PITCH = 11;
+
+const PHASES = /** @type {const} */ (['election', 'discovery', 'synchronization', 'broadcast']);
+
+/** More keys than this never fit on a card. */
+const MAX_KEYS = 8;
+
+/** @param {Card} card @returns {number} The number of nodes whose votes count. */
+export function voterCount({ node, scene }) {
+  const configuration = configurationOf(node);
+  return (configuration && voters(configuration).length) || scene.nodeCount;
+}
+
+/**
+ * Draws a dot for each possible vote at the end of a line, or a count if the dots do not fit.
+ * @param {Card} card
+ * @param {Line} line
+ * @param {number} [granted]
+ * @returns {Mark & {width: number}}
+ */
+export function drawVotes(card, line, granted = supportersOf(card.node).length) {
+  const count = voterCount(card);
+  const right = line.x + line.width;
+  const attributes = { class: 'card-votes', 'data-votes': granted };
+  if (count * DOT_PITCH > line.width) {
+    const tally = field('', `${granted}/${count}`, right, line.y, { anchor: 'end', size: MIN_FONT_SIZE });
+    return { ...group('votes', attributes, [tally]), width: tally.width };
+  }
+  const denied = card.node.votesRefused?.length ?? 0;
+  const dots = Array.from({ length: count }, (_, i) => {
+    const vote = i < granted ? 'yes' : i < granted + denied ? 'no' : 'open';
+    const height = vote === 'no' ? 2 : 8;
+    const box = { x: right - (count - i) * DOT_PITCH + 3, y: line.y - 4 - height / 2, width: 8, height };
+    const dot = rect('vote-dot', box, card.status === 'precandidate' ? 1 : height / 2);
+    return { ...dot, key: String(i), attributes: { ...dot.attributes, 'data-vote': vote } };
+  });
+  return { ...group('votes', attributes, dots), width: count * DOT_PITCH };
+}
+
+/**
+ * Draws what the node has committed itself to: votedFor in Raft, the promise in Multi-Paxos, and acceptedEpoch in ZAB,
+ * or its vote while it is looking for a leader.
+ * @param {Card} card
+ * @param {Line} line
+ * @param {number} size The font size, px.
+ * @returns {Mark|null}
+ */
+export function drawVote({ id, node, status, scene }, line, size) {
+  const vote = voteOf(node);
+  if (node.heard !== undefined || scene.hidden.includes(vote ? 'votedFor' : 'term')) return null;
+  const whom = typeof vote?.whom === 'number' ? `node${vote.whom}` : (vote?.whom ?? '–');
+  const [name, shown] = !vote
+    ? ['promised', node.term]
+    : vote.name === 'vote' && status !== 'looking'
+      ? ['acceptedEpoch', node.acceptedEpoch]
+      : [vote.name, whom];
+  const attributes = {
+    class: 'card-vote ask',
+    'data-field': vote ? 'votedFor' : 'promised',
+    'data-ask': whyTopic('field', id, vote ? name : 'term'),
+  };
+  const text = name === 'promised' || name === 'vote' ? t(`card.${name}`) : name;
+  return group('vote', attributes, [field(text, String(shown), line.x, line.y, { size, max: line.width })]);
+}
+
+/**
+ * Draws ZAB's four phases as a strip in which the current phase is named.
+ * @param {Card} card
+ * @param {Line} line
+ * @returns {Mark|null}
+ */
+export function drawPhases({ node }, line) {
+  const current = PHASES.findIndex((each) => each === node.phase);
+  if (current < 0 || node.crashed) return null;
+  const name = t(`card.phase.${PHASES[current]}`);
+  const active = Math.min(line.width - 24, Math.max(measure(name, MIN_FONT_SIZE) + 12, line.width * 0.46));
+  const other = (line.width - active) / 3;
+  const parts = PHASES.map((phase, i) => {
+    const x = line.x + i * other + (i > current ? active - other : 0);
+    const box = { x, y: line.y - 11, width: active - 2, height: 14 };
+    const shape = i === current ? box : { x, y: line.y - 6, width: other - 2, height: 4 };
+    return group(phase, { class: i === current ? 'phase-now' : i < current ? 'phase-done' : null }, [
+      title(t(`card.phase.${phase}`)),
+      rect('phase-box', shape, shape.height / 2),
+      i === current && centered('phase-name', name, box),
+    ]);
+  });
+  return group('phase', { 'data-field': 'phase' }, parts);
+}
+
+/** @param {Card} card @returns {string[]} The keys of the store, starting with the one that matters most right now. */
+function keysByInterest({ node, memory, scene }) {
+  const { stateMachine, lastApplied } = memory ?? node;
+  const recent = Array.from({ length: MAX_KEYS }, (_, i) => keyOf(entryAt(node, lastApplied - i)));
+  const keys = [scene.violation?.key, ...recent, ...Object.keys(stateMachine).slice(0, MAX_KEYS + 1)];
+  return [...new Set(keys)].filter((key) => key !== undefined && Object.hasOwn(stateMachine, key)).map(String);
+}
+
+/**
+ * Draws the key-value store. If it does not fit, the most recently changed keys are shown.
+ * @param {Card} card
+ * @param {Line} line The space for the first line.
+ * @param {{size?: number, lines?: number, anchor?: 'middle'|'end', limit?: number}} [options] With `lines`, each key
+ *   gets its own line, and the lines are centered on `line`.
+ * @returns {Mark|null}
+ */
+export function drawStore(card, line, { size = 12, lines = 0, anchor, limit = lines || MAX_KEYS } = {}) {
+  const { id, node, memory, scene } = card;
+  if (!memory || node.heard !== undefined || scene.hidden.includes('key-value')) return null;
+  const gap = size * 1.1;
+  const keys = keysByInterest(card);
+  const max = line.width - (keys.length > 1 && !lines ? gap + 4 : 0);
+  let used = -gap;
+  const pairs = keys
+    .slice(0, limit)
+    .map((key) => {
+      const text = value(memory.stateMachine[key]);
+      const name = `${truncate(key, Math.max(max * 0.45, max - measure(`: ${text}`, size, true)), size, true)}:`;
+      return { key, name, text, width: field(name, text, 0, 0, { size, mono: true, max }).width };
+    })
+    .filter(({ width }, i) => lines > 0 || (used += width + gap) <= max || i === 0)
+    .sort((a, b) => a.key.localeCompare(b.key));
+  const more = keys.length > pairs.length;
+  const total = pairs.reduce((sum, { width }) => sum + width + gap, more ? 4 : -gap);
+  const start = (/** @type {number} */ width) =>
+    line.x + (line.width - width) * (anchor === 'end' ? 1 : anchor ? 0.5 : 0);
+  let x = start(total);
+  let y = line.y - (lines ? (pairs.length - 1) * (size + 4) * 0.5 : 0);
+  const marks = pairs.map(({ key, name, text, width }) => {
+    if (lines) x = start(width);
+    const disputed = key === scene.violation?.key && scene.violation.nodes.includes(id);
+    const mark = group(`${key}=${text}`, { 'data-key': key, 'data-ask': whyTopic('pair', id, key) }, [
+      disputed && rect('card-disputed', { x: x - 4, y: y - size - 1, width: width + 8, height: size * 1.3 + 4 }, 5),
+      field(name, text, x, y, { size, mono: true, max }),
+    ]);
+    if (lines) y += size + 4;
+    else x += width + gap;
+    return mark;
+  });
+  const empty = t('card.empty');
+  const rest =
+    keys.length === 0
+      ? label('card-faint', empty, start(measure(empty, size, true)), y, { size, mono: true })
+      : more && (lines ? label('card-faint', '…', start(9), y - size * 0.7) : label('card-faint', '…', x - gap + 4, y));
+  return group('store', { 'data-field': 'stateMachine', 'data-ask': whyTopic('field', id, 'stateMachine') }, [
+    ...marks,
+    rest,
+  ]);
+}
+
+/**
+ * Draws the store in its own region: the bottom of a full card, or the last column of a row.
+ * @param {Card} card
+ * @param {import('./marks.js').Box} box
+ * @returns {import('./marks.js').Marks}
+ */
+export function drawStoreRegion(card, { x, y, width, height }) {
+  if (card.regions.shape === 'row') {
+    const line = { x: x + 8, y: height / 2 + 4, width: width - 16 };
+    const store = drawStore(card, line, { size: 13, anchor: 'middle', lines: Math.floor((height - 16) / 17) });
+    return [store && path('card-rule', `M${round(x)} 1V${round(height - 1)}`), store];
+  }
+  const name = t('card.store');
+  const indent = 26 + measure(name, 12);
+  const store = drawStore(card, { x: indent, y: y + 18, width: width - indent - 12 });
+  return store ? [path('card-rule', `M1 ${y}H${round(width - 1)}`), label('card-label', name, 14, y + 18), store] : [];
+}

@@ -1,0 +1,137 @@
+/**
+ * Draws a card's outline and header: the name, the role and the term chip.
+ *
+ * @module views/stage/card/header
+ */
+
+import { t } from '../../../lib/i18n.js';
+import { isAsking, roleStyle, termColor, termText } from '../../../lib/protocol.js';
+import { whyTopic } from '../../../lib/why_topic.js';
+import { heardTerm } from '../../parts/heard_text.js';
+import { roleLabels } from '../node_description.js';
+import { MIN_FONT_SIZE, centered, firstFit, group, grow, label, measure } from './marks.js';
+import { path, rect, round, title, truncate } from './marks.js';
+
+/** @typedef {import('./card.js').Card} Card */
+/** @typedef {import('./marks.js').Box} Box */
+/** @typedef {import('./marks.js').Marks} Marks */
+
+/** The corner radius of a card, px. */
+const RADIUS = 10;
+
+/** The width of a hatch stripe and of the space after it, px. */
+const STRIPE = 6;
+
+/** @param {Box} band @returns {string} Path data for diagonal stripes. Exports cannot use a pattern or a clip path. */
+function hatch(band) {
+  const { x, y, width, height } = grow(band, -1.5);
+  const upper = (/** @type {number} */ at) => `${x + Math.min(at, width)} ${y + Math.max(0, at - width)}`;
+  const lower = (/** @type {number} */ at) => `${x + Math.max(0, at - height)} ${y + Math.min(at, height)}`;
+  let d = '';
+  for (let at = STRIPE; at + STRIPE < width + height; at += 2 * STRIPE) {
+    d += `M${upper(at)}L${upper(at + STRIPE)}L${lower(at + STRIPE)}L${lower(at)}Z`;
+  }
+  return d;
+}
+
+/** @param {Card} card @returns {string} Path data for the header, with the card's corners on its outer side. */
+function bandPath({ regions: { band, shape } }) {
+  const [width, height] = [round(band.width), round(band.height)];
+  const corner = `A${RADIUS} ${RADIUS} 0 0 1`;
+  const start = `M0 ${RADIUS}${corner} ${RADIUS} 0`;
+  return shape === 'row'
+    ? `${start}H${width}V${height}H${RADIUS}${corner} 0 ${height - RADIUS}Z`
+    : `${start}H${width - RADIUS}${corner} ${width} ${RADIUS}V${height}H0Z`;
+}
+
+/**
+ * @param {string} id
+ * @param {number} max The available width, px.
+ * @param {number} size The font size, px.
+ * @returns {string} The name, shortened if it is too wide. A trailing number is kept, because it tells nodes apart.
+ */
+export function fitName(id, max, size) {
+  if (measure(id, size) <= max) return id;
+  const [, stem, number] = /^(.*?)(\d{0,3})$/s.exec(id) ?? ['', id, ''];
+  return truncate(stem, max - measure(number, size), size) + number;
+}
+
+/** @param {Card} card @returns {string[]} Labels for the role, longest first. */
+function roleTexts({ node, status, replaced, member, scene: { protocol } }) {
+  // The phase and the pause have their own marks.
+  const labels = roleLabels(replaced ? 'replaced' : status, member, { ...node, phase: undefined, paused: false });
+  if (protocol.name === 'zab' && !replaced && (status === 'leader' || status === 'follower')) {
+    labels.unshift(t(`card.zab.${status}`));
+  }
+  if (protocol.oneDecision && isAsking(status)) labels.unshift(t('card.proposer'));
+  return labels.map((each) => each.charAt(0).toUpperCase() + each.slice(1));
+}
+
+/**
+ * Draws the node's term, ballot or epoch as a colored chip.
+ * @param {Card} card
+ * @param {Box} space
+ * @param {'start'|'end'} align
+ * @param {number} [size] The font size, px.
+ * @returns {import('./marks.js').Mark & {width: number}}
+ */
+export function termChip({ id, node, scene: { protocol } }, space, align, size = space.height < 20 ? 11 : 12) {
+  const term = heardTerm(node);
+  const padding = space.height < 20 ? 10 : 16;
+  const short = termText(protocol, term, true).toLowerCase();
+  const text = firstFit([termText(protocol, term)], space.width - padding, size, true) || short;
+  const width = measure(text, size, true) + padding;
+  const box = { ...space, x: align === 'end' ? space.x + space.width - width : space.x, width };
+  const attributes = {
+    class: 'card-chip ask',
+    'data-field': 'term',
+    'data-term': termColor(Number(term) || 0, protocol),
+    'data-ask': whyTopic('field', id, 'term'),
+  };
+  const children = [rect('chip-box', box, box.height / 2), centered('chip-text', text, box, { size, mono: true })];
+  return { ...group('term', attributes, children), width };
+}
+
+/**
+ * Draws the card's background, header and outline.
+ * @param {Card} card
+ * @param {boolean} withChip
+ * @param {number} reserved Width at the end of the role's line that other marks use, px.
+ * @returns {{marks: Marks, chipWidth: number}}
+ */
+export function drawHeader(card, withChip, reserved) {
+  const { id, regions, status } = card;
+  const { band, name, shape, width, height } = regions;
+  const outline = { x: 0, y: 0, width, height };
+  const roles = roleTexts(card);
+  const roleSize = Math.max(MIN_FONT_SIZE, name.size - 2);
+  const ownLine = shape === 'row' && regions.facts;
+  const needed = measure(id, name.size) + (regions.role ? 4 : measure(roles.at(-2) ?? '', roleSize) + 14);
+  const room = ownLine ? regions.chip.width : Math.max(0, regions.chip.width - needed);
+  const space = { ...regions.chip, x: regions.chip.x + regions.chip.width - room, width: room };
+  const chip = withChip && termChip(card, space, ownLine ? 'start' : 'end');
+  const free = name.width - (chip && !ownLine ? chip.width + 3 : 0);
+  const shown = fitName(id, regions.role ? free : Math.max(free * 0.6, Math.min(free, 44)), name.size);
+  const indent = measure(shown, name.size) + (shape === 'mini' ? 4 : 7);
+  const line = regions.role ?? { x: name.x + indent, y: name.y, width: free - indent };
+  const role = firstFit(roles, line.width - reserved, roleSize);
+  const hatched = roleStyle(status).endsWith('candidate');
+  const plate =
+    shape === 'row'
+      ? grow(band, height < 48 ? -3 : -6)
+      : { ...regions.chip, x: name.x - 5, width: indent + measure(role, roleSize) + 9 };
+  const marks = [
+    rect('card-halo', grow(outline, 4), RADIUS + 4),
+    rect('card-ground', outline, RADIUS),
+    path('card-band', bandPath(card)),
+    hatched && path('card-hatch', hatch(band)),
+    hatched && rect('card-plate', plate, 6),
+    rect('card-frame', outline, RADIUS),
+    group('name', {}, [shown !== id && title(id), label('card-name', shown, name.x, name.y, { size: name.size })]),
+    group('state', { 'data-field': 'state', 'data-ask': whyTopic('node', id) }, [
+      label('card-role', role, line.x, line.y, { size: roleSize }),
+    ]),
+    chip,
+  ];
+  return { marks, chipWidth: chip ? chip.width : 0 };
+}

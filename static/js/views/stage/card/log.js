@@ -1,0 +1,230 @@
+/**
+ * Draws a card's log: cells, slivers and folded ranges, the indexes above them, and the commitIndex post.
+ *
+ * @module views/stage/card/log
+ */
+
+import { MAX_ABBREVIATION, entryLabel } from '../../../lib/format.js';
+import { t } from '../../../lib/i18n.js';
+import { entryAt, lastIndex, snapshotIndex } from '../../../lib/log.js';
+import { termColor, termText } from '../../../lib/protocol.js';
+import { whyTopic } from '../../../lib/why_topic.js';
+import { heardCommit } from '../../parts/heard_text.js';
+import { MIN_FONT_SIZE, centered, field, firstFit, group, grow, label, measure, path, rect } from './marks.js';
+import { round, title, truncate } from './marks.js';
+import { isSameEntry } from './violation.js';
+
+/** @typedef {import('../../../geometry/log_columns.js').Column} Column */
+/** @typedef {import('../../../types.js').Entry} Entry */
+/** @typedef {import('./card.js').Card} Card */
+/** @typedef {import('./marks.js').Box} Box */
+/** @typedef {import('./marks.js').Mark} Mark */
+/** @typedef {import('./marks.js').Marks} Marks */
+/** @typedef {import('./regions.js').Line} Line */
+
+/** @param {Box} log @param {Pick<Column, 'x'|'width'>} column @returns {Box} */
+export const columnBox = (log, { x, width }) => ({ ...log, x: log.x + x, width });
+
+/** @param {Column[]} columns @param {number} index @returns {Column|undefined} */
+export const columnOf = (columns, index) => columns.find(({ first, last }) => first <= index && index <= last);
+
+/**
+ * @param {Entry} entry
+ * @param {number} max The available width, px.
+ * @param {number} largest The preferred font size, px.
+ * @returns {{text: string, size: number}} The entry's command at the largest size that fits. A long key is shortened
+ *   before its value is.
+ */
+export function fitCommand(entry, max, largest) {
+  const text = entryLabel(entry);
+  const size = Math.min(largest, Math.floor(max / measure(text, 1, true)));
+  if (size >= MIN_FONT_SIZE) return { text, size };
+  const short = entry.noop ? '∅' : entryLabel(entry, MAX_ABBREVIATION);
+  const cut = firstFit([short, short.replace('…', '')], max, MIN_FONT_SIZE, true);
+  return { text: cut || truncate(short.replace('…', ''), max, MIN_FONT_SIZE, true), size: MIN_FONT_SIZE };
+}
+
+/** @param {Entry} entry @param {Card['scene']['protocol']} protocol @returns {string[]} The term or zxid, longest first. */
+export function termLabels({ term, counter }, protocol) {
+  if (counter !== undefined) return [`${term}:${counter}`];
+  return term ? [termText(protocol, term), termText(protocol, term, true).toLowerCase(), String(term)] : [];
+}
+
+/**
+ * Draws an entry's box, with its command and term if they fit.
+ * @param {Entry} entry
+ * @param {Box} box
+ * @param {Pick<Card['scene'], 'protocol'|'hidden'>} scene
+ * @returns {Marks}
+ */
+export function entryMarks(entry, box, { protocol, hidden }) {
+  const shape = rect('cell-box', box, box.width < 20 ? 2 : 5);
+  if (box.width < 24) return [shape];
+  const terms = hidden.includes('term')
+    ? []
+    : termLabels(entry, protocol).slice(box.width < 62 && !entry.counter ? 1 : 0);
+  const term = box.height >= 30 ? firstFit(terms, box.width - 4, MIN_FONT_SIZE, true) : '';
+  const { text, size } = fitCommand(entry, box.width - 3, box.height >= 40 ? 15 : box.height >= 24 ? 13 : 11);
+  const lift = term ? (box.height >= 40 ? 8 : 6.5) : 0;
+  return [
+    shape,
+    centered('cell-command', text, { ...box, y: box.y - lift }, { size, mono: true }),
+    centered('cell-term', term, { ...box, y: box.y + lift + 1 }, { mono: true }),
+  ];
+}
+
+/** @param {Card} card @param {Entry} entry @returns {boolean} Whether the node knows that an entry is committed. */
+function isCommitted({ memory, scene }, { index }) {
+  if (!memory) return false;
+  if (index <= memory.commitIndex) return true;
+  // A Paxos proposer knows that a slot is chosen once a quorum accepts it, even if an earlier slot is still open.
+  return (memory.acceptances?.[index]?.length ?? 0) > scene.nodeCount / 2;
+}
+
+/**
+ * Draws the node's entry at an index, or an empty slot.
+ * @param {Card} card
+ * @param {number} index
+ * @param {Box} box
+ * @returns {Mark}
+ */
+export function drawCell(card, index, box) {
+  const { id, node, scene } = card;
+  const entry = entryAt(node, index);
+  const marked = scene.marked.includes(`${id} ${index}`) && rect('card-marked', grow(box, 2), 7);
+  if (!entry || entry.gap) return group(`slot ${index}`, {}, [rect('card-slot', box, box.width < 20 ? 2 : 5), marked]);
+  const { protocol, violation } = scene;
+  const committed = isCommitted(card, entry);
+  const disputed =
+    violation?.entry?.index === index &&
+    !isSameEntry(entry, violation.entry, protocol) &&
+    (committed || violation.nodes.includes(id));
+  const unwritten = !node.crashed && index > (node.disk?.lastIndex ?? Infinity);
+  const command = entryLabel(entry);
+  const attributes = {
+    class: 'card-cell',
+    'data-index': index,
+    'data-term': termColor(entry.term, protocol),
+    'data-committed': committed,
+    'data-unwritten': unwritten,
+    'data-ask': entry.unknown ? null : whyTopic('entry', id, index),
+  };
+  const facts = { index, term: termText(protocol, entry.term), entry: command };
+  return group(`${index} ${entry.term}`, attributes, [
+    title(
+      entry.unknown
+        ? t(protocol.owned ? 'known.slot' : 'known.entry', { index })
+        : t(committed ? 'log.entry.committed' : 'log.entry.open', facts),
+    ),
+    ...entryMarks(entry, box, scene),
+    disputed && rect('card-disputed', box, 5),
+    marked,
+  ]);
+}
+
+/**
+ * Draws a snapshot or a folded range of indexes.
+ * @param {Card} card
+ * @param {number} first
+ * @param {number} last
+ * @param {Box} box
+ * @returns {Mark}
+ */
+function drawRange({ id, node, memory }, first, last, box) {
+  const isSnapshot = last <= snapshotIndex(node);
+  const range = first === last ? String(first) : `${first}–${last}`;
+  const name = isSnapshot && box.height >= 30 ? firstFit([t('log.mark.snapshot')], box.width - 2, MIN_FONT_SIZE) : '';
+  const text = firstFit([range, `–${last}`, '…'], box.width - 2, MIN_FONT_SIZE, true);
+  const attributes = {
+    class: isSnapshot ? 'card-cell card-snapshot' : 'card-cell',
+    'data-term': 0,
+    'data-range': range,
+    'data-committed': isSnapshot || last <= (memory?.commitIndex ?? 0),
+    'data-ask': whyTopic('field', id, 'log'),
+  };
+  return group(`range ${first}`, attributes, [
+    title(isSnapshot ? t('log.snapshot', { index: last }) : t('disk.entries', { first, last })),
+    rect('cell-box', box, 5),
+    centered('cell-command', text, { ...box, y: box.y - (name ? 6.5 : 0) }, { mono: true }),
+    centered('cell-term', name, { ...box, y: box.y + 7.5 }),
+  ]);
+}
+
+/** @param {Card} card @returns {Mark} The node's entries, in the columns that all cards share. */
+export function drawLog(card) {
+  const { node, regions, columns } = card;
+  const covered = columns.filter(({ last }) => last <= snapshotIndex(node));
+  const end = covered.at(-1);
+  const cells = columns.slice(covered.length).map((column) => {
+    const box = columnBox(regions.log, column);
+    const last = Math.min(column.last, lastIndex(node));
+    return column.kind === 'fold' && last >= column.first
+      ? drawRange(card, column.first, last, box)
+      : drawCell(card, column.first, box);
+  });
+  const span = end && { x: columns[0].x, width: end.x + end.width - columns[0].x };
+  const snapshot = end && span ? drawRange(card, 1, end.last, columnBox(regions.log, span)) : null;
+  return group('log', { 'data-field': 'log' }, [snapshot, ...cells]);
+}
+
+/**
+ * Labels the columns: a cell with its index, and a run of slivers with its term. Labels that would touch are left out.
+ * @param {Column[]} columns
+ * @param {Box} log
+ * @param {number} y The baseline.
+ * @param {(column: Column) => string[]} labelsOf Returns a column's labels, longest first.
+ * @returns {Mark}
+ */
+export function drawRuler(columns, log, y, labelsOf) {
+  /** @type {Array<{texts: string[], x: number, end: number}>} */
+  const runs = [];
+  for (const column of columns) {
+    const texts = labelsOf(column);
+    const run = runs.at(-1);
+    if (run && run.texts[0] === texts[0]) run.end = column.x + column.width;
+    else runs.push({ texts, x: column.x, end: column.x + column.width });
+  }
+  let free = -Infinity;
+  const labels = runs.map(({ texts, x, end }, i) => {
+    const middle = (x + end) / 2;
+    const room = Math.min(end - x + 10, 2 * (middle - free), 2 * (log.width + 6 - middle));
+    const text = firstFit(texts, room, MIN_FONT_SIZE, true);
+    if (text) free = middle + measure(text, MIN_FONT_SIZE, true) / 2 + 3;
+    const mark = label('card-faint', text, log.x + middle, y, { size: MIN_FONT_SIZE, mono: true, anchor: 'middle' });
+    return { ...mark, key: String(i) };
+  });
+  return group('ruler', {}, labels);
+}
+
+/**
+ * Draws the rail under the committed prefix, its post, and the post's label.
+ * @param {Card} card
+ * @param {Line|undefined} line The space for the label.
+ * @param {boolean} follows Whether the label follows the post.
+ * @returns {(Mark & {end: number})|null} `end` is where the label ends.
+ */
+export function drawCommit({ id, node, memory, regions: { log }, columns, scene }, line, follows) {
+  if (!memory || scene.hidden.includes('commitIndex')) return null;
+  const index = memory.commitIndex;
+  const column = index > 0 ? (columnOf(columns, index) ?? columns.at(-1)) : null;
+  const next = column && columns[columns.indexOf(column) + 1];
+  const edge = column ? column.x + column.width : 0;
+  const x = round(log.x + (next ? (edge + next.x) / 2 : column ? edge + 2.5 : 0));
+  const bottom = round(log.y + log.height + 3.5);
+  const entry = entryAt(node, index);
+  const [name, shown] =
+    entry?.counter !== undefined || (scene.protocol.name === 'zab' && index === 0)
+      ? [t('log.mark.committed'), entry ? `${entry.term}:${entry.counter}` : '–']
+      : ['commitIndex', heardCommit(memory)];
+  const width = measure(`${name} ${shown}`, MIN_FONT_SIZE);
+  const left = !line ? 0 : follows ? Math.max(line.x, x + 2 - width) : line.x;
+  const text = line && field(name, shown, left, line.y, { size: MIN_FONT_SIZE, max: line.width });
+  const attributes = { class: 'ask', 'data-field': 'commitIndex', 'data-ask': whyTopic('field', id, 'commitIndex') };
+  const post = path('card-post', `M${x} ${round(log.y - 3)}V${bottom}`);
+  const marks = [
+    index > 0 && path('card-rail', `M${round(log.x + 3)} ${bottom}H${x}`),
+    { ...group('post', text ? {} : attributes, [post]), key: text ? 'post' : 'labeled post', slide: x },
+    text ? { ...group('label', attributes, [text]), slide: left } : null,
+  ];
+  return { ...group('commit', {}, marks), end: left + width };
+}

@@ -1,0 +1,127 @@
+/**
+ * Draws the body of a single-decree Paxos card. Every node is an acceptor, and also a proposer while it runs a ballot.
+ *
+ * @module views/stage/card/paxos
+ */
+
+import { entryLabel } from '../../../lib/format.js';
+import { t } from '../../../lib/i18n.js';
+import { entryAt } from '../../../lib/log.js';
+import { isAsking, supportersOf } from '../../../lib/protocol.js';
+import { drawStore, drawStoreRegion, drawVotes, voterCount } from './fields.js';
+import { termChip } from './header.js';
+import { drawCell } from './log.js';
+import { MIN_FONT_SIZE, centered, field, firstFit, group, label, measure, path, rect, round } from './marks.js';
+
+/** @typedef {import('./card.js').Card} Card */
+/** @typedef {import('./marks.js').Box} Box */
+/** @typedef {import('./marks.js').Mark} Mark */
+/** @typedef {import('./regions.js').Line} Line */
+
+/**
+ * @param {import('./regions.js').Regions} regions
+ * @returns {{promised: Box|null, accepted: Box, proposer: Box|null}} Where the parts of the body go. Without a box of
+ *   its own, the promise is the chip in the header.
+ */
+export function paxosRegions({ shape, log, store, width, height }) {
+  if (shape === 'mini') return { promised: null, accepted: { ...log, y: 30, height: height - 35 }, proposer: null };
+  if (shape === 'row') {
+    const high = Math.min(48, height - 12);
+    const cell = { ...log, y: (height - high) / 2, height: high };
+    if (!store) return { promised: null, accepted: cell, proposer: null };
+    const accepted = { ...cell, width: Math.min(150, log.width * 0.42) };
+    const x = accepted.x + accepted.width + 16;
+    return { promised: null, accepted, proposer: { x, y: 4, width: width - x - 14, height: height - 8 } };
+  }
+  const [x, y, high] = shape === 'full' ? [14, 59, 38] : [11, 51, 32];
+  const split = Math.round(width * 0.45);
+  return {
+    promised: { x, y: y + high / 2 - 13, width: split - x - 6, height: 26 },
+    accepted: { x: split, y, width: width - split - x, height: high },
+    proposer: { x, y: y + high + 9, width: width - 2 * x, height: height - y - high - 13 },
+  };
+}
+
+/**
+ * Draws a proposer's progress in one phase.
+ * @param {Card} card
+ * @param {1|2} phase
+ * @param {Line} line
+ * @returns {Mark}
+ */
+function drawPhase(card, phase, line) {
+  const current = card.status === 'preparing' ? 1 : 2;
+  const quorum = Math.floor(voterCount(card) / 2) + 1;
+  const count = supportersOf(card.node).length;
+  const name = `${phase} ${phase === 1 ? 'Prepare' : 'Accept'}`;
+  const room = line.width - measure(name, 12) - 8;
+  const votes = phase === current && drawVotes(card, { ...line, x: line.x + line.width - room, width: room });
+  const taken = votes ? votes.width + 4 : 0;
+  const needs = phase === current && count < quorum;
+  const state =
+    phase > current ? t('card.waiting') : needs ? t('card.needs', { count: quorum - count }) : t('card.quorum');
+  const text = firstFit([state], room - taken, MIN_FONT_SIZE);
+  return group(name, {}, [
+    votes && rect('card-slot', { x: line.x - 6, y: line.y - 13, width: line.width + 12, height: 18 }, 5),
+    label(votes ? 'card-value' : 'card-faint', name, line.x, line.y),
+    label('card-label', text, line.x + line.width - taken, line.y, { size: MIN_FONT_SIZE, anchor: 'end' }),
+    votes,
+  ]);
+}
+
+/** @param {Card} card @param {Box} box @returns {Mark} The proposer's value and phases, as far as they fit. */
+function drawProposer(card, box) {
+  const count = Math.max(1, Math.min(3, Math.floor(box.height / 19)));
+  const line = (/** @type {number} */ i) => ({ ...box, y: box.y + box.height / 2 + (i - (count - 1) / 2) * 19 + 4 });
+  const preparing = card.status === 'preparing';
+  const entry = entryAt(card.node, 1);
+  const proposal = preparing || !entry ? card.wish : entryLabel(entry);
+  const name = t(!preparing ? 'card.proposes' : proposal ? 'card.wants' : 'card.asks');
+  return group('proposer', { 'data-field': 'proposer' }, [
+    count > 1 && field(name, proposal, box.x, line(0).y, { max: box.width }),
+    ...(count === 3
+      ? [drawPhase(card, 1, line(1)), drawPhase(card, 2, line(2))]
+      : [drawPhase(card, preparing ? 1 : 2, line(count - 1))]),
+  ]);
+}
+
+/** @param {Card} card @returns {import('./marks.js').Marks} */
+export function drawPaxos(card) {
+  const { node, regions, status, scene } = card;
+  const { promised, accepted, proposer } = paxosRegions(regions);
+  const proposing = isAsking(status) && node.heard === undefined;
+  const votes =
+    proposing &&
+    regions.shape === 'mini' &&
+    drawVotes(card, { ...accepted, y: 45, x: accepted.x + accepted.width - 34, width: 34 });
+  const cell = votes ? { ...accepted, width: accepted.width - 38 } : accepted;
+  const caption = (/** @type {'promised'|'accepted'} */ name, /** @type {Box} */ box) =>
+    promised && label('card-label', t(`card.${name}`), box.x, accepted.y - 6, { size: MIN_FONT_SIZE });
+  const acceptor = [
+    promised &&
+      !scene.hidden.includes('term') &&
+      group('promised', { 'data-field': 'promised' }, [
+        caption('promised', promised),
+        { ...termChip(card, promised, 'start', 13), key: 'chip' },
+      ]),
+    group('accepted', { 'data-field': 'accepted' }, [
+      caption('accepted', accepted),
+      drawCell(card, 1, cell),
+      !entryAt(node, 1) &&
+        centered('card-faint', node.heard === undefined ? t('card.nothing') : '?', cell, { size: 12 }),
+    ]),
+    votes,
+  ];
+  if (!proposer) return acceptor;
+  if (proposing) {
+    const rule = promised && path('card-rule', `M1 ${proposer.y - 2}H${round(regions.width - 1)}`);
+    return [...acceptor, rule, drawProposer(card, proposer)];
+  }
+  const learned = (card.memory?.commitIndex ?? 0) > 0;
+  const known = card.memory && node.heard === undefined ? t(learned ? 'card.learned' : 'card.unlearned') : '';
+  if (!regions.store) return [...acceptor, drawStore(card, { ...proposer, y: regions.height - 11 })];
+  const y = regions.shape === 'row' ? regions.height / 2 + 4 : proposer.y + 19;
+  const max = regions.shape === 'row' ? regions.store.x - proposer.x - 6 : proposer.width;
+  const note = label('card-faint', firstFit([known], max, 12), proposer.x, y);
+  return [...acceptor, note, ...drawStoreRegion(card, regions.store)];
+}
