@@ -365,7 +365,7 @@
  * )} Question
  */
 
-/** @typedef {'select'|'cut'|'isolate'|'crash'|'write'} Tool */
+/** @typedef {'select'|'cut'|'isolate'|'crash'} Tool */
 
 /** @typedef {'connecting'|'open'|'reconnecting'|'busy'|'stopped'|'gone'|'error'} Connection */
 

@@ -17,6 +17,39 @@ POLL_MS = 20
 SPEEDS = (-2, -1.7, -1.3, -1, -0.7, -0.3, 0, 0.3, 0.7, 1)
 """Preset slider values: log10 of virtual seconds per real second."""
 
+JUMP_ITEMS = (
+    "Jump to the start",
+    "Jump to the end",
+    "Next election",
+    "Next commit",
+    "Next key moment",
+    "Previous key moment",
+)
+OVERFLOW_ITEMS = (
+    "Try it",
+    "Share",
+    "Export",
+    "Teach",
+    "Projector",
+    "Slides",
+    "Presenter notes",
+    "Predict",
+    "Show everything",
+    "Show less",
+    "Toggle theme",
+    "Shortcuts",
+    "Take the tour",
+)
+DRAWER_BUTTONS = ("Play", "Pause", "Previous event", "Next event")
+TAB_OF_BUTTON = {
+    "Compare": "Compare",
+    "Copy": "Raw state",
+    "Zoom in": "Space-time",
+    "Zoom out": "Space-time",
+    "Check linearizability": "Safety",
+    "Rename": "Branches",
+}
+"""With the three lists above: where `Room.press` finds a button that is not on the screen."""
 
 DRAWN = (
     "(!stage.clientWidth || document.querySelector('.stage-picture').getAttribute('viewBox')"
@@ -142,16 +175,77 @@ class Room:
         return self.page.get_by_role("button", name=name, exact=True)
 
     def press(self, name: str) -> None:
-        """Press a button."""
+        """Press a button, first opening the menu or the tab that contains it."""
+        self.wait_until_drawn()
+        if not self.button(name).is_visible():
+            if name in OVERFLOW_ITEMS:
+                self.press("More options")
+            elif name in JUMP_ITEMS:
+                self.inspect()
+                self.press("Jump")
+            elif name in TAB_OF_BUTTON:
+                self.inspect(TAB_OF_BUTTON[name])
+            elif name in DRAWER_BUTTONS and (name.endswith("event") or self.model("lesson?.id")):
+                self.inspect()
         self.button(name).click()
+
+    def inspect(self, tab: str | None = None) -> Locator:
+        """Open the Inspect drawer, optionally on a tab, and return the visible panel."""
+        self.wait_until_drawn()
+        if not self.model("inspect"):
+            # Unlike the button, the action also works before a lesson introduces it.
+            self.page.evaluate("raftviz.dispatch({type: 'inspect', open: true})")
+        drawer = self.page.get_by_role("region", name="Inspect", exact=True)
+        expect(drawer.get_by_role("heading", name="Inspect", exact=True)).to_be_attached()
+        if tab is not None:
+            drawer.get_by_role("tab", name=re.compile(f"^{re.escape(tab)}")).click()
+        self.wait_until_drawn()
+        return drawer.get_by_role("tabpanel")
+
+    def close_inspect(self) -> None:
+        """Close the Inspect drawer if it is open."""
+        if self.model("inspect"):
+            self.press("Close Inspect")
+        self.wait_until_drawn()
+
+    def overflow(self, item: str) -> None:
+        """Choose an item from the header's overflow menu."""
+        self.press("More options")
+        menu = self.page.get_by_role("dialog", name="More options")
+        menu.get_by_text(item, exact=True).click()
+
+    def arrange(self, name: str) -> None:
+        """Switch to "Ring" or "Rows", and wait until the stage shows it."""
+        self.press(name)
+        picture = self.page.locator("#stage .stage-picture")
+        expect(picture).to_have_attribute("data-arrangement", name.lower())
+
+    def tools(self) -> Locator:
+        """Return the sandbox tools. In a lesson, press "Try it" first if they are hidden."""
+        tools = self.page.get_by_role("toolbar", name="Tools")
+        self.wait_until_drawn()
+        if self.model("lesson?.id") and not self.model("trying"):
+            self.press("Try it")
+        return tools
+
+    def tool(self, item: str, menu: str = "More") -> None:
+        """Choose an item, by the start of its label, from the "More" or "Inject bug" menu."""
+        self.tools().get_by_role("button", name=menu, exact=True).click()
+        items = self.page.get_by_role("menu").locator("[role^=menuitem]")
+        items.filter(has_text=re.compile(f"^{re.escape(item)}")).first.click()
 
     def menu(self) -> Locator:
         """Return the context menu."""
         return self.page.get_by_role("dialog", name="Actions", exact=True)
 
     def choose(self, verb: str) -> None:
-        """Choose an item from the open context menu."""
-        self.menu().get_by_role("button", name=verb, exact=True).click()
+        """Choose an item from the open context menu, looking under "More" if necessary."""
+        expect(self.menu()).to_be_visible()
+        item = self.menu().get_by_role("button", name=verb, exact=True)
+        more = self.menu().get_by_role("button", name="More", exact=True)
+        if not item.is_visible() and more.is_visible():
+            more.click()
+        item.click()
 
     def do_to_node(self, name: str, verb: str) -> None:
         """Choose an item from a node's context menu."""
@@ -160,11 +254,7 @@ class Room:
 
     def branches(self) -> Locator:
         """Open the tree of branches and return it; each branch is a treeitem."""
-        tree = self.page.get_by_role("tree", name="Branches")
-        self.wait_until_drawn()
-        if not tree.is_visible():
-            self.page.get_by_role("button", name=re.compile("^Branch: ")).click()
-        return tree
+        return self.inspect("Branches").get_by_role("tree", name="Branches")
 
     def branch(self, name: str) -> Locator:
         """Return a branch in the tree by its name."""
@@ -175,13 +265,13 @@ class Room:
         sheet = self.page.get_by_role("dialog", name="Cluster actions")
         self.wait_until_drawn()  # After a command, the form closes with the next frame.
         if not sheet.is_visible():
-            self.press("Actions…")
+            self.tool("Actions…")
         sheet.get_by_role("combobox", name="Action", exact=True).select_option(label=what)
         return sheet
 
     def seek(self, share: float) -> None:
-        """Click the timeline at a fraction of its length, below the marks, which are also
-        clickable.
+        """Click the scrubber at a fraction of its length, below the marks, which are also
+        clickable. In a lesson, the scrubber covers the current step.
         """
         self.wait_until_drawn()
         track = self.page.get_by_role("slider", name="Timeline", exact=True)
@@ -200,7 +290,18 @@ class Room:
 
     def speed(self, index: int) -> None:
         """Choose a preset speed: 0 is the slowest, 9 the fastest."""
+        button = self.page.get_by_role("button", name=re.compile("^Speed: "))
+        self.wait_until_drawn()
+        needs_drawer = not button.is_visible()  # In a lesson, only the drawer has the button.
+        if needs_drawer:
+            self.inspect()
+        button.click()
         self.page.get_by_role("slider", name="Speed").fill(str(SPEEDS[index]))
+        self.page.keyboard.press("Escape")
+        if needs_drawer:
+            self.close_inspect()
+        # Otherwise Space would open the menu again instead of toggling playback.
+        self.page.evaluate("document.activeElement.blur()")
 
 
 def elected(

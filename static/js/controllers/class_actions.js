@@ -217,6 +217,7 @@ export function withClassActions(context, handlers) {
       player.moveTo(player.journal().last(), now(), { maxDuration: MAX_CATCH_UP_TIME });
     uiState.selection = position.selection;
     if (JSON.stringify(position.why) !== JSON.stringify(uiState.question)) {
+      uiState.inspect ||= Boolean(position.why); // Set here, so that it is not stored as the student's preference.
       if (position.why) handlers.why({ type: 'why', question: position.why });
       else uiState.question = null;
     }

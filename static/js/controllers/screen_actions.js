@@ -28,11 +28,17 @@ export function createScreenActions({ store, player, lessonPlayer, uiState }, ha
   /** @param {import('../store/lesson_screen.js').Arrangement} arrangement */
   const arrange = (arrangement) => override({ arrangement, violated: layout().violation !== null });
 
+  /** Opens or closes the drawer. A phone does not remember it, because it replaces the text. @param {boolean} open */
+  function setOpen(open) {
+    uiState.inspect = open;
+    if (!uiState.phone) writeStored(INSPECT_KEY, open ? 'open' : null);
+  }
+
   /** @param {string} id */
   function openTab(id) {
     const { inspect, tab } = layout();
     if (inspect && tab === id) return;
-    if (!inspect) uiState.inspect = true;
+    if (!inspect) setOpen(true);
     uiState.tab = id;
     override({ tab: true });
   }
@@ -42,9 +48,8 @@ export function createScreenActions({ store, player, lessonPlayer, uiState }, ha
       arrange: ({ arrangement }) => arrange(arrangement),
       swap: () => arrange(layout().screen.arrangement === 'ring' ? 'rows' : 'ring'),
       inspect({ open = !layout().inspect }) {
-        uiState.inspect = open;
+        setOpen(open);
         if (!open) override({ closed: true });
-        if (!uiState.phone) writeStored(INSPECT_KEY, open ? 'open' : null);
       },
       tab: ({ id }) => openTab(id),
       tryIt() {

@@ -70,12 +70,6 @@ export function firstAtLeast(items, value, keyOf) {
 }
 
 /**
- * @param {number} heldMs How long a drag has been at an end of the scrub bar, ms.
- * @returns {number} The auto-scroll speed, in visible ranges per second. It increases the longer the drag is held.
- */
-export const autoScrollSpeed = (heldMs) => Math.min(12, 0.3 + (heldMs / 1000) * 1.5);
-
-/**
  * Returns the sampling step for arrows that are too dense to distinguish.
  * @param {number} count The number of arrows in the window.
  * @param {number} max The maximum number of arrows to draw.

@@ -36,7 +36,8 @@ import { fetchResource } from '../lib/fetching.js';
  * @property {Predict|null} [predict]
  * @property {string[]} [shows] The features that the step introduces; see store/lesson_screen.js.
  * @property {string[]} [hides] The features left to a later lesson.
- * @property {string} [focus] The panel that replaces the cluster in the main area.
+ * @property {import('./lesson_screen.js').Arrangement} [layout] The arrangement of the cards.
+ * @property {string} [focus] The panel that the step is about.
  * @property {string} [panel] The panel that is open beside the cluster.
  * @property {string[]} [mark] The nodes and entries that the step highlights.
  * @property {string} [beside] The protocol of a side-by-side run of the same commands.

@@ -34,6 +34,7 @@ const MAX_PINNED_ON_PHONE = 3;
  */
 export function createTabs(root, dispatch) {
   const narrow = matchMedia('(width <= 760px)');
+  const small = matchMedia('(width <= 1180px)');
   const short = matchMedia('(height <= 500px)');
   const recorded = 'recorded' in document.body.dataset;
   const tabs = TABS.map(([id, label]) => {
@@ -117,7 +118,8 @@ export function createTabs(root, dispatch) {
   function update(model) {
     latest = model;
     const { inspect, tab, screen, branches, violation } = model;
-    const fits = !short.matches && !(narrow.matches && (inspect || model.nodes.length > MAX_PINNED_ON_PHONE));
+    const fits =
+      !short.matches && !(small.matches && inspect) && !(narrow.matches && model.nodes.length > MAX_PINNED_ON_PHONE);
     const pinned = screen.pinned && fits && !model.compare && !(inspect && tab === 'state');
     const key = [inspect, tab, pinned, screen.hidden, branches.length, violation !== null].join();
     if (key === drawnKey) return;
@@ -128,7 +130,7 @@ export function createTabs(root, dispatch) {
     attr(tabOf('panel-safety').button, 'aria-label', violation && t('tab.safety.violated'));
     draw(model, pinned);
   }
-  for (const each of [narrow, short]) each.addEventListener('change', () => latest && update(latest));
+  for (const each of [narrow, small, short]) each.addEventListener('change', () => latest && update(latest));
 
   return { update };
 }

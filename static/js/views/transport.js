@@ -14,6 +14,9 @@ import { createPlayButton, createSpeedButton, iconButton } from './parts/playbac
 
 const ARRANGEMENTS = /** @type {const} */ (['ring', 'rows']);
 
+/** A narrower stage always uses rows, px. Matches views/stage/layout.js. */
+const MIN_RING_WIDTH = 560;
+
 /**
  * Creates the bottom bar's controls.
  * @param {HTMLElement} root Contains the scrubber, which is a separate view.
@@ -62,21 +65,23 @@ export function createTransport(root, dispatch) {
   );
   const recorded = 'recorded' in document.body.dataset;
 
-  /** Whether the stage is too narrow for a ring. */
+  const stage = /** @type {HTMLElement} */ (document.getElementById('stage'));
   let isNarrow = false;
   let wanted = 'ring';
+
+  /** Shows the stage's actual arrangement. It differs from the wanted one if the cards do not fit. */
   function drawArrangement() {
-    const shown = isNarrow ? 'rows' : wanted;
-    ARRANGEMENTS.forEach((each, i) => attr(arrangements[i], 'aria-pressed', String(each === shown)));
-    attr(arrangements[0], 'disabled', isNarrow);
+    const shown = stage.querySelector('[data-arrangement]')?.getAttribute('data-arrangement') ?? wanted;
+    ARRANGEMENTS.forEach((each, i) => {
+      attr(arrangements[i], 'aria-pressed', String(each === shown));
+      attr(arrangements[i], 'disabled', each !== shown && (each === wanted || isNarrow));
+    });
   }
-  const stage = document.getElementById('stage');
-  if (stage) {
-    new ResizeObserver(([entry]) => {
-      isNarrow = entry.contentRect.width < 560;
-      drawArrangement();
-    }).observe(stage);
-  }
+  new MutationObserver(drawArrangement).observe(stage, { subtree: true, attributeFilter: ['data-arrangement'] });
+  new ResizeObserver(([entry]) => {
+    isNarrow = entry.contentRect.width < MIN_RING_WIDTH;
+    drawArrangement();
+  }).observe(stage);
 
   /** Shows the controls of a lesson or those of a free run. @param {boolean} inLesson */
   function drawMode(inLesson) {
@@ -96,6 +101,7 @@ export function createTransport(root, dispatch) {
       attr(replay, 'disabled', model.scrub.p1 <= model.scrub.p0);
       attr(tryIt, 'aria-pressed', String(model.trying));
       attr(inspect, 'aria-expanded', String(model.inspect));
+      if (wanted === model.screen.arrangement) return;
       wanted = model.screen.arrangement;
       drawArrangement();
     },

@@ -497,3 +497,74 @@ test('a branch and its descendants remember the step at which they left the less
   }
   assert.deepEqual(page('sandbox').model().origin, { seq: 1, step: null });
 });
+
+test('Replay plays the current step again, and the scrubber stays within the step', () => {
+  const { store, dispatch, run, model } = page('election');
+  const steps = /** @type {any} */ (store.lesson()).steps;
+  const index = steps.findIndex((/** @type {any} */ each) => each.index > 0 && each.end > each.start);
+  const { start, end } = steps[index];
+  dispatch({ type: 'lessonStep', index });
+  dispatch({ type: 'replay' });
+  assert.deepEqual([model().step, model().seq, model().playing], [index, start - 1, true]);
+  run(30_000);
+  assert.deepEqual([model().step, model().seq, model().playing], [index, end, false]);
+  dispatch({ type: 'seek', p: model().scrub.p0, step: index });
+  assert.equal(model().step, index);
+  dispatch({ type: 'seek', p: Infinity, step: index });
+  assert.deepEqual([model().step, model().seq], [index, end]);
+});
+
+test('the drawer opens for a question or a zoom shortcut, and stays open on the next step', () => {
+  const { dispatch, model } = page('election');
+  dispatch({ type: 'lessonStep', index: 2 });
+  dispatch({ type: 'inspect', open: false });
+  dispatch({ type: 'ask', about: null });
+  assert.deepEqual([model().inspect, model().tab], [true, 'panel-why']);
+  dispatch({ type: 'inspect' });
+  assert.equal(model().inspect, false);
+  dispatch({ type: 'zoom', factor: 0 });
+  assert.deepEqual([model().inspect, model().tab], [true, 'spacetime']);
+  dispatch({ type: 'lessonStep', index: 1 });
+  assert.equal(model().inspect, true);
+  dispatch({ type: 'inspect', open: false });
+});
+
+test('switching the arrangement lasts until the step changes', () => {
+  const { dispatch, model } = page('election');
+  dispatch({ type: 'lessonStep', index: 2 });
+  const later = model().screen.arrangement;
+  dispatch({ type: 'lessonStep', index: 1 });
+  const first = model().screen.arrangement;
+  dispatch({ type: 'swap' });
+  assert.notEqual(model().screen.arrangement, first);
+  dispatch({ type: 'arrange', arrangement: later === 'ring' ? 'rows' : 'ring' });
+  dispatch({ type: 'lessonStep', index: 2 });
+  assert.equal(model().screen.arrangement, later);
+});
+
+test('playing recorded events pauses at a safety violation', () => {
+  const { store, player, asked, dispatch, run, model } = page('sandbox');
+  const [branch, last, time] = [store.active(), store.journal().last(), store.journal().now()];
+  const events = [
+    event(last + 1, { time: time + 1000, kind: 'invariant_violated', data: { property: 'election_safety' } }),
+    event(last + 2, { time: time + 90_000, kind: 'crashed' }),
+  ];
+  store.frame({ branch, first: last + 1, last: last + 2, events, now: time + 90_000, playing: { on: false, rate: 1 } });
+  player.seekSeq(last);
+  dispatch({ type: 'play' });
+  run(30_000);
+  assert.deepEqual([model().seq, model().playing, model().screen.arrangement, asked], [last + 1, false, 'rows', []]);
+  dispatch({ type: 'play' });
+  run(30_000);
+  assert.equal(model().seq, last + 2);
+});
+
+test('autoplay stops after a step with a safety violation', () => {
+  const { store, dispatch, run, model } = page('election');
+  const { end } = /** @type {any} */ (store.lesson()).steps[1];
+  store.journal().marks.splice(0, Infinity, { kind: 'violation', seq: end, from: end, p: 0, label: '', node: null });
+  dispatch({ type: 'lessonStep', index: 0 });
+  dispatch({ type: 'play' });
+  run(120_000);
+  assert.deepEqual([model().step, model().playing, model().waiting], [1, false, null]);
+});

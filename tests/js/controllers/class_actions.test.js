@@ -306,3 +306,14 @@ test('a pending vote is resent when the student rejoins the room', async () => {
   );
   assert.deepEqual(uiState.classroom.votes, { 1: 2 });
 });
+
+test("a student follows the teacher's drawer and arrangement, and accepts positions without them", async () => {
+  const { classroom, uiState, settle } = page('sandbox', 'viewer');
+  const override = /** @type {const} */ ({ step: -1, arrangement: 'rows' });
+  classroom.onTeacherMoved({ ...POSITION, inspect: true, override });
+  await settle();
+  assert.deepEqual([uiState.inspect, uiState.override], [true, override]);
+  classroom.onTeacherMoved(/** @type {any} */ ({ ...POSITION, swapped: 'logs' }));
+  await settle();
+  assert.deepEqual([uiState.inspect, uiState.override], [true, null]);
+});

@@ -5,7 +5,7 @@ import { createScreenCache, hiddenFeatures } from '../../../static/js/store/less
 
 /** @param {Array<Record<string, any>>} steps */
 const lesson = (steps) => /** @type {any} */ ({ steps });
-const READER = { phone: false, everything: false, swapped: null };
+const READER = { phone: false, everything: false, override: null };
 
 test('a lesson shows all UI elements unless its steps introduce them gradually', () => {
   assert.deepEqual(hiddenFeatures(lesson([{}, {}]).steps, 0), []);
@@ -34,47 +34,63 @@ test('elements listed in `hides` stay hidden unless the reader reveals everythin
   assert.deepEqual(screens(steps, 1, { ...READER, everything: true }).hidden, []);
 });
 
-test('a step can enlarge a panel, and the reader can swap it with the cluster', () => {
-  const screens = createScreenCache();
-  const steps = lesson([{}, { focus: 'logs', mark: ['f', 'd 11'] }, { panel: 'state' }]);
-  const at = (/** @type {number} */ step, /** @type {string|null} */ swapped) => {
-    const { large, panel } = screens(steps, step, { ...READER, swapped });
-    return [large, panel];
-  };
-  assert.deepEqual(at(0, null), [false, null]);
-  assert.deepEqual(at(0, ''), [true, null]);
-  assert.deepEqual(at(1, null), [true, 'panel-logs']);
-  assert.deepEqual(at(1, 'logs'), [false, 'panel-logs']);
-  assert.deepEqual(at(1, ''), [true, 'panel-logs'], 'a swap applies only to the focus it was made for');
-  assert.deepEqual(at(2, null), [false, 'state']);
-  assert.deepEqual(screens(steps, 1, READER).marked, ['f', 'd 11']);
-  assert.equal(screens(steps, 1, READER), screens(steps, 1, READER), 'the same object while nothing changes');
+/** @param {Record<string, any>} step @param {Record<string, any>} [reader] @param {Record<string, any>} [situation] */
+const screenOf = (step, reader, situation) =>
+  createScreenCache()(lesson([{ start: 10, ...step }, {}]), 0, { ...READER, ...reader }, situation);
+
+test('a step selects the arrangement with layout, focus or marked entries', () => {
+  const cases = /** @type {Array<[Record<string, any>, string]>} */ ([
+    [{}, 'ring'],
+    [{ layout: 'rows' }, 'rows'],
+    [{ focus: 'logs' }, 'rows'],
+    [{ mark: ['d'] }, 'ring'],
+    [{ mark: ['d', 'f 2'] }, 'rows'],
+    [{ focus: 'cluster', mark: ['f 2'] }, 'ring'],
+    [{ layout: 'ring', focus: 'logs', mark: ['f 2'] }, 'ring'],
+  ]);
+  for (const [step, expected] of cases) assert.equal(screenOf(step).arrangement, expected, JSON.stringify(step));
+  assert.deepEqual(screenOf({ mark: ['f', 'd 11'] }).marked, ['f', 'd 11']);
 });
 
-test('on a phone, the logs replace the cluster when a step refers to them', () => {
-  const cases = /** @type {Array<[Record<string, any>, string|null, boolean]>} */ ([
-    [{}, null, false],
-    [{ mark: ['d'] }, null, false],
-    [{ panel: 'state', mark: ['d'] }, null, false],
-    [{ mark: ['d', 'f 2'] }, null, true],
-    [{ panel: 'logs' }, null, true],
-    [{ panel: 'state', mark: ['f 2'] }, null, true],
-    [{ panel: 'logs' }, 'logs', false],
-    [{ panel: 'logs', beside: 'zab' }, null, false],
-    [{ panel: 'safety', mark: ['f 2'] }, null, true],
-    [{}, 'logs', false],
-    [{}, '', true],
-  ]);
-  for (const [step, swapped, large] of cases) {
-    const screens = createScreenCache();
-    const description = JSON.stringify([step, swapped]);
-    assert.equal(screens(lesson([step]), 0, { ...READER, phone: true, swapped }).large, large, description);
-    assert.equal(
-      screens(lesson([step]), 0, { ...READER, swapped }).large,
-      swapped === '',
-      `${description} on a laptop`,
-    );
-  }
-  const [screens, steps] = [createScreenCache(), lesson([{ panel: 'safety', mark: ['f 2'] }])];
-  assert.equal(screens(steps, 0, { ...READER, phone: true }).panel, 'panel-safety', 'the one that the step opens');
+test("the reader's arrangement applies only to the step for which it was chosen", () => {
+  const chosen = (/** @type {number} */ step) => ({ override: { step, arrangement: 'ring' } });
+  assert.equal(screenOf({ layout: 'rows' }, chosen(0)).arrangement, 'ring');
+  assert.equal(screenOf({ layout: 'rows' }, chosen(1)).arrangement, 'rows');
+});
+
+test('a new violation switches to rows until the reader or a later step chooses the ring', () => {
+  const ring = (/** @type {boolean} */ violated) => ({ override: { step: 0, arrangement: 'ring', violated } });
+  assert.equal(screenOf({ layout: 'ring' }, {}, { violation: 12 }).arrangement, 'rows');
+  assert.equal(screenOf({}, ring(false), { violation: 12 }).arrangement, 'rows');
+  assert.equal(screenOf({}, ring(true), { violation: 12 }).arrangement, 'ring');
+  assert.equal(screenOf({ layout: 'ring' }, {}, { violation: 3 }).arrangement, 'ring');
+  assert.equal(createScreenCache()(null, -1, READER, { violation: 3 }).arrangement, 'rows');
+});
+
+test('a step opens the drawer only for panels that are not on the stage', () => {
+  assert.equal(screenOf({ panel: 'safety' }).panel, 'panel-safety');
+  assert.equal(screenOf({ focus: 'diagram' }).panel, 'spacetime');
+  assert.equal(screenOf({ focus: 'logs', panel: 'events' }).panel, 'panel-events');
+  for (const panel of ['logs', 'key-value', 'state']) assert.equal(screenOf({ panel }).panel, null);
+  assert.equal(screenOf({ panel: 'safety' }, { phone: true }).panel, null, 'it would replace the text');
+  assert.equal(screenOf({ panel: 'safety', beside: 'zab' }).panel, null);
+  assert.equal(screenOf({ panel: 'safety' }, { override: { step: 0, closed: true } }).panel, null);
+});
+
+test('the raw state is pinned at its step, or throughout if most steps show it', () => {
+  const pinned = (/** @type {Array<Record<string, any>>} */ steps) =>
+    steps.map((_, at) => createScreenCache()(lesson(steps), at, READER).pinned);
+  assert.deepEqual(pinned([{}, { panel: 'state' }, {}]), [false, true, false]);
+  assert.deepEqual(pinned([{}, { panel: 'state' }, { focus: 'state' }]), [true, true, true]);
+});
+
+test('a branch keeps the layout of its step but hides and highlights nothing', () => {
+  const step = { layout: 'rows', panel: 'state', shows: [], mark: ['d'] };
+  const { arrangement, pinned, hidden, marked } = screenOf(step, {}, { branched: true });
+  assert.deepEqual([arrangement, pinned, hidden, marked], ['rows', true, [], []]);
+});
+
+test('the screen is the same object while nothing changes', () => {
+  const [screens, steps] = [createScreenCache(), lesson([{}, {}])];
+  assert.equal(screens(steps, 1, READER), screens(steps, 1, { ...READER }));
 });

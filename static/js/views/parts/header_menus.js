@@ -35,7 +35,7 @@ function optionsLine({ protocol, view }) {
 /** Creates the links to the catalog and the glossary. */
 const siteLinks = () =>
   dropdownGroup([
-    dropdownItem(t('header.home'), urlOf('/lessons')),
+    dropdownItem(t('header.home'), urlOf('/#lessons')),
     dropdownItem(t('glossary.title'), urlOf('/glossary')),
   ]);
 
@@ -113,7 +113,8 @@ export function clusterMenu(model) {
     ),
     html('button', { class: 'primary', type: 'submit', text: t('header.new') }),
   ]);
-  return [form, siteLinks(), facts];
+  const options = dropdownGroup([dropdownItem(t('header.new.options'), urlOf('/#sandbox'))]);
+  return [form, options, siteLinks(), facts];
 }
 
 /**
@@ -144,7 +145,11 @@ export function overflowMenu(model, dispatch, { isPhone, isProjecting, togglePro
       isPhone && canTeach(model) && item('teach.button', { type: 'teach' }),
     ]),
     dropdownGroup([
-      !isPhone && dropdownItem(t('header.projector'), toggleProjector, '', { 'aria-pressed': String(isProjecting) }),
+      !isPhone &&
+        dropdownItem(t('header.projector'), toggleProjector, '', {
+          'aria-pressed': String(isProjecting),
+          title: t('header.projector.hint'),
+        }),
       presents && item('talk.slides', { type: 'slides' }, 'F'),
       presents && item('talk.notes', { type: 'notes' }, 'V'),
     ]),
