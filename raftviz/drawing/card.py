@@ -85,13 +85,13 @@ def _frame(
     messages = _messages_at_midpoint(view)
     yield from draw_routes(pen, view, layout, messages)
     yield from draw_faults(pen, view, layout)
+    for each in messages:
+        yield draw_message(pen, each, message_position(view, layout, each), protocol)
     for name, box in layout.boxes.items():
         role = card_role(view, name, protocol)
         yield f'<g class="picture-{role}">'
         yield from _node(pen, name, view["nodes"][name], role, box, indexes, rows, protocol)
         yield "</g>"
-    for each in messages:
-        yield draw_message(pen, each, message_position(view, layout, each), protocol)
 
 
 def _node(
@@ -138,11 +138,16 @@ def _clients(pen: Pen, view: Mapping[str, Any], layout: arrangement.Arrangement)
     )
     free = [box for box in places if not any(map(box.overlaps, layout.boxes.values()))]
     for client in view["clients"].values():
-        if not free or client["outcome"] != "waiting" or client["to"] not in layout.boxes:
+        if client["outcome"] != "waiting" or client["to"] not in layout.boxes:
             continue
         target = layout.boxes[client["to"]].center
-        distances = [math.dist(box.center, target) for box in free]
-        box = free.pop(distances.index(min(distances)))
+        wall = layout.wall[0][0] if layout.wall else 0
+        beside = [box for box in free if (box.x > wall) == (target[0] > wall)]
+        if not beside:
+            continue
+        distances = [math.dist(box.center, target) for box in beside]
+        box = beside[distances.index(min(distances))]
+        free.remove(box)
         x, y = box.center
         yield pen.path(f"M{point(x, y)}L{point(*target)}", "ink-3", part="asks", dashes="1 4")
         yield pen.rect(box, _CLIENT_HEIGHT / 2, "card", "line-strong", part="client")

@@ -29,7 +29,7 @@ PALETTE: Mapping[str, tuple[str, str]] = {
     "term-5": ("#f0b3d8", "#d993bf"),
     "term-6": ("#f3e97f", "#d9cd5c"),
     "term-7": ("#aac6f2", "#88a9de"),
-    "term-8": ("#d3bda4", "#b9a085"),
+    "term-8": ("#ccc5a6", "#b0a888"),
 }
 THEMES = ("light", "dark")
 

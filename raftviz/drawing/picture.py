@@ -62,16 +62,17 @@ def svg(view: Mapping[str, Any], protocol: Description | None = None) -> str:
         *draw_routes(_PEN, view, layout, sent),
         *draw_faults(_PEN, view, layout),
     ]
-    for row, (name, box) in enumerate(layout.boxes.items()):
-        role = card_role(view, name, protocol)
-        card = _Card(name, view["nodes"][name], role, box, indexes, protocol)
-        drawn = card.as_row(numbered=row == 0) if layout.arc_room else card.in_full()
-        parts += [f'<g class="picture-{role}">', *drawn, "</g>"]
+    # Cards cover the messages that pass behind them, which could be mistaken for log entries.
     labels: dict[tuple[str, Point], list[str]] = {}
     for each in sent:
         at = message_position(view, layout, each)
         parts.append(draw_message(_PEN, each, at, protocol))
         labels.setdefault((each.start, at), []).append(each.kind)
+    for row, (name, box) in enumerate(layout.boxes.items()):
+        role = card_role(view, name, protocol)
+        card = _Card(name, view["nodes"][name], role, box, indexes, protocol)
+        drawn = card.as_row(numbered=row == 0) if layout.arc_room else card.in_full()
+        parts += [f'<g class="picture-{role}">', *drawn, "</g>"]
     if len(sent) <= MAX_LABELED_MESSAGES:
         parts += [
             _message_label(", ".join(dict.fromkeys(kinds)), sender, at, layout)

@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from raftviz.drawing import Frame, card
+from raftviz.drawing import Frame, card, pen
 from raftviz.drawing.arrangement import sides
-from raftviz.drawing.pen import THEMES
 from raftviz.drawing.scene import is_cut, last_index, node_status, pairs
 from raftviz.engine.changes import View, copy_view, put
 from raftviz.errors import format_user_value
@@ -22,6 +21,8 @@ MAX_FRAMES = 6
 """Maximum number of frames in an animated thumbnail."""
 MAX_LENGTH = 40_000
 """An animated thumbnail has fewer frames if it would reach this many characters."""
+
+THEMES = pen.THEMES
 
 _MAX_SCORED_MESSAGES = 4
 """In-flight messages beyond this number do not raise a view's score."""

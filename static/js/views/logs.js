@@ -270,7 +270,7 @@ export function createLogs(root, dispatch) {
     (element, id) => {
       toggle(element, 'counted', lastModel !== null && leaderOf(lastModel) === id);
       toggle(element, 'spoken', lastModel !== null && lastModel.screen.marked.includes(id));
-      if (lastModel) attr(element.children[0], 'data-role', inkRole(lastModel, id));
+      if (lastModel) attr(element, 'data-role', inkRole(lastModel, id));
     },
   );
 

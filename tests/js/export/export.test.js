@@ -240,6 +240,7 @@ test('does not reveal the fate of a message that is still in flight', () => {
   const size = { width: 4000, height: 200, scale: 1, dense: 1 };
   const lost = now.arrows.filter((each) => each.why === 'cut');
   assert.ok(lost.length > 3);
+  const withoutLines = Object.fromEntries(now.nodes.map((id) => [id, [{ ...now.roles[id][0], p: Infinity }]]));
   for (const arrow of lost) {
     const seen = arrow.sentSeq;
     const known = journal.pOf(seen);
@@ -249,7 +250,7 @@ test('does not reveal the fate of a message that is still in flight', () => {
       const { context, parts } = createSvgCanvas();
       drawDiagram(
         context,
-        { ...now, lesson: null, arrows: [arrow] },
+        { ...now, lesson: null, arrows: [arrow], roles: withoutLines },
         { p0: 0, p1: journal.end() },
         size,
         COLORS,

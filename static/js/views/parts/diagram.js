@@ -29,6 +29,9 @@ const PENDING_OPACITY = 0.35;
 /** Opacity of heartbeats where they are sparse. */
 const QUIET_OPACITY = 0.6;
 
+/** Opacity of other arrows when there are so many that they would hide the lines. */
+const CROWDED_OPACITY = 0.4;
+
 /** Minimum opacity of a lost message's cross. */
 const MIN_CROSS_OPACITY = 0.5;
 
@@ -232,8 +235,8 @@ function drawQuiet(context, positions, colors, opacity, size) {
  * @param {CanvasColors} colors
  * @param {number} revealedSeq
  * @param {number|null} knownUntil
- * @param {{quiet: number, crosses: number, heads: boolean, protocol: Model['protocol']}} appearance The opacity of quiet
- *   arrows, the scale of crosses, and whether there is space for arrowheads.
+ * @param {{quiet: number, crosses: number, heads: boolean, protocol: Model['protocol']}} appearance The opacity of
+ *   quiet arrows, the scale of crosses, and whether there is space for arrowheads.
  */
 function drawArrows(context, positions, window, size, colors, revealedSeq, knownUntil, appearance) {
   const { quiet, crosses, heads, protocol } = appearance;
@@ -242,7 +245,7 @@ function drawArrows(context, positions, window, size, colors, revealedSeq, known
   context.lineWidth = (roomy ? 1.25 : 1) * size.scale;
   for (const { arrow, ...at } of positions) {
     const { message } = arrow;
-    const opacity = isQuiet(message) ? quiet : 1;
+    const opacity = isQuiet(message) ? quiet : roomy ? 1 : CROWDED_OPACITY;
     const lost = isLost(arrow, revealedSeq);
     const inFlight = knownUntil !== null && !hasEnded(arrow, revealedSeq);
     const progress = inFlight

@@ -1,6 +1,6 @@
 /**
- * Draws the node lines of the space-time diagram. As on a card, the hue is the term and the ink is the role: a follower's
- * line is thin, a candidate's is hatched, and a leader's has a solid outline.
+ * Draws the node lines of the space-time diagram. As on a card, the hue is the term and the ink is the role: a
+ * follower's line is thin, a candidate's is hatched, and a leader's has a solid outline.
  *
  * @module views/parts/diagram_lines
  */
@@ -17,8 +17,8 @@ import { nodesWithLines } from './reveal_limit.js';
 /** @typedef {{span: import('../../types.js').RoleSpan, row: number, x0: number, x1: number, y: number}} Segment */
 
 /**
- * How far lines extend past the last event during live playback, µs. The overlay after the cursor hides the excess until
- * the next event arrives.
+ * How far lines extend past the last event during live playback, µs. The overlay after the cursor hides the excess
+ * until the next event arrives.
  */
 const LOOKAHEAD = 12_000;
 
