@@ -21,6 +21,9 @@ const MIN_WIDTH = Object.freeze({ cell: 32, sliver: 7, fold: 15 });
 /** The space after each kind of column, px. */
 const GAP = Object.freeze({ cell: 5, sliver: 2.5, fold: 3 });
 
+/** How much wider a featured cell is than the others. */
+const FEATURED_FACTOR = 1.9;
+
 /** A longer log is folded. */
 const MAX_UNFOLDED = 12;
 
@@ -123,7 +126,7 @@ function place(spans, width) {
  * @param {object} log
  * @param {number} log.last The highest index on any node.
  * @param {number[]} [log.pinned] Indexes that are never folded.
- * @param {number[]} [log.featured] Indexes that always get a cell.
+ * @param {number[]} [log.featured] Indexes that always get a wide cell.
  * @param {number} log.width The available width, px.
  * @param {number} log.cellWidth The width at which a cell shows its whole command, px.
  * @param {number} [log.maxCells] A longer log shows its older entries as slivers.
@@ -131,23 +134,23 @@ function place(spans, width) {
  */
 export function logColumns({ last: highest, pinned = [], featured = [], width, cellWidth, maxCells = EMPTY_COLUMNS }) {
   const last = Math.max(highest, ...featured);
-  if (last <= maxCells && last * MIN_WIDTH.cell <= width) {
-    const count = Math.max(1, last, Math.min(EMPTY_COLUMNS, Math.floor(width / cellWidth)));
-    return place(spansOf(tail(count, count), [], cellWidth, false), width);
+  const widen = (/** @type {Span[]} */ spans) =>
+    spans.map((span) => (featured.includes(span.first) ? { ...span, width: span.width * FEATURED_FACTOR } : span));
+  if (last <= maxCells && (last + featured.length) * MIN_WIDTH.cell <= width) {
+    const count = Math.max(1, last, Math.min(EMPTY_COLUMNS, Math.floor(width / cellWidth) - featured.length));
+    return place(widen(spansOf(tail(count, count), [], cellWidth, false)), width);
   }
   const pins = pinned.filter((index) => index >= 1 && index <= last);
   const recent = Math.max(2, maxCells - EMPTY_COLUMNS);
-  /** @type {Span[]} */
-  let spans = [];
   // Give up detail in this order: extra cells, slivers, the width of cells, the last two commands, the fold's label.
   for (let cells = recent; cells >= 0; cells -= 1) {
     const fewest = cells > 2 || (cells > 0 && last <= MAX_UNFOLDED) ? MAX_UNFOLDED : Math.max(1, cells);
     for (const each of cells > 2 ? [cellWidth] : [cellWidth, (cellWidth + MIN_WIDTH.cell) / 2, MIN_WIDTH.cell]) {
       for (let shown = MAX_UNFOLDED; shown >= fewest; shown -= 1) {
-        spans = spansOf([...featured, ...tail(last, cells)], [...pins, ...tail(last, shown)], each, true);
+        const spans = widen(spansOf([...featured, ...tail(last, cells)], [...pins, ...tail(last, shown)], each, true));
         if (totalWidth(spans) <= width) return place(spans, width);
       }
     }
   }
-  return place(spansOf(featured, [...pins, last], MIN_WIDTH.cell, false), width);
+  return place(widen(spansOf(featured, [...pins, last], MIN_WIDTH.cell, false)), width);
 }

@@ -85,11 +85,7 @@ function show({ group, body, dial, card: before }, card, animated) {
   toggle(group, 'replaced', card.replaced);
   toggle(group, 'paused', node.paused && !node.crashed);
   toggle(group, 'veiled', node.heard !== undefined);
-  toggle(
-    group,
-    'spoken',
-    scene.marked.some((each) => each.split(' ')[0] === id),
-  );
+  toggle(group, 'spoken', scene.marked.includes(id));
   toggle(group, 'at-fault', violation !== null && !violation.entry && violation.nodes.includes(id));
   toggle(group, 'animated', animated);
   paint(body, drawCard(card), animated && before?.regions === card.regions, (index) => {

@@ -15,9 +15,6 @@ import { isSameEntry } from './violation.js';
 /** @typedef {import('./card.js').Card} Card */
 /** @typedef {import('./marks.js').Box} Box */
 
-/** The narrowest block that has room for its verdict, px. */
-export const ALARM_WIDTH = 112;
-
 /**
  * @param {Card} card
  * @param {Box} cell The box of the entry at stake.

@@ -6,12 +6,12 @@
 
 import { t } from '../../../lib/i18n.js';
 import { entryAt } from '../../../lib/log.js';
-import { isAsking } from '../../../lib/protocol.js';
+import { isAsking, termText } from '../../../lib/protocol.js';
 import { drawBadges } from '../node_icons.js';
 import { drawAlarm } from './alarm.js';
 import { drawPhases, drawStore, drawStoreRegion, drawVote, drawVotes } from './fields.js';
 import { drawHeader } from './header.js';
-import { columnBox, columnOf, drawCommit, drawLog, drawRuler, termLabels } from './log.js';
+import { columnBox, columnOf, drawCommit, drawLog, drawRuler } from './log.js';
 import { MIN_FONT_SIZE, firstFit, group, label, measure, rect } from './marks.js';
 import { drawPaxos, paxosRegions } from './paxos.js';
 
@@ -39,6 +39,9 @@ import { drawPaxos, paxosRegions } from './paxos.js';
 /** The width kept free for the time left or the age of an observation, px. */
 const TIME_WIDTH = 108;
 
+/** The width of ZAB's phase strip in a row, px. */
+const PHASES_WIDTH = 180;
+
 /** @param {Line} line @param {number} width @returns {Line} The end of a line. */
 const endOf = (line, width) => ({ ...line, x: line.x + line.width - width, width });
 
@@ -54,15 +57,14 @@ export const hasTimer = ({ node }) => Boolean(node.timers?.election) && !node.cr
  */
 export function timeLine(card) {
   const { node, regions, scene } = card;
+  const { shape, facts, foot, height, log } = regions;
   if (node.heard !== undefined) {
-    const { shape, facts, foot, height, log } = regions;
-    if (shape === 'row') return facts ? endOf(facts, 96) : foot ? endOf(foot, foot.width - 90) : null;
-    return scene.protocol.oneDecision && shape !== 'mini'
-      ? { ...log, y: height - 11 }
-      : (((facts ?? foot) && endOf(/** @type {Line} */ (facts ?? foot), 96)) ?? null);
+    if (scene.protocol.oneDecision && regions.ruler) return { ...log, y: height - 11 };
+    const line = facts ?? foot;
+    return line ? endOf(line, Math.min(96, line.width - 88)) : null;
   }
-  const shown = regions.shape === 'full' && !scene.protocol.oneDecision && !scene.hidden.includes('time');
-  return shown && regions.facts && hasTimer(card) && !showsVotes(card) ? endOf(regions.facts, TIME_WIDTH) : null;
+  const shown = shape === 'full' && !scene.protocol.oneDecision && !scene.hidden.includes('time');
+  return shown && facts && hasTimer(card) && !showsVotes(card) ? endOf(facts, TIME_WIDTH) : null;
 }
 
 /**
@@ -84,11 +86,11 @@ function drawElection(card, line) {
     return [drawVote(card, { ...line, width: line.width - (timeLine(card) ? TIME_WIDTH : 0) }, size)];
   }
   // In a row the line is short, and a candidate's own vote goes without saying.
-  const alone = shape === 'row' && card.status !== 'looking';
-  const votes = drawVotes(card, endOf(line, alone ? line.width : Math.max(0, line.width - 96)));
+  const alone = shape === 'row' && card.node.phase !== 'election';
+  const votes = drawVotes(card, endOf(line, alone ? line.width : Math.max(0, line.width - 110)));
   const free = line.width - votes.width - 4;
   const word = t(card.scene.protocol.agreement === 'votes' ? 'card.votes' : 'card.promises');
-  const name = firstFit([word], free - (alone ? 0 : 100), size);
+  const name = firstFit([word], free - (alone ? 0 : 116), size);
   return [
     !alone && drawVote(card, { ...line, width: free - (name ? measure(name, size) + 6 : 0) }, size),
     label('card-faint', name, line.x + free, line.y, { size, anchor: 'end' }),
@@ -96,60 +98,68 @@ function drawElection(card, line) {
   ];
 }
 
-/** @param {Card} card @param {number} chipWidth @returns {{marks: Marks, taken: number}} A card with a log. */
+/** @param {Card} card @returns {Marks} The store in the log's place, for a lesson that has not introduced the log. */
+function drawStoreOnly(card) {
+  const { shape, ruler, log, width, height } = card.regions;
+  const area = shape === 'row' ? { x: log.x, y: 0, width: width - log.x - 9, height } : log;
+  const size = Math.max(12, Math.min(20, Math.round(area.height * 0.56)));
+  const line = { x: area.x + 8, y: area.y + area.height / 2 + size * 0.36, width: area.width - 16 };
+  const values = drawStore(card, line, { size, anchor: 'middle' });
+  if (!values || shape === 'row') return [values];
+  return [ruler ? label('card-label', t('card.store'), ruler.x, ruler.y) : null, rect('card-slot', log, 5), values];
+}
+
+/**
+ * @param {Card} card
+ * @param {number} taken Where the commitIndex label ends, px.
+ * @returns {Line|undefined} The space for ZAB's phases. In a row, they go next to the label under the log.
+ */
+function phaseLine({ node, regions: { ruler, commit, foot }, scene }, taken) {
+  if (scene.violation?.entry) return undefined;
+  // The store has the line of a narrow row, except during a leader change.
+  const line = commit ?? (node.phase === 'broadcast' ? undefined : foot);
+  if (ruler || !line) return ruler;
+  const after = Math.min(PHASES_WIDTH, line.x + line.width - taken - 10);
+  const before = Math.min(PHASES_WIDTH, taken - line.x - 124);
+  if (Math.max(after, before) < 84) return undefined;
+  return after >= before ? endOf(line, after) : { ...line, width: before };
+}
+
+/** @param {Card} card @param {number} y @returns {import('./marks.js').Mark} The labels above a card's own log. */
+function drawIndexes({ node, regions, columns, scene }, y) {
+  return drawRuler(columns, regions.log, y, ({ kind, first }) => {
+    if (kind === 'cell') return [String(first)];
+    const term = kind === 'sliver' && !scene.hidden.includes('term') && entryAt(node, first)?.term;
+    return term ? [termText(scene.protocol, term, true).toLowerCase()] : [];
+  });
+}
+
+/**
+ * Draws the body of a card that has a log.
+ * @param {Card} card
+ * @param {number} chipWidth
+ * @returns {{marks: Marks, taken: number}} `taken` is where the commitIndex label ends, px.
+ */
 function drawReplica(card, chipWidth) {
-  const { node, regions, columns, scene } = card;
+  const { node, regions, scene } = card;
   const { shape, facts, ruler, log, foot, store } = regions;
-  const { protocol, hidden } = scene;
   const inRow = shape === 'row';
-  const voteLine = facts && (inRow ? endOf(facts, facts.width - chipWidth - 5) : facts);
-  const electing =
-    shape === 'compact' && node.heard === undefined && (showsVotes(card) || (!node.leader && node.state !== 'leader'));
-  const election = electing ? foot : voteLine;
-  /** @type {Marks} */
-  const marks = election ? drawElection(card, election) : [];
   if (shape === 'mini' && showsVotes(card)) {
     return { marks: [drawVotes(card, { ...log, x: log.x - 2, y: log.y + 13 })], taken: 0 };
   }
-  if (hidden.includes('logs')) {
-    // Until a lesson introduces the log, the store takes its place.
-    const area = inRow ? { ...log, width: regions.width - log.x - 9, y: 0, height: regions.height } : log;
-    const size = Math.max(12, Math.min(20, Math.round(area.height * 0.56)));
-    const y = area.y + area.height / 2 + size * 0.36;
-    const values = drawStore(card, { x: area.x + 8, y, width: area.width - 16 }, { size, anchor: 'middle' });
-    const caption = values && ruler ? label('card-label', t('card.store'), ruler.x, ruler.y) : null;
-    return { marks: [...marks, caption, values && !inRow && rect('card-slot', log, 5), values], taken: 0 };
-  }
+  const leaderless = node.heard === undefined && !node.leader && node.state !== 'leader';
+  const electing = shape === 'compact' && (showsVotes(card) || leaderless);
+  const election = electing ? foot : facts && inRow ? endOf(facts, facts.width - chipWidth - 5) : facts;
+  const marks = election ? drawElection(card, election) : [];
+  if (scene.hidden.includes('logs')) return { marks: [...marks, ...drawStoreOnly(card)], taken: 0 };
   const commit = drawCommit(card, regions.commit ?? (electing ? undefined : foot), Boolean(regions.commit));
   const taken = commit?.end ?? log.x;
-  const under = regions.commit ?? foot;
-  // A row has no line for ZAB's phases, so they share the line under the log.
-  const spare = under && { ...under, x: taken + 14, width: under.x + under.width - taken - 14 };
-  const before = under && regions.commit && { ...under, width: taken - under.x - 110 };
-  const strip =
-    ruler ?? [spare, before].find((line) => line && line.width >= 84 && (regions.commit || node.phase !== 'broadcast'));
-  const phases =
-    strip && !scene.violation?.entry
-      ? drawPhases(
-          card,
-          ruler ??
-            (strip === spare
-              ? endOf(strip, Math.min(180, strip.width))
-              : { ...strip, width: Math.min(180, strip.width) }),
-        )
-      : null;
-  /** @param {Column} column */
-  const labelsOf = ({ kind, first }) => {
-    const entry = kind === 'sliver' && !hidden.includes('term') ? entryAt(node, first) : null;
-    return kind === 'cell'
-      ? [String(first)]
-      : entry
-        ? termLabels({ ...entry, counter: undefined }, protocol).slice(1, 2)
-        : [];
-  };
-  marks.push(phases ?? (ruler ? drawRuler(columns, log, ruler.y, labelsOf) : null), drawLog(card), commit);
+  const strip = phaseLine(card, taken);
+  const phases = strip && drawPhases(card, strip);
+  marks.push(phases ?? (ruler ? drawIndexes(card, ruler.y) : null), drawLog(card), commit);
+  const spare = foot && !electing && !(inRow && phases) && endOf(foot, foot.x + foot.width - taken - 12);
   if (store) marks.push(...drawStoreRegion(card, store));
-  else if (spare && spare.width >= 44 && !electing && !(inRow && phases)) {
+  else if (spare && spare.width >= 44) {
     marks.push(drawStore(card, spare, { size: MIN_FONT_SIZE, anchor: 'end', limit: inRow ? 3 : 1 }));
   }
   return { marks, taken };
@@ -191,8 +201,14 @@ export function drawRowHeadings({ regions, columns, scene: { protocol, hidden } 
   const withStore = !hidden.includes('key-value');
   if (hidden.includes('logs'))
     return [withStore && heading(t('card.store'), { ...log, width: regions.width - log.x - 9 })];
-  /** @param {Column} column */
-  const labelsOf = ({ kind, first }) =>
-    kind === 'fold' ? [] : [t(protocol.owned ? 'card.slot' : 'card.index', { index: first }), String(first)];
-  return [drawRuler(columns, log, -6, labelsOf), store && withStore ? heading(t('card.store'), store) : null];
+  const nameOf = (/** @type {number|string} */ index) => t(protocol.owned ? 'card.slot' : 'card.index', { index });
+  // Either every column is named in full, or the name appears once, before the numbers.
+  const named = columns.every(({ first, width }) => measure(nameOf(first), MIN_FONT_SIZE, true) <= width);
+  return [
+    !named && label('card-faint', nameOf('').trim(), log.x - 12, -6, { size: MIN_FONT_SIZE, anchor: 'end' }),
+    drawRuler(columns, log, -6, ({ kind, first, width }) =>
+      kind === 'fold' || width < 12 ? [] : [named ? nameOf(first) : String(first)],
+    ),
+    store && withStore ? heading(t('card.store'), store) : null,
+  ];
 }

@@ -10,7 +10,20 @@ import { entryAt } from '../../../lib/log.js';
 import { supportersOf, voteOf } from '../../../lib/protocol.js';
 import { whyTopic } from '../../../lib/why_topic.js';
 import { configurationOf, voters } from '../../parts/roles.js';
-import { MIN_FONT_SIZE, centered, field, group, label, measure, path, rect, round, title, truncate } from './marks.js';
+import {
+  MIN_FONT_SIZE,
+  centered,
+  field,
+  firstFit,
+  group,
+  label,
+  measure,
+  path,
+  rect,
+  round,
+  title,
+  truncate,
+} from './marks.js';
 import { keyOf } from './violation.js';
 
 /** @typedef {import('./card.js').Card} Card */
@@ -65,13 +78,13 @@ export function drawVotes(card, line, granted = supportersOf(card.node).length) 
  * @param {number} size The font size, px.
  * @returns {Mark|null}
  */
-export function drawVote({ id, node, status, scene }, line, size) {
+export function drawVote({ id, node, scene }, line, size) {
   const vote = voteOf(node);
   if (node.heard !== undefined || scene.hidden.includes(vote ? 'votedFor' : 'term')) return null;
   const whom = typeof vote?.whom === 'number' ? `node${vote.whom}` : (vote?.whom ?? '–');
   const [name, shown] = !vote
     ? ['promised', node.term]
-    : vote.name === 'vote' && status !== 'looking'
+    : vote.name === 'vote' && (node.crashed || node.phase !== 'election')
       ? ['acceptedEpoch', node.acceptedEpoch]
       : [vote.name, whom];
   const attributes = {
@@ -92,7 +105,9 @@ export function drawVote({ id, node, status, scene }, line, size) {
 export function drawPhases({ node }, line) {
   const current = PHASES.findIndex((each) => each === node.phase);
   if (current < 0 || node.crashed) return null;
-  const name = t(`card.phase.${PHASES[current]}`);
+  const name =
+    firstFit([t(`card.phase.${PHASES[current]}`)], line.width - 30, MIN_FONT_SIZE) ||
+    t('card.phase.short', { number: current });
   const active = Math.min(line.width - 24, Math.max(measure(name, MIN_FONT_SIZE) + 12, line.width * 0.46));
   const other = (line.width - active) / 3;
   const parts = PHASES.map((phase, i) => {
@@ -145,7 +160,7 @@ export function drawStore(card, line, { size = 12, lines = 0, anchor, limit = li
   const start = (/** @type {number} */ width) =>
     line.x + (line.width - width) * (anchor === 'end' ? 1 : anchor ? 0.5 : 0);
   let x = start(total);
-  let y = line.y - (lines ? (pairs.length - 1) * (size + 4) * 0.5 : 0);
+  let y = line.y - (lines ? (pairs.length - 1) * (size + 7) * 0.5 : 0);
   const marks = pairs.map(({ key, name, text, width }) => {
     if (lines) x = start(width);
     const disputed = key === scene.violation?.key && scene.violation.nodes.includes(id);
@@ -153,7 +168,7 @@ export function drawStore(card, line, { size = 12, lines = 0, anchor, limit = li
       disputed && rect('card-disputed', { x: x - 4, y: y - size - 1, width: width + 8, height: size * 1.3 + 4 }, 5),
       field(name, text, x, y, { size, mono: true, max }),
     ]);
-    if (lines) y += size + 4;
+    if (lines) y += size + 7;
     else x += width + gap;
     return mark;
   });
@@ -161,7 +176,7 @@ export function drawStore(card, line, { size = 12, lines = 0, anchor, limit = li
   const rest =
     keys.length === 0
       ? label('card-faint', empty, start(measure(empty, size, true)), y, { size, mono: true })
-      : more && (lines ? label('card-faint', '…', start(9), y - size * 0.7) : label('card-faint', '…', x - gap + 4, y));
+      : more && (lines ? label('card-faint', '…', start(9), y - 8) : label('card-faint', '…', x - gap + 4, y));
   return group('store', { 'data-field': 'stateMachine', 'data-ask': whyTopic('field', id, 'stateMachine') }, [
     ...marks,
     rest,
@@ -177,7 +192,11 @@ export function drawStore(card, line, { size = 12, lines = 0, anchor, limit = li
 export function drawStoreRegion(card, { x, y, width, height }) {
   if (card.regions.shape === 'row') {
     const line = { x: x + 8, y: height / 2 + 4, width: width - 16 };
-    const store = drawStore(card, line, { size: 13, anchor: 'middle', lines: Math.floor((height - 16) / 17) });
+    const store = drawStore(card, line, {
+      size: 13,
+      anchor: 'middle',
+      lines: Math.max(1, Math.floor((height - 16) / 20)),
+    });
     return [store && path('card-rule', `M${round(x)} 1V${round(height - 1)}`), store];
   }
   const name = t('card.store');

@@ -63,9 +63,9 @@ export function entryMarks(entry, box, { protocol, hidden }) {
   const terms = hidden.includes('term')
     ? []
     : termLabels(entry, protocol).slice(box.width < 62 && !entry.counter ? 1 : 0);
-  const term = box.height >= 30 ? firstFit(terms, box.width - 4, MIN_FONT_SIZE, true) : '';
-  const { text, size } = fitCommand(entry, box.width - 3, box.height >= 40 ? 15 : box.height >= 24 ? 13 : 11);
-  const lift = term ? (box.height >= 40 ? 8 : 6.5) : 0;
+  const term = box.height >= 26 ? firstFit(terms, box.width - 4, MIN_FONT_SIZE, true) : '';
+  const { text, size } = fitCommand(entry, box.width - 3, box.height >= 40 ? 15 : box.height >= 30 ? 13 : 12);
+  const lift = term ? (box.height >= 40 ? 8 : Math.min(6.5, box.height * 0.21)) : 0;
   return [
     shape,
     centered('cell-command', text, { ...box, y: box.y - lift }, { size, mono: true }),
@@ -102,7 +102,7 @@ export function drawCell(card, index, box) {
   const unwritten = !node.crashed && index > (node.disk?.lastIndex ?? Infinity);
   const command = entryLabel(entry);
   const attributes = {
-    class: 'card-cell',
+    class: box.width < 20 ? 'card-cell card-sliver' : 'card-cell',
     'data-index': index,
     'data-term': termColor(entry.term, protocol),
     'data-committed': committed,
@@ -117,8 +117,7 @@ export function drawCell(card, index, box) {
         : t(committed ? 'log.entry.committed' : 'log.entry.open', facts),
     ),
     ...entryMarks(entry, box, scene),
-    disputed && rect('card-disputed', box, 5),
-    marked,
+    disputed ? rect('card-disputed', box, 5) : marked,
   ]);
 }
 

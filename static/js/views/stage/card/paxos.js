@@ -23,12 +23,15 @@ import { MIN_FONT_SIZE, centered, field, firstFit, group, label, measure, path, 
  * @returns {{promised: Box|null, accepted: Box, proposer: Box|null}} Where the parts of the body go. Without a box of
  *   its own, the promise is the chip in the header.
  */
-export function paxosRegions({ shape, log, store, width, height }) {
+export function paxosRegions({ shape, log, store, foot, width, height }) {
   if (shape === 'mini') return { promised: null, accepted: { ...log, y: 30, height: height - 35 }, proposer: null };
   if (shape === 'row') {
     const high = Math.min(48, height - 12);
     const cell = { ...log, y: (height - high) / 2, height: high };
-    if (!store) return { promised: null, accepted: cell, proposer: null };
+    if (!store) {
+      const proposer = foot ? { ...foot, x: foot.x + 4, y: foot.y - 13, width: foot.width - 8, height: 19 } : null;
+      return { promised: null, accepted: foot ? log : cell, proposer };
+    }
     const accepted = { ...cell, width: Math.min(150, log.width * 0.42) };
     const x = accepted.x + accepted.width + 16;
     return { promised: null, accepted, proposer: { x, y: 4, width: width - x - 14, height: height - 8 } };
@@ -119,7 +122,7 @@ export function drawPaxos(card) {
   }
   const learned = (card.memory?.commitIndex ?? 0) > 0;
   const known = card.memory && node.heard === undefined ? t(learned ? 'card.learned' : 'card.unlearned') : '';
-  if (!regions.store) return [...acceptor, drawStore(card, { ...proposer, y: regions.height - 11 })];
+  if (!regions.store) return [...acceptor, drawStore(card, { ...proposer, y: proposer.y + proposer.height / 2 + 4 })];
   const y = regions.shape === 'row' ? regions.height / 2 + 4 : proposer.y + 19;
   const max = regions.shape === 'row' ? regions.store.x - proposer.x - 6 : proposer.width;
   const note = label('card-faint', firstFit([known], max, 12), proposer.x, y);

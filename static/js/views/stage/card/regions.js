@@ -39,7 +39,7 @@ function rowParts({ width, height }) {
   const head = roomy ? 196 : wide ? 156 : 108;
   const store = wide ? Math.min(132, Math.round(width * 0.14)) : 0;
   const labeled = height >= 58;
-  const cellHeight = Math.min(48, height - (labeled ? 32 : 14));
+  const cellHeight = Math.min(wide ? 48 : 38, height - (labeled ? 32 : 14));
   const top = (height - cellHeight - (labeled ? 16 : 3)) / 2;
   const log = box(head + 9, top, width - head - store - 18, cellHeight);
   const under = labeled ? { x: log.x + 2, y: top + cellHeight + 18, width: log.width - 4 } : undefined;

@@ -9,7 +9,6 @@ import { entryLabel, value } from '../../../lib/format.js';
 import { lastIndex, snapshotIndex } from '../../../lib/log.js';
 import { isStaleLeader, membershipOf } from '../../parts/roles.js';
 import { nodeStatus } from '../node_description.js';
-import { ALARM_WIDTH } from './alarm.js';
 import { measure } from './marks.js';
 import { explainViolation } from './violation.js';
 
@@ -84,7 +83,7 @@ export function columnsFor(nodes, scene, { log, shape }) {
     ],
     featured: atStake ? [atStake] : [],
     width: log.width,
-    cellWidth: atStake ? ALARM_WIDTH : Math.max(roomy ? 60 : 44, Math.min(roomy ? 130 : 90, longest + 14)),
+    cellWidth: Math.max(roomy ? 60 : 44, Math.min(roomy ? 130 : 90, longest + 14)),
     maxCells: roomy ? 12 : 6,
   });
 }

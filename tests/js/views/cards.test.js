@@ -1,0 +1,208 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import test from 'node:test';
+
+import { overlap } from '../../../static/js/geometry/labels.js';
+import { setLanguage } from '../../../static/js/lib/i18n.js';
+import { protocolNamed } from '../../../static/js/lib/protocol.js';
+import { drawCard } from '../../../static/js/views/stage/card/card.js';
+import { fitName } from '../../../static/js/views/stage/card/header.js';
+import { measure } from '../../../static/js/views/stage/card/marks.js';
+import { regionsOf } from '../../../static/js/views/stage/card/regions.js';
+import { cardOf, columnsFor, createSceneCache } from '../../../static/js/views/stage/card/scene.js';
+import { accessibleName } from '../../../static/js/views/stage/node_description.js';
+import { useEnglish } from '../english.js';
+import { seededRandom } from '../recorded.js';
+
+/** @type {import('../../../static/js/views/stage/card/regions.js').CardSize[]} */
+const SIZES = [
+  { shape: 'full', width: 320, height: 170 },
+  { shape: 'full', width: 244, height: 170 },
+  { shape: 'compact', width: 200, height: 114 },
+  { shape: 'mini', width: 130, height: 56 },
+  ...[300, 520, 760].flatMap((width) =>
+    [36, 48, 58, 62, 96].map((height) => ({ shape: /** @type {const} */ ('row'), width, height })),
+  ),
+];
+
+/** @param {number} index @param {number} term @param {any} x */
+const entry = (index, term, x) => ({ index, term, set: { x } });
+
+/** @param {object} [fields] @returns {any} A follower that has committed and applied the first of two entries. */
+const follower = (fields = {}) => ({
+  state: 'follower',
+  term: 2,
+  votedFor: 2,
+  leader: 'node2',
+  log: [entry(1, 1, 1), entry(2, 2, 2)],
+  commitIndex: 1,
+  lastApplied: 1,
+  stateMachine: { x: 1 },
+  timers: { election: { set: 0, due: 100 } },
+  ...fields,
+});
+
+/** @param {Record<string, any>} nodes @param {object} [fields] @returns {any} */
+const modelOf = (nodes, fields = {}) => ({
+  nodes: Object.keys(nodes),
+  view: { nodes, clients: {} },
+  protocol: protocolNamed('raft'),
+  screen: { hidden: [], marked: [] },
+  violation: null,
+  ...fields,
+});
+
+/** @param {any} model @param {string} id */
+function cardIn(model, id, size = SIZES[0]) {
+  const scene = createSceneCache()(model);
+  const regions = regionsOf(size);
+  return cardOf(model, id, { scene, regions, columns: columnsFor(model.view.nodes, scene, regions), headroom: 40 });
+}
+
+/** @param {any[]} marks @returns {any[]} */
+const flatten = (marks) => marks.filter(Boolean).flatMap((mark) => [mark, ...flatten(mark.children ?? [])]);
+
+/** @param {any} mark @returns {string} */
+const textOf = (mark) => mark.text ?? mark.children.map(textOf).join('');
+
+/** @param {any[]} marks */
+const textMarks = (marks) => flatten(marks).filter((mark) => mark.tag === 'text' && textOf(mark));
+
+/** @param {any} model @param {string} id */
+const textsOn = (model, id, size = SIZES[0]) => textMarks(drawCard(cardIn(model, id, size))).map(textOf);
+
+/** @param {any} model @param {string} id @returns {number[]} The indexes of the solid cells. */
+const solidCells = (model, id) =>
+  flatten(drawCard(cardIn(model, id))).flatMap(({ attributes }) =>
+    attributes['data-committed'] ? [attributes['data-index']] : [],
+  );
+
+test('a full card shows the state of its node', () => {
+  const model = modelOf({ node1: follower() });
+  const texts = textsOn(model, 'node1');
+  for (const text of ['node1', 'Follower', 'term 2', 'votedFor node2', 'x=1', 't2', 'commitIndex 1', 'x: 1']) {
+    assert.ok(texts.includes(text), `${text} in ${texts}`);
+  }
+  assert.deepEqual(solidCells(model, 'node1'), [1]);
+  assert.equal(accessibleName(cardIn(model, 'node1')), 'node1 follower term 2 votedFor 2 commit 1');
+});
+
+test('a crashed card shows only persistent state', () => {
+  const model = modelOf({ node1: follower({ crashed: true }) });
+  const texts = textsOn(model, 'node1').join('\n');
+  assert.match(texts, /Crashed\nterm 2\nvotedFor node2[^]*x=2/);
+  assert.doesNotMatch(texts, /commitIndex|store|x: 1/);
+  assert.deepEqual(solidCells(model, 'node1'), []);
+});
+
+test('a card leaves out the fields that a lesson has not introduced', () => {
+  const screen = { hidden: ['term', 'votedFor', 'commitIndex', 'logs'], marked: [] };
+  assert.deepEqual(textsOn(modelOf({ node1: follower() }, { screen }), 'node1'), [
+    'node1',
+    'Follower',
+    'store',
+    'x: 1',
+  ]);
+});
+
+test('a compact card shows votedFor only during a leader election', () => {
+  const shows = (/** @type {string|null} */ leader) =>
+    textsOn(modelOf({ node1: follower({ leader }) }), 'node1', SIZES[2]).includes('votedFor node2');
+  assert.deepEqual([shows('node2'), shows(null)], [false, true]);
+});
+
+test('a Multi-Paxos leader shows a chosen slot as solid after an open one', () => {
+  const acceptances = { 1: ['node1'], 2: ['node1', 'node2'] };
+  const nodes = {
+    node1: follower({ state: 'leader', commitIndex: 0, acceptances }),
+    node2: follower(),
+    node3: follower(),
+  };
+  assert.deepEqual(solidCells(modelOf(nodes, { protocol: protocolNamed('multipaxos') }), 'node1'), [2]);
+});
+
+test('a lost entry becomes a block on the crashed node that had applied it', () => {
+  const applied = follower({ commitIndex: 2, lastApplied: 2, stateMachine: { x: 2 } });
+  const before = { node1: applied, node2: follower() };
+  const nodes = {
+    node1: follower({ crashed: true, commitIndex: 0, lastApplied: 0, stateMachine: {} }),
+    node2: follower({ log: [entry(1, 1, 1), entry(2, 3, 3)], commitIndex: 2, lastApplied: 2, stateMachine: { x: 3 } }),
+  };
+  const message = { say: ['broken.applied', { other: 'node1', index: 2 }] };
+  const model = modelOf(nodes, {
+    violation: { seq: 9, node: 'node2', data: { facts: [4, 9] }, say: ['invariant_violated', { message }] },
+    event: (/** @type {number} */ seq) => ({ seq, node: 'node1' }),
+    viewAt: (/** @type {number} */ seq) => ({ nodes: seq < 6 ? before : nodes }),
+    roles: { node1: [{ seq: 6, crashed: true }] },
+    first: 1,
+    seq: 9,
+  });
+  const row = /** @type {const} */ ({ shape: 'row', width: 760, height: 88 });
+  assert.match(textsOn(model, 'node1', row).join('\n'), /commitIndex 2\nx: 2\nCommitted, lost\nx=2\nindex 2 · term 2$/);
+  const disputed = flatten(drawCard(cardIn(model, 'node2', row))).filter(({ key }) => key === 'card-disputed');
+  assert.equal(disputed.length, 2, 'the cell and the stored value');
+  assert.equal(createSceneCache()({ ...model, observer: 'node2' }).violation, null);
+});
+
+test('a long name is cut but keeps its number', () => {
+  assert.equal(fitName('node1', 60, 14), 'node1');
+  assert.match(fitName('warehouse-east-12', 70, 14), /^wa\w*…12$/);
+});
+
+/** @param {any} mark @returns {import('../../../static/js/geometry/labels.js').Box} */
+function boundsOf(mark) {
+  const { x, y, 'font-size': size, 'text-anchor': anchor, class: name } = mark.attributes;
+  const width = measure(textOf(mark), size, name.includes('card-mono'));
+  const left = x - width * (anchor === 'end' ? 1 : anchor ? 0.5 : 0);
+  return { x: left + 0.2, y: y - 0.75 * size, width: width - 0.4, height: 0.9 * size };
+}
+
+/** @param {(below: number) => number} random @returns {any} A cluster in an arbitrary state. */
+function randomModel(random) {
+  const pick = (/** @type {any[]} */ options) => options[random(options.length)];
+  const protocol = protocolNamed(pick(['raft', 'multipaxos', 'paxos', 'zab']));
+  const stem = pick(['node', 'a-very-long-name-for-a-node-']);
+  const ids = Array.from({ length: pick([1, 3, 9]) }, (_, i) => stem + (i + 1));
+  const term = pick([1, 12, 345]);
+  const set = pick([{ x: 1 }, { key: 'value' }, { ['k'.repeat(40)]: '值'.repeat(40) }]);
+  const length = protocol.oneDecision ? random(2) : pick([0, 3, 6, 11, 40, 1200]);
+  const zab = protocol.name === 'zab';
+  const log = Array.from({ length }, (_, i) => ({ index: i + 1, term, set, counter: zab ? i + 1 : undefined }));
+  const nodeOf = () => {
+    const commitIndex = random(length + 1);
+    return follower({
+      ...{ state: pick(Object.keys(protocol.roles)), term, log, commitIndex, lastApplied: commitIndex },
+      ...{ stateMachine: pick([{}, set, { ...set, a: 1, b: 22, c: 333, d: 4, e: 5 }]), leader: pick([null, ids[0]]) },
+      ...{ crashed: random(6) === 0, paused: random(4) === 0, lease: random(4) === 0, clock: pick([1, 1.05]) },
+      votedFor: protocol.name === 'raft' ? ids[0] : undefined,
+      ...(zab && { vote: ids[0], acceptedEpoch: term, phase: pick(['election', 'synchronization', 'broadcast']) }),
+    });
+  };
+  return modelOf(Object.fromEntries(ids.map((id) => [id, nodeOf()])), { protocol });
+}
+
+test('text is at least 11 px, stays on its card and never overlaps, in every shape, protocol and language', (context) => {
+  context.after(useEnglish);
+  const random = seededRandom(2);
+  for (const language of ['en', 'zh']) {
+    const catalog = new URL(`../../../static/words/${language}.json`, import.meta.url);
+    setLanguage(language, JSON.parse(readFileSync(catalog, 'utf8')));
+    for (let round = 0; round < 60; round += 1) {
+      const model = randomModel(random);
+      for (const size of SIZES) {
+        const marks = textMarks(drawCard(cardIn(model, model.nodes[0], size)));
+        const boxes = marks.map(boundsOf);
+        boxes.forEach((box, i) => {
+          const where = `"${textOf(marks[i])}" on ${model.protocol.name} ${Object.values(size)}`;
+          assert.ok(marks[i].attributes['font-size'] >= 11, `${where} is too small`);
+          assert.ok(
+            box.x >= 0 && box.x + box.width <= size.width && box.y + box.height <= size.height,
+            `${where} sticks out`,
+          );
+          const other = boxes.findIndex((each, j) => j < i && overlap(box, each));
+          assert.ok(other < 0, `${where} overlaps "${other < 0 ? '' : textOf(marks[other])}"`);
+        });
+      }
+    }
+  }
+});
