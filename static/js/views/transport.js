@@ -71,7 +71,8 @@ export function createTransport(root, dispatch) {
 
   /** Shows the stage's actual arrangement. It differs from the wanted one if the cards do not fit. */
   function drawArrangement() {
-    const shown = stage.querySelector('[data-arrangement]')?.getAttribute('data-arrangement') ?? wanted;
+    const picture = stage.querySelector('.node')?.closest('[data-arrangement]');
+    const shown = picture?.getAttribute('data-arrangement') ?? wanted;
     ARRANGEMENTS.forEach((each, i) => {
       attr(arrangements[i], 'aria-pressed', String(each === shown));
       attr(arrangements[i], 'disabled', each !== shown && (each === wanted || isNarrow));
@@ -94,14 +95,14 @@ export function createTransport(root, dispatch) {
   drawMode(root.closest('[data-mode="lesson"]') !== null);
 
   return {
-    update(model) {
+    update(model, previous) {
       if (model.session.nodes.length > 0) drawMode(model.lesson !== null);
       play.update(model);
       speed.update(model);
       attr(replay, 'disabled', model.scrub.p1 <= model.scrub.p0);
       attr(tryIt, 'aria-pressed', String(model.trying));
       attr(inspect, 'aria-expanded', String(model.inspect));
-      if (wanted === model.screen.arrangement) return;
+      if (wanted === model.screen.arrangement && previous?.session === model.session) return;
       wanted = model.screen.arrangement;
       drawArrangement();
     },

@@ -66,7 +66,7 @@ def test_language_switch_links_to_the_same_page(server: Server, path: str) -> No
 
 def test_count_selects_the_plural_form() -> None:
     texts = [
-        locale.translate("header.sandbox", language, count=count, seed=7)
+        locale.translate("header.cluster", language, count=count, protocol="Raft")
         for language, count in (("en", 1), ("en", 3), ("zh", 1))
     ]
-    assert texts == ["1 node · seed 7", "3 nodes · seed 7", "1 个节点 · 种子 7"]
+    assert texts == ["Raft · 1 node", "Raft · 3 nodes", "Raft · 1 个节点"]
