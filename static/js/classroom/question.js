@@ -206,7 +206,7 @@ export function createQuestionCard(dispatch, save, richText) {
       if (stepHtml !== renderedHtml) richText(before, stepHtml);
       renderedHtml = stepHtml;
       hide(before, !stepHtml);
-      if (hasExplanations && !root.hasAttribute('data-reasoned')) root.scrollTop = 0;
+      const isJustRevealed = hasExplanations && !root.hasAttribute('data-reasoned');
       attr(root, 'data-reasoned', hasExplanations);
       draw(order.map((choiceIndex) => ({ choiceIndex })));
       const answered = (question.counts ?? []).reduce((sum, each) => sum + each, 0);
@@ -228,6 +228,10 @@ export function createQuestionCard(dispatch, save, richText) {
       }
       text(next, t(nextButton(model)));
       next.classList.toggle('primary', !question.open);
+      if (!isJustRevealed) return;
+      root.scrollTop = 0;
+      // A student's choices are reordered, but the teacher's correct choice may be out of view.
+      if (!isViewer) list.querySelector('[data-mark="right"]')?.parentElement?.scrollIntoView({ block: 'nearest' });
     },
   };
 }

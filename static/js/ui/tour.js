@@ -1,5 +1,5 @@
 /**
- * A short tour of the page for new visitors. Loaded on first use.
+ * A short tour of the page, started from the help dialog. Loaded on first use.
  *
  * @module ui/tour
  */
@@ -19,15 +19,15 @@ import { t } from '../lib/i18n.js';
 
 /** @type {ReadonlyArray<Stop>} */
 const STOPS = Object.freeze([
-  { name: 'stage', at: ['#cluster'] },
-  { name: 'time', at: ['.time'] },
+  { name: 'stage', at: ['#stage'] },
+  { name: 'time', at: ['#transport'] },
   { name: 'lesson', at: ['#lesson', '#tabs'] },
-  { name: 'why', at: ['#tab-panel-why', '#tabs'] },
+  { name: 'why', at: ['.inspect-button', '#bar'] },
   { name: 'share', at: ['#share-button', '#header'] },
 ]);
 
 /** The stop that replaces the lesson stop in a sandbox. @type {Stop} */
-const TOOLS = { name: 'tools', at: ['.tools', '#stage-tools'] };
+const TOOLS = { name: 'tools', at: ['.tools', '#bar'] };
 
 /** The padding between the highlight and its element, px. */
 const PADDING = 4;

@@ -96,6 +96,8 @@ export function createToolbar(root, dispatch) {
   let latest = null;
   /** The request count after the last click on Write. The displayed state lags behind rapid clicks. */
   let sentCount = 0;
+  /** A leaderless cluster is paused until its first proposal, and cannot play before that has arrived. */
+  let playsAfterWrite = false;
 
   /** @param {string} name @param {Record<string, any>} attributes @param {Element[]} children */
   const button = (name, attributes, children) =>
@@ -151,6 +153,7 @@ export function createToolbar(root, dispatch) {
   const tools = html('div', { class: 'tools', role: 'toolbar', 'aria-label': t('tool.title') }, [scope, ...buttons]);
   root.append(tools);
 
+  let clicked = false;
   tools.addEventListener('keydown', (event) => {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     // After a click, the arrow keys still step through the run.
@@ -161,7 +164,6 @@ export function createToolbar(root, dispatch) {
     event.preventDefault();
     event.stopPropagation();
   });
-  let clicked = false;
   tools.addEventListener('click', ({ detail }) => (clicked = detail > 0));
   tools.addEventListener('focusout', () => (clicked = false));
 
@@ -172,9 +174,8 @@ export function createToolbar(root, dispatch) {
     if (!command) return;
     sentCount = count + 1;
     dispatch({ type: 'command', command });
-    // A leaderless cluster waits, paused, for its first proposal.
-    const isWaiting = count === 0 && !hasLeaders(latest.protocol) && latest.session.timers === 'auto';
-    if (isWaiting && !latest.playing && latest.role === 'presenter') dispatch({ type: 'play' });
+    const { protocol, session, role } = latest;
+    playsAfterWrite ||= count === 0 && !hasLeaders(protocol) && session.timers === 'auto' && role === 'presenter';
     drawWrite(latest);
   }
 
@@ -219,6 +220,10 @@ export function createToolbar(root, dispatch) {
       if (isOffered && (root.hidden || model.parallelRun || hasChanged(model, previous))) draw(model);
       hide(root, !isOffered || buttons.every(({ hidden }) => hidden));
       menus?.update(model);
+      if (playsAfterWrite && model.last !== previous?.last) {
+        playsAfterWrite = false;
+        if (!model.live) dispatch({ type: 'play' });
+      }
     },
   };
 }

@@ -8,6 +8,18 @@ import { hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 
 /**
+ * Shortens a violation's narration to what happened, because the banner's title already says that it is a violation.
+ * @param {import('../types.js').Sentence|null} narration
+ * @param {string[]} nodes
+ * @returns {string}
+ */
+export function violationText(narration, nodes) {
+  const message = narration?.placeholders?.message ?? '';
+  // Messages are lowercase clauses, so only one that starts with a name can stand alone.
+  return nodes.some((id) => message.startsWith(id)) ? t('violation.sentence', { message }) : (narration?.text ?? '');
+}
+
+/**
  * Creates the banner that is shown from a safety violation onward.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
@@ -30,10 +42,11 @@ export function createViolation(root, dispatch) {
   root.hidden = true;
 
   return {
-    update({ violation, explain }) {
-      shown = violation;
-      hide(root, !violation);
-      text(sentence, (violation && explain(violation)?.text) ?? '');
+    update(model) {
+      if (model.violation === shown && (!shown || sentence.textContent)) return;
+      shown = model.violation;
+      hide(root, !shown);
+      text(sentence, violationText(shown && model.explain(shown), model.nodes));
     },
   };
 }

@@ -5,6 +5,7 @@ import { nextWrite, splitSizes, writeCommand } from '../../../static/js/views/pa
 import { bugGroups, moreGroups } from '../../../static/js/views/parts/tool_menus.js';
 import { quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
 import { healFault } from '../../../static/js/views/toolbar.js';
+import { violationText } from '../../../static/js/views/violation.js';
 
 /**
  * Returns a model of a three-node cluster.
@@ -88,4 +89,11 @@ test("a node's four actions follow its state", () => {
   for (const [changes, actions] of cases) {
     assert.deepEqual(labels(quickItemsFor(cluster(changes), 'a')), [...actions, 'Why this state?']);
   }
+});
+
+test('the violation banner says what happened in a complete sentence', () => {
+  const banner = (/** @type {string} */ message) =>
+    violationText({ text: `P is violated: ${message}.`, tone: 'bad', sources: [], placeholders: { message } }, ['S1']);
+  assert.equal(banner('S1 lost an entry'), 'S1 lost an entry.');
+  assert.equal(banner('no order fits'), 'P is violated: no order fits.');
 });

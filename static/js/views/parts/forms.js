@@ -19,17 +19,13 @@ const CLOCK_RATE_LIMITS = { min: 0.1, max: 10 };
 let formCount = 0;
 
 /**
- * Wraps a form control in a label. A hidden label is still read by screen readers.
+ * Wraps a form control in a label.
  * @param {string} label
  * @param {HTMLElement} control
- * @param {boolean} [hideLabel] Whether the label is for screen readers only.
  * @returns {HTMLLabelElement}
  */
-export function field(label, control, hideLabel = false) {
-  return html('label', { class: 'field' }, [
-    html('span', { class: hideLabel ? 'visually-hidden' : 'field-name', text: label }),
-    control,
-  ]);
+export function field(label, control) {
+  return html('label', { class: 'field' }, [html('span', { class: 'field-name', text: label }), control]);
 }
 
 /**
@@ -232,7 +228,7 @@ export function writeForm(nodes, dispatch, { to = '', clients, op: initialOp = '
   const valueField = field(t('form.value'), value);
   valueField.hidden = initialOp !== 'write';
   const form = html('form', { class: 'request-form', novalidate: true }, [
-    field(t('form.request'), op, true),
+    field(t('form.request'), op),
     field(t('store.key'), key),
     valueField,
     modeField,

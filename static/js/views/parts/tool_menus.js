@@ -107,9 +107,11 @@ export function bugGroups({ protocol, view }) {
   const active = activeBugs(view.options);
   const items = Object.entries(protocol.mistakes).map(([name, breaks]) => {
     const checked = active.includes(name);
+    const what = bugDescription(name, protocol);
     return {
       label: name,
-      detail: t('mistake.option', { what: bugDescription(name, protocol), breaks: propertyName(breaks) }),
+      detail: what,
+      hint: t('mistake.option', { what, breaks: propertyName(breaks) }),
       checked,
       commands: [{ option: { bugs: checked ? active.filter((each) => each !== name) : [...active, name] } }],
     };

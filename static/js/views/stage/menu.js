@@ -18,6 +18,7 @@ import {
   autoRetryForm,
   sideForm,
 } from '../parts/menu_forms.js';
+import { createMenuCard, omitsFields } from './menu_card.js';
 import { causesSection } from './menu_causes.js';
 import { menuFor, quickItemsFor } from './menu_items.js';
 
@@ -32,6 +33,21 @@ const SELECT_FIRST_FORMS = ['transfer', 'side', 'link', 'retry'];
 
 /** The minimum distance from the popover to the edges of the window, px. */
 const MARGIN = 8;
+
+/**
+ * Returns the box of a node's card as drawn, which is larger than its box in the layout if the card is enlarged.
+ * @param {HTMLElement} stage
+ * @param {string} id
+ * @returns {import('../../geometry/labels.js').Box|null} The final box, even while the card is still moving there.
+ */
+function cardBox(stage, id) {
+  const group = stage.querySelector(`g.node[data-node="${CSS.escape(id)}"]`);
+  const frame = group?.querySelector('.card-frame');
+  const matrix = group instanceof SVGGElement && group.getCTM();
+  if (!matrix || !(frame instanceof SVGRectElement)) return null;
+  const { width, height } = frame.getBBox();
+  return { x: matrix.e, y: matrix.f, width: width * matrix.a, height: height * matrix.d };
+}
 
 /**
  * Creates the popover for the selected node, link, message or client.
@@ -50,6 +66,7 @@ export function createMenu(root, dispatch) {
   /** @type {Element|null} */
   let opener = null;
 
+  const fullCard = createMenuCard();
   const title = html('strong');
   const summary = html('p', { class: 'menu-fact' });
   const groups = html('div', { class: 'menu-groups' });
@@ -67,6 +84,7 @@ export function createMenu(root, dispatch) {
         icon('close'),
       ]),
     ]),
+    fullCard.root,
     groups,
     reason,
     causes,
@@ -216,7 +234,7 @@ export function createMenu(root, dispatch) {
     if (!latest || !open) return;
     const { layout, anchor } = latest;
     const { x, y, clear } = anchor;
-    const card = open.kind === 'node' ? layout.boxes[open.id] : null;
+    const card = open.kind === 'node' ? cardBox(root, open.id) : null;
     const target = card ?? { x: x - clear / 2, y: y - clear / 2, width: clear, height: clear };
     style(box, '--max-height', null);
     const { left, top } = root.getBoundingClientRect();
@@ -226,6 +244,7 @@ export function createMenu(root, dispatch) {
       width: innerWidth - 2 * MARGIN,
       height: innerHeight - 2 * MARGIN,
     };
+    // Covering the header or the bottom bar counts like covering a card.
     const bars = [-innerHeight, layout.height].map((barTop) => ({ ...bounds, y: barTop, height: innerHeight }));
     const at = popoverPosition(target, box.getBoundingClientRect(), bounds, [...Object.values(layout.boxes), ...bars]);
     const isBeside = at.side === 'left' || at.side === 'right';
@@ -267,6 +286,9 @@ export function createMenu(root, dispatch) {
       causes.replaceChildren();
       hide(reason, true);
     }
+    const showsCard = isShort && omitsFields(layout.card);
+    if (showsCard) fullCard.update(model, selection.id);
+    attr(box, 'data-card', showsCard);
     attr(box, 'data-short', isShort);
     text(title, menu.title);
     text(summary, menu.summary);
