@@ -5,7 +5,7 @@
  */
 
 /** @typedef {import('./labels.js').Box} Box */
-/** @typedef {Box & {side: 'left'|'right'|'below'|'above'}} Placement `height` is less than requested if it must scroll. */
+/** @typedef {Box & {side: 'left'|'right'|'below'|'above'}} Placement A popover that is too tall must scroll. */
 
 /** The gap between the popover and its target, px. */
 const GAP = 14;

@@ -34,13 +34,10 @@ const PADDING = 4;
 
 /** @param {string[]} selectors @returns {Element|null} The first visible match, scrolled into view. */
 function firstVisible(selectors) {
-  for (const each of selectors) {
-    const found = document.querySelector(each);
-    found?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-    const box = found?.getBoundingClientRect();
+  for (const found of selectors.flatMap((each) => [...document.querySelectorAll(each)])) {
+    found.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    const box = found.getBoundingClientRect();
     if (
-      found &&
-      box &&
       box.width > 0 &&
       box.height > 0 &&
       box.bottom > 0 &&

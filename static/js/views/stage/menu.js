@@ -198,7 +198,7 @@ export function createMenu(root, dispatch) {
     const id = open?.id ?? '';
     const client = open?.kind === 'client' ? id : null;
     const { nodes } = model;
-    const done = () => close(true);
+    const done = () => close();
     const request = (/** @type {'write'|'read'|'delete'} */ op) =>
       writeForm(nodes, dispatch, client === null ? { to: id, op, done } : { clients: [client], op, done });
     const [a, b] = id.split('>');
