@@ -80,8 +80,6 @@ export function createLesson(root, dispatch) {
 
   const linkedWords = createLinkedWords(lessonText);
   const markTerms = createTermMarker(lessonText);
-  const desk = root.closest('.desk') ?? root;
-  attr(desk, 'data-narration', document.body.dataset.kind);
 
   /** @type {Model|null} */
   let latest = null;
@@ -141,7 +139,7 @@ export function createLesson(root, dispatch) {
     sources.nextElementSibling?.remove(); // The goal follows the first step only.
     hide(sources, content.sources.length === 0);
     linkedWords.mark(model);
-    markTerms(model);
+    markTerms(model.lesson ? model : { ...model, step: model.origin.step?.index ?? 0 });
     return true;
   }
 
@@ -192,7 +190,8 @@ export function createLesson(root, dispatch) {
     const total = lesson.steps.length;
     if (drawText(model, `step ${lesson.id} ${step.index}`, step)) {
       progress.update(t('lesson.step', { step: step.index + 1, of: total }), step.index + 1, total);
-      if (step.index === 0) sources.after(createGoal(lesson, !recorded));
+      if (step.index === 0 && (lesson.goal || lesson.minutes || lesson.builds?.length))
+        sources.after(createGoal(lesson, !recorded));
     }
     drawExtra(`${answer} ${model.aside?.from} ${model.aside?.end}`, () => {
       const count = lesson.steps.reduce((sum, each) => sum + each.failures.length, 0);
@@ -243,8 +242,8 @@ export function createLesson(root, dispatch) {
     buttons.update(model, asking);
     text(pause, step && waiting ? t(`lesson.pause.${waiting}`, { button: t('lesson.skip') }) : '');
     attr(root, 'data-waiting', waiting);
+    attr(root, 'data-nodes', lesson && model.session.nodes.length);
     attr(root, 'data-ended', Boolean(lesson && ended));
-    attr(desk, 'data-asks', asking);
 
     const isNewText = textKey !== before.textKey;
     if (isNewText) {
@@ -256,7 +255,8 @@ export function createLesson(root, dispatch) {
       // The focused control may be gone. Screen readers announce the feedback when it gets the focus.
       if (!isNewText && !before.focus.isConnected) focusOn('.feedback');
       else if (!before.focus.isConnected || before.focus.matches('[hidden], :disabled')) {
-        (buttons.root.querySelector('button.primary:enabled:not([hidden])') ?? body).focus({ preventScroll: true });
+        const next = buttons.root.querySelector('button.primary:enabled:not([hidden])');
+        (next instanceof HTMLElement ? next : body).focus({ preventScroll: true });
       }
     }
   }
@@ -266,9 +266,6 @@ export function createLesson(root, dispatch) {
       const previous = latest;
       latest = model;
       drawGuess(model);
-      attr(desk, 'data-guess', Boolean(model.guess));
-      if (model.screen !== previous?.screen) attr(desk, 'data-hidden', model.screen.hidden.join(' '));
-      if (model.session.nodes.length > 0) attr(desk, 'data-narration', model.session.kind);
       const isShown = model.session.lesson || model.guess;
       if (isShown && INPUTS.some((name) => model[name] !== previous?.[name])) draw(model);
       linkedWords.update(model);

@@ -31,6 +31,9 @@ const STATE_FIELDS = { ballot: 'term', epoch: 'term', promised: 'term', accepted
 /** @param {string} name @param {string|number|undefined} value @returns {string} An attribute selector, if needed. */
 const having = (name, value) => (value === undefined ? '' : `[data-${name}="${CSS.escape(String(value))}"]`);
 
+/** @param {Link} link @returns {string} The selector for the red block that a violation puts on the link's entry. */
+const alarmOf = ({ node = '', index = 0 }) => `.card-alarm${having('ask', whyTopic('entry', node, index))}`;
+
 /**
  * @param {Link} link
  * @returns {string[]} The selectors for the link's object, from the best match to the last resort.
@@ -60,7 +63,7 @@ function stateSelectorOf({ node = '', field, type }) {
  * @returns {Rect|null}
  */
 function outlineOf(stage, link) {
-  for (const selector of selectorsOf(link)) {
+  for (const selector of [alarmOf(link), ...selectorsOf(link)]) {
     for (const element of stage.querySelectorAll(selector)) {
       const { left, top, right, bottom, width } = element.getBoundingClientRect();
       if (width === 0 || getComputedStyle(element).visibility === 'hidden') continue;
@@ -80,7 +83,7 @@ function linksTo(links, target) {
   const exact = links.filter((link) => {
     if (!link.field && !link.type) return false;
     const selectors = selectorsOf(link);
-    return target.closest([selectors[link.type ? 1 : 0], stateSelectorOf(link)].filter(Boolean).join());
+    return target.closest([selectors[link.type ? 1 : 0], alarmOf(link), stateSelectorOf(link)].filter(Boolean).join());
   });
   if (exact.length > 0) return exact;
   const owner = target.closest('.node, [data-node-line]');
@@ -116,6 +119,8 @@ export function createLinkHighlights(root) {
   let stateParts = [];
   /** Whether a menu or a class question has the reader's attention. */
   let interrupted = false;
+  /** @type {unknown} */
+  let violation = null;
   /** The frame time at which the outline stops following; null if a change has just happened. @type {number|null} */
   let followUntil = null;
 
@@ -148,6 +153,9 @@ export function createLinkHighlights(root) {
     }
     attr(overlay, 'data-shown', Boolean(box));
     for (const each of links) attr(each.word, 'data-active', (each === link && Boolean(box)) || pointed.includes(each));
+    for (const each of links.filter(({ index }) => index)) {
+      attr(each.word, 'data-violated', violation !== null && stage.querySelector(alarmOf(each)) !== null);
+    }
 
     const selector = link && stateSelectorOf(link);
     const parts = selector ? [...document.querySelectorAll(selector)] : [];
@@ -204,7 +212,8 @@ export function createLinkHighlights(root) {
 
   return {
     update(current, model) {
-      const wasInterrupted = interrupted;
+      const before = { interrupted, violation };
+      violation = model.violation;
       interrupted = Boolean(model.selection || model.classroom.question || !model.lesson);
       if (current !== links) {
         links = current;
@@ -212,7 +221,7 @@ export function createLinkHighlights(root) {
         pointed = [];
         initial = links.find(({ authored }) => authored);
         redraw();
-      } else if (interrupted !== wasInterrupted) redraw();
+      } else if (interrupted !== before.interrupted || violation !== before.violation) redraw();
       else follow();
     },
   };

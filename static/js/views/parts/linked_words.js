@@ -8,6 +8,7 @@
 import { attr, html } from '../../lib/dom.js';
 import { createWhenIdle } from '../../lib/idle.js';
 import { findNodeNames, parseTarget } from '../../lib/link_target.js';
+import { entryAt } from '../../lib/log.js';
 import { termColor } from '../../lib/protocol.js';
 import { textNodes } from './rich_text.js';
 
@@ -16,6 +17,9 @@ import { textNodes } from './rich_text.js';
  * @typedef {import('../../lib/link_target.js').LinkTarget & {word: HTMLElement, authored: boolean}} Link `authored` is
  *   false for a node name that was linked automatically.
  */
+
+/** The longest link that is kept on one line, in characters. A Chinese character counts as two. */
+const MAX_UNBROKEN = 24;
 
 /**
  * Links the first mention of each node in every paragraph.
@@ -45,12 +49,13 @@ function linkNodeNames(root, nodes) {
  * @param {Link} link
  * @param {Model} model
  */
-function drawCell({ word, node = '', index = 0 }, { view, protocol }) {
+function drawCell({ word, node = '', index = 0 }, { view, protocol, nodes }) {
   const state = view.nodes[node];
-  const entry = state?.log?.[index - 1 - (state.snapshot?.index ?? 0)];
+  const entry = state?.log ? entryAt(state, index) : null;
   if (!entry || entry.gap) return;
   attr(word, 'data-term', termColor(entry.term, protocol));
-  attr(word, 'data-committed', index <= state.commitIndex || Boolean(entry.chosen));
+  const isChosen = (state.acceptances?.[index]?.length ?? 0) > nodes.length / 2;
+  attr(word, 'data-committed', !state.crashed && (index <= state.commitIndex || isChosen));
 }
 
 /**
@@ -73,6 +78,7 @@ export function createLinkedWords(root) {
         const target = parseTarget(word.dataset.link ?? '');
         word.className = target.index ? 'text-link text-cell' : 'text-link';
         word.tabIndex = 0;
+        attr(word, 'data-short', (word.textContent ?? '').replace(/[\u2e80-\uffef]/g, '..').length <= MAX_UNBROKEN);
         return { ...target, word, authored: authored.has(word) };
       });
       cells = links.filter(({ index }) => index);
