@@ -5,7 +5,7 @@
  */
 
 import { overlap } from '../../geometry/labels.js';
-import { attr, svg, toggle } from '../../lib/dom.js';
+import { attr, svg, text, toggle } from '../../lib/dom.js';
 import { entryAt, snapshotIndex } from '../../lib/log.js';
 import { roleStyle } from '../../lib/protocol.js';
 import { whyTopic } from '../../lib/why_topic.js';
@@ -25,6 +25,7 @@ import { accessibleName } from './node_description.js';
 /**
  * @typedef {object} Parts A card's elements, and what they show.
  * @property {SVGGElement} group
+ * @property {SVGTitleElement} name
  * @property {SVGGElement} body
  * @property {ReturnType<typeof createDial>} dial
  * @property {Card|null} card
@@ -55,7 +56,7 @@ const transformOf = ({ x, y }, scale) => `translate(${round(x)} ${round(y)}) sca
 const matches = (a, b, ignored) =>
   Object.keys({ ...a, ...b }).every((key) => a[key] === b[key] || ignored.includes(key));
 
-/** @param {Card} a @param {Card} b @returns {boolean} Whether two cards look the same. Most events only reset a timer. */
+/** @param {Card} a @param {Card} b @returns {boolean} Whether two cards look the same, apart from their timers. */
 const looksSame = (a, b) =>
   matches(a, b, ['node', 'memory']) &&
   matches(a.node, b.node, ['timers', 'nextIndex', 'matchIndex']) &&
@@ -75,13 +76,13 @@ function enlarge(box, layout) {
  * @param {Card} card
  * @param {boolean} animated
  */
-function show({ group, body, dial, card: before }, card, animated) {
+function show({ group, name, body, dial, card: before }, card, animated) {
   const { id, node, scene } = card;
   const { violation } = scene;
   attr(group, 'data-role', roleStyle(card.status));
   attr(group, 'data-shape', card.regions.shape);
   attr(group, 'data-standing', card.member);
-  attr(group, 'aria-label', accessibleName(card));
+  text(name, accessibleName(card));
   toggle(group, 'replaced', card.replaced);
   toggle(group, 'paused', node.paused && !node.crashed);
   toggle(group, 'veiled', node.heard !== undefined);
@@ -126,9 +127,11 @@ export function createNodes(layer, dials, onSelect) {
     }
     for (const id of ids) {
       if (cards.has(id)) continue;
-      const body = svg('g');
+      // The title names the card for screen readers. The empty one inside keeps it from appearing as a tooltip.
+      const name = svg('title');
+      const body = svg('g', {}, [svg('title')]);
       const attributes = { class: 'node', role: 'button', 'data-node': id, 'data-ask': whyTopic('node', id) };
-      const group = svg('g', { ...attributes, tabindex: -1 }, [body]);
+      const group = svg('g', { ...attributes, tabindex: -1 }, [name, body]);
       group.addEventListener('click', (event) => {
         // A click on the term, the vote or commitIndex opens a "why?" explanation instead.
         if (/** @type {Element} */ (event.target).closest('[data-tool="select"] .ask')) return;
@@ -137,7 +140,7 @@ export function createNodes(layer, dials, onSelect) {
       });
       group.addEventListener('keydown', (event) => onKey(event, id));
       const dial = createDial();
-      cards.set(id, { group, body, dial, card: null, box: null });
+      cards.set(id, { group, name, body, dial, card: null, box: null });
       layer.append(group);
       dials.append(dial.group);
     }
@@ -160,7 +163,10 @@ export function createNodes(layer, dials, onSelect) {
     event.stopPropagation();
   }
 
-  /** Puts one card in front and the others in order. The focused card is not moved, which would blur it. @param {Parts|undefined} front */
+  /**
+   * Puts one card in front and the others in order. The focused card stays in place, because moving it would blur it.
+   * @param {Parts|undefined} front
+   */
   function stack(front) {
     const order = [...cards.values()]
       .sort((a, b) => Number(a === front) - Number(b === front))

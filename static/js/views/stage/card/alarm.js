@@ -8,7 +8,7 @@ import { entryLabel } from '../../../lib/format.js';
 import { t } from '../../../lib/i18n.js';
 import { entryAt } from '../../../lib/log.js';
 import { whyTopic } from '../../../lib/why_topic.js';
-import { fitCommand, termLabels } from './log.js';
+import { COMMIT_LABEL_WIDTH, fitCommand, termLabels } from './log.js';
 import { MIN_FONT_SIZE, centered, firstFit, group, measure, rect } from './marks.js';
 import { isSameEntry } from './violation.js';
 
@@ -30,8 +30,10 @@ export function drawAlarm({ id, node, regions, headroom, scene: { violation, pro
     if (!line || !current || !violation.holders.includes(id) || isSameEntry(current, entry, protocol)) return null;
     const text = t('card.overwrote', { entry: entryLabel(entry) });
     const width = measure(text, MIN_FONT_SIZE) + 12;
-    const box = { x: Math.max(taken + 6, cell.x + (cell.width - width) / 2), y: line.y - 11.5, width, height: 15 };
-    if (box.x + width > line.x + line.width) return null;
+    const after = Math.max(taken + 6, cell.x + (cell.width - width) / 2);
+    const x = after + width <= line.x + line.width ? after : taken - COMMIT_LABEL_WIDTH - width;
+    if (x < line.x) return null;
+    const box = { x, y: line.y - 11.5, width, height: 15 };
     return group('note', {}, [rect('alarm-note', box, 5), centered('alarm-verdict', text, box)]);
   }
   const top = regions.shape === 'row' ? -Math.max(4, Math.min(44, headroom - 2)) : regions.band.height + 4;
@@ -41,7 +43,11 @@ export function drawAlarm({ id, node, regions, headroom, scene: { violation, pro
   const x = Math.max(log.x, Math.min(log.x + log.width - width, cell.x + (cell.width - width) / 2));
   const height = bottom - top;
   const tag = { x: x + 4, y: top + 4, width: width - 8, height: height >= 84 ? 22 : 16 };
-  const verdicts = [t(`card.alarm.${violation.verdict}`), t(`card.alarm.${violation.verdict}.short`)];
+  const kind = protocol.owned && violation.verdict === 'lost' ? 'chosen' : violation.verdict;
+  const verdicts = [
+    t(`card.alarm.${kind}`, { node: String(violation.nodes.at(-1)) }),
+    t(`card.alarm.${violation.verdict}.short`),
+  ];
   const size = measure(verdicts[0], 13) <= tag.width - 6 && height >= 84 ? 13 : MIN_FONT_SIZE;
   const verdict = height >= 38 ? firstFit(verdicts, tag.width - 2, size) : '';
   const index = t(protocol.owned ? 'card.slot' : 'card.index', { index: entry.index });

@@ -11,7 +11,7 @@ import { drawBadges } from '../node_icons.js';
 import { drawAlarm } from './alarm.js';
 import { drawPhases, drawStore, drawStoreRegion, drawVote, drawVotes } from './fields.js';
 import { drawHeader } from './header.js';
-import { columnBox, columnOf, drawCommit, drawLog, drawRuler } from './log.js';
+import { COMMIT_LABEL_WIDTH, columnBox, columnOf, drawCommit, drawLog, drawRuler } from './log.js';
 import { MIN_FONT_SIZE, firstFit, group, label, measure, rect } from './marks.js';
 import { drawPaxos, paxosRegions } from './paxos.js';
 
@@ -29,7 +29,7 @@ import { drawPaxos, paxosRegions } from './paxos.js';
  * @property {ReturnType<typeof import('../node_description.js').nodeStatus>} status
  * @property {boolean} replaced Whether the node is an old leader.
  * @property {import('../../parts/roles.js').Membership} member
- * @property {string} wish The command that a client has asked a Paxos proposer to get chosen.
+ * @property {string} requested The command that a client has asked a Paxos proposer to get chosen.
  * @property {number} headroom The free space above the card, px.
  * @property {import('./regions.js').Regions} regions
  * @property {Column[]} columns
@@ -118,9 +118,10 @@ function phaseLine({ node, regions: { ruler, commit, foot }, scene }, taken) {
   if (scene.violation?.entry) return undefined;
   // The store has the line of a narrow row, except during a leader change.
   const line = commit ?? (node.phase === 'broadcast' ? undefined : foot);
-  if (ruler || !line) return ruler;
+  if (ruler) return { ...ruler, y: ruler.y - 2 };
+  if (!line) return undefined;
   const after = Math.min(PHASES_WIDTH, line.x + line.width - taken - 10);
-  const before = Math.min(PHASES_WIDTH, taken - line.x - 124);
+  const before = Math.min(PHASES_WIDTH, taken - line.x - COMMIT_LABEL_WIDTH - 12);
   if (Math.max(after, before) < 84) return undefined;
   return after >= before ? endOf(line, after) : { ...line, width: before };
 }
@@ -197,7 +198,13 @@ export function drawRowHeadings({ regions, columns, scene: { protocol, hidden } 
     ...label('card-faint', text, box.x + box.width / 2, -6, { size: MIN_FONT_SIZE, anchor: 'middle' }),
     key: text,
   });
-  if (protocol.oneDecision) return [heading(t('card.accepted'), paxosRegions(regions).accepted)];
+  if (protocol.oneDecision) {
+    const promised = regions.facts ? regions.chip : { ...regions.band, x: regions.band.width - 60, width: 60 };
+    return [
+      !hidden.includes('term') && heading(t('card.promised'), promised),
+      heading(t('card.accepted'), paxosRegions(regions).accepted),
+    ];
+  }
   const withStore = !hidden.includes('key-value');
   if (hidden.includes('logs'))
     return [withStore && heading(t('card.store'), { ...log, width: regions.width - log.x - 9 })];

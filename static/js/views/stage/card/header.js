@@ -48,7 +48,7 @@ function bandPath({ regions: { band, shape } }) {
  * @param {string} id
  * @param {number} max The available width, px.
  * @param {number} size The font size, px.
- * @returns {string} The name, shortened if it is too wide. A trailing number is kept, because it tells nodes apart.
+ * @returns {string} The name, shortened if it is too wide. A trailing number is kept, because it identifies the node.
  */
 export function fitName(id, max, size) {
   if (measure(id, size) <= max) return id;

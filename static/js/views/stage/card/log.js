@@ -22,6 +22,9 @@ import { isSameEntry } from './violation.js';
 /** @typedef {import('./marks.js').Marks} Marks */
 /** @typedef {import('./regions.js').Line} Line */
 
+/** The width that other marks leave free for the commitIndex label, px. */
+export const COMMIT_LABEL_WIDTH = 112;
+
 /** @param {Box} log @param {Pick<Column, 'x'|'width'>} column @returns {Box} */
 export const columnBox = (log, { x, width }) => ({ ...log, x: log.x + x, width });
 
@@ -41,10 +44,17 @@ export function fitCommand(entry, max, largest) {
   if (size >= MIN_FONT_SIZE) return { text, size };
   const short = entry.noop ? '∅' : entryLabel(entry, MAX_ABBREVIATION);
   const cut = firstFit([short, short.replace('…', '')], max, MIN_FONT_SIZE, true);
-  return { text: cut || truncate(short.replace('…', ''), max, MIN_FONT_SIZE, true), size: MIN_FONT_SIZE };
+  return {
+    text: cut || truncate(max < 48 ? short.replace('…', '') : short, max, MIN_FONT_SIZE, true),
+    size: MIN_FONT_SIZE,
+  };
 }
 
-/** @param {Entry} entry @param {Card['scene']['protocol']} protocol @returns {string[]} The term or zxid, longest first. */
+/**
+ * @param {Entry} entry
+ * @param {Card['scene']['protocol']} protocol
+ * @returns {string[]} Labels for the entry's term or zxid, longest first.
+ */
 export function termLabels({ term, counter }, protocol) {
   if (counter !== undefined) return [`${term}:${counter}`];
   return term ? [termText(protocol, term), termText(protocol, term, true).toLowerCase(), String(term)] : [];
@@ -64,7 +74,11 @@ export function entryMarks(entry, box, { protocol, hidden }) {
     ? []
     : termLabels(entry, protocol).slice(box.width < 62 && !entry.counter ? 1 : 0);
   const term = box.height >= 26 ? firstFit(terms, box.width - 4, MIN_FONT_SIZE, true) : '';
-  const { text, size } = fitCommand(entry, box.width - 3, box.height >= 40 ? 15 : box.height >= 30 ? 13 : 12);
+  const { text, size } = fitCommand(
+    entry,
+    box.width - (box.width > 50 ? 7 : 3),
+    box.height >= 40 ? 15 : box.height >= 30 ? 13 : 12,
+  );
   const lift = term ? (box.height >= 40 ? 8 : Math.min(6.5, box.height * 0.21)) : 0;
   return [
     shape,
@@ -91,7 +105,8 @@ function isCommitted({ memory, scene }, { index }) {
 export function drawCell(card, index, box) {
   const { id, node, scene } = card;
   const entry = entryAt(node, index);
-  const marked = scene.marked.includes(`${id} ${index}`) && rect('card-marked', grow(box, 2), 7);
+  const underAlarm = scene.violation?.holder === id && scene.violation.entry?.index === index;
+  const marked = !underAlarm && scene.marked.includes(`${id} ${index}`) && rect('card-marked', grow(box, 2), 7);
   if (!entry || entry.gap) return group(`slot ${index}`, {}, [rect('card-slot', box, box.width < 20 ? 2 : 5), marked]);
   const { protocol, violation } = scene;
   const committed = isCommitted(card, entry);

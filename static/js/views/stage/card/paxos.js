@@ -78,7 +78,7 @@ function drawProposer(card, box) {
   const line = (/** @type {number} */ i) => ({ ...box, y: box.y + box.height / 2 + (i - (count - 1) / 2) * 19 + 4 });
   const preparing = card.status === 'preparing';
   const entry = entryAt(card.node, 1);
-  const proposal = preparing || !entry ? card.wish : entryLabel(entry);
+  const proposal = preparing || !entry ? card.requested : entryLabel(entry);
   const name = t(!preparing ? 'card.proposes' : proposal ? 'card.wants' : 'card.asks');
   return group('proposer', { 'data-field': 'proposer' }, [
     count > 1 && field(name, proposal, box.x, line(0).y, { max: box.width }),

@@ -108,6 +108,6 @@ export function cardOf(model, id, shared) {
     status: nodeStatus(node),
     replaced: isStaleLeader(model, id),
     member: membershipOf(model, id),
-    wish: request ? `${request.key}=${value(request.value)}` : '',
+    requested: request ? `${request.key}=${value(request.value)}` : '',
   };
 }

@@ -14,14 +14,24 @@ import { entryAt } from '../../../lib/log.js';
 
 /**
  * @typedef {object} Violation
- * @property {string[]} nodes The nodes of the two conflicting events.
+ * @property {string[]} nodes The nodes involved. The last one caused the violation.
  * @property {Entry|null} entry The entry at stake; null if the violation is not about one.
  * @property {string} holder The node that held the entry.
  * @property {string[]} holders All nodes that held it.
- * @property {'lost'|'conflict'|'early'|'unsafe'} verdict What is wrong with the entry.
+ * @property {'lost'|'deleted'|'conflict'|'early'|'unsafe'} verdict What is wrong with the entry.
  * @property {string|undefined} key The key that the entry writes.
  * @property {Record<string, NodeView>} memories The state of `nodes` just before their last crash, if any.
  */
+
+/** Matches the narration keys of violations in which a node lacks or contradicts an entry that another node had. */
+const CONTRADICTIONS =
+  /\.(lacks|applied|removed|matching|append_only|given\.entry|values|stays|agreement|learned\.other|zab\.(order|past))/;
+
+/** Matches those in which that entry was committed or chosen, whether or not the other node knew. */
+const LOSSES = /\.(lacks|stays|agreement|learned\.other)$/;
+
+/** Matches the other violations in which two nodes are at odds, such as two leaders in one term. */
+const RIVALRIES = /\.(election_safety|elected|lease|leadership|differs)/;
 
 /**
  * @param {Entry|null} a
@@ -32,7 +42,7 @@ import { entryAt } from '../../../lib/log.js';
 export const isSameEntry = (a, b, { owned }) =>
   Boolean(a && b && (owned || a.term === b.term) && entryLabel(a) === entryLabel(b));
 
-/** @param {import('../../../types.js').Entry|null} entry @returns {string|undefined} The key that an entry writes. */
+/** @param {Entry|null} entry @returns {string|undefined} The key that an entry writes. */
 export const keyOf = (entry) => Object.keys(entry?.set ?? {})[0] ?? entry?.cas?.key;
 
 /**
@@ -46,7 +56,8 @@ export function explainViolation({ event: eventAt, viewAt, protocol, roles, seq,
   const earlier = eventAt(event.data.facts?.[0]);
   const culprit = event.node ?? '';
   const witness = params.other ?? earlier?.node ?? culprit;
-  const nodes = [...new Set([witness, culprit])].filter(Boolean);
+  const involved = CONTRADICTIONS.test(kind) || RIVALRIES.test(kind) ? [witness, culprit] : [culprit];
+  const nodes = [...new Set(involved)].filter(Boolean);
   const before = viewAt(earlier?.seq ?? event.seq).nodes;
   const after = viewAt(event.seq).nodes;
   const entryOf = (/** @type {NodeView|undefined} */ node) => {
@@ -54,11 +65,13 @@ export function explainViolation({ event: eventAt, viewAt, protocol, roles, seq,
     return entry?.gap ? null : entry;
   };
   const [old, current] = [entryOf(before[witness]), entryOf(after[culprit])];
-  const replaced = old !== null && !isSameEntry(old, current, protocol) && kind !== 'broken.completeness.elected';
+  const replaced = CONTRADICTIONS.test(kind) && old !== null && !isSameEntry(old, current, protocol);
   const entry = replaced ? old : current;
-  const committed =
-    /completeness|paxos\.(stays|agreement|learned\.other)/.test(kind) ||
-    (replaced && before[witness].commitIndex >= params.index);
+  const lost = replaced
+    ? LOSSES.test(kind) || before[witness].commitIndex >= params.index
+    : kind === 'broken.completeness.elected';
+  const deleted = replaced && /removed|append_only/.test(kind);
+  const other = replaced ? 'conflict' : /quorum|zab\.stored/.test(kind) ? 'early' : 'unsafe';
   const source = replaced ? before : after;
   /** @type {Violation['memories']} */
   const memories = {};
@@ -71,7 +84,7 @@ export function explainViolation({ event: eventAt, viewAt, protocol, roles, seq,
     entry,
     holder: replaced ? witness : culprit,
     holders: Object.keys(source).filter((id) => isSameEntry(entryOf(source[id]), entry, protocol)),
-    verdict: committed ? 'lost' : replaced ? 'conflict' : /quorum|zab\.stored/.test(kind) ? 'early' : 'unsafe',
+    verdict: deleted ? 'deleted' : lost ? 'lost' : other,
     key: keyOf(entry),
     memories,
   };
