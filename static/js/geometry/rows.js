@@ -10,7 +10,7 @@
 const ROW = Object.freeze({ minWidth: 300, maxWidth: 1000, minHeight: 36, goodHeight: 56, maxHeight: 96 });
 
 /** The space between rows, px. At a wall, it holds the wall's label or also the labels of both sides. */
-export const ROW_GAP = Object.freeze({ min: 3, max: 10, wall: 30, labeledWall: 52 });
+export const ROW_GAP = Object.freeze({ min: 3, max: 10, wall: 30, labeledWall: 64 });
 
 /** The space above the first row, for the index header, and below the last, px. */
 const MARGIN = Object.freeze({ top: 22, bottom: 4 });
@@ -91,7 +91,7 @@ export function placeRows(groups, stage, hasChosen) {
   const right = x + width;
   const chosenArea = hasChosen ? { x, y: bottom + 6, width, height: STRIP.chosen - 6 } : null;
   const clientArea = isWide
-    ? { x: right + gutter, y: MARGIN.top, width: CLIENT_COLUMN.width, height: room + strip }
+    ? { x: right + gutter, y: top, width: CLIENT_COLUMN.width, height: stage.height - MARGIN.bottom - top }
     : { x, y: bottom + strip - STRIP.clients + 4, width: stage.width - 2 * x, height: STRIP.clients - 4 };
   const center = { x: right + gutter / 2, y: (top + bottom) / 2 };
   return { card: { shape: 'row', width, height }, slots, center, clientArea, chosenArea };

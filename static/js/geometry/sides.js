@@ -11,7 +11,7 @@
  * @typedef {object} Side
  * @property {string[]} ids The nodes in ring order.
  * @property {boolean} hasQuorum
- * @property {Array<{here: number, of: number}>} counts The side's running voters and all voters, for each configuration.
+ * @property {Array<{here: number, of: number}>} counts The side's running voters and all voters, by configuration.
  *   The old configuration comes first.
  */
 

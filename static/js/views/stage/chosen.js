@@ -10,11 +10,11 @@ import { distance, lerp } from '../../geometry/message_path.js';
 import { svg } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { termColor, termText } from '../../lib/protocol.js';
-import { createChosenValue } from '../../store/chosen_value.js';
+import { createChosenValue } from '../../lib/chosen_value.js';
 
 /** @typedef {import('../../geometry/labels.js').Box} Box */
 /** @typedef {import('../../geometry/message_path.js').Point} Point */
-/** @typedef {import('../../store/chosen_value.js').Chosen} Chosen */
+/** @typedef {import('../../lib/chosen_value.js').Chosen} Chosen */
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('./layout.js').Layout} Layout */
 
@@ -28,7 +28,14 @@ const FORMS = Object.freeze({
     lines: [112, 128],
     cell: { x: 12, y: 40, width: 108, height: 52 },
   },
-  wide: { width: 244, height: 56, text: 11, title: 18, lines: [33, 47], cell: { x: 154, y: 7, width: 83, height: 42 } },
+  wide: {
+    width: 244,
+    height: 56,
+    text: 11,
+    title: 18,
+    lines: [33, 47],
+    cell: { x: 132, y: 7, width: 105, height: 42 },
+  },
 });
 
 /**
@@ -61,7 +68,7 @@ function describe({ value, ballot, acceptors, rival }, isLearned, form, { protoc
   /** @param {string} text @param {number} length */
   const clip = (text, length) => (text.length > length ? `${text.slice(0, length - 1)}…` : text);
   const size = Math.max(11, Math.min(17, (cell.width - 10) / textWidth(value, 1, true)));
-  const note = rival ? t('chosen.rival', { value: clip(rival, 8) }) : isLearned ? '' : t('chosen.unknown');
+  const note = rival ? t('chosen.rival') : isLearned ? '' : t('chosen.unknown');
   const count = t('chosen.quorum', { here: acceptors.length, of: nodes.length });
   const middle = cell.y + cell.height / 2;
   return [
@@ -115,7 +122,7 @@ export function createChosen(layer) {
     const bracket = bracketLines(cards, box, layout).map((line) => roundedPath(line, 7 * scale));
     const center = { x: form.width / 2, y: form.height / 2, dy: '.35em', 'text-anchor': 'middle' };
     layer.append(
-      svg('path', { class: 'chosen-bracket', d: bracket.join('') }),
+      svg('path', { class: isLearned ? 'chosen-bracket learned' : 'chosen-bracket', d: bracket.join('') }),
       svg(
         'g',
         { class: chosen ? 'chosen' : 'chosen empty', transform: `translate(${box.x} ${box.y}) scale(${scale})` },

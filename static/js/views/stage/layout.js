@@ -26,7 +26,7 @@ import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
  * @property {number} minFontSize
  * @property {string[]} ids The nodes. The array keeps its identity while they are unchanged.
  * @property {string[]} order The nodes as they are placed: around the ring, or from top to bottom.
- * @property {'ring'|'rows'} arrangement The arrangement in use, which differs from the requested one if that cannot fit.
+ * @property {'ring'|'rows'} arrangement The arrangement in use. It may differ from a request that cannot fit.
  * @property {Record<string, Box>} boxes The card of each node.
  * @property {import('../../geometry/ring.js').Card} card The shape and size of all cards, before scaling.
  * @property {(from: string, to: string) => Route} route Returns the path of a message between two different nodes.

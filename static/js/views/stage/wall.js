@@ -28,21 +28,25 @@ const LABEL = Object.freeze({ height: 24, fontSize: 12.5, padding: 11 });
  * @param {Box[]} taken
  * @returns {{box: Box, covered: number}}
  */
-export function placeWallLabel(arms, width, layout, taken) {
+function placeWallLabel(arms, width, layout, taken) {
   const height = LABEL.height * layout.scale;
   const [card] = layout.obstacles;
   const isRows = layout.arrangement === 'rows';
   const points = (isRows ? arms.slice(0, 1) : arms).flatMap((arm) => arm.points);
   const lowest = Math.max(...points.map(({ y }) => y)) - 34 * layout.scale;
-  const candidates = points.map(({ x, y }) => {
+  // Between two cards, the label may sit off center as long as it touches the wall.
+  const shifts = isRows ? [0] : [0, 0.15, -0.15, 0.35, -0.35];
+  const positions = points.flatMap(({ x, y }) => shifts.map((shift) => ({ x: x + shift * width, y, shift })));
+  const candidates = positions.map(({ x, y, shift }) => {
     const box = {
       x: Math.max(2, Math.min(layout.width - width - 2, x - width / 2)),
       y: Math.max(2, Math.min(layout.height - height - 2, y - height / 2)),
       width,
       height,
     };
-    const covered = taken.reduce((sum, each) => sum + sharedArea(each, box), 0);
-    const away = isRows ? Math.abs(x - card.x - card.width / 2) : Math.abs(y - lowest);
+    const padded = { ...box, x: box.x - 6, width: width + 12 };
+    const covered = taken.reduce((sum, each) => sum + sharedArea(each, padded), 0);
+    const away = isRows ? Math.abs(x - card.x - card.width / 2) : Math.abs(y - lowest) + 200 * Math.abs(shift);
     return { box, covered, cost: covered * 100 + away - (isRows ? 0 : Math.abs(x - layout.center.x) / 20) };
   });
   return candidates.reduce((best, each) => (each.cost < best.cost ? each : best));

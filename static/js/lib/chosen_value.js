@@ -2,7 +2,7 @@
  * Finds the chosen value of single-decree Paxos. A value is chosen once a majority has durably accepted it in the same
  * ballot, and stays chosen whatever the acceptors do later, so the current state alone is not enough.
  *
- * @module store/chosen_value
+ * @module lib/chosen_value
  */
 
 import { entryLabel } from '../lib/format.js';
@@ -42,7 +42,7 @@ function firstChosen(acceptances, nodeCount) {
   return chosen;
 }
 
-/** @returns {(run: Run) => Chosen|null} A function that returns the value chosen at the cursor. It reads each event once. */
+/** @returns {(run: Run) => Chosen|null} A function that returns the value chosen at the cursor. */
 export function createChosenValue() {
   /** @type {Run['events']} */
   let source = [];
