@@ -4,37 +4,12 @@
  * @module export/colors
  */
 
-import { OWNER_COLORS, TERM_COLORS } from '../views/parts/canvas_colors.js';
+import { TERM_COLORS } from '../views/parts/canvas_colors.js';
 import { svgColor } from './svg_markup.js';
 
-const NAMES = /** @type {const} */ ([
-  'leader',
-  'candidate',
-  'precandidate',
-  'question',
-  'snapshot',
-  'follower-track',
-  'follower',
-  'dead',
-  'danger',
-  'accent',
-  'ink',
-  'ink-2',
-  'ink-3',
-  'line',
-  'card',
-  'dead-soft',
-  'lane',
-  'leader-ink',
-  'candidate-ink',
-  'precandidate-ink',
-  'follower-ink',
-  'dead-ink',
-  ...TERM_COLORS,
-  ...OWNER_COLORS,
-]);
+const NAMES = /** @type {const} */ (['danger', 'ink', 'ink-2', 'ink-3', 'line', 'card', ...TERM_COLORS]);
 
-/** @typedef {Record<(typeof NAMES)[number], string>} Colors */
+/** @typedef {Record<(typeof NAMES)[number], string> & {edges: string[]}} Colors `edges` are darker term colors. */
 
 /**
  * @param {HTMLElement} container An element with the `color-scheme` of the figure.
@@ -48,6 +23,11 @@ export function readColors(container) {
     probe.style.color = `var(--${name})`;
     found[name] = svgColor(getComputedStyle(probe).color).paint;
   }
+  found.edges = TERM_COLORS.map((_, term) => {
+    probe.dataset.term = String(term);
+    probe.style.color = 'var(--term-edge)';
+    return svgColor(getComputedStyle(probe).color).paint;
+  });
   probe.remove();
   return found;
 }

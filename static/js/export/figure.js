@@ -6,9 +6,7 @@
 
 import { toX } from '../geometry/time_scale.js';
 import { milliseconds } from '../lib/format.js';
-import { proposerColor, roleStyle } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
-import { OWNER_COLORS } from '../views/parts/canvas_colors.js';
 import { drawDiagram, rowY } from '../views/parts/diagram.js';
 import { nodesWithLines } from '../views/parts/reveal_limit.js';
 import { describeNode } from '../views/stage/node_description.js';
@@ -208,22 +206,12 @@ function diagram(model, journal, sheet, colors) {
   const last = Math.max(sheet.seen, model.seq);
   const known = Math.max(model.p, journal.pOf(sheet.seen));
   drawDiagram(canvas.context, { ...model, reveal: last }, sheet.span, size, colors, sheet.seen, known);
-  const names = ids.map((id, i) => {
-    const node = model.view.nodes[id];
-    const role = !node || node.crashed ? 'dead' : node.state;
-    const owner = OWNER_COLORS[proposerColor(role, i + 1, model.protocol) - 1];
-    return text(
-      id,
-      NAMES_WIDTH - 12,
-      rowY(i, ids.length, size) + 4.5,
-      13,
-      colors[owner ?? /** @type {keyof Colors} */ (`${roleStyle(role)}-ink`)],
-      {
-        'text-anchor': 'end',
-        'font-weight': 620,
-      },
-    );
-  });
+  const names = ids.map((id, i) =>
+    text(id, NAMES_WIDTH - 12, rowY(i, ids.length, size) + 4.5, 13, colors.ink, {
+      'text-anchor': 'end',
+      'font-weight': 620,
+    }),
+  );
   const bottom = size.height + 4;
   const clip = `window-${ids.length}`; // Two diagrams of as many nodes have the same one.
   const axis = axisTicks(journal, sheet.span, size.width).flatMap(({ x, label, anchor }) => [
@@ -277,12 +265,13 @@ export function describeFigure(model, sheet) {
  * @param {number} width The figure's width, px.
  * @param {Set<string>|null} symbols The symbols to list in the legend; null for no legend.
  * @param {Colors} colors
+ * @param {Model['protocol']} protocol
  * @returns {Figure}
  */
-function assembleSvg({ parts, height: high, title, description }, width, symbols, colors) {
+function assembleSvg({ parts, height: high, title, description }, width, symbols, colors, protocol) {
   const children = [...parts];
   let y = high;
-  const rows = symbols && legend(symbols, width - 2 * MARGIN, colors);
+  const rows = symbols && legend(symbols, width - 2 * MARGIN, colors, protocol);
   if (rows && rows.height > 0) {
     children.push(
       svgElement('path', { d: `M${MARGIN} ${y}H${width - MARGIN}`, stroke: colors.line, 'stroke-width': 1 }),
@@ -366,7 +355,7 @@ export function createFigureRenderer(journal, sheet) {
    * @returns {Figure}
    */
   const draw = (model, shown = symbolsOf(model)) =>
-    assembleSvg(contents(model), WIDTH, sheet.legend ? shown : null, colors);
+    assembleSvg(contents(model), WIDTH, sheet.legend ? shown : null, colors, model.protocol);
 
   return { draw, contents, colors, symbolsOf, size: (model) => draw(model), close: stage.close };
 }
@@ -388,7 +377,13 @@ export function drawSideBySide(runs) {
       title: columns.map(({ title }) => title).join(' | '),
       description: columns.map(({ description }) => description).join(' | '),
     };
-    return assembleSvg(whole, runs.length * WIDTH, symbols && new Set(symbols), renderers[0].colors);
+    return assembleSvg(
+      whole,
+      runs.length * WIDTH,
+      symbols && new Set(symbols),
+      renderers[0].colors,
+      runs[0].model.protocol,
+    );
   } finally {
     for (const renderer of renderers) renderer.close();
   }

@@ -4,11 +4,11 @@
  * @module export/legend
  */
 
-import { shapePath } from '../geometry/message_shapes.js';
+import { isQuiet } from '../geometry/message_weight.js';
 import { firstAtLeast } from '../geometry/time_scale.js';
-import { MESSAGE_TYPES, ROLE_NAMES, hasOwnerColor, roleStyle, ownerOf, purposeOf } from '../lib/protocol.js';
+import { ROLE_NAMES, roleStyle } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
-import { OWNER_COLORS } from '../views/parts/canvas_colors.js';
+import { legendTexts } from '../views/legend.js';
 import { arrowEndTime, hasEnded } from '../views/parts/diagram.js';
 import { svgElement, widthOf } from './svg_markup.js';
 
@@ -19,72 +19,57 @@ import { svgElement, widthOf } from './svg_markup.js';
 /** @typedef {import('./model_at.js').Span} Span */
 /** @typedef {import('./colors.js').Colors} Colors */
 
-/** The symbols other than roles and message types. */
-const NODE_SYMBOLS = /** @type {const} */ (['timer', 'hand']);
-const MESSAGE_SYMBOLS = /** @type {const} */ (['owner', 'reply', 'lost', 'open', 'cut', 'stretched']);
+/** @typedef {import('../lib/protocol.js').Protocol} Protocol */
 
-/** All symbols, in legend order. */
-const SYMBOLS = [...ROLE_NAMES, 'crashed', ...NODE_SYMBOLS, ...MESSAGE_TYPES, ...MESSAGE_SYMBOLS];
+const CELL_SYMBOLS = /** @type {const} */ (['solid', 'dashed', 'color']);
+const ROLE_SYMBOLS = /** @type {const} */ ([...ROLE_NAMES, 'crashed']);
+const MESSAGE_SYMBOLS = /** @type {const} */ (['request', 'reply', 'heartbeat', 'lost', 'open', 'cut', 'stretched']);
 
-/** @param {string} symbol @returns {string} The symbol's label in the legend. */
-function symbolLabel(symbol) {
-  const other = [...NODE_SYMBOLS, ...MESSAGE_SYMBOLS].find((each) => each === symbol);
-  if (other) return t(`takeaway.sign.${other}`);
-  const role = [...ROLE_NAMES, /** @type {const} */ ('crashed')].find((each) => each === symbol);
-  return role ? t(`role.${role}`) : symbol;
-}
+/** @param {Protocol} protocol @returns {Array<[symbol: string, label: string]>} All symbols, in legend order. */
+const labeledSymbols = (protocol) =>
+  /** @type {Array<[string, string]>} */ ([
+    ...CELL_SYMBOLS.map((each) => [each, legendTexts(protocol)[each]]),
+    ...ROLE_SYMBOLS.map((each) => [each, t(`role.${each}`)]),
+    ...MESSAGE_SYMBOLS.map((each) => [each, t(`takeaway.sign.${each}`)]),
+  ]);
 
 /**
- * Returns the legend symbols, such as roles and message types, that occur in the cluster view.
+ * Returns the legend symbols that occur on the stage. Cards and envelopes need none, because they are labeled.
  * @param {Model} model
  * @returns {Set<string>}
  */
 export function symbolsOnStage({ view, nodes, flights }) {
-  /** @type {Set<string>} */
-  const found = new Set();
-  for (const id of nodes) {
-    const node = view.nodes[id];
-    if (!node) continue;
-    found.add(node.crashed ? 'crashed' : node.state);
-    if (!node.crashed && hasOwnerColor(node.state)) found.add('owner');
-    const timer = node.timers?.election;
-    if (timer && !node.crashed && node.state !== 'leader') found.add(timer.due === null ? 'hand' : 'timer');
-  }
+  const found = new Set(['color']);
+  if (nodes.some((id) => view.nodes[id]?.log.length)) found.add('solid').add('dashed');
   for (const { message, fade } of flights) {
-    if (fade > 0) found.add('lost');
-    else found.add(message.type);
-    if (fade === 0 && ownerOf(message)) found.add('owner');
-    if (message.reply && fade === 0) found.add('reply');
+    if (fade > 0 || message.lost === 'cut') found.add('lost');
+    if (fade === 0 && isQuiet(message)) found.add('heartbeat');
   }
   if (Object.values(view.links).some(({ cut }) => cut)) found.add('cut');
   return found;
 }
 
 /**
- * Returns the legend symbols, such as roles and message types, that occur in a time window of the space-time diagram.
+ * Returns the legend symbols that occur in a time window of the space-time diagram.
  * @param {Pick<Model, 'arrows'|'roles'>} model
  * @param {Span} span
  * @param {number} seen The last event shown.
  * @returns {Set<string>}
  */
 export function symbolsInDiagram({ arrows, roles }, span, seen) {
-  /** @type {Set<string>} */
-  const found = new Set();
+  const found = new Set(['color']);
   for (const spans of Object.values(roles)) {
     const first = Math.max(0, firstAtLeast(spans, span.p0, (/** @type {RoleSpan} */ each) => each.p) - 1);
     for (const { p, seq, role, crashed } of spans.slice(first)) {
       if (p > span.p1 || seq > seen) break;
       found.add(crashed ? 'crashed' : role);
-      if (!crashed && hasOwnerColor(role)) found.add('owner');
     }
   }
   for (const arrow of arrows) {
     const { message, p0, sentSeq, end } = arrow;
     if (p0 > span.p1 || sentSeq > seen) break;
     if (arrowEndTime(arrow, seen) < span.p0) continue;
-    found.add(message.type);
-    if (ownerOf(message)) found.add('owner');
-    if (message.reply) found.add('reply');
+    found.add(isQuiet(message) ? 'heartbeat' : message.reply ? 'reply' : 'request');
     if (!hasEnded(arrow, seen)) found.add('open');
     else if (end === 'dropped') found.add('lost');
   }
@@ -103,125 +88,60 @@ const ROW_HEIGHT = 26;
 /** The font size, px. */
 const FONT_SIZE = 12.5;
 
-/** A striped fill of several node colors, for symbols that take the color of a node. */
-const OWNER_FILL = 'url(#owners)';
-
-/** @param {Colors} colors @returns {Part} The gradient definition that `OWNER_FILL` refers to. */
-const ownerGradient = (colors) =>
-  svgElement('defs', {}, [
-    svgElement(
-      'linearGradient',
-      { id: 'owners' },
-      [0, 1, 2].flatMap((i) =>
-        [i, i + 1].map((edge) =>
-          svgElement('stop', { offset: `${Math.round((edge / 3) * 100)}%`, 'stop-color': colors[OWNER_COLORS[i]] }),
-        ),
-      ),
-    ),
-  ]);
-
 /**
- * Draws a legend symbol, such as a role or a message type, as SVG shapes relative to its center.
+ * Draws a legend symbol as SVG shapes relative to its center.
  * @param {string} symbol
- * @param {Colors} palette
- * @returns {Part[]}
+ * @param {Colors} colors
+ * @returns {Part[]} No shapes for an entry that is only text.
  */
-function drawSymbol(symbol, palette) {
-  const colors = hasOwnerColor(symbol)
-    ? { ...palette, candidate: OWNER_FILL, snapshot: OWNER_FILL, accent: OWNER_FILL }
-    : palette;
-  const circle = (/** @type {number} */ r, /** @type {Record<string, any>} */ more) =>
-    svgElement('circle', { r, ...more });
-  switch (MESSAGE_TYPES.includes(symbol) ? purposeOf(symbol) : roleStyle(symbol)) {
+function drawSymbol(symbol, colors) {
+  /** @param {string} d @param {string} stroke @param {number} width @param {Part['attributes']} [more] */
+  const path = (d, stroke, width, more) =>
+    svgElement('path', { d, fill: 'none', stroke, 'stroke-width': width, ...more });
+  const arrow = (/** @type {string} */ color) => [path('M-11 0H5M4 -2.5L10 0L4 2.5Z', color, 1.25, { fill: color })];
+  const bar = 'M-11 -5h22v10h-22Z';
+  const fill = colors['term-1'];
+  switch (roleStyle(symbol)) {
+    case 'solid':
+    case 'dashed':
+      return /** @type {const} */ ([1, 2]).map((term) =>
+        svgElement('rect', {
+          ...{ x: 13 * term - 24, y: -7, width: 10, height: 14, rx: 3, fill: colors[`term-${term}`] },
+          ...(symbol === 'dashed' && { 'fill-opacity': 0.24, stroke: colors.edges[term], 'stroke-dasharray': '3 2' }),
+        }),
+      );
     case 'leader':
-      return [
-        circle(9, { fill: 'none', stroke: colors.leader, 'stroke-width': 1.8 }),
-        circle(6, { fill: colors.leader }),
-      ];
+      return [path(bar, colors.ink, 2, { fill })];
     case 'candidate':
-      return [
-        circle(8, {
-          fill: colors.candidate,
-          stroke: colors.card,
-          'stroke-width': 1.4,
-          'stroke-dasharray': '3.5 2.5',
-        }),
-      ];
+      return [path(`${bar}M-11 5l5 -10m0 10l5 -10m0 10l5 -10m0 10l5 -10`, colors['ink-3'], 1, { fill })];
     case 'precandidate':
-      return [
-        circle(7.5, {
-          fill: colors.precandidate,
-          stroke: colors.candidate,
-          'stroke-width': 1.6,
-          'stroke-dasharray': '2 3',
-        }),
-      ];
+      return [path(`${bar}M-8 5l5 -10m5 10l5 -10`, colors['ink-3'], 1, { fill })];
     case 'follower':
-      return [circle(7.5, { fill: colors.follower })];
+      return [path('M-11 0H11', fill, 5)];
     case 'crashed':
-      return [
-        circle(7.5, { fill: colors['dead-soft'], stroke: colors.dead, 'stroke-width': 1.2 }),
-        svgElement('path', { d: 'M-5 3L3 -5M-3 5.500L5.500 -3', stroke: colors.dead, 'stroke-width': 1 }),
-      ];
-    case 'timer':
-    case 'hand':
-      return [
-        circle(7.5, { fill: 'none', stroke: colors.lane, 'stroke-width': 2.6 }),
-        svgElement('path', {
-          d: symbol === 'timer' ? 'M0 -7.5A7.5 7.5 0 1 1 -7.5 0' : 'M0 -7.5A7.5 7.5 0 1 1 -0.01 -7.5',
-          fill: 'none',
-          stroke: colors.follower,
-          'stroke-width': 2.6,
-          'stroke-opacity': symbol === 'hand' ? 0.42 : null,
-        }),
-      ];
-    case 'asks':
-      return [svgElement('path', { d: shapePath('up', 5.4), fill: colors.candidate })];
-    case 'sounds out':
-      return [svgElement('path', { d: shapePath('diamond', 5), fill: colors.question })];
-    case 'hands over':
-      return [svgElement('path', { d: shapePath('down', 5.4), fill: colors.leader })];
-    case 'repairs':
-      return [svgElement('rect', { x: -5.5, y: -5.5, width: 11, height: 11, rx: 1.5, fill: colors.snapshot })];
-    case 'owner':
-      return [-7, 0, 7].map((x, i) => svgElement('circle', { cx: x, r: 3.4, fill: colors[OWNER_COLORS[i]] }));
+      return [path('M-11 0H11', colors['ink-3'], 1, { 'stroke-dasharray': '4 4' })];
+    case 'request':
+      return arrow(colors.edges[1]);
     case 'reply':
-      return [circle(4.8, { fill: colors.card, stroke: colors.accent, 'stroke-width': 2.4 })];
-    case 'lost':
+      return arrow(colors['ink-3']);
+    case 'heartbeat':
       return [
-        svgElement('path', {
-          d: 'M-5 -5L5 5M5 -5L-5 5',
-          stroke: colors.danger,
-          'stroke-width': 2.2,
-          'stroke-linecap': 'round',
-        }),
+        path('M-11 0H11', colors['ink-3'], 1, { 'stroke-opacity': 0.4 }),
+        svgElement('circle', { r: 3.5, fill: colors['ink-3'] }),
       ];
+    case 'lost':
+      return [path('M-5 -5L5 5M5 -5L-5 5', colors.danger, 2.2, { 'stroke-linecap': 'round' })];
     case 'open':
       return [
-        svgElement('path', { d: 'M-12 0H0', stroke: colors.accent, 'stroke-width': 1.6 }),
-        svgElement('path', { d: 'M0 0H12', stroke: colors.accent, 'stroke-width': 1.6, 'stroke-opacity': 0.35 }),
+        path('M-11 0H0', colors['ink-3'], 1.6),
+        path('M0 0H11', colors['ink-3'], 1.6, { 'stroke-opacity': 0.35 }),
       ];
     case 'stretched':
-      return [
-        svgElement('path', {
-          d: 'M-11 3H11M-11 3V-4M-7 3V-4M4 3V-4M11 3V-4',
-          fill: 'none',
-          stroke: colors['ink-3'],
-          'stroke-width': 1.2,
-        }),
-      ];
+      return [path('M-11 3H11M-11 3V-4M-7 3V-4M4 3V-4M11 3V-4', colors['ink-3'], 1.2)];
     case 'cut':
-      return [
-        svgElement('path', { d: 'M-12 0H12', stroke: colors.danger, 'stroke-width': 1.6, 'stroke-dasharray': '4 3' }),
-        svgElement('path', {
-          d: 'M-3.5 -3.5L3.5 3.5M3.5 -3.5L-3.5 3.5',
-          stroke: colors.danger,
-          'stroke-width': 1.8,
-          'stroke-linecap': 'round',
-        }),
-      ];
+      return [path('M-11 0H11', colors.danger, 3, { 'stroke-linecap': 'round' })];
     default:
-      return [circle(6, { fill: colors.accent })];
+      return [];
   }
 }
 
@@ -229,25 +149,26 @@ function drawSymbol(symbol, palette) {
  * @param {Set<string>} occurring
  * @param {number} width The available width, px.
  * @param {Colors} colors
+ * @param {Protocol} protocol
  * @returns {{part: Part, height: number}} The legend, wrapped to the available width. Its height is 0 if there are no
  *   symbols.
  */
-export function legend(occurring, width, colors) {
+export function legend(occurring, width, colors, protocol) {
   /** @type {Part[]} */
   const children = [];
   let x = 0;
   let y = ROW_HEIGHT / 2;
-  for (const symbol of SYMBOLS.filter((each) => occurring.has(each))) {
-    const label = symbolLabel(symbol);
-    const entryWidth = SYMBOL_WIDTH + widthOf(label, FONT_SIZE);
+  for (const [symbol, label] of labeledSymbols(protocol).filter(([each]) => occurring.has(each))) {
+    const shapes = drawSymbol(symbol, colors);
+    const indent = shapes.length > 0 ? SYMBOL_WIDTH : 0;
+    const entryWidth = indent + widthOf(label, FONT_SIZE);
     if (x > 0 && x + entryWidth > width) [x, y] = [0, y + ROW_HEIGHT];
     children.push(
-      svgElement('g', { transform: `translate(${x + 11} ${y})` }, drawSymbol(symbol, colors)),
-      svgElement('text', { x: x + SYMBOL_WIDTH, y: y + 4.3, 'font-size': FONT_SIZE, fill: colors['ink-2'] }, [label]),
+      svgElement('g', { transform: `translate(${x + 11} ${y})` }, shapes),
+      svgElement('text', { x: x + indent, y: y + 4.3, 'font-size': FONT_SIZE, fill: colors['ink-2'] }, [label]),
     );
     x += entryWidth + GAP;
   }
   const height = children.length > 0 ? y + ROW_HEIGHT / 2 : 0;
-  if ([...occurring].some(hasOwnerColor)) children.unshift(ownerGradient(colors));
   return { part: svgElement('g', {}, children), height };
 }

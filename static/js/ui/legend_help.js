@@ -4,7 +4,6 @@
  * @module ui/legend_help
  */
 
-import { shapeOf, shapePath } from '../geometry/message_shapes.js';
 import { CLIENT_ICONS } from '../lib/client_icons.js';
 import { html, svg } from '../lib/dom.js';
 import { hasTranslation, t } from '../lib/i18n.js';
@@ -37,14 +36,6 @@ const roleIcon = (role) => html('span', { class: 'sign-role', 'data-look': roleS
 /** @param {'path'|'circle'|'rect'} tag @param {Record<string, any>} attributes */
 const icon = (tag, attributes) => svg('svg', { viewBox: '-12 -12 24 24' }, [svg(tag, attributes)]);
 
-/** @param {string} type @returns {SVGElement} The marker of a message type in the space-time diagram. */
-function messageIcon(type) {
-  const shape = shapeOf(type);
-  return shape === 'dot'
-    ? icon('circle', { class: 'message-dot', r: 4 })
-    : icon('path', { class: 'message-dot', d: shapePath(shape, 4) });
-}
-
 /**
  * Returns the legend's explanation of a message type; empty if there is none.
  * @param {string} type
@@ -58,7 +49,7 @@ function messageMeaning(type, { heartbeat }) {
 
 /**
  * @param {Protocol} protocol
- * @returns {HTMLElement} The symbols of the stage, followed by a collapsed list of those of the space-time diagram.
+ * @returns {HTMLElement} The symbols of the stage, followed by a collapsed list of message types and client events.
  */
 export function createIconLegend(protocol) {
   const roles = /** @type {import('../types.js').Role[]} */ (Object.keys(protocol.roles));
@@ -79,8 +70,8 @@ export function createIconLegend(protocol) {
     row(icon('circle', { class: 'message-dot', r: 3.5 }), t('sign.dot'), t('sign.dot.says')),
     row(icon('path', { class: 'message-death', d: 'M-5 -5L5 5M5 -5L-5 5' }), t('sign.cross'), t('sign.cross.says')),
   ];
-  const diagram = [
-    ...Object.keys(protocol.messages).map((type) => row(messageIcon(type), type, messageMeaning(type, protocol))),
+  const more = [
+    ...Object.keys(protocol.messages).map((type) => row(null, type, messageMeaning(type, protocol))),
     ...CLIENT_EVENTS.filter((name) => name !== 'redirect' || hasLeaders(protocol)).map((name) =>
       row(
         html('span', { class: 'client-sign', text: CLIENT_ICONS[name] }),
@@ -91,6 +82,6 @@ export function createIconLegend(protocol) {
   ];
   return html('div', {}, [
     table(stage),
-    html('details', { class: 'sign-more' }, [html('summary', { text: t('sign.diagram') }), table(diagram)]),
+    html('details', { class: 'sign-more' }, [html('summary', { text: t('sign.more') }), table(more)]),
   ]);
 }

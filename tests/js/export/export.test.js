@@ -28,7 +28,6 @@ import {
 import { modelAt, toPresentationTime, stepSpan } from '../../../static/js/export/model_at.js';
 import { createSvgCanvas } from '../../../static/js/export/svg_canvas.js';
 import { legend, symbolsInDiagram, symbolsOnStage } from '../../../static/js/export/legend.js';
-import { arcPath } from '../../../static/js/export/stage_copy.js';
 import { isNonlinear, axisTicks } from '../../../static/js/export/figure.js';
 import { withHalo, withFixedWidths } from '../../../static/js/export/portable_text.js';
 import { VIDEO_RATES, videoRate } from '../../../static/js/export/video_speed.js';
@@ -163,11 +162,6 @@ test('merges heartbeats into one faint path below the other messages', () => {
     const x = (((arrow.p0 + arrowEndTime(arrow, now.last)) / 2) * size.width) / now.span[1];
     assert.ok(nearestArrow(now, window, size, x, (from + to) / 2), 'every arrow can be hovered');
   }
-});
-
-test('an arc covers the given fraction of a circle, starting at the top', () => {
-  assert.equal(arcPath(10, 0.25), 'M0 -10A10 10 0 0 1 10 0');
-  assert.match(arcPath(10, 0.75), /^M0 -10A10 10 0 1 1 -10 0$/);
 });
 
 test('the exported model depends only on presentation time', () => {
@@ -363,16 +357,16 @@ test('the legend lists only the symbols that appear', () => {
   const { player, model, store } = screen('partition');
   player.seekSeq(2);
   const early = symbolsOnStage(model());
-  assert.deepEqual([early.has('leader'), early.has('cut'), early.has('hand')], [false, false, true]);
+  assert.deepEqual([early.has('solid'), early.has('cut'), early.has('color')], [false, false, true]);
   player.seekSeq(store.journal().last());
   const journal = store.journal();
   const whole = symbolsInDiagram(model(), { p0: 0, p1: journal.end() }, journal.last());
-  assert.ok(['leader', 'candidate', 'RequestVote', 'AppendEntries', 'lost'].every((each) => whole.has(each)));
-  assert.equal(whole.has('PreVote'), false);
-  const written = toXml(legend(new Set(['leader', 'lost']), 900, COLORS).part);
+  assert.ok(['leader', 'candidate', 'request', 'reply', 'heartbeat', 'lost'].every((each) => whole.has(each)));
+  assert.equal(whole.has('precandidate'), false);
+  const written = toXml(legend(new Set(['leader', 'lost']), 900, COLORS, model().protocol).part);
   assert.equal((written.match(/<text/g) ?? []).length, 2);
-  assert.equal(legend(new Set(), 900, COLORS).height, 0);
-  assert.ok(legend(whole, 200, COLORS).height > legend(whole, 900, COLORS).height);
+  assert.equal(legend(new Set(), 900, COLORS, model().protocol).height, 0);
+  assert.ok(legend(whole, 200, COLORS, model().protocol).height > legend(whole, 900, COLORS, model().protocol).height);
 });
 
 test('bytes round-trip through URL-safe base64', () => {

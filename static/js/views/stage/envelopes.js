@@ -6,7 +6,7 @@
 
 import { textWidth } from '../../geometry/labels.js';
 import { svg } from '../../lib/dom.js';
-import { MAX_ABBREVIATION, entryLabel, value } from '../../lib/format.js';
+import { MAX_ABBREVIATION, entryLabel } from '../../lib/format.js';
 import { purposeOf, termColor, termText } from '../../lib/protocol.js';
 
 /** @typedef {import('../../types.js').Entry} Entry */
@@ -30,7 +30,7 @@ import { purposeOf, termColor, termText } from '../../lib/protocol.js';
 export const DOT = Object.freeze({ width: 10, height: 10, items: [] });
 
 /** The maximum number of cells in an envelope, and of characters in a cell. */
-const MAX = Object.freeze({ cells: 3, characters: 12 });
+const MAX = Object.freeze({ cells: 3, characters: 13 });
 
 const MARKS = Object.freeze({ yes: 'M1 6.5l3.5 3.5l6.5 -7.5', no: 'M2 2l8 8m0 -8l-8 8' });
 
@@ -81,10 +81,8 @@ function envelope(...rows) {
 
 /** @param {Entry} entry @param {Model['protocol']} protocol @returns {Item} */
 function cellOf(entry, protocol) {
-  const full = protocol.oneDecision && entry.set ? value(Object.values(entry.set)[0]) : entryLabel(entry);
-  const text = [
-    ...(full.length > MAX.characters && !protocol.oneDecision ? entryLabel(entry, MAX_ABBREVIATION) : full),
-  ];
+  const full = entryLabel(entry);
+  const text = [...(full.length > MAX.characters ? entryLabel(entry, MAX_ABBREVIATION) : full)];
   const shown = text.length > MAX.characters ? [...text.slice(0, MAX.characters - 1), '…'] : text;
   return tile('cell', shown.join(''), termColor(entry.term, protocol), entry.index);
 }

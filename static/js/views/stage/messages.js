@@ -38,6 +38,9 @@ import { createMessageArrows } from './message_arrows.js';
 /** In a cluster with more nodes, an envelope that has entries shows nothing else. */
 const MAX_NODES_WITH_NAMES = 5;
 
+/** With more envelopes in flight, those that have entries or a verdict show nothing else. */
+const MAX_NAMED_ENVELOPES = 6;
+
 /** With more messages in flight, heartbeats stay dots even in a paused lesson. */
 const MAX_LABELED_HEARTBEATS = 4;
 
@@ -62,6 +65,10 @@ function progressOf({ fraction, dies, fade, message }) {
   const wait = message.entries?.length ? TRANSFER_SHARE : 0;
   return Math.max(0, Math.min(1, (fraction / (dies || 1) - wait) / (1 - 2 * wait)));
 }
+
+/** @param {Flight} flight @returns {Flight} The flight, ending at the cut even if the run has not reached the drop. */
+const withExpectedEnd = (flight) =>
+  flight.message.lost === 'cut' && flight.endSeq === null ? { ...flight, dies: flight.dies ?? 0.5 } : flight;
 
 /** @param {Flight} flight */
 const opacityOf = ({ fade }) => Math.max(0, 1 - fade ** 2);
@@ -123,8 +130,8 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     return drawing;
   }
 
-  /** @param {Flight} flight @param {Model} model @param {boolean} moving @returns {Form[]} */
-  function allowedForms(flight, model, moving) {
+  /** @param {Flight} flight @param {Model} model @param {boolean} moving @param {boolean} isBusy @returns {Form[]} */
+  function allowedForms(flight, model, moving, isBusy) {
     const { message, fade, why } = flight;
     const drawing = drawingOf(flight, model);
     const selected = isSelected(flight, model);
@@ -136,8 +143,8 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     const { named, brief } = drawing.forms;
     if (isQuiet(message)) return [...named, DOT];
     const isRoutine = priorityOf(flight) === 2 && !hasTimeToRead;
-    const isBrief = brief.length > 0 && (isRoutine || model.nodes.length > MAX_NODES_WITH_NAMES);
-    return [...(isBrief && !selected ? [] : named), ...brief, DOT];
+    const isBrief = isRoutine || (isBusy && (message.reply || message.entries?.length > 0));
+    return [...(isBrief && brief.length > 0 && !selected ? [] : named), ...brief, DOT];
   }
 
   /** @param {Flight} flight @param {Model} model */
@@ -212,7 +219,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     }
     for (const flight of flights) {
       // A random loss is not revealed before it happens.
-      const end = flight.fade > 0 || flight.why === 'cut' ? flight.dies : null;
+      const end = flight.fade > 0 || flight.message.lost === 'cut' ? flight.dies : null;
       add(flight.message, end, opacityOf(flight), isSelected(flight, model) || flight.id === model.pointed);
     }
     const pointed = model.pointed === null || drawings.has(model.pointed) ? null : model.arrow(model.pointed)?.message;
@@ -238,7 +245,9 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       if (last?.layout !== layout) routes = new Map();
       last = { model, layout, obstacles: others };
 
-      const flights = model.flights.filter(({ message }) => layout.boxes[message.from] && layout.boxes[message.to]);
+      const flights = model.flights
+        .filter(({ message }) => layout.boxes[message.from] && layout.boxes[message.to])
+        .map(withExpectedEnd);
       const mode = messageCanvas?.draw(flights, model, layout, (message) => routeOf(layout, message, null)) ?? 'alone';
       if (mode === 'wait') return;
       const alive = new Set(flights.map(({ id }) => id));
@@ -248,13 +257,15 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       const still = model.playing && prefersReducedMotion();
       const scale = Math.max(layout.scale, layout.minFontSize / 11);
       const shown = mode === 'alone' ? flights : flights.filter((flight) => isSelected(flight, model));
+      const envelopes = flights.filter(({ message, fade }) => fade === 0 && !isQuiet(message)).length;
+      const isBusy = envelopes > MAX_NAMED_ENVELOPES || model.nodes.length > MAX_NODES_WITH_NAMES;
       placements = placeMessages(
         shown.map((flight) => ({
           id: flight.id,
           route: routeOf(layout, flight.message, flight.dies),
           progress: still ? 0.5 : progressOf(flight),
           priority: isSelected(flight, model) ? Infinity : priorityOf(flight),
-          forms: allowedForms(flight, model, moving),
+          forms: allowedForms(flight, model, moving, isBusy),
         })),
         { width: layout.width, height: layout.height, obstacles: layout.obstacles, scale },
         obstacles,
