@@ -5,6 +5,7 @@
  * @module pages/embed
  */
 
+import { choiceOrder } from '../lib/choice_order.js';
 import { attr, html, style, text } from '../lib/dom.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
 import { urlOf } from '../lib/urls.js';
@@ -81,7 +82,7 @@ byId('transport').append(back, play, next, bar);
 let store = createStore(texts);
 const stage = createStaticStage(byId('stage'));
 let player = createPlayer(store.journal(), RATE, prefersReducedMotion);
-/** Questions are treated as answered, because there is no space to show them. */
+/** Questions are treated as answered, because an embed only displays them. */
 let lessonPlayer = createLessonPlayer(player, store.lesson, () => true);
 const uiState = createUiState();
 let size = { width: 0, height: 0 };
@@ -121,6 +122,13 @@ function renderStep(model) {
   richText(stepText, step.html);
   for (const link of stepText.querySelectorAll('a')) link.target = '_blank'; // Other pages cannot be framed.
   markTerms(model);
+  const question = step.ask ?? step.predict;
+  if (question) {
+    const choices = choiceOrder(question.choices, null, step.index).map((i) =>
+      html('li', { text: question.choices[i] }),
+    );
+    stepText.append(html('p', {}, [html('strong', { text: question.question })]), html('ul', {}, choices));
+  }
   if (step.beside) stepText.append(html('p', { text: comparisonText(step.beside) }));
   if (step.differs) stepText.append(createMisconception(step.differs));
   stepText.scrollTop = 0;
