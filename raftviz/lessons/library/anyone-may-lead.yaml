@@ -4,8 +4,8 @@ title: Any node can become leader
 summary: A node with an empty log becomes the leader, yet no writes are lost.
 goal: You can explain why Paxos lets any node become the leader, why Raft does not, and what each approach costs.
 level: advanced
+layout: rows
 minutes: 9
-panel: state
 sources: ["Paxos Made Simple §3", "Raft §5.4"]
 cluster:
   protocol: multipaxos
@@ -20,7 +20,7 @@ steps:
       node1 is the leader for ballot {node1.ballot}. node3 is cut off and misses two writes. node1 and node2 accept
       both, so both are chosen, and Ann and Bob get their replies.
 
-      So far, node2 knows only that slot 1 is chosen. node3's log is empty.
+      So far, node2 knows only that [slot 1](@node2.log.1) is chosen. [node3's log](@node3.log) is empty.
     sources: ["Paxos Made Simple §3"]
     do:
       - timeout: node1
@@ -45,8 +45,8 @@ steps:
   - title: The leader crashes
     mark: [node2, node3]
     say: |
-      node1 crashes, and node3 reconnects. The two remaining nodes still form a majority. One of them has both writes,
-      and the other has neither.
+      node1 crashes, and node3 reconnects. The two remaining nodes still form a majority. One of them has [both
+      writes](@node2.log), and the other has [neither](@node3.log).
     sources: ["Paxos Made Simple §3"]
     do:
       - crash: node1
@@ -104,10 +104,10 @@ steps:
   - title: The promise carries the log
     mark: [node2 1, node2 2]
     say: |
-      node3's Prepare covers slot 1 onward. node2's promise reports everything it has accepted in those slots: x=1 and
-      y=2. It also reports that slot 1 is known to be chosen.
+      node3's Prepare covers slot 1 onward. [node2's promise](@message.Prepare.node2.node3) reports everything it has
+      accepted in those slots: x=1 and y=2. It also reports that slot 1 is known to be chosen.
 
-      The promise is still in flight, so node3's log is still empty.
+      The promise is still in flight, so [node3's log](@node3.log) is still empty.
     sources: ["Paxos Made Simple §2.2, §3"]
     do:
       - timeout: node3
@@ -125,8 +125,8 @@ steps:
   - title: node3 catches up
     mark: [node3 1, node3 2]
     say: |
-      node3 now has promises from a majority. It records the chosen value in slot 1 and re-proposes y=2 in ballot
-      {node3.ballot}. New writes will go in later slots.
+      node3 now has promises from a majority. It records the chosen value in [slot 1](@node3.log.1) and re-proposes
+      [y=2](@node3.log.2) in ballot {node3.ballot}. New writes will go in later slots.
 
       A node can start phase 1 knowing nothing about the log. It learns what it needs before it proposes anything.
     sources: ["Paxos Made Simple §3"]
@@ -166,9 +166,8 @@ steps:
 
   - title: Slot 2 is accepted again
     mark: [node3 2, node2 2]
-    focus: logs
     say: |
-      node2 accepts y=2 in ballot 13. node3 now knows that slot 2 is also chosen, and applies it.
+      node2 accepts [y=2](@node2.log.2) in ballot 13. node3 now knows that slot 2 is also chosen, and applies it.
 
       A new Raft leader has every committed entry from the start. So in Raft, entries flow in only one direction: from
       the leader to the followers.
@@ -186,7 +185,8 @@ steps:
   - title: Two routes to the same guarantee
     mark: node1
     say: |
-      node1 restarts and learns the chosen values. All three nodes agree, and every reply to a client was correct.
+      node1 restarts and learns [the chosen values](@node1.log). All three nodes agree, and every reply to a client was
+      correct.
 
       Raft pays for this guarantee by restricting elections: some nodes cannot win, even if they detect the failure
       first. Paxos pays with larger messages: a promise may have to carry many entries.

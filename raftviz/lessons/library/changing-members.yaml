@@ -5,6 +5,7 @@ title: Membership changes
 summary: Nodes join and leave one at a time. See the rule that was missing until 2015, and how a removed node can disrupt the cluster.
 goal: You can explain why nodes join and leave one at a time, what a leader must commit first, and how to stop a removed node from disrupting the cluster.
 level: advanced
+layout: ring
 minutes: 14
 sources: ["dissertation §4.1, §4.2", "raft-dev, 10 July 2015: bug in single-server membership changes"]
 cluster:
@@ -15,8 +16,8 @@ cluster:
 steps:
   - title: Three members
     say: |
-      node1 is the leader for term {node1.term}. The set of voting nodes is called the **configuration**, and it
-      determines what counts as a majority. Here it is {node1.members}.
+      node1 is the leader for [term {node1.term}](@node1.term). The set of voting nodes is called the **configuration**,
+      and it determines what counts as a majority. Here it is {node1.members}.
 
       Adding or removing a node is a **membership change**. The difficulty is that each node keeps its own copy of the
       configuration, and the copies cannot all change at once.
@@ -68,8 +69,8 @@ steps:
 
   - title: The new node catches up first
     say: |
-      So node4 joins on its own. Its log is empty. If it counted toward the majority right away, new entries might have
-      to wait for it to catch up.
+      So node4 joins on its own. [Its log](@node4.log) is empty. If it counted toward the majority right away, new
+      entries might have to wait for it to catch up.
 
       Instead, node1 first replicates entries to node4 without counting it. Ongaro's dissertation calls such a node a
       non-voting member; etcd and other systems call it a **learner**. The configuration is still {node1.members}.
@@ -116,8 +117,8 @@ steps:
 
   - title: Effective as soon as it is appended
     say: |
-      node4 has caught up, so node1 appends an entry with the new configuration: {node1.members}. Each node uses a
-      configuration as soon as the entry is in its log, whether or not the entry is committed.
+      node4 has caught up, so node1 appends [an entry](@node1.log.2) with the new configuration: {node1.members}. Each
+      node uses a configuration as soon as the entry is in its log, whether or not the entry is committed.
 
       So committing this very entry takes three of the four nodes. node1 replicates and commits it, and node4 is now a
       full member.
@@ -145,10 +146,10 @@ steps:
   - title: A change gets stuck
     say: |
       node1 starts adding node5, but a partition cuts both of them off midway. Only those two have the five-node
-      configuration.
+      [configuration](@node1.log.3).
 
-      Meanwhile, node2 wins the election for term {node2.term} with votes from node3 and node4. That is three of the
-      four members in its configuration. It knows nothing about node5.
+      Meanwhile, node2 wins the election for [term {node2.term}](@node2.term) with votes from node3 and node4. That is
+      three of the four members in its configuration. It knows nothing about node5.
     sources: ["dissertation §4.1", "Raft §5.2"]
     mark: [node1 3, node5 3]
     do:
@@ -203,8 +204,9 @@ steps:
 
   - title: Commit an entry first
     say: |
-      node2 commits x={node2.stateMachine.x} in its own term, and three of the four nodes store it. Their logs now end
-      with an entry from term 2. node1's last entry is from term 1, so none of them will vote for node1.
+      node2 commits [x={node2.stateMachine.x}](@node2.log.3) in its own term, and three of the four nodes store it.
+      Their logs now end with an entry from term 2. node1's [last entry](@node1.log.3) is from term 1, so none of them
+      will vote for node1.
 
       node1's change can no longer succeed, although node1 does not know that. Now node2 can safely remove node1,
       leaving {node2.members}.
@@ -239,8 +241,8 @@ steps:
       The partition heals. node1 sees term 2 and steps down. It gets no heartbeats because it is no longer a member, but
       it does not know that. So it times out and starts an election.
 
-      It cannot win, but its higher term forces node2 to step down, and the cluster needs another election. This can
-      repeat until you shut node1 down.
+      It cannot win, but [its higher term](@node1.term) forces node2 to step down, and the cluster needs another
+      election. This can repeat until you shut node1 down.
     sources: ["dissertation §4.2.3", "Raft §6", "Figure 2: All Servers 2"]
     mark: [node1, node2]
     do:
@@ -297,8 +299,9 @@ steps:
 
   - title: The members ignore node1
     say: |
-      node1 starts an election for term {node1.term}, and every member ignores it. node2 remains the leader for term
-      {node2.term}. Only node5 votes for node1, because node5 is not a member either and gets no heartbeats.
+      node1 starts an election for [term {node1.term}](@node1.term), and every member ignores it. node2 remains the
+      leader for [term {node2.term}](@node2.term). Only node5 votes for node1, because node5 is not a member either and
+      gets no heartbeats.
 
       As long as the leader's heartbeats get through, a removed node cannot depose the leader, even if that node keeps
       running.
@@ -331,10 +334,12 @@ steps:
     seconds: 35
 
   - title: Replay without the 2015 rule
+    layout: rows
     say: |
       Now we replay the story with the pre-2015 bug injected. node1 has rejoined and is the leader of four members in
-      term {node1.term}. It adds node5 and is cut off, so only those two have the five-node configuration. The other
-      three still use the four-node one, and node2 is their leader for term {node2.term}.
+      term {node1.term}. It adds node5 and is cut off, so only those two have the five-node
+      [configuration](@node1.log.8). The other three still use the four-node one, and node2 is their leader for term
+      {node2.term}.
 
       Last time, node2 had to wait at this point.
     sources: ["raft-dev, 10 July 2015", "option: bugs, overlapping-configurations"]
@@ -381,13 +386,14 @@ steps:
     seconds: 35
 
   - title: node2 does not wait
+    layout: rows
     say: |
       node2 removes node1 without first committing an entry from its own term. Its configuration is now {node2.members},
-      so two nodes make a majority. node3 stores the change. node4 is unreachable and still has the four-node
-      configuration.
+      so two nodes make a majority. node3 stores [the change](@node2.log.8). node4 is unreachable and still has the
+      four-node configuration.
 
       With two out of three, node2 considers the change committed. Ann sets x to {node2.stateMachine.x} and is told that
-      her write succeeded.
+      [her write](@node2.log.9) succeeded.
     sources: ["raft-dev, 10 July 2015", "dissertation §4.1"]
     mark: [node2 8, node3 8]
     do:
@@ -417,12 +423,13 @@ steps:
     seconds: 40
 
   - title: node1 wins without Ann's write
+    layout: rows
     say: |
       The partition shifts, and node1 can now reach node4 and node5. Their logs are no more up to date than its own, so
       it wins the election for term {node1.term} with votes from three of the five members in its configuration.
 
-      But Ann was told that her write of x=5 succeeded, and the new leader does not have that entry. This violates
-      Leader Completeness.
+      But Ann was told that her write of [x=5](@node2.log.9) succeeded, and [the new leader](@node1) does not have that
+      entry. This violates Leader Completeness.
     sources: ["raft-dev, 10 July 2015", "Raft Figure 3"]
     mark: [node1, node2 9]
     do:
@@ -451,9 +458,11 @@ steps:
     seconds: 40
 
   - title: Two clusters
+    layout: rows
     say: |
-      Ben sets x to {node1.stateMachine.x} through node1 and is told that his write succeeded. Then Carol reads x from
-      node2. Even though node2 checks with a majority first, she still gets {node2.stateMachine.x}.
+      Ben [sets x to {node1.stateMachine.x}](@node1.stateMachine) through node1 and is told that his write succeeded.
+      Then Carol reads x from node2. Even though node2 checks with a majority first, she still [gets
+      {node2.stateMachine.x}](@node2.stateMachine).
 
       This is split brain: two clusters, each with its own leader and majority. It could not have happened if node2 had
       first committed an entry from its own term.

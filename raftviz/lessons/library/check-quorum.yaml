@@ -5,6 +5,7 @@ title: A leader that cannot receive
 summary: A leader that gets no replies can stall the cluster indefinitely unless it checks that a majority is still responding.
 goal: You can explain how a running leader can stall a whole cluster, and how CheckQuorum makes it step down.
 level: intermediate
+layout: ring
 minutes: 9
 sources: ["dissertation §6.2", "Raft §5.2, §5.3, Figure 2"]
 cluster:
@@ -16,8 +17,8 @@ cluster:
 steps:
   - title: node1 is the leader
     say: |
-      node1 is the leader for term {node1.term}, and one write is committed on all three nodes. The nodes use only the
-      rules in Figure 2.
+      node1 is the leader for term {node1.term}, and [one write](@node1.log.1) is committed on all three nodes. The
+      nodes use only the rules in Figure 2.
 
       In this lesson, the leader keeps running and keeps sending heartbeats, yet the cluster stops making progress.
     sources: ["Raft §5.2, §5.3"]
@@ -72,9 +73,9 @@ steps:
 
   - title: Replicated, but node1 cannot tell
     say: |
-      Ann sets x to 2. (Clients have their own links in raftviz, so her request gets through.) All three logs have the
-      entry, so by the paper's definition it is committed. But node1 can learn that only by counting acknowledgments,
-      and it gets none. Its commitIndex stays at {node1.commitIndex}.
+      Ann sets x to 2. (Clients have their own links in raftviz, so her request gets through.) All three logs have [the
+      entry](@node1.log.2), so by the paper's definition it is committed. But node1 can learn that only by counting
+      acknowledgments, and it gets none. [Its commitIndex](@node1.commitIndex) stays at {node1.commitIndex}.
 
       Ann waits.
     mark: [node1 2, node2 2, node3 2]
@@ -122,8 +123,8 @@ steps:
     say: |
       The leader's messages keep arriving, and nothing else happens. node1 is up and running, yet Ann gets no reply.
 
-      The followers would quickly replace a silent leader. This one is worse, because it prevents them from holding an
-      election.
+      The followers would quickly replace a silent leader. This one is worse, because it prevents them from [holding an
+      election](@node2.timer).
     mark: node1
     sources: ["dissertation §6.2"]
     do:
@@ -149,8 +150,8 @@ steps:
       whether a majority has replied since the last check. If not, it steps down. The rule comes from the dissertation
       (§6.2), and implementations such as etcd call it **CheckQuorum**.
 
-      To start over, we make node2 time out, and it becomes the leader for term {node2.term}. When it commits an entry
-      from its own term, it learns that Ann's entry is committed as well.
+      To start over, we make node2 time out, and it becomes the leader for [term {node2.term}](@node2.term). When it
+      commits an entry from its own term, it learns that [Ann's entry](@node2.log.2) is committed as well.
     sources: ["dissertation §6.2", "Raft §5.4.2"]
     do:
       - heal: true
@@ -184,7 +185,7 @@ steps:
       It is time for the first check. node1 and node3 have both replied since node2 was elected. Counting node2 itself,
       that makes three out of three.
 
-      node2 remains the leader and resets its count.
+      node2 remains [the leader](@node2.state) and resets its count.
     mark: node2
     sources: ["dissertation §6.2"]
     do:
@@ -200,8 +201,8 @@ steps:
 
   - title: The same fault again
     say: |
-      Now node2 stops receiving from its followers, just as node1 did. Ben writes z. All three logs have the entry, but
-      no acknowledgments get through, so Ben waits.
+      Now node2 stops receiving from its followers, just as node1 did. Ben writes z. All three logs have [the
+      entry](@node2.log.4), but no acknowledgments get through, so Ben waits.
 
       There is only one difference: node2 is running CheckQuorum.
     mark: node2
@@ -249,9 +250,9 @@ steps:
 
   - title: node2 steps down on its own
     say: |
-      node2 is now a follower, still in term {node2.term}. No other node forced it to step down. It discovered on its
-      own that it cannot make progress. Ben learns that the outcome of his write is unknown, and he can try another
-      node.
+      node2 is now [a follower](@node2.state), still in [term {node2.term}](@node2.term). No other node forced it to
+      step down. It discovered on its own that it cannot make progress. Ben learns that the outcome of his write is
+      unknown, and he can try another node.
 
       The heartbeats also stop, which is exactly what the followers need.
     mark: node2
@@ -274,9 +275,9 @@ steps:
 
   - title: The cluster recovers
     say: |
-      With no more heartbeats, node3 eventually times out. It wins node1's vote and becomes the leader for term
-      {node3.term}. node3 already has Ben's write to z in its log. When it commits the first entry from its own term, it
-      learns that Ben's entry is committed as well.
+      With no more heartbeats, node3 eventually times out. It wins node1's vote and becomes the leader for [term
+      {node3.term}](@node3.term). node3 already has Ben's write to z in its log. When it commits the first entry from
+      its own term, it learns that [Ben's entry](@node3.log.4) is committed as well.
     mark: node3
     sources: ["Raft §5.2, §5.4.2"]
     do:
@@ -327,7 +328,7 @@ steps:
 
   - title: node2 rejoins
     say: |
-      The links heal. node3's AppendEntries reaches node2, which adopts term {node2.term} and catches up.
+      The links heal. node3's AppendEntries reaches node2, which adopts [term {node2.term}](@node2.term) and catches up.
 
       No entries were lost. This time the cluster was unavailable only until node2's check failed and a new leader was
       elected.

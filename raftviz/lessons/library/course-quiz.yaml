@@ -5,6 +5,7 @@ title: Can this happen?
 summary: The second quiz asks what is possible. Which logs can exist, which kinds of data loss are dangerous, and which nodes can still be elected?
 goal: You can tell which states a Raft cluster can reach, and name the rules that prevent the rest.
 level: advanced
+layout: rows
 minutes: 15
 sources:
   - "Raft §5 and §6"
@@ -26,7 +27,7 @@ steps:
       The first quiz asked what happens next. This one asks what *can* happen. It draws on the Raft user study (Ongaro's
       dissertation, appendix A, CC-BY 4.0).
 
-      We write a log as the terms of its entries, starting at index 1. For example, S1's log is 1 1 2 4.
+      We write a log as the terms of its entries, starting at index 1. For example, [S1's log](@S1.log) is 1 1 2 4.
     ask:
       question: Which of these logs could a node have?
       choices:
@@ -45,7 +46,6 @@ steps:
           You might be thinking of an entry that was lost in transit. But a follower accepts an entry only if it has the
           previous one. A log can be too short, but it never has a hole.
     sources: ["Raft §5.3", "dissertation §3.5"]
-    focus: logs
     mark: S1
     notes: |
       Ask which rule prevents each of the other two logs. For the hole, it is the consistency check on prevLogIndex in
@@ -82,8 +82,8 @@ steps:
 
   - title: A corrupted nextIndex
     say: |
-      S1 is the leader for term {S1.term}, and S2 has all four entries. But S1's memory has been corrupted, so its
-      nextIndex for S2 is {S1.nextIndex.S2} instead of 5.
+      S1 is the leader for term {S1.term}, and S2 has [all four entries](@S2.log). But S1's memory has been corrupted,
+      so its nextIndex for S2 is {S1.nextIndex.S2} instead of 5.
     predict:
       question: S1 sends S2 every entry from index 1 onward, and all messages are delivered. What is nextIndex for S2 afterward?
       field: S1.nextIndex.S2
@@ -100,7 +100,6 @@ steps:
           A leader moves one index at a time only when it backs up after a rejection. Here, S2 accepts the request and
           acknowledges all four entries in one reply.
     sources: ["Raft §5.3", "Figure 2: Leaders 3"]
-    panel: state
     mark: [S1, S2 4]
     notes: |
       Ask what S2's log looks like afterward. It is unchanged, because S2 deletes entries only when they conflict with
@@ -139,8 +138,8 @@ steps:
 
   - title: What is safe to apply?
     say: |
-      Look at the five logs. S1 is the leader for term {S1.term}. Its entry at index 3 is on three nodes, and its entry
-      at index 4 is on two.
+      Look at the five logs. S1 is the leader for term {S1.term}. Its entry at [index 3](@S1.log.3) is on three nodes,
+      and its entry at [index 4](@S1.log.4) is on two.
     ask:
       question: What is the highest index that a node can apply now with no risk that the entry will be overwritten later?
       choices:
@@ -160,7 +159,6 @@ steps:
           S1 is the leader and has all four entries. But leaders can crash, and its entry at index 4 is on only two
           nodes. The other three can elect S5 without them.
     sources: ["Raft §5.4.2, Figure 8"]
-    focus: logs
     mark: [S1 3, S2 3, S3 3, S5 3]
     notes: |
       If anyone doubts it, run it. Crash S1 and make S5 time out twice, because S5 is one term behind.
@@ -197,6 +195,7 @@ steps:
     seconds: 50
 
   - title: Five continents
+    layout: ring
     say: |
       All five logs now match. The nodes are about to move to five different continents, where each message will take
       200 ms. Election timeouts are still 150 to 300 ms.
@@ -235,6 +234,7 @@ steps:
     seconds: 60
 
   - title: Before the move
+    layout: ring
     ask:
       question: Which setting has to change before the nodes move?
       choices:
@@ -262,9 +262,10 @@ steps:
     seconds: 45
 
   - title: A forgotten vote
+    layout: ring
     say: |
-      The nodes have not moved yet, and S1 is still the leader for term {S1.term}. Each node keeps its term, its vote
-      and its log on disk.
+      The nodes have not moved yet, and S1 is still the leader for [term {S1.term}](@S1.term). Each node keeps its term,
+      its vote and its log on disk.
     predict:
       question: |
         Suppose S2 wins term 5 with votes from S1 and S3. S3 crashes and loses that vote, but nothing else. After
@@ -300,8 +301,10 @@ steps:
     seconds: 65
 
   - title: A forgotten entry
+    layout: ring
     say: |
-      That was hypothetical, so the cluster is still in term {S1.term}. This time, a node loses the end of its log.
+      That was hypothetical, so the cluster is still in [term {S1.term}](@S1.term). This time, a node loses the end of
+      its log.
     predict:
       question: |
         Suppose Ann writes z. S1, S2 and S3 store the entry, and she is told that it succeeded. S3 crashes and loses
@@ -336,9 +339,11 @@ steps:
     seconds: 65
 
   - title: A late acknowledgment
+    layout: ring
     say: |
-      Messages to S1 now take 500 ms. Ben asked S1 to write key w. All the other nodes stored it, but their replies are
-      still in flight. Since then, S2 has won term {S2.term} without S1's knowledge.
+      Messages to S1 now take 500 ms. Ben asked S1 to write key w. All the other nodes stored it, but [their
+      replies](@message.AppendEntries.S3.S1) are still in flight. Since then, S2 has won [term {S2.term}](@S2.term)
+      without S1's knowledge.
     predict:
       question: |
         The acknowledgments for Ben's entry reach S1 before any message from term 5. What is S1's commitIndex afterward?
@@ -374,9 +379,10 @@ steps:
     seconds: 65
 
   - title: Is that a problem?
+    layout: ring
     say: |
-      The replies have reached S1, and S1 has responded to Ben. S2 is the leader for term {S2.term}, and its commitIndex
-      is still {S2.commitIndex}.
+      The replies have reached S1, and S1 has responded to Ben. S2 is the leader for term {S2.term}, and [its
+      commitIndex](@S2.commitIndex) is still {S2.commitIndex}.
     ask:
       question: Why is Ben's write now safe?
       choices:
@@ -409,6 +415,7 @@ steps:
     seconds: 55
 
   - title: Stepping down too early
+    layout: ring
     say: |
       S5 has been removed and S4 is down. S2 is the leader, and the members are {S2.members}. Now you want to remove S2
       itself. The rules say that it remains the leader until the change is committed.
@@ -462,6 +469,7 @@ steps:
     seconds: 70
 
   - title: What about S2 itself?
+    layout: ring
     say: The last question was about S1 and S3. S4 is still down, and the members are still {S2.members}.
     predict:
       question: |

@@ -4,8 +4,8 @@ title: Dueling proposers
 summary: Two proposers keep preempting each other. Nothing goes wrong, but nothing gets done.
 goal: You can explain why Paxos can run forever without reaching a decision and how a leader helps.
 level: intermediate
+layout: ring
 minutes: 9
-panel: state
 sources: ["Paxos Made Simple §2.4"]
 cluster:
   protocol: paxos
@@ -17,8 +17,8 @@ steps:
   - title: Ann asks node1
     mark: node1
     say: |
-      Ann wants tea. node1 has started ballot {node1.ballot}, and the other two nodes have just sent their promises. The
-      promises are still in flight.
+      Ann wants tea. node1 has started [ballot {node1.ballot}](@node1.promised), and the other two nodes have just sent
+      their promises. [The promises](@message.Prepare.node2.node1) are still in flight.
     sources: ["Paxos Made Simple §2.2"]
     do:
       - write: {key: drink, value: tea, to: node1, client: ann}
@@ -38,11 +38,11 @@ steps:
   - title: Bob asks node2
     mark: node2
     say: |
-      Bob wants coffee, so node2 starts ballot {node2.ballot}. Meanwhile, node1 receives its promises, accepts tea and
-      sends its Accept requests.
+      Bob wants coffee, so node2 starts ballot {node2.ballot}. Meanwhile, node1 receives its promises, [accepts
+      tea](@node1.accepted) and sends its Accept requests.
 
-      They arrive too late. node2 and node3 have already promised ballot 12, so they reject the requests. Ballot 11 has
-      been preempted.
+      They arrive too late. node2 and node3 have already [promised ballot 12](@node3.promised), so they reject the
+      requests. Ballot 11 has been preempted.
     sources: ["Paxos Made Simple §2.4"]
     do:
       - write: {key: drink, value: coffee, to: node2, client: bob}
@@ -82,8 +82,8 @@ steps:
   - title: Now ballot 12 fails
     mark: [node1 1, node2 1]
     say: |
-      node1's promise reported tea, so node2 had to propose tea instead of Bob's coffee. But all three nodes promised
-      ballot {node1.ballot} before any other node could accept that proposal.
+      node1's promise reported tea, so node2 had to [propose tea](@node2.accepted) instead of Bob's coffee. But all
+      three nodes [promised ballot {node1.ballot}](@node3.promised) before any other node could accept that proposal.
 
       Now node1 is about to receive its promises, and Bob is still waiting.
     sources: ["Paxos Made Simple §2.2, §2.4"]
@@ -125,8 +125,8 @@ steps:
   - title: And so on
     mark: [node1, node2]
     say: |
-      node2 starts ballot 22 before 21 can finish. Then node1 starts ballot {node1.ballot} before 22 can finish. Both
-      follow the rules exactly.
+      node2 starts ballot 22 before 21 can finish. Then node1 starts [ballot {node1.ballot}](@node1.promised) before 22
+      can finish. Both follow the rules exactly.
 
       The nodes stay busy, but at this pace they will never choose a value. This is called **livelock**.
     sources: ["Paxos Made Simple §2.4"]
@@ -170,7 +170,8 @@ steps:
   - title: One proposer has to wait
     mark: node1
     say: |
-      This time, node1 is not interrupted. It completes both phases, and tea is chosen in ballot {node1.ballot}.
+      This time, node1 is not interrupted. It completes both phases, and [tea](@node1.accepted) is chosen in ballot
+      {node1.ballot}.
 
       We deliberately triggered the timeouts at the worst moments. Normally, a raftviz node waits a random 150 to 300 ms
       before retrying. A ballot takes only 48 ms, so one proposer will probably finish.

@@ -5,15 +5,15 @@ goal: 你能说出 Paxos 为什么可能永远作不出决定，以及领导者�
 steps:
   - title: Ann 找 node1
     say: |
-      Ann 想要茶。node1 以编号 {node1.ballot} 发起了提案，另外两个节点刚刚发出承诺。这些承诺还在途中。
+      Ann 想要茶。node1 以[编号 {node1.ballot}](@node1.promised) 发起了提案，另外两个节点刚刚发出承诺。[这些承诺](@message.Prepare.node2.node1)还在途中。
     notes: |
       在这里，一条消息要走 12 毫秒，所以从 Prepare 到最后的回复，一次提案需要 48 毫秒。前四次提案我们都会打断。
 
   - title: Bob 找 node2
     say: |
-      Bob 想要咖啡，于是 node2 以编号 {node2.ballot} 发起提案。这时 node1 收到了承诺，它接受茶，并发出 Accept 请求。
+      Bob 想要咖啡，于是 node2 以编号 {node2.ballot} 发起提案。这时 node1 收到了承诺，它[接受茶](@node1.accepted)，并发出 Accept 请求。
 
-      但请求来得太晚：node2 和 node3 已经承诺了提案编号 12，所以拒绝。11 号提案被抢占了。
+      但请求来得太晚：node2 和 node3 已经[承诺了提案编号 12](@node3.promised)，所以拒绝。11 号提案被抢占了。
     notes: |
       到这里为止，和《承诺不是选票》一样。那一课里 node1 让步了，这一次它会重试。
 
@@ -29,7 +29,7 @@ steps:
 
   - title: 12 号提案也失败了
     say: |
-      node1 的承诺里报告了茶，所以 node2 必须提议茶，而不是 Bob 的咖啡。但其他节点还没来得及接受这个提案，三个节点就都承诺了编号 {node1.ballot}。
+      node1 的承诺里报告了茶，所以 node2 必须[提议茶](@node2.accepted)，而不是 Bob 的咖啡。但其他节点还没来得及接受这个提案，三个节点就都[承诺了编号 {node1.ballot}](@node3.promised)。
 
       现在给 node1 的承诺快要到了，而 Bob 还在等。
     notes: |
@@ -55,7 +55,7 @@ steps:
 
   - title: 如此下去
     say: |
-      21 号提案还没完成，node2 就发起了 22 号。22 号还没完成，node1 又发起了 {node1.ballot} 号。两者都严格遵守规则。
+      21 号提案还没完成，node2 就发起了 22 号。22 号还没完成，node1 又发起了 [{node1.ballot} 号](@node1.promised)。两者都严格遵守规则。
 
       节点一直在忙，但照这样下去永远选定不了任何值。这叫做**活锁**。
     notes: |
@@ -81,7 +81,7 @@ steps:
 
   - title: 总得有谁等一等
     say: |
-      这一次 node1 没有被打断。它完成两个阶段，茶以提案编号 {node1.ballot} 被选定。
+      这一次 node1 没有被打断。它完成两个阶段，[茶](@node1.accepted)以提案编号 {node1.ballot} 被选定。
 
       我们是故意在最坏的时刻触发超时的。通常，raftviz 的节点会随机等待 150 到 300 毫秒再重试。一次提案只要 48 毫秒，所以很可能有一个提议者能做完。
 

@@ -4,7 +4,7 @@ title: Leader election
 summary: Three nodes start without a leader. node1 requests votes and wins.
 goal: You can explain how a cluster elects a leader, and why a term never has two.
 level: beginner
-panel: state
+layout: ring
 minutes: 6
 hides: nextIndex
 sources: ["Raft §5.1, §5.2"]
@@ -21,8 +21,8 @@ steps:
       These three nodes all start as followers. Before they can accept writes, they must choose a leader. This process
       is called **leader election**.
 
-      Raft divides time into numbered **terms**, starting here at 0. Each term has at most one leader. Each node records
-      its vote for the current term in **votedFor**, and its entries in `log`.
+      Raft divides time into numbered **terms**, [starting here at 0](@node1.term). Each term has at most one leader.
+      Each node records [its vote](@node1.votedFor) for the current term in **votedFor**, and its entries in `log`.
     sources: ["Raft §5.1", "Figure 2: State"]
     expect:
       leader: none
@@ -41,9 +41,9 @@ steps:
     say: |
       Each follower waits a random amount of time to hear from a leader. This wait is its **election timeout**.
 
-      node1 times out first and starts an election. It becomes a **candidate**, moves to term {node1.term} and votes for
-      itself. Then it sends a **RequestVote** message to the other two nodes. A request and its reply make up a remote
-      procedure call, or **RPC**.
+      node1 times out first and starts an election. It becomes a **candidate**, moves to [term
+      {node1.term}](@node1.term) and votes for itself. Then it sends a **RequestVote** message to the other two nodes.
+      [A request](@message.RequestVote.node1.node2) and its reply make up a remote procedure call, or **RPC**.
     sources: ["Raft §5.2", "Figure 2: Followers 2, Candidates 1"]
     do:
       - timeout: node1
@@ -103,10 +103,10 @@ steps:
   - title: node2 and node3 vote
     mark: [node2, node3]
     say: |
-      The requests carry a higher term, so both nodes first move to term {node2.term}. Then both vote for node1. Neither
-      has voted in this term yet, and node1's empty log is as up to date as their own.
+      The requests carry a higher term, so both nodes first move to term {node2.term}. Then both [vote for
+      node1](@node2.votedFor). Neither has voted in this term yet, and node1's empty log is as up to date as their own.
 
-      node1 does not know this yet, because the replies are still in flight.
+      node1 does not know this yet, because [the replies](@message.RequestVote.node2.node1) are still in flight.
     sources: ["Raft §5.2, §5.4.1", "Figure 2: RequestVote receiver 2"]
     do:
       - advance: 12
@@ -137,7 +137,7 @@ steps:
     mark: node1
     say: |
       node2's vote arrives. Counting its own, node1 now has two of the three votes. It becomes the leader for term
-      {node1.term} without waiting for node3's reply.
+      {node1.term} without waiting for [node3's reply](@message.RequestVote.node3.node1).
 
       It notifies the other nodes immediately so that they do not start elections of their own.
     sources: ["Raft §5.2", "Figure 2: Candidates 2, Leaders 1"]
@@ -162,8 +162,8 @@ steps:
     shows: [time, diagram]
     say: |
       A leader sends log entries in **AppendEntries** requests. An AppendEntries with no entries is a **heartbeat**,
-      which mainly tells followers that the leader is still there. Each heartbeat resets a follower's election timer. As
-      long as heartbeats arrive on time, no follower starts an election.
+      which mainly tells followers that the leader is still there. Each heartbeat resets a follower's [election
+      timer](@node2.timer). As long as heartbeats arrive on time, no follower starts an election.
 
       node2 and node3 now know that {node2.leader} is the leader. node3's vote has also arrived, but it no longer
       matters.
@@ -185,7 +185,8 @@ steps:
   - title: The next round of heartbeats
     shows: everything
     say: |
-      The replies come back. node1 sends heartbeats every 50 ms, well within the election timeout of 150 to 300 ms.
+      The replies come back. node1 sends heartbeats every 50 ms, well within [the election timeout](@node2.timer) of 150
+      to 300 ms.
 
       To sum up, a candidate wins by starting a new term and collecting a majority of the votes. Heartbeats then keep it
       in office. One more rule matters once the logs have entries: a node never votes for a candidate whose log is

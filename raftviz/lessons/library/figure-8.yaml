@@ -5,6 +5,7 @@ title: "Figure 8: on a majority, but not committed"
 summary: An entry can be stored on a majority and still be lost. See both endings of the paper's Figure 8, and what happens without its commit rule.
 goal: You can explain why a leader must not commit an entry from an older term by counting replicas, and what it does instead.
 level: advanced
+layout: rows
 minutes: 16
 sources: ["Raft §5.4.2, Figure 8, Figure 3", "Figure 2: Leaders 4", "dissertation §3.6.2"]
 cluster:
@@ -20,10 +21,9 @@ given:
   S5: {term: 1, log: [{term: 1, set: {x: 1}}], commitIndex: 1}
 steps:
   - title: Five nodes, one entry
-    panel: logs
     say: |
-      These five nodes have the same names as in Figure 8 of the Raft paper. Each has one committed entry from term 1,
-      which sets x to 1.
+      These five nodes have the same names as in Figure 8 of the Raft paper. Each has one committed [entry](@S1.log.1)
+      from term 1, which sets x to 1.
 
       A leader normally commits an entry as soon as it is stored on a majority. But in *Repairing logs*, you saw a
       leader that did not. This lesson shows when a majority is not enough, and why. It is the hardest case in the
@@ -45,7 +45,7 @@ steps:
   - title: (a) S1 wins term 2 but reaches only S2
     say: |
       S1 becomes the leader for term {S1.term}. Then the network partitions, leaving S1 and S2 on one side. A client
-      sets x to 2. S1 appends the entry at index 2 and replicates it to S2.
+      sets x to 2. S1 appends the entry at [index 2](@S1.log.2) and replicates it to S2.
 
       Only two of the five nodes have the entry, so it is not committed.
     sources: ["Raft Figure 8 (a)"]
@@ -73,9 +73,10 @@ steps:
   - title: (b) S5 wins term 3 and is cut off
     say: |
       S1 crashes. S5 wins term {S5.term} with votes from S3 and S4, whose logs match its own. Then S5 is cut off. It
-      appends x=3 at index 2, but cannot replicate the entry.
+      appends [x=3](@S5.log.2) at index 2, but cannot replicate the entry.
 
-      There are now two different entries at index 2: one from term 2 on S1 and S2, and one from term 3 on S5.
+      There are now two different entries at index 2: one from [term 2](@S1.log.2) on S1 and S2, and one from term 3 on
+      S5.
     sources: ["Raft Figure 8 (b)"]
     mark: [S1 2, S2 2, S5 2]
     do:
@@ -109,8 +110,8 @@ steps:
       S5 crashes, S1 restarts, and the network heals. S1 loses an election for term 3, because S3 and S4 already voted
       for S5 in that term. It tries again and wins term {S1.term}.
 
-      S1 still has its entry from term 2, but its commitIndex is {S1.commitIndex}. That is because commitIndex is
-      volatile state, which S1 has to relearn after a restart.
+      S1 still has its [entry](@S1.log.2) from term 2, but [its commitIndex](@S1.commitIndex) is {S1.commitIndex}. That
+      is because commitIndex is volatile state, which S1 has to relearn after a restart.
     sources: ["Raft §5.2, Figure 8 (c)"]
     mark: S1 2
     do:
@@ -141,13 +142,12 @@ steps:
 
   - title: On a majority
     say: |
-      The network partitions again, with S4 on the far side, so only S3 receives the entry from term 2. It is now on
-      three of the five nodes: S1, S2 and S3. S1 knows this, yet it does not commit the entry.
+      The network partitions again, with S4 on the far side, so only S3 receives the [entry](@S3.log.2) from term 2. It
+      is now on three of the five nodes: S1, S2 and S3. S1 knows this, yet it does not commit the entry.
 
-      S1's commitIndex is {S1.commitIndex} only because it restarted. Otherwise it would be 1. The puzzle is why it
-      would not be 2.
+      [S1's commitIndex](@S1.commitIndex) is {S1.commitIndex} only because it restarted. Otherwise it would be 1. The
+      puzzle is why it would not be 2.
     sources: ["Raft §5.4.2, Figure 8 (c)", "Figure 2: Leaders 4"]
-    focus: logs
     mark: [S1 2, S2 2, S3 2]
     do:
       - partition: [[S1, S2, S3], [S4, S5]]
@@ -188,7 +188,6 @@ steps:
           You are right to worry about S5, which has a different entry at index 2. But S5 is down, and a leader never
           waits for one particular node. It never needs more than a majority.
     sources: ["Raft §5.4.2", "Figure 2: Leaders 4"]
-    focus: logs
     mark: [S1 2, S2 2, S3 2]
     notes: |
       Many people know the rule, but few know the reason for it. If a student just recites the rule, ask which node
@@ -218,7 +217,6 @@ steps:
           That would keep both entries, as if S5 simply appended its own. But both belong at index 2, which can hold
           only one. When the terms differ, a follower deletes its own entry and stores the leader's.
     sources: ["Raft §5.4.1, Figure 8 (d)"]
-    focus: logs
     mark: [S3 2, S5 2]
     notes: |
       This runs in a copy of the simulation, and the lesson continues with the other ending. It is worth taking a minute
@@ -230,10 +228,10 @@ steps:
       In this ending, S1 does not crash. A client sets x to 4, and S1 replicates the entry to S2 and S3. It is from term
       {S1.term}, S1's own term, so S1 can count replicas.
 
-      S1 commits index 3, and index 2 along with it. Committing an entry also commits everything before it. To avoid
-      waiting for a client, many systems have a new leader append a **no-op entry**, which carries no command.
+      S1 commits [index 3](@S1.log.3), and [index 2](@S1.log.2) along with it. Committing an entry also commits
+      everything before it. To avoid waiting for a client, many systems have a new leader append a **no-op entry**,
+      which carries no command.
     sources: ["Raft §5.4.2, Figure 8 (e)", "Figure 2: Leaders 4"]
-    focus: logs
     mark: [S1 3, S2 3, S3 3]
     do:
       - write: {key: x, value: 4, to: S1, client: carol}
@@ -257,8 +255,8 @@ steps:
   - title: S5 can no longer win
     say: |
       Let's test that. S1 crashes and S5 restarts. S5 cannot win term 4, because those votes went to S1. In term
-      {S5.term}, S2 and S3 deny their votes, because their logs end in term 4 and S5's ends in term 3. Only S4 votes for
-      it.
+      {S5.term}, S2 and S3 deny their votes, because their logs end in [term 4](@S2.log.3) and S5's ends in [term
+      3](@S5.log.2). Only S4 votes for it.
 
       The entry from term 4 is on a majority, and no log contains a later term yet. So a node without that entry cannot
       win, and only a winner can create entries in a later term. Now index 2 is safe.
@@ -290,10 +288,9 @@ steps:
     seconds: 45
 
   - title: The logs converge
-    panel: logs
     say: |
-      S1 restarts. S2 wins term {S2.term} and brings every log into line with its own. The entry x=3 is gone, which is
-      fine because it was never acknowledged to a client.
+      S1 restarts. S2 wins term {S2.term} and brings [every log](@S5.log) into line with its own. The entry x=3 is gone,
+      which is fine because it was never acknowledged to a client.
 
       That is how the commit rule works. Next, we replay the same scenario without it.
     sources: ["Raft §5.3"]
@@ -328,8 +325,8 @@ steps:
       We inject a bug: a leader now commits any entry that is on a majority, whatever its term. Then we repeat (a) and
       (b).
 
-      S1 wins term 7, and its entry x=5 reaches only S2. S1 crashes. S5 wins term {S5.term} and appends x=6, which
-      reaches no other node.
+      S1 wins term 7, and its entry [x=5](@S1.log.5) reaches only S2. S1 crashes. S5 wins term {S5.term} and appends
+      [x=6](@S5.log.5), which reaches no other node.
     sources: ["Raft Figure 8 (a), (b)", "option: bugs, commit-old-terms"]
     mark: [S1 5, S2 5, S5 5]
     do:
@@ -365,13 +362,12 @@ steps:
 
   - title: S1 counts replicas and commits
     say: |
-      Now we repeat (c). S1 restarts, wins term {S1.term}, and replicates its entry from term 7 to S3. The entry is now
-      on three of the five nodes. Because of the bug, S1 commits the entry and applies it, so x is {S1.stateMachine.x}
-      on S1.
+      Now we repeat (c). S1 restarts, wins term {S1.term}, and replicates its [entry](@S3.log.5) from term 7 to S3. The
+      entry is now on three of the five nodes. Because of the bug, S1 commits the entry and applies it, so [x is
+      {S1.stateMachine.x}](@S1.stateMachine) on S1.
 
       The safety checker reports a violation, although no data has been lost yet.
     sources: ["Raft §5.4.2, Figure 8 (c)", "Figure 2: Leaders 4"]
-    focus: logs
     mark: [S1 5, S2 5, S3 5]
     do:
       - crash: S5
@@ -404,11 +400,11 @@ steps:
 
   - title: (d) S5 wins without the entry
     say: |
-      S1 crashes and S5 restarts. S5's log ends in term 8, which is later than term 7, so S2, S3 and S4 vote for it. It
-      becomes the leader for term {S5.term}.
+      S1 crashes and S5 restarts. S5's log ends in [term 8](@S5.log.5), which is later than term 7, so S2, S3 and S4
+      vote for it. It becomes the leader for term {S5.term}.
 
-      But S1 committed an entry that S5 does not have. Raft guarantees that a committed entry is in the log of every
-      leader of a later term. This property is called **Leader Completeness**, and the bug has violated it.
+      But S1 committed an [entry](@S1.log.5) that S5 does not have. Raft guarantees that a committed entry is in the log
+      of every leader of a later term. This property is called **Leader Completeness**, and the bug has violated it.
     sources: ["Raft §5.4.1, Figure 8 (d)", "Figure 3: Leader Completeness"]
     mark: [S1 5, S5 5]
     do:
@@ -439,13 +435,12 @@ steps:
 
   - title: Two values at one index
     say: |
-      S5 overwrites index 5 on S2 and S3 and commits its own entry there. S1 already applied x=5 at that index, but the
-      other nodes apply x={S5.stateMachine.x}.
+      S5 overwrites index 5 on S2 and S3 and commits its own entry there. S1 already applied [x=5](@S1.log.5) at that
+      index, but the other nodes apply [x={S5.stateMachine.x}](@S5.log.5).
 
       No two nodes may ever apply different commands at the same index. This is **State Machine Safety**, the guarantee
       that all the other properties exist to protect. It has now been violated too.
     sources: ["Raft Figure 3: State Machine Safety, Figure 8 (d)"]
-    focus: logs
     mark: [S1 5, S2 5, S3 5, S4 5, S5 5]
     do:
       - advance: 48

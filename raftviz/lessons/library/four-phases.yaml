@@ -4,8 +4,8 @@ title: The phases of ZAB
 summary: In ZAB, winning the vote does not yet make a node the leader, and the node that starts an election may not win it.
 goal: You can name the phases of ZAB and say what must happen between an election and the first write.
 level: intermediate
+layout: ring
 minutes: 10
-panel: state
 sources: ["Zab paper", "ZooKeeper Internals, Atomic Broadcast"]
 cluster:
   protocol: zab
@@ -21,7 +21,7 @@ steps:
       **epoch**.
 
       The Zab paper describes three phases: discovery, synchronization and broadcast. Leader election comes before them
-      and is often called phase 0. There is no leader yet, so every node is in the looking state.
+      and is often called phase 0. There is no leader yet, so every node is in [the looking state](@node1.state).
     sources: ["ZooKeeper Internals, Atomic Broadcast"]
     expect:
       leader: none
@@ -37,9 +37,11 @@ steps:
     mark: [node2, node3]
     say: |
       node1 times out, votes for itself and notifies the other nodes. All histories are equal, so node IDs break the
-      tie. The lowest ID wins in raftviz, and the highest wins in ZooKeeper. node2 and node3 also vote for node1.
+      tie. The lowest ID wins in raftviz, and the highest wins in ZooKeeper. node2 and node3 also [vote for
+      node1](@node2.vote).
 
-      Each node sends its vote to every other node. In Raft, a vote goes only to the candidate.
+      Each node sends [its vote](@message.Notification.node2.node3) to every other node. In Raft, a vote goes only to
+      the candidate.
     sources: ["ZooKeeper, FastLeaderElection"]
     do:
       - timeout: node1
@@ -61,7 +63,7 @@ steps:
   - title: Three votes
     mark: node1
     say: |
-      The votes arrive. All three nodes have voted for node1.
+      The votes arrive. All three nodes have [voted for node1](@node2.vote).
     do: {advance: 12}
     expect:
       leader: none
@@ -94,7 +96,7 @@ steps:
     mark: [node2, node3]
     say: |
       In **discovery**, node2 and node3 report the last epoch they accepted, which is none. node1 picks epoch 1, and
-      both accept it. Much like a Paxos promise, this rules out leaders from earlier epochs.
+      [both accept it](@node2.acceptedEpoch). Much like a Paxos promise, this rules out leaders from earlier epochs.
 
       In the Zab paper, the followers also send their histories, and the new leader adopts the most recent one. In
       ZooKeeper and raftviz, they report only where their histories end, because the election already favors the most
@@ -117,9 +119,10 @@ steps:
     mark: node1
     say: |
       In **synchronization**, node1 sends each node the part of its history that the node is missing. This time, nothing
-      is missing. The other nodes enter epoch 1 and acknowledge that they have the history on disk.
+      is missing. The other nodes enter [epoch 1](@node2.epoch) and acknowledge that they have the history on disk.
 
-      Only now does node1 become the leader. That took 84 ms, whereas a Raft leader would have been ready in 24 ms.
+      Only now does node1 become [the leader](@node1.state). That took 84 ms, whereas a Raft leader would have been
+      ready in 24 ms.
     sources: ["Zab paper, phase 2", "ZooKeeper Internals, Leader Activation"]
     do: {advance: 36}
     expect:
@@ -136,7 +139,8 @@ steps:
     mark: [node1 1, node2 1, node3 1]
     say: |
       Broadcast is normal operation. node1 labels Ann's write with a transaction ID, or **zxid**, made up of the epoch
-      and a counter: 1-1. It proposes the transaction, commits it once a majority has it on disk, and replies to Ann.
+      and a counter: [1-1](@node1.log.1). It proposes the transaction, commits it once a majority has it on disk, and
+      replies to Ann.
 
       node1 also sends the followers a Commit message immediately. A Raft follower has to wait for the next
       AppendEntries.
@@ -159,8 +163,8 @@ steps:
   - title: The leader crashes
     mark: [node1 2, node3 2]
     say: |
-      Bob writes y=2, which gets zxid 1-2. node3 stores it, but the proposal to node2 is lost. Then node1 crashes, and
-      Bob gets no reply.
+      Bob writes [y=2](@node3.log.2), which gets zxid 1-2. node3 stores it, but the proposal to node2 is lost. Then
+      node1 crashes, and Bob gets no reply.
     sources: ["Zab paper, phase 3"]
     do:
       - write: {key: y, value: 2, client: bob}
@@ -204,8 +208,8 @@ steps:
   - title: node2 changes its vote
     mark: node2
     say: |
-      node2 votes for itself at first. Then it hears from node3, whose history is more recent because it ends at 1-2. So
-      node2 changes its vote and notifies the other nodes.
+      node2 votes for itself at first. Then it hears from node3, whose history is more recent because it ends at
+      [1-2](@node3.log.2). So node2 [changes its vote](@node2.vote) and notifies the other nodes.
 
       The node that starts an election does not necessarily win it.
     sources: ["ZooKeeper, FastLeaderElection"]
@@ -225,11 +229,12 @@ steps:
     seconds: 30
 
   - title: Bob's write is committed
+    layout: rows
     mark: [node2 2, node3 2]
-    focus: logs
     say: |
-      node3 completes discovery and synchronization for epoch 2. node2 adopts its entire history, including 1-2, so
-      node3 commits that transaction immediately. A new Raft leader would first need an entry from its own term.
+      node3 completes discovery and synchronization for epoch 2. node2 adopts its entire history, including
+      [1-2](@node2.log.2), so node3 commits that transaction immediately. A new Raft leader would first need an entry
+      from its own term.
 
       This is how ZAB preserves **primary order**: a leader's transactions are delivered in the order it proposed them,
       and never after those of a later leader.
@@ -247,10 +252,11 @@ steps:
     seconds: 35
 
   - title: node1 comes back
+    layout: rows
     mark: node1
     say: |
-      node1 restarts and looks for a leader. When it hears from node3, it accepts epoch 2, synchronizes its history with
-      node3's, and becomes a follower. No new election is needed.
+      node1 restarts and looks for a leader. When it hears from node3, it accepts [epoch 2](@node1.epoch), synchronizes
+      its history with node3's, and becomes a follower. No new election is needed.
     sources: ["Zab paper, phase 1", "Zab paper, phase 2"]
     do:
       - restart: node1

@@ -4,6 +4,7 @@ title: A frozen leader
 summary: A leader freezes, and the other nodes elect a new one. When it wakes up, it still thinks it is the leader.
 goal: You can explain why two leaders can coexist, what stops the stale one, and how to protect resources outside the cluster.
 level: intermediate
+layout: ring
 minutes: 10
 sources: ["Raft §5.1, §5.2", "dissertation §6.4"]
 cluster:
@@ -16,7 +17,7 @@ steps:
   - title: Ann holds the lock
     say: |
       This cluster implements a lock: the key `lock` records who holds it. node1 is the leader for term {node1.term},
-      and Ann has acquired the lock with the entry at index 1.
+      and Ann has acquired the lock with the entry at [index 1](@node1.log.1).
 
       Remember that index. You will need it near the end.
     mark: [node1 1, node2 1, node3 1]
@@ -67,8 +68,8 @@ steps:
     say: |
       The followers get no heartbeats. node2 times out, wins node3's vote and becomes the leader for term {node2.term}.
 
-      There are now two leaders: node1 in term {node1.term} and node2 in term {node2.term}. node2's messages to node1
-      pile up unread.
+      There are now two leaders: node1 in [term {node1.term}](@node1.term) and node2 in term {node2.term}. [node2's
+      messages](@message.AppendEntries.node2.node1) to node1 pile up unread.
     mark: [node1, node2]
     sources: ["Raft §5.2"]
     do:
@@ -115,7 +116,7 @@ steps:
   - title: What a client sees
     say: |
       Ann's lock has expired. Ben requests it from node1 but gets no reply. After a while, he retries with node2 and
-      acquires the lock with the entry at index 2.
+      acquires the lock with the entry at [index 2](@node2.log.2).
 
       Carol is still waiting. She cannot tell whether her write has taken effect.
     mark: [node2 2, node3 2]
@@ -169,11 +170,11 @@ steps:
 
   - title: node1 wakes up as a leader
     say: |
-      For a moment, both leaders are active. node1 thinks that no time has passed. It appends Carol's write at index 2,
-      in term {node1.term}, and sends it to the other nodes.
+      For a moment, both leaders are active. node1 thinks that no time has passed. It appends [Carol's
+      write](@node1.log.2) at index 2, in term {node1.term}, and sends it to the other nodes.
 
-      Its state machine still says that Ann holds the lock, which is no longer true. If node1 served a read from memory
-      now, the result would be stale.
+      [Its state machine](@node1.stateMachine) still says that Ann holds the lock, which is no longer true. If node1
+      served a read from memory now, the result would be stale.
     mark: [node1, node1 2]
     sources: ["Raft §5.2, §5.3"]
     do:
@@ -192,11 +193,11 @@ steps:
 
   - title: The term acts as a fence
     say: |
-      node1's AppendEntries from term 1 reaches node2 and node3. Both are in term {node3.term}, so they reject it. They
-      need no clock, just a comparison: 1 is less than 2.
+      node1's AppendEntries from term 1 reaches node2 and node3. Both are in [term {node3.term}](@node3.term), so they
+      reject it. They need no clock, just a comparison: 1 is less than 2.
 
-      Carol's write cannot reach a majority, so node1 can commit nothing new. It could still finish committing an entry
-      from before the election, but node2 would also have that entry.
+      [Carol's write](@node1.log.2) cannot reach a majority, so node1 can commit nothing new. It could still finish
+      committing an entry from before the election, but node2 would also have that entry.
     mark: [node2, node3]
     sources: ["Raft §5.1", "Figure 2: AppendEntries receiver 1"]
     do:
@@ -219,7 +220,7 @@ steps:
   - title: node1 finds out
     say: |
       node1 now processes the backlog of messages from term 2. It steps down and replaces its own entry at index 2 with
-      Ben's. Carol learns that the outcome of her write is unknown.
+      [Ben's](@node1.log.2). Carol learns that the outcome of her write is unknown.
 
       She retries with node2, and y is now {node2.stateMachine.y}.
     mark: node1 2
@@ -275,12 +276,11 @@ steps:
 
   - title: One history
     say: |
-      All three nodes agree again: `lock` is {node1.stateMachine.lock}, and y is {node1.stateMachine.y}. No client
-      received a reply that contradicts this.
+      [All three nodes agree](@node1.stateMachine) again: `lock` is {node1.stateMachine.lock}, and y is
+      {node1.stateMachine.y}. No client received a reply that contradicts this.
 
       Terms protect only the state inside the cluster. An external resource, such as Ann's disk, has to check a fencing
       token itself.
-    panel: key-value
     sources: ["Raft §5.1, Figure 3"]
     do:
       - heartbeat: node2

@@ -5,7 +5,7 @@ goal: 你能说明为什么可以同时有两个领导者，是什么挡住了�
 steps:
   - title: Ann 持有锁
     say: |
-      这个集群实现了一把锁：键 `lock` 记录锁由谁持有。node1 是任期 {node1.term} 的领导者，Ann 已通过索引 1 处的条目获得了锁。
+      这个集群实现了一把锁：键 `lock` 记录锁由谁持有。node1 是任期 {node1.term} 的领导者，Ann 已通过[索引 1](@node1.log.1) 处的条目获得了锁。
 
       请记住这个索引，快结束时要用到。
     notes: |
@@ -23,7 +23,7 @@ steps:
     say: |
       跟随者收不到心跳。node2 超时，赢得 node3 的选票，成为任期 {node2.term} 的领导者。
 
-      现在有两个领导者：node1 在任期 {node1.term}，node2 在任期 {node2.term}。node2 发给 node1 的消息不断堆积，得不到处理。
+      现在有两个领导者：node1 在[任期 {node1.term}](@node1.term)，node2 在任期 {node2.term}。[node2 发给 node1 的消息](@message.AppendEntries.node2.node1)不断堆积，得不到处理。
     notes: |
       问一问，两个之中哪个才是真正的领导者。这是个陷阱题：一个是任期 1 的领导者，另一个是任期 2 的领导者。
 
@@ -44,7 +44,7 @@ steps:
 
   - title: 客户端看到什么
     say: |
-      Ann 的锁已经过期。Ben 向 node1 请求锁，但没有得到回复。过了一会儿，他改向 node2 重试，通过索引 2 处的条目获得了锁。
+      Ann 的锁已经过期。Ben 向 node1 请求锁，但没有得到回复。过了一会儿，他改向 node2 重试，通过[索引 2](@node2.log.2) 处的条目获得了锁。
 
       Carol 还在等。她无从知道自己的写入是否已经生效。
     notes: |
@@ -63,23 +63,23 @@ steps:
 
   - title: node1 醒来时仍是领导者
     say: |
-      有那么一刻，两个领导者都在运行。node1 以为时间没有流逝。它把 Carol 的写入作为任期 {node1.term} 的条目追加到索引 2，然后发给其他节点。
+      有那么一刻，两个领导者都在运行。node1 以为时间没有流逝。它把 [Carol 的写入](@node1.log.2)作为任期 {node1.term} 的条目追加到索引 2，然后发给其他节点。
 
-      按它的状态机，锁仍由 Ann 持有，而这已经不是事实。如果 node1 现在直接用内存中的状态处理读取，返回的就是过期的值。
+      按[它的状态机](@node1.stateMachine)，锁仍由 Ann 持有，而这已经不是事实。如果 node1 现在直接用内存中的状态处理读取，返回的就是过期的值。
     notes: |
       这是危险的一刻，所以在这里停一下。问一问：node1 在处理读取之前，怎样才能弄清情况？《过期读》一课讲的就是这个。
 
   - title: 任期是一道栅栏
     say: |
-      node1 在任期 1 发出的 AppendEntries 到达 node2 和 node3。它们都在任期 {node3.term}，所以拒绝了它。它们不需要时钟，只要比较一下：1 小于 2。
+      node1 在任期 1 发出的 AppendEntries 到达 node2 和 node3。它们都在[任期 {node3.term}](@node3.term)，所以拒绝了它。它们不需要时钟，只要比较一下：1 小于 2。
 
-      Carol 的写入到不了多数派，所以 node1 提交不了任何新条目。对选举之前的条目，它仍可能完成提交，但那样的条目 node2 也会有。
+      [Carol 的写入](@node1.log.2)到不了多数派，所以 node1 提交不了任何新条目。对选举之前的条目，它仍可能完成提交，但那样的条目 node2 也会有。
     notes: |
       这叫作隔离（fencing）。多数节点已在任期 2 投过票，所以不再接受任期 1 的领导者发来的任何请求。过期领导者仍可能完成选举之前的条目的提交。这没有害处：至少有一个节点先存下这个条目，然后才投票，而它只会投给也有这个条目的候选人。参见《旧领导者的最后一次提交》和本课最后的第三个练习。
 
   - title: node1 发现了真相
     say: |
-      现在 node1 开始处理积压的任期 2 的消息。它卸任，并把自己在索引 2 的条目换成 Ben 的条目。Carol 得知自己写入的结果未知。
+      现在 node1 开始处理积压的任期 2 的消息。它卸任，并把自己在索引 2 的条目换成 [Ben 的条目](@node1.log.2)。Carol 得知自己写入的结果未知。
 
       她改向 node2 重试，现在 y 为 {node2.stateMachine.y}。
     notes: |
@@ -103,7 +103,7 @@ steps:
 
   - title: 同一段历史
     say: |
-      三个节点又完全一致：`lock` 为 {node1.stateMachine.lock}，y 为 {node1.stateMachine.y}。没有哪个客户端收到过与此矛盾的回复。
+      [三个节点又完全一致](@node1.stateMachine)：`lock` 为 {node1.stateMachine.lock}，y 为 {node1.stateMachine.y}。没有哪个客户端收到过与此矛盾的回复。
 
       任期只保护集群内部的状态。外部资源，例如 Ann 要写的磁盘，必须自己检查隔离令牌。
     notes: |

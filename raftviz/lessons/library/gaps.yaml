@@ -4,8 +4,8 @@ title: Gaps in the log
 summary: The second write is chosen before the first but has to wait for it.
 goal: You can explain how a gap forms in a Paxos log, what it delays and how a new leader fills it.
 level: advanced
+layout: rows
 minutes: 10
-focus: logs
 sources: ["Paxos Made Simple §3"]
 cluster:
   protocol: multipaxos
@@ -15,12 +15,11 @@ cluster:
   timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
 steps:
   - title: A leader that does not wait
-    focus: cluster
     mark: node1
     say: |
-      node1 is the leader for ballot {node1.ballot}. Slots are decided independently, so it can propose a value for slot
-      2 while slot 1 is still undecided. This saves time, because the second write can start before the first one
-      finishes.
+      node1 is the leader for [ballot {node1.ballot}](@node1.ballot). Slots are decided independently, so it can propose
+      a value for slot 2 while slot 1 is still undecided. This saves time, because the second write can start before the
+      first one finishes.
     sources: ["Paxos Made Simple §3"]
     do:
       - timeout: node1
@@ -38,8 +37,8 @@ steps:
   - title: The first request is lost
     mark: [node2 2, node3 2]
     say: |
-      Ann writes x=1, and node1 puts it in slot 1, but both Accept requests are lost. Then Bob writes y=2, and that
-      write reaches every node.
+      Ann writes [x=1](@node1.log.1), and node1 puts it in slot 1, but both Accept requests are lost. Then Bob writes
+      [y=2](@node2.log.2), and that write reaches every node.
 
       node2 and node3 now have a value in slot 2 but nothing in slot 1. An empty slot before a filled one is called a
       **gap**.
@@ -86,7 +85,8 @@ steps:
   - title: Chosen, but not applied
     mark: [node1 2, node2 2, node3 2]
     say: |
-      y=2 is chosen and can never change. Even so, no node applies it, and Bob has to wait.
+      [y=2](@node1.log.2) is chosen and can never change. Even so, [no node applies it](@node1.stateMachine), and Bob
+      has to wait.
 
       Every replica must apply the same commands in the same order. Whatever ends up in slot 1 has to be applied before
       y=2.
@@ -106,8 +106,9 @@ steps:
   - title: The gap is filled
     mark: [node2 1, node3 1]
     say: |
-      When its heartbeat timer expires, node1 resends everything that the followers have not acknowledged. Now slot 1 is
-      chosen too. node1 applies both writes in order, and Ann and Bob get their replies at the same time.
+      When its heartbeat timer expires, node1 resends everything that the followers have not acknowledged. Now [slot
+      1](@node2.log.1) is chosen too. node1 [applies both writes](@node1.stateMachine) in order, and Ann and Bob get
+      their replies at the same time.
     sources: ["Paxos Made Simple §3"]
     do:
       - heartbeat: node1
@@ -127,8 +128,9 @@ steps:
   - title: Another gap, and a crash
     mark: [node1 3, node2 4, node3 4]
     say: |
-      The same thing happens again. Ann's x=5 goes in slot 3, and its Accept requests are lost. Bob's y=6 goes in slot 4
-      and reaches both followers. But this time, node1 crashes before it can resend anything.
+      The same thing happens again. Ann's [x=5](@node1.log.3) goes in slot 3, and its Accept requests are lost. Bob's
+      [y=6](@node2.log.4) goes in slot 4 and reaches both followers. But this time, node1 crashes before it can resend
+      anything.
 
       x=5 exists only on node1's disk.
     sources: ["Paxos Made Simple §3"]
@@ -179,8 +181,8 @@ steps:
   - title: A command that does nothing
     mark: [node2 3, node3 3]
     say: |
-      In ballot {node2.ballot}, node2 proposes the no-op for slot 3 and re-proposes y=6 for slot 4. node3 accepts both,
-      and node2 applies them.
+      In ballot {node2.ballot}, node2 proposes the [no-op](@node2.log.3) for slot 3 and re-proposes [y=6](@node2.log.4)
+      for slot 4. node3 accepts both, and node2 applies them.
 
       If node2 had known that slot 4 was chosen, it could have left that slot at ballot 11. So ballots can decrease
       along a Multi-Paxos log, whereas terms in a Raft log never do.
@@ -225,7 +227,7 @@ steps:
   - title: The logs agree again
     mark: node1 3
     say: |
-      node1 learns the chosen values. All three logs now match, with the no-op where the gap was.
+      node1 learns the chosen values. All three logs now match, with the [no-op](@node1.log.3) where the gap was.
 
       Slots can be chosen in any order, but they must be applied in log order.
     sources: ["Paxos Made Simple §2.3, §3"]

@@ -5,6 +5,7 @@ title: A faulty switch
 summary: One link fails in a three-node cluster, and leadership keeps changing hands. Based on a real incident in November 2020.
 goal: You can explain how a single failed link can leave a cluster without a stable leader, and how to prevent that.
 level: advanced
+layout: ring
 minutes: 11
 sources:
   - "Cloudflare blog, 27 November 2020: A Byzantine failure in the real world"
@@ -22,7 +23,8 @@ steps:
     say: |
       Three nodes elect node3 as their leader. In the real incident, they ran etcd, a key-value store built on Raft.
       Another program, which we call the manager, used etcd to record which database was the primary, the one that
-      accepts writes. Here, that record is the key `primary`, with the value {node3.stateMachine.primary}.
+      accepts writes. Here, [that record](@node3.stateMachine) is the key `primary`, with the value
+      {node3.stateMachine.primary}.
 
       In this lesson, the timers run automatically.
     mark: node3
@@ -48,7 +50,7 @@ steps:
       A switch fails, but not completely. node1 and the leader, node3, can no longer reach each other. node2 can still
       reach both.
 
-      No machine is reported as down, but the next heartbeat reaches only node2.
+      No machine is reported as down, but [the next heartbeat](@message.AppendEntries.node3.node2) reaches only node2.
     mark: [node1, node3]
     sources: ["Cloudflare 2020"]
     do:
@@ -91,8 +93,8 @@ steps:
 
   - title: node1 starts an election
     say: |
-      node1 gets no heartbeats, so it starts an election for term {node1.term}. From its point of view, that is the
-      right thing to do: the leader appears to be gone.
+      node1 gets no heartbeats, so it starts an election for [term {node1.term}](@node1.term). From its point of view,
+      that is the right thing to do: the leader appears to be gone.
 
       node2 and node3 know that the leader is fine. Each node sees something different, and each behaves correctly.
     mark: node1
@@ -134,9 +136,10 @@ steps:
 
   - title: Deposed without knowing it
     say: |
-      With node2's vote, node1 becomes the leader for term {node1.term}. node3 does not know this yet. The manager asks
-      node3 which database is the primary, and node3 must confirm its leadership before replying. But node2 has already
-      rejected an earlier heartbeat. That rejection now arrives with a higher term, so node3 steps down.
+      With node2's vote, node1 becomes the leader for [term {node1.term}](@node1.term). node3 does not know this yet.
+      The manager asks node3 which database is the primary, and node3 must confirm its leadership before replying. But
+      node2 has already rejected an earlier heartbeat. That rejection now arrives with a higher term, so node3 [steps
+      down](@node3.state).
 
       The manager's read fails.
     mark: [node1, node3]
@@ -161,7 +164,8 @@ steps:
   - title: And back again
     say: |
       Now node3 is the one not getting heartbeats, because node1 cannot reach it. It starts an election, wins node2's
-      vote and becomes the leader for term {node3.term}. node1 sees that term in node2's next reply and steps down.
+      vote and becomes the leader for [term {node3.term}](@node3.term). node1 sees that term in node2's next reply and
+      steps down.
     mark: [node3, node1]
     sources: ["Raft §5.1, §5.2"]
     do:
@@ -181,8 +185,8 @@ steps:
 
   - title: Two seconds later
     say: |
-      Two more seconds have passed. Nothing has been repaired, and nothing else has failed. But the term is now
-      {node2.term}: there have been seven more elections, won alternately by node1 and node3.
+      Two more seconds have passed. Nothing has been repaired, and nothing else has failed. But [the term](@node2.term)
+      is now {node2.term}: there have been seven more elections, won alternately by node1 and node3.
 
       No safety property has been violated. But the leader changes every few hundred milliseconds, and requests can fail
       each time it does.
@@ -250,8 +254,9 @@ steps:
 
   - title: A stable leader, and one node left out
     say: |
-      A second later, the term is still {node2.term}. node1 is the leader, and node2 is its follower. node3 is a
-      precandidate: it keeps asking for pre-votes and keeps being turned down.
+      A second later, [the term](@node2.term) is still {node2.term}. node1 is the leader, and node2 is its follower.
+      node3 is a precandidate: it keeps [asking for pre-votes](@message.PreVote.node3.node2) and keeps being turned
+      down.
 
       The manager's write succeeds. node3 does not receive it and cannot even redirect clients to the leader. If node2
       were the leader, all three nodes could take part. But PreVote only protects the current leader; it does not look
@@ -300,8 +305,8 @@ steps:
     say: |
       The link heals. In the real incident, the switch recovered on its own after six minutes.
 
-      node1's AppendEntries reaches node3, which becomes a follower and catches up. No election is needed, and the term
-      is still {node3.term}.
+      node1's AppendEntries reaches node3, which becomes a follower and [catches up](@node3.log). No election is needed,
+      and [the term](@node3.term) is still {node3.term}.
     mark: node3
     sources: ["Raft §5.3", "dissertation §9.6"]
     do:

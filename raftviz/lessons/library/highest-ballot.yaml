@@ -4,8 +4,8 @@ title: The highest ballot wins
 summary: Two nodes have accepted tea and only one has accepted coffee, yet the next proposer must propose coffee.
 goal: You can say which value a Paxos proposer must adopt and why the number of nodes that report it does not matter.
 level: advanced
+layout: ring
 minutes: 10
-panel: state
 sources: ["Paxos Made Simple §2.2"]
 cluster:
   protocol: paxos
@@ -17,8 +17,8 @@ steps:
   - title: Ann asks for tea
     mark: node1
     say: |
-      This cluster has five nodes, so a majority is three. Ann asks node1 for tea. Every node promises ballot
-      {node1.ballot}, and none reports an accepted value, so node1 proposes tea.
+      This cluster has five nodes, so a majority is three. Ann asks node1 for tea. Every node promises [ballot
+      {node1.ballot}](@node1.promised), and none reports an accepted value, so node1 [proposes tea](@node1.accepted).
     sources: ["Paxos Made Simple §2.2"]
     do:
       - write: {key: drink, value: tea, to: node1, client: ann}
@@ -37,8 +37,8 @@ steps:
   - title: The network partitions
     mark: [node1 1, node2 1]
     say: |
-      Just then, the network partitions into groups of two and three. node1's Accept still reaches node2, which accepts
-      tea. The other three nodes never receive it.
+      Just then, the network partitions into groups of two and three. node1's Accept still reaches node2, which [accepts
+      tea](@node2.accepted). The other three nodes never receive it.
 
       Two nodes have accepted, but node1 needs three, so Ann has to wait.
     sources: ["Paxos Made Simple §2.2"]
@@ -58,8 +58,9 @@ steps:
   - title: Bob tries the other side
     mark: node3
     say: |
-      Bob asks node3 for coffee. node3 starts ballot {node3.ballot} and gets promises from node4 and node5. These three
-      form a majority, and none of them has accepted anything, so node3 is free to propose coffee.
+      Bob asks node3 for coffee. node3 starts ballot {node3.ballot} and [gets promises](@node4.promised) from node4 and
+      node5. These three form a majority, and none of them has accepted anything, so node3 is free to [propose
+      coffee](@node3.accepted).
 
       Their promises also rule out ballot 11. From now on, tea cannot be chosen in that ballot.
     sources: ["Paxos Made Simple §2.2"]
@@ -76,12 +77,13 @@ steps:
     seconds: 40
 
   - title: Two nodes lose power
-    focus: logs
+    layout: rows
     mark: [node1 1, node2 1, node3 1]
     say: |
       node4 and node5 crash before node3's Accept reaches them, so only node3 accepts coffee.
 
-      Look at the logs. Two nodes hold tea from ballot 11, and one holds coffee from ballot 13.
+      Look at the accepted values. Two nodes hold [tea from ballot 11](@node1.accepted), and one holds [coffee from
+      ballot 13](@node3.accepted).
     sources: ["Paxos Made Simple §2.2"]
     do:
       - crash: node4
@@ -100,7 +102,7 @@ steps:
     seconds: 30
 
   - title: What is chosen?
-    focus: logs
+    layout: rows
     mark: [node1 1, node2 1, node3 1]
     ask:
       question: Two nodes have accepted tea, and one has accepted coffee. Which value is chosen?
@@ -124,10 +126,11 @@ steps:
     seconds: 30
 
   - title: The partition heals
+    layout: rows
     mark: node1
     say: |
-      The three running nodes can reach each other again. Ann is still waiting, so node1 will soon retry. The highest
-      ballot it has seen is {node1.ballot}, so it will use ballot 21.
+      The three running nodes can reach each other again. Ann is still waiting, so node1 will soon retry. [The highest
+      ballot it has seen](@node1.promised) is {node1.ballot}, so it will use ballot 21.
 
       It needs three promises, and each will report what that node has accepted.
     sources: ["Paxos Made Simple §2.2, §2.4"]
@@ -142,6 +145,7 @@ steps:
     seconds: 30
 
   - title: Suppose node3 were down
+    layout: rows
     mark: node3
     predict:
       question: Suppose node4 and node5 were running and node3 were down. Which value would node1 propose in ballot 21?
@@ -161,7 +165,7 @@ steps:
     seconds: 35
 
   - title: But node3 is up
-    focus: logs
+    layout: rows
     mark: [node1 1, node2 1, node3 1]
     predict:
       question: In fact, the running nodes are node1, node2 and node3. Which value does node1 propose in ballot 21?
@@ -181,11 +185,11 @@ steps:
     seconds: 35
 
   - title: node1 proposes coffee
-    focus: logs
+    layout: rows
     mark: [node1 1, node3 1]
     say: |
       node1 starts ballot {node1.ballot}, and the promises report both values. It abandons tea, which it had accepted
-      itself, and proposes coffee.
+      itself, and [proposes coffee](@node1.accepted).
 
       We know that node4 and node5 never accepted coffee, but node1 cannot tell, because they are down. If they had,
       they would have formed a majority with node3.
@@ -202,7 +206,7 @@ steps:
     seconds: 40
 
   - title: Why not tea?
-    focus: logs
+    layout: rows
     mark: [node1 1, node3 1]
     ask:
       question: For all node1 knows, node3, node4 and node5 chose coffee. How can it be sure that tea was not chosen in ballot 11?
@@ -227,10 +231,11 @@ steps:
     seconds: 50
 
   - title: Coffee is chosen
+    layout: rows
     mark: [node1 1, node2 1, node3 1]
     say: |
-      All three nodes accept coffee in ballot 21, so it is chosen. Bob gets his coffee, thanks to Ann's proposer. Ann
-      learns that another value was chosen.
+      All three nodes [accept coffee](@node1.accepted) in ballot 21, so it is chosen. Bob gets his coffee, thanks to
+      Ann's proposer. Ann learns that another value was chosen.
 
       Even after a value is chosen, a minority that missed the higher ballot can still accept a different value from a
       lower one. That is harmless, because the lower ballot cannot reach a majority.

@@ -4,6 +4,7 @@ title: Joint consensus
 summary: One membership change replaces two of three nodes, including the leader. For a while, every decision needs two majorities.
 goal: You can say which nodes must agree during joint consensus, why neither configuration can decide alone, and when a departing leader steps down.
 level: advanced
+layout: ring
 minutes: 12
 sources: ["Raft §6, Figure 11", "dissertation §4.3, §4.2.2"]
 cluster:
@@ -15,8 +16,8 @@ cluster:
 steps:
   - title: Two machines have to go
     say: |
-      node1 is the leader, and the configuration is {node1.members}. You want to retire node1 and node2 and replace them
-      with two new machines, node4 and node5.
+      node1 is [the leader](@node1.state), and the configuration is {node1.members}. You want to retire node1 and node2
+      and replace them with two new machines, node4 and node5.
 
       Going one node at a time would take four changes. The Raft paper does it in one, using a transition in which the
       old and new configurations must both agree. This is called **joint consensus**.
@@ -42,8 +43,8 @@ steps:
 
   - title: The new nodes catch up
     say: |
-      You ask node1 to change the configuration to node3, node4 and node5. First, the new nodes catch up as learners:
-      {node1.learners}.
+      You ask node1 to change the configuration to node3, node4 and node5. First, the new nodes [catch up](@node4.log)
+      as learners: {node1.learners}.
 
       Only voting members count toward a majority, and those are still {node1.members}.
     sources: ["Raft §6", "dissertation §4.2.1"]
@@ -66,7 +67,7 @@ steps:
   - title: Two configurations at once
     say: |
       The new nodes have caught up. node1 appends an entry that contains both configurations and starts using it
-      immediately. The paper calls this entry C_old,new.
+      immediately. The paper calls this entry [C_old,new](@node1.log.2).
 
       node1 now needs two majorities for every decision: one from {node1.oldMembers} and one from {node1.members}.
     sources: ["Raft §6, Figure 11", "dissertation §4.3"]
@@ -136,10 +137,10 @@ steps:
   - title: Both majorities agree
     say: |
       In the actual run, node1 does not crash. It reconnects to node2 and replicates the entry. Now two old members,
-      node1 and node2, have it, and so do two new members, node4 and node5. So C_old,new is committed, even though node3
-      has never seen it.
+      node1 and node2, have it, and so do two new members, node4 and node5. So [C_old,new](@node1.log.2) is committed,
+      even though node3 has never seen it.
 
-      node1 immediately appends a second entry, C_new, which contains only {node1.members}.
+      node1 immediately appends a second entry, [C_new](@node1.log.3), which contains only {node1.members}.
     sources: ["Raft §6, Figure 11"]
     mark: [node1 2, node2 2, node4 2, node5 2]
     do:
@@ -213,10 +214,10 @@ steps:
 
   - title: Only one replica counts
     say: |
-      node3 now has both entries. A single message took it from the old configuration to the new one, which is perfectly
-      safe.
+      node3 now has [both entries](@node3.log). A single message took it from the old configuration to the new one,
+      which is perfectly safe.
 
-      node1's commitIndex is still {node1.commitIndex}.
+      [node1's commitIndex](@node1.commitIndex) is still {node1.commitIndex}.
     sources: ["Raft §6", "dissertation §4.2.2"]
     mark: [node3 2, node3 3]
     do:
@@ -241,8 +242,9 @@ steps:
 
   - title: The leader leaves
     say: |
-      The partition heals. node4 and node5 store C_new, so all three members have it and it is committed. node1 steps
-      down in the middle of term {node1.term}, even though it is healthy and has not seen another leader.
+      The partition heals. node4 and node5 store [C_new](@node4.log.3), so all three members have it and it is
+      committed. node1 [steps down](@node1.state) in the middle of term {node1.term}, even though it is healthy and has
+      not seen another leader.
 
       Its final messages tell the three members that C_new is committed.
     sources: ["Raft §6", "dissertation §4.2.2"]
@@ -270,8 +272,8 @@ steps:
 
   - title: The new members elect a leader
     say: |
-      node3 times out and requests votes only from node4 and node5. Both vote for it, and it becomes the leader for term
-      {node3.term}.
+      node3 times out and requests votes only from node4 and node5. Both vote for it, and it becomes [the
+      leader](@node3.state) for term {node3.term}.
 
       node1 and node2 played no part in the election, so you can now shut them down.
     sources: ["Raft §5.2, §6"]
@@ -300,8 +302,8 @@ steps:
 
   - title: New machines, same data
     say: |
-      Ann writes x={node3.stateMachine.x}, and all three members store it. You have replaced two machines, and the entry
-      that Ann wrote to the old cluster is still at index 1.
+      Ann writes [x={node3.stateMachine.x}](@node3.log.4), and all three members store it. You have replaced two
+      machines, and the entry that Ann wrote to the old cluster is still at [index 1](@node3.log.1).
 
       At no point could two groups of nodes make decisions independently.
     sources: ["Raft §6"]

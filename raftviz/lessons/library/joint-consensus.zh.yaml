@@ -5,7 +5,7 @@ goal: 你能说出联合共识期间需要哪些节点同意，为什么哪个�
 steps:
   - title: 两台机器要退役
     say: |
-      node1 是领导者，配置是 {node1.members}。你想让 node1 和 node2 退役，换上两台新机器：node4 和 node5。
+      node1 是[领导者](@node1.state)，配置是 {node1.members}。你想让 node1 和 node2 退役，换上两台新机器：node4 和 node5。
 
       一次变一个节点，就要变更四次。Raft 论文的办法一次就够了：先经过一个过渡阶段，其间新旧两个配置都必须同意。这叫做**联合共识**。
     notes: |
@@ -13,7 +13,7 @@ steps:
 
   - title: 新节点赶上进度
     say: |
-      你让 node1 把配置改为 node3、node4 和 node5。新节点先作为学习者赶上进度：{node1.learners}。
+      你让 node1 把配置改为 node3、node4 和 node5。新节点先作为学习者[赶上进度](@node4.log)：{node1.learners}。
 
       只有具备投票权的成员才计入多数派，而它们仍是 {node1.members}。
     notes: |
@@ -21,7 +21,7 @@ steps:
 
   - title: 同时有两个配置
     say: |
-      新节点赶上了。node1 追加一个同时包含两个配置的条目，并立刻开始使用它。论文称这个条目为 C_old,new。
+      新节点赶上了。node1 追加一个同时包含两个配置的条目，并立刻开始使用它。论文称这个条目为 [C_old,new](@node1.log.2)。
 
       从现在起，node1 的每个决定都需要两个多数派：一个来自 {node1.oldMembers}，一个来自 {node1.members}。
     notes: |
@@ -50,9 +50,9 @@ steps:
 
   - title: 两边都同意了
     say: |
-      在实际的运行中，node1 没有崩溃。它重新连上 node2，把条目复制了过去。现在旧成员 node1 和 node2 有了它，新成员 node4 和 node5 也有了它。所以 C_old,new 已提交，尽管 node3 从未见过它。
+      在实际的运行中，node1 没有崩溃。它重新连上 node2，把条目复制了过去。现在旧成员 node1 和 node2 有了它，新成员 node4 和 node5 也有了它。所以 [C_old,new](@node1.log.2) 已提交，尽管 node3 从未见过它。
 
-      node1 立刻追加第二个条目 C_new，其中只有 {node1.members}。
+      node1 立刻追加第二个条目 [C_new](@node1.log.3)，其中只有 {node1.members}。
     notes: |
       问一问：如果 node1 在这里崩溃，会怎样？从现在起，任何领导者的日志里都有 C_old,new，都会把变更做完。没有回头路了。
 
@@ -85,15 +85,15 @@ steps:
 
   - title: 算数的副本只有一份
     say: |
-      node3 现在有了这两个条目。一条消息就让它从旧配置换到了新配置，这完全是安全的。
+      node3 现在有了[这两个条目](@node3.log)。一条消息就让它从旧配置换到了新配置，这完全是安全的。
 
-      node1 的 commitIndex 仍为 {node1.commitIndex}。
+      [node1 的 commitIndex](@node1.commitIndex) 仍为 {node1.commitIndex}。
     notes: |
       node2 不是 C_new 的成员，所以 node1 不再向它复制条目。因此 node2 停留在 C_old,new。
 
   - title: 领导者离开
     say: |
-      分区恢复了。node4 和 node5 存下了 C_new，三个成员都有了它，所以它已提交。node1 在任期 {node1.term} 的中途卸任，尽管它运行正常，也没有见到别的领导者。
+      分区恢复了。node4 和 node5 存下了 [C_new](@node4.log.3)，三个成员都有了它，所以它已提交。node1 在任期 {node1.term} 的中途[卸任](@node1.state)，尽管它运行正常，也没有见到别的领导者。
 
       它用最后几条消息告诉三个成员：C_new 已提交。
     notes: |
@@ -101,7 +101,7 @@ steps:
 
   - title: 新成员选出领导者
     say: |
-      node3 超时，只请求 node4 和 node5 投票。两者都投票给它，它成为任期 {node3.term} 的领导者。
+      node3 超时，只请求 node4 和 node5 投票。两者都投票给它，它成为任期 {node3.term} 的[领导者](@node3.state)。
 
       node1 和 node2 没有参与这次选举，所以现在可以把它们关掉了。
     notes: |
@@ -109,7 +109,7 @@ steps:
 
   - title: 机器换了，数据没变
     say: |
-      Ann 写入 x={node3.stateMachine.x}，三个成员都存下了它。你换掉了两台机器，而 Ann 在旧机器上写入的条目仍在索引 1。
+      Ann 写入 [x={node3.stateMachine.x}](@node3.log.4)，三个成员都存下了它。你换掉了两台机器，而 Ann 在旧机器上写入的条目仍在[索引 1](@node3.log.1)。
 
       自始至终，都没有两组节点能撇开对方各自决定。
     notes: |

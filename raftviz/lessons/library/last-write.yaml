@@ -4,6 +4,7 @@ title: The old leader's last write
 summary: An old leader holds a write that other nodes lack. Each of the three protocols handles it differently.
 goal: You can say what Raft, Multi-Paxos and ZAB do with a write left behind by an old leader, and what the client knows.
 level: advanced
+layout: rows
 minutes: 12
 sources: ["Raft §5.3, §5.4", "Paxos Made Simple §3", "Zab paper"]
 cluster:
@@ -16,7 +17,7 @@ steps:
     mark: node1 2
     say: |
       We start with Raft. node1 is the leader, and every node has x=1. Then node1 is cut off, and Bob sends it the write
-      y=2.
+      [y=2](@node1.log.2).
 
       node1 appends the write to its log but cannot replicate it.
     sources: ["Raft §5.3"]
@@ -45,7 +46,7 @@ steps:
       node3 times out, then node2 does, and node2 ends up as the leader. Cara writes z=3, and node2 commits it once
       node3 has stored it.
 
-      Two writes now occupy the same log index: y=2 on node1 and z=3 on the other nodes.
+      Two writes now occupy the same log index: [y=2](@node1.log.2) on node1 and [z=3](@node2.log.2) on the other nodes.
     sources: ["Raft §5.2, §5.3"]
     do:
       - timeout: node3
@@ -94,10 +95,9 @@ steps:
 
   - title: Raft deletes it
     mark: [node1 2]
-    focus: logs
     say: |
       node2's AppendEntries places z=3 right after x=1. node1 has x=1, but its next entry is from a different term. So
-      it deletes y=2 and appends z=3.
+      it deletes y=2 and appends [z=3](@node1.log.2).
 
       In Raft, the follower detects the conflicting entry itself.
     sources: ["Raft §5.3"]
@@ -119,7 +119,6 @@ steps:
     seconds: 30
 
   - title: Multi-Paxos overwrites it
-    focus: cluster
     beside: multipaxos
     say: |
       The second cluster ran the same commands under Multi-Paxos. node1 learned that slot 2 was chosen. But it had
@@ -180,8 +179,8 @@ steps:
   - title: This time, node3 has the write too
     mark: [node2 3, node3 3]
     say: |
-      Dan sends node2 the write w=4. node3 stores it, but the message to node1 is lost. Then node2 crashes before
-      node3's acknowledgment arrives.
+      Dan sends node2 the write [w=4](@node3.log.3). node3 stores it, but the message to node1 is lost. Then node2
+      crashes before node3's acknowledgment arrives.
 
       Two of the three nodes have w=4, but the only node that was counting replicas is down.
     sources: ["Raft §5.3"]
@@ -230,7 +229,7 @@ steps:
   - title: Two different outcomes
     beside: multipaxos
     say: |
-      In Raft, node3 denies its vote, so node1 remains a candidate.
+      In Raft, node3 denies its vote, so node1 remains [a candidate](@node1.state).
 
       In Multi-Paxos, node3 replies with a promise that reports w=4. node1 becomes the leader, gets w=4 accepted again,
       and now knows that it is chosen.
@@ -252,8 +251,8 @@ steps:
       Now node3 times out as well. It becomes the leader in both runs and replicates w=4 to node1.
 
       Compare the two runs. In ZAB, commitIndex is 3, because a new leader commits its entire history as soon as a
-      majority has adopted it. In Raft, it is still 2. w=4 is from an earlier term, so node3 can commit it only along
-      with an entry from its own term.
+      majority has adopted it. In Raft, it is [still 2](@node3.commitIndex). w=4 is from an earlier term, so node3 can
+      commit it only along with an entry from its own term.
     sources: ["Raft §5.4.2", "Zab paper, phase 2"]
     do:
       - timeout: node3
@@ -272,8 +271,8 @@ steps:
   - title: Three protocols, one log
     beside: zab
     say: |
-      Eve writes v=5, and Raft commits w=4 along with it. node2 restarts and catches up. Both runs now have the same
-      logs and the same data.
+      Eve writes [v=5](@node3.log.4), and Raft commits [w=4](@node3.log.3) along with it. node2 restarts and catches up.
+      Both runs now have the same logs and the same data.
 
       The write that only the old leader held is gone. The write that reached one more node has survived. No client was
       told anything false.
@@ -314,6 +313,6 @@ try: |
     network. Have node1 send a heartbeat, and deliver all messages. Which write survives?
   - Crash a follower, send the leader a write, and deliver all messages. Then crash the leader, restart the follower,
     and make it time out. Does it become the leader?
-  - Open *Compare* and choose Multi-Paxos. Do the two runs differ now? Why?
+  - In Inspect, open *Compare* and choose Multi-Paxos. Do the two runs differ now? Why?
 needs: [four-phases]
 next: [same-partition]

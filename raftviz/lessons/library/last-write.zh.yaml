@@ -5,7 +5,7 @@ goal: 你能说出 Raft、Multi-Paxos 和 ZAB 怎样处理旧领导者留下的�
 steps:
   - title: 只有 node1 有它
     say: |
-      先看 Raft。node1 是领导者，每个节点都有 x=1。然后 node1 与其他节点断开，Bob 请它写入 y=2。
+      先看 Raft。node1 是领导者，每个节点都有 x=1。然后 node1 与其他节点断开，Bob 请它写入 [y=2](@node1.log.2)。
 
       node1 把这个写入追加到日志，却无法复制它。
     notes: |
@@ -15,7 +15,7 @@ steps:
     say: |
       node3 和 node2 先后超时，最后 node2 成为领导者。Cara 写入 z=3，node3 存储之后，node2 就提交了它。
 
-      现在，两个写入占着同一个日志索引：node1 上是 y=2，其他节点上是 z=3。
+      现在，两个写入占着同一个日志索引：node1 上是 [y=2](@node1.log.2)，其他节点上是 [z=3](@node2.log.2)。
     notes: |
       在 Raft 里，一次超时就够了。ZAB 需要两次，因为仍在跟随领导者的节点不参加选举。
 
@@ -31,7 +31,7 @@ steps:
 
   - title: Raft 删除它
     say: |
-      node2 的 AppendEntries 把 z=3 紧接在 x=1 之后。node1 有 x=1，但后面是另一个任期的条目。所以它删除 y=2，追加 z=3。
+      node2 的 AppendEntries 把 z=3 紧接在 x=1 之后。node1 有 x=1，但后面是另一个任期的条目。所以它删除 y=2，追加 [z=3](@node1.log.2)。
 
       在 Raft 里，是跟随者自己找出冲突的条目。
     notes: |
@@ -75,7 +75,7 @@ steps:
 
   - title: 这一次 node3 也有它
     say: |
-      Dan 请 node2 写入 w=4。node3 存储了它，但发给 node1 的消息丢了。然后，node3 的确认还没到，node2 就崩溃了。
+      Dan 请 node2 写入 [w=4](@node3.log.3)。node3 存储了它，但发给 node1 的消息丢了。然后，node3 的确认还没到，node2 就崩溃了。
 
       三个节点中有两个有 w=4，但唯一在统计副本的节点停了。
     notes: |
@@ -100,7 +100,7 @@ steps:
 
   - title: 两种不同的结果
     say: |
-      在 Raft 里，node3 拒绝投票，所以 node1 仍是候选人。
+      在 Raft 里，node3 拒绝投票，所以 node1 仍是[候选人](@node1.state)。
 
       在 Multi-Paxos 里，node3 作出承诺，并报告 w=4。node1 成为领导者，让 w=4 再被接受一次，于是知道它已选定。
 
@@ -108,13 +108,13 @@ steps:
     say: |
       现在 node3 也超时了。它在两次运行中都成为领导者，并把 w=4 复制给 node1。
 
-      比较一下 commitIndex。在 ZAB 里是 3：多数派一采用新领导者的历史，它就提交全部历史。在 Raft 里仍是 2：w=4 来自先前的任期，所以 node3 必须连同自己任期的一个条目一起提交它。
+      比较一下 commitIndex。在 ZAB 里是 3：多数派一采用新领导者的历史，它就提交全部历史。在 Raft 里[仍是 2](@node3.commitIndex)：w=4 来自先前的任期，所以 node3 必须连同自己任期的一个条目一起提交它。
     notes: |
       Raft 论文的 Figure 8 说明了原因。许多 Raft 实现会在当选后追加一个空操作条目，这样先前的条目就不用等下一次写入了。
 
   - title: 三种协议，同一份日志
     say: |
-      Eve 写入 v=5，Raft 随之提交了 w=4。node2 重启，补齐了日志。现在两次运行的日志和数据都相同。
+      Eve 写入 [v=5](@node3.log.4)，Raft 随之提交了 [w=4](@node3.log.3)。node2 重启，补齐了日志。现在两次运行的日志和数据都相同。
 
       只有旧领导者才有的写入不见了，多复制到一个节点的写入保留了下来。给客户端的回复没有一个是错的。
     notes: |
@@ -128,4 +128,4 @@ recap: |
 try: |
   - 隔离 node3，并向它写入。让 node1 超时，并让所有消息到达。向 node1 写入，再恢复连接。让 node1 发一次心跳，并让所有消息到达。两个写入中留下了哪一个？
   - 让一个跟随者崩溃，向领导者写入，并让所有消息到达。然后让领导者崩溃，重启那个跟随者，再让它超时。它成为领导者了吗？
-  - 打开“对比”，选择 Multi-Paxos。现在两次运行有差别吗？为什么？
+  - 在“检查”面板中打开“对比”，选择 Multi-Paxos。现在两次运行有差别吗？为什么？

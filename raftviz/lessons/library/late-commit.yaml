@@ -5,6 +5,7 @@ title: The old leader's last commit
 summary: An old leader commits a write after its successor has been elected. A second attempt fails, and no committed write is lost either time.
 goal: You can explain when a deposed leader can still commit an entry, and why that is always safe.
 level: advanced
+layout: ring
 minutes: 9
 sources: ["Raft §5.4.3, Figure 9", "dissertation §3.6.3", "Raft user study, dissertation appendix A, CC-BY 4.0"]
 cluster:
@@ -16,7 +17,7 @@ steps:
   - title: A write that gets stuck
     say: |
       node1 is the leader for term {node1.term}. The network partitions, leaving only node2 on node1's side. Ann sets x
-      to 1, and node1 and node2 store the entry.
+      to 1, and node1 and node2 store [the entry](@node1.log.1).
 
       Two out of five is not a majority. The entry stays uncommitted, and Ann has to wait.
     sources: ["Raft §5.3"]
@@ -43,9 +44,9 @@ steps:
   - title: node2 wins term 2
     say: |
       The partition shifts. Now node1 can reach only node3, and node2 can reach node4 and node5. node2 times out and
-      wins term {node2.term} with three votes out of five.
+      wins [term {node2.term}](@node2.term) with three votes out of five.
 
-      node1 knows nothing about this. It still acts as the leader for term {node1.term}.
+      node1 knows nothing about this. It still acts as the leader for [term {node1.term}](@node1.term).
     sources: ["Raft §5.2"]
     mark: [node1, node2]
     do:
@@ -91,10 +92,10 @@ steps:
 
   - title: Committed in term 1, during term 2
     say: |
-      node1 commits the entry and tells Ann that her write succeeded. Meanwhile, node2 is already the leader for term
-      {node2.term}.
+      node1 commits [the entry](@node1.log.1) and tells Ann that her write succeeded. Meanwhile, node2 is already the
+      leader for [term {node2.term}](@node2.term).
 
-      Check the Safety tab: no property has been violated.
+      Check the Safety tab in Inspect: no property has been violated.
     sources: ["Raft §5.4.3", "dissertation §3.6.3"]
     panel: safety
     mark: [node1 1, node2 1, node3 1]
@@ -116,7 +117,6 @@ steps:
     seconds: 30
 
   - title: Why is that harmless?
-    panel: logs
     ask:
       question: The leader for term 1 committed an entry after term 2 already had a leader. Why is nothing lost?
       choices:
@@ -143,8 +143,8 @@ steps:
   - title: node2 commits it too
     mark: [node2 1, node2 2]
     say: |
-      Ben sends y=2 to node2. That entry is from node2's own term, so committing it also commits index 1. The network
-      heals, node1 steps down, and all five logs match.
+      Ben sends [y=2](@node2.log.2) to node2. That entry is from node2's own term, so committing it also commits [index
+      1](@node2.log.1). The network heals, node1 steps down, and all five logs match.
 
       Was it just luck that the new leader had Ann's entry? Let's try again, this time with a new leader that is missing
       the pending entry.
@@ -176,8 +176,9 @@ steps:
 
   - title: A new leader without the entry
     say: |
-      This time node2 is the leader that gets stuck. Ann sets x to 3, and only node1 and node2 store the entry. On the
-      other side of the partition, node4 wins term {node4.term} with votes from node3 and node5.
+      This time node2 is the leader that gets stuck. Ann sets x to 3, and only node1 and node2 store [the
+      entry](@node2.log.3). On the other side of the partition, node4 wins [term {node4.term}](@node4.term) with votes
+      from node3 and node5.
 
       None of those three nodes has the entry. Can node2 still commit it?
     sources: ["Raft §5.4.1"]
@@ -229,7 +230,8 @@ steps:
 
   - title: Too late
     say: |
-      node3 rejects the entry, and node2 steps down. The entry x=3 is still on only two nodes, so it is not committed.
+      node3 rejects the entry, and node2 [steps down](@node2.state). The entry [x=3](@node2.log.3) is still on only two
+      nodes, so it is not committed.
 
       Consider any entry from the old leader's own term. A majority that stores it always overlaps with the majority
       that elects the next leader. If a node in the overlap voted first, it rejects the entry. If it stored the entry
@@ -258,8 +260,8 @@ steps:
 
   - title: The logs converge
     say: |
-      The network heals. Ben sends y={node4.stateMachine.y} to node4, and the new entry overwrites x=3 on node1 and
-      node2. Ann was never told that x=3 succeeded.
+      The network heals. Ben sends y={node4.stateMachine.y} to node4, and the [new entry](@node2.log.3) overwrites x=3
+      on node1 and node2. Ann was never told that x=3 succeeded.
 
       So an old leader can commit an entry only if the new leader has it too. Otherwise, it is too late.
     sources: ["Raft §5.3, §5.4.3"]

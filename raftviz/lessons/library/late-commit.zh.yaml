@@ -7,15 +7,15 @@ steps:
     say: |
       node1 是任期 {node1.term} 的领导者。网络分区，node1 这一侧只剩下 node2。Ann 把 x 设为 1：node1 和 node2 存下了它。
 
-      五个节点中的两个不是多数派。条目没有提交，Ann 还在等。
+      五个节点中的两个不是多数派。[条目](@node1.log.1)没有提交，Ann 还在等。
     notes: |
       把五个名字写在黑板上，谁有这个条目就在谁下面打一个勾。后面每一步都用得上。
 
   - title: node2 赢得任期 2
     say: |
-      链路变了：node1 现在只能联系到 node3，而 node2 能联系到 node4 和 node5。node2 超时。它以五票中的三票赢得任期 {node2.term}。
+      链路变了：node1 现在只能联系到 node3，而 node2 能联系到 node4 和 node5。node2 超时。它以五票中的三票赢得[任期 {node2.term}](@node2.term)。
 
-      node1 对此一无所知，仍在充当任期 {node1.term} 的领导者。
+      node1 对此一无所知，仍在充当[任期 {node1.term}](@node1.term) 的领导者。
     notes: |
       同时有两个领导者的情形我们已经见过，它们的任期不同。新的问题是：旧领导者还能做什么？
 
@@ -33,9 +33,9 @@ steps:
 
   - title: 在任期 2 期间，于任期 1 提交
     say: |
-      node1 提交了条目，Ann 得到回复：成功。而此时 node2 已经是任期 {node2.term} 的领导者。
+      node1 提交了[条目](@node1.log.1)，Ann 得到回复：成功。而此时 node2 已经是[任期 {node2.term}](@node2.term) 的领导者。
 
-      请看安全性面板：没有违反任何安全性质。
+      请看“检查”面板的“安全性”标签页：没有违反任何安全性质。
     notes: |
       这个问题出自 Raft 用户研究的测验。让大家先不安一会儿，再问：要发生什么，Ann 的写入才会丢失？
 
@@ -59,7 +59,7 @@ steps:
 
   - title: node2 也提交了它
     say: |
-      Ben 在 node2 把 y 设为 2。凭着这个属于自己任期的条目，node2 把索引 1 也一并提交。链路恢复，node1 卸任，五份日志全都相同。
+      Ben 在 node2 把 [y 设为 2](@node2.log.2)。凭着这个属于自己任期的条目，node2 把[索引 1](@node2.log.1) 也一并提交。链路恢复，node1 卸任，五份日志全都相同。
 
       新领导者恰好有 Ann 的条目，是运气吗？我们来试试，选出一个没有这种条目的领导者。
     notes: |
@@ -67,7 +67,7 @@ steps:
 
   - title: 没有该条目的新领导者
     say: |
-      现在轮到 node2 这个领导者被卡住：Ann 把 x 设为 3，只有 node1 和 node2 存下了它。在另一侧，node4 靠 node3 和 node5 的选票赢得任期 {node4.term}。
+      现在轮到 node2 这个领导者被卡住：Ann 把 x 设为 3，只有 node1 和 node2 存下了[它](@node2.log.3)。在另一侧，node4 靠 node3 和 node5 的选票赢得[任期 {node4.term}](@node4.term)。
 
       这三个节点都没有该条目。node2 还能提交它吗？
     notes: |
@@ -89,7 +89,7 @@ steps:
 
   - title: 太晚了
     say: |
-      node3 拒绝，node2 卸任。x=3 停留在五个节点中的两个上，没有提交。
+      node3 拒绝，node2 [卸任](@node2.state)。[x=3](@node2.log.3) 停留在五个节点中的两个上，没有提交。
 
       这里只说旧领导者自己任期的条目：存下它的多数派和投票的多数派，总有一个共同的节点。如果这个节点先投了票，它就会拒绝该条目。如果它先存下条目，它就只投票给日志不比自己旧的候选人。这时下一个领导者一定有该条目，因为它的日志里还不可能有任期更新的条目。
     notes: |
@@ -97,7 +97,7 @@ steps:
 
   - title: 日志重归一致
     say: |
-      所有链路都通了。Ben 在 node4 把 y 设为 {node4.stateMachine.y}，这个条目在 node1 和 node2 上取代了 x=3。Ann 从未得到过 x=3 成功的回复。
+      所有链路都通了。Ben 在 node4 把 y 设为 {node4.stateMachine.y}，[这个条目](@node2.log.3)在 node1 和 node2 上取代了 x=3。Ann 从未得到过 x=3 成功的回复。
 
       所以，只有当新领导者也有某个条目时，旧领导者才能提交它。否则就太晚了。
     notes: |

@@ -5,6 +5,7 @@ title: When the leader crashes
 summary: The leader crashes while two clients are waiting for replies. The cluster elects a new leader, and only one write survives.
 goal: You can explain which nodes can take over after a crash, and what a client knows when it gets no reply.
 level: beginner
+layout: ring
 minutes: 10
 hides: nextIndex
 sources: ["Raft §5.2, §5.3, §5.4.1, §8", "dissertation §6.2, §6.3"]
@@ -19,10 +20,11 @@ steps:
     shows: [term, votedFor, logs, key-value, messages, signs, time, diagram]
     mark: [node1 1, node1 2]
     say: |
-      node1 is the leader for term {node1.term}. It began by appending a no-op entry, which changes nothing in the
-      store. Every new leader in this lesson does that, and you will soon see why.
+      node1 is the leader for term {node1.term}. It began by appending a [no-op entry](@node1.log.1), which changes
+      nothing in the store. Every new leader in this lesson does that, and you will soon see why.
 
-      Then a client, Carol, wrote x=1. Both entries are committed, and x is 1 in every node's state machine.
+      Then a client, Carol, wrote [x=1](@node1.log.2). Both entries are committed, and x is 1 in every node's state
+      machine.
     sources: ["Raft §2, §5.2, §5.3, §8"]
     do:
       - timeout: node1
@@ -46,14 +48,14 @@ steps:
 
   - title: Ann's write gets halfway
     shows: [commitIndex, state]
-    panel: state
     mark: [node1 3, node2 3]
     say: |
-      Another client, Ann, asks node1 to set x to 2. The message to node3 is lost. node2 stores the entry, but its reply
-      is still in flight. Two of the three nodes have the entry, but node1 does not know that.
+      Another client, Ann, asks node1 to set x to 2. The message to node3 is lost. node2 stores [the
+      entry](@node2.log.3), but its reply is still in flight. Two of the three nodes have the entry, but node1 does not
+      know that.
 
       An entry's position in the log is its index. A node's **commitIndex** is the highest index it knows to be
-      committed. node1's is still {node1.commitIndex}, so Ann has to wait.
+      committed. node1's is [still {node1.commitIndex}](@node1.commitIndex), so Ann has to wait.
     sources: ["Raft §5.3"]
     do:
       - write: {key: x, value: 2, to: node1, client: ann}
@@ -74,9 +76,9 @@ steps:
   - title: Ben's write goes nowhere, and node1 crashes
     mark: node1
     say: |
-      Ben asks node1 to set y to 7. node1 appends the entry, but both of its messages are lost. Then node1 crashes, so
-      node2's reply is lost as well. This is a **crash fault**: the node simply stops, without sending anything
-      incorrect.
+      Ben asks node1 to set y to 7. node1 appends [the entry](@node1.log.4), but both of its messages are lost. Then
+      node1 crashes, so node2's reply is lost as well. This is a **crash fault**: the node simply stops, without sending
+      anything incorrect.
 
       Ann and Ben now see exactly the same thing: no reply.
     sources: ["dissertation §6.2, §6.3"]
@@ -130,7 +132,7 @@ steps:
       node2 and node3 cannot see the crash. They just stop receiving heartbeats, and after at least 150 ms, one of them
       times out. Here it is node3, which starts an election for term {node3.term}.
 
-      Compare the two logs: node3's ends at index 2, and node2's ends at index 3.
+      Compare the two logs: node3's ends at [index 2](@node3.log.2), and node2's ends at [index 3](@node2.log.3).
     sources: ["Raft §5.2", "Figure 2: Followers 2"]
     do:
       - advance: 150
@@ -176,8 +178,8 @@ steps:
   - title: node2 denies its vote
     mark: [node2 3, node3 2]
     say: |
-      node2 moves to term {node2.term} but denies its vote. As leader, node3 could overwrite Ann's entry, which might be
-      committed for all node2 knows.
+      node2 moves to term {node2.term} but [denies its vote](@node2.votedFor). As leader, node3 could overwrite [Ann's
+      entry](@node2.log.3), which might be committed for all node2 knows.
 
       This is the **election restriction**: a candidate's log must be at least as up to date as the voter's. The log
       whose last entry has the higher term is more up to date. If those terms are equal, the longer log is. node3
@@ -205,8 +207,8 @@ steps:
       Now node2 times out and requests votes for term {node2.term}. Its log is ahead of node3's, so node3 grants its
       vote. Replacing a failed leader like this is called **failover**.
 
-      node2 has Ann's entry, even though the leader that accepted it is down. Like every new leader in this lesson,
-      node2 starts by appending a no-op entry.
+      node2 has [Ann's entry](@node2.log.3), even though the leader that accepted it is down. Like every new leader in
+      this lesson, node2 starts by appending a [no-op entry](@node2.log.4).
     sources: ["Raft §5.2, §5.4.1"]
     do:
       - timeout: node2
@@ -226,10 +228,11 @@ steps:
     seconds: 30
 
   - title: The no-op commits Ann's entry
+    layout: rows
     mark: [node2 3, node2 4, node3 3, node3 4]
     say: |
-      node3 is missing Ann's entry, so it rejects node2's first message. node2 backs up one index and sends both Ann's
-      entry and the no-op. Now two of the three nodes have them.
+      node3 is missing Ann's entry, so it rejects node2's first message. node2 backs up one index and sends both [Ann's
+      entry](@node3.log.3) and the [no-op](@node3.log.4). Now two of the three nodes have them.
 
       This is what the no-op is for. It is from the new leader's own term and has reached a majority, so it is
       committed. That also commits every earlier entry, including Ann's.
@@ -255,6 +258,7 @@ steps:
     seconds: 40
 
   - title: A write in the new term
+    layout: rows
     mark: node2 4
     predict:
       question: Carol writes z=5 to node2, and node3 stores and acknowledges the entry. What will node2's commitIndex be?
@@ -276,10 +280,10 @@ steps:
     seconds: 25
 
   - title: Ann's write succeeded after all
-    panel: key-value
+    layout: rows
     say: |
-      Carol's write is committed, and node2's store is now {node2.stateMachine}. Ann reads x and gets 2, the value she
-      wrote.
+      Carol's write is committed, and [node2's store](@node2.stateMachine) is now {node2.stateMachine}. Ann reads x and
+      gets 2, the value she wrote.
 
       She never got a reply to that write. If she had assumed that it failed, she would have been wrong.
     sources: ["Raft §5.3, §8"]
@@ -305,11 +309,12 @@ steps:
     seconds: 35
 
   - title: Ben's write did not
+    layout: rows
     shows: everything
     mark: node1 4
     say: |
-      node1 restarts with Ben's entry at index 4. At that index, node2 has a no-op from a later term. So node1 deletes
-      Ben's entry and stores node2's entries instead.
+      node1 restarts with Ben's entry at index 4. At that index, node2 has a [no-op](@node2.log.4) from a later term. So
+      node1 deletes Ben's entry and stores node2's entries instead.
 
       y was never set. Like Ann, Ben got no reply, but his write is gone. Even so, everything the cluster told its
       clients is still true.

@@ -4,6 +4,7 @@ title: Leadership transfer
 summary: A leader that has to shut down brings a follower up to date, then tells it to start an election immediately.
 goal: You can explain how leadership is transferred, why the successor must catch up first, and what a failed transfer costs.
 level: intermediate
+layout: rows
 minutes: 8
 sources: ["dissertation §3.10, §4.2.3", "Raft §5.4.1"]
 cluster:
@@ -19,7 +20,7 @@ steps:
       follower's election timeout, which is 150 to 300 ms. That is acceptable after a crash, but this shutdown is
       planned. node1 can hand its role to another node first, which is called **leadership transfer**.
 
-      You want node3 to take over. But it was cut off for a while, and its log is missing two entries.
+      You want node3 to take over. But it was cut off for a while, and [its log](@node3.log) is missing two entries.
     sources: ["dissertation §3.10"]
     mark: [node1 3, node3 1]
     do:
@@ -72,7 +73,8 @@ steps:
       You start the transfer, and node1 stops accepting requests. It rejects Ben's write and redirects him to
       {node1.transferTo}. If new entries kept arriving, node3 might never catch up.
 
-      node1 also sends node3 the missing entries. It has not asked node3 to take over yet.
+      node1 also sends node3 [the missing entries](@message.AppendEntries.node1.node3). It has not asked node3 to take
+      over yet.
     sources: ["dissertation §3.10"]
     mark: node1
     do:
@@ -111,7 +113,6 @@ steps:
           node1 wants node3 to win, but the election restriction still applies. node1 and node2 compare logs as usual.
           node3 is missing two entries, so it gets only its own vote.
     sources: ["Raft §5.1, §5.4.1", "dissertation §3.10"]
-    focus: logs
     notes: |
       Even this is safe. The successor has to catch up for the sake of availability: it needs to be able to win the
       election.
@@ -119,10 +120,11 @@ steps:
 
   - title: node3 has caught up
     say: |
-      node3 has stored and acknowledged the missing entries. node1 now knows that their logs match: its matchIndex for
-      node3 is {node1.matchIndex.node3}, the last index in its own log.
+      node3 has stored and acknowledged the missing entries. node1 now knows that [their logs](@node3.log) match: its
+      matchIndex for node3 is {node1.matchIndex.node3}, the last index in its own log.
 
-      node1 sends a TimeoutNow message, which tells node3 to act as if its election timer had expired.
+      node1 sends a [TimeoutNow message](@message.TimeoutNow.node1.node3), which tells node3 to act as if its election
+      timer had expired.
     sources: ["dissertation §3.10"]
     mark: [node1, node3]
     do:
@@ -142,6 +144,7 @@ steps:
     seconds: 25
 
   - title: Will node2 vote?
+    layout: ring
     predict:
       question: |
         node3 moves to term 2 and requests node2's vote. This cluster uses leader stickiness: a node ignores vote
@@ -168,11 +171,12 @@ steps:
     seconds: 35
 
   - title: 36 milliseconds
+    layout: ring
     say: |
-      node3 is the leader for term {node3.term}. Counting from TimeoutNow, the handoff took three message delays, or 36
-      ms. node1 stepped down as soon as it received node3's vote request.
+      node3 is [the leader](@node3.state) for term {node3.term}. Counting from TimeoutNow, the handoff took three
+      message delays, or 36 ms. node1 stepped down as soon as it received node3's vote request.
 
-      Ben follows the redirect to node3, and his write succeeds.
+      Ben follows the redirect to node3, and [his write](@node3.log.4) succeeds.
     sources: ["dissertation §3.10"]
     mark: node3
     do:
@@ -195,13 +199,14 @@ steps:
       node2: {state: follower, term: 2, votedFor: 3, log: [1, 1, 1, 2], stateMachine: {x: 3, y: 7}}
       node3: {state: leader, term: 2, log: [1, 1, 1, 2], commitIndex: 4, stateMachine: {x: 3, y: 7}}
     notes: |
-      Count the three messages in the diagram: TimeoutNow, RequestVote and the reply.
+      Count the three messages in Inspect's space-time diagram: TimeoutNow, RequestVote and the reply.
     seconds: 35
 
   - title: node1 shuts down
+    layout: ring
     say: |
-      Now you can shut node1 down. No node times out, no new term begins, and Ann's write succeeds as if nothing had
-      happened. After the upgrade, node1 rejoins as a follower.
+      Now you can shut node1 down. No node times out, no new term begins, and [Ann's write](@node3.log.5) succeeds as if
+      nothing had happened. After the upgrade, node1 rejoins as a follower.
     sources: ["dissertation §3.10"]
     mark: node1
     do:
@@ -226,9 +231,10 @@ steps:
     seconds: 25
 
   - title: What if no one takes over?
+    layout: ring
     say: |
-      Next, node3 starts a transfer to node2. node2 is up to date, so node3 sends TimeoutNow immediately, but the
-      network delays it.
+      Next, node3 starts a transfer to node2. node2 is up to date, so node3 sends
+      [TimeoutNow](@message.TimeoutNow.node3.node2) immediately, but the network delays it.
 
       node3 is still the leader, and it is rejecting every client request. It redirects Ben to node2. But node2 does not
       know about the transfer and sends him back.
@@ -252,6 +258,7 @@ steps:
     seconds: 30
 
   - title: How does it end?
+    layout: ring
     ask:
       question: node3 is waiting, but node2 does not take over. What should node3 do?
       choices:
@@ -276,11 +283,12 @@ steps:
     seconds: 30
 
   - title: node3 aborts the transfer
+    layout: ring
     say: |
       After one election timeout, node3 aborts the transfer. Ben retries, and his write succeeds:
-      y={node3.stateMachine.y}.
+      [y={node3.stateMachine.y}](@node3.log.6).
 
-      The delayed TimeoutNow is still in flight.
+      [The delayed TimeoutNow](@message.TimeoutNow.node3.node2) is still in flight.
     sources: ["dissertation §3.10"]
     do:
       - advance: 150
@@ -303,9 +311,10 @@ steps:
     seconds: 25
 
   - title: TimeoutNow arrives late
+    layout: ring
     say: |
-      TimeoutNow finally arrives, and node2 starts an election for term {node2.term}. node3 sees the higher term and
-      steps down. node2's log is up to date, so it wins.
+      TimeoutNow finally arrives, and node2 starts an election for [term {node2.term}](@node2.term). node3 sees the
+      higher term and steps down. node2's log is up to date, so it wins.
 
       No entry is lost, and no safety property is violated. The failed transfer cost only some time and one extra
       election.

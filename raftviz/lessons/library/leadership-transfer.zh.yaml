@@ -7,7 +7,7 @@ steps:
     say: |
       node1 是领导者，它的机器要升级内核。如果直接关机，客户端就得等某个跟随者的选举超时，也就是 150 到 300 ms。崩溃之后这可以接受，但这次关机是计划内的。node1 可以先把领导者的角色交给另一个节点，这叫作**领导权转移**。
 
-      你想让 node3 接手。但它断开过一阵，日志里缺两个条目。
+      你想让 node3 接手。但它断开过一阵，[日志](@node3.log)里缺两个条目。
     notes: |
       博士论文给出转移领导权的两个理由：领导者需要维护，或者另一个节点更适合当领导者。
 
@@ -31,7 +31,7 @@ steps:
     say: |
       你发起转移，node1 不再接受请求。它拒绝了 Ben 的写入，把他重定向到 {node1.transferTo}。如果不断有新条目进来，node3 也许永远赶不上。
 
-      node1 还把缺少的条目发给 node3，但还没有请它接手。
+      node1 还把[缺少的条目](@message.AppendEntries.node1.node3)发给 node3，但还没有请它接手。
     notes: |
       Ben 要等 60 ms，node3 才成为领导者。请大家把它和 150 到 300 ms 的选举超时比一比。
 
@@ -49,9 +49,9 @@ steps:
 
   - title: node3 赶上了
     say: |
-      node3 存下了缺少的条目，并作了确认。现在 node1 知道两者的日志一致：它为 node3 记录的 matchIndex 是 {node1.matchIndex.node3}，正是自己日志的最后一个索引。
+      node3 存下了缺少的条目，并作了确认。现在 node1 知道[两者的日志](@node3.log)一致：它为 node3 记录的 matchIndex 是 {node1.matchIndex.node3}，正是自己日志的最后一个索引。
 
-      于是 node1 发送 TimeoutNow 消息，让 node3 像选举定时器已经到期那样行动。
+      于是 node1 发送 [TimeoutNow 消息](@message.TimeoutNow.node1.node3)，让 node3 像选举定时器已经到期那样行动。
     notes: |
       只看 nextIndex 不行，因为它只是猜测。matchIndex 才表示跟随者已经确认到哪里。
 
@@ -68,21 +68,21 @@ steps:
 
   - title: 36 毫秒
     say: |
-      node3 成为任期 {node3.term} 的领导者。从 TimeoutNow 算起，这次交接先后传了三条消息，一共 36 ms。node1 一收到 node3 的投票请求就卸任了。
+      node3 成为任期 {node3.term} 的[领导者](@node3.state)。从 TimeoutNow 算起，这次交接先后传了三条消息，一共 36 ms。node1 一收到 node3 的投票请求就卸任了。
 
-      Ben 按重定向去找 node3，写入成功了。
+      Ben 按重定向去找 node3，[写入](@node3.log.4)成功了。
     notes: |
-      在图上数出这三条消息：TimeoutNow、RequestVote 和它的回复。
+      在“检查”面板的时空图上数出这三条消息：TimeoutNow、RequestVote 和它的回复。
 
   - title: node1 关机
     say: |
-      现在可以把 node1 关掉了。没有节点超时，也没有开始新的任期，Ann 的写入照常成功，好像什么也没有发生。升级完成后，node1 以跟随者的身份重新加入。
+      现在可以把 node1 关掉了。没有节点超时，也没有开始新的任期，[Ann 的写入](@node3.log.5)照常成功，好像什么也没有发生。升级完成后，node1 以跟随者的身份重新加入。
     notes: |
       滚动升级就是这样做的：先逐个重启跟随者，再转移领导权，最后重启原领导者。
 
   - title: 如果没有节点接手呢？
     say: |
-      接下来，node3 开始把领导权转移给 node2。node2 的日志是最新的，所以 node3 马上发送 TimeoutNow，但这条消息在网络中延迟了。
+      接下来，node3 开始把领导权转移给 node2。node2 的日志是最新的，所以 node3 马上发送 [TimeoutNow](@message.TimeoutNow.node3.node2)，但这条消息在网络中延迟了。
 
       node3 仍是领导者，却拒绝所有客户端请求。它把 Ben 重定向到 node2。可是 node2 不知道这次转移，又让他回来找 node3。
     notes: |
@@ -106,15 +106,15 @@ steps:
 
   - title: node3 中止转移
     say: |
-      一个选举超时之后，node3 中止转移。Ben 重试，写入成功：y={node3.stateMachine.y}。
+      一个选举超时之后，node3 中止转移。Ben 重试，写入成功：[y={node3.stateMachine.y}](@node3.log.6)。
 
-      被延迟的 TimeoutNow 还在路上。
+      [被延迟的 TimeoutNow](@message.TimeoutNow.node3.node2) 还在路上。
     notes: |
       领导者发出 TimeoutNow 之后，在这个任期里就不可以再凭租约处理读取，放弃了转移也不可以。这条消息仍可能到达，而它引起的选举不会等到租约到期。
 
   - title: TimeoutNow 迟到了
     say: |
-      TimeoutNow 终于到达，node2 发起任期 {node2.term} 的选举。node3 见到更高的任期，于是卸任。node2 的日志是最新的，所以它获胜。
+      TimeoutNow 终于到达，node2 发起[任期 {node2.term}](@node2.term) 的选举。node3 见到更高的任期，于是卸任。node2 的日志是最新的，所以它获胜。
 
       没有丢失条目，也没有违反任何安全性质。这次失败的转移只是耽误了一点时间，多了一次选举。
     notes: |

@@ -5,6 +5,7 @@ title: The leader that left too early
 summary: A leader removes itself from a two-node cluster and steps down immediately. Now only the removed node can be elected.
 goal: You can say when a removed leader can step down, why it may still be needed until then, and when it is safe to shut it down.
 level: advanced
+layout: rows
 minutes: 8
 sources: ["dissertation §4.2.2, Figure 4.6", "Raft user study, dissertation appendix A, CC-BY 4.0"]
 cluster:
@@ -20,8 +21,8 @@ steps:
       This cluster has only two nodes, and node1 is the leader. Its machine is old, so you want to retire it and let
       node2 continue alone.
 
-      A two-node cluster is unusual, but it shows the problem most clearly. Index 1 holds a no-op entry, and index 2
-      holds Ann's write.
+      A two-node cluster is unusual, but it shows the problem most clearly. Index 1 holds a [no-op entry](@node1.log.1),
+      and index 2 holds [Ann's write](@node1.log.2).
     sources: ["dissertation §4.2.2, Figure 4.6"]
     do:
       - timeout: node1
@@ -43,8 +44,8 @@ steps:
 
   - title: node1 removes itself
     say: |
-      You ask node1 to remove itself. It appends the new configuration, which contains only {node1.members}, and starts
-      using it immediately.
+      You ask node1 to remove itself. It appends the [new configuration](@node1.log.3), which contains only
+      {node1.members}, and starts using it immediately.
 
       But the message to node2 is lost, so node2 still has the old configuration: {node2.members}.
     sources: ["dissertation §4.1, §4.2.2"]
@@ -92,8 +93,8 @@ steps:
     say: |
       node1 steps down too early. We simulate this by restarting it, which makes it a follower.
 
-      node2 times out and requests node1's vote. But node1 has an entry that node2 lacks, so it denies the vote. node2
-      cannot win, no matter how often it tries.
+      node2 times out and requests node1's vote. But node1 has [an entry](@node1.log.3) that node2 lacks, so it denies
+      the vote. node2 cannot win, no matter how often it tries.
     sources: ["dissertation §4.2.2", "Raft §5.4.1"]
     mark: [node1 3, node2 2]
     do:
@@ -136,8 +137,8 @@ steps:
 
   - title: Reelected to finish the job
     say: |
-      node1 becomes the leader for term 3, even though it is not in its own configuration. It sends node2 the new
-      configuration and a no-op entry from its own term.
+      node1 becomes the leader for term 3, even though it is not in its own configuration. It sends node2 the [new
+      configuration](@node2.log.3) and a [no-op entry](@node2.log.4) from its own term.
 
       node2 stores both, so the new configuration is committed. Now it is safe for node1 to step down, and it does.
     sources: ["dissertation §4.2.2"]
@@ -164,8 +165,8 @@ steps:
 
   - title: node2 alone
     say: |
-      node2 times out again. It is now the only member of its configuration, so it immediately becomes the leader for
-      term {node2.term}. Ann sets x to {node2.stateMachine.x}.
+      node2 times out again. It is now the only member of its configuration, so it immediately becomes [the
+      leader](@node2.state) for term {node2.term}. Ann sets x to {node2.stateMachine.x}.
 
       No data was lost, but it took three elections for node2 to take over.
     sources: ["dissertation §4.2.2"]
@@ -191,7 +192,8 @@ steps:
       Let's try that again. node1 rejoins, and node2 transfers leadership to it. You ask node1 to remove itself, and
       once again the message is lost.
 
-      node1 has the new configuration, {node1.members}. node2 still has the old one, which contains both nodes.
+      node1 has the [new configuration](@node1.log.9), {node1.members}. node2 still has the old one, which contains both
+      nodes.
     sources: ["dissertation §4.2.2"]
     mark: node1 9
     do:
@@ -240,10 +242,11 @@ steps:
 
   - title: Commit first, then shut down
     say: |
-      This time, you leave node1 running, and it remains the leader. Its next AppendEntries delivers the entry to node2.
-      node1 steps down only after the new configuration is committed.
+      This time, you leave node1 running, and it remains the leader. Its next AppendEntries delivers [the
+      entry](@node2.log.9) to node2. node1 steps down only after the new configuration is committed.
 
-      After a single election, node2 is the leader, and you shut node1 down. Ann sets x to {node2.stateMachine.x}.
+      After a single election, node2 is [the leader](@node2.state), and you shut node1 down. Ann sets x to
+      {node2.stateMachine.x}.
     sources: ["dissertation §4.2.2"]
     mark: node2
     do:

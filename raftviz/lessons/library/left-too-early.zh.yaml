@@ -7,13 +7,13 @@ steps:
     say: |
       这个集群只有两个节点，node1 是领导者。它的机器旧了，你想让它退役，由 node2 独自继续。
 
-      两个节点的集群并不常见，但最能说明问题。索引 1 处是空操作条目，索引 2 处是 Ann 的写入。
+      两个节点的集群并不常见，但最能说明问题。索引 1 处是[空操作条目](@node1.log.1)，索引 2 处是 [Ann 的写入](@node1.log.2)。
     notes: |
       简单的办法是先转移领导权，再由 node2 来移除 node1。两种办法博士论文里都有。这一课讲的是移除自己的领导者。
 
   - title: node1 移除自己
     say: |
-      你让 node1 移除自己。它追加只包含 {node1.members} 的新配置，并立刻开始使用它。
+      你让 node1 移除自己。它追加只包含 {node1.members} 的[新配置](@node1.log.3)，并立刻开始使用它。
 
       但发往 node2 的消息在途中丢失，所以 node2 仍用旧配置：{node2.members}。
     notes: |
@@ -38,7 +38,7 @@ steps:
     say: |
       node1 过早卸任。我们用重启来模拟：重启之后它就是跟随者。
 
-      node2 超时，请求 node1 投票。但 node1 有一个 node2 缺少的条目，所以拒绝投票。node2 再试多少次也赢不了。
+      node2 超时，请求 node1 投票。但 node1 有一个 node2 缺少的[条目](@node1.log.3)，所以拒绝投票。node2 再试多少次也赢不了。
     notes: |
       拦住 node2 的是选举限制，它本是用来保护已提交条目的。这项检查只比较日志，不问多出的条目是否已提交。
 
@@ -55,7 +55,7 @@ steps:
 
   - title: 再次当选，把事做完
     say: |
-      node1 成为任期 3 的领导者，虽然它不在自己的配置里。它把新配置和一个自己任期的空操作条目发给 node2。
+      node1 成为任期 3 的领导者，虽然它不在自己的配置里。它把[新配置](@node2.log.3)和一个自己任期的[空操作条目](@node2.log.4)发给 node2。
 
       node2 存下了这两个条目，所以新配置已提交。现在卸任是安全的，于是 node1 卸任。
     notes: |
@@ -63,7 +63,7 @@ steps:
 
   - title: 只剩 node2
     say: |
-      node2 再次超时。它的配置里现在只有它自己，所以它立刻成为任期 {node2.term} 的领导者。Ann 把 x 设为 {node2.stateMachine.x}。
+      node2 再次超时。它的配置里现在只有它自己，所以它立刻成为任期 {node2.term} 的[领导者](@node2.state)。Ann 把 x 设为 {node2.stateMachine.x}。
 
       数据没有丢失，但经过三次选举，node2 才得以接任。
     notes: |
@@ -73,7 +73,7 @@ steps:
     say: |
       我们重来一遍。node1 再次加入，node2 把领导权转移给它。然后你让 node1 移除自己，消息又在途中丢失。
 
-      node1 用的是新配置 {node1.members}。node2 仍用旧配置，两个节点都在其中。
+      node1 用的是[新配置](@node1.log.9) {node1.members}。node2 仍用旧配置，两个节点都在其中。
     notes: |
       这一步可以讲快一些。要紧的是两个配置又不同了。
 
@@ -89,9 +89,9 @@ steps:
 
   - title: 先提交，再关机
     say: |
-      这一次你没有关掉 node1，它仍是领导者。它的下一条 AppendEntries 把条目带给 node2。等新配置提交之后，node1 才卸任。
+      这一次你没有关掉 node1，它仍是领导者。它的下一条 AppendEntries 把[条目](@node2.log.9)带给 node2。等新配置提交之后，node1 才卸任。
 
-      只经过一次选举，node2 就成为领导者，你关掉 node1。Ann 把 x 设为 {node2.stateMachine.x}。
+      只经过一次选举，node2 就成为[领导者](@node2.state)，你关掉 node1。Ann 把 x 设为 {node2.stateMachine.x}。
     notes: |
       新配置一旦提交，其中的成员就总能自行选出领导者。这是 node1 可以安全卸任的最早时刻。
 

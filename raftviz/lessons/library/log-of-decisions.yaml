@@ -4,8 +4,8 @@ title: "Multi-Paxos: a log of decisions"
 summary: A sequence of Paxos decisions forms a log. Add a leader, and the result looks a lot like Raft.
 goal: You can explain why a leader needs only one round trip per write and how it handles its predecessor's entries.
 level: intermediate
+layout: ring
 minutes: 10
-panel: state
 sources: ["Paxos Made Simple §3"]
 cluster:
   protocol: multipaxos
@@ -18,8 +18,8 @@ steps:
     mark: node1 1
     say: |
       So far, Paxos has made a single decision. A key-value store needs many: which command comes first, which comes
-      second, and so on. So each node now keeps a log. Each position in the log is called a **slot** and is decided
-      separately.
+      second, and so on. So each node now keeps [a log](@node1.log). Each position in the log is called a **slot** and
+      is decided separately.
 
       This protocol is known as **Multi-Paxos**. All nodes start as followers.
     sources: ["Paxos Made Simple §3"]
@@ -37,8 +37,9 @@ steps:
   - title: One Prepare for all slots
     mark: node1
     say: |
-      node1 times out and tries to become the leader. It runs phase 1 of ballot {node1.ballot} for all slots at once,
-      including the empty ones. That takes just one short request and one short reply per acceptor.
+      node1 times out and tries to become the leader. It runs phase 1 of [ballot {node1.ballot}](@node1.ballot) for all
+      slots at once, including the empty ones. That takes just one short request and [one short
+      reply](@message.Prepare.node2.node1) per acceptor.
     sources: ["Paxos Made Simple §3"]
     do:
       - timeout: node1
@@ -58,8 +59,8 @@ steps:
   - title: node1 becomes the leader
     mark: node1
     say: |
-      A majority has promised, so node1 is the leader. It announces this with an empty Accept, which serves as its
-      heartbeat.
+      A majority has promised, so node1 is [the leader](@node1.state). It announces this with an empty Accept, which
+      serves as its heartbeat.
 
       Phase 1 is complete. node1 does not need to repeat it unless another node starts a higher ballot.
     sources: ["Paxos Made Simple §2.4, §3"]
@@ -77,6 +78,7 @@ steps:
     seconds: 25
 
   - title: What does a write need?
+    layout: rows
     mark: node1
     ask:
       question: Ann asks node1 to set x to 1. What does node1 have to do first?
@@ -100,11 +102,12 @@ steps:
     seconds: 30
 
   - title: One round trip
+    layout: rows
     mark: [node1 1, node2 1, node3 1]
     say: |
-      node1 puts Ann's write in slot 1 and sends Accept requests. As soon as one follower accepts, a majority holds x=1
-      in ballot 11, so the write is chosen. When the reply arrives, node1 applies the write and responds to Ann, 24 ms
-      after her request.
+      node1 puts Ann's write in [slot 1](@node1.log.1) and sends Accept requests. As soon as one follower accepts, a
+      majority holds x=1 in ballot 11, so the write is chosen. When the reply arrives, node1 applies the write and
+      responds to Ann, 24 ms after her request.
     sources: ["Paxos Made Simple §3"]
     do:
       - write: {key: x, value: 1, client: ann}
@@ -119,9 +122,11 @@ steps:
     seconds: 30
 
   - title: It looks like Raft
+    layout: rows
     mark: [node2 1, node3 1]
     say: |
-      The next heartbeat announces that slot 1 is chosen, and the followers apply it.
+      The next heartbeat announces that [slot 1](@node2.log.1) is chosen, and the followers [apply
+      it](@node2.stateMachine).
 
       You have seen all of this in Raft under different names. A ballot is much like a term, Prepare is like
       RequestVote, Accept is like AppendEntries, and chosen is like committed. The main difference appears when the
@@ -141,10 +146,11 @@ steps:
     seconds: 35
 
   - title: The leader crashes
+    layout: rows
     mark: [node1 2, node2 2]
     say: |
-      Bob writes y=2. node2 accepts it, but the request to node3 is lost. Then node1 crashes before node2's reply
-      arrives.
+      Bob writes [y=2](@node2.log.2). node2 accepts it, but the request to node3 is lost. Then node1 crashes before
+      node2's reply arrives.
 
       Two of the three nodes have accepted y=2 in ballot 11, so it is chosen. But node1 was the one counting the
       replies, so no node knows that, and Bob gets no response.
@@ -166,6 +172,7 @@ steps:
     seconds: 35
 
   - title: node2 takes over
+    layout: rows
     mark: [node2 1, node2 2]
     predict:
       question: node2 starts ballot 12, collects its promises and becomes the leader. What is its commitIndex at that moment?
@@ -187,10 +194,10 @@ steps:
     seconds: 35
 
   - title: Same value, new ballot
+    layout: rows
     mark: [node2 2, node3 2]
-    focus: logs
     say: |
-      node2 proposes y=2 again in ballot 12. Once node3 accepts it, node2 knows that slot 2 is chosen.
+      node2 proposes [y=2](@node2.log.2) again in ballot 12. Once node3 accepts it, node2 knows that slot 2 is chosen.
 
       Notice that the entry's ballot has changed from 11 to 12. In Raft, an entry always keeps the term in which it was
       created.
@@ -210,8 +217,8 @@ steps:
     seconds: 40
 
   - title: Why is slot 1 still in ballot 11?
+    layout: rows
     mark: [node2 1, node2 2]
-    focus: logs
     ask:
       question: node2 proposed slot 2 again in ballot 12. Why did it leave slot 1 alone?
       choices:
@@ -235,10 +242,11 @@ steps:
     seconds: 30
 
   - title: Back to work
+    layout: rows
     mark: node1
     say: |
-      Cara writes z=3, which again takes one round trip. Then node1 restarts as a follower. It does not know which of
-      its entries were chosen, so node2 sends it the chosen values in a Learn message.
+      Cara writes [z=3](@node2.log.3), which again takes one round trip. Then node1 restarts as a follower. It does not
+      know which of its entries were chosen, so node2 sends it the chosen values in a Learn message.
     sources: ["Paxos Made Simple §2.3, §3"]
     do:
       - write: {key: z, value: 3, client: cara}

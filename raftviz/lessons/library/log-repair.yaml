@@ -5,8 +5,8 @@ title: Repairing logs
 summary: The leader in the paper's Figure 7 finds six logs that all differ from its own, and brings them into line.
 goal: You can explain how a leader finds the point where two logs diverge, and which entries a follower deletes and when.
 level: intermediate
+layout: rows
 minutes: 12
-focus: logs
 sources: ["Raft §5.3, §5.4.1, §5.4.2, Figure 7", "Figure 2: AppendEntries receiver, Leaders 3"]
 needs: [two-sides]
 cluster:
@@ -26,10 +26,10 @@ steps:
   - title: Seven logs
     say: |
       These seven nodes have the logs shown in Figure 7 of the Raft paper. They have just started, and there is no
-      leader yet. The entries are labeled *no-op* because their commands do not matter here. Only their terms do.
+      leader yet. The entries are no-ops, shown as ∅, because their commands do not matter here. Only their terms do.
 
-      Compare each log with L's. Nodes a and b are missing entries, and c and d have extra ones. Nodes e and f lack some
-      of L's entries and have others instead.
+      Compare each log with [L's](@L.log). Nodes a and b are missing entries, and c and d have extra ones. Nodes e and f
+      lack some of L's entries and have others instead.
     sources: ["Raft §5.3, Figure 7"]
     expect:
       leader: none
@@ -80,8 +80,8 @@ steps:
   - title: Four nodes vote for L
     mark: [c, d]
     say: |
-      L moves to term {L.term} and requests votes from the other six nodes. It gets votes from a, b, e and f. Nodes c
-      and d deny theirs because their logs are more up to date.
+      L moves to [term {L.term}](@L.term) and requests votes from the other six nodes. It gets votes from a, b, e and f.
+      Nodes c and d deny theirs because [their logs](@d.log) are more up to date.
 
       Counting its own vote, L has five out of seven. It needed only four.
     sources: ["Raft §5.2, §5.4.1", "Figure 2: RequestVote receiver 2"]
@@ -113,11 +113,11 @@ steps:
   - title: L starts with a guess
     say: |
       L is now the leader for term {L.term}. For each follower it tracks **nextIndex**, the index of the next entry to
-      send. L cannot see the other logs, so it optimistically assumes that they match its own. Every nextIndex starts at
-      {L.nextIndex.a}.
+      send. L cannot see the other logs, so it optimistically assumes that they match [its own](@L.log). Every nextIndex
+      starts at {L.nextIndex.a}.
 
       L also tracks **matchIndex**, the highest index at which it knows the follower's log matches its own. Every
-      matchIndex starts at {L.matchIndex.a}.
+      matchIndex starts at {L.matchIndex.a}. The Logs tab in Inspect marks both.
     sources: ["Raft §5.3", "Figure 2: nextIndex, matchIndex"]
     do:
       - advance: 12
@@ -143,9 +143,9 @@ steps:
       Every AppendEntries, even a heartbeat, includes the index and term of the entry that precedes the new ones. A
       follower rejects the request unless it has that entry. This is the **consistency check**.
 
-      Here the preceding entry is index 10, term 6. Nodes a, b and e have nothing at that index, and f has an entry from
-      term 3. All four reject the heartbeat, so L decrements their nextIndex. Nodes c and d pass the check, so L knows
-      that their logs match its own through index {L.matchIndex.c}.
+      Here the preceding entry is [index 10, term 6](@L.log.10). Nodes a, b and e have nothing at that index, and f has
+      an entry from [term 3](@f.log.10). All four reject the heartbeat, so L decrements their nextIndex. Nodes c and d
+      pass the check, so L knows that their logs match its own through index {L.matchIndex.c}.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 2, Leaders 3"]
     do:
       - advance: 24
@@ -167,8 +167,8 @@ steps:
   - title: Node a is one entry short
     mark: [a 9, a 10]
     say: |
-      The next request to a specifies index 9, term 6. Node a has that entry, so it appends the one it was missing and
-      is now caught up. Nodes b, e and f fail the consistency check again.
+      The next request to a specifies [index 9, term 6](@a.log.9). Node a has that entry, so it appends [the one it was
+      missing](@a.log) and is now caught up. Nodes b, e and f fail the consistency check again.
 
       A single match is enough. If two logs have an entry with the same index and term, all the entries before it are
       identical too.
@@ -216,8 +216,8 @@ steps:
   - title: One index at a time
     mark: [b, e, f]
     say: |
-      Each rejection lowers nextIndex by one. For b, e and f, it is now {L.nextIndex.f}. The requests keep getting
-      longer, because L sends every entry from nextIndex onward.
+      Each rejection lowers nextIndex by one. For b, e and f, it is now {L.nextIndex.f}. [The
+      requests](@message.AppendEntries.L.f) keep getting longer, because L sends every entry from nextIndex onward.
 
       Followers never ask for entries. They simply reject requests, and the leader does the searching.
     sources: ["Raft §5.3", "Figure 2: Leaders 3"]
@@ -238,8 +238,9 @@ steps:
   - title: Node e deletes two entries
     mark: [e 6, e 7]
     say: |
-      L and e match at index 5, where both have term 4. At index 6, e had term 4 and L has term 5. Two entries with the
-      same index but different terms are in **conflict**. So e deleted entries 6 and 7 and stored the ones L sent.
+      L and e match at [index 5](@e.log.5), where both have term 4. At [index 6](@e.log.6), e had term 4 and L has
+      term 5. Two entries with the same index but different terms are in **conflict**. So e deleted entries 6 and 7 and
+      stored the ones L sent.
 
       A follower truncates its log at the first conflict. It keeps the entries that match.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 3 and 4"]
@@ -260,8 +261,8 @@ steps:
   - title: Nodes b and f catch up
     mark: [b, f]
     say: |
-      Node b matches L through index 4 and appends six entries. Node f matches only through index 3. It deletes eight
-      entries from terms 2 and 3, and then appends seven.
+      Node b matches L through [index 4](@b.log.4) and appends six entries. Node f matches only through [index
+      3](@f.log.3). It deletes eight entries from terms 2 and 3, and then appends seven.
 
       None of those eight entries was committed, so none was acknowledged to a client.
     sources: ["Raft §5.3, Figure 7"]
@@ -332,11 +333,11 @@ steps:
   - title: An entry from L's own term
     mark: [L 11, c 11, d 11]
     say: |
-      A client sends a write, and L appends it at index 11 in term {L.term}. The new entry conflicts with what c and d
-      have at that index. Only now do they delete their extra entries.
+      A client sends a write, and L appends it at [index 11](@L.log.11) in term {L.term}. The new entry conflicts with
+      what c and d have at that index. Only now do they delete their extra entries.
 
-      The new entry is from L's own term, and a majority has stored it. So L commits it, along with the ten entries
-      before it.
+      The new entry is from L's own term, and a majority has stored it. So [L commits it](@L.commitIndex), along with
+      the ten entries before it.
     sources: ["Raft §5.3, §5.4.2", "Figure 2: AppendEntries receiver 3, Leaders 4"]
     do:
       - write: {key: x, value: 1, to: L}

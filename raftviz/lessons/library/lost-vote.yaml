@@ -4,6 +4,7 @@ title: The forgotten vote
 summary: A node votes, crashes, and votes again in the same term. The term gets two leaders, and the damage is permanent.
 goal: You can explain why a node must save its vote to disk before replying, and what goes wrong when a term has two leaders.
 level: intermediate
+layout: ring
 minutes: 9
 sources: ["Raft §5.2, Figure 2: State, Figure 3: Election Safety", "dissertation §3.8"]
 cluster:
@@ -15,10 +16,10 @@ steps:
   - title: A vote is binding
     say: |
       The link between node1 and node3 is down, but both can reach node2. node1 times out, and node2 votes for it in
-      term {node2.term}. The vote is binding: node2 must not vote for any other node in this term.
+      term {node2.term}. [The vote](@node2.votedFor) is binding: node2 must not vote for any other node in this term.
 
       So node2 first writes the vote to disk, where it will survive a crash. Only once the vote is **durable** does
-      node2 send its reply, which is now in flight.
+      node2 send [its reply](@message.RequestVote.node2.node1), which is now in flight.
     sources: ["Raft §5.2", "Figure 2: Persistent state on all servers"]
     mark: node2
     do:
@@ -45,7 +46,7 @@ steps:
       timers.
 
       When it restarts, it reloads its **persistent state** from disk: its current term, its vote and its log. The disk
-      says term {node2.disk.term}, with a vote for {node2.disk.votedFor}. The vote has survived.
+      says term {node2.disk.term}, with a vote for {node2.disk.votedFor}. [The vote](@node2.votedFor) has survived.
     sources: ["Figure 2: Persistent state on all servers", "dissertation §3.8"]
     mark: node2
     do:
@@ -82,8 +83,9 @@ steps:
 
   - title: One leader
     say: |
-      node2 denies the request. Its original vote reaches node1, which now has two of the three votes and becomes the
-      leader for term {node1.term}. The link is restored, node3 becomes a follower, and a client sets x=0.
+      node2 denies the request. Its original vote reaches node1, which now has two of the three votes and becomes [the
+      leader](@node1.state) for term {node1.term}. The link is restored, node3 becomes a follower, and a client sets
+      x=0.
 
       Each node votes at most once per term, and any two majorities have a node in common. So a term has at most one
       leader. This property is called **Election Safety**.
@@ -148,7 +150,7 @@ steps:
   - title: Now with a bug
     say: |
       Let's go one step further and inject the bug `forget-vote`. Now no node ever writes votedFor to disk. A client
-      sets y=1, and everything works.
+      sets [y=1](@node1.log.2), and everything works.
 
       The bug does no harm until a node crashes.
     sources: ["Figure 2: Persistent state on all servers"]
@@ -176,8 +178,8 @@ steps:
       node1 crashes, restarts, and starts an election for term {node1.term}. Its link to node3 is down again. node2
       votes for node1, and then crashes and restarts.
 
-      Now node2's votedFor is {node2.votedFor}. Its disk kept the term but not the vote. There is no visible damage yet,
-      but node2 has already violated one rule: it replied without saving its vote.
+      Now [node2's votedFor](@node2.votedFor) is {node2.votedFor}. Its disk kept the term but not the vote. There is no
+      visible damage yet, but node2 has already violated one rule: it replied without saving its vote.
     sources: ["Raft §5.2", "Figure 2: Persistent state on all servers"]
     mark: node2
     do:
@@ -227,9 +229,10 @@ steps:
     seconds: 30
 
   - title: Two leaders in one term
+    layout: rows
     say: |
-      node1 is the leader for term {node1.term}, and node3 is also the leader for term {node3.term}. Each was elected by
-      two of the three nodes.
+      node1 is the leader for [term {node1.term}](@node1.term), and node3 is also the leader for [term
+      {node3.term}](@node3.term). Each was elected by two of the three nodes.
 
       Two leaders in *different* terms cannot corrupt the logs, because nodes that have seen the newer term reject the
       older leader. But two leaders in the *same* term look equally legitimate. Election Safety has been violated.
@@ -259,6 +262,7 @@ steps:
     seconds: 40
 
   - title: Two writes
+    layout: rows
     predict:
       question: |
         Ann sends x=1 to node1, and node2 stores it at index 3 in term 2. Then Bob sends x=2 to node3, which sends node2
@@ -287,14 +291,15 @@ steps:
     seconds: 40
 
   - title: Both writes succeed
+    layout: rows
     say: |
-      node1 commits x={node1.stateMachine.x} because node2 stored it. node3 commits x={node3.stateMachine.x} because
-      node2 acknowledged it. Ann and Bob are both told that their writes succeeded.
+      node1 commits [x={node1.stateMachine.x}](@node1.log.3) because node2 stored it. node3 commits
+      [x={node3.stateMachine.x}](@node3.log.3) because node2 acknowledged it. Ann and Bob are both told that their
+      writes succeeded.
 
       Two nodes have now applied different values at the same index. That violates State Machine Safety, the guarantee
       that all the other properties exist to protect.
     sources: ["Raft Figure 3: Log Matching, State Machine Safety"]
-    focus: logs
     mark: [node1 3, node2 3, node3 3]
     do:
       - write: {key: x, value: 1, to: node1, client: ann}
@@ -326,16 +331,15 @@ steps:
     seconds: 35
 
   - title: The damage is permanent
+    layout: rows
     say: |
       We turn off the bug and restore the link. node2 wins term {node2.term}, and a client sets z=1. Every log now has
       four committed entries with the same terms.
 
-      But x is {node2.stateMachine.x} on node1 and node2, and {node3.stateMachine.x} on node3. Raft cannot detect this,
-      because it compares only indexes and terms. Bob was told that his write of 2 succeeded, yet he reads
-      {node2.stateMachine.x}.
+      But [x is {node2.stateMachine.x}](@node2.stateMachine) on node1 and node2, and [{node3.stateMachine.x} on
+      node3](@node3.stateMachine). Raft cannot detect this, because it compares only indexes and terms. Bob was told
+      that his write of 2 succeeded, yet he reads {node2.stateMachine.x}.
     sources: ["Raft §5.3, Figure 3"]
-    focus: logs
-    panel: key-value
     mark: [node1 3, node2 3, node3 3]
     do:
       - option: {bugs: []}

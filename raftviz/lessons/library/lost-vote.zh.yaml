@@ -5,17 +5,17 @@ goal: 你能说出为什么节点必须先把选票写入磁盘再回复，以�
 steps:
   - title: 选票不能反悔
     say: |
-      node1 与 node3 之间的链路断了，但两者都能与 node2 通信。node1 超时，node2 在任期 {node2.term} 投票给它。这张选票不能反悔：在这个任期，node2 不能再投给别的节点。
+      node1 与 node3 之间的链路断了，但两者都能与 node2 通信。node1 超时，node2 在任期 {node2.term} 投票给它。[这张选票](@node2.votedFor)不能反悔：在这个任期，node2 不能再投给别的节点。
 
-      所以 node2 先把选票写入磁盘，这样即使崩溃也不会丢失。等选票**持久化**之后，它才发出回复。回复还在途中。
+      所以 node2 先把选票写入磁盘，这样即使崩溃也不会丢失。等选票**持久化**之后，它才发出[回复](@message.RequestVote.node2.node1)。回复还在途中。
     notes: |
-      请大家留意事件列表里的顺序：投票、写入磁盘、发出消息。绝不能颠倒。
+      请大家留意“检查”面板“事件”标签页里的顺序：投票、写入磁盘、发出消息。绝不能颠倒。
 
   - title: node2 崩溃并重启
     say: |
       node2 崩溃，丢失了**易失状态**，也就是只保存在内存里的一切，比如它的角色和定时器。
 
-      重启时，它从磁盘读回**持久状态**：当前任期、选票和日志。磁盘上记着任期 {node2.disk.term}，投票给 {node2.disk.votedFor}。选票保留了下来。
+      重启时，它从磁盘读回**持久状态**：当前任期、选票和日志。磁盘上记着任期 {node2.disk.term}，投票给 {node2.disk.votedFor}。[选票](@node2.votedFor)保留了下来。
     notes: |
       磁盘上有三样东西：currentTerm、votedFor 和日志。问一问它们各自保护什么。
 
@@ -31,7 +31,7 @@ steps:
 
   - title: 一个领导者
     say: |
-      node2 拒绝。它的第一张选票到达 node1，node1 得到三票中的两票，成为任期 {node1.term} 的领导者。链路恢复，node3 成为它的跟随者。客户端设置 x=0。
+      node2 拒绝。它的第一张选票到达 node1，node1 得到三票中的两票，成为任期 {node1.term} 的[领导者](@node1.state)。链路恢复，node3 成为它的跟随者。客户端设置 x=0。
 
       每个节点在一个任期只有一票，而任意两个多数派都有共同的节点。所以一个任期最多有一个领导者。这条性质叫作**选举安全性**（Election Safety）。
     differs:
@@ -57,7 +57,7 @@ steps:
 
   - title: 注入缺陷之后
     say: |
-      我们再进一步，注入缺陷 `forget-vote`：所有节点都不再把 votedFor 写入磁盘。客户端设置 y=1，一切正常。
+      我们再进一步，注入缺陷 `forget-vote`：所有节点都不再把 votedFor 写入磁盘。客户端设置 [y=1](@node1.log.2)，一切正常。
 
       在有节点崩溃之前，这个缺陷不会造成损害。
     notes: |
@@ -67,7 +67,7 @@ steps:
     say: |
       node1 崩溃，又回来，在任期 {node1.term} 发起选举。它与 node3 之间的链路又断了。node2 投票给 node1。然后 node2 崩溃并重启。
 
-      请看 node2 的选票：{node2.votedFor}。磁盘保留了任期，却没有保留选票。还看不出损害，但 node2 已经违反了一条规则：没有保存选票就回复了。
+      请看 [node2 的选票](@node2.votedFor)：{node2.votedFor}。磁盘保留了任期，却没有保留选票。还看不出损害，但 node2 已经违反了一条规则：没有保存选票就回复了。
     notes: |
       这条规则只涉及单独一个节点。它在造成损害之前就暴露了这个缺陷。
 
@@ -84,7 +84,7 @@ steps:
 
   - title: 同一任期的两个领导者
     say: |
-      node1 是任期 {node1.term} 的领导者，node3 也是任期 {node3.term} 的领导者。两者都由三个节点中的两个选出。
+      node1 是[任期 {node1.term}](@node1.term) 的领导者，node3 也是[任期 {node3.term}](@node3.term) 的领导者。两者都由三个节点中的两个选出。
 
       *不同*任期的两个领导者不会损害日志，因为知道较新任期的节点会拒绝旧的领导者。*同一*任期的两个领导者，在谁看来都同样合法。这违反了选举安全性。
     notes: |
@@ -102,7 +102,7 @@ steps:
 
   - title: 两次写入都成功了
     say: |
-      node1 提交 x={node1.stateMachine.x}，因为 node2 有它。node3 提交 x={node3.stateMachine.x}，因为 node2 回复了成功。Ann 和 Bob 都得到回复：写入成功。
+      node1 提交 [x={node1.stateMachine.x}](@node1.log.3)，因为 node2 有它。node3 提交 [x={node3.stateMachine.x}](@node3.log.3)，因为 node2 回复了成功。Ann 和 Bob 都得到回复：写入成功。
 
       两个节点在同一索引处应用了不同的值。这违反了状态机安全性（State Machine Safety），而其他所有安全性质都是为了保护它。
     notes: |
@@ -112,7 +112,7 @@ steps:
     say: |
       缺陷关掉了，链路也恢复了。node2 赢得任期 {node2.term}，客户端设置 z=1。现在所有日志都有四个条目，任期相同，全部已提交。
 
-      但 x 在 node1 和 node2 上是 {node2.stateMachine.x}，在 node3 上是 {node3.stateMachine.x}。Raft 只比较索引和任期，而这些都一致。Bob 得到过回复说 2 已存下，他读到的却是 {node2.stateMachine.x}。
+      但 x 在 node1 和 node2 上[是 {node2.stateMachine.x}](@node2.stateMachine)，[在 node3 上是 {node3.stateMachine.x}](@node3.stateMachine)。Raft 只比较索引和任期，而这些都一致。Bob 得到过回复说 2 已存下，他读到的却是 {node2.stateMachine.x}。
     notes: |
       最后把前后两半比一比。差别只在于一次磁盘写入，写的只是一个数。
 

@@ -5,6 +5,7 @@ title: Are more nodes faster?
 summary: We time one write on three, five and nine nodes. The message count grows, but the reply comes no sooner.
 goal: You can explain what a write costs in a larger cluster, what extra nodes are good for, and how large systems scale.
 level: beginner
+layout: ring
 minutes: 7
 sources: ["Raft §5.1, §5.3", "dissertation §10.2, §10.3"]
 cluster:
@@ -18,8 +19,8 @@ steps:
     say: |
       Ann sells lamps online, and a three-node cluster counts how many she has `sold`. node1 is the leader.
 
-      A customer buys the first lamp. node1 appends the write to its log and sends the entry to both followers. Those
-      two messages are now in flight, and each takes 12 ms to arrive.
+      A customer buys the first lamp. node1 appends [the write](@node1.log.2) to its log and sends the entry to both
+      followers. [Those two messages](@message.AppendEntries.node1) are now in flight, and each takes 12 ms to arrive.
     sources: ["Raft §5.3"]
     mark: node1
     do:
@@ -42,8 +43,8 @@ steps:
 
   - title: 24 ms later
     say: |
-      Each message takes 12 ms, so the round trip takes 24 ms. At that point, node1 knows that a majority has the entry,
-      and it replies to Ann. The time from request to reply is the write's **latency**.
+      Each message takes 12 ms, so the round trip takes 24 ms. At that point, node1 knows that a majority has [the
+      entry](@node1.log.2), and it replies to Ann. The time from request to reply is the write's **latency**.
 
       The write took four messages: two requests and two replies. Business is good, and Ann expects many more orders.
     sources: ["Raft §5.3", "dissertation §10.2"]
@@ -88,7 +89,7 @@ steps:
       node4 and node5 have joined, and Ann sells another lamp. A majority is now three of the five nodes. The latency is
       still 24 ms.
 
-      But this write took eight messages, because every follower receives every entry.
+      But [this write](@node1.log.5) took eight messages, because every follower receives every entry.
     sources: ["Raft §5.3", "dissertation §10.3"]
     mark: [node4, node5]
     do:
@@ -112,8 +113,8 @@ steps:
 
   - title: Nine nodes
     say: |
-      Ann is undeterred and grows the cluster to nine nodes. For the next sale, node1 has to send eight requests. With
-      the replies, that makes sixteen messages.
+      Ann is undeterred and grows the cluster to nine nodes. For the next sale, node1 has to send [eight
+      requests](@message.AppendEntries.node1). With the replies, that makes sixteen messages.
 
       The number of writes a system completes per second is its **throughput**. Because every message goes through the
       leader, a larger cluster usually has *lower* throughput.
@@ -211,8 +212,9 @@ steps:
 
   - title: The slowest of five
     say: |
-      Back to Ann. Messages from node1 to node5 now take 100 ms instead of 12. She sells another lamp. It takes all five
-      remaining nodes to form a majority, so node1 has to wait for node5, and the latency rises to 112 ms.
+      Back to Ann. Messages from node1 to node5 now take 100 ms instead of 12. She sells [another
+      lamp](@node1.stateMachine). It takes all five remaining nodes to form a majority, so node1 has to wait for node5,
+      and the latency rises to 112 ms.
 
       A leader waits for the fastest majority. If all nine nodes were up, one slow follower would not matter, because
       enough other followers would reply sooner.
@@ -238,8 +240,8 @@ steps:
 
   - title: How large systems scale
     say: |
-      The four nodes are back, the link is fast again, and all logs match. But what if one leader cannot keep up with
-      the orders? First, it can send many entries in each message. This is called **batching**.
+      The four nodes are back, the link is fast again, and [all logs](@node1.log) match. But what if one leader cannot
+      keep up with the orders? First, it can send many entries in each message. This is called **batching**.
 
       Beyond that, split the data: one three-node cluster counts lamps, and another counts chairs. Each has its own
       leader, so they work in parallel. This is called **sharding**.

@@ -4,8 +4,8 @@ title: Choosing a single value
 summary: Ann wants tea, Bob wants coffee, and three nodes must settle on one of the two, once and for all.
 goal: You can say when a value is chosen in Paxos and why it can never change afterward.
 level: intermediate
+layout: ring
 minutes: 9
-panel: state
 sources: ["Paxos Made Simple §2"]
 cluster:
   protocol: paxos
@@ -16,8 +16,8 @@ cluster:
 steps:
   - title: One question, one answer
     say: |
-      Raft maintains a whole log. **Paxos**, in its basic form, decides just one value, so each node's log has room for
-      one entry. This form is called **single-decree Paxos**.
+      Raft maintains a whole log. **Paxos**, in its basic form, decides just one value, so each node's log has [room for
+      one entry](@node1.accepted). This form is called **single-decree Paxos**.
 
       There is no leader. A node acts as a **proposer** when it suggests a value, and as an **acceptor** when it accepts
       or rejects a proposal. Here every node plays both roles.
@@ -37,8 +37,8 @@ steps:
     mark: node1
     say: |
       node3 is cut off for now. Ann asks node1 for tea. node1 starts a **ballot**, a numbered attempt to get a value
-      chosen. The number is also called the proposal number. In **phase 1**, node1 sends it to the acceptors in a
-      Prepare request.
+      chosen. [The number](@node1.promised) is also called the proposal number. In **phase 1**, node1 sends it to the
+      acceptors in a [Prepare request](@message.Prepare.node1.node2).
 
       In raftviz, node1 uses 11, 21, 31 and so on, while node3 uses 13, 23, 33. No two proposers share a ballot, and a
       proposer must never reuse one, even after a restart. Otherwise, one ballot could carry two values.
@@ -61,8 +61,9 @@ steps:
   - title: node2 promises
     mark: node2
     say: |
-      node2 has not seen a higher ballot, so it replies with a promise: from now on, it will reject every ballot
-      below 11. It also reports what it has accepted so far, which is nothing.
+      node2 has not seen a higher ballot, so it replies with [a promise](@message.Prepare.node2.node1): from now on, it
+      will reject every ballot below 11. It also reports what it has accepted so far, [which is
+      nothing](@node2.accepted).
 
       Counting its own promise, node1 will have two out of three, a majority.
     sources: ["Paxos Made Simple §2.2"]
@@ -82,7 +83,8 @@ steps:
     say: |
       The promise arrives. Neither node1 nor node2 has accepted a value yet, so node1 is free to propose Ann's.
 
-      This starts **phase 2**. node1 accepts tea itself and sends the other acceptors an Accept request.
+      This starts **phase 2**. node1 [accepts tea](@node1.accepted) itself and sends the other acceptors an [Accept
+      request](@message.Accept.node1.node2).
     sources: ["Paxos Made Simple §2.2"]
     do: {advance: 12}
     expect:
@@ -99,8 +101,8 @@ steps:
   - title: node2 accepts
     mark: [node1 1, node2 1]
     say: |
-      node2 has not promised a ballot higher than 11, so it accepts tea. Two of the three nodes have now accepted tea in
-      ballot 11. node2's reply is on its way to node1.
+      node2 has not promised a ballot higher than 11, so it [accepts tea](@node2.accepted). Two of the three nodes have
+      now accepted tea in ballot 11. [node2's reply](@message.Accept.node2.node1) is on its way to node1.
     sources: ["Paxos Made Simple §2.2"]
     do: {advance: 12}
     expect:
@@ -137,13 +139,14 @@ steps:
     seconds: 40
 
   - title: Ann gets her reply
+    panel: state
     mark: node1
     say: |
-      Tea was **chosen** as soon as a majority had accepted it in the same ballot. When node2's reply arrives, node1
-      finds that out and replies to Ann. It also announces the decision in a Learn message, which node3 does not
-      receive.
+      [Tea](@node1.accepted) was **chosen** as soon as a majority had accepted it in the same ballot. When node2's reply
+      arrives, node1 finds that out and replies to Ann. It also announces the decision in a Learn message, which node3
+      does not receive.
 
-      A commitIndex of {node1.commitIndex} means that node1 knows the decision.
+      A [commitIndex of {node1.commitIndex}](@node1.commitIndex) means that node1 knows the decision.
     sources: ["Paxos Made Simple §2.3"]
     do: [{advance: 12}, {advance: 12}]
     expect:
@@ -159,8 +162,8 @@ steps:
   - title: Bob asks for coffee
     mark: node3
     say: |
-      node3 reconnects, having missed everything. Bob asks it for coffee, so it starts ballot {node3.ballot}, which is
-      higher than 11.
+      node3 reconnects, having missed everything. Bob asks it for coffee, so it starts [ballot
+      {node3.ballot}](@node3.promised), which is higher than 11.
     sources: ["Paxos Made Simple §2.2"]
     do:
       - heal: true
@@ -197,8 +200,8 @@ steps:
   - title: node3 adopts Ann's value
     mark: node3
     say: |
-      node3 proposes tea even though its own client wants coffee. It has to, because a reported value might already be
-      chosen.
+      node3 [proposes tea](@node3.accepted) even though its own client wants coffee. It has to, because a reported value
+      might already be chosen.
 
       The majority that chose tea and the majority that promised ballot 13 must have a node in common. So a chosen value
       is always reported.
@@ -216,8 +219,8 @@ steps:
   - title: Bob learns the outcome
     mark: node3
     say: |
-      The acceptors accept tea again, this time in ballot 13. node3 learns that tea is chosen and tells Bob. No later
-      ballot can change the outcome.
+      The acceptors [accept tea again](@node1.accepted), this time in ballot 13. node3 learns that tea is chosen and
+      tells Bob. No later ballot can change the outcome.
 
       Consensus has three requirements. **Agreement** means that only one value is ever chosen. **Validity** means that
       the chosen value was actually proposed. **Termination** means that every working node eventually learns a

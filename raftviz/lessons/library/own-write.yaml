@@ -5,6 +5,7 @@ title: Reading your own writes
 summary: Ann's write succeeds, but she reads from another node and sees the old value. There are three ways to prevent this.
 goal: You can explain what a successful write guarantees, why a follower can return an old value, and how to make its reads safe.
 level: intermediate
+layout: rows
 minutes: 8
 sources: ["dissertation §6.4, §6.4.1"]
 cluster:
@@ -16,12 +17,12 @@ cluster:
 steps:
   - title: A profile photo
     say: |
-      Ann has a profile page. Her `photo` shows a cat, and all three nodes have stored that value.
+      Ann has a profile page. Her `photo` shows [a cat](@node2.stateMachine), and all three nodes have stored that
+      value.
 
       node1 is the leader, so it handles the writes. But most visitors only read. To take load off the leader, the
       website sends all reads to node2. That sounds reasonable.
     sources: ["dissertation §6.4"]
-    panel: key-value
     do:
       - timeout: node1
       - settle: true
@@ -62,7 +63,8 @@ steps:
   - title: Ann reloads her page
     say: |
       Ann gets her reply and immediately reloads the page. The website reads from node2, and she sees the cat. The entry
-      for the dog photo is in node2's log at index 3, but node2's commitIndex is still {node2.commitIndex}.
+      for the dog photo is in node2's log at [index 3](@node2.log.3), but [node2's commitIndex](@node2.commitIndex) is
+      still {node2.commitIndex}.
 
       A client expects its reads to reflect its own completed writes. This guarantee is called **read-your-writes**, and
       the website has just violated it.
@@ -114,11 +116,12 @@ steps:
 
   - title: 100 ms later
     say: |
-      node2 is cut off and misses two heartbeats. After 100 ms, Ann reads and sees the cat again. node2 has done nothing
-      wrong: a local read returns whatever value the node has, even if it is not the latest.
+      node2 is cut off and misses two heartbeats. After 100 ms, Ann reads and sees [the cat](@node2.stateMachine) again.
+      node2 has done nothing wrong: a local read returns whatever value the node has, even if it is not the latest.
 
-      Meanwhile, node3 has applied the new entry. A visitor who read from node3 and then from node2 would see the photo
-      change back. The guarantee that a client's reads never go back in time is called **monotonic reads**.
+      Meanwhile, node3 has [applied the new entry](@node3.stateMachine). A visitor who read from node3 and then from
+      node2 would see the photo change back. The guarantee that a client's reads never go back in time is called
+      **monotonic reads**.
     sources: ["dissertation §6.4"]
     mark: node2
     do:
@@ -147,7 +150,7 @@ steps:
     say: |
       Now Ann asks for the latest value. node2 cannot be sure it has that value, so it redirects her to node1. node1
       first checks that it is still the leader. node3 acknowledges the heartbeat, and the two nodes form a majority. Ann
-      sees the {node1.stateMachine.photo}.
+      [sees the {node1.stateMachine.photo}](@node1.stateMachine).
 
       This is ReadIndex, from the lesson *Stale reads*. It works even though node2 is cut off.
     sources: ["dissertation §6.4, steps 1 to 5"]
@@ -205,8 +208,9 @@ steps:
       same sequence by hand.
 
       The links heal, and Ann's friend Bob reads from node1. node1 confirms its leadership with a round of heartbeats,
-      which also tells node2 that entry 3 is committed. After node2 applies it, we send Ann's ordinary local read, and
-      she sees the {node2.stateMachine.photo}. A real follower read would enforce this order itself.
+      which also tells node2 that [entry 3](@node2.log.3) is committed. After node2 applies it, we send Ann's ordinary
+      local read, and she [sees the {node2.stateMachine.photo}](@node2.stateMachine). A real follower read would enforce
+      this order itself.
     sources: ["dissertation §6.4"]
     mark: node2 3
     do:
@@ -257,7 +261,7 @@ steps:
   - title: The index protects only Ann
     say: |
       Ann changes her photo to the fish and calls Bob to tell him. Bob does not have her index. He reads from node2 and
-      still sees the {node2.stateMachine.photo}.
+      [still sees the {node2.stateMachine.photo}](@node2.stateMachine).
 
       Remembering an index would give Ann read-your-writes, but that is weaker than linearizability. If *every* client
       must see the latest value, node2 has to check with the leader first or redirect the client there.

@@ -5,7 +5,7 @@ goal: 你能说出写入成功保证了什么，为什么跟随者仍可能给�
 steps:
   - title: 一张照片
     say: |
-      Ann 有一个个人主页，上面的照片（`photo`）是一只猫（cat），三个节点都存有它。
+      Ann 有一个个人主页，上面的照片（`photo`）是[一只猫](@node2.stateMachine)（cat），三个节点都存有它。
 
       node1 是领导者，所以写入都发给 node1。但多数访客只是读取。为了减轻领导者的负担，网站把所有读取都发给 node2。听起来很合理。
     notes: |
@@ -22,7 +22,7 @@ steps:
 
   - title: Ann 刷新网页
     say: |
-      Ann 收到回复，马上刷新网页。网站从 node2 读取，她看到的是猫。狗照片的条目就在 node2 日志的索引 3 处，但 node2 的 commitIndex 仍为 {node2.commitIndex}。
+      Ann 收到回复，马上刷新网页。网站从 node2 读取，她看到的是猫。狗照片的条目就在 node2 日志的[索引 3](@node2.log.3) 处，但 [node2 的 commitIndex](@node2.commitIndex) 仍为 {node2.commitIndex}。
 
       客户端期望读取能反映自己已完成的写入。这种保证叫作**读己之写**，而网站刚刚违反了它。
     notes: |
@@ -45,15 +45,15 @@ steps:
 
   - title: 100 ms 之后
     say: |
-      node2 被切断，错过了两次心跳。100 ms 之后 Ann 读取，看到的还是猫。node2 没有做错：本地读取返回的就是节点现有的值，不一定是最新的。
+      node2 被切断，错过了两次心跳。100 ms 之后 Ann 读取，看到的还是[猫](@node2.stateMachine)。node2 没有做错：本地读取返回的就是节点现有的值，不一定是最新的。
 
-      与此同时，node3 已经应用了新条目。访客如果先读 node3，再读 node2，就会看到照片又变了回去。同一客户端读到的值不会倒退，这种保证叫作**单调读**。
+      与此同时，node3 已经[应用了新条目](@node3.stateMachine)。访客如果先读 node3，再读 node2，就会看到照片又变了回去。同一客户端读到的值不会倒退，这种保证叫作**单调读**。
     notes: |
       对比这两种保证。读己之写约束的是客户端的读取与它自己的写入；单调读约束的是它前后的读取，所以对从不写入的访客也有意义。
 
   - title: 通过领导者读取
     say: |
-      现在 Ann 要求读到最新的值。node2 无法确定自己的值是否最新，就把她重定向到 node1。node1 先确认自己仍是领导者。node3 回复了心跳，这两个节点就构成多数派。Ann 看到了 {node1.stateMachine.photo}（狗）。
+      现在 Ann 要求读到最新的值。node2 无法确定自己的值是否最新，就把她重定向到 node1。node1 先确认自己仍是领导者。node3 回复了心跳，这两个节点就构成多数派。Ann [看到了 {node1.stateMachine.photo}](@node1.stateMachine)（狗）。
 
       这就是*过期读*一课里的 ReadIndex。虽然 node2 被切断，它照样有效。
     notes: |
@@ -78,7 +78,7 @@ steps:
     say: |
       raftviz 没有模拟这种跟随者读取：node2 既不会询问领导者，也不会等待。我们只是手动排出同样的顺序。
 
-      链路恢复，Ann 的朋友 Bob 从 node1 读取。node1 用一轮心跳确认自己仍是领导者，这轮心跳也让 node2 得知条目 3 已提交。等 node2 应用之后，我们才发出 Ann 的普通本地读取，她看到 {node2.stateMachine.photo}（狗）。真正的跟随者读取会自己保证这个顺序。
+      链路恢复，Ann 的朋友 Bob 从 node1 读取。node1 用一轮心跳确认自己仍是领导者，这轮心跳也让 node2 得知[条目 3](@node2.log.3) 已提交。等 node2 应用之后，我们才发出 Ann 的普通本地读取，她[看到 {node2.stateMachine.photo}](@node2.stateMachine)（狗）。真正的跟随者读取会自己保证这个顺序。
     notes: |
       Bob 的读取代替了 node2 向领导者发出的询问。Ann 读到新值，只是因为脚本在那之后才发出她的读取。在 etcd 中，跟随者确实会向领导者索取读索引，并等到自己应用到该索引。
 
@@ -93,7 +93,7 @@ steps:
 
   - title: 这个索引只保护 Ann
     say: |
-      Ann 把照片换成鱼，然后打电话告诉 Bob。Bob 没有她的索引。他从 node2 读取，看到的仍是 {node2.stateMachine.photo}（狗）。
+      Ann 把照片换成鱼，然后打电话告诉 Bob。Bob 没有她的索引。他从 node2 读取，看到的[仍是 {node2.stateMachine.photo}](@node2.stateMachine)（狗）。
 
       记住索引能让 Ann 得到读己之写，但这比线性一致性弱。如果每个客户端都必须看到最新的值，node2 就得先询问领导者，或者把客户端重定向过去。
     notes: |

@@ -6,6 +6,7 @@ title: Partial connectivity
 summary: Five nodes lose some of their links, but not all. Three cases show when Raft's safeguards help and when they do not.
 goal: You can explain which safeguard helps when nodes can reach only some of their peers, and when no safeguard helps.
 level: advanced
+layout: ring
 minutes: 14
 sources: ["Omni-Paxos, EuroSys 2023, §2: partial connectivity", "dissertation §6.2, §9.6", "Raft §5.4.1"]
 cluster:
@@ -23,9 +24,9 @@ given:
 steps:
   - title: Five fully connected nodes
     say: |
-      C is the leader for term {C.term}, and PreVote and CheckQuorum are both on. Not every network fault splits a
-      cluster into clean groups. Sometimes two nodes cannot reach each other, but a third node can reach both. This is
-      called **partial connectivity**.
+      C is [the leader](@C.state) for term {C.term}, and PreVote and CheckQuorum are both on. Not every network fault
+      splits a cluster into clean groups. Sometimes two nodes cannot reach each other, but a third node can reach both.
+      This is called **partial connectivity**.
 
       The authors of Omni-Paxos, another consensus algorithm, describe three such cases. We will try each in turn. This
       lesson is hard, so take your time.
@@ -46,8 +47,8 @@ steps:
     say: |
       Six links fail. B, C, D and E can no longer reach one another, but each of them can still reach A.
 
-      C is still the leader, but it can reach only one follower. It appends x=2 and replicates the entry to A alone. The
-      entry is now on only two of the five nodes.
+      C is still the leader, but it can reach only one follower. It appends [x=2](@C.log.2) and replicates the entry to
+      A alone. The entry is now on only two of the five nodes.
     mark: [A, C 2, A 2]
     sources: ["Omni-Paxos §2: quorum-loss scenario"]
     do:
@@ -100,7 +101,7 @@ steps:
   - title: With only PreVote, the cluster gets stuck
     say: |
       B, D and E get no heartbeats, so they ask A for pre-votes. But A still receives C's heartbeats, so it denies all
-      three requests. For the same reason, A never starts an election itself.
+      three requests. For the same reason, A never [starts an election](@A.timer) itself.
 
       A is the only node that could make progress as the leader. C cannot, yet it keeps A from taking over.
     mark: [A, C]
@@ -154,7 +155,7 @@ steps:
   - title: With CheckQuorum, A wins
     say: |
       C steps down, and A gets no heartbeats for 150 ms. Then A times out and asks for pre-votes. Every node says yes
-      and then grants its real vote, so A becomes the leader for term {A.term}.
+      and then grants its real vote, so A becomes [the leader](@A.state) for term {A.term}.
 
       With PreVote on, recovering from case 1 also requires CheckQuorum.
     mark: A
@@ -183,8 +184,8 @@ steps:
 
   - title: A commits, then hands off to C
     say: |
-      A brings every log up to date and commits a write. Then all links heal, and A transfers leadership to C, which
-      becomes the leader for term {C.term}. The next case starts here.
+      A brings every log up to date and commits [a write](@A.log.3). Then all links heal, and A transfers leadership to
+      C, which becomes the leader for term {C.term}. The next case starts here.
     sources: ["Raft §5.3, §5.4.2", "dissertation §3.10"]
     do:
       - advance: 24
@@ -211,10 +212,10 @@ steps:
 
   - title: "Case 2, constrained election: A is missing an entry"
     say: |
-      First, C loses its links to A and D. Its next entry reaches B and E. The entry is now on three of the five nodes,
-      so C commits it. Then C is cut off completely, and B, D and E are left with only their links to A.
+      First, C loses its links to A and D. Its next [entry](@C.log.4) reaches B and E. The entry is now on three of the
+      five nodes, so C commits it. Then C is cut off completely, and B, D and E are left with only their links to A.
 
-      A can reach B, D and E. But B and E have an entry that A is missing.
+      A can reach B, D and E. But B and E have an [entry](@B.log.4) that A is missing.
     mark: [B 4, C 4, E 4]
     sources: ["Omni-Paxos §2: constrained election scenario", "Raft §5.4.1"]
     do:
@@ -264,8 +265,8 @@ steps:
 
   - title: No node can win
     say: |
-      All four nodes ask for pre-votes. A and D say yes to each other, and A says yes to B and E. Each node gets two of
-      the three it needs.
+      All four nodes [ask for pre-votes](@A.state). A and D say yes to each other, and A says yes to B and E. Each node
+      gets two of the three it needs.
 
       Raft is stuck here, with or without its safeguards. No data is lost, but no write can be committed until a link
       heals.
@@ -300,8 +301,8 @@ steps:
 
   - title: One link is enough
     say: |
-      The link between B and E heals. B has the entry and can now reach both A and E, so it gets three votes. It becomes
-      the leader for term {B.term} and replicates the entry to A.
+      The link between B and E heals. B has [the entry](@B.log.4) and can now reach both A and E, so it gets three
+      votes. It becomes the leader for [term {B.term}](@B.term) and replicates the entry to A.
 
       Then we heal all the links to set up the last case.
     mark: B
@@ -336,7 +337,7 @@ steps:
     say: |
       We turn off both safeguards and cut only the link between B and C. C gets no heartbeats, starts an election and
       wins the votes of A, D and E. Now B gets no heartbeats, so it starts an election and becomes the leader again, for
-      term {B.term}.
+      [term {B.term}](@B.term).
 
       This can repeat indefinitely. B and C never hear from each other, but each sees the other's higher term through
       the nodes in between and steps down.
@@ -397,8 +398,8 @@ steps:
 
   - title: A stable leader
     say: |
-      C remains a precandidate. It gets no new entries as long as B is the leader and their link is down. But the other
-      four nodes keep making progress in term {B.term}.
+      C remains [a precandidate](@C.state). It gets [no new entries](@C.log) as long as B is the leader and their link
+      is down. But the other four nodes keep making progress in term {B.term}.
 
       PreVote solves the chained case. With PreVote on, recovering from quorum loss also requires CheckQuorum. In a
       constrained election, neither helps: the cluster has to wait for a link to heal.

@@ -5,6 +5,8 @@ title: The same partition in basic Raft
 summary: With only the rules in Figure 2, one node that cannot receive messages repeatedly stalls the whole cluster.
 goal: You can explain how a node that cannot receive messages disrupts basic Raft, and why no data is lost.
 level: intermediate
+layout: ring
+panel: state
 minutes: 9
 picture: 13
 hides: nextIndex
@@ -19,9 +21,9 @@ cluster:
 steps:
   - title: The same start
     say: |
-      We start with three followers in term {node1.term} and run the same commands as in *A network partition*. Only the
-      rules differ. These nodes run basic Raft, exactly as summarized in Figure 2 of the paper, without leader
-      stickiness.
+      We start with three followers in [term {node1.term}](@node1.term) and run the same commands as in *A network
+      partition*. Only the rules differ. These nodes run basic Raft, exactly as summarized in Figure 2 of the paper,
+      without leader stickiness.
     sources: ["Raft Figure 2"]
     expect:
       leader: none
@@ -36,7 +38,8 @@ steps:
   - title: node1 starts an election
     mark: node1
     say: |
-      node1 times out, moves to term {node1.term}, votes for itself and requests votes from the other nodes.
+      node1 times out, moves to [term {node1.term}](@node1.term), votes for itself and [requests
+      votes](@message.RequestVote.node1.node2) from the other nodes.
     sources: ["Raft §5.2"]
     do:
       - timeout: node1
@@ -49,8 +52,8 @@ steps:
 
   - title: node1 wins term 1
     say: |
-      node1 wins and sends its first heartbeats. No node had heard from a leader yet, so this election is the same under
-      both sets of rules.
+      node1 wins and sends [its first heartbeats](@message.AppendEntries.node1.node2). No node had heard from a leader
+      yet, so this election is the same under both sets of rules.
     sources: ["Raft §5.2"]
     do:
       - advance: 12
@@ -85,8 +88,8 @@ steps:
   - title: node3 starts a new term
     mark: node3
     say: |
-      With no heartbeats arriving, node3 times out and requests votes for term {node3.term}. So far, everything matches
-      the previous lesson.
+      With no heartbeats arriving, node3 times out and [requests votes](@message.RequestVote.node3.node1) for term
+      {node3.term}. So far, everything matches the previous lesson.
     sources: ["Raft §5.2"]
     do:
       - timeout: node3
@@ -124,8 +127,8 @@ steps:
   - title: The two runs diverge
     mark: [node1, node2]
     say: |
-      Both nodes see the higher term, and Figure 2 leaves them no choice. They adopt term {node1.term}, and node1 steps
-      down. Both vote for node3, because its empty log is as up to date as theirs.
+      Both nodes see the higher term, and Figure 2 leaves them no choice. They adopt [term {node1.term}](@node1.term),
+      and node1 steps down. Both [vote for node3](@node1.votedFor), because its empty log is as up to date as theirs.
 
       node3 now has all three votes. But it will never know, because the replies are lost.
 
@@ -162,8 +165,8 @@ steps:
       In the previous lesson, node1 sent a heartbeat at this point. Here it cannot, because it has stepped down. The
       cluster has no leader.
 
-      node3 times out again. The other two nodes follow it to term {node1.term} and vote for it, and their votes are
-      lost again.
+      node3 times out again. The other two nodes follow it to [term {node1.term}](@node1.term) and vote for it, and
+      their votes are lost again.
     sources: ["Raft §5.2"]
     do:
       - timeout: node3
@@ -182,8 +185,8 @@ steps:
   - title: The client is turned away
     mark: node1
     say: |
-      The client sends the same request to node1. But node1 is now a {node1.state} and has no leader to redirect the
-      client to. The request fails, and node1's log is still `{node1.log}`.
+      The client sends the same request to node1. But node1 is now a [{node1.state}](@node1.state) and has no leader to
+      redirect the client to. The request fails, and [node1's log](@node1.log) is still `{node1.log}`.
 
       With leader stickiness, node2 stored this entry and node1 committed it. Neither can happen here.
     sources: ["dissertation §6.2"]
@@ -204,8 +207,8 @@ steps:
   - title: node1 is reelected
     mark: node1
     say: |
-      node1 and node2 can still communicate, so either could win an election. node1 times out, moves to term
-      {node1.term} and wins with node2's vote. Its messages to node3 are still being lost.
+      node1 and node2 can still communicate, so either could win an election. node1 times out, moves to [term
+      {node1.term}](@node1.term) and wins with node2's vote. Its messages to node3 are still being lost.
     sources: ["Raft §5.2"]
     do:
       - timeout: node1
@@ -221,8 +224,8 @@ steps:
   - title: A write, just in time
     mark: [node1 1, node2 1]
     say: |
-      The client retries, and this time the write succeeds. node1 appends the entry, node2 stores it, and node1 commits
-      it.
+      The client retries, and this time the write succeeds. node1 appends [the entry](@node1.log.1), node2 stores it,
+      and node1 commits it.
 
       So the cluster can still make progress, but only between node3's disruptions.
     sources: ["Raft §5.3"]
@@ -266,8 +269,8 @@ steps:
     mark: [node1, node3]
     say: |
       node3 times out twice. In term 4, the other nodes have already voted, so they deny their votes and nothing
-      changes. In term {node3.term}, they deny their votes because node3's log is behind. But this term is higher than
-      theirs, so node1 steps down anyway.
+      changes. In [term {node3.term}](@node3.term), they deny their votes because [node3's log](@node3.log) is behind.
+      But this term is higher than theirs, so node1 steps down anyway.
 
       With these timeouts, that happens more than once a second for as long as the partition lasts. Each time, clients
       must wait for another election.
@@ -308,7 +311,8 @@ steps:
     mark: node1
     say: |
       node3 can receive messages again. In the previous lesson, node1 sent it a heartbeat at this point. Here, node1 has
-      to win an election first. It wins term {node1.term}, this time with votes from both node2 and node3.
+      to win an election first. It wins [term {node1.term}](@node1.term), this time with votes from both node2 and
+      node3.
     sources: ["Raft §5.2"]
     do:
       - heal: true
@@ -324,11 +328,11 @@ steps:
   - title: node3 catches up
     mark: node3 1
     say: |
-      As before, node3 rejects the first AppendEntries, so node1 backs up and sends the missing entry.
+      As before, node3 rejects the first AppendEntries, so node1 backs up and sends the missing [entry](@node3.log.1).
 
-      Notice that the entry is from term 4, while node1 is now the leader for term {node1.term}. node1 already knew that
-      it was committed. Otherwise, counting replicas would not be enough: node1 would have to commit a new entry from
-      its current term first.
+      Notice that the entry is from term 4, while node1 is now the leader for [term {node1.term}](@node1.term). node1
+      already knew that it was committed. Otherwise, counting replicas would not be enough: node1 would have to commit a
+      new entry from its current term first.
     sources: ["Raft §5.3, §5.4.2", "Figure 2: Leaders 3 and 4"]
     do:
       - settle: true

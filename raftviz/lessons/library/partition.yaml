@@ -5,6 +5,7 @@ title: A network partition
 summary: node3 stops receiving messages. The other two nodes continue without it, and it catches up when the network heals.
 goal: You can trace a write through a partition, and say when each node learns that it is committed.
 level: beginner
+layout: ring
 panel: state
 minutes: 14
 hides: nextIndex
@@ -22,7 +23,7 @@ steps:
       What happens when every node is running but the network fails? This lesson follows a cluster from its first
       election through a network failure and back to health.
 
-      We start as we did in *Leader election*: three followers in term {node1.term}.
+      We start as we did in *Leader election*: three followers in [term {node1.term}](@node1.term).
     sources: ["Raft §5.1"]
     expect:
       leader: none
@@ -35,8 +36,8 @@ steps:
   - title: node1 starts an election
     mark: node1
     say: |
-      node1 times out. It becomes a candidate, moves to term {node1.term}, votes for itself and sends RequestVote to
-      node2 and node3.
+      node1 times out. It becomes a candidate, moves to [term {node1.term}](@node1.term), votes for itself and sends
+      [RequestVote](@message.RequestVote.node1.node2) to node2 and node3.
     sources: ["Raft §5.2", "Figure 2: Candidates 1"]
     do:
       - timeout: node1
@@ -53,8 +54,8 @@ steps:
 
   - title: node1 wins term 1
     say: |
-      Both nodes vote for node1, and the first reply gives it a majority. node1 is the leader for term {node1.term}, and
-      its first heartbeats are on their way.
+      Both nodes vote for node1, and the first reply gives it a majority. node1 is [the leader](@node1.state) for term
+      {node1.term}, and [its first heartbeats](@message.AppendEntries.node1.node2) are on their way.
     sources: ["Raft §5.2", "Figure 2: Candidates 2"]
     do:
       - advance: 12
@@ -105,8 +106,9 @@ steps:
   - title: node3 starts a new term
     mark: node3
     say: |
-      node3 times out, with no way of knowing that the leader is healthy. It becomes a candidate for term {node3.term},
-      votes for itself and sends RequestVote to the other two nodes.
+      node3 times out, with no way of knowing that the leader is healthy. It becomes a candidate for [term
+      {node3.term}](@node3.term), votes for itself and sends [RequestVote](@message.RequestVote.node3.node1) to the
+      other two nodes.
 
       These nodes follow an extra rule from §6 of the paper, often called **leader stickiness**. While a node believes
       there is a current leader, it ignores vote requests, even from a higher term.
@@ -152,7 +154,7 @@ steps:
     mark: [node1, node2]
     say: |
       Both nodes reject the request. node1 is the leader, and node2 heard from it less than 150 ms ago. So neither
-      votes, and neither moves to term 2. They reply with their own term, {node1.term}.
+      votes, and neither moves to term 2. They reply with [their own term](@node1.term), {node1.term}.
 
       The replies are lost, because nothing can reach node3.
 
@@ -187,8 +189,8 @@ steps:
   - title: node3 tries again
     mark: node3
     say: |
-      node1 keeps sending heartbeats, but none reach node3. Without a majority, node3 times out again and moves to term
-      {node3.term}. Once again, both nodes deny their votes.
+      node1 keeps sending heartbeats, but none reach node3. Without a majority, node3 times out again and moves to [term
+      {node3.term}](@node3.term). Once again, both nodes deny their votes.
 
       This could repeat forever. Each attempt raises node3's term but has no effect on the other nodes.
     sources: ["Raft §5.2", "Figure 2: Candidates 4"]
@@ -215,10 +217,11 @@ steps:
   - title: A client writes
     mark: node1 1
     say: |
-      Meanwhile, a client asks node1 to set key=value. node1 first appends the entry to its own log, at index 1 with
-      term 1. Then it sends the entry to both other nodes.
+      Meanwhile, a client asks node1 to set [key=value](@node1.log.1). node1 first appends the entry to its own log, at
+      index 1 with term 1. Then it sends the entry to both other nodes.
 
-      The entry is still uncommitted. node1's commitIndex is {node1.commitIndex}, and the client is waiting.
+      The entry is still uncommitted. [node1's commitIndex](@node1.commitIndex) is {node1.commitIndex}, and the client
+      is waiting.
     sources: ["Raft §5.3", "Figure 2: Leaders 2"]
     do:
       - write: {key: key, value: value, to: node1}
@@ -239,9 +242,11 @@ steps:
   - title: node2 stores the entry
     mark: [node1 1, node2 1]
     say: |
-      node2 receives the AppendEntries, appends the entry and acknowledges it. The message to node3 is lost.
+      node2 receives the AppendEntries, appends [the entry](@node2.log.1) and acknowledges it. The message to node3 is
+      lost.
 
-      Two of the three logs now contain the entry, but node1 will not know that until the reply arrives.
+      Two of the three logs now contain the entry, but node1 will not know that until [the
+      reply](@message.AppendEntries.node2.node1) arrives.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 4"]
     do:
       - advance: 12
@@ -285,9 +290,10 @@ steps:
     mark: [node1 1, node2 1]
     say: |
       node1 now knows that the entry is on two of the three nodes, and it is from node1's current term. So node1 commits
-      index 1, applies the entry to its state machine and replies to the client.
+      [index 1](@node1.log.1), applies the entry to its state machine and replies to the client.
 
-      node2 has the entry but does not yet know that it is committed. Its commitIndex is still {node2.commitIndex}.
+      node2 has the entry but does not yet know that it is committed. [Its commitIndex](@node2.commitIndex) is still
+      {node2.commitIndex}.
     sources: ["Raft §5.3, §5.4.2", "Figure 2: Leaders 4"]
     do:
       - advance: 12
@@ -307,8 +313,9 @@ steps:
   - title: node2 learns that the entry is committed
     mark: node2 1
     say: |
-      The next heartbeat carries node1's commitIndex, 1, in a field called leaderCommit. node2 already has that entry,
-      so it marks it committed and applies it. Its state machine is now {node2.stateMachine}.
+      The next heartbeat carries node1's commitIndex, 1, in a field called leaderCommit. node2 already has [that
+      entry](@node2.log.1), so it marks it committed and applies it. [Its state machine](@node2.stateMachine) is now
+      {node2.stateMachine}.
 
       The leader finds out first, and its followers find out one message later.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 5"]
@@ -330,8 +337,8 @@ steps:
   - title: The partition heals
     mark: [node1, node3]
     say: |
-      node3 can receive messages again. It is still a candidate in term {node3.term}, while node1 is the leader for term
-      {node1.term}. One of them has to yield.
+      node3 can receive messages again. It is still a candidate in [term {node3.term}](@node3.term), while node1 is the
+      leader for [term {node1.term}](@node1.term). One of them has to yield.
     sources: ["Raft §2, §5.1"]
     do:
       - heal: true
@@ -347,7 +354,7 @@ steps:
     mark: [node1, node3]
     say: |
       node3 rejects node1's next AppendEntries because term 1 is stale. Its reply carries term 3, so node1 steps down
-      and adopts term {node1.term}.
+      and adopts [term {node1.term}](@node1.term).
 
       Why didn't leader stickiness prevent this? It applies only to vote requests, and this message is a reply to
       AppendEntries.
@@ -380,9 +387,10 @@ steps:
     mark: node1
     say: |
       Now there is no leader. After 150 ms without a heartbeat, the nodes will consider vote requests again. We make
-      node1 time out first. It moves to term {node1.term} and requests votes.
+      node1 time out first. It moves to [term {node1.term}](@node1.term) and requests votes.
 
-      Its request to node3 is delayed. Raft has to handle this, because messages can arrive in any order.
+      [Its request to node3](@message.RequestVote.node1.node3) is delayed. Raft has to handle this, because messages can
+      arrive in any order.
     sources: ["Raft §5.2", "dissertation §4.2.3"]
     do:
       - advance: 150
@@ -419,11 +427,11 @@ steps:
   - title: node1 wins term 4
     mark: node1
     say: |
-      node2's vote gives node1 a majority again. As the leader for term {node1.term}, node1 sends AppendEntries to both
-      nodes.
+      node2's vote gives node1 a majority again. As the leader for term {node1.term}, node1 sends
+      [AppendEntries](@message.AppendEntries.node1.node3) to both nodes.
 
       A new leader assumes that its followers have all of its entries, so these messages carry none. They just identify
-      node1's last entry, at index 1, and each receiver checks whether it has that entry.
+      node1's last entry, at [index 1](@node1.log.1), and each receiver checks whether it has that entry.
     sources: ["Raft §5.2, §5.3", "Figure 2: Candidates 2, nextIndex"]
     do:
       - advance: 12
@@ -444,10 +452,11 @@ steps:
   - title: node3 steps down
     mark: node3
     say: |
-      The heartbeat overtakes the delayed RequestVote. It carries term 4, so node3 adopts that term and becomes a
-      follower.
+      The heartbeat overtakes the delayed RequestVote. It carries [term 4](@node3.term), so node3 adopts that term and
+      becomes a follower.
 
-      But node3 still rejects the AppendEntries. The message assumes an entry at index 1, and node3's log is empty.
+      But node3 still rejects the AppendEntries. The message assumes an entry at index 1, and [node3's log](@node3.log)
+      is empty.
     sources: ["Raft §5.1, §5.3", "Figure 2: AppendEntries receiver 2"]
     do:
       - advance: 12
@@ -471,8 +480,8 @@ steps:
   - title: The leader backs up
     mark: node1 1
     say: |
-      node1 receives the rejection and backs up one entry for node3. It retries the AppendEntries, this time including
-      the entry at index 1.
+      node1 receives the rejection and backs up one entry for node3. It retries [the
+      AppendEntries](@message.AppendEntries.node1.node3), this time including the entry at [index 1](@node1.log.1).
     sources: ["Raft §5.3", "Figure 2: Leaders 3"]
     do:
       - advance: 12
@@ -490,11 +499,11 @@ steps:
   - title: node3 catches up
     mark: node3 1
     say: |
-      Nothing comes before index 1, so the check passes and node3 appends the entry. The message also says that index 1
-      is committed, so node3 applies it immediately.
+      Nothing comes before index 1, so the check passes and node3 appends [the entry](@node3.log.1). The message also
+      says that index 1 is committed, so node3 applies it immediately.
 
-      All three logs now match, and all three state machines hold {node3.stateMachine}. The write that the majority
-      committed has reached every node.
+      All three logs now match, and [all three state machines](@node3.stateMachine) hold {node3.stateMachine}. The write
+      that the majority committed has reached every node.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 4 and 5"]
     do:
       - advance: 12
@@ -509,8 +518,8 @@ steps:
 
   - title: A late request changes nothing
     say: |
-      The delayed RequestVote for term {node3.term} finally reaches node3, which rejects it because it has just heard
-      from the leader. node1 has already won and does not need the vote.
+      The delayed RequestVote for [term {node3.term}](@node3.term) finally reaches node3, which rejects it because it
+      has just heard from the leader. node1 has already won and does not need the vote.
 
       The cluster ends up with one leader, one term and identical logs.
     sources: ["Raft §2: messages may be late, repeated or reordered", "dissertation §4.2.3"]

@@ -7,17 +7,17 @@ steps:
     say: |
       如果节点都在运行，网络却出了故障，会怎样？这一课跟随一个集群，从第一次选举开始，经历网络故障，直到恢复正常。
 
-      起点与《领导者选举》相同：三个任期 {node1.term} 的跟随者。
+      起点与《领导者选举》相同：三个[任期 {node1.term}](@node1.term) 的跟随者。
 
   - title: node1 发起选举
     say: |
-      node1 超时。它成为候选人，进入任期 {node1.term}，投票给自己，并向 node2 和 node3 发送 RequestVote。
+      node1 超时。它成为候选人，进入[任期 {node1.term}](@node1.term)，投票给自己，并向 node2 和 node3 发送 [RequestVote](@message.RequestVote.node1.node2)。
     notes: |
       讲快一点：这就是选举那一课里的选举。
 
   - title: node1 赢得任期 1
     say: |
-      两个节点都投票给 node1，而第一个回复就已构成多数派。node1 是任期 {node1.term} 的领导者，它的第一批心跳正在路上。
+      两个节点都投票给 node1，而第一个回复就已构成多数派。node1 是任期 {node1.term} 的[领导者](@node1.state)，它的[第一批心跳](@message.AppendEntries.node1.node2)正在路上。
 
   - title: node3 收不到消息了
     say: |
@@ -33,7 +33,7 @@ steps:
 
   - title: node3 开始新的任期
     say: |
-      node3 超时了，它无从知道领导者其实一切正常。它成为任期 {node3.term} 的候选人，投票给自己，并向另外两个节点发送 RequestVote。
+      node3 超时了，它无从知道领导者其实一切正常。它成为[任期 {node3.term}](@node3.term) 的候选人，投票给自己，并向另外两个节点发送 [RequestVote](@message.RequestVote.node3.node1)。
 
       这些节点还遵守论文 §6 的一条附加规则，通常称为**领导者黏性**：只要节点认为当前有领导者，就不理会投票请求，即使请求的任期更高。
     notes: |
@@ -55,7 +55,7 @@ steps:
 
   - title: 两者都拒绝
     say: |
-      请求到达，两个节点都拒绝。node1 自己就是领导者，而 node2 在不到 150 ms 之前还收到过领导者的消息。所以两者都不投票，也都不进入任期 2。它们以自己的任期 {node1.term} 回复。
+      请求到达，两个节点都拒绝。node1 自己就是领导者，而 node2 在不到 150 ms 之前还收到过领导者的消息。所以两者都不投票，也都不进入任期 2。它们以[自己的任期](@node1.term) {node1.term} 回复。
 
       这些回复都丢失了，因为任何消息都到不了 node3。
 
@@ -69,7 +69,7 @@ steps:
 
   - title: node3 再试一次
     say: |
-      node1 不断发送心跳，node3 一次也收不到。它没有得到多数派，所以它的定时器再次到期。它进入任期 {node3.term}，两个节点再次拒绝。
+      node1 不断发送心跳，node3 一次也收不到。它没有得到多数派，所以它的定时器再次到期。它进入[任期 {node3.term}](@node3.term)，两个节点再次拒绝。
 
       这可以永远继续下去。每试一次，node3 的任期都升高，而对其他节点来说什么也没有改变。
     notes: |
@@ -77,17 +77,17 @@ steps:
 
   - title: 客户端写入
     say: |
-      与此同时，客户端请求 node1 设置 key=value。node1 先把条目追加到自己的日志，位于索引 1，带着自己的任期 1。然后把它发给其他节点。
+      与此同时，客户端请求 node1 设置 [key=value](@node1.log.1)。node1 先把条目追加到自己的日志，位于索引 1，带着自己的任期 1。然后把它发给其他节点。
 
-      这个条目还未提交。node1 的 commitIndex 为 {node1.commitIndex}，客户端还在等待。
+      这个条目还未提交。[node1 的 commitIndex](@node1.commitIndex) 为 {node1.commitIndex}，客户端还在等待。
     notes: |
       常见的误解：条目进了领导者的日志，写入就完成了。问一问：如果 node1 现在烧毁，这个条目会怎样？
 
   - title: node2 存下条目
     say: |
-      AppendEntries 到达 node2，它追加该条目并回复成功。发给 node3 的消息丢失了。
+      AppendEntries 到达 node2，它追加[该条目](@node2.log.1)并回复成功。发给 node3 的消息丢失了。
 
-      三份日志中，现在有两份含有该条目。但在回复到达之前，node1 并不知道。
+      三份日志中，现在有两份含有该条目。但在[回复](@message.AppendEntries.node2.node1)到达之前，node1 并不知道。
     differs:
       document: 领导者发来什么条目，跟随者就追加什么。
       paper: |
@@ -111,15 +111,15 @@ steps:
 
   - title: 多数派一侧不等 node3 就提交
     say: |
-      node1 现在知道三个节点中已有两个持有该条目，而且该条目属于 node1 自己的任期。所以 node1 提交索引 1，把它应用到自己的状态机（也就是它那份存储），并回复客户端。
+      node1 现在知道三个节点中已有两个持有该条目，而且该条目属于 node1 自己的任期。所以 node1 提交[索引 1](@node1.log.1)，把它应用到自己的状态机（也就是它那份存储），并回复客户端。
 
-      node2 有该条目，但还不知道它已提交。它的 commitIndex 仍为 {node2.commitIndex}。
+      node2 有该条目，但还不知道它已提交。[它的 commitIndex](@node2.commitIndex) 仍为 {node2.commitIndex}。
     notes: |
       一步之中有三件事：提交，应用，回复。问一问为什么是这个顺序。
 
   - title: node2 得知它已提交
     say: |
-      下一次心跳说明 node1 已提交到哪里：leaderCommit 为 1。node2 有那个条目，所以也提交并应用它。它的状态机现在为 {node2.stateMachine}。
+      下一次心跳说明 node1 已提交到哪里：leaderCommit 为 1。node2 有[那个条目](@node2.log.1)，所以也提交并应用它。[它的状态机](@node2.stateMachine)现在为 {node2.stateMachine}。
 
       领导者最先知道，跟随者要等它的下一条消息。
     notes: |
@@ -127,13 +127,13 @@ steps:
 
   - title: 分区恢复
     say: |
-      node3 又能收到消息了。它仍是任期 {node3.term} 的候选人，而 node1 是任期 {node1.term} 的领导者。总得有一方让步。
+      node3 又能收到消息了。它仍是[任期 {node3.term}](@node3.term) 的候选人，而 node1 是[任期 {node1.term}](@node1.term) 的领导者。总得有一方让步。
     notes: |
       让听众猜一猜：谁会让步，是日志较长的那个，还是任期高的那个？
 
   - title: node3 的回复让领导者下台
     say: |
-      node3 拒绝了 node1 的下一个 AppendEntries，因为任期 1 已过期。它的回复带着任期 3，于是 node1 卸任，并进入任期 {node1.term}。
+      node3 拒绝了 node1 的下一个 AppendEntries，因为任期 1 已过期。它的回复带着任期 3，于是 node1 卸任，并进入[任期 {node1.term}](@node1.term)。
 
       领导者黏性为什么没有起作用？它只针对投票请求，而这条消息是对 AppendEntries 的回复。
     differs:
@@ -145,9 +145,9 @@ steps:
 
   - title: node1 再次发起选举
     say: |
-      现在没有领导者。150 ms 过去而没有心跳，所以节点又会理会投票请求。我们让 node1 先超时，它进入任期 {node1.term} 并请求投票。
+      现在没有领导者。150 ms 过去而没有心跳，所以节点又会理会投票请求。我们让 node1 先超时，它进入[任期 {node1.term}](@node1.term) 并请求投票。
 
-      它发给 node3 的请求延迟了。Raft 必须能应对这种情况，因为消息可能以任意顺序到达。
+      它[发给 node3 的请求](@message.RequestVote.node1.node3)延迟了。Raft 必须能应对这种情况，因为消息可能以任意顺序到达。
     notes: |
       请注意这 150 ms：在它过去之前，node2 不会理会这个请求。
 
@@ -166,17 +166,17 @@ steps:
 
   - title: node1 赢得任期 4
     say: |
-      node2 投票给 node1，这又是一个多数派。node1 是任期 {node1.term} 的领导者，并向两个节点发送 AppendEntries。
+      node2 投票给 node1，这又是一个多数派。node1 是任期 {node1.term} 的领导者，并向两个节点发送 [AppendEntries](@message.AppendEntries.node1.node3)。
 
-      它起初假定：自己有的条目，别人也都有。所以这些消息不带条目，只说明 node1 的最后一个条目在索引 1，由对方检查自己有没有它。
+      它起初假定：自己有的条目，别人也都有。所以这些消息不带条目，只说明 node1 的最后一个条目在[索引 1](@node1.log.1)，由对方检查自己有没有它。
     notes: |
       node1 把这个假定记在 nextIndex 里。《修复日志》会解释它。
 
   - title: node3 卸任
     say: |
-      心跳比延迟的 RequestVote 先到。它的任期是 4，比 node3 的更高，所以 node3 采用该任期并成为跟随者。
+      心跳比延迟的 RequestVote 先到。它的[任期是 4](@node3.term)，比 node3 的更高，所以 node3 采用该任期并成为跟随者。
 
-      但 node3 拒绝这个 AppendEntries。这条消息要接在索引 1 的条目之后，而 node3 的日志是空的。
+      但 node3 拒绝这个 AppendEntries。这条消息要接在索引 1 的条目之后，而 [node3 的日志](@node3.log)是空的。
     differs:
       document: 落后的跟随者会向领导者索要缺失的条目。
       paper: |
@@ -186,21 +186,21 @@ steps:
 
   - title: 领导者退回一步
     say: |
-      node1 得知拒绝，为 node3 退回一个条目。它再次发送 AppendEntries，这次带着索引 1 处的条目。
+      node1 得知拒绝，为 node3 退回一个条目。它再次发送 [AppendEntries](@message.AppendEntries.node1.node3)，这次带着[索引 1](@node1.log.1) 处的条目。
     notes: |
       问一问修复由谁主导。是领导者，跟随者只负责接受或拒绝。
 
   - title: node3 赶上
     say: |
-      索引 1 之前什么也没有，所以不会有不一致。node3 追加该条目。这条消息还说明索引 1 已提交，所以 node3 立即提交并应用它。
+      索引 1 之前什么也没有，所以不会有不一致。node3 追加[该条目](@node3.log.1)。这条消息还说明索引 1 已提交，所以 node3 立即提交并应用它。
 
-      三份日志都相同，三个状态机都为 {node3.stateMachine}。多数派提交的内容传到了每个节点。
+      三份日志都相同，[三个状态机](@node3.stateMachine)都为 {node3.stateMachine}。多数派提交的内容传到了每个节点。
     notes: |
       比较三行状态。问一问：node3 的两次选举留下了什么？只有更高的任期。
 
   - title: 迟到的请求改变不了什么
     say: |
-      任期 {node3.term} 那个延迟的 RequestVote 终于到达 node3。node3 拒绝，因为它刚收到领导者的消息。node1 已经当选，不再需要这一票。
+      [任期 {node3.term}](@node3.term) 那个延迟的 RequestVote 终于到达 node3。node3 拒绝，因为它刚收到领导者的消息。node1 已经当选，不再需要这一票。
 
       最终，集群只有一个领导者，各节点的任期和日志都相同。
     differs:

@@ -5,8 +5,8 @@ title: Can this log exist?
 summary: Some logs look broken but are fine, while others look fine but can never exist. A few rules tell them apart.
 goal: You can tell whether a set of logs is possible, explain how it arose, and say why a wrong nextIndex is harmless.
 level: intermediate
+layout: rows
 minutes: 10
-focus: logs
 sources: ["Raft §5.3, Figures 3 and 7", "Raft user study, dissertation appendix A, CC-BY 4.0"]
 cluster:
   nodes: 3
@@ -16,8 +16,8 @@ cluster:
 steps:
   - title: An entry has an index and a term
     say: |
-      node1 is the leader for term {node1.term}, and all three logs contain one entry. An entry's index is its position
-      in the log. Its term is the term of the leader that created it.
+      node1 is the leader for term {node1.term}, and all three logs contain [one entry](@node1.log.1). An entry's index
+      is its position in the log. Its term is the term of the leader that created it.
 
       In this lesson, we write a log as the sequence of its entries' terms. All three of these logs are *1*.
     sources: ["Raft §5.3, Figure 6"]
@@ -66,7 +66,7 @@ steps:
       node3 wins term {node3.term}, but its links fail before its first heartbeat arrives. A client that is unaware of
       the failure sends it two writes, and node3 appends them.
 
-      No other node has these entries. A term can appear in one log and in none of the others.
+      No other node has [these entries](@node3.log). A term can appear in one log and in none of the others.
     sources: ["Raft §5.3, Figure 7"]
     mark: [node3 2, node3 3]
     do:
@@ -117,7 +117,7 @@ steps:
   - title: Isolated again
     say: |
       node3 wins term {node3.term}, and once again its links fail right away. The client sends one more write, so
-      node3's log is now *1 2 2 3*.
+      [node3's log](@node3.log) is now *1 2 2 3*.
 
       That log spans three terms, yet the other nodes have only its first entry. No rule has been violated.
     sources: ["Raft §5.3, Figure 7"]
@@ -147,7 +147,8 @@ steps:
   - title: Side by side
     say: |
       node1 wins term {node1.term} with node2's vote, and both store two new entries. Compare the logs: *1 4 4*, *1 4 4*
-      and *1 2 2 3*. There are two different entries at index 2, which is legal because their terms differ.
+      and *1 2 2 3*. There are two different entries at [index 2](@node3.log.2), which is legal because their terms
+      differ.
 
       But if two logs have an entry with the same index and term, they must be identical up to that entry. This property
       is called **Log Matching**. You can see it in the logs of node1 and node2.
@@ -231,7 +232,7 @@ steps:
       followers. That is too high for node3.
 
       node3 rejects two requests, and its nextIndex drops to 2. Now the consistency check passes, and node3 replaces its
-      last three entries with the leader's entries.
+      last three entries with [the leader's entries](@node3.log).
     sources: ["Raft §5.3", "Figure 2: nextIndex, Leaders 3"]
     mark: node3
     do:
@@ -283,8 +284,8 @@ steps:
       Let's try it. node1 wins term {node1.term}, and we hand it a rejection that node3 never sent. Its nextIndex for
       node3 drops to 1, so it resends every entry.
 
-      node3 already has them all and replies with success. The only cost was one oversized message. Then Ann sends a
-      write, and all three logs become *1 4 4 6*.
+      node3 already has them all and replies with success. The only cost was one oversized message. Then Ann sends [a
+      write](@node1.log.4), and all three logs become *1 4 4 6*.
     sources: ["Raft §5.3", "Figure 2: nextIndex, matchIndex"]
     mark: node3
     do:
@@ -309,7 +310,7 @@ steps:
       node2: {log: [1, 4, 4, 6], commitIndex: 4}
       node3: {log: [1, 4, 4, 6], commitIndex: 4}
     notes: |
-      Point out the long message in the Events tab.
+      Point out the long message in Inspect's Events tab.
     seconds: 40
 
 recap: |

@@ -5,6 +5,7 @@ title: Predict what happens
 summary: A quiz on the whole course. Most answers are checked by running the scenario in a copy of the simulation.
 goal: You can predict what a Raft cluster will do next, and name the rule behind it.
 level: advanced
+layout: rows
 minutes: 13
 sources:
   - "Raft §5 to §8"
@@ -24,7 +25,7 @@ steps:
   - title: The longest log
     say: |
       This quiz is inspired by the one in the Raft user study (Ongaro's dissertation, appendix A, CC-BY 4.0). We start
-      with five nodes and no leader. S1 and S2 have the longest logs.
+      with five nodes and no leader. S1 and S2 have [the longest logs](@S1.log).
     predict:
       question: S3 times out, and all its messages are delivered. Which node becomes the leader?
       field: leader
@@ -41,7 +42,6 @@ steps:
           You might expect S1 and S2 to deny their votes. Even if they did, S3, S4 and S5 would be a majority. In fact,
           every node grants its vote, because no log is more up to date than S3's.
     sources: ["Raft §5.4.1"]
-    focus: logs
     expect:
       leader: none
       messages: []
@@ -56,7 +56,7 @@ steps:
     seconds: 60
 
   - title: Four entries versus three
-    say: A leader has been elected for term {S3.term}. The leader's log is shorter than S1's.
+    say: A leader has been elected for term {S3.term}. [The leader's log](@S3.log) is shorter than S1's.
     predict:
       question: The leader and S1 exchange messages until their logs match. What ends up in S1's log?
       field: S1.log
@@ -76,7 +76,6 @@ steps:
           That replaces one entry and keeps the next. But x=4 was appended after x=3. No leader ever had a log with x=4
           after y=5, so this would violate Log Matching.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 3, 4"]
-    focus: logs
     mark: [S1 3, S3 3]
     do:
       - timeout: S3
@@ -91,7 +90,9 @@ steps:
     seconds: 50
 
   - title: On every node
-    say: All five logs now match. S3 is the leader for term {S3.term}, and the last entry is from an older term.
+    say: |
+      All five logs now match. S3 is the leader for term {S3.term}, and the [last entry](@S3.log.3) is from an older
+      term.
     predict:
       question: |
         S3 knows that all five nodes have the entry, and it sends another heartbeat. What is its commitIndex afterward?
@@ -148,7 +149,7 @@ steps:
     seconds: 45
 
   - title: Off and on again
-    say: The write has gone through. S3's commitIndex is {S3.commitIndex}, and z is in its state machine.
+    say: "[The write](@S3.log.4) has gone through. S3's commitIndex is {S3.commitIndex}, and z is in its state machine."
     predict:
       question: S3 crashes and immediately restarts. What is its commitIndex now?
       field: S3.commitIndex
@@ -181,8 +182,8 @@ steps:
 
   - title: The minority side
     say: |
-      S3 and S5 are cut off from the other three nodes. On the majority side, S1 has won the election for term
-      {S1.term}.
+      S3 and S5 are cut off from the other three nodes. On the majority side, S1 has won the election for [term
+      {S1.term}](@S1.term).
     predict:
       question: S3 hears nothing from those three nodes for a full second. In basic Raft, what is its role now?
       field: S3.state
@@ -216,7 +217,9 @@ steps:
     seconds: 45
 
   - title: What to tell Ben
-    say: Ben sends a write to S3, which can reach only S5. Carol sends a write to S1 and is told that it succeeded.
+    say: |
+      Ben sends [a write](@S3.log.5) to S3, which can reach only S5. Carol sends [a write](@S1.log.5) to S1 and is told
+      that it succeeded.
     ask:
       question: The network heals. S3 sees term 5 and steps down. What outcome does it report to Ben?
       choices:
@@ -254,7 +257,8 @@ steps:
   - title: Ann retries
     say: |
       Ann asked S1 to open the door, but S1 crashed before replying. S4 became the leader for term {S4.term}. Then Ben
-      closed the door, and committing his entry also committed Ann's. The door is now {S4.stateMachine.door}.
+      closed the door, and committing [his entry](@S4.log.7) also committed [Ann's](@S4.log.6). The door is now
+      {S4.stateMachine.door}.
     predict:
       question: |
         Ann never got a reply, so she sends the same request to S4. Client sessions are off. What state does the door
@@ -270,7 +274,6 @@ steps:
           That is what Ann and Ben would want, since her request came before his. But the retry looks like a new request
           to S4. It would need a serial number to recognize the duplicate.
     sources: ["dissertation §6.3", "Raft §8"]
-    panel: key-value
     mark: S4
     do:
       - heal: true
@@ -303,7 +306,7 @@ steps:
     seconds: 60
 
   - title: Isolated, with PreVote
-    say: Now `pre_vote` is on, and S2 is cut off from every other node. It is in term {S2.term}.
+    say: Now `pre_vote` is on, and S2 is cut off from every other node. It is in [term {S2.term}](@S2.term).
     predict:
       question: S2 times out twice. What is its term afterward?
       field: S2.term
@@ -334,8 +337,8 @@ steps:
 
   - title: Too far behind
     say: |
-      S2 missed an entry. In the meantime, S4 has taken a snapshot through index {S4.commitIndex} and discarded the
-      entries it covers.
+      S2 missed an entry. In the meantime, S4 has taken [a snapshot](@S4.snapshot) through index {S4.commitIndex} and
+      discarded the entries it covers.
     predict:
       question: |
         The network has healed. S4 sends its next heartbeat, and all messages are delivered. What ends up in S2's log?
@@ -356,7 +359,6 @@ steps:
           That is the only entry S2 is missing, but S4 has discarded it along with the rest. All S4 can send is the
           snapshot, which holds the result of applying them.
     sources: ["Raft §7", "dissertation §5.1"]
-    focus: logs
     mark: [S2, S4]
     do:
       - write: {key: z, value: 4, to: S4, client: carol}
@@ -372,6 +374,7 @@ steps:
     seconds: 50
 
   - title: A removed node
+    layout: ring
     say: |
       Now `pre_vote` is off again. S5 has been removed, so S4's configuration is {S4.members}. S5 does not know that it
       was removed.
@@ -410,7 +413,8 @@ steps:
     seconds: 50
 
   - title: An even split
-    say: The cluster now has four members, and S4's commitIndex is {S4.commitIndex}.
+    layout: ring
+    say: The cluster now has four members, and [S4's commitIndex](@S4.commitIndex) is {S4.commitIndex}.
     predict:
       question: |
         Next, S4 and S1 are cut off from S2 and S3. A client sends a write to S4, and S1 stores the entry. What is S4's
@@ -431,7 +435,8 @@ steps:
     seconds: 40
 
   - title: Sound asleep
-    say: The network is healthy, and S4 is the leader for term {S4.term}.
+    layout: ring
+    say: The network is healthy, and S4 is the leader for [term {S4.term}](@S4.term).
     predict:
       question: |
         S4 freezes, and S1 wins an election with votes from S2 and S3. S4 has not processed any messages since it froze.
@@ -452,6 +457,7 @@ steps:
     seconds: 40
 
   - title: Last question
+    layout: ring
     say: |
       All four members have the same state: x is {S4.stateMachine.x}, y is {S4.stateMachine.y}, and z is
       {S4.stateMachine.z}.

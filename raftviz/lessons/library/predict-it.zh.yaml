@@ -5,7 +5,7 @@ goal: 你能说出 Raft 集群接下来会做什么，并指出由哪条规则�
 steps:
   - title: 最长的日志
     say: |
-      这次测验的想法来自 Raft 用户研究的测验（Ongaro 的博士论文，附录 A，CC-BY 4.0）。这里有五个节点，没有领导者。S1 和 S2 的日志最长。
+      这次测验的想法来自 Raft 用户研究的测验（Ongaro 的博士论文，附录 A，CC-BY 4.0）。这里有五个节点，没有领导者。S1 和 S2 的[日志最长](@S1.log)。
     predict:
       question: S3 超时，它的消息全部到达。这时谁是领导者？
       choices: [S1, S3, 没有]
@@ -18,7 +18,7 @@ steps:
       一共十四道题。每次揭晓答案之前，请全场举手表决，并数一数。最有意思的时刻，是两个意见不同的人争论起来。
 
   - title: 四个条目与三个条目
-    say: 任期 {S3.term} 已经选出领导者。领导者的日志比 S1 的短。
+    say: 任期 {S3.term} 已经选出领导者。[领导者的日志](@S3.log)比 S1 的短。
     predict:
       question: 领导者与 S1 互相发送消息，直到两份日志一致。这时 S1 的日志里有什么？
       why: |
@@ -31,7 +31,7 @@ steps:
       如果只覆盖一个条目，而不截断日志，就会得到 y=5 后面跟着 x=4 的日志。那会违反日志匹配。
 
   - title: 每个节点上都有
-    say: 五份日志现在都一样。S3 是任期 {S3.term} 的领导者，而最后一个条目属于更早的任期。
+    say: 五份日志现在都一样。S3 是任期 {S3.term} 的领导者，而[最后一个条目](@S3.log.3)属于更早的任期。
     predict:
       question: S3 知道五个节点都有这个条目，它又发了一次心跳。之后它的 commitIndex 是多少？
       why: |
@@ -54,7 +54,7 @@ steps:
       条目存下、条目提交、客户端收到回复、所有节点得知已提交：这是四个不同的时刻。
 
   - title: 关掉再打开
-    say: 写入已经完成。S3 的 commitIndex 为 {S3.commitIndex}，它的状态机里有 z。
+    say: "[写入](@S3.log.4)已经完成。S3 的 commitIndex 为 {S3.commitIndex}，它的状态机里有 z。"
     predict:
       question: S3 崩溃，又立刻重启。这时它的 commitIndex 是多少？
       why: |
@@ -66,7 +66,7 @@ steps:
       这不会丢失任何东西。问一问 commitIndex 为什么不必写入磁盘：每个领导者都能重新得出它。
 
   - title: 少数派一侧
-    say: S3 和 S5 与另外三个节点断开了。在多数派一侧，S1 已赢得任期 {S1.term} 的选举。
+    say: S3 和 S5 与另外三个节点断开了。在多数派一侧，S1 已赢得[任期 {S1.term}](@S1.term) 的选举。
     predict:
       question: 整整一秒，S3 收不到那三个节点的任何消息。在基础 Raft 中，这时它是什么角色？
       choices: [跟随者（follower）, 候选人（candidate）, 领导者（leader）]
@@ -79,7 +79,7 @@ steps:
       问一问它在此期间能造成什么危害。它提交不了新的写入，但可能用本地状态回复读取，而读到的值也许已经过期。
 
   - title: 怎样回复 Ben
-    say: Ben 向 S3 写入，而 S3 只能联系到 S5。Carol 向 S1 写入，并得到回复说已完成。
+    say: Ben 向 S3 [写入](@S3.log.5)，而 S3 只能联系到 S5。Carol 向 S1 [写入](@S1.log.5)，并得到回复说已完成。
     ask:
       question: 链路恢复了。S3 见到任期 5，于是卸任。关于 Ben 的写入，它怎样回复？
       choices:
@@ -97,7 +97,7 @@ steps:
 
   - title: Ann 重试
     say: |
-      Ann 请 S1 把门打开。S1 在回复之前崩溃了。现在 S4 是任期 {S4.term} 的领导者。之后 Ben 把门关上了，他的条目提交时，Ann 的条目也随之提交：门的状态为 {S4.stateMachine.door}。
+      Ann 请 S1 把门打开。S1 在回复之前崩溃了。现在 S4 是任期 {S4.term} 的领导者。之后 Ben 把门关上了，[他的条目](@S4.log.7)提交时，[Ann 的条目](@S4.log.6)也随之提交：门的状态为 {S4.stateMachine.door}。
     predict:
       question: Ann 没有得到回复，于是把同一个请求再发给 S4。这里没有客户端会话。之后门是什么状态？
       why: |
@@ -108,7 +108,7 @@ steps:
       问一问背后的问题：S4 怎样才能知道？客户端得发来序列号，状态机还得记住它。
 
   - title: 被隔离，但有 PreVote
-    say: 现在打开了 `pre_vote`，S2 与其他所有节点断开。它在任期 {S2.term}。
+    say: 现在打开了 `pre_vote`，S2 与其他所有节点断开。它在[任期 {S2.term}](@S2.term)。
     predict:
       question: S2 超时两次。这时它的任期是多少？
       why: |
@@ -119,7 +119,7 @@ steps:
 
   - title: 落后太多
     say: |
-      S2 错过了一个条目。在此期间，S4 做了到索引 {S4.commitIndex} 为止的快照，并删掉了到那里为止的日志。
+      S2 错过了一个条目。在此期间，S4 做了到索引 {S4.commitIndex} 为止的[快照](@S4.snapshot)，并删掉了到那里为止的日志。
     predict:
       question: 链路已经恢复。接下来，S4 发出下一次心跳，所有消息都送达。这时 S2 的日志里有什么？
       why: |
@@ -141,7 +141,7 @@ steps:
       S5 已被移除，却仍能干扰集群。断开过一阵的成员也会这样。
 
   - title: 二对二
-    say: 现在有四个成员，S4 的 commitIndex 为 {S4.commitIndex}。
+    say: 现在有四个成员，[S4 的 commitIndex](@S4.commitIndex) 为 {S4.commitIndex}。
     predict:
       question: 接下来，S4、S1 与 S2、S3 之间断开。一个客户端向 S4 写入，S1 存下了这个条目。这时 S4 的 commitIndex 是多少？
       why: |
@@ -150,7 +150,7 @@ steps:
         "10": 如果只有三个成员，两个就够了。而如果四个中的两个就能提交条目，另外两个也就能提交与之冲突的条目。
 
   - title: 睡得正香
-    say: 所有链路都通畅。S4 是任期 {S4.term} 的领导者。
+    say: 所有链路都通畅。S4 是[任期 {S4.term}](@S4.term) 的领导者。
     predict:
       question: S4 卡住了，S1 靠 S2 和 S3 的选票赢得选举。S4 卡住以来没有处理过任何消息。这时它是什么角色？
       choices: [跟随者（follower）, 领导者（leader）]

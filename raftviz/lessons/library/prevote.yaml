@@ -4,6 +4,7 @@ title: Rejoining with and without PreVote
 summary: A node that rejoins after a partition forces the leader to step down, unless it first checks whether it could win.
 goal: You can explain why a rejoining node disrupts the cluster, and how PreVote prevents the disruption.
 level: intermediate
+layout: ring
 minutes: 9
 sources: ["Raft Figure 2, §5.1, §5.2", "dissertation §9.6"]
 cluster:
@@ -15,8 +16,8 @@ cluster:
 steps:
   - title: A healthy cluster
     say: |
-      node1 has won the election for term {node1.term}, and the other two nodes are its followers. For now, they use
-      only the rules in Figure 2 of the Raft paper.
+      node1 has won the election for [term {node1.term}](@node1.term), and the other two nodes are its followers. For
+      now, they use only the rules in Figure 2 of the Raft paper.
 
       We will cut off one node for a while and then reconnect it. What will its return cost the cluster?
     sources: ["Raft §5.2", "Raft Figure 2"]
@@ -36,10 +37,11 @@ steps:
 
   - title: node3 is cut off
     say: |
-      node3 can no longer send or receive messages. Meanwhile, a client writes x=1. node1 and node2 form a majority, so
-      node1 commits the entry without node3.
+      node3 can no longer send or receive messages. Meanwhile, a client writes [x=1](@node1.log.1). node1 and node2 form
+      a majority, so node1 commits the entry without node3.
 
-      node3's log is now behind. Keep this in mind: until it catches up, neither of the other nodes will vote for it.
+      [node3's log](@node3.log) is now behind. Keep this in mind: until it catches up, neither of the other nodes will
+      vote for it.
     mark: [node1 1, node2 1, node3]
     sources: ["Raft §5.3, §5.4.1"]
     do:
@@ -62,8 +64,8 @@ steps:
   - title: Three timeouts, three terms
     say: |
       node3 gets no heartbeats. When it times out, it increments its term, votes for itself and requests votes. No
-      replies arrive, so it tries again, and then again. It is now in term {node3.term}, while the other nodes are still
-      in term {node1.term}.
+      replies arrive, so it tries again, and then again. It is now in [term {node3.term}](@node3.term), while the other
+      nodes are still in [term {node1.term}](@node1.term).
 
       The longer it is cut off, the higher its term climbs. Nothing in Figure 2 prevents this.
     mark: node3
@@ -111,7 +113,7 @@ steps:
   - title: One reply deposes the leader
     say: |
       node3 did not even request a vote. It rejected an AppendEntries from term 1, as it must, and included its own
-      term, {node3.term}, in the reply. node1 adopts that term and steps down.
+      term, {node3.term}, in the reply. node1 adopts [that term](@node1.term) and steps down.
 
       Leader stickiness (§6 of the paper) makes a node ignore vote requests while it is hearing from a leader. That
       would not help here, because node3's message was not a vote request.
@@ -136,8 +138,8 @@ steps:
 
   - title: An unnecessary election
     say: |
-      There is no leader now, so a client's write is rejected. Then node1 times out and wins again, in term
-      {node1.term}. It brings node3's log up to date.
+      There is no leader now, so a client's write is rejected. Then node1 times out and wins again, in [term
+      {node1.term}](@node1.term). It brings [node3's log](@node3.log) up to date.
 
       No data was lost. But node1 was healthy the whole time. The cluster became unavailable only because another node
       rejoined.
@@ -183,11 +185,11 @@ steps:
 
   - title: Three timeouts, same term
     say: |
-      We repeat the experiment: node3 is cut off, the client writes, and node3 times out three times. This time its term
-      is still {node3.term}.
+      We repeat the experiment: node3 is cut off, the client writes, and node3 times out three times. This time [its
+      term](@node3.term) is still {node3.term}.
 
       node3 is now what implementations call a *precandidate*: it asks for pre-votes, gets no replies and asks again. It
-      has not cast a real vote for itself, either. Its vote in term 5 is still for node1.
+      has not cast a real vote for itself, either. [Its vote](@node3.votedFor) in term 5 is still for node1.
     mark: node3
     sources: ["dissertation §9.6"]
     do:
@@ -252,8 +254,8 @@ steps:
       it has just heard from node1. node3 counts itself and needs only one more yes, so it is stopped only because
       *both* nodes say no.
 
-      node3's log is also behind, just as it was the first time. That did not protect node1 then, because deposing it
-      took no votes.
+      [node3's log](@node3.log) is also behind, just as it was the first time. That did not protect node1 then, because
+      deposing it took no votes.
     mark: node3
     sources: ["dissertation §9.6"]
     do:
@@ -280,7 +282,7 @@ steps:
   - title: node3 rejoins quietly
     say: |
       node3 is still in the same term as node1. When the next AppendEntries arrives, node3 recognizes node1 as the
-      leader. It becomes a follower again and receives the entry it missed.
+      leader. It becomes [a follower](@node3.state) again and receives [the entry](@node3.log.2) it missed.
 
       node1 has been the leader for term {node1.term} throughout. This time, no client request was rejected.
     sources: ["Raft §5.2, §5.3", "dissertation §9.6"]
@@ -302,7 +304,8 @@ steps:
   - title: When the leader is really gone
     say: |
       The cluster must still be able to elect a leader when it needs one. node1 crashes, and the followers hear nothing
-      for 150 ms. node3 therefore grants node2 a pre-vote, and node2 wins the real election for term {node2.term}.
+      for 150 ms. node3 therefore grants node2 a pre-vote, and node2 wins the real election for [term
+      {node2.term}](@node2.term).
 
       PreVote adds one round trip to every election. In return, a node that a majority would turn down does not start an
       election at all.

@@ -4,8 +4,8 @@ title: Promises are not votes
 summary: A node makes promises to two competing proposers and keeps both.
 goal: You can say what a Paxos promise rules out and what it leaves open.
 level: intermediate
+layout: ring
 minutes: 9
-panel: state
 sources: ["Paxos Made Simple §2.2, §2.5"]
 cluster:
   protocol: paxos
@@ -18,9 +18,9 @@ steps:
     mark: node1
     say: |
       Ann asks node1 for tea. node1 starts ballot {node1.ballot}, and both of the other nodes reply with a **promise**
-      to reject all lower ballots. node1 then accepts tea and asks them to do the same.
+      to reject all lower ballots. node1 then [accepts tea](@node1.accepted) and asks them to do the same.
 
-      Its two Accept requests are still in flight, so nothing has been chosen yet.
+      [Its two Accept requests](@message.Accept.node1) are still in flight, so nothing has been chosen yet.
     sources: ["Paxos Made Simple §2.2"]
     do:
       - write: {key: drink, value: tea, to: node1, client: ann}
@@ -40,8 +40,8 @@ steps:
   - title: Bob is in a hurry
     mark: node2
     say: |
-      Just then, Bob asks node2 for coffee. node2 starts ballot {node2.ballot}, records its own promise, and sends a
-      Prepare to node1 and node3.
+      Just then, Bob asks node2 for coffee. node2 starts ballot {node2.ballot}, records [its own
+      promise](@node2.promised), and sends [a Prepare](@message.Prepare.node2.node3) to node1 and node3.
 
       A Prepare carries a ballot but no value. The acceptors cannot tell that node2 wants coffee.
     sources: ["Paxos Made Simple §2.2"]
@@ -86,10 +86,11 @@ steps:
   - title: node3 promises ballot 12
     mark: node3
     say: |
-      The Prepare overtakes node1's Accept, because the network can reorder messages. node3 promises ballot
-      {node3.ballot} and reports that it has not accepted anything.
+      The Prepare overtakes node1's Accept, because the network can reorder messages. node3 [promises ballot
+      {node3.ballot}](@node3.promised) and reports that it has not accepted anything.
 
-      node3 has now ruled out ballot 11, even though node1's request is already in flight.
+      node3 has now ruled out ballot 11, even though [node1's request](@message.Accept.node1.node3) is already in
+      flight.
     sources: ["Paxos Made Simple §2.2"]
     do: {deliver: {type: Prepare, to: node3}}
     expect:
@@ -123,7 +124,8 @@ steps:
   - title: Ballot 11 has failed
     mark: [node2, node3]
     say: |
-      node2 and node3 both reject the request, and their replies report ballot 12. Only node1 has accepted tea.
+      node2 and node3 both reject the request, and [their replies](@message.Accept.node2.node1) report ballot 12. Only
+      node1 has [accepted tea](@node1.accepted).
 
       Tea can now never be chosen in ballot 11. Two of the three nodes have ruled out that ballot, and the remaining
       node is not a majority.
@@ -147,10 +149,10 @@ steps:
     mark: node2
     say: |
       node3's promise reaches node2. The two nodes form a majority, and neither has accepted anything. So node2 is free
-      to propose any value, and it proposes coffee.
+      to propose any value, and it [proposes coffee](@node2.accepted).
 
-      node2 does not know that node1 has accepted tea. It does not need to know, because tea was not chosen in ballot 11
-      and never can be.
+      node2 does not know that node1 has [accepted tea](@node1.accepted). It does not need to know, because tea was not
+      chosen in ballot 11 and never can be.
     sources: ["Paxos Made Simple §2.2"]
     do: {deliver: {type: Prepare, reply: true, to: node2}}
     expect:
@@ -186,8 +188,8 @@ steps:
   - title: Coffee is chosen
     mark: node1
     say: |
-      All three nodes accept coffee in ballot 12, and Bob gets his reply. Ann learns that another value was chosen, even
-      though she asked first and node1 had promises from a majority.
+      All three nodes [accept coffee](@node1.accepted) in ballot 12, and Bob gets his reply. Ann learns that another
+      value was chosen, even though she asked first and node1 had promises from a majority.
 
       A promise is not a vote for a value. It only rules out lower ballots. Accepting a value in ballot n also counts as
       a promise for n, even if the node missed the Prepare.

@@ -5,15 +5,15 @@ goal: 你能说出 Paxos 里的节点作出承诺时排除了什么，又留下�
 steps:
   - title: Ann 先来
     say: |
-      Ann 向 node1 要茶。node1 以编号 {node1.ballot} 发起提案，另外两个节点都作出**承诺**：拒绝所有编号更低的提案。于是 node1 自己先接受茶，再请它们也接受。
+      Ann 向 node1 要茶。node1 以编号 {node1.ballot} 发起提案，另外两个节点都作出**承诺**：拒绝所有编号更低的提案。于是 node1 自己先[接受茶](@node1.accepted)，再请它们也接受。
 
-      这两个 Accept 请求还在途中，所以还没有选定任何值。
+      [这两个 Accept 请求](@message.Accept.node1)还在途中，所以还没有选定任何值。
     notes: |
       请一个人复述两个阶段：先是 Prepare 和承诺，然后是 Accept。我们有意停在第二个阶段中间。
 
   - title: Bob 很着急
     say: |
-      就在这时，Bob 向 node2 要咖啡。node2 以编号 {node2.ballot} 发起提案，自己先作出承诺，再向 node1 和 node3 发出 Prepare。
+      就在这时，Bob 向 node2 要咖啡。node2 以编号 {node2.ballot} 发起提案，自己先[作出承诺](@node2.promised)，再向 node1 和 node3 发出 [Prepare](@message.Prepare.node2.node3)。
 
       Prepare 只带提案编号，不带值。接受者看不出 node2 想要咖啡。
     notes: |
@@ -39,9 +39,9 @@ steps:
 
   - title: node3 承诺编号 12
     say: |
-      网络可能打乱消息的顺序，这个 Prepare 就赶在了 node1 的 Accept 前面。node3 承诺提案编号 {node3.ballot}，并报告自己没有接受过任何值。
+      网络可能打乱消息的顺序，这个 Prepare 就赶在了 node1 的 Accept 前面。node3 [承诺提案编号 {node3.ballot}](@node3.promised)，并报告自己没有接受过任何值。
 
-      这样，node3 就排除了 11 号提案，虽然 node1 的请求已经在途中。
+      这样，node3 就排除了 11 号提案，虽然 [node1 的请求](@message.Accept.node1.node3)已经在途中。
     notes: |
       在黑板上写下每个节点现在拒绝什么：node1 拒绝低于 11 的，node2 和 node3 拒绝低于 12 的。
 
@@ -56,7 +56,7 @@ steps:
 
   - title: 11 号提案失败了
     say: |
-      node2 和 node3 都拒绝了请求，回复里带着提案编号 12。只有 node1 接受了茶。
+      node2 和 node3 都拒绝了请求，[回复](@message.Accept.node2.node1)里带着提案编号 12。只有 node1 [接受了茶](@node1.accepted)。
 
       茶再也不可能以编号 11 被选定了：三个节点中有两个排除了这个编号，剩下的一个不是多数派。
     notes: |
@@ -64,9 +64,9 @@ steps:
 
   - title: node2 可以自由选择
     say: |
-      node3 的承诺到达 node2。两者构成多数派，而且都没有接受过任何值。所以 node2 可以提议任何值，它提议咖啡。
+      node3 的承诺到达 node2。两者构成多数派，而且都没有接受过任何值。所以 node2 可以提议任何值，它[提议咖啡](@node2.accepted)。
 
-      node2 不知道 node1 接受过茶。它也不必知道，因为 11 号提案没有被选定，以后也不可能被选定。
+      node2 不知道 node1 [接受过茶](@node1.accepted)。它也不必知道，因为 11 号提案没有被选定，以后也不可能被选定。
     notes: |
       如果先到的是 node1 的承诺，node2 就必须提议茶。两种情况都对，因为什么都还没有选定。
 
@@ -82,7 +82,7 @@ steps:
 
   - title: 选定了咖啡
     say: |
-      三个节点都以提案编号 12 接受了咖啡，Bob 收到回复。Ann 得知选定的是另一个值，虽然是她先要的，而且 node1 得到过多数派的承诺。
+      三个节点都以提案编号 12 [接受了咖啡](@node1.accepted)，Bob 收到回复。Ann 得知选定的是另一个值，虽然是她先要的，而且 node1 得到过多数派的承诺。
 
       承诺不是投给某个值的票，它只排除编号更低的提案。接受也有同样的效果：节点接受编号为 n 的提案时，它的承诺也随之提高到 n，即使它没有收到对应的 Prepare。
     notes: |

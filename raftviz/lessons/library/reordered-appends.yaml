@@ -4,6 +4,7 @@ title: Reordered messages
 summary: One AppendEntries overtakes another. A follower that truncates its log to match the older one loses a committed entry.
 goal: You can explain why a follower deletes entries only on a conflict, and what goes wrong if it always truncates.
 level: advanced
+layout: rows
 minutes: 8
 sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 3 and 4", "Figure 3: Leader Completeness"]
 cluster:
@@ -14,11 +15,11 @@ cluster:
 steps:
   - title: Two writes, two messages
     say: |
-      node1 is the leader. node3 is down, so node1 cannot commit anything without node2. Ann sets apples=5, and node1
-      sends the entry to node2, but the network delays the message.
+      node1 is the leader. node3 is down, so node1 cannot commit anything without node2. Ann sets
+      [apples=5](@node1.log.1), and node1 sends the entry to node2, but the network delays the message.
 
-      Before node2 replies, Ben sets pears=7. node1 sends every entry that node2 has not yet acknowledged, so the second
-      message carries both. Two messages are now in flight to node2.
+      Before node2 replies, Ben sets [pears=7](@node1.log.2). node1 sends every entry that node2 has not yet
+      acknowledged, so the second message carries both. Two messages are now in flight to node2.
     sources: ["Raft §5.3", "Figure 2: Leaders 3"]
     mark: node2
     do:
@@ -47,10 +48,10 @@ steps:
   - title: The newer message arrives first
     say: |
       The message with both entries arrives first. node2 stores them and acknowledges everything through index
-      {node1.matchIndex.node2}. node1 records that as its matchIndex for node2 and commits both entries. Ann and Ben are
-      told that their writes succeeded.
+      {node1.matchIndex.node2}. node1 records that as its matchIndex for node2 and [commits both
+      entries](@node1.commitIndex). Ann and Ben are told that their writes succeeded.
 
-      The older message is still in flight.
+      [The older message](@message.AppendEntries.node1.node2) is still in flight.
     sources: ["Raft §5.3"]
     mark: [node1 1, node1 2, node2 1, node2 2]
     do:
@@ -119,8 +120,8 @@ steps:
 
   - title: Nothing happens
     say: |
-      node2 sees that its entry at index 1 has the same term as the one in the message. There is no conflict, so it
-      leaves its log alone. It replies with success, and node1 learns nothing new.
+      node2 sees that its entry at [index 1](@node2.log.1) has the same term as the one in the message. There is no
+      conflict, so it leaves its log alone. It replies with success, and node1 learns nothing new.
 
       The rule is simple: a follower deletes entries only when its entry and the leader's have the same index but
       different terms. Afterward, node3 restarts and catches up.
@@ -157,8 +158,8 @@ steps:
       We inject the bug `truncate-always`. Once a request passes the consistency check, the follower now deletes
       everything after the matching entry, even without a conflict. Then it appends the entries in the request.
 
-      node3 is cut off, and we repeat the scenario. The message carrying index 3 (apples=6) is delayed. The next one,
-      carrying indexes 3 and 4, overtakes it.
+      node3 is cut off, and we repeat the scenario. [The message carrying index 3](@message.AppendEntries.node1.node2)
+      (apples=6) is delayed. The next one, carrying indexes 3 and 4, overtakes it.
 
       As long as messages arrive in order, no committed entry is lost, because any message that deletes one also
       restores it.
@@ -205,7 +206,6 @@ steps:
         "[(set, apples=5), (set, pears=7)]": |
           That is the log right after the truncation. But the message also carries index 3, so node2 stores that entry
           again.
-    focus: logs
     mark: [node2 3, node2 4]
     notes: |
       Have students trace the two operations on the log: first truncate, then append.
@@ -213,12 +213,11 @@ steps:
 
   - title: A committed entry is gone
     say: |
-      node2's log now ends at index 3. Index 4 was committed, and Ben was told that his write succeeded. Now that entry
-      exists only on node1.
+      [node2's log](@node2.log) now ends at index 3. [Index 4](@node1.log.4) was committed, and Ben was told that his
+      write succeeded. Now that entry exists only on node1.
 
       node1 has not noticed. Its matchIndex for node2 is still {node1.matchIndex.node2}.
     sources: ["Raft §5.3, §5.4"]
-    focus: logs
     mark: [node1 4, node2 3]
     do:
       - advance: 88
@@ -258,7 +257,6 @@ steps:
           You might expect the bug to delete even more. But node2 rejects the heartbeat before it touches its log, and
           then node1 sends the missing entry.
     sources: ["Raft §5.3", "Figure 2: Leaders 3"]
-    focus: logs
     mark: [node1 4, node2]
     notes: |
       This bug is hard to catch, because the next heartbeat repairs the damage. Data is lost only if another leader is
@@ -269,11 +267,11 @@ steps:
   - title: But node1 crashes first
     say: |
       This time, node1 crashes before its next heartbeat. node3 is reachable again, and node2 starts an election. Both
-      logs end in the same term and node2's is longer, so node3 votes for it. node2 becomes the leader for term
-      {node2.term}.
+      logs end in the same term and node2's is longer, so node3 votes for it. node2 becomes [the leader](@node2.state)
+      for term {node2.term}.
 
       A new leader must have every committed entry, a property that the paper calls Leader Completeness. node2 is
-      missing index 4, so the property is violated.
+      missing [index 4](@node1.log.4), so the property is violated.
     sources: ["Raft §5.4.1, Figure 3: Leader Completeness"]
     mark: [node1 4, node2]
     do:
@@ -299,8 +297,8 @@ steps:
 
   - title: Ben's write is lost
     say: |
-      Carol sets plums=1, which goes into index 4 in term {node2.term}. Ben reads pears and gets
-      {node2.stateMachine.pears}, even though he was told that his write of 8 succeeded.
+      Carol sets [plums=1](@node2.log.4), which goes into index 4 in term {node2.term}. Ben reads pears and [gets
+      {node2.stateMachine.pears}](@node2.stateMachine), even though he was told that his write of 8 succeeded.
 
       node1 restarts. Its entry at index 4 is from an older term, so this time the conflict is real. node1 deletes the
       entry, which was the last copy of Ben's write.

@@ -5,17 +5,17 @@ goal: 你能说出为什么跟随者只在冲突时才删除条目，以及若�
 steps:
   - title: 两次写入，两条消息
     say: |
-      node1 是领导者。node3 已停机，所以 node1 要得到 node2 的回复才能提交。Ann 设置 apples=5，node1 把条目发给 node2。这条消息在网络中延迟了。
+      node1 是领导者。node3 已停机，所以 node1 要得到 node2 的回复才能提交。Ann 设置 [apples=5](@node1.log.1)，node1 把条目发给 node2。这条消息在网络中延迟了。
 
-      回复还没有回来，Ben 就设置了 pears=7。node1 发送 node2 尚未确认的全部条目，所以第二条消息带着两个条目。请看正在发往 node2 的两条消息。
+      回复还没有回来，Ben 就设置了 [pears=7](@node1.log.2)。node1 发送 node2 尚未确认的全部条目，所以第二条消息带着两个条目。请看正在发往 node2 的两条消息。
     notes: |
       在同一条 TCP 连接上，消息保持先后顺序。但连接会断开、会重建，而 Raft 针对的是不保证顺序的网络。
 
   - title: 后发的超过先发的
     say: |
-      带两个条目的消息先到。node2 存下它们，并确认到索引 {node1.matchIndex.node2} 为止的一切。node1 把这个数记为 node2 的 matchIndex，并提交两个条目。Ann 和 Ben 都被告知写入成功。
+      带两个条目的消息先到。node2 存下它们，并确认到索引 {node1.matchIndex.node2} 为止的一切。node1 把这个数记为 node2 的 matchIndex，并[提交两个条目](@node1.commitIndex)。Ann 和 Ben 都被告知写入成功。
 
-      较旧的消息还在途中。
+      [较旧的消息](@message.AppendEntries.node1.node2)还在途中。
     notes: |
       两个条目都已提交，从此集群绝不能丢失它们。
 
@@ -46,7 +46,7 @@ steps:
 
   - title: 什么也没有发生
     say: |
-      node2 发现，自己索引 1 处的条目与消息中的任期相同。没有冲突，所以它不改动日志。它回复成功，node1 没有得知任何新东西。
+      node2 发现，自己[索引 1](@node2.log.1) 处的条目与消息中的任期相同。没有冲突，所以它不改动日志。它回复成功，node1 没有得知任何新东西。
 
       规则就这么一条：只有当某个条目的任期与领导者在同一索引处的不同时，跟随者才删除条目。然后 node3 回来，赶上了进度。
     differs:
@@ -59,7 +59,7 @@ steps:
     say: |
       我们注入缺陷 `truncate-always`。现在，请求只要通过一致性检查，不管有没有冲突，跟随者都先删除匹配条目之后的一切，再存入消息带来的条目。
 
-      node3 被切断，同样的故事重演。带索引 3（apples=6）的消息延迟了，后发的那条带着索引 3 和 4，超过了它。
+      node3 被切断，同样的故事重演。[带索引 3（apples=6）的消息](@message.AppendEntries.node1.node2)延迟了，后发的那条带着索引 3 和 4，超过了它。
 
       只要消息按次序到达，就不会丢失已提交的条目：删掉它的那条消息，也会把它重新带来。
     notes: |
@@ -77,7 +77,7 @@ steps:
 
   - title: 一个已提交的条目不见了
     say: |
-      node2 的日志现在到索引 3 为止。索引 4 已提交，Ben 也已被告知写入成功。而现在这个条目只在 node1 上。
+      [node2 的日志](@node2.log)现在到索引 3 为止。[索引 4](@node1.log.4) 已提交，Ben 也已被告知写入成功。而现在这个条目只在 node1 上。
 
       node1 没有察觉。它为 node2 记的 matchIndex 仍是 {node1.matchIndex.node2}。
     notes: |
@@ -95,15 +95,15 @@ steps:
 
   - title: 但 node1 先崩溃了
     say: |
-      这一次，node1 在下一次心跳之前就崩溃了。node3 恢复联系，node2 发起选举。两份日志最后的任期相同，而 node2 的更长，所以 node3 投票给它。node2 成为任期 {node2.term} 的领导者。
+      这一次，node1 在下一次心跳之前就崩溃了。node3 恢复联系，node2 发起选举。两份日志最后的任期相同，而 node2 的更长，所以 node3 投票给它。node2 成为任期 {node2.term} 的[领导者](@node2.state)。
 
-      新领导者必须拥有每一个已提交的条目，论文把这称为领导者完备性（Leader Completeness）。node2 没有索引 4，所以违反了这条性质。
+      新领导者必须拥有每一个已提交的条目，论文把这称为领导者完备性（Leader Completeness）。node2 没有[索引 4](@node1.log.4)，所以违反了这条性质。
     notes: |
       领导者完备性的证明，靠的是仍然持有该条目的投票者。node2 本来有它，却把它丢掉了。
 
   - title: Ben 的写入丢失了
     say: |
-      Carol 设置 plums=1，这个条目位于索引 4，任期为 {node2.term}。Ben 读取 pears，得到 {node2.stateMachine.pears}，可他当初得到的回复是：8 已存下。
+      Carol 设置 [plums=1](@node2.log.4)，这个条目位于索引 4，任期为 {node2.term}。Ben 读取 pears，[得到 {node2.stateMachine.pears}](@node2.stateMachine)，可他当初得到的回复是：8 已存下。
 
       node1 回来。它的索引 4 属于旧任期，所以这次是真正的冲突。node1 删除了它，Ben 那次写入的最后一份副本也就没有了。
     notes: |

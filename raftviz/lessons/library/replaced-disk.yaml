@@ -5,6 +5,7 @@ title: Replacing a disk
 summary: A node loses its disk and rejoins with its old identity. The first time it gets away with it, but the second time a committed write is lost.
 goal: You can explain why a node that has lost its disk must rejoin with a new identity, and what can be lost if it does not.
 level: intermediate
+layout: rows
 minutes: 9
 sources: ["dissertation §3.8, §4.1", "Raft §5.2, §5.4.1, §6"]
 cluster:
@@ -15,8 +16,8 @@ cluster:
 steps:
   - title: node2's disk fails
     say: |
-      node1 is the leader, and all three nodes have x=1. Then node2's disk fails, taking its log, its term and its vote
-      with it.
+      node1 is the leader, and all three nodes have x=1. Then node2's disk fails, taking [its log](@node2.log), its term
+      and its vote with it.
 
       node1 and node3 still form a majority, so the cluster keeps working. An operator installs a new, empty disk in
       node2's machine.
@@ -72,8 +73,8 @@ steps:
 
   - title: First, remove node2
     say: |
-      A leader can change the cluster's membership. The change goes into the log, just like a write. node1 removes
-      node2, so the members are now {node1.members}.
+      A leader can change the cluster's membership. [The change](@node1.log.2) goes into the log, just like a write.
+      node1 removes node2, so the members are now {node1.members}.
 
       Does that make the cluster more fragile? No. With node2 down, one more failure would have stopped it anyway.
     sources: ["dissertation §3.8, §4.1", "Raft §6"]
@@ -99,8 +100,8 @@ steps:
 
   - title: Then node4 joins
     say: |
-      The same machine starts up under a new name, node4. First, node1 sends it the whole log. Only then does node4
-      become a voting member. The members are now {node1.members}.
+      The same machine starts up under a new name, node4. First, node1 sends it [the whole log](@node4.log). Only then
+      does node4 become a voting member. The members are now {node1.members}.
 
       The cluster has three complete replicas again, and node4 could not vote while its log was empty.
     sources: ["dissertation §4.2.1", "Raft §6"]
@@ -129,8 +130,8 @@ steps:
       Now node4's disk fails. This time the operator takes a shortcut and restarts the node with an empty disk under its
       old name. In raftviz, this usually appears to work, although a real system such as etcd can panic instead.
 
-      The next heartbeat reveals that node4 is missing entries, so node1 resends them all. Every replica is complete
-      again. Was all that care unnecessary?
+      The next heartbeat reveals that node4 is missing entries, so node1 resends them all. [Every replica](@node4.log)
+      is complete again. Was all that care unnecessary?
     sources: ["Raft §5.3", "Figure 2: Leaders 3"]
     mark: node4 3
     do:
@@ -185,10 +186,11 @@ steps:
 
   - title: The same shortcut on a bad day
     say: |
-      node3 is cut off for a while. Ann sets rent to *{node1.stateMachine.rent}*. node1 and node4 store the entry and
-      form a majority, so Ann is told that her write succeeded.
+      node3 is cut off for a while. Ann sets rent to *{node1.stateMachine.rent}*. node1 and node4 store [the
+      entry](@node1.log.4) and form a majority, so Ann is told that her write succeeded.
 
-      Then node4 loses its disk again and restarts empty. At the same moment, node1 is cut off and node3 reconnects.
+      Then node4 loses its disk again and [restarts empty](@node4.log). At the same moment, node1 is cut off and node3
+      reconnects.
     sources: ["Raft §5.3"]
     mark: [node1 4, node4]
     do:
@@ -244,8 +246,8 @@ steps:
 
   - title: A leader without the write
     say: |
-      node3 is now the leader for term {node3.term}, and it has never seen Ann's write. That violates Leader
-      Completeness, which says that a leader must have every committed entry.
+      node3 is now the leader for term {node3.term}, and it has never seen [Ann's write](@node1.log.4). That violates
+      Leader Completeness, which says that a leader must have every committed entry.
 
       Any two majorities have a node in common, and Raft relies on that node to remember. Here it was node4, which
       forgot everything when it lost its disk.
@@ -274,8 +276,8 @@ steps:
 
   - title: The rent payment is gone
     say: |
-      Ben sets x to {node3.stateMachine.x}, and node3 commits that at index 4, where node1 has Ann's write. Then Ann
-      reads rent and is told that the key does not exist.
+      Ben sets x to {node3.stateMachine.x}, and node3 commits that at [index 4](@node3.log.4), where node1 has [Ann's
+      write](@node1.log.4). Then Ann reads rent and is told that the key does not exist.
 
       Her write had been acknowledged, and every node followed the protocol. The only error was restarting node4 under
       its old name.

@@ -5,7 +5,7 @@ goal: 你能说出丢失磁盘的节点为什么必须换一个新名字回来�
 steps:
   - title: node2 的磁盘坏了
     say: |
-      node1 是领导者，三个节点都有 x=1。这时 node2 的磁盘坏了：日志没了，任期和选票也没了。
+      node1 是领导者，三个节点都有 x=1。这时 node2 的磁盘坏了：[日志](@node2.log)没了，任期和选票也没了。
 
       node1 和 node3 仍是多数派，集群照常工作。有人给 node2 的机器装上了一块空的新磁盘。
     notes: |
@@ -31,7 +31,7 @@ steps:
 
   - title: 先移除 node2
     say: |
-      领导者可以改变集群的成员。这种变更和写入一样，也是日志中的一个条目。node1 移除 node2，现在的成员是 {node1.members}。
+      领导者可以改变集群的成员。[这种变更](@node1.log.2)和写入一样，也是日志中的一个条目。node1 移除 node2，现在的成员是 {node1.members}。
 
       只剩两个成员，是不是更脆弱了？不是：在此之前，再坏一个节点也同样会停摆。
     notes: |
@@ -39,7 +39,7 @@ steps:
 
   - title: 再让 node4 加入
     say: |
-      同一台机器以新名字 node4 启动。node1 先把整份日志发给它，之后它才算成员，才能投票：现在的成员是 {node1.members}。
+      同一台机器以新名字 node4 启动。node1 先把[整份日志](@node4.log)发给它，之后它才算成员，才能投票：现在的成员是 {node1.members}。
 
       又有了三份完整的副本，而 node4 在还空着的时候没有投票权。
     notes: |
@@ -49,7 +49,7 @@ steps:
     say: |
       现在 node4 的磁盘坏了。这一次有人走了捷径：空磁盘，旧名字，直接启动。在 raftviz 里，这样做通常看起来行得通，但 etcd 这样的真实系统可能直接 panic。
 
-      下一次心跳发现 node4 缺少条目，node1 就把所有条目重新发给它。三份副本又都完整了。先前那么小心，难道是多余的？
+      下一次心跳发现 node4 缺少条目，node1 就把所有条目重新发给它。[三份副本](@node4.log)又都完整了。先前那么小心，难道是多余的？
     notes: |
       捷径之所以诱人，是因为它在这里通常看起来行得通。请一位听众来为它辩护。
 
@@ -75,9 +75,9 @@ steps:
 
   - title: 同样的捷径，赶上倒霉的一天
     say: |
-      node3 断开了一阵。Ann 把 rent 设为 {node1.stateMachine.rent}。node1 和 node4 存下了它，三个节点中的两个，Ann 得到回复：成功。
+      node3 断开了一阵。Ann 把 rent 设为 {node1.stateMachine.rent}。node1 和 node4 存下了[它](@node1.log.4)，三个节点中的两个，Ann 得到回复：成功。
 
-      然后 node4 又丢了磁盘，空着启动。就在这时，node1 断了网，而 node3 的网络恢复了。
+      然后 node4 又丢了磁盘，[空着启动](@node4.log)。就在这时，node1 断了网，而 node3 的网络恢复了。
     notes: |
       大声数一数 rent 的副本：先是三份中的两份，然后只剩一份。这个写入确实提交过，提交得也没有错。
 
@@ -97,7 +97,7 @@ steps:
 
   - title: 缺了这个写入的领导者
     say: |
-      node3 是任期 {node3.term} 的领导者，却从未见过 Ann 的写入。这违反了领导者完备性（Leader Completeness）：领导者必须拥有每一个已提交的条目。
+      node3 是任期 {node3.term} 的领导者，却从未见过 [Ann 的写入](@node1.log.4)。这违反了领导者完备性（Leader Completeness）：领导者必须拥有每一个已提交的条目。
 
       任意两个多数派都有共同的节点，Raft 依赖这个节点记住发生过的事。这里那个节点就是 node4，而它的记忆随磁盘一起丢了。
     notes: |
@@ -105,7 +105,7 @@ steps:
 
   - title: rent 不见了
     say: |
-      Ben 把 x 设为 {node3.stateMachine.x}，node3 在索引 4 提交了它，而 node1 的索引 4 处是 Ann 的写入。然后 Ann 读取 rent，得到的回复是：没有这个键。
+      Ben 把 x 设为 {node3.stateMachine.x}，node3 在[索引 4](@node3.log.4) 提交了它，而 node1 的索引 4 处是 [Ann 的写入](@node1.log.4)。然后 Ann 读取 rent，得到的回复是：没有这个键。
 
       她明明得到过“成功”。每个节点都遵守了规则。错在让 node4 沿用旧名字启动。
     notes: |

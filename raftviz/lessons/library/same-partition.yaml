@@ -4,6 +4,7 @@ title: One partition, three protocols
 summary: Run the same partition under three protocols and count the messages to see where each one does extra work.
 goal: You can say what Raft, Multi-Paxos and ZAB have in common and when each one does extra work.
 level: advanced
+layout: ring
 minutes: 11
 sources: ["Howard and Mortier: Paxos vs Raft (2020)"]
 cluster:
@@ -33,8 +34,8 @@ steps:
   - title: The first leader
     beside: multipaxos
     say: |
-      node1 times out and becomes the leader in both runs. Each run has sent 8 messages: four for the election and four
-      for the first heartbeats and their replies.
+      node1 times out and becomes [the leader](@node1.state) in both runs. Each run has sent 8 messages: four for the
+      election and four for the first heartbeats and their replies.
 
       Raft nodes vote, while Multi-Paxos nodes promise. With empty logs, the two amount to the same thing.
     sources: ["Raft §5.2", "Paxos Made Simple §3"]
@@ -48,7 +49,7 @@ steps:
       node2: {state: follower, term: 1}
       node3: {state: follower, term: 1}
     notes: |
-      Have a student count the messages in the diagram or the event list.
+      Have a student count the messages in Inspect's space-time diagram or event list.
     seconds: 30
 
   - title: What will ZAB need?
@@ -90,8 +91,8 @@ steps:
     mark: node3
     beside: zab
     say: |
-      node3 receives no messages and times out twice. In Raft, its term rises from 1 to 3. In ZAB, it returns to the
-      looking state, but its epoch is still 1.
+      node3 receives no messages and times out twice. In Raft, [its term](@node3.term) rises from 1 to 3. In ZAB, it
+      returns to the looking state, but its epoch is still 1.
 
       Multi-Paxos behaves like Raft here: node3's ballot rises from 11 to 23.
     sources: ["Raft §5.2", "ZooKeeper, FastLeaderElection"]
@@ -112,9 +113,9 @@ steps:
   - title: The same write
     beside: multipaxos
     say: |
-      A client sends node1 a write. In each run, node1 sends two requests and gets one reply, because node3 is cut off.
-      node1 and node2 form a majority, so node1 responds after one round trip. The next heartbeat tells node2 that the
-      write is committed.
+      A client sends node1 [a write](@node1.log.1). In each run, node1 sends two requests and gets one reply, because
+      node3 is cut off. node1 and node2 form a majority, so node1 responds after one round trip. The next heartbeat
+      tells node2 that the write is committed.
 
       ZAB does the same, except that it notifies the followers immediately with a Commit message.
     sources: ["Raft §5.3", "Paxos Made Simple §3", "Zab paper, phase 3"]
@@ -161,7 +162,8 @@ steps:
   - title: Two leaders step down
     beside: multipaxos
     say: |
-      node1 has stepped down in both runs, so there is no leader. It saw term 3 in Raft and ballot 23 in Multi-Paxos.
+      node1 has stepped down in both runs, so there is no leader. It saw [term 3](@node1.term) in Raft and ballot 23 in
+      Multi-Paxos.
 
       No data is lost, but clients cannot write until a new leader is elected.
     sources: ["Raft §5.1", "Paxos Made Simple §3"]
@@ -199,7 +201,7 @@ steps:
   - title: A new leader repairs the log
     beside: multipaxos
     say: |
-      node1 times out and becomes the leader again in both runs. Now node3 receives the write.
+      node1 times out and becomes the leader again in both runs. Now node3 receives [the write](@node3.log.1).
 
       Since the partition healed, Raft has sent 14 messages and Multi-Paxos has sent 13. ZAB needed only 9, because it
       kept its leader.
@@ -256,8 +258,8 @@ recap: |
   - In this run, ZAB did more work to establish its first leader. Raft and Multi-Paxos did more when node3 rejoined,
     because they needed another election.
 try: |
-  - Send node1 a write and deliver all messages. Open *Compare* and choose ZAB. How many messages did the write take in
-    each run?
+  - Send node1 a write and deliver all messages. In Inspect, open *Compare* and choose ZAB. How many messages did the
+    write take in each run?
   - Isolate node3, make it time out, and wait until its messages are lost. Heal the network, have node1 send a
     heartbeat, and deliver all messages. Compare with ZAB. Which run still has a leader?
   - Crash node1, make node3 time out, and deliver all messages. Compare with ZAB. Which node, if any, is the leader in

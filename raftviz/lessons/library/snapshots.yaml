@@ -4,6 +4,7 @@ title: Snapshots and log compaction
 summary: Nodes discard old entries and keep a snapshot of the resulting state. A follower that falls too far behind receives the snapshot instead.
 goal: You can explain which entries a node can discard, and how a follower that still needs them catches up.
 level: intermediate
+layout: rows
 minutes: 9
 sources: ["Raft §7, Figure 12, Figure 13", "dissertation §5.1, Figure 5.3"]
 cluster:
@@ -16,7 +17,8 @@ steps:
     mark: [node1 1, node1 2, node1 3]
     say: |
       A game stores its `score` in this cluster, and node3 is the leader. The players have scored three points, so each
-      log has three entries. But the state machine holds just one number: {node1.stateMachine.score}.
+      log has [three entries](@node1.log). But the state machine holds just [one number](@node1.stateMachine):
+      {node1.stateMachine.score}.
 
       After a million points, the log would have a million entries. The disk would fill up, and a restarting node would
       have to replay them all.
@@ -48,7 +50,8 @@ steps:
       node3 is cut off. It still accepts two writes, at indexes 4 and 5, but cannot commit them. The other two nodes
       elect node1, which commits two different writes at the same indexes. The score is now {node1.stateMachine.score}.
 
-      Keep node3's log in mind. Its entries at indexes 4 and 5 are from term 1, while the other nodes' are from term 2.
+      Keep [node3's log](@node3.log) in mind. Its entries at indexes 4 and 5 are from term 1, while the other nodes' are
+      from term 2.
     sources: ["Raft §5.3"]
     mark: [node3 4, node3 5]
     do:
@@ -76,7 +79,6 @@ steps:
     seconds: 30
 
   - title: What can be discarded?
-    panel: logs
     ask:
       question: A node saves its state machine and wants to shorten its log. Which entries can it discard?
       choices:
@@ -100,14 +102,13 @@ steps:
     seconds: 30
 
   - title: node1 takes a snapshot
-    panel: logs
     say: |
       node1 writes a **snapshot** to disk. It contains the current state, score={node1.stateMachine.score}, plus the
       index ({node1.snapshot.index}) and term ({node1.snapshot.term}) of the last entry it covers. Then node1 discards
-      those entries, which leaves its log empty. Shrinking the log this way is called **log compaction**.
+      those entries, which leaves [its log](@node1.log) empty. Shrinking the log this way is called **log compaction**.
 
-      node1 did not consult any other node, and node2 still has all its entries. Each node decides for itself when to
-      compact its log.
+      node1 did not consult any other node, and node2 still has [all its entries](@node2.log). Each node decides for
+      itself when to compact its log.
     sources: ["Raft §7, Figure 12"]
     mark: node1
     do:
@@ -127,9 +128,9 @@ steps:
 
   - title: The numbering continues
     say: |
-      The entry for the next point is appended at index 6, not index 1. As always, node1's request identifies the
-      preceding entry: index 5, term 2. That entry is gone, but the snapshot records its index and term, so node2 can
-      still run the consistency check.
+      The entry for the next point is appended at [index 6](@node1.log.6), not index 1. As always, node1's request
+      identifies the preceding entry: index 5, term 2. That entry is gone, but the snapshot records its index and term,
+      so node2 can still run the consistency check.
     sources: ["Raft §7, Figure 12", "Figure 2: AppendEntries receiver 2"]
     mark: [node1 6, node2 5, node2 6]
     do:
@@ -179,7 +180,7 @@ steps:
       term {node1.snapshot.term}. The network delays the message. By the next heartbeat there is still no reply, so
       node1 sends the snapshot again.
 
-      Two copies are now in flight to node3. Keep an eye on the slow one.
+      [Two copies](@message.InstallSnapshot.node1.node3) are now in flight to node3. Keep an eye on the slow one.
     sources: ["Raft §7, Figure 13"]
     mark: node3
     do:
@@ -219,7 +220,6 @@ steps:
           The snapshot does not include these two entries, but that is because they were never committed. Different
           entries were committed at indexes 4 and 5, and the snapshot covers those.
     sources: ["Raft Figure 13: InstallSnapshot receiver 6 and 7"]
-    focus: logs
     mark: [node3 4, node3 5]
     notes: |
       Zoe and Zac sent the writes at indexes 4 and 5 of node3's log. They are told that the outcome is unknown.
@@ -228,10 +228,10 @@ steps:
   - title: node3 installs the snapshot
     say: |
       node3 steps down, discards its log, and loads the state from the snapshot. It never saw the entries from term 2 at
-      indexes 4 and 5, yet its state is correct.
+      indexes 4 and 5, yet [its state](@node3.stateMachine) is correct.
 
-      From here on, replication works as usual. Index 6 arrives in an AppendEntries request, and the score becomes
-      {node3.stateMachine.score}.
+      From here on, replication works as usual. [Index 6](@node3.log.6) arrives in an AppendEntries request, and the
+      score becomes {node3.stateMachine.score}.
     sources: ["Raft §7, Figure 13: InstallSnapshot receiver 7 and 8"]
     mark: [node3, node3 6]
     do:
@@ -273,13 +273,12 @@ steps:
     seconds: 30
 
   - title: After a restart
-    panel: logs
     say: |
       The slow copy had no effect. Now node1 and node2 crash and restart, which shows another benefit of snapshots.
 
-      node1 picks up where its snapshot ends, with commitIndex {node1.commitIndex} and a score of
-      {node1.stateMachine.score}. node2 has no snapshot. It starts with commitIndex {node2.commitIndex} and an empty
-      state machine, and it has to replay all six entries.
+      node1 picks up where its snapshot ends, with [commitIndex {node1.commitIndex}](@node1.commitIndex) and a score of
+      {node1.stateMachine.score}. node2 has no snapshot. It starts with [commitIndex
+      {node2.commitIndex}](@node2.commitIndex) and an empty state machine, and it has to replay all six entries.
     sources: ["Raft §7", "Figure 2: commitIndex, lastApplied"]
     mark: [node1, node2]
     do:
@@ -305,9 +304,9 @@ steps:
       (`snapshot_threshold`). Real systems wait for thousands. node1 wins term {node1.term}, and the players score two
       more points.
 
-      The Events tab shows that node2 takes two snapshots, at index 5 and index {node2.snapshot.index}. The other nodes
-      take only the second. That is harmless, because every state machine ends up with the same score,
-      {node3.stateMachine.score}.
+      The Events tab in Inspect shows that node2 takes two snapshots, at index 5 and index {node2.snapshot.index}. The
+      other nodes take only the second. That is harmless, because every state machine ends up with [the same
+      score](@node3.stateMachine), {node3.stateMachine.score}.
     sources: ["Raft §7", "dissertation §5.1"]
     panel: events
     do:

@@ -5,7 +5,7 @@ goal: 你能说出节点可以从日志里丢弃什么，以及仍需要这些�
 steps:
   - title: 一个数，三个条目
     say: |
-      一个游戏用这个集群记录得分（`score`）。node3 是领导者。玩家已得了三分，所以每份日志有三个条目。但状态机里只有一个数：{node1.stateMachine.score}。
+      一个游戏用这个集群记录得分（`score`）。node3 是领导者。玩家已得了三分，所以每份日志有[三个条目](@node1.log)。但状态机里只有[一个数](@node1.stateMachine)：{node1.stateMachine.score}。
 
       得了一百万分之后，日志就有一百万个条目。磁盘会写满，重启的节点还得把它们全部重放一遍。
     notes: |
@@ -15,7 +15,7 @@ steps:
     say: |
       node3 被切断。它仍接受了两次写入，在索引 4 和 5，但无法提交。其他节点选出 node1，它在同样的索引处提交了另外两次写入。得分是 {node1.stateMachine.score}。
 
-      请记住 node3 的日志：它的索引 4 和 5 属于任期 1。其他节点那里是任期 2。
+      请记住 [node3 的日志](@node3.log)：它的索引 4 和 5 属于任期 1。其他节点那里是任期 2。
     notes: |
       这又是《避免脑裂》那一课的故事。只有后面的几步是新的。
 
@@ -36,15 +36,15 @@ steps:
 
   - title: node1 制作快照
     say: |
-      node1 把**快照**写入磁盘：状态机 score={node1.stateMachine.score}，以及其中最后一个条目的索引和任期，{node1.snapshot.index} 和 {node1.snapshot.term}。然后丢弃这些条目。它的日志空了。这样缩短日志的做法叫作**日志压缩**。
+      node1 把**快照**写入磁盘：状态机 score={node1.stateMachine.score}，以及其中最后一个条目的索引和任期，{node1.snapshot.index} 和 {node1.snapshot.term}。然后丢弃这些条目。[它的日志](@node1.log)空了。这样缩短日志的做法叫作**日志压缩**。
 
-      它没有问过任何别的节点。node2 保留着自己的条目；什么时候做快照，每个节点自己决定。
+      它没有问过任何别的节点。node2 保留着[自己的条目](@node2.log)；什么时候做快照，每个节点自己决定。
     notes: |
       这不是违反了“只由领导者决定”的规则吗？论文的回答是：这些条目早已达成一致，所以不会有决定发生冲突。快照里还有成员名单，以及节点记住的客户端信息。
 
   - title: 编号接着走
     say: |
-      下一分是索引 6，不是索引 1。node1 发送它时，照例说明前一个条目：索引 5，任期 2。那个条目已经没有了，但快照保存了它的索引和任期。所以 node2 仍能进行一致性检查。
+      下一分是[索引 6](@node1.log.6)，不是索引 1。node1 发送它时，照例说明前一个条目：索引 5，任期 2。那个条目已经没有了，但快照保存了它的索引和任期。所以 node2 仍能进行一致性检查。
     notes: |
       人们常常忘记保存快照最后一个条目的任期。没有它，跟随者就无法对快照之后的第一个条目做一致性检查。
 
@@ -67,7 +67,7 @@ steps:
     say: |
       node1 发送 **InstallSnapshot**：状态、索引 {node1.snapshot.index} 和任期 {node1.snapshot.term}。这条消息在网络中延迟了。到下一次心跳时 node1 仍没有得到回复，于是再发一次快照。
 
-      现在有两份正在发往 node3 的途中。请留意慢的那一份。
+      现在有[两份](@message.InstallSnapshot.node1.node3)正在发往 node3 的途中。请留意慢的那一份。
     notes: |
       在论文里，大的快照分段发送（offset、data、done）。这里只用一条消息。
 
@@ -83,9 +83,9 @@ steps:
 
   - title: node3 安装快照
     say: |
-      node3 卸任，丢弃自己的日志，采用快照中的状态。索引 4 和 5 处任期 2 的条目，它从未见过，但它的状态照样正确。
+      node3 卸任，丢弃自己的日志，采用快照中的状态。索引 4 和 5 处任期 2 的条目，它从未见过，但[它的状态](@node3.stateMachine)照样正确。
 
-      此后一切照常。索引 6 由 AppendEntries 送来，得分是 {node3.stateMachine.score}。
+      此后一切照常。[索引 6](@node3.log.6) 由 AppendEntries 送来，得分是 {node3.stateMachine.score}。
     notes: |
       指给大家看状态机：它是整个替换的，没有哪个条目被应用两次。
 
@@ -103,7 +103,7 @@ steps:
     say: |
       慢的那一份什么也没有改变。然后 node1 和 node2 崩溃并重启，你会看到快照的另一个用处。
 
-      node1 从快照的末尾开始：commitIndex 为 {node1.commitIndex}，得分 {node1.stateMachine.score}。node2 没有快照。它从 commitIndex {node2.commitIndex} 和空的状态机开始，六个条目都得重新应用。
+      node1 从快照的末尾开始：[commitIndex 为 {node1.commitIndex}](@node1.commitIndex)，得分 {node1.stateMachine.score}。node2 没有快照。它从 [commitIndex {node2.commitIndex}](@node2.commitIndex) 和空的状态机开始，六个条目都得重新应用。
     notes: |
       node2 什么也没有丢。条目都在它的磁盘上，下一个领导者会告诉它哪些已提交。
 
@@ -111,7 +111,7 @@ steps:
     say: |
       从现在起，每个节点自上次快照以来只要又应用了两个或更多条目，就自行制作快照（`snapshot_threshold`；真实系统要等到成千上万个）。node1 赢得任期 {node1.term}，又得了两分。
 
-      从事件中可以看到，node2 做了两次快照，一次到索引 5，一次到 {node2.snapshot.index}。其他节点只做了第二次。这没有害处：所有状态机都相等，得分是 {node3.stateMachine.score}。
+      从“检查”面板的“事件”标签页可以看到，node2 做了两次快照，一次到索引 5，一次到 {node2.snapshot.index}。其他节点只做了第二次。这没有害处：所有状态机都相等，[得分是 {node3.stateMachine.score}](@node3.stateMachine)。
     notes: |
       论文建议每当日志达到固定的大小，就制作一次快照。快照太多，磁盘写入就多；太少，就占空间，重启也慢。
 

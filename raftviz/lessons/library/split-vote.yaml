@@ -5,6 +5,7 @@ title: Split votes
 summary: Two of four nodes start an election at the same time. Each gets two votes, so neither wins.
 goal: You can explain how an election can end without a winner, and how randomized timeouts solve the problem.
 level: beginner
+layout: ring
 minutes: 7
 hides: nextIndex
 sources: ["Raft §5.2, §9.3", "Figure 2: Candidates 4", "dissertation §3.4"]
@@ -17,8 +18,8 @@ steps:
   - title: Four followers
     mark: [node1, node4]
     say: |
-      Four nodes are in term {node1.term}, with no leader. Messages take 12 ms, except from node1 to node4, where they
-      take 15 ms. Delays vary from link to link in real networks, too.
+      Four nodes are in [term {node1.term}](@node1.term), with no leader. Messages take 12 ms, except from node1 to
+      node4, where they take 15 ms. Delays vary from link to link in real networks, too.
     sources: ["Raft §5.2"]
     do:
       - link: {from: node1, to: node4, latency: [15, 15]}
@@ -56,7 +57,8 @@ steps:
     mark: [node1, node2]
     say: |
       node1 and node2 happen to pick nearly the same timeout, so both time out before either hears from the other. Each
-      moves to term {node1.term}, votes for itself and requests votes from the other nodes.
+      moves to [term {node1.term}](@node1.term), votes for itself and [requests votes](@message.RequestVote.node1) from
+      the other nodes.
 
       There are now two candidates in the same term, which Raft allows.
     sources: ["Raft §5.2", "Figure 2: Candidates 1"]
@@ -106,8 +108,8 @@ steps:
   - title: First come, first served
     mark: [node3, node4]
     say: |
-      node3 hears from node1 first and votes for node1. node4 hears from node2 first and votes for node2. Each rejects
-      the second request because it has already voted in term {node3.term}.
+      node3 hears from node1 first and [votes for node1](@node3.votedFor). node4 hears from node2 first and [votes for
+      node2](@node4.votedFor). Each rejects the second request because it has already voted in term {node3.term}.
 
       node1 and node2 also reject each other's requests, because each has voted for itself.
     sources: ["Raft §5.2", "Figure 2: RequestVote receiver 2"]
@@ -179,7 +181,7 @@ steps:
   - title: Another tie
     say: |
       A candidate that neither wins nor hears from a winner times out and tries again in the next term. Suppose both
-      candidates pick the same timeout again. Term {node1.term} also ends in a tie.
+      candidates pick the same timeout again. [Term {node1.term}](@node1.term) also ends in a tie.
 
       If every node always used the same timeout, this could repeat forever.
     sources: ["Raft §5.2", "Figure 2: Candidates 4"]
@@ -229,9 +231,9 @@ steps:
   - title: Randomness breaks the tie
     mark: node2
     say: |
-      Each node picks a new random wait for every election. Thanks to these **randomized timeouts**, node2 starts term
-      {node2.term} alone. Its request arrives before node1 times out, so node1 adopts the term, becomes a follower and
-      votes for node2. So do node3 and node4.
+      Each node picks a new random wait for every election. Thanks to these **randomized timeouts**, node2 starts [term
+      {node2.term}](@node2.term) alone. Its request arrives before node1 times out, so node1 adopts the term, becomes a
+      follower and [votes for node2](@node1.votedFor). So do node3 and node4.
 
       A 60 ms head start is plenty, because a round trip here takes only 24 to 27 ms.
     sources: ["Raft §5.1, §5.2"]
@@ -278,8 +280,8 @@ steps:
 
   - title: Rare and brief
     say: |
-      node2's heartbeats arrive, and each follower resets its timer to a new random value. Raft does not prevent split
-      votes. It makes them rare and resolves them quickly.
+      node2's heartbeats arrive, and each follower resets [its timer](@node1.timer) to a new random value. Raft does not
+      prevent split votes. It makes them rare and resolves them quickly.
 
       The authors measured this. With just 5 ms of randomness, the median time from a crash to a new leader was 287 ms.
       With 50 ms, the slowest of 1,000 trials took 513 ms.

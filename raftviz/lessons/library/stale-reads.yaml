@@ -4,6 +4,7 @@ title: Stale reads
 summary: A deposed leader serves an outdated value. A round of heartbeats prevents this, and so does a lease, as long as clock drift is bounded.
 goal: You can explain why a leader cannot simply read from memory, and how a round of heartbeats or a lease makes reads safe.
 level: intermediate
+layout: ring
 minutes: 11
 sources: ["Raft §8", "dissertation §6.4, §6.4.1"]
 cluster:
@@ -18,10 +19,9 @@ steps:
       A theater uses this cluster to track how many `seats` are available. node1 is the leader, and every node has the
       same count: one.
 
-      Many people check that number and few change it, so reads should be fast. node1 already has the value in memory.
-      Why not just return it?
+      Many people check that number and few change it, so reads should be fast. node1 already has [the value in
+      memory](@node1.stateMachine). Why not just return it?
     sources: ["dissertation §6.4"]
-    panel: key-value
     do:
       - timeout: node1
       - settle: true
@@ -43,10 +43,11 @@ steps:
 
   - title: The seat is sold elsewhere
     say: |
-      node1 is cut off. node2 wins the election for term {node2.term}, and Ann buys the seat through node2. Her purchase
-      succeeds, so from now on no one should see an available seat.
+      node1 is cut off. node2 wins the election for term {node2.term}, and Ann buys the seat through node2. [Her
+      purchase](@node2.log.4) succeeds, so from now on no one should see an available seat.
 
-      But node1 knows nothing about this. It is still in term {node1.term} and still thinks it is the leader.
+      But node1 knows nothing about this. It is still in [term {node1.term}](@node1.term) and still thinks it is the
+      leader.
     sources: ["Raft §5.2, §8"]
     mark: node1
     do:
@@ -95,8 +96,8 @@ steps:
 
   - title: The seat is already taken
     say: |
-      Suppose node1 replies anyway and tells Bob that 1 seat is left. Bob goes to the theater and finds that Ann already
-      has the seat. A read that misses an earlier, completed write is a **stale read**.
+      Suppose node1 replies anyway and tells Bob that [1 seat is left](@node1.stateMachine). Bob goes to the theater and
+      finds that Ann already has the seat. A read that misses an earlier, completed write is a **stale read**.
 
       Clients expect each operation to take effect at a single instant between its request and its reply, as if there
       were only one copy of the data. This guarantee is called **linearizability**. Bob's read violates it, because the
@@ -127,8 +128,9 @@ steps:
 
   - title: Check first, then reply
     say: |
-      Bob tries again, and this time he asks for a linearizable read. node1 records its commitIndex and sends a round of
-      heartbeats to check that it is still the leader. It will reply to Bob only after a majority has acknowledged them.
+      Bob tries again, and this time he asks for a linearizable read. node1 records [its
+      commitIndex](@node1.commitIndex) and sends a round of heartbeats to check that it is still the leader. It will
+      reply to Bob only after a majority has acknowledged them.
 
       The heartbeats never arrive, so Bob gets no reply. That is inconvenient, but it is not incorrect.
     sources: ["dissertation §6.4, steps 2 and 3"]
@@ -154,9 +156,9 @@ steps:
       The links heal. The other nodes reject node1's heartbeat and report term {node2.term}. node1 steps down and
       rejects Bob's read, so he tries node2.
 
-      node2 follows the same procedure. It records commitIndex {node2.commitIndex}, sends a round of heartbeats and
-      hears back from a majority. Bob reads {node2.stateMachine.seats}. This read costs one round trip and no disk
-      writes.
+      node2 follows the same procedure. It records [commitIndex {node2.commitIndex}](@node2.commitIndex), sends a round
+      of heartbeats and hears back from a majority. Bob [reads {node2.stateMachine.seats}](@node2.stateMachine). This
+      read costs one round trip and no disk writes.
     sources: ["dissertation §6.4, steps 2 to 4"]
     mark: node2
     do:
@@ -203,11 +205,11 @@ steps:
 
   - title: The first read of a term
     say: |
-      node3 is now the leader for term {node3.term}. Its state machine still says {node3.stateMachine.seats}, even
-      though Ann's write of 1 has completed. At this moment, Bob sends a read.
+      node3 is now the leader for term {node3.term}. [Its state machine](@node3.stateMachine) still says
+      {node3.stateMachine.seats}, even though Ann's write of 1 has completed. At this moment, Bob sends a read.
 
-      node3 has appended a no-op entry from its own term, and it makes Bob wait until that entry is committed. This is
-      Raft's first rule for reads.
+      node3 has appended a [no-op entry](@node3.log.6) from its own term, and it makes Bob wait until that entry is
+      committed. This is Raft's first rule for reads.
     sources: ["dissertation §6.4, step 1", "Raft §8"]
     mark: node3 6
     do:
@@ -236,8 +238,8 @@ steps:
 
   - title: Four conditions for a safe read
     say: |
-      The no-op entry is committed, so node3 knows that Ann's entry is committed and applies it. After a round of
-      heartbeats, Bob reads {node3.stateMachine.seats}.
+      The [no-op entry](@node3.log.6) is committed, so node3 knows that [Ann's entry](@node3.log.5) is committed and
+      applies it. After a round of heartbeats, Bob reads {node3.stateMachine.seats}.
 
       This procedure is known as **ReadIndex**. Before it replies, the leader must, in order:
 
@@ -269,8 +271,8 @@ steps:
   - title: A lease
     say: |
       Can the leader skip the round trip? Suppose that followers refuse to vote for 150 ms after hearing from the
-      leader. A leader that has just heard back from a majority can then serve reads on its own for almost that long.
-      This temporary permission is called a **lease**.
+      leader. [A leader](@node3) that has just heard back from a majority can then serve reads on its own for almost
+      that long. This temporary permission is called a **lease**.
 
       Bob's read returns immediately, without any messages between nodes.
     sources: ["dissertation §6.4.1, §4.2.3"]
@@ -322,7 +324,7 @@ steps:
       could have sold it.
 
       After 150 ms, the lease has expired. Bob asks again, and node3 does not reply. Only now does node1 vote for node2,
-      which becomes the leader for term {node2.term}. Ann buys the seat through node2.
+      which becomes the leader for [term {node2.term}](@node2.term). Ann buys the seat through node2.
     sources: ["dissertation §6.4.1"]
     mark: node3
     do:
@@ -358,8 +360,8 @@ steps:
       normal speed. Such a difference in clock rates is called **clock drift**. After 150 ms, node1 is elected and Ann
       buys the seat.
 
-      By node2's clock, only 15 of those 150 ms have passed. node2 still trusts its lease and tells Bob that 1 seat is
-      left. That is a stale read. A lease is only as good as the clocks.
+      By node2's clock, only 15 of those 150 ms have passed. node2 still trusts its lease and tells Bob that [1 seat is
+      left](@node2.stateMachine). That is a stale read. A lease is only as good as the clocks.
     sources: ["dissertation §6.4.1"]
     mark: node2
     do:

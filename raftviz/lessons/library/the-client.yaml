@@ -4,6 +4,7 @@ title: Client retries
 summary: A client gets no reply and retries, so its command is executed twice. Serial numbers on commands prevent this.
 goal: You can explain why a retried command may be executed twice, and how a client session makes it take effect only once.
 level: intermediate
+layout: rows
 minutes: 10
 sources: ["Raft §8", "dissertation §6.2, §6.3, §6.4"]
 cluster:
@@ -18,7 +19,7 @@ steps:
       node1 is the leader. The cluster stores a single value for Ann and Bob: whether the `door` is open or closed.
 
       Ann wants to close it. She does not know which node is the leader, so she tries node3. node3 appends nothing. It
-      rejects the request and redirects her to the leader it knows about.
+      rejects the request and redirects her to [the leader it knows about](@node1).
     sources: ["Raft §8", "dissertation §6.2"]
     mark: node3
     do:
@@ -39,7 +40,7 @@ steps:
   - title: Ann follows the redirect
     say: |
       Ann sends the same request to node1. node1 appends it, replicates it to a majority, commits it and applies it.
-      Only then does Ann get a reply. The door is {node1.stateMachine.door}.
+      Only then does Ann get a reply. [The door is {node1.stateMachine.door}](@node1.stateMachine).
 
       As long as nothing fails, that is all there is to it.
     sources: ["Raft §8", "Figure 2: Leaders 2"]
@@ -66,7 +67,7 @@ steps:
       Now Ann wants to open the door. node1 appends her command at index 3. node2 stores it, but the message to node3 is
       lost. Before node2's acknowledgment arrives, node1 crashes and Ann's connection drops.
 
-      Look at index 3 in node2's log. You can see the entry, but Ann cannot.
+      Look at [index 3](@node2.log.3) in node2's log. You can see the entry, but Ann cannot.
     sources: ["Raft §8", "dissertation §6.3"]
     mark: node2 3
     do:
@@ -113,8 +114,8 @@ steps:
   - title: The write took effect
     say: |
       node2's log is more up to date than node3's, so node3 votes for it. node2 becomes the leader for term {node2.term}
-      and commits a no-op entry. That commits all earlier entries, including Ann's, so the door is
-      {node2.stateMachine.door}.
+      and commits a [no-op entry](@node2.log.4). That commits all earlier entries, including [Ann's](@node2.log.3), so
+      the door is {node2.stateMachine.door}.
 
       Ann does not find out, because the node she contacted is down.
     sources: ["Raft §5.4.2, §8"]
@@ -143,13 +144,12 @@ steps:
 
   - title: Bob closes the door
     say: |
-      Bob reads from node2 and sees that the door is open. He closes it, and his write succeeds. Anyone who reads `door`
-      now gets {node2.stateMachine.door}.
+      Bob reads from node2 and sees that the door is open. He closes it, and [his write](@node2.log.5) succeeds. Anyone
+      who reads `door` now gets {node2.stateMachine.door}.
 
       Ann is still waiting, so she decides to retry. Resending a request until a reply arrives gives **at-least-once**
       semantics: the command is executed, but possibly more than once.
     sources: ["dissertation §6.3, §6.4"]
-    panel: key-value
     do:
       - read: {key: door, to: node2, client: bob}
       - settle: true
@@ -193,14 +193,14 @@ steps:
 
   - title: Executed twice
     say: |
-      Ann finally gets her reply. But her one request is in the log twice, at indexes 3 and 6, and the duplicate has
-      undone Bob's write. Bob saw the door open, closed it, and now finds it open again. That is impossible if each
-      request takes effect only once. We say that this history is not linearizable.
+      Ann finally gets her reply. But her one request is in the log twice, at indexes [3](@node2.log.3) and
+      [6](@node2.log.6), and the duplicate has undone Bob's write. Bob saw the door open, closed it, and now finds it
+      open again. That is impossible if each request takes effect only once. We say that this history is not
+      linearizable.
 
       A command is **idempotent** if executing it twice in a row has the same effect as executing it once. Opening the
       door is idempotent, but even that is not enough when another write comes in between.
     sources: ["dissertation §6.3"]
-    focus: logs
     mark: [node2 3, node2 6]
     do:
       - retry: {client: ann, to: node2}
@@ -233,8 +233,8 @@ steps:
       retry carries the same number as the original.
 
       Every node remembers each client's latest serial number and the response to that command. This record is called a
-      **client session**, and it is part of the state machine. Ann closes the door with command number
-      {node2.sessions.ann}, and every node records it.
+      **client session**, and it is part of the state machine. Ann [closes the door](@node2.stateMachine) with command
+      number {node2.sessions.ann}, and every node records it.
     sources: ["Raft §8", "dissertation §6.3"]
     do:
       - restart: node1
@@ -260,7 +260,7 @@ steps:
       We repeat the experiment. Ann opens the door, and node3 stores the entry. The leader, node2, crashes before it can
       reply. node3 becomes the leader for term {node3.term} and commits the entry. Bob sees the door open and closes it.
 
-      Bob's entry is at index 10, and the door is {node3.stateMachine.door}. Ann is about to retry.
+      Bob's entry is at [index 10](@node3.log.10), and the door is {node3.stateMachine.door}. Ann is about to retry.
     sources: ["Raft §8", "dissertation §6.3"]
     mark: node3 10
     do:
@@ -320,8 +320,8 @@ steps:
       node3 checks Ann's session and finds that command {node3.sessions.ann} has already been executed. It appends
       nothing and returns the saved response. Filtering out repeated requests like this is called **deduplication**.
 
-      Bob finds the door as he left it: {node3.stateMachine.door}. Ann's command took effect once, before Bob's.
-      Together, retries and deduplication give **exactly-once** semantics.
+      Bob finds [the door](@node3.stateMachine) as he left it: {node3.stateMachine.door}. Ann's command took effect
+      once, before Bob's. Together, retries and deduplication give **exactly-once** semantics.
     sources: ["Raft §8", "dissertation §6.3"]
     mark: node3
     do:
@@ -348,10 +348,9 @@ steps:
       retry arrives *before* node1 has applied her entry. Her session does not show the new serial number yet, so node1
       appends the command a second time.
 
-      Both entries are committed, but only the first is executed. By the time a node gets to the second entry, the
-      serial number is in Ann's session, so the node skips the command.
+      Both entries are committed, but only [the first](@node1.log.11) is executed. By the time a node gets to the
+      [second entry](@node1.log.13), the serial number is in Ann's session, so the node skips the command.
     sources: ["dissertation §6.3"]
-    focus: logs
     mark: [node1 11, node1 13]
     do:
       - restart: node2

@@ -4,6 +4,7 @@ title: Common misconceptions
 summary: Test seven plausible claims about Raft on a running cluster, then see what Paxos and ZAB do differently.
 goal: You can test a claim about Raft, and explain how Raft differs from Paxos and ZAB.
 level: advanced
+layout: rows
 minutes: 14
 sources:
   - "Raft §5.3, §5.4"
@@ -20,8 +21,9 @@ steps:
     say: |
       Claim: *Every node has the same log at all times.*
 
-      All five nodes have x=1. Then the network partitions, and Ann's x=2 reaches only node1 and node2. The logs differ,
-      yet nothing has gone wrong. Nodes agree only on committed entries, which here means index 1.
+      All five nodes have x=1. Then the network partitions, and Ann's [x=2](@node1.log.2) reaches only node1 and node2.
+      The logs differ, yet nothing has gone wrong. Nodes agree only on committed entries, which here means [index
+      1](@node1.log.1).
     sources: ["Raft §5.3, Figure 3: State Machine Safety"]
     mark: [node1 2, node2 2]
     do:
@@ -50,8 +52,9 @@ steps:
     say: |
       Claim: *A write cannot commit until every node has it.*
 
-      The partition shifts, and node1 can now reach node3. Three of the five nodes have x=2, so node1 commits it and
-      replies to Ann. For an entry from the leader's current term, a majority is enough.
+      The partition shifts, and node1 can now reach node3. Three of the five nodes have [x=2](@node3.log.2), so node1
+      [commits it](@node1.commitIndex) and replies to Ann. For an entry from the leader's current term, a majority is
+      enough.
     sources: ["Raft §5.3, §5.4.2"]
     mark: [node1 2, node2 2, node3 2]
     do:
@@ -79,8 +82,8 @@ steps:
     say: |
       Claim: *Storing an entry on a majority is all it takes to keep it safe.*
 
-      node1 is cut off. node5, which lacks x=2, starts an election for term {node5.term}. node4 votes for it, but node2
-      and node3 deny their votes because their logs are more up to date.
+      node1 is cut off. node5, which [lacks x=2](@node5.log), starts an election for term {node5.term}. node4 votes for
+      it, but node2 and node3 deny their votes because their logs are more up to date.
 
       node5 loses, so x=2 is safe. But which rule saved it?
     sources: ["Raft §5.4.1"]
@@ -140,11 +143,11 @@ steps:
     say: |
       Claim: *A new leader may have only some of the committed entries.*
 
-      node2's log is as up to date as any, and it wins term {node2.term}. It has both committed entries, x=1 and x=2.
-      Leader Completeness guarantees that a new leader has *all* committed entries. Otherwise, it could overwrite the
-      ones it lacked.
+      node2's log is as up to date as any, and it wins term {node2.term}. It has both committed entries, x=1 and
+      [x=2](@node2.log.2). Leader Completeness guarantees that a new leader has *all* committed entries. Otherwise, it
+      could overwrite the ones it lacked.
 
-      Meanwhile, node1 still thinks it is the leader and appends Ben's x=9.
+      Meanwhile, node1 still thinks it is the leader and appends Ben's [x=9](@node1.log.3).
     sources: ["Raft §5.4.3, Figure 3: Leader Completeness"]
     mark: [node2 1, node2 2, node1 3]
     do:
@@ -171,7 +174,7 @@ steps:
       Claim: *A stale leader can corrupt other logs until it steps down.*
 
       The network heals, and node1 sends AppendEntries for term 1. The other nodes reject it because of its stale term,
-      so their logs are safe. Their replies carry term 3, and only then does node1 step down.
+      so their logs are safe. Their replies carry term 3, and only then does node1 [step down](@node1.state).
     sources: ["Raft §5.1", "Figure 2: AppendEntries receiver 1"]
     mark: node1
     do:
@@ -201,8 +204,8 @@ steps:
     say: |
       Claim: *Once an entry is in the leader's log, it is permanent.*
 
-      Carol sets x to {node2.stateMachine.x} through node2. node1 has Ben's x=9 at index 3 and replaces it with Carol's
-      entry.
+      Carol sets x to {node2.stateMachine.x} through node2. node1 has Ben's x=9 at index 3 and replaces it with [Carol's
+      entry](@node1.log.3).
 
       node1 was a leader when it appended x=9. Followers must match the current leader's log, but a later leader can
       overwrite any uncommitted entry.
@@ -232,10 +235,10 @@ steps:
     say: |
       Claim: *A leader commits any entry as soon as a majority has it.*
 
-      Ann sets x to 4 through node2, but only node3 receives the entry. Then node2 crashes and the network heals. node3
-      wins term {node3.term} and replicates the entry to node1, node4 and node5.
+      Ann sets x to 4 through node2, but only node3 receives [the entry](@node3.log.4). Then node2 crashes and the
+      network heals. node3 wins term {node3.term} and replicates the entry to node1, node4 and node5.
 
-      All five nodes have it. But it is from term 3, so the leader does not mark it committed yet.
+      All five nodes have it. But it is from term 3, so the leader [does not mark it committed](@node3.commitIndex) yet.
     sources: ["Raft §5.4.2, Figure 8"]
     mark: [node1 4, node3 4, node4 4, node5 4]
     do:
@@ -288,8 +291,8 @@ steps:
 
   - title: Old entries in Raft and Paxos
     say: |
-      Carol sets y to {node3.stateMachine.y} in term 4. Committing her entry also commits index 4, which keeps its
-      original term, 3.
+      Carol sets y to {node3.stateMachine.y} in term 4. Committing [her entry](@node3.log.5) also commits [index
+      4](@node3.log.4), which keeps its original term, 3.
 
       Does every protocol have to wait like this? No. A new Paxos leader proposes old entries again under its own
       ballot, the Paxos counterpart of a term. Once a majority accepts them in that ballot, they are chosen. No new
@@ -345,7 +348,7 @@ steps:
       entries it lacks. ZooKeeper, which uses ZAB, elects the node with the most recent log, which then synchronizes a
       majority with it.
 
-      node2 is back, and all five logs match.
+      node2 is back, and [all five logs](@node2.log) match.
     sources: ["Raft §1, §5.4.1", "F. Junqueira, B. Reed, M. Serafini: Zab, DSN 2011"]
     do:
       - restart: node2

@@ -5,6 +5,7 @@ title: Timeouts and liveness
 summary: First the network is too slow for the election timeout, and then a clock runs too fast. Neither problem loses any data.
 goal: You can choose an election timeout, and explain why a bad one hurts liveness but never safety.
 level: intermediate
+layout: ring
 minutes: 9
 hides: nextIndex
 sources: ["Raft §5.2, §5.6, §9.3", "dissertation §3.9"]
@@ -16,8 +17,8 @@ cluster:
 steps:
   - title: Three timers
     say: |
-      In this lesson, timers expire on their own as time passes. Each follower has picked a random election timeout
-      between 150 and 300 ms, and all three timers have just started.
+      In this lesson, timers expire on their own as time passes. Each follower has picked a random [election
+      timeout](@node1.timer) between 150 and 300 ms, and all three timers have just started.
 
       A message takes 12 ms, so a round trip takes 24 ms.
     sources: ["Raft §5.2"]
@@ -34,9 +35,9 @@ steps:
   - title: The shortest timeout wins
     mark: node2
     say: |
-      node2 has the shortest timeout, about 205 ms. It requests votes, and 24 ms later it is the leader for term
-      {node2.term}. Its requests arrived before the other two nodes timed out, and granting a vote resets a node's
-      timer.
+      node2 has the shortest timeout, about 205 ms. It requests votes, and 24 ms later it is [the leader](@node2.state)
+      for term {node2.term}. Its requests arrived before the other two nodes timed out, and granting a vote resets [a
+      node's timer](@node1.timer).
 
       This is the normal case: one node times out early enough to win unopposed.
     sources: ["Raft §5.2"]
@@ -79,8 +80,8 @@ steps:
 
   - title: A steady heartbeat
     say: |
-      Every 50 ms, a heartbeat resets the followers' timers, long before they expire. A follower can miss two heartbeats
-      in a row without starting an election.
+      Every 50 ms, [a heartbeat](@message.AppendEntries.node2.node1) resets [the followers' timers](@node1.timer), long
+      before they expire. A follower can miss two heartbeats in a row without starting an election.
 
       Meanwhile, a client writes a value. There are no elections, and the term stays at {node1.term}.
     sources: ["Raft §5.2"]
@@ -103,7 +104,7 @@ steps:
     mark: node1
     say: |
       node2 crashes, and its last heartbeat arrives just afterward. About 200 ms after the crash, node1 times out.
-      Winning term {node1.term} takes another 24 ms, so the cluster has no leader for 222 ms in all.
+      Winning [term {node1.term}](@node1.term) takes another 24 ms, so the cluster has no leader for 222 ms in all.
 
       The timeout acts as a **failure detector**: it treats a long silence as a crash. Detection accounts for most of
       the outage, so why not use a 20 ms timeout?
@@ -131,7 +132,8 @@ steps:
       node2 is back, but each message now takes 200 ms instead of 12 ms. A round trip takes 400 ms, and the longest
       timeout is 300 ms.
 
-      The next heartbeat is late, so node3 times out. Its failure detector cannot tell a slow leader from a crashed one.
+      [The next heartbeat](@message.AppendEntries.node1.node3) is late, so node3 times out. Its failure detector cannot
+      tell a slow leader from a crashed one.
     sources: ["Raft §5.6"]
     do:
       - restart: node2
@@ -180,8 +182,8 @@ steps:
 
   - title: No candidate can win
     say: |
-      Two seconds later, all three nodes have been candidates, and the latest term is {node3.term}. There is still no
-      leader, but x has kept its value.
+      Two seconds later, all three nodes have been candidates, and [the latest term](@node3.term) is {node3.term}. There
+      is still no leader, but [x has kept its value](@node3.stateMachine).
 
       The cluster has preserved **safety**, the guarantee that nothing bad ever happens, such as losing a committed
       write. It has lost **liveness**, the guarantee that something good eventually happens, such as electing a leader.
@@ -204,8 +206,9 @@ steps:
   - title: The network recovers
     mark: node3
     say: |
-      Messages take 12 ms again. About 60 ms later, node3 wins term {node3.term}, and the elections stop. For liveness,
-      Raft assumes **partial synchrony**: delays can be arbitrary for a while, but eventually they stay within a bound.
+      Messages take 12 ms again. About 60 ms later, node3 wins [term {node3.term}](@node3.term), and the elections stop.
+      For liveness, Raft assumes **partial synchrony**: delays can be arbitrary for a while, but eventually they stay
+      within a bound.
 
       The first half of Raft's timing requirement is *broadcast time ≪ election timeout*, where ≪ means "much less
       than." Broadcast time is one round trip to all nodes, including disk writes. Here it is 24 ms, so a 20 ms timeout
@@ -262,7 +265,8 @@ steps:
     mark: node1
     say: |
       Now node1's clock runs five times too fast. Its election timer expires after 30 to 60 ms of real time, but
-      heartbeats come only every 50 ms. It soon starts an unnecessary election and wins term {node1.term}.
+      heartbeats come only every 50 ms. It soon starts an unnecessary election and wins [term
+      {node1.term}](@node1.term).
 
       node3 did nothing wrong. It had to step down because of another node's clock.
     sources: ["Raft §5.2, §5.6"]
@@ -287,9 +291,9 @@ steps:
 
   - title: Bad clocks do not violate safety
     say: |
-      node1's clock is back to normal, and a client's write succeeds. No rule in Figure 2 of the paper compares clocks
-      or checks the time of day. A term is a counter, not a timestamp. So a bad clock can disrupt a cluster, but it
-      cannot violate safety.
+      node1's clock is back to normal, and a client's [write](@node1.log.2) succeeds. No rule in Figure 2 of the paper
+      compares clocks or checks the time of day. A term is a counter, not a timestamp. So a bad clock can disrupt a
+      cluster, but it cannot violate safety.
 
       The exception is lease-based reads, an optional feature that does rely on clocks. *Stale reads* covers them.
     sources: ["Raft §5.1, §5.6", "dissertation §6.4.1"]

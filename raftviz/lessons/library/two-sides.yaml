@@ -4,6 +4,7 @@ title: Avoiding split brain
 summary: Five nodes are partitioned into groups of two and three. Both sides accept writes, but only one can commit them.
 goal: You can explain how Raft avoids split brain even with two leaders, and what happens to the minority's entries.
 level: beginner
+layout: ring
 minutes: 9
 hides: nextIndex
 sources: ["Raft §5.1, §5.2, §5.3, §8", "dissertation §6.2, §6.4"]
@@ -16,8 +17,8 @@ cluster:
 steps:
   - title: Five nodes, one leader
     say: |
-      node1 is the leader of a five-node cluster in term {node1.term}. One write has been committed, so x is 1 on every
-      node. With five nodes, a majority is three.
+      node1 is the leader of a five-node cluster in term {node1.term}. [One write](@node1.log.1) has been committed, so
+      x is 1 on every node. With five nodes, a majority is three.
     sources: ["Raft §5.2, §5.3"]
     do:
       - timeout: node1
@@ -47,7 +48,7 @@ steps:
       The network partitions, with node1 and node2 on one side and node3, node4 and node5 on the other. No node has
       crashed, and none can see the partition. A node can only notice that some messages have stopped arriving.
 
-      The leader is on the minority side.
+      [The leader](@node1) is on the minority side.
     sources: ["Raft §5.2"]
     do:
       - partition: [[node1, node2], [node3, node4, node5]]
@@ -97,11 +98,11 @@ steps:
   - title: Two writes on the minority side
     mark: [node1 2, node1 3, node2 2, node2 3]
     say: |
-      Ann asks node1 to set x to 2, and Dan asks it to set y to 2. node1 appends both entries and replicates them to
-      node2.
+      Ann asks node1 to set x to 2, and Dan asks it to set y to 2. node1 appends [both entries](@node1.log) and
+      replicates them to node2.
 
-      Each entry is on only two of the five nodes, and node1 cannot reach a third. Its commitIndex stays at
-      {node1.commitIndex}, and Ann and Dan keep waiting.
+      Each entry is on only two of the five nodes, and node1 cannot reach a third. [Its commitIndex](@node1.commitIndex)
+      stays at {node1.commitIndex}, and Ann and Dan keep waiting.
     sources: ["Raft §5.3"]
     do:
       - write: {key: x, value: 2, to: node1, client: ann}
@@ -124,10 +125,11 @@ steps:
   - title: A second leader
     mark: [node1, node3]
     say: |
-      No heartbeats reach the other side. node3 times out and wins term {node3.term} with three of the five votes.
+      No heartbeats reach the other side. node3 times out and wins [term {node3.term}](@node3.term) with three of the
+      five votes.
 
-      node1 still thinks it is in charge, in term {node1.term}. It is now a **stale leader**: it has been replaced but
-      does not know it. The cluster has two leaders at once, each unaware of the other.
+      node1 still thinks it is in charge, in [term {node1.term}](@node1.term). It is now a **stale leader**: it has been
+      replaced but does not know it. The cluster has two leaders at once, each unaware of the other.
     sources: ["Raft §5.2"]
     do:
       - advance: 100
@@ -175,10 +177,11 @@ steps:
   - title: A write on the majority side
     mark: [node1 2, node3 2]
     say: |
-      Ben asks node3 to set x to 5. node4 and node5 store the entry, so node3 commits it and replies to Ben.
+      Ben asks node3 to set x to 5. node4 and node5 store [the entry](@node3.log.2), so node3 commits it and replies to
+      Ben.
 
-      The two sides now have different entries at index 2. If both could commit, their data would diverge, a failure
-      known as **split brain**. Raft avoids it because only one side has a quorum.
+      The two sides now have different entries at [index 2](@node1.log.2). If both could commit, their data would
+      diverge, a failure known as **split brain**. Raft avoids it because only one side has a quorum.
     sources: ["Raft §5.3"]
     do:
       - write: {key: x, value: 5, to: node3, client: ben}
@@ -202,10 +205,10 @@ steps:
 
   - title: Reading from the stale leader
     mark: node1
-    panel: key-value
     say: |
-      Carol asks node1 for x. node1's store still says {node1.stateMachine.x}, which is out of date. Before replying,
-      node1 sends AppendEntries to check that a majority still follows it. Only node2 responds, so Carol waits.
+      Carol asks node1 for x. [node1's store](@node1.stateMachine) still says {node1.stateMachine.x}, which is out of
+      date. Before replying, node1 sends AppendEntries to check that a majority still follows it. Only node2 responds,
+      so Carol waits.
 
       This side has lost **availability**, the ability to serve requests. The **CAP theorem** says that during a
       partition, a system cannot guarantee both consistency (up-to-date results) and availability on every node. Raft
@@ -249,8 +252,8 @@ steps:
   - title: The stale leader steps down
     mark: [node1 2, node1 3]
     say: |
-      node1 sees term {node1.term} and becomes a follower. It still has its two uncommitted entries, because stepping
-      down does not delete anything.
+      node1 sees [term {node1.term}](@node1.term) and becomes a follower. It still has its [two uncommitted
+      entries](@node1.log), because stepping down does not delete anything.
 
       node1 does not know what is in the new leader's log, so it tells Ann and Dan that the outcome of their writes is
       unknown. It rejects Carol's read. She can safely retry, because a read changes nothing.
@@ -276,8 +279,8 @@ steps:
     seconds: 35
 
   - title: Which entries survive?
+    layout: rows
     mark: [node1 2, node3 2]
-    focus: logs
     predict:
       question: Next, node3 sends AppendEntries to every node. node1's log is longer than node3's. What will node1's log be afterward?
       field: node1.log
@@ -303,10 +306,11 @@ steps:
     seconds: 30
 
   - title: The logs agree again
+    layout: rows
     mark: [node1 2, node2 2]
-    focus: logs
     say: |
-      node1 and node2 have replaced their two uncommitted entries with node3's entry. All five logs now match.
+      node1 and node2 have replaced their two uncommitted entries with [node3's entry](@node1.log.2). All five logs now
+      match.
 
       Every committed entry survived. The minority's writes are gone, but they were never acknowledged to a client.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 3, 4 and 5"]

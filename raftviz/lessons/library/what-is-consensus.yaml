@@ -5,6 +5,7 @@ title: What is consensus?
 summary: Three computers share one small key-value store. One of them fails, but no completed write is lost.
 goal: You can explain why one copy is not enough, how replicas diverge, and how a log and a majority keep them consistent.
 level: beginner
+layout: ring
 minutes: 10
 hides: nextIndex
 sources: ["Raft §1, §2, §5.3, §5.4", "dissertation §2.1"]
@@ -19,11 +20,11 @@ given:
   node3: {term: 1, votedFor: 1, leader: node1}
 steps:
   - title: Three computers, one store
-    shows: []
+    shows: key-value
     mark: node1
     say: |
       Here are three computers, called **nodes**. The nodes make up a **cluster** that runs a small key-value store.
-      Each node keeps its own full copy, called a **replica**. For now, the store is empty.
+      Each node keeps its own full copy, called a **replica**. For now, [the store is empty](@node1.stateMachine).
 
       Clients send their changes to one node, the **leader**. Here, that is node1. The next lesson shows how it is
       chosen.
@@ -43,8 +44,9 @@ steps:
     shows: logs
     mark: node1 1
     say: |
-      A client named Ann asks node1 to set x to 1. node1 does not update its store yet. First it adds the change to the
-      end of a list, called its **log**. Then it sends this new **entry** to the other two nodes, its **followers**.
+      A client named Ann asks node1 to set x to 1. node1 does not update its store yet. First it adds [the
+      change](@node1.log.1) to the end of a list, called its **log**. Then it sends this new **entry** to the other two
+      nodes, its **followers**.
 
       The log records both the changes and their order. You will soon see why order matters.
     sources: ["Raft §2, §5.3", "Figure 2: Leaders 2"]
@@ -64,14 +66,13 @@ steps:
     seconds: 40
 
   - title: Two out of three are enough
-    shows: key-value
     mark: [node1 1, node2 1, node3 1]
     say: |
-      The messages arrive. node2 and node3 add the entry to their logs and reply.
+      The messages arrive. node2 and node3 add [the entry](@node2.log.1) to their logs and reply.
 
       After the first reply, node1 knows that two of the three nodes have the entry. That is a **majority**, so the
-      entry is now permanent, or **committed**. node1 can safely **apply** it: it updates its store and tells Ann that
-      her write succeeded.
+      entry is now permanent, or **committed**. node1 can safely **apply** it: it updates [its
+      store](@node1.stateMachine) and tells Ann that her write succeeded.
     sources: ["Raft §5.3", "Figure 2: Leaders 4"]
     do:
       - advance: 12
@@ -93,8 +94,8 @@ steps:
   - title: The followers catch up
     mark: [node2 1, node3 1]
     say: |
-      The leader's next message says how much of the log is committed. Now node2 and node3 apply the entry, so x is
-      {node2.stateMachine.x} on both.
+      The leader's next message says how much of the log is committed. Now node2 and node3 apply the entry, so [x is
+      {node2.stateMachine.x}](@node2.stateMachine) on both.
 
       Each store is a **state machine**: the same changes in the same order always produce the same state. So the nodes
       only need to agree on the log. This design is called a **replicated state machine**.
@@ -146,7 +147,7 @@ steps:
       Now node1 is cut off from its followers, but it does not know that. Ann asks it to set x to 2. As usual, node1
       adds the change to its log and tries to replicate it, that is, copy it to the followers. Both messages are lost.
 
-      The entry is in only one log, so it is still **uncommitted**. Ann waits.
+      [The entry](@node1.log.2) is in only one log, so it is still **uncommitted**. Ann waits.
     sources: ["Raft §5.3"]
     do:
       - isolate: node1
@@ -193,8 +194,8 @@ steps:
 
   - title: The only copy is gone
     say: |
-      node1 crashes. No other node has x=2, so that write is out of reach for now. With only one copy, a single failure
-      can destroy your data.
+      node1 crashes. No other node has [x=2](@node1.log.2), so that write is out of reach for now. With only one copy, a
+      single failure can destroy your data.
 
       Still, the cluster has not misled Ann, because it never reported success. As far as she knows, her write may or
       may not have happened.
@@ -217,11 +218,12 @@ steps:
     shows: term
     mark: [node2 2, node3 2]
     say: |
-      node2 and node3 form a majority, so they can choose a new leader: node2. Its term is {node2.term}, a number that
-      the next lesson explains.
+      node2 and node3 form a majority, so they can choose a new leader: node2. [Its term](@node2.term) is {node2.term},
+      a number that the next lesson explains.
 
-      Another client, Ben, sets x to 3. node2 copies the entry to node3, a process called **log replication**. Two of
-      the three nodes now have it, so it is committed and Ben gets a reply. The store works even with one node down.
+      Another client, Ben, sets x to 3. node2 copies [the entry](@node3.log.2) to node3, a process called **log
+      replication**. Two of the three nodes now have it, so it is committed and Ben gets a reply. The store works even
+      with one node down.
     sources: ["Raft §5.2, §5.3"]
     do:
       - timeout: node2
@@ -249,11 +251,11 @@ steps:
     seconds: 45
 
   - title: The logs disagree
-    focus: logs
+    layout: rows
     mark: [node1 2, node2 2, node3 2]
     say: |
-      node1 restarts and reads its log from disk. Compare the second entry in each log: node1 has x=2, while the other
-      nodes have x=3.
+      node1 restarts and reads its log from disk. Compare the second entry in each log: node1 has [x=2](@node1.log.2),
+      while the other nodes have [x=3](@node2.log.2).
 
       Every node followed the rules, yet the logs disagree. This is the problem of **consensus**: getting all nodes to
       agree on one log, even when nodes fail and messages are lost.
@@ -274,7 +276,7 @@ steps:
     seconds: 40
 
   - title: Which entry survives?
-    focus: logs
+    layout: rows
     mark: node1
     predict:
       question: The leader, node2, now exchanges messages with node1 until their logs match. What will node1's log be?
@@ -305,10 +307,11 @@ steps:
     seconds: 35
 
   - title: The logs agree again
-    focus: logs
+    layout: rows
     mark: node1 2
     say: |
-      node1 replaces x=2 with x=3. All three logs match again, and so do the stores.
+      node1 replaces x=2 with [x=3](@node1.log.2). All three logs match again, and so do [the
+      stores](@node1.stateMachine).
 
       A group of nodes large enough to make a decision is called a **quorum**. Raft, the protocol these nodes run, uses
       majorities because any two majorities overlap. Pick any two of these three nodes: at least one has every committed
@@ -330,6 +333,7 @@ steps:
     seconds: 40
 
   - title: How many nodes can fail?
+    layout: rows
     ask:
       question: |
         Suppose the cluster has five nodes instead of three. What is the largest number of nodes that can fail without
@@ -355,12 +359,13 @@ steps:
     seconds: 35
 
   - title: A committed write outlives its leader
+    layout: rows
     shows: [time, tools]
     mark: node3
     say: |
       Now for the real test: node2, which replied to Ben, crashes. With node1's vote, node3 becomes the leader for term
-      {node3.term}. x is still {node3.stateMachine.x}. Raft guarantees that a committed write survives the loss of any
-      one of these nodes.
+      {node3.term}. [x is still {node3.stateMachine.x}](@node3.stateMachine). Raft guarantees that a committed write
+      survives the loss of any one of these nodes.
 
       The ability to keep working despite failures is called **fault tolerance**. To tolerate f failed nodes, a cluster
       needs 2f+1 nodes.

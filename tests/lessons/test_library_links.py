@@ -1,0 +1,92 @@
+"""Links in the built-in lessons point to objects that are on the stage when their step ends."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+import pytest
+
+from raftviz import lessons
+from raftviz.lessons import Lesson
+from raftviz.lessons.links import MESSAGE, find_links
+from tests.lessons.cached_runs import played
+
+EACH = pytest.mark.parametrize("lesson", lessons.library(), ids=lambda lesson: lesson.id)
+
+#: The name under which `shows` and `hides` list each field that a lesson can hide.
+FEATURES = {
+    "term": "term",
+    "votedFor": "votedFor",
+    "commitIndex": "commitIndex",
+    "log": "logs",
+    "stateMachine": "key-value",
+}
+
+
+def targets(text: str) -> list[str]:
+    return [target for target, _ in find_links(text)]
+
+
+def exists(target: str, view: Mapping[str, Any]) -> bool:
+    """Return whether `view` contains the object that `target` names."""
+    name, *path = target.split(".")
+    if name == MESSAGE:
+        return any(
+            [message["type"], message["from"], message["to"]][: len(path)] == path
+            for message in view["messages"].values()
+            if not message["lost"]
+        )
+    if (node := view["nodes"].get(name)) is None:
+        return False
+    match path:
+        case ["log", index]:
+            return any(each["index"] == int(index) and not each.get("gap") for each in node["log"])
+        case ["timer"]:
+            return "election" in node["timers"] and node["state"] != "leader"
+        case ["commitIndex" | "stateMachine"]:
+            return not node["crashed"]
+        case ["snapshot"]:
+            return node["snapshot"] is not None
+    return True
+
+
+@EACH
+def test_linked_objects_exist_at_the_end_of_their_step(lesson: Lesson) -> None:
+    simulation = lesson.start()
+    for step in lesson.steps:
+        for command in step.do:
+            simulation.do(command)
+        view = simulation.view()
+        assert [each for each in targets(step.say) if not exists(each, view)] == [], step.title
+
+
+@EACH
+def test_linked_fields_are_not_hidden(lesson: Lesson) -> None:
+    gradual = any(step.screen.shows is not None for step in lesson.steps)
+    shown = set() if gradual else {"everything"}
+    for step in lesson.steps:
+        shown.update(step.screen.shows or ())
+        for field in {part for target in targets(step.say) for part in target.split(".")[1:2]}:
+            if feature := FEATURES.get(field):
+                assert shown & {feature, "everything"}, step.title
+                assert feature not in step.screen.hides, step.title
+
+
+@EACH
+def test_translation_has_the_same_links_in_the_same_order(lesson: Lesson) -> None:
+    for step, translated in zip(lesson.steps, lesson.texts["zh"].steps, strict=True):
+        assert targets(translated.say) == targets(step.say), step.title
+
+
+@EACH
+@pytest.mark.parametrize("language", ["en", "zh"])
+def test_every_link_is_rendered(lesson: Lesson, language: str) -> None:
+    results = lessons.translate_run(played(lesson.id), language).steps
+    for step, result in zip(lesson.steps, results, strict=True):
+        assert result.say_html.count("data-link=") == len(targets(step.say)), step.title
+
+
+@EACH
+def test_every_step_has_a_layout(lesson: Lesson) -> None:
+    assert [step.title for step in lesson.steps if step.screen.layout is None] == []
