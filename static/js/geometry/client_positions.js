@@ -113,38 +113,44 @@ function nearestPoint({ x, y, width, height }, toward) {
 }
 
 /** The number of grid cells along each side of the stage in which control points are tried. */
-const GRID = 8;
+const GRID = 10;
+
+/** The number of points at which a curve is checked, and the space that it keeps around itself, px. */
+const SAMPLES = 24;
+const CLEARANCE = 5;
 
 /**
- * Finds a short curve from a client to a card that crosses as little as possible.
+ * Finds a short curve from a client to a card.
  * @param {Box} from
  * @param {Box} to
  * @param {Box[]} obstacles
  * @param {{width: number, height: number}} stage
- * @returns {Route}
+ * @returns {Route|null} Null if every curve crosses an obstacle.
  */
 export function clientRoute(from, to, obstacles, { width, height }) {
-  const center = { x: from.x + from.width / 2, y: from.y + from.height / 2 };
-  const nearest = nearestPoint(to, center);
-  const exit = nearestPoint(from, nearest);
-  const controls = [{ x: (exit.x + nearest.x) / 2, y: (exit.y + nearest.y) / 2 }];
-  for (let i = 0; i <= GRID; i += 1) {
-    for (let j = 0; j <= GRID; j += 1) controls.push({ x: (i / GRID) * width, y: (j / GRID) * height });
+  const others = obstacles.filter((each) => !overlap(each, from) && !overlap(each, to));
+  /** @param {Route} route @returns {number} The route's length; Infinity if it is blocked. */
+  function lengthOf(route) {
+    let [length, before] = [0, route.start];
+    for (let i = 1; i <= SAMPLES; i += 1) {
+      const { x, y } = pointOnRoute(route, i / SAMPLES);
+      const around = { x: x - CLEARANCE, y: y - CLEARANCE, width: 2 * CLEARANCE, height: 2 * CLEARANCE };
+      if (others.some((each) => overlap(each, around)) || overlap(to, { x, y, width: 0, height: 0 })) return Infinity;
+      length += Math.hypot(x - before.x, y - before.y);
+      before = { x, y };
+    }
+    return length;
   }
-  let best = { route: { start: exit, control: controls[0], end: nearest }, cost: Infinity };
-  for (const control of controls) {
-    const isStraight = control === controls[0];
-    const route = isStraight
-      ? best.route
-      : { start: nearestPoint(from, control), control, end: nearestPoint(to, control) };
-    const points = Array.from({ length: 25 }, (_, i) => pointOnRoute(route, i / 24));
-    const steps = points.slice(1).map(({ x, y }, i) => ({
-      length: Math.hypot(x - points[i].x, y - points[i].y),
-      isHidden: obstacles.some((each) => overlap(each, { x: x - 2, y: y - 2, width: 4, height: 4 })),
-    }));
-    if (isStraight && !steps.some(({ isHidden }) => isHidden)) break;
-    const cost = steps.reduce((sum, { length, isHidden }) => sum + length * (isHidden ? 10 : 1), 0);
-    if (cost < best.cost) best = { route, cost };
+  const end = nearestPoint(to, { x: from.x + from.width / 2, y: from.y + from.height / 2 });
+  const start = nearestPoint(from, end);
+  const straight = { start, control: { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 }, end };
+  if (lengthOf(straight) < Infinity) return straight;
+  let best = { route: /** @type {Route|null} */ (null), length: Infinity };
+  for (let i = 0; i < GRID * GRID; i += 1) {
+    const control = { x: (((i % GRID) + 0.5) / GRID) * width, y: ((Math.floor(i / GRID) + 0.5) / GRID) * height };
+    const route = { start: nearestPoint(from, control), control, end: nearestPoint(to, control) };
+    const length = lengthOf(route);
+    if (length < best.length) best = { route, length };
   }
   return best.route;
 }

@@ -8,7 +8,7 @@ import { CLIENT_ICONS } from '../lib/client_icons.js';
 import { html, svg } from '../lib/dom.js';
 import { hasTranslation, t } from '../lib/i18n.js';
 import { hasLeaders, roleStyle, supportsCommand } from '../lib/protocol.js';
-import { sampleCells } from '../views/legend.js';
+import { sampleCells } from '../lib/sample_cells.js';
 
 /** @typedef {import('../lib/protocol.js').Protocol} Protocol */
 

@@ -6,6 +6,7 @@
 
 import { hide, html } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
+import { sampleCells } from '../lib/sample_cells.js';
 
 /** @typedef {import('../lib/protocol.js').Protocol} Protocol */
 
@@ -21,14 +22,6 @@ export function legendTexts({ owned, term }) {
     color: t(`legend.color.${term}`),
   };
 }
-
-/** @param {'solid'|'dashed'} kind @returns {HTMLElement} Two small cells from different terms. */
-export const sampleCells = (kind) =>
-  html(
-    'span',
-    { class: 'legend-cells', 'data-kind': kind, 'aria-hidden': 'true' },
-    [1, 2].map((term) => html('i', { 'data-term': term })),
-  );
 
 /**
  * Creates the legend.

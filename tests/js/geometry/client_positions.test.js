@@ -47,5 +47,11 @@ test("shortens or hides a client's text to avoid overlaps", () => {
 test("a client's arrow bends around a card that is in the way", () => {
   const [client, other, target] = [20, 200, 500].map((x) => ({ x, y: 200, width: 100, height: 60 }));
   const route = clientRoute(client, target, [other, target], { width: 700, height: 460 });
+  assert.ok(route);
   for (let i = 0; i <= 20; i += 1) assert.ok(!overlap({ ...pointOnRoute(route, i / 20), width: 1, height: 1 }, other));
+});
+
+test('a client has no arrow if the cards leave no room for one', () => {
+  const [target, other, client] = [10, 110, 210].map((y) => ({ x: 6, y, width: 378, height: 90 }));
+  assert.equal(clientRoute({ ...client, width: 64 }, target, [other, target], { width: 390, height: 320 }), null);
 });

@@ -18,7 +18,7 @@ import { headPath, linePath } from './message_arrows.js';
 /** @typedef {import('../../geometry/labels.js').Box} Box */
 /** @typedef {import('../../geometry/client_positions.js').PlacedClient} PlacedClient */
 
-/** How long the arrow of a response stays in a sandbox, µs of virtual time. A lesson keeps it for the text to refer to. */
+/** How long the arrow of a response stays in a sandbox, µs of virtual time. In a lesson, it does not expire. */
 const RESPONSE_DURATION = 150_000;
 
 /** The font size, px before scaling. */
@@ -90,7 +90,9 @@ export function createClients(lines, boxes, onSelect) {
   /** @type {Box[]} */
   let taken = [];
 
-  /** @typedef {PlacedClient & {label: ReturnType<typeof placeClientLabel>, layout: Layout, isIdle: boolean}} Item */
+  /** @typedef {PlacedClient & {label: Label, curve: Curve, layout: Layout, isIdle: boolean}} Item */
+  /** @typedef {ReturnType<typeof placeClientLabel>} Label */
+  /** @typedef {ReturnType<typeof clientRoute>} Curve */
 
   const drawLines = keyed(
     lines,
@@ -100,14 +102,9 @@ export function createClients(lines, boxes, onSelect) {
         svg('path', { class: 'message-line' }),
         svg('path', { class: 'message-head' }),
       ]),
-    (group, { client, box, layout }) => {
-      if (!client) return;
-      const { start, control, end } = clientRoute(
-        box,
-        layout.boxes[client.to],
-        [...layout.obstacles, ...taken],
-        layout,
-      );
+    (group, { client, curve, layout }) => {
+      if (!client || !curve) return;
+      const { start, control, end } = curve;
       const isAnswered = client.outcome === 'ok' || client.outcome === 'failed';
       const route = isAnswered ? { start: end, control, end: start } : { start, control, end };
       attr(group, 'data-outcome', client.outcome);
@@ -157,13 +154,21 @@ export function createClients(lines, boxes, onSelect) {
       if (last?.clients === clients && last.layout === layout && last.state === state) return;
       last = { clients, layout, state };
       list = placeClients(clients, layout);
-      const items = list.map((item) => {
+      /** @param {PlacedClient} item @param {string} [node] The node to name in the label. */
+      const labelOf = (item, node) => {
         const texts = item.client ? [lastMessageText(item.client), briefText(item.client)] : [];
-        const label = placeClientLabel(item, texts, fontSizeOf(layout));
-        return { ...item, label, layout, isIdle: hidesIdle && !item.client };
+        return placeClientLabel(item, node ? [`${texts[0]} (${node})`, ...texts] : texts, fontSizeOf(layout));
+      };
+      const obstacles = [...layout.obstacles, ...list.flatMap((item) => [item.box, labelOf(item)?.box ?? item.box])];
+      const items = list.map((item) => {
+        const node = connected.includes(item.id) ? item.client?.to : undefined;
+        const curve = node && layout.boxes[node] ? clientRoute(item.box, layout.boxes[node], obstacles, layout) : null;
+        // Without room for an arrow, the label names the node.
+        const label = labelOf(item, curve ? undefined : node);
+        return { ...item, label, curve, layout, isIdle: hidesIdle && !item.client };
       });
       taken = items.flatMap(({ box, label, isIdle }) => (isIdle ? [] : label ? [box, label.box] : [box]));
-      drawLines(items.filter(({ id, client }) => client && connected.includes(id) && layout.boxes[client.to]));
+      drawLines(items.filter(({ curve }) => curve));
       drawBoxes(items);
     },
     boxes: () => taken,

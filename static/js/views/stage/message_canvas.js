@@ -27,6 +27,7 @@ const CANVAS_THRESHOLD = Object.freeze({ from: 80, until: 60 });
  */
 const UPDATE_INTERVAL = Object.freeze({ normal: 40, pointed: 6 });
 
+/** @typedef {'card'|(typeof TERM_COLORS)[number]} Fill */
 /** @typedef {'request'|'reply'|'envelope'|'cross'} Shape */
 
 /**
@@ -34,7 +35,7 @@ const UPDATE_INTERVAL = Object.freeze({ normal: 40, pointed: 6 });
  * @param {import('../../types.js').Canvas2D} context
  * @param {Shape} shape
  * @param {CanvasColors} colors
- * @param {keyof CanvasColors} fill The color of an envelope.
+ * @param {Fill} fill The color of an envelope.
  */
 function paintMarker(context, shape, colors, fill) {
   context.strokeStyle = colors[shape === 'cross' ? 'danger' : 'ink-3'];
@@ -54,7 +55,7 @@ let spriteCache = null;
  * Returns a function that renders each message shape once and caches the bitmap.
  * @param {CanvasColors} colors
  * @param {number} scale
- * @returns {(shape: Shape, fill?: keyof CanvasColors) => ImageBitmap}
+ * @returns {(shape: Shape, fill?: Fill) => ImageBitmap}
  */
 function createSpriteFactory(colors, scale) {
   const pixelRatio = window.devicePixelRatio * scale;

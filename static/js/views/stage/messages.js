@@ -130,7 +130,14 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     return drawing;
   }
 
-  /** @param {Flight} flight @param {Model} model @param {boolean} moving @param {boolean} isBusy @returns {Form[]} */
+  /**
+   * Returns the forms that a message may take, largest first.
+   * @param {Flight} flight
+   * @param {Model} model
+   * @param {boolean} moving
+   * @param {boolean} isBusy Whether the stage has too many envelopes to name them all.
+   * @returns {Form[]}
+   */
   function allowedForms(flight, model, moving, isBusy) {
     const { message, fade, why } = flight;
     const drawing = drawingOf(flight, model);
@@ -204,7 +211,12 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   function arrowsOf(flights, model, layout) {
     /** @type {Map<string, import('./message_arrows.js').RouteArrow>} */
     const arrows = new Map();
-    /** @param {Flight['message']} message @param {number|null} end @param {number} opacity @param {boolean} highlighted */
+    /**
+     * @param {Flight['message']} message
+     * @param {number|null} end
+     * @param {number} opacity
+     * @param {boolean} highlighted
+     */
     function add(message, end, opacity, highlighted) {
       const key = `${message.from}>${message.to} ${end?.toFixed(2)}`;
       const other = arrows.get(key);
