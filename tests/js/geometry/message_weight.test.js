@@ -39,3 +39,8 @@ test('crosses for lost messages shrink with density, down to a minimum size', ()
   assert.ok(crossSize(100, 1000) < 0.6);
   assert.equal(crossSize(100_000, 1000), 0.4);
 });
+
+test("ZAB's reply to a Ping is quiet, but its acknowledgment of a Proposal is not", () => {
+  const isQuietReply = (/** @type {string} */ type) => isQuiet(/** @type {any} */ ({ type, reply: true }));
+  assert.deepEqual(['Ping', 'Proposal'].map(isQuietReply), [true, false]);
+});

@@ -13,7 +13,7 @@ import { attr, keyed, style, svg, toggle } from '../../lib/dom.js';
  * @property {string} key
  * @property {Route} route
  * @property {boolean} blocked Whether the arrow ends in a cross.
- * @property {boolean} quiet Whether it carries only heartbeats and their replies.
+ * @property {boolean} quiet Whether it is faint, as when it carries only heartbeats.
  * @property {boolean} highlighted
  * @property {number} opacity
  */

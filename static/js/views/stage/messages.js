@@ -38,8 +38,11 @@ import { createMessageArrows } from './message_arrows.js';
 /** In a cluster with more nodes, an envelope that has entries shows nothing else. */
 const MAX_NODES_WITH_NAMES = 5;
 
-/** With more envelopes in flight, those that have entries or a verdict show nothing else. */
-const MAX_NAMED_ENVELOPES = 6;
+/** With more envelopes in flight, replies and entries lose their names, and then all other envelopes do. */
+const MAX_NAMED = Object.freeze({ busy: 6, all: 12 });
+
+/** With more messages in flight, all arrows are faint. */
+const MAX_STRONG_ARROWS = 24;
 
 /** With more messages in flight, heartbeats stay dots even in a paused lesson. */
 const MAX_LABELED_HEARTBEATS = 4;
@@ -135,10 +138,10 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
    * @param {Flight} flight
    * @param {Model} model
    * @param {boolean} moving
-   * @param {boolean} isBusy Whether the stage has too many envelopes to name them all.
+   * @param {number} envelopes The number of envelopes in flight.
    * @returns {Form[]}
    */
-  function allowedForms(flight, model, moving, isBusy) {
+  function allowedForms(flight, model, moving, envelopes) {
     const { message, fade, why } = flight;
     const drawing = drawingOf(flight, model);
     const selected = isSelected(flight, model);
@@ -150,7 +153,9 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     const { named, brief } = drawing.forms;
     if (isQuiet(message)) return [...named, DOT];
     const isRoutine = priorityOf(flight) === 2 && !hasTimeToRead;
-    const isBrief = isRoutine || (isBusy && (message.reply || message.entries?.length > 0));
+    const isBusy = envelopes > MAX_NAMED.busy || model.nodes.length > MAX_NODES_WITH_NAMES;
+    const isBrief =
+      isRoutine || envelopes > MAX_NAMED.all || (isBusy && (message.reply || message.entries?.length > 0));
     return [...(isBrief && brief.length > 0 && !selected ? [] : named), ...brief, DOT];
   }
 
@@ -224,7 +229,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
         key,
         route: routeOf(layout, message, end),
         blocked: end !== null,
-        quiet: isQuiet(message) && other?.quiet !== false,
+        quiet: (isQuiet(message) || flights.length > MAX_STRONG_ARROWS) && other?.quiet !== false,
         highlighted: highlighted || other?.highlighted === true,
         opacity: Math.max(opacity, other?.opacity ?? 0),
       });
@@ -270,14 +275,13 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       const scale = Math.max(layout.scale, layout.minFontSize / 11);
       const shown = mode === 'alone' ? flights : flights.filter((flight) => isSelected(flight, model));
       const envelopes = flights.filter(({ message, fade }) => fade === 0 && !isQuiet(message)).length;
-      const isBusy = envelopes > MAX_NAMED_ENVELOPES || model.nodes.length > MAX_NODES_WITH_NAMES;
       placements = placeMessages(
         shown.map((flight) => ({
           id: flight.id,
           route: routeOf(layout, flight.message, flight.dies),
           progress: still ? 0.5 : progressOf(flight),
           priority: isSelected(flight, model) ? Infinity : priorityOf(flight),
-          forms: allowedForms(flight, model, moving, isBusy),
+          forms: allowedForms(flight, model, moving, envelopes),
         })),
         { width: layout.width, height: layout.height, obstacles: layout.obstacles, scale },
         obstacles,
