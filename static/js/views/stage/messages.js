@@ -113,7 +113,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   /** @type {{model: Model, layout: Layout, obstacles: string}|null} */
   let last = null;
 
-  /** @param {Layout} layout @param {Flight['message']} message @param {number|null} end Where the route is cut short. */
+  /** @param {Layout} layout @param {Flight['message']} message @param {number|null} end Where to stop. */
   function routeOf(layout, { from, to }, end) {
     const key = `${from}>${to} ${end?.toFixed(2)}`;
     let route = routes.get(key);
