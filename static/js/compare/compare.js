@@ -85,6 +85,8 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   let failed = '';
   /** The previously displayed branch. */
   let previousBranch = '';
+  /** Whether opening the comparison switched the cards to rows, which closing it undoes. */
+  let rearranged = false;
   let differ = createDifferences();
   const aligner = createAligner();
   const pace = createPollThrottle(wallNow);
@@ -135,6 +137,9 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
       differ = createDifferences(isCrossProtocol());
       const stage = document.getElementById('stage');
       if (!stages && stage) {
+        // A ring half as wide has no space for the fields that differ. A lesson chooses its own arrangement.
+        rearranged = !now.lesson && now.role === 'presenter' && now.screen.arrangement === 'ring';
+        if (rearranged) dispatch({ type: 'arrange', arrangement: 'rows' });
         stages = createTwoStages(stage, {
           first: () => jump(-1),
           next: () => jump(model().p),
@@ -188,6 +193,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
     if (!stages) return;
     stages.close();
     stages = null;
+    if (rearranged && !model().violation) dispatch({ type: 'arrange', arrangement: 'ring' });
     updateUi({ compare: null, toOtherModel: null });
   }
 

@@ -243,9 +243,10 @@ export function createTwoStages(stage, actions) {
   );
 
   /** @param {Shown} shown */
-  function drawOther({ there: model, found }) {
+  function drawOther({ here, there: model, found }) {
     if (size.width <= 0 || size.height <= 0) return;
-    otherStage.draw(model, size);
+    // A lesson draws clients and heartbeats differently, and both stages must look alike.
+    otherStage.draw({ ...model, lesson: here.lesson }, size);
     markDifferences(root, found);
   }
 
