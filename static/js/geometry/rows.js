@@ -7,7 +7,7 @@
 /** @typedef {import('./ring.js').Placement} Placement */
 
 /** The size limits of a row, px. */
-const ROW = Object.freeze({ minWidth: 300, maxWidth: 1000, minHeight: 36, goodHeight: 56, maxHeight: 96 });
+const ROW = Object.freeze({ minWidth: 270, maxWidth: 1000, minHeight: 36, goodHeight: 56, maxHeight: 96 });
 
 /** The space between rows, px. At a wall, it holds the wall's label or also the labels of both sides. */
 export const ROW_GAP = Object.freeze({ min: 3, max: 10, wall: 30, labeledWall: 64 });

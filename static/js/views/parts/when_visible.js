@@ -66,15 +66,6 @@ export function fontScale() {
   return userFontScale * factor;
 }
 
-/** Minimum size at which each of two side-by-side stages keeps the normal font size, px. */
-const FULL_SCALE_SIZE = Object.freeze({ width: 530, height: 330 });
-
-/** Minimum font scale. */
-const MIN_SCALE = 0.8;
-
-/** Width-to-height ratio above which a stage counts as wide. */
-const WIDE_ASPECT_RATIO = 1.4;
-
 /** Minimum font sizes at normal scale, px: on the stage, and inside a small node. */
 const MIN_FONT_SIZE = Object.freeze({ projected: 12, node: 9 });
 
@@ -82,8 +73,7 @@ const MIN_FONT_SIZE = Object.freeze({ projected: 12, node: 9 });
 const PROJECTED_TEXT_RATIO = 0.025;
 
 /**
- * Computes a stage's size and font scale, and exposes the scale to CSS as `--k`. When two stages share the space, text
- * shrinks as needed to fit roles and labels.
+ * Computes a stage's size and font scale, and exposes the scale to CSS as `--k`.
  * @param {HTMLElement} stage
  * @param {number} width px.
  * @param {number} height px.
@@ -93,15 +83,9 @@ const PROJECTED_TEXT_RATIO = 0.025;
 export function stageSize(stage, width, height) {
   const page = document.documentElement;
   const isProjected = page.hasAttribute('data-projector');
-  const baseScale = isProjected
+  const scale = isProjected
     ? Math.max(fontScale(), (innerHeight * PROJECTED_TEXT_RATIO) / MIN_FONT_SIZE.projected)
     : fontScale();
-  const fits = Math.min(
-    height / FULL_SCALE_SIZE.height,
-    width > height * WIDE_ASPECT_RATIO ? width / FULL_SCALE_SIZE.width : Infinity,
-  );
-  const isShared = page.hasAttribute('data-compare') && !isProjected;
-  const scale = isShared ? Math.max(Math.min(baseScale, MIN_SCALE), Math.min(baseScale, fits)) : baseScale;
   style(stage, '--k', scale);
   const rounded = { width: Math.round(width), height: Math.round(height) };
   return { ...rounded, scale, minFontSize: scale * (isProjected ? MIN_FONT_SIZE.projected : MIN_FONT_SIZE.node) };

@@ -119,7 +119,7 @@ export function createWallStops() {
         const lane = `${message.from}>${message.to}`;
         if (!(why === 'cut' || (why === null && message.lost)) || !wall.blocked.has(lane)) return flight;
         const stop = (stops[lane] ??= stopFraction(layout.route(message.from, message.to), wall, layout.scale));
-        return { ...flight, fraction: fraction * stop * 2, dies: dies === null ? null : stop };
+        return { ...flight, fraction: fraction * stop * 2, dies: stop };
       });
       last = { from: flights, wall, to, stops };
     }
