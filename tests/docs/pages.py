@@ -13,6 +13,7 @@ MANUAL = [ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md"))]
 
 _FENCE = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _LINK = re.compile(r'(?<=\]\()[^)\s]+|(?<=src=")[^"]+|(?<=srcset=")[^"]+')
+_QUOTED_LINK = re.compile(r"`\[[^`\n]*\]\([^`\n]*\)`")
 
 
 @dataclass(frozen=True)
@@ -43,7 +44,8 @@ def prose(page: Path) -> str:
 
 
 def links(page: Path) -> list[str]:
-    return _LINK.findall(prose(page))
+    """Return the targets of a page's links, except for link syntax that is shown as code."""
+    return _LINK.findall(_QUOTED_LINK.sub("", prose(page)))
 
 
 def anchors(page: Path) -> set[str]:
