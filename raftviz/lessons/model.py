@@ -54,8 +54,8 @@ class Screen:
 
     - `shows`: the UI elements that the step introduces, or None if unspecified.
     - `hides`: the elements that the lesson hides because a later lesson explains them.
-    - `focus`: the panel that takes the main area.
-    - `panel`: the panel that is open next to the cluster.
+    - `focus`: like `panel`, but "logs" also selects rows.
+    - `panel`: the panel to pin under the stage or open in Inspect.
     - `mark`: the nodes or log entries to highlight.
     - `beside`: another protocol that runs the same commands, shown next to this run.
     - `layout`: the arrangement of the nodes, "ring" or "rows", or None if unspecified.

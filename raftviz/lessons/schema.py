@@ -82,7 +82,7 @@ _predict = {
     "description": Part("lesson.predict"),
 }
 PANELS = ("logs", "key-value", "events", "why", "safety", "state", "diagram")
-"""The names that lessons use for the panels next to the cluster."""
+"""The names that lessons use for the tabs of Inspect."""
 
 LABELS = ("term", "votedFor", "commitIndex", "nextIndex", "messages", "signs")
 """The labels that are drawn on nodes, messages and logs."""
