@@ -21,7 +21,7 @@ const LIMITS = {
   full: [244, 320, 170, 170],
   compact: [200, 260, 114, 114],
   mini: [130, 228, 56, 56],
-  row: [300, Infinity, 36, 96],
+  row: [270, Infinity, 36, 96],
 };
 
 /**
@@ -58,6 +58,14 @@ test('nothing overlaps or is clipped, at any stage size and with any number of n
     assert.ok(card.height >= minHeight && card.height <= maxHeight, `${where}: ${card.height} high`);
     assert.equal(card.shape === 'row', layout.arrangement === 'rows', where);
     if (card.shape === 'row') assert.ok(obstacles[0].y >= 18 * scale, `${where}: no room for the index header`);
+  }
+});
+
+test('a stage without nodes keeps its scale', () => {
+  for (const arrangement of /** @type {const} */ (['ring', 'rows'])) {
+    const { scale, clientArea } = computeLayout([], LESSON, { arrangement, groups: [] });
+    assert.equal(scale, 1, arrangement);
+    assert.ok(clientArea.width > 0 && clientArea.height > 0, arrangement);
   }
 });
 

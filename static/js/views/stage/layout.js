@@ -58,7 +58,9 @@ const LARGE_STAGE = Object.freeze({ width: 1280, height: 640, growth: 1.35 });
  * @returns {Layout}
  */
 export function computeLayout(ids, size, options = {}) {
-  const { arrangement = 'ring', groups = [ids], hasChosen = false, hasVacancy = false } = options;
+  const { arrangement = 'ring', hasChosen = false, hasVacancy = false } = options;
+  // Until the first state arrives, there are no nodes and therefore no groups.
+  const groups = options.groups?.length ? options.groups : [ids];
   const { width, height, scale: baseScale = 1, minFontSize = 11 * baseScale } = size;
   const room = Math.min(width / LARGE_STAGE.width, height / LARGE_STAGE.height) / baseScale;
   let scale = baseScale * Math.max(1, Math.min(LARGE_STAGE.growth, Math.floor(room * 20) / 20));
