@@ -24,8 +24,6 @@ from tests.server.log_report import pytest_runtest_makereport, pytest_runtest_se
 from tests.server.process import Server
 
 FIRST_PORT = 5220
-SKIP_TOUR = "if (location.protocol !== 'about:') localStorage.setItem('raftviz:seen:tour', 'yes')"
-"""Init script that marks the tour as already seen."""
 EXPECTED_CONSOLE_ERRORS = re.compile(
     "WebSocket|was preloaded using link preload"
     "|ERR_(CONNECTION_(REFUSED|RESET)|EMPTY_RESPONSE|SOCKET_NOT_CONNECTED)"
@@ -63,14 +61,10 @@ def browser(chrome: str, chrome_flags: list[str]) -> Iterator[Browser]:
         browser.close()
 
 
-def create_context(
-    browser: Browser, *, first_visit: bool = False, **options: Any
-) -> BrowserContext:
+def create_context(browser: Browser, **options: Any) -> BrowserContext:
     """Create a browser context. Motion is reduced by default because animation is costly to draw."""
     new = browser.new_context(**{"viewport": DESKTOP, "reduced_motion": "reduce", **options})
     new.set_default_timeout(TIMEOUT_MS)
-    if not first_visit:
-        new.add_init_script(SKIP_TOUR)
     return new
 
 
@@ -123,10 +117,7 @@ def context(
     request: pytest.FixtureRequest,
     start_server: Callable[..., Server],  # Torn down later, so no page sees its server stop.
 ) -> Iterator[Callable[..., BrowserContext]]:
-    """Yield a factory for browser contexts, and fail if any page logs an error or warning.
-
-    The tour is marked as seen unless `first_visit` is true.
-    """
+    """Yield a factory for browser contexts, and fail if any page logs an error or warning."""
     made: list[BrowserContext] = []
     here: list[tuple[frozenset[Any], PooledContext]] = []
     known = "context_pool" in request.fixturenames

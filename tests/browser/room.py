@@ -189,6 +189,11 @@ class Room:
                 self.inspect()
         self.button(name).click()
 
+    def next_step(self) -> None:
+        """Go to the lesson's next step, skipping the question if it is unanswered."""
+        self.wait_until_drawn()
+        self.button("Next step").or_(self.button("Skip question")).click()
+
     def inspect(self, tab: str | None = None) -> Locator:
         """Open the Inspect drawer, optionally on a tab, and return the visible panel."""
         self.wait_until_drawn()

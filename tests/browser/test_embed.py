@@ -90,12 +90,13 @@ def test_lesson_can_be_embedded_in_another_site(
     whole = Room(opened.value)
     whole.wait_until_open()
     whole.expect_step(9)
+    whole.tools()
     whole.do_to_node("node1", "Crash")  # Submits a form, which a sandboxed page could not.
     whole.wait_for("model.view.nodes.node1.crashed")
 
 
 def test_other_pages_cannot_be_embedded(browser: Browser, server: Server, host: Host) -> None:
-    people = create_context(browser, first_visit=True)
+    people = create_context(browser)
     page = people.new_page()
     rejected: list[str] = []
     page.on("console", lambda line: rejected.append(line.text))
