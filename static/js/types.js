@@ -388,8 +388,6 @@
  * }} Sentence A rendered narration sentence. `placeholders` holds the text of each placeholder.
  */
 
-/** A command's specification, from /api/commands.json. @typedef {Record<string, any>} CommandSpec */
-
 /**
  * @typedef {object} ParallelRun A run that receives the same commands as the displayed run.
  * @property {boolean} pending Whether that run has pending events.

@@ -10,12 +10,6 @@ export const DRUM = 'M-5 -3.4V3.4C-5 5.6 5 5.6 5 3.4V-3.4';
 /** The top of a disk. */
 export const PLATTER = 'M-5 -3.4C-5 -5.6 5 -5.6 5 -3.4C5 -1.2 -5 -1.2 -5 -3.4Z';
 
-/** The indicator for a stalled disk. */
-export const BARS = 'M10 -4.5V4.5M14 -4.5V4.5';
-
-/** The indicator for a disk with pending writes. */
-export const DOTS = 'M9 3.4h.01M12.5 3.4h.01M16 3.4h.01';
-
 /** A lease. */
 export const HOURGLASS = 'M-3.5 -4.8H3.5M-3.5 4.8H3.5M-2.8 -4.8C-2.8 -1 2.8 1 2.8 4.8M2.8 -4.8C2.8 -1 -2.8 1 -2.8 4.8';
 

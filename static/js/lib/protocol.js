@@ -80,11 +80,9 @@ export function sandboxTitle(count, run) {
  */
 const ROLES = Object.assign({}, ...Object.values(PROTOCOLS).map(({ roles }) => roles));
 
-/** @typedef {'follower'|'precandidate'|'candidate'|'leader'} RoleStyle */
-
 /**
  * @param {string} role A role, or another node state such as "crashed".
- * @returns {string} The name of the role's color and style, which is that of the equivalent Raft role.
+ * @returns {string} The name of the role's style, which is that of the equivalent Raft role.
  */
 export function roleStyle(role) {
   const found = ROLES[role];
@@ -138,13 +136,10 @@ export function voteOf({ votedFor, vote }) {
   return vote === undefined ? null : { name: 'vote', whom: vote };
 }
 
-/** All roles, leaders first, and all message types. */
+/** All roles, leaders first. */
 export const ROLE_NAMES = /** @type {import('../types.js').Role[]} */ (
   ['leading', 'asking', 'listening'].flatMap((kind) => Object.keys(ROLES).filter((role) => ROLES[role].kind === kind))
 );
-export const MESSAGE_TYPES = Object.values(PROTOCOLS)
-  .flatMap(({ messages }) => Object.keys(messages))
-  .filter((type, index, all) => all.indexOf(type) === index);
 
 /** The protocol of each message type. No two protocols share a type. @type {Record<string, Protocol>} */
 const PROTOCOL_BY_MESSAGE = Object.fromEntries(
@@ -185,39 +180,6 @@ export function termColor(term, { owned }) {
   const which = owned ? term % 10 : term;
   return which > 0 ? ((which - 1) % TERM_COLORS) + 1 : 0;
 }
-
-/**
- * @param {{type: string, term: number}} message
- * @returns {number} The color index of the node that owns the message's term; 0 if the protocol's terms have no owner.
- */
-export function ownerOf({ type, term }) {
-  const protocol = protocolOfMessage(type);
-  return protocol.owned ? termColor(term, protocol) : 0;
-}
-
-/**
- * @param {string} role A role, or another node state such as "crashed".
- * @param {number} position The node's 1-based ring position. Its current term cannot be used, because it may belong to
- *   another node.
- * @param {Pick<Protocol, 'owned'>} protocol
- * @returns {number} The color index of a node that is proposing with its own term; 0 for other nodes, which use their
- *   role's color.
- */
-export const proposerColor = (role, position, protocol) =>
-  protocol.owned && isAsking(role) ? termColor(position, protocol) : 0;
-
-/** @type {Set<string>} */
-const OWNED = new Set(
-  Object.values(PROTOCOLS)
-    .filter(({ owned }) => owned)
-    .flatMap(({ roles, messages }) => [...Object.keys(roles).filter(isAsking), ...Object.keys(messages)]),
-);
-
-/**
- * @param {string} symbol A role or a message type.
- * @returns {boolean} Whether it is drawn in the color of the term's owner.
- */
-export const hasOwnerColor = (symbol) => OWNED.has(symbol);
 
 /**
  * @param {Protocol} protocol

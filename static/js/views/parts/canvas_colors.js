@@ -21,21 +21,6 @@ export const TERM_COLORS = /** @type {const} */ ([
   'term-8',
 ]);
 
-/**
- * Per-node color names, for protocols in which each term belongs to one node. They color its messages, and the node
- * itself while it seeks votes.
- */
-export const OWNER_COLORS = /** @type {const} */ ([
-  'owner-1',
-  'owner-2',
-  'owner-3',
-  'owner-4',
-  'owner-5',
-  'owner-6',
-  'owner-7',
-  'owner-8',
-]);
-
 const NAMES = /** @type {const} */ (['danger', 'ink', 'ink-2', 'ink-3', 'line', 'card', ...TERM_COLORS]);
 
 /**

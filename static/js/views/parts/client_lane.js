@@ -44,8 +44,6 @@ export function clientEventIcon({ kind, data }) {
  * @property {string|null} node
  */
 
-/** @typedef {ReturnType<typeof createClientLane>} ClientLane */
-
 /**
  * Creates the lane under the space-time diagram that shows client requests and responses.
  * @returns The client lane for one diagram. It scans each event only once.
