@@ -2,18 +2,16 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable
-from typing import Any
 
 import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
-from raftviz import session
 from raftviz.simulation import Simulation
+from tests.browser.layout import measure, room_path
 from tests.browser.room import Room
 from tests.campaigns import sweep
-from tests.server.process import Client, Server
+from tests.server.process import Server
 
 pytestmark = pytest.mark.usefixtures("context_pool")
 
@@ -28,25 +26,9 @@ CROWD = 50
 MOMENTS = (0.35, 1.0)
 """Fractions of the messages' flight time at which the stage is checked."""
 
-# Returns each visible text on the stage with its box, excluding half of the leading.
-LABELS = """() => {
-  const kinds = '.node-name, .node-role, .node-term, .node-fact, .side-name, .lane-note, .client-name, .client-word, '
-    + '.message-name, .message-detail, .stage-hint';
-  const edge = stage.getBoundingClientRect();
-  return [...document.querySelectorAll(`#stage :is(${kinds})`)].flatMap(text => {
-    const { visibility, display } = getComputedStyle(text);
-    const { left, right, top, bottom, width, height } = text.getBoundingClientRect();
-    const said = text.textContent.trim();
-    if (!said || visibility === 'hidden' || display === 'none' || width < 1) return [];
-    const box = { left: left + 1, right: right - 1, top: top + height * 0.16, bottom: bottom - height * 0.16 };
-    const out = left < edge.left - 1 || right > edge.right + 1 || box.top < edge.top || box.bottom > edge.bottom;
-    return [{ said, kind: text.classList[0], out, ...box }];
-  });
-}"""
 
-
-def crowded(server: Server, nodes: int) -> tuple[Client, str]:
-    """Open a room with a partition, a lossy link, a client and many in-flight messages."""
+def crowded(nodes: int) -> Simulation:
+    """Return a cluster with a partition, a lossy link, a client and many in-flight messages."""
     simulation = Simulation(nodes=nodes, seed=7)
     names = [f"node{i + 1}" for i in range(nodes)]
     simulation.do({"link": {"from": names[0], "to": names[1], "loss": 0.5}})
@@ -54,21 +36,7 @@ def crowded(server: Server, nodes: int) -> tuple[Client, str]:
     for name in names * (CROWD // (nodes * (nodes - 1)) + 1):
         simulation.do({"timeout": name})
     simulation.do({"partition": [names[: nodes // 2], names[nodes // 2 :]]})
-    client = Client(server)
-    saved = json.loads(session.dumps(session.Session.of(simulation)))
-    return client, str(client.open(session=saved)["room"])
-
-
-def overlaps(labels: list[dict[str, Any]]) -> list[str]:
-    """Return a message for each pair of overlapping labels and each label outside the stage."""
-    wrong = [f"{a['kind']} {a['said']!r} leaves the stage" for a in labels if a["out"]]
-    for i, a in enumerate(labels):
-        for b in labels[i + 1 :]:
-            wide = min(a["right"], b["right"]) - max(a["left"], b["left"])
-            high = min(a["bottom"], b["bottom"]) - max(a["top"], b["top"])
-            if wide > 0 and high > 0:
-                wrong.append(f"{a['kind']} {a['said']!r} on {b['kind']} {b['said']!r}")
-    return wrong
+    return simulation
 
 
 SHORT = [(1440, 900), (1024, 768), (1280, 640), (1366, 650)]
@@ -81,44 +49,41 @@ CLIPPED = """() => {
   const box = (each) => each.getBoundingClientRect();
   const wrong = [];
   for (const [name, selector] of [
-    ['header', '.header > :not(.header-actions, .header-space), .header-actions > *'],
-    ['tools', '.stage-title, .tools > *'],
-    ['steps', '.lesson-actions > :not(.header-space, .lesson-progress)'],
-    ['transport', '.transport :is(button, .speed, .rules)'], ['tabs', '.tab-list [role=tab]'],
+    ['header', '.header > :not(.header-actions, .header-space), '
+      + '.header-actions > :not(.visually-hidden)'],
+    ['tools', '.tools > *'], ['steps', '.lesson-actions > *'],
+    ['transport', '.transport :is(button:not(.scrub-dot), .scrub-track)'], ['tabs', '.tab-list [role=tab]'],
   ]) {
     const row = seen(selector);
     row.forEach((each, i) => {
-      const [here, card] = [box(each), box(each.closest('.card, .header'))];
+      const [here, card] = [box(each), box(each.closest('.desk > *, .header'))];
       const what = `${name}: ${each.textContent}`;
-      if (i && here.left < box(row[i - 1]).right - 0.5) wrong.push(`${what} wraps, or lies on what is before it`);
-      if (here.right > card.right || here.bottom > card.bottom) wrong.push(`${what} leaves its card`);
+      if (i && here.left < box(row[i - 1]).right - 0.5) wrong.push(`${what} wraps or overlaps`);
+      if (here.right > card.right || here.bottom > card.bottom) wrong.push(`${what} leaves its area`);
     });
   }
-  for (const each of seen('.branch-name, .header-title, .rules')) {
+  for (const each of seen('.branch-name, .header-title, .header-cluster')) {
     if (each.scrollWidth > each.clientWidth + 1) wrong.push(`${each.textContent} is cut`);
   }
-  const grid = box(document.querySelector('.log-scroller'));
   for (const each of seen('.log-name')) {
-    if (box(each).bottom > grid.bottom + 1) wrong.push(`${each.textContent} has no room in the logs`);
+    if (box(each).bottom > box(each.closest('.log-scroller')).bottom + 1)
+      wrong.push(`${each.textContent} has no room in the logs`);
   }
   seen('.spacetime-name').map(box).forEach((here, i, all) => {
     if (i && here.top < all[i - 1].bottom - here.height * 0.2) wrong.push('names of the diagram overlap');
   });
-  for (const each of seen('.desk > .card')) {
+  for (const each of seen('.desk > section')) {
     if (box(each).bottom > innerHeight) wrong.push(`${each.id || each.className} leaves the window`);
   }
-  const discs = seen('#stage .node-ring').map(box);
-  for (const each of seen('#stage .client-pill')) {
-    const pill = box(each);
-    const touches = discs.some(({ left, top, width }) => {
-      const [x, y] = [left + width / 2, top + width / 2];
-      const near = [Math.max(pill.left, Math.min(x, pill.right)), Math.max(pill.top, Math.min(y, pill.bottom))];
-      return Math.hypot(near[0] - x, near[1] - y) < width / 2 + 2;
-    });
-    if (touches) wrong.push('the word of a client lies on a node');
+  const cards = seen('#stage .card-frame').map(box);
+  for (const client of seen('#stage .client-box').map(box)) {
+    const touches = (card) => client.left < card.right + 2 && card.left < client.right + 2
+      && client.top < card.bottom + 2 && card.top < client.bottom + 2;
+    if (cards.some(touches)) wrong.push('a client touches a card');
   }
-  const [words] = seen('.lesson-text, .lesson-title');
-  if (box(words).bottom > box(words.parentElement).bottom) wrong.push('the narration has no room');
+  for (const title of seen('.lesson-title')) {
+    if (box(title).bottom > box(title.parentElement).bottom) wrong.push('the narration has no room');
+  }
   return wrong;
 }"""
 
@@ -138,9 +103,8 @@ def watcher(context: Callable[..., BrowserContext]) -> Page:
 
 @pytest.mark.parametrize("nodes", sweep(9, 3, 5, 7))
 def test_labels_do_not_overlap(watcher: Page, server: Server, nodes: int) -> None:
-    client, name = crowded(server, nodes)
     watcher.set_viewport_size({"width": 1440, "height": 900})
-    watcher.goto(f"{server.url}/room/{name}")
+    watcher.goto(server.url + room_path(server, crowded(nodes)))
     room = Room(watcher)
     room.wait_until_open()
     watcher.evaluate("document.fonts.ready.then(() => true)")
@@ -158,14 +122,11 @@ def test_labels_do_not_overlap(watcher: Page, server: Server, nodes: int) -> Non
             room.wait_until_drawn()
             if share == 1.0:
                 assert room.model("flights.length") >= CROWD
-            labels = watcher.evaluate(LABELS)
-            assert len(labels) > nodes
-            if overlaps(labels):  # Ignore overlaps that last only one frame.
-                room.wait_until_drawn()
-                labels = watcher.evaluate(LABELS)
-            wrong += [f"{width}×{height} at {share}: {each}" for each in overlaps(labels)]
-    client.close()
-    assert wrong == []
+            assert len(measure(room, "fontSizes")) > nodes
+            wrong += [
+                f"{width}×{height} at {share}: {each}" for each in measure(room, "stageFaults")
+            ]
+    assert not wrong, "\n".join(wrong)
 
 
 # Finds header and playback controls that overlap or extend beyond the window.
@@ -206,10 +167,14 @@ def test_nothing_is_clipped_in_small_windows(open_room: Open, path: str) -> None
     room = open_room(path)
     room.page.evaluate("document.fonts.ready.then(() => true)")
     wrong = []
-    for width, height in SHORT:
-        room.resize(width, height)
-        wrong += [f"{width}×{height}: {each}" for each in room.page.evaluate(CLIPPED)]
-    assert wrong == []
+    for tab in (None, "Space-time", "Logs", "Branches"):
+        if tab:
+            room.inspect(tab)
+        for width, height in SHORT:
+            room.resize(width, height)
+            faults = room.page.evaluate(CLIPPED) + measure(room, "stageFaults")
+            wrong += [f"{width}×{height}, {tab or 'no drawer'}: {each}" for each in faults]
+    assert not wrong, "\n".join(wrong)
 
 
 @pytest.mark.slow
@@ -229,8 +194,7 @@ def test_notice_help_and_log_names_fit_a_small_window(open_room: Open) -> None:
     assert len(set(heights)) == 1
     room.page.keyboard.press("Escape")
     room.resize(390, 844)
-    room.page.get_by_role("tab", name="Logs").click()
-    room.wait_until_drawn()
+    expect(room.inspect("Logs").locator(".log-name")).to_have_count(9)
     apart = room.page.evaluate(NAME_OFFSETS)
     assert len(apart) == 9 and max(apart) <= 1
 
@@ -249,23 +213,11 @@ SLACK = """() => [
 
 
 def test_short_chapters_fill_their_rows(watcher: Page, server: Server) -> None:
-    watcher.goto(server.url)
+    watcher.goto(f"{server.url}/#lessons")
+    expect(watcher.locator(".cards").first).to_be_visible()
     for width, height in ((1440, 900), (1024, 768)):
         watcher.set_viewport_size({"width": width, "height": height})
         assert watcher.evaluate(SLACK) == []
-
-
-# Returns each visible text on the stage with its rendered font size in px.
-FONT_SIZES = """() => [...document.querySelectorAll('#stage :is(text, span, p)')].flatMap(text => {
-  const { visibility, display, fontSize } = getComputedStyle(text);
-  const { width } = text.getBoundingClientRect();
-  const said = text.textContent.trim();
-  if (text.children.length || !said || visibility === 'hidden' || display === 'none' || width < 2) return [];
-  const drawn = text instanceof SVGElement ? text.getScreenCTM().a : 1;
-  return [[text.classList[0] ?? said, parseFloat(fontSize) * drawn]];
-})"""
-
-RADIUS = "Number(document.querySelector('#stage .node-disc').getAttribute('r'))"
 
 
 @pytest.mark.parametrize("nodes", [9, 3, 5])
@@ -278,7 +230,7 @@ def test_stage_text_is_large_enough_in_projector_mode(
         f"/sandbox?nodes={nodes}&seed=1",
         viewport={"width": 1280, "height": height},
     )
-    radius = room.page.evaluate(RADIUS)
+    name_size = dict(measure(room, "fontSizes"))["card-name"]
     room.press("Projector")
     act = "command => raftviz.dispatch({ type: 'command', command })"
     for command in (
@@ -292,13 +244,16 @@ def test_stage_text_is_large_enough_in_projector_mode(
     room.wait_for("model.events.some(({ data }) => data.command?.advance)")
     room.wait_for("model.flights.some(({ fraction }) => fraction > 0.2)")
     room.wait_until_idle()
-    seen = dict(room.page.evaluate(FONT_SIZES))
-    assert {"node-name", "node-role", "node-term", "client-name", "message-name"} <= seen.keys()
+    seen = measure(room, "fontSizes")
+    # With nine nodes, envelopes show only their entries.
+    envelope = "message-cell" if nodes == 9 else "message-name"
+    assert {"card-name", "card-role", "chip-text", "client-name", envelope} <= dict(seen).keys()
     sides = [["node1", "node2"], [f"node{n}" for n in range(3, nodes + 1)]]
     room.page.evaluate(act, {"partition": sides})
     expect(room.button("Heal the partition")).to_be_visible()
     room.wait_until_idle()
-    texts = room.page.evaluate(FONT_SIZES) + list(seen.items())
-    assert "side-name" in dict(texts)
+    texts = measure(room, "fontSizes") + seen
+    # Tight rows state the quorum on the wall instead of next to each side.
+    assert ("wall-name" if nodes == 9 else "side-name") in dict(texts)
     assert [each for each in texts if each[1] < height * 0.025 - 0.1] == []
-    assert room.page.evaluate(RADIUS) > radius
+    assert dict(texts)["card-name"] > name_size

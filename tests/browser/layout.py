@@ -1,0 +1,39 @@
+"""Helpers for tests that measure the rendered page."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+from raftviz import session
+from raftviz.simulation import Simulation
+from tests.browser.room import Room
+from tests.server.process import Client, Server
+
+LAPTOP = {"width": 1366, "height": 768}
+PHONE = {"width": 390, "height": 844}
+
+CHECKS = Path(__file__).with_name("layout_checks.js").read_text("utf-8")
+
+
+def measure(room: Room, check: str, argument: object = None) -> Any:
+    """Wait until the page is at rest, then call a function from layout_checks.js."""
+    return room.page.evaluate(
+        f"""async (argument) => {{
+          if (!window.layoutChecks) {{ {CHECKS} }}
+          await layoutChecks.settle();
+          return layoutChecks.{check}(argument);
+        }}""",
+        argument,
+    )
+
+
+def room_path(server: Server, simulation: Simulation) -> str:
+    """Create a room that holds a simulation's run, and return its path."""
+    client = Client(server)
+    try:
+        saved = json.loads(session.dumps(session.Session.of(simulation)))
+        return f"/room/{client.open(session=saved)['room']}"
+    finally:
+        client.close()

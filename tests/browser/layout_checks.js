@@ -1,0 +1,217 @@
+/** Measures the rendered page for layout.py. Each check returns one message per fault. */
+
+window.layoutChecks = (() => {
+  const MIN_FONT_SIZE = 11;
+
+  /** How far two boxes may intersect because of rounding, px. */
+  const TOLERANCE = 1;
+
+  /** The share of a text box's height, at the top and at the bottom, that has no ink. */
+  const LEADING = 0.16;
+
+  /** The objects on a stage. Each may cover its own text, but no other. */
+  const OBJECTS = '.card-alarm, .card-badge, .node, .message, .client, .wall-label, .chosen';
+  const SHAPES = '.card-frame, .alarm-box, .badge-box, .message-frame, .client-box, .wall-sign, .chosen-frame';
+
+  const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=button], [role=slider]';
+
+  /** Clickable content, the scrubber's own marks, and the skip link, which appears only when focused. */
+  const NOT_CONTROLS = [
+    ':is(.stage-picture, .stage-air, .state-line, .choices, .lesson-text, .lesson-body p) *',
+    '.scrub-dot',
+    '.skip',
+  ].join();
+
+  const boxOf = (element) => element.getBoundingClientRect();
+
+  const isVisible = (element) =>
+    element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
+    !element.closest('.visually-hidden') &&
+    boxOf(element).width > 1;
+
+  const visible = (root, selector) => [...root.querySelectorAll(selector)].filter(isVisible);
+
+  const intersects = (a, b) =>
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > TOLERANCE &&
+    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > TOLERANCE;
+
+  const fitsWidth = (box, outer) => box.left >= outer.left - TOLERANCE && box.right <= outer.right + TOLERANCE;
+  const fitsHeight = (box, outer) => box.top >= outer.top - TOLERANCE && box.bottom <= outer.bottom + TOLERANCE;
+  const fits = (box, outer) => fitsWidth(box, outer) && fitsHeight(box, outer);
+
+  function inkOf({ left, right, top, bottom, height }) {
+    return { left, right, top: top + height * LEADING, bottom: bottom - height * LEADING };
+  }
+
+  function describe(element, words) {
+    const kind = element.closest('[class]:not([class=""])').classList[0];
+    const node = element.closest('.node')?.dataset.node;
+    return `${kind} "${words.trim().slice(0, 24)}"${node ? ` of ${node}` : ''}`;
+  }
+
+  /** Returns the visible SVG texts, with their rendered font sizes. */
+  const svgTexts = (root) =>
+    visible(root, 'text').map((element) => ({
+      element,
+      name: describe(element, element.textContent),
+      box: inkOf(boxOf(element)),
+      size: parseFloat(getComputedStyle(element).fontSize) * element.getScreenCTM().a,
+    }));
+
+  /** Returns the visible HTML text, line by line. */
+  function htmlTexts(root) {
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    const range = new Range();
+    const lines = [];
+    while (walker.nextNode()) {
+      const { data, parentElement: element } = walker.currentNode;
+      if (!data.trim() || element instanceof SVGElement || !isVisible(element)) continue;
+      range.selectNode(walker.currentNode);
+      const size = parseFloat(getComputedStyle(element).fontSize);
+      const name = describe(element, data);
+      lines.push(...[...range.getClientRects()].map((box) => ({ element, name, size, box: inkOf(box) })));
+    }
+    return lines;
+  }
+
+  const overlaps = (kind, items) =>
+    items.flatMap((a, i) =>
+      items.slice(i + 1).flatMap((b) => (intersects(a.box, b.box) ? [`${kind}: ${a.name} and ${b.name}`] : [])),
+    );
+
+  const tooSmall = (texts) =>
+    texts
+      .filter(({ size }) => size < MIN_FONT_SIZE - 0.05)
+      .map(({ name, size }) => `small text: ${name} is ${size.toFixed(1)} px`);
+
+  function checkCards(stage) {
+    const cards = visible(stage, '.node .card-frame').map((frame) => ({
+      name: frame.closest('.node').dataset.node,
+      box: boxOf(frame),
+    }));
+    if (cards.length === 0) return ['empty stage: no card is visible'];
+    const clipped = cards.filter(({ box }) => !fits(box, boxOf(stage)));
+    return [...overlaps('overlapping cards', cards), ...clipped.map(({ name }) => `clipped card: ${name}`)];
+  }
+
+  function checkStageText(stage) {
+    const shapes = visible(stage, SHAPES).map((shape) => ({
+      owner: shape.closest(OBJECTS),
+      name: describe(shape, shape.closest(OBJECTS).textContent),
+      box: boxOf(shape),
+    }));
+    // A violation's red block deliberately replaces the part of its card that lies under it.
+    const alarms = shapes.filter(({ owner }) => owner.matches('.card-alarm'));
+    const texts = [...svgTexts(stage), ...htmlTexts(stage)].filter(
+      ({ element, box }) => !alarms.some((alarm) => !alarm.owner.contains(element) && fits(box, alarm.box)),
+    );
+    const bounds = boxOf(stage);
+    const faults = texts.flatMap(({ element, name, box }) => {
+      if (!fits(box, bounds)) return [`clipped text: ${name} leaves the stage`];
+      if (!(element instanceof SVGElement)) return [];
+      // Timers are drawn in a layer of their own, in front of their cards.
+      const owner = element.closest('.dial')
+        ? shapes.find((shape) => shape.owner.matches('.node') && fits(box, shape.box))?.owner
+        : element.closest(OBJECTS);
+      return shapes.flatMap((shape) => {
+        if (shape.owner === owner) {
+          const isFramed = !element.closest('.client-word'); // A client's status is next to its box.
+          return isFramed && !fits(box, shape.box) ? [`clipped text: ${name} leaves its frame`] : [];
+        }
+        const isCovered = !shape.owner.contains(element) && intersects(box, shape.box);
+        return isCovered ? [`overlapping text: ${name} and ${shape.name}`] : [];
+      });
+    });
+    return [...faults, ...overlaps('overlapping text', texts), ...tooSmall(texts)];
+  }
+
+  /** Returns whether an ancestor cuts off a line. Text that the reader can scroll down to is not cut off. */
+  function isClipped({ element, box }) {
+    let scrolls = false;
+    for (let parent = element; parent; parent = parent.parentElement) {
+      const { overflowX, overflowY } = getComputedStyle(parent);
+      scrolls ||= overflowY === 'auto' || overflowY === 'scroll';
+      if (overflowX !== 'visible' && !fitsWidth(box, boxOf(parent))) return true;
+      if (overflowY !== 'visible' && !scrolls && !fitsHeight(box, boxOf(parent))) return true;
+    }
+    return false;
+  }
+
+  function checkText(root) {
+    const texts = htmlTexts(root);
+    const clipped = texts.filter(isClipped).map(({ name }) => `clipped text: ${name}`);
+    return [...clipped, ...overlaps('overlapping text', texts), ...tooSmall(texts)];
+  }
+
+  /** Checks every stage on the page. Compare has two. */
+  function stageFaults() {
+    const stages = visible(document, '.stage-picture').map((picture) => picture.parentElement);
+    if (stages.length === 0) return ['empty stage: no stage is visible'];
+    return stages.flatMap((stage) => [...checkCards(stage), ...checkStageText(stage)]);
+  }
+
+  /** Checks the parts of the lesson pane one by one, because its text scrolls behind its buttons. */
+  const paneFaults = () => visible(document, '#lesson > *, #violation').flatMap(checkText);
+
+  const controls = () =>
+    visible(document, CONTROLS)
+      .filter((control) => !control.matches(NOT_CONTROLS))
+      .map((control) => control.ariaLabel ?? control.textContent.trim());
+
+  /** Returns the position and size of Next, or of the button that replaces it; null if it cannot be clicked. */
+  function nextButton() {
+    const [button] = visible(document, '.lesson-next');
+    if (!button) return null;
+    const { x, y, width, height } = boxOf(button);
+    const isOnTop = button.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+    return isOnTop ? [x, y, width, height].map(Math.round) : null;
+  }
+
+  const nextFrame = () => new Promise(requestAnimationFrame);
+
+  /** Waits until the current model is drawn, and skips to the end of all transitions. */
+  async function settle() {
+    await nextFrame();
+    await document.fonts.ready;
+    await nextFrame();
+    for (const animation of document.getAnimations()) {
+      // Paused animations hold the messages in position.
+      const isEndless = animation.effect.getComputedTiming().endTime === Infinity;
+      if (animation.playState === 'running' && !isEndless) animation.finish();
+    }
+  }
+
+  /** Returns whether a step's side-by-side run has appeared, or disappeared if the step has none. */
+  function isComparisonReady() {
+    const stages = [...document.querySelectorAll('.stage-picture')].filter(
+      (picture) => isVisible(picture) && picture.querySelector('.node'),
+    );
+    return stages.length > 1 === Boolean(raftviz.model().screen.beside);
+  }
+
+  /** Visits the given steps of the open lesson, counted from 0, and measures each. */
+  async function walk(indexes) {
+    const steps = [];
+    for (const index of indexes) {
+      raftviz.dispatch({ type: 'lessonStep', index });
+      await settle();
+      for (let frames = 0; frames < 600 && !isComparisonReady(); frames += 2) await settle();
+      if (raftviz.model().screen.beside) await settle();
+      steps.push({
+        index: raftviz.model().step,
+        faults: [...stageFaults(), ...paneFaults()],
+        controls: controls(),
+        next: nextButton(),
+      });
+    }
+    return steps;
+  }
+
+  const fontSizes = () =>
+    svgTexts(document.getElementById('stage')).map(({ element, size }) => [
+      element.closest('[class]:not([class=""])').classList[0],
+      size,
+    ]);
+
+  return { settle, stageFaults, controls, fontSizes, walk };
+})();

@@ -1,0 +1,298 @@
+"""The node cards, and the lesson pane, tools and drawer around them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+
+import pytest
+from playwright.sync_api import Locator, expect
+
+from raftviz import lessons
+from raftviz.simulation import Simulation
+from tests.browser.layout import LAPTOP, PHONE, measure, room_path
+from tests.browser.room import Room, elected, leader_of
+from tests.campaigns import sweep
+from tests.server.process import Server
+
+pytestmark = pytest.mark.usefixtures("context_pool")
+
+Open = Callable[..., Room]
+
+MAX_SANDBOX_CONTROLS = 22
+PARTITION = lessons.run(lessons.find("partition")).steps
+
+
+def part(room: Room, node: str, selector: str) -> Locator:
+    """Return a part of a node's card."""
+    return room.page.locator(f"#stage .node[data-node='{node}'] {selector}")
+
+
+def fields(room: Room, node: str) -> dict[str, str]:
+    """Return the text of each field on a node's card."""
+    room.wait_until_drawn()
+    pairs = part(room, node, "[data-field]").evaluate_all(
+        """all => all.map(field => [
+          field.dataset.field,
+          [...field.querySelectorAll('text')].map(text => text.textContent).join(' '),
+        ])"""
+    )
+    return dict(pairs)
+
+
+@pytest.mark.parametrize(
+    ("protocol", "expected"),
+    [
+        (
+            "raft",
+            {
+                "state": "Follower",
+                "term": "term 1",
+                "timer": "",
+                "votedFor": "votedFor node1",
+                "log": "x=7 t1",
+                "commitIndex": "commitIndex 1",
+                "stateMachine": "x: 7",
+            },
+        ),
+        (
+            "paxos",
+            {
+                "state": "Acceptor",
+                "term": "ballot 11",
+                "promised": "promised ballot 11",
+                "accepted": "accepted x=7 ballot 11",
+                "stateMachine": "x: 7",
+            },
+        ),
+        (
+            "multipaxos",
+            {
+                "state": "Follower",
+                "term": "ballot 11",
+                "timer": "",
+                "promised": "promised 11",
+                "log": "x=7 b11",
+                "commitIndex": "commitIndex 1",
+                "stateMachine": "x: 7",
+            },
+        ),
+        (
+            "zab",
+            {
+                "state": "Following",
+                "term": "epoch 1",
+                "timer": "",
+                "votedFor": "acceptedEpoch 1",
+                "phase": "broadcast",
+                "log": "x=7 1-1",
+                "commitIndex": "committed 1-1",
+                "stateMachine": "x: 7",
+            },
+        ),
+    ],
+    ids=["raft", "paxos", "multipaxos", "zab"],
+)
+def test_card_shows_the_fields_of_its_protocol(
+    open_room: Open, protocol: str, expected: dict[str, str]
+) -> None:
+    room = open_room(f"/sandbox?nodes=3&seed=1&protocol={protocol}", viewport=LAPTOP)
+    if protocol != "paxos":
+        room.do("timeout: 'node1'", "advance: 600")
+    room.do("write: {key: 'x', value: 7, to: 'node1'}", "advance: 200")
+    assert fields(room, "node3") == expected
+
+
+def extreme_cluster(nodes: int) -> Simulation:
+    """Return a cluster with the longest names, long keys and values, and 10,000 log entries."""
+    names = [f"Warehouse-Mombasa-W{number}" for number in range(1, nodes + 1)]
+    log = [1] * 5_000 + [2] * 5_000
+    given = {name: {"term": 2, "log": log, "commitIndex": len(log)} for name in names}
+    if nodes > 2:  # One node lags far behind, so the cards must show two distant ranges.
+        given[names[-1]] = {"term": 2, "log": log[:40]}
+    simulation = Simulation(nodes=names, given=given)
+    if nodes > 2:
+        simulation.do({"crash": names[-1]})
+    simulation.do({"timeout": names[0]})
+    simulation.do({"settle": True})
+    for key in ("shipping_address_of_the_customer", "收货地址"):
+        simulation.do({"write": {"key": key, "value": "WWW Wide Meadow Way " * 5}})
+        simulation.do({"settle": True})
+    return simulation
+
+
+@pytest.mark.parametrize("nodes", sweep(5, 1, 2, 3, 4, 6, 7, 8, 9))
+def test_cards_fit_long_names_values_and_logs(open_room: Open, server: Server, nodes: int) -> None:
+    room = open_room(room_path(server, extreme_cluster(nodes)), viewport=LAPTOP)
+    room.page.evaluate("raftviz.seekSeq(raftviz.last)")
+    expect(room.page.locator("#stage .node[data-node]")).to_have_count(nodes)
+    expect(part(room, "Warehouse-Mombasa-W1", "[data-index='10002']")).to_be_visible()
+    faults = []
+    for arrangement in ("Ring", "Rows"):
+        room.arrange(arrangement)
+        faults += [f"{arrangement}: {each}" for each in measure(room, "stageFaults")]
+    room.resize(**PHONE)
+    faults += [f"phone: {each}" for each in measure(room, "stageFaults")]
+    assert not faults, "\n".join(faults)
+
+
+def test_side_with_a_crashed_voter_has_no_quorum(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=5&seed=1", viewport=LAPTOP)
+    labels = room.page.locator("#stage .side-name")
+    minority = "No quorum · 2 of 5 nodes"
+    room.do("partition: [['node1', 'node2', 'node3'], ['node4', 'node5']]")
+    expect(labels).to_have_text(["Quorum · 3 of 5 nodes", minority])
+    room.do("crash: 'node2'")
+    expect(labels).to_have_text([re.compile("^No quorum · 2 of 5"), minority])
+    room.do("restart: 'node2'")
+    expect(labels).to_have_text(["Quorum · 3 of 5 nodes", minority])
+
+
+def test_violation_switches_to_rows_and_shows_the_banner(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1", viewport=LAPTOP)
+    picture = room.page.locator("#stage .stage-picture")
+    banner = room.page.get_by_role("alert").filter(has_text="Safety violation")
+    room.do(
+        "option: {bugs: ['majority-minus-one']}",
+        "partition: [['node1'], ['node2'], ['node3']]",
+        "timeout: 'node1'",
+    )
+    before = room.model("seq")
+    expect(picture).to_have_attribute("data-arrangement", "ring")
+    expect(banner).to_be_hidden()
+
+    room.do("timeout: 'node2'")
+    expect(picture).to_have_attribute("data-arrangement", "rows")
+    expect(banner).to_be_in_viewport(ratio=1)
+    expect(banner).to_contain_text("node2")
+    assert measure(room, "stageFaults") == []
+
+    room.page.evaluate(f"raftviz.seekSeq({before})")
+    expect(banner).to_be_hidden()
+    expect(picture).to_have_attribute("data-arrangement", "ring")
+
+
+@pytest.mark.parametrize("protocol", sweep("raft", "paxos", "multipaxos", "zab"))
+def test_sandbox_has_at_most_22_controls(open_room: Open, protocol: str) -> None:
+    room = open_room(f"/sandbox?nodes=5&seed=1&protocol={protocol}", viewport=LAPTOP)
+    at_start = measure(room, "controls")
+    assert {"Partition", "Heal", "Inspect"} <= set(at_start)
+    assert len(at_start) <= MAX_SANDBOX_CONTROLS, at_start
+    room.do("advance: 600", "split: [2, 3]")
+    partitioned = measure(room, "controls")
+    assert len(partitioned) <= MAX_SANDBOX_CONTROLS, partitioned
+
+
+def test_write_partition_crash_and_heal_take_one_click_each(open_room: Open) -> None:
+    room = elected(open_room, "/sandbox?nodes=5&seed=1", viewport=LAPTOP)
+    leader = leader_of(room)
+    sides = room.page.locator("#stage .side-name")
+    room.button("Write x=1").click()
+    room.wait_for("model.events.some(({ data }) => data.command?.write)")
+    room.do("advance: 200")
+    expect(room.page.locator("#stage [data-index='1'][data-committed]")).to_have_count(5)
+    expect(part(room, leader, "[data-field='stateMachine']")).to_contain_text("x: 1")
+
+    room.button("Partition").click()
+    expect(sides).to_have_count(2)
+    room.button("Crash leader").click()
+    expect(room.node(leader, "crashed")).to_be_visible()
+    room.button("Heal").click()
+    expect(sides).to_have_count(0)
+    room.button("Restart").click()
+    expect(room.nodes("crashed")).to_have_count(0)
+
+
+STATE_LINE_FAULTS = """async (count) => {
+  const faults = [];
+  for (let index = 0; index < count; index += 1) {
+    raftviz.dispatch({ type: 'lessonStep', index });
+    await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)));
+    const pinned = document.querySelector('#cluster .state-lines');
+    if (!pinned?.checkVisibility()) return [`step ${index + 1}: not pinned`];
+    const bounds = pinned.getBoundingClientRect();
+    const copy = document.querySelector('#cluster .state-copy').getBoundingClientRect();
+    for (const line of pinned.querySelectorAll('[data-node-line]')) {
+      const range = new Range();
+      range.selectNodeContents(line);
+      const { right, top, bottom, height } = range.getBoundingClientRect();
+      const name = `step ${index + 1}, ${line.dataset.nodeLine}`;
+      if (height > 1.5 * parseFloat(getComputedStyle(line).lineHeight)) faults.push(`${name}: wraps`);
+      if (right > bounds.right || bottom > bounds.bottom) faults.push(`${name}: is cut off`);
+      else if (right > copy.left && (top + bottom) / 2 > copy.top) {
+        faults.push(`${name}: ends ${Math.round(right - copy.left)} px under Copy`);
+      }
+    }
+  }
+  return faults;
+}"""
+
+
+def test_partition_pins_unwrapped_state_lines_from_the_first_step(open_room: Open) -> None:
+    room = open_room("/lesson/partition", viewport=LAPTOP)
+    room.expect_step(1)
+    room.expect_lines(PARTITION[0].lines)
+    room.page.evaluate("document.fonts.ready.then(() => true)")
+    assert not room.model("inspect")
+    assert room.page.evaluate(STATE_LINE_FAULTS, len(PARTITION)) == []
+
+
+def test_drawer_remembers_whether_it_was_open(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1", viewport=LAPTOP)
+    drawer = room.page.get_by_role("region", name="Inspect", exact=True)
+    expect(drawer).to_be_hidden()
+    room.press("Inspect")
+    expect(drawer).to_be_visible()
+
+    open_room("/lesson/partition", page=room.page)
+    expect(drawer).to_be_visible()
+    room.press("Close Inspect")
+    expect(drawer).to_be_hidden()
+
+    open_room("/sandbox?nodes=3&seed=1", page=room.page)
+    room.wait_until_drawn()
+    expect(drawer).to_be_hidden()
+
+
+@pytest.mark.parametrize("device", ["mouse", "keyboard"])
+def test_question_takes_the_focus_and_survives_rapid_presses(open_room: Open, device: str) -> None:
+    number = next(step.index for step in PARTITION if step.ask) + 1
+    room = open_room(f"/lesson/partition?step={number - 1}", viewport=LAPTOP)
+    page = room.page
+    # A frozen clock makes the presses rapid, however busy the machine is.
+    room.wait_until_loaded()
+    page.clock.install(time=0)
+    page.clock.pause_at(3_600)
+    room.button("Next step").hover()
+    room.button("Next step").focus()
+    for press in range(6):
+        if device == "mouse":
+            page.mouse.down()
+            page.mouse.up()
+        else:
+            page.keyboard.press("Enter")
+        page.clock.run_for(250)
+        if press == 0:
+            expect(page.locator(".question-text")).to_be_focused()
+    assert room.model("step") == number - 1
+    assert room.model("answers") == {}
+
+    page.clock.resume()
+    room.button("Skip question").click()
+    room.expect_step(number + 1)
+
+
+def test_hovering_a_linked_word_outlines_its_object(open_room: Open) -> None:
+    room = open_room("/lesson/partition?step=7", viewport=LAPTOP)
+    room.wait_until_loaded()
+    outline = room.page.locator(".link-overlay rect")
+    room.page.keyboard.press("Escape")  # Clears the link that the step may start with.
+    expect(outline).to_be_hidden()
+    for node in ("node1", "node3"):
+        word = room.page.locator(f".lesson-text [data-link='{node}']").first
+        word.hover()
+        expect(word).to_have_attribute("data-active", "")
+        drawn, card = outline.bounding_box(), part(room, node, ".card-frame").bounding_box()
+        assert drawn == pytest.approx(card, abs=10)
+    room.page.get_by_role("heading", level=2).first.hover()
+    expect(outline).to_be_hidden()

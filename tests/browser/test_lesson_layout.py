@@ -1,0 +1,109 @@
+"""Every step of every lesson is readable on a laptop and on a phone, with Next in one position."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable
+
+import pytest
+from playwright.sync_api import BrowserContext
+
+from raftviz import lessons
+from tests.browser.layout import LAPTOP, PHONE, measure
+from tests.browser.room import Room
+from tests.campaigns import slow
+from tests.server.process import Server
+
+pytestmark = pytest.mark.usefixtures("context_pool")
+
+Open = Callable[..., Room]
+
+MAX_CONTROLS = 15
+DEFAULT_RUN = ("partition", "figure-8")
+IN_CHINESE = ("what-is-consensus", "figure-8", "one-value", "four-phases")
+
+WALKS = [
+    *(
+        (each.id, "en") if each.id in DEFAULT_RUN else slow(each.id, "en")
+        for each in lessons.library()
+    ),
+    *(slow(lesson, "zh") for lesson in IN_CHINESE),
+]
+
+
+def walk(room: Room, indexes: Iterable[int]) -> list[str]:
+    """Visit the given steps at the current window size, and return a message for each fault."""
+    wanted = list(indexes)
+    steps = measure(room, "walk", wanted)
+    assert [step["index"] for step in steps] == wanted
+    faults = []
+    for step in steps:
+        found = list(dict.fromkeys(step["faults"]))
+        if step["next"] is None:
+            found.append("Next is unreachable")
+        elif step["next"] != steps[0]["next"]:
+            found.append(f"Next moved: from {steps[0]['next']} to {step['next']}")
+        if len(step["controls"]) > MAX_CONTROLS:
+            found.append(f"too many controls: {len(step['controls'])}, {step['controls']}")
+        faults += [f"step {step['index'] + 1}: {fault}" for fault in found]
+    return faults
+
+
+@pytest.mark.parametrize(("lesson", "language"), WALKS)
+def test_every_step_fits(
+    context: Callable[..., BrowserContext], server: Server, lesson: str, language: str
+) -> None:
+    # `open_room` waits for English text.
+    room = Room(context().new_page())
+    room.page.set_viewport_size(LAPTOP)
+    room.page.goto(f"{server.url}/lesson/{lesson}?lang={language}")
+    room.wait_for("model.lesson && document.querySelector('#stage .node')")
+    assert room.page.evaluate("document.documentElement.lang").startswith(language)
+    steps = range(room.model("lesson.steps.length"))
+    faults = []
+    for size in (LAPTOP, PHONE):
+        room.resize(**size)
+        faults += [f"{lesson} {language} {size['width']} px, {each}" for each in walk(room, steps)]
+    assert not faults, "\n".join(faults)
+
+
+BROKEN_STYLES = [
+    ("overlapping cards", "#stage .node { transform: none }"),
+    ("clipped card", "#stage .node { translate: 0 100vh }"),
+    ("empty stage", "#stage .node { display: none }"),
+    ("clipped text: .* of node1 leaves its frame", ".card-header text { translate: 0 -30px }"),
+    ("clipped text: message-name .* leaves its frame", ".message-name { translate: 60px }"),
+    ("clipped text: lesson-text", ".lesson-text { white-space: nowrap }"),
+    ("clipped text: lesson-text", "#lesson .lesson-body { height: 4rem; overflow: hidden }"),
+    ("overlapping text: .* of node1 and .* of node1", "#stage .node text { font-size: 40px }"),
+    ("overlapping text: .* and message-frame", ".message-frame { scale: 9; translate: -50% -50% }"),
+    ("overlapping text: lesson-text", ".lesson-text { line-height: 0.3 }"),
+    ("small text: .* of node1", "#stage .node { scale: 0.8 }"),
+    ("small text: message-name", "#stage .message-name { font-size: 10px }"),
+    ("small text: lesson-text", ".lesson-text { font-size: 10px }"),
+    ("Next moved", "#lesson { grid-template-rows: auto auto auto auto; align-content: start }"),
+    ("Next is unreachable", ".lesson-next { translate: 0 100vh }"),
+    (
+        "too many controls",
+        "#header button, #bar button, #lesson button { display: flex !important }",
+    ),
+]
+"""Style sheets that break the layout, each with a pattern for the fault that it must cause."""
+
+
+def test_walk_detects_each_kind_of_fault(open_room: Open) -> None:
+    room = open_room("/lesson/partition", viewport=LAPTOP)
+    steps = (0, 2)  # The second one ends with vote requests in flight.
+    assert walk(room, steps) == []
+    missed = []
+    for pattern, css in BROKEN_STYLES:
+        room.page.evaluate(
+            """(css) => {
+              document.adoptedStyleSheets = [new CSSStyleSheet()];
+              document.adoptedStyleSheets[0].replaceSync(css);
+            }""",
+            css,
+        )
+        if not any(re.search(pattern, fault) for fault in walk(room, steps)):
+            missed.append(css)
+    assert missed == []
