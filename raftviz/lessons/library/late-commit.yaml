@@ -95,9 +95,8 @@ steps:
       node1 commits [the entry](@node1.log.1) and tells Ann that her write succeeded. Meanwhile, node2 is already the
       leader for [term {node2.term}](@node2.term).
 
-      Check the Safety tab in Inspect: no property has been violated.
+      No safety property has been violated. To confirm this, open Inspect and select the Safety tab.
     sources: ["Raft §5.4.3", "dissertation §3.6.3"]
-    panel: safety
     mark: [node1 1, node2 1, node3 1]
     do:
       - heartbeat: node1

@@ -304,11 +304,10 @@ steps:
       (`snapshot_threshold`). Real systems wait for thousands. node1 wins term {node1.term}, and the players score two
       more points.
 
-      The Events tab in Inspect shows that node2 takes two snapshots, at index 5 and index {node2.snapshot.index}. The
-      other nodes take only the second. That is harmless, because every state machine ends up with [the same
-      score](@node3.stateMachine), {node3.stateMachine.score}.
+      node2 takes two snapshots, at index 5 and index {node2.snapshot.index}. The other nodes take only the second. That
+      is harmless, because every state machine ends up with [the same score](@node3.stateMachine),
+      {node3.stateMachine.score}. To see each snapshot, open Inspect and select the Events tab.
     sources: ["Raft §7", "dissertation §5.1"]
-    panel: events
     do:
       - option: {snapshot_threshold: 2}
       - timeout: node1

@@ -111,7 +111,7 @@ steps:
     say: |
       从现在起，每个节点自上次快照以来只要又应用了两个或更多条目，就自行制作快照（`snapshot_threshold`；真实系统要等到成千上万个）。node1 赢得任期 {node1.term}，又得了两分。
 
-      从“检查”面板的“事件”标签页可以看到，node2 做了两次快照，一次到索引 5，一次到 {node2.snapshot.index}。其他节点只做了第二次。这没有害处：所有状态机都相等，[得分是 {node3.stateMachine.score}](@node3.stateMachine)。
+      node2 做了两次快照，一次到索引 5，一次到 {node2.snapshot.index}。其他节点只做了第二次。这没有害处：所有状态机都相等，[得分是 {node3.stateMachine.score}](@node3.stateMachine)。要查看每次快照，可以打开“检查”面板的“事件”标签页。
     notes: |
       论文建议每当日志达到固定的大小，就制作一次快照。快照太多，磁盘写入就多；太少，就占空间，重启也慢。
 
