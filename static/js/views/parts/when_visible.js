@@ -67,7 +67,7 @@ export function fontScale() {
 }
 
 /** Minimum font sizes at normal scale, px: on the stage, and inside a small node. */
-const MIN_FONT_SIZE = Object.freeze({ projected: 12, node: 9 });
+const MIN_FONT_SIZE = Object.freeze({ projected: 11, node: 9 });
 
 /** Minimum text size in projector mode as a fraction of the window height, so that it is legible from the back row. */
 const PROJECTED_TEXT_RATIO = 0.025;
