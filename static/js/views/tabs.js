@@ -99,7 +99,7 @@ export function createTabs(root, dispatch) {
       panel.hidden = !shown;
       if (shown) panel.dispatchEvent(new CustomEvent(SHOWN_EVENT));
     }
-    const current = tabs.find(({ id }) => id === model.tab)?.button;
+    const { button: current, panel } = tabs.find(({ id }) => id === model.tab) ?? {};
     if (model.inspect && current && (opens || list.dataset.tab !== model.tab)) {
       attr(list, 'data-tab', model.tab);
       list.scrollLeft = current.offsetLeft - (list.clientWidth - current.offsetWidth) / 2;
@@ -107,7 +107,10 @@ export function createTabs(root, dispatch) {
     // Hiding the element that has the focus would drop the focus to the body.
     if (hadFocus && !model.inspect) {
       for (const each of document.querySelectorAll('.inspect-button')) /** @type {HTMLElement} */ (each).focus();
-    } else if (hadFocus && focused?.closest('[hidden]')) current?.focus();
+    } else if (hadFocus && focused?.closest('[hidden]')) {
+      const content = panel?.querySelector('[tabindex="0"]');
+      (content instanceof HTMLElement ? content : current)?.focus({ preventScroll: true });
+    }
   }
 
   let drawnKey = '';
