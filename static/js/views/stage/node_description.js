@@ -4,6 +4,7 @@
  * @module views/stage/node_description
  */
 
+import { milliseconds } from '../../lib/format.js';
 import { lastIndex } from '../../lib/log.js';
 import { supportersOf, roleStyle, isAsking, termText, voteOf } from '../../lib/protocol.js';
 import { t } from '../../lib/i18n.js';
@@ -51,6 +52,12 @@ export function describeNode(id, model) {
   return t('node.says', { id, facts: joinClauses(...clauses, ...iconDescriptions(node)) });
 }
 
+/** @param {NodeView} node @returns {string} When the observing node last heard from this one; empty in the full view. */
+function lastContactText({ heard }) {
+  if (heard === undefined) return '';
+  return heard === null ? t('known.never') : t('known.at', { time: milliseconds(heard.at) });
+}
+
 /**
  * @param {import('./card/card.js').Card} card
  * @returns {string} The card's name for screen readers, such as "node1 leader term 2 votedFor 1 commit 3".
@@ -69,6 +76,7 @@ export function accessibleName({ id, node, status, replaced, member, scene }) {
   const isAtStake = scene.violation?.entry && scene.violation.holder === id;
   return joinClauses(
     fields.filter(Boolean).join(' '),
+    lastContactText(node),
     voteCountText(status, node),
     ...iconDescriptions(node),
     isAtStake ? t('card.alarm', { index: scene.violation?.entry?.index ?? 0 }) : '',
