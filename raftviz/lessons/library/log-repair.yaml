@@ -117,7 +117,7 @@ steps:
       starts at {L.nextIndex.a}.
 
       L also tracks **matchIndex**, the highest index at which it knows the follower's log matches its own. Every
-      matchIndex starts at {L.matchIndex.a}. The Logs tab in Inspect marks both.
+      matchIndex starts at {L.matchIndex.a}.
     sources: ["Raft §5.3", "Figure 2: nextIndex, matchIndex"]
     do:
       - advance: 12

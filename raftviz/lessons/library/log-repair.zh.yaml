@@ -44,7 +44,7 @@ steps:
     say: |
       L 是任期 {L.term} 的领导者。它为每个跟随者记下 **nextIndex**，也就是下一个要发送的条目的索引。L 看不到别人的日志，所以先猜：[它有的](@L.log)，大家都有。于是每个跟随者的 nextIndex 都是 {L.nextIndex.a}。
 
-      **matchIndex** 则是 L 确切知道的：到这个索引为止，跟随者的日志与自己一致。它从 {L.matchIndex.a} 开始。“检查”面板的“日志”标签页标出了这两个位置。
+      **matchIndex** 则是 L 确切知道的：到这个索引为止，跟随者的日志与自己一致。它从 {L.matchIndex.a} 开始。
     notes: |
       nextIndex 是猜测，matchIndex 是事实。提交时只看 matchIndex；把两者混为一谈是典型的缺陷。
 

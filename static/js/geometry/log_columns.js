@@ -10,7 +10,7 @@ import { entryAt, lastIndex, snapshotIndex } from '../lib/log.js';
 
 /** @typedef {import('../types.js').NodeView} NodeView */
 /**
- * A cell has room for a command, a sliver shows only a term's color, and a fold stands for several indexes.
+ * A cell has room for a command or a term, a sliver shows only a term's color, and a fold stands for several indexes.
  * @typedef {{kind: 'cell'|'sliver'|'fold', first: number, last: number, x: number, width: number}} Column
  */
 /** @typedef {Omit<Column, 'x'>} Span A column before placement. Its width includes the gap after it. */
@@ -20,6 +20,12 @@ const MIN_WIDTH = Object.freeze({ cell: 32, sliver: 7, fold: 15 });
 
 /** The space after each kind of column, px. */
 const GAP = Object.freeze({ cell: 5, sliver: 2.5, fold: 3 });
+
+/** The narrowest column under which a two-digit index fits, px. */
+const TWO_DIGIT_WIDTH = 16;
+
+/** The narrowest featured cell, if there is room, px. */
+const FEATURED_WIDTH = 76;
 
 /** How much wider a featured cell is than the others. */
 const FEATURED_FACTOR = 1.9;
@@ -114,11 +120,43 @@ function place(spans, width) {
   const factor = width / totalWidth(spans);
   let x = 0;
   return spans.map((span) => {
-    const gap = GAP[span.kind] * Math.min(1, factor);
+    const gap = Math.min(GAP[span.kind] * Math.min(1, factor), span.kind === 'cell' ? span.width / 7 : Infinity);
     const column = { ...span, x: x + gap / 2, width: span.width * factor - gap };
     x += span.width * factor;
     return column;
   });
+}
+
+/**
+ * Gives every index a cell. Spare width goes to the shortest form of each command, then to its full form, and then to
+ * the narrowest cells, so that all cells are equal if there is room.
+ * @param {number[]} minimums The least width of each cell, from index 1, px.
+ * @param {number} width
+ * @param {number[]} order The indexes, the most important first.
+ * @param {number[]} featured
+ * @param {(index: number) => number[]} widthsOf
+ * @returns {Span[]}
+ */
+function cellsOf(minimums, width, order, featured, widthsOf) {
+  const spans = minimums.map(
+    (each, i) => /** @type {Span} */ ({ kind: 'cell', first: i + 1, last: i + 1, width: each }),
+  );
+  const wanted = order.map((index) => widthsOf(index).map((each) => Math.min(each, 0.6 * width)));
+  for (const form of [0, 1]) {
+    order.forEach((index, i) => {
+      const span = spans[index - 1];
+      const target = Math.max(span.width, wanted[i][form] ?? 0, featured.includes(index) ? FEATURED_WIDTH : 0);
+      if (totalWidth(spans) + target - span.width <= width) span.width = target;
+    });
+  }
+  const raise = (/** @type {number} */ floor) =>
+    spans.map((span) => ({
+      ...span,
+      width: Math.max(span.width, floor * (featured.includes(span.first) ? FEATURED_FACTOR : 1)),
+    }));
+  let floor = width / spans.length;
+  while (floor > 0 && totalWidth(raise(floor)) > width + 0.01) floor -= 1;
+  return raise(floor);
 }
 
 /**
@@ -127,27 +165,47 @@ function place(spans, width) {
  * @param {number} log.last The highest index on any node.
  * @param {number[]} [log.pinned] Indexes that are never folded.
  * @param {number[]} [log.featured] Indexes that always get a wide cell.
+ * @param {number[]} [log.marked] Indexes that get a cell before the others do.
  * @param {number} log.width The available width, px.
  * @param {number} log.cellWidth The width at which a cell shows its whole command, px.
  * @param {number} [log.maxCells] A longer log shows its older entries as slivers.
+ * @param {number} [log.termWidth] The width of a cell that shows only a term, px. If given, a log of any length has no
+ *   slivers as long as such cells fit.
+ * @param {(index: number) => number[]} [log.widthsOf] Returns the widths that an index needs for the shortest and the
+ *   full form of its commands, px.
  * @returns {Column[]} Consecutive columns from index 1 to at least `last`.
  */
-export function logColumns({ last: highest, pinned = [], featured = [], width, cellWidth, maxCells = EMPTY_COLUMNS }) {
-  const last = Math.max(highest, ...featured);
+export function logColumns(log) {
+  const {
+    pinned = [],
+    featured = [],
+    width,
+    cellWidth,
+    maxCells = EMPTY_COLUMNS,
+    termWidth,
+    widthsOf = () => [],
+  } = log;
+  const last = Math.max(log.last, ...featured);
+  const exists = (/** @type {number} */ index) => index >= 1 && index <= last;
+  const marked = (log.marked ?? []).filter(exists);
   const widen = (/** @type {Span[]} */ spans) =>
     spans.map((span) => (featured.includes(span.first) ? { ...span, width: span.width * FEATURED_FACTOR } : span));
-  if (last <= maxCells && (last + featured.length) * MIN_WIDTH.cell <= width) {
+  if (termWidth ? last * termWidth <= width : last <= maxCells && (last + featured.length) * MIN_WIDTH.cell <= width) {
     const count = Math.max(1, last, Math.min(EMPTY_COLUMNS, Math.floor(width / cellWidth) - featured.length));
-    return place(widen(spansOf(tail(count, count), [], cellWidth, false)), width);
+    const narrowest = Math.min(termWidth ?? TWO_DIGIT_WIDTH, width / count);
+    const indexed = Math.min(TWO_DIGIT_WIDTH, (width - 9 * narrowest) / (count - 9));
+    const minimums = Array.from({ length: count }, (_, i) => Math.max(narrowest, i < 9 ? 0 : indexed));
+    return place(cellsOf(minimums, width, [...featured, ...marked, ...tail(last, last)], featured, widthsOf), width);
   }
-  const pins = pinned.filter((index) => index >= 1 && index <= last);
+  const pins = [...pinned.filter(exists), ...marked];
   const recent = Math.max(2, maxCells - EMPTY_COLUMNS);
   // Give up detail in this order: extra cells, slivers, the width of cells, the last two commands, the fold's label.
   for (let cells = recent; cells >= 0; cells -= 1) {
     const fewest = cells > 2 || (cells > 0 && last <= MAX_UNFOLDED) ? MAX_UNFOLDED : Math.max(1, cells);
     for (const each of cells > 2 ? [cellWidth] : [cellWidth, (cellWidth + MIN_WIDTH.cell) / 2, MIN_WIDTH.cell]) {
       for (let shown = MAX_UNFOLDED; shown >= fewest; shown -= 1) {
-        const spans = widen(spansOf([...featured, ...tail(last, cells)], [...pins, ...tail(last, shown)], each, true));
+        const wide = [...featured, ...marked, ...tail(last, cells)];
+        const spans = widen(spansOf(wide, [...pins, ...tail(last, shown)], each, true));
         if (totalWidth(spans) <= width) return place(spans, width);
       }
     }

@@ -173,7 +173,8 @@ export function layoutAt(store, player, lessonPlayer, uiState) {
   const lesson = store.session()?.lesson ?? null;
   const step = lessonPlayer.lastStep();
   const branched = lesson !== null && !store.lesson();
-  const violation = violationAt(player.journal(), player.seq());
+  const current = branched ? (branchOrigin(store.branches(), store.active(), lesson, step).step?.index ?? -1) : step;
+  const violation = violationAt(player.journal(), player.seq(), lesson?.steps.slice(0, current + 1));
   const screen = screenOf(lesson, step, uiState, { violation: violation?.seq, branched });
   const { override, tab } = uiState;
   const chosen = tab !== null && TABS.includes(tab) ? tab : TABS[0];

@@ -14,15 +14,18 @@
 const scans = new WeakMap();
 
 /**
+ * Finds the violation to show. In a lesson, it lasts until the next step that runs commands.
  * @param {Pick<Journal, 'events'>} journal
  * @param {number} seq
- * @returns {WireEvent|null} The latest violation at or before an event; null if there is none.
+ * @param {Array<{start: number, end: number}>} [steps] The lesson's steps, up to and including the current one.
+ * @returns {WireEvent|null} The latest violation at or before an event; null if there is none or it is over.
  */
-export function violationAt({ events }, seq) {
+export function violationAt({ events }, seq, steps = []) {
   let scan = scans.get(events);
   if (!scan || scan.scanned > events.length) scans.set(events, (scan = { scanned: 0, found: [] }));
   for (; scan.scanned < events.length; scan.scanned += 1) {
     if (events[scan.scanned].kind === 'invariant_violated') scan.found.push(events[scan.scanned]);
   }
-  return scan.found.findLast((event) => event.seq <= seq) ?? null;
+  const since = steps.findLast(({ start, end }) => start <= end)?.start ?? 0;
+  return scan.found.findLast((event) => since <= event.seq && event.seq <= seq) ?? null;
 }

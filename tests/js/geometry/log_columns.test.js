@@ -74,3 +74,25 @@ test('finding a conflict reads few of 10,000 entries', () => {
     assert.ok(reads < 500, `${reads} reads`);
   }
 });
+
+test('a log gets equal narrow cells instead of slivers as long as its terms fit', () => {
+  const columns = logColumns({ last: 12, width: 192, cellWidth: 44, termWidth: 12 });
+  assert.equal(sketch(columns), 'C'.repeat(12));
+  assert.equal(new Set(columns.map(({ width }) => width.toFixed(1))).size, 1);
+  assert.match(sketch(logColumns({ last: 17, width: 192, cellWidth: 44, termWidth: 12 })), /\|/);
+});
+
+test('spare width goes to marked commands first, then to the latest', () => {
+  const wide = (/** @type {number[]} */ marked) =>
+    logColumns({ last: 8, marked, width: 200, cellWidth: 60, termWidth: 12, widthsOf: () => [60, 60] })
+      .filter(({ width }) => width > 50)
+      .map(({ first }) => first);
+  assert.deepEqual(wide([]), [7, 8]);
+  assert.deepEqual(wide([2]), [2, 8]);
+});
+
+test('a marked index in a long log gets a cell if there is room', () => {
+  const kindAt = (/** @type {number} */ width) =>
+    logColumns({ last: 99, marked: [40], width, cellWidth: 44 }).find(({ first }) => first === 40)?.kind;
+  assert.deepEqual([kindAt(200), kindAt(60)], ['cell', 'sliver']);
+});

@@ -5,11 +5,11 @@ import test from 'node:test';
 import { overlap } from '../../../static/js/geometry/labels.js';
 import { setLanguage } from '../../../static/js/lib/i18n.js';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
-import { drawCard } from '../../../static/js/views/stage/card/card.js';
+import { drawCard, drawRowHeadings } from '../../../static/js/views/stage/card/card.js';
 import { fitName } from '../../../static/js/views/stage/card/header.js';
 import { measure } from '../../../static/js/views/stage/card/marks.js';
 import { regionsOf } from '../../../static/js/views/stage/card/regions.js';
-import { cardOf, columnsFor, createSceneCache } from '../../../static/js/views/stage/card/scene.js';
+import { cardOf, columnsFor, createSceneCache, storeWidthFor } from '../../../static/js/views/stage/card/scene.js';
 import { accessibleName } from '../../../static/js/views/stage/node_description.js';
 import { useEnglish } from '../english.js';
 import { seededRandom } from '../recorded.js';
@@ -55,7 +55,7 @@ const modelOf = (nodes, fields = {}) => ({
 /** @param {any} model @param {string} id */
 function cardIn(model, id, size = SIZES[0]) {
   const scene = createSceneCache()(model);
-  const regions = regionsOf(size);
+  const regions = regionsOf(size, storeWidthFor(model.view.nodes));
   return cardOf(model, id, { scene, regions, columns: columnsFor(model.view.nodes, scene, regions), headroom: 40 });
 }
 
@@ -144,6 +144,72 @@ test('a lost entry becomes a block on the crashed node that had applied it', () 
   assert.equal(createSceneCache()({ ...model, observer: 'node2' }).violation, null);
 });
 
+const PHONE_ROW = /** @type {const} */ ({ shape: 'row', width: 318, height: 48 });
+const LAPTOP_ROW = /** @type {const} */ ({ shape: 'row', width: 690, height: 96 });
+
+/** @param {string} [html] The step's text. @returns {object} The fields that put a model in a lesson. */
+const inLesson = (html = '') => ({ session: { kind: 'lesson' }, lesson: { steps: [{ html }] }, step: 0 });
+
+test('a lesson shows every term and index of Figure 7 on a phone', () => {
+  const terms = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7];
+  const log = terms.map((term, i) => ({ index: i + 1, term, noop: true }));
+  const card = cardIn(modelOf({ d: follower({ log }) }, inLesson()), 'd', PHONE_ROW);
+  const cells = flatten(drawCard(card)).filter(({ attributes }) => attributes['data-index']);
+  assert.deepEqual(textMarks(cells).map(textOf), terms.map(String));
+  assert.equal(textMarks(drawRowHeadings(card, '')).map(textOf).join(' '), 'index 1 2 3 4 5 6 7 8 9 10 11 12');
+});
+
+test('an entry that the step links to gets a cell in a long log', () => {
+  const log = Array.from({ length: 60 }, (_, i) => entry(i + 1, 1, i + 1));
+  const model = modelOf({ node1: follower({ log }) }, inLesson('<span data-link="node1.log.20">it</span>'));
+  assert.ok(textsOn(model, 'node1', PHONE_ROW).includes('x=20'));
+});
+
+test('long values are shown whole in the log and the store', () => {
+  const set = { door: 'closed' };
+  const log = Array.from({ length: 7 }, (_, i) => ({ index: i + 1, term: 1, set }));
+  const texts = textsOn(modelOf({ node1: follower({ log, stateMachine: set }) }, inLesson()), 'node1', LAPTOP_ROW);
+  assert.equal(texts.filter((text) => text === 'closed').length, 7);
+  assert.ok(texts.includes('door: closed'));
+});
+
+/**
+ * @param {number} next
+ * @param {number} match
+ * @param {object} [fields] The model's other fields.
+ * @param {object} [own] The follower's fields.
+ * @returns {any} A leader with two entries, and a follower.
+ */
+const tracking = (next, match, fields = {}, own = {}) =>
+  modelOf(
+    { L: follower({ state: 'leader', nextIndex: { a: next }, matchIndex: { a: match } }), a: follower(own) },
+    fields,
+  );
+
+/** @param {any} model @param {any} [size] @returns {string[]} The tooltips of the follower's marks. */
+const progressMarks = (model, size = LAPTOP_ROW) =>
+  flatten(drawCard(cardIn(model, 'a', size)))
+    .filter(({ attributes }) => ['nextIndex', 'matchIndex'].includes(attributes['data-field']))
+    .map(({ children }) => children[0].text);
+
+test("a row marks the leader's nextIndex and matchIndex while the follower is out of step", () => {
+  assert.deepEqual(progressMarks(tracking(3, 0)), ["L's matchIndex for a is 0", "L's nextIndex for a is 3"]);
+  assert.equal(progressMarks(tracking(1, 0, {}, { log: [] })).length, 2, 'it lacks a committed entry');
+  assert.equal(progressMarks(tracking(2, 1, inLesson())).length, 2, 'it lags in a lesson');
+  assert.deepEqual(progressMarks(tracking(3, 2, inLesson())), []);
+  assert.deepEqual(progressMarks(tracking(3, 0), SIZES[0]), [], 'in a ring');
+  assert.deepEqual(progressMarks(tracking(3, 0, { screen: { hidden: ['nextIndex'], marked: [] } })), []);
+});
+
+test('an ordinary write in a sandbox does not show nextIndex or matchIndex', () => {
+  assert.deepEqual(progressMarks(tracking(2, 1, {}, { log: [entry(1, 1, 1)] })), []);
+});
+
+test('a step about matchIndex spells it out even for a follower that is caught up', () => {
+  const model = tracking(3, 2, inLesson('its matchIndex'));
+  assert.ok(textsOn(model, 'a', LAPTOP_ROW).includes('nextIndex 3, matchIndex 2'));
+});
+
 test('a long name is cut but keeps its number', () => {
   assert.equal(fitName('node1', 60, 14), 'node1');
   assert.match(fitName('warehouse-east-12', 70, 14), /^wa\w*…12$/);
@@ -178,7 +244,12 @@ function randomModel(random) {
       ...(zab && { vote: ids[0], acceptedEpoch: term, phase: pick(['election', 'synchronization', 'broadcast']) }),
     });
   };
-  return modelOf(Object.fromEntries(ids.map((id) => [id, nodeOf()])), { protocol });
+  const nodes = Object.fromEntries(ids.map((id) => [id, nodeOf()]));
+  if (ids.length > 1 && random(2)) {
+    const progress = { nextIndex: { [ids[0]]: length + 1 }, matchIndex: { [ids[0]]: random(length + 1) } };
+    Object.assign(nodes[ids[1]], { state: 'leader', ...progress });
+  }
+  return modelOf(nodes, { protocol, ...pick([{}, inLesson('nextIndex')]) });
 }
 
 test('text is at least 11 px, stays on its card and never overlaps, in every shape, protocol and language', (context) => {

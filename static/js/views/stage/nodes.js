@@ -15,7 +15,7 @@ import { createDial } from './card/dial.js';
 import { round } from './card/marks.js';
 import { paint, slideFrom } from './card/paint.js';
 import { regionsOf } from './card/regions.js';
-import { cardOf, columnsFor, createSceneCache } from './card/scene.js';
+import { cardOf, columnsFor, createSceneCache, storeWidthFor } from './card/scene.js';
 import { accessibleName } from './node_description.js';
 
 /** @typedef {import('../../geometry/labels.js').Box} Box */
@@ -99,7 +99,7 @@ function show({ group, name, body, dial, card: before }, card, animated) {
 /**
  * Creates the view that draws the node cards.
  * @param {SVGGElement} layer
- * @param {SVGElement} dials A separate layer for the timers, so that running timers repaint only this layer.
+ * @param {SVGElement} dials The layer for the timers, in front of `layer`.
  * @param {(id: string) => void} onSelect Called when a card is clicked or activated with the keyboard.
  * @returns {{update: (model: Model, layout: Layout) => void, cellAt: (id: string, index: number) => Box|null}}
  *   `cellAt` returns the box of a log index on a node's card, in stage px.
@@ -109,10 +109,11 @@ export function createNodes(layer, dials, onSelect) {
   const cards = new Map();
   const headings = svg('g', { class: 'card-headings', 'aria-hidden': 'true' });
   layer.append(headings);
-  // Cards are opaque, so their timers must be in front of them.
-  layer.ownerSVGElement?.after(dials);
   const sceneOf = createSceneCache();
-  /** @type {{model: Model, layout: Layout, selected: string|null} & Pick<Card, 'scene'|'regions'|'columns'>|null} */
+  /**
+   * @type {{model: Model, layout: Layout, selected: string|null, leader: string}
+   *   & Pick<Card, 'scene'|'regions'|'columns'>|null}
+   */
   let last = null;
   let time = -1;
   let skipped = 0;
@@ -195,7 +196,9 @@ export function createNodes(layer, dials, onSelect) {
     const { scale } = layout;
     const moved = layout !== last?.layout;
     if (layout.ids !== last?.layout.ids) build(layout.ids);
-    const regions = last && matches(layout.card, last.layout.card, []) ? last.regions : regionsOf(layout.card);
+    const sized = regionsOf(layout.card, layout.card.shape === 'row' ? storeWidthFor(nodes) : 0);
+    const sameSize = last && matches(layout.card, last.layout.card, []) && sized.log.width === last.regions.log.width;
+    const regions = last && sameSize ? last.regions : sized;
     const fresh = columnsFor(nodes, scene, regions);
     const same = last?.columns.length === fresh.length && last.columns.every((each, i) => matches(each, fresh[i], []));
     const columns = last && same ? last.columns : fresh;
@@ -207,6 +210,7 @@ export function createNodes(layer, dials, onSelect) {
     const frontBox = front && enlarge(layout.boxes[String(selected)], layout);
     if (selected !== (last?.selected ?? null) || (selected && moved)) stack(front);
     let above = 0;
+    let leader = '';
     for (const id of layout.ids) {
       const parts = cards.get(id);
       if (!parts || !nodes[id]) continue;
@@ -218,17 +222,18 @@ export function createNodes(layer, dials, onSelect) {
       const card = cardOf(model, id, { ...own, scene, headroom });
       if (!parts.card || !looksSame(parts.card, card)) show(parts, card, animated);
       parts.card = card;
+      leader ||= card.trackedBy;
       if (box !== parts.box) move(parts, box, scale, lively && moved);
       toggle(parts.group, 'selected', id === selected);
       toggle(parts.dial.group, 'covered', Boolean(frontBox && parts !== front && overlap(frontBox, box)));
       parts.dial.update(nodes[id], model.time);
     }
-    if (moved || columns !== last?.columns || scene !== last.scene) {
+    if (moved || columns !== last?.columns || scene !== last.scene || leader !== last.leader) {
       const [top] = Object.values(layout.boxes).sort((a, b) => a.y - b.y);
       if (top) attr(headings, 'transform', transformOf(top, scale));
-      paint(headings, regions.shape === 'row' ? drawRowHeadings({ regions, columns, scene }) : []);
+      paint(headings, regions.shape === 'row' ? drawRowHeadings({ regions, columns, scene }, leader) : []);
     }
-    last = { model, layout, selected, scene, regions, columns };
+    last = { model, layout, selected, leader, scene, regions, columns };
   }
 
   return {

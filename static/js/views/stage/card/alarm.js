@@ -26,7 +26,10 @@ export function drawAlarm({ id, node, regions, headroom, scene: { violation, pro
   if (!violation || !entry) return null;
   if (id !== violation.holder) {
     const current = entryAt(node, entry.index);
-    const line = regions.commit;
+    // A single-decree card has no commitIndex line, but a tall row has room under the accepted value.
+    const under = { x: cell.x, y: cell.y + cell.height + 15, width: cell.width };
+    const hasRoom = regions.shape === 'row' && under.y + 6 <= regions.height;
+    const line = protocol.oneDecision ? hasRoom && under : regions.commit;
     if (!line || !current || !violation.holders.includes(id) || isSameEntry(current, entry, protocol)) return null;
     const text = t('card.overwrote', { entry: entryLabel(entry) });
     const width = measure(text, MIN_FONT_SIZE) + 12;
@@ -69,7 +72,7 @@ export function drawAlarm({ id, node, regions, headroom, scene: { violation, pro
     rect('alarm-box', { x, y: top, width, height }, 6),
     verdict !== '' && rect('alarm-tag', tag, 4),
     centered('alarm-verdict', verdict, tag, { size }),
-    centered('alarm-command', command.text, middle, { size: command.size, mono: true }),
+    centered('alarm-command', command.lines[0], middle, { size: command.size, mono: true }),
     centered('alarm-place', place, { x, y: bottom - 20, width, height: 16 }),
   ]);
 }

@@ -14,6 +14,7 @@ import { drawHeader } from './header.js';
 import { COMMIT_LABEL_WIDTH, columnBox, columnOf, drawCommit, drawLog, drawRuler } from './log.js';
 import { MIN_FONT_SIZE, firstFit, group, label, measure, rect } from './marks.js';
 import { drawPaxos, paxosRegions } from './paxos.js';
+import { drawProgress, drawProgressKey, drawProgressValues } from './progress.js';
 
 /** @typedef {import('../../../geometry/log_columns.js').Column} Column */
 /** @typedef {import('../../../types.js').NodeView} NodeView */
@@ -30,6 +31,9 @@ import { drawPaxos, paxosRegions } from './paxos.js';
  * @property {boolean} replaced Whether the node is an old leader.
  * @property {import('../../parts/roles.js').Membership} member
  * @property {string} requested The command that a client has asked a Paxos proposer to get chosen.
+ * @property {string} trackedBy The leader whose nextIndex and matchIndex are marked on the card; empty if none are.
+ * @property {number} nextIndex
+ * @property {number} matchIndex
  * @property {number} headroom The free space above the card, px.
  * @property {import('./regions.js').Regions} regions
  * @property {Column[]} columns
@@ -112,7 +116,8 @@ function drawStoreOnly(card) {
 /**
  * @param {Card} card
  * @param {number} taken Where the commitIndex label ends, px.
- * @returns {Line|undefined} The space for ZAB's phases. In a row, they go next to the label under the log.
+ * @returns {Line|undefined} The space for ZAB's phases or for nextIndex and matchIndex. In a row, it is next to the
+ *   label under the log.
  */
 function phaseLine({ node, regions: { ruler, commit, foot }, scene }, taken) {
   if (scene.violation?.entry) return undefined;
@@ -156,8 +161,8 @@ function drawReplica(card, chipWidth) {
   const commit = drawCommit(card, regions.commit ?? (electing ? undefined : foot), Boolean(regions.commit));
   const taken = commit?.end ?? log.x;
   const strip = phaseLine(card, taken);
-  const phases = strip && drawPhases(card, strip);
-  marks.push(phases ?? (ruler ? drawIndexes(card, ruler.y) : null), drawLog(card), commit);
+  const phases = strip && (drawPhases(card, strip) ?? drawProgressValues(card, strip));
+  marks.push(phases ?? (ruler ? drawIndexes(card, ruler.y) : null), drawLog(card), commit, drawProgress(card));
   const spare = foot && !electing && !(inRow && phases) && endOf(foot, foot.x + foot.width - taken - 12);
   if (store) marks.push(...drawStoreRegion(card, store));
   else if (spare && spare.width >= 44) {
@@ -175,7 +180,7 @@ export function drawCard(card) {
   const line = showsVotes(card) && regions.votes;
   const votes = line ? drawVotes(card, endOf(line, Math.max(0, line.width - 66))) : null;
   const header = drawHeader(card, withChip, votes ? votes.width + 2 : 0);
-  const body = oneDecision ? { marks: drawPaxos(card), taken: Infinity } : drawReplica(card, header.chipWidth);
+  const body = oneDecision ? { marks: drawPaxos(card), taken: 0 } : drawReplica(card, header.chipWidth);
   const cell = scene.violation?.entry && cellBox(card, scene.violation.entry.index);
   return [
     group('header', { class: 'card-header' }, [...header.marks, votes]),
@@ -189,9 +194,10 @@ export function drawCard(card) {
 /**
  * Draws the column headings above the first row.
  * @param {Pick<Card, 'regions'|'columns'|'scene'>} card
+ * @param {string} leader The leader whose nextIndex and matchIndex are marked on any row; empty if none are.
  * @returns {Marks}
  */
-export function drawRowHeadings({ regions, columns, scene: { protocol, hidden } }) {
+export function drawRowHeadings({ regions, columns, scene: { protocol, hidden } }, leader) {
   const { store, log } = regions;
   /** @param {string} text @param {Box} box */
   const heading = (text, box) => ({
@@ -212,9 +218,11 @@ export function drawRowHeadings({ regions, columns, scene: { protocol, hidden } 
   // Either every column is named in full, or the name appears once, before the numbers.
   const named = columns.every(({ first, width }) => measure(nameOf(first), MIN_FONT_SIZE, true) <= width);
   return [
-    !named && label('card-faint', nameOf('').trim(), log.x - 12, -6, { size: MIN_FONT_SIZE, anchor: 'end' }),
+    leader
+      ? drawProgressKey(leader, log.x - 2)
+      : !named && label('card-faint', nameOf('').trim(), log.x - 12, -6, { size: MIN_FONT_SIZE, anchor: 'end' }),
     drawRuler(columns, log, -6, ({ kind, first, width }) =>
-      kind === 'fold' || width < 12 ? [] : [named ? nameOf(first) : String(first)],
+      kind === 'fold' || (kind === 'sliver' && width < 12) ? [] : [named ? nameOf(first) : String(first)],
     ),
     store && withStore ? heading(t('card.store'), store) : null,
   ];

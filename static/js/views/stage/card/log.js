@@ -25,6 +25,9 @@ import { isSameEntry } from './violation.js';
 /** The width that other marks leave free for the commitIndex label, px. */
 export const COMMIT_LABEL_WIDTH = 112;
 
+/** The least height of a cell that has two lines for its command, px. */
+const TALL_CELL = 44;
+
 /** @param {Box} log @param {Pick<Column, 'x'|'width'>} column @returns {Box} */
 export const columnBox = (log, { x, width }) => ({ ...log, x: log.x + x, width });
 
@@ -33,21 +36,33 @@ export const columnOf = (columns, index) => columns.find(({ first, last }) => fi
 
 /**
  * @param {Entry} entry
+ * @param {number} height The height of the cell, px.
+ * @returns {string[][]} The ways to write the entry's command, best first, each as a list of lines. A long key is
+ *   shortened, but a value is not.
+ */
+export function commandForms(entry, height) {
+  const text = entryLabel(entry);
+  const short = entry.noop ? '∅' : entryLabel(entry, MAX_ABBREVIATION);
+  const wrapped = height >= TALL_CELL ? text.match(/^(.+?[=:→]) ?(.+)$/)?.slice(1) : undefined;
+  return [[text], wrapped ?? [text], [short], [short.replace('…', '')]];
+}
+
+/** @param {string[]} lines @returns {number} The width of a command at the smallest font size, px. */
+export const commandWidth = (lines) => Math.max(...lines.map((line) => measure(line, MIN_FONT_SIZE, true)));
+
+/**
+ * @param {Entry} entry
  * @param {number} max The available width, px.
  * @param {number} largest The preferred font size, px.
- * @returns {{text: string, size: number}} The entry's command at the largest size that fits. A long key is shortened
- *   before its value is.
+ * @param {number} [height] The height of the cell, px. Without it, the command has one line.
+ * @returns {{lines: string[], size: number, cut: boolean}} The best form of the entry's command that fits, at the
+ *   largest size. If none fits, the shortest is cut.
  */
-export function fitCommand(entry, max, largest) {
-  const text = entryLabel(entry);
-  const size = Math.min(largest, Math.floor(max / measure(text, 1, true)));
-  if (size >= MIN_FONT_SIZE) return { text, size };
-  const short = entry.noop ? '∅' : entryLabel(entry, MAX_ABBREVIATION);
-  const cut = firstFit([short, short.replace('…', '')], max, MIN_FONT_SIZE, true);
-  return {
-    text: cut || truncate(max < 48 ? short.replace('…', '') : short, max, MIN_FONT_SIZE, true),
-    size: MIN_FONT_SIZE,
-  };
+export function fitCommand(entry, max, largest, height = 0) {
+  const forms = commandForms(entry, height);
+  const lines = forms.find((each) => commandWidth(each) <= max);
+  const size = Math.max(MIN_FONT_SIZE, Math.min(largest, Math.floor((max - 3) / measure(forms[0][0], 1, true))));
+  return { lines: lines ?? [truncate(forms[3][0], max, size, true)], size, cut: !lines };
 }
 
 /**
@@ -56,12 +71,12 @@ export function fitCommand(entry, max, largest) {
  * @returns {string[]} Labels for the entry's term or zxid, longest first.
  */
 export function termLabels({ term, counter }, protocol) {
-  if (counter !== undefined) return [`${term}:${counter}`];
+  if (counter !== undefined) return [`${term}-${counter}`];
   return term ? [termText(protocol, term), termText(protocol, term, true).toLowerCase(), String(term)] : [];
 }
 
 /**
- * Draws an entry's box, with its command and term if they fit.
+ * Draws an entry's box, with its command and term if they fit. A narrow cell shows only the term.
  * @param {Entry} entry
  * @param {Box} box
  * @param {Pick<Card['scene'], 'protocol'|'hidden'>} scene
@@ -69,21 +84,28 @@ export function termLabels({ term, counter }, protocol) {
  */
 export function entryMarks(entry, box, { protocol, hidden }) {
   const shape = rect('cell-box', box, box.width < 20 ? 2 : 5);
-  if (box.width < 24) return [shape];
   const terms = hidden.includes('term')
     ? []
     : termLabels(entry, protocol).slice(box.width < 62 && !entry.counter ? 1 : 0);
-  const term = box.height >= 26 ? firstFit(terms, box.width - 4, MIN_FONT_SIZE, true) : '';
-  const { text, size } = fitCommand(
-    entry,
-    box.width - (box.width > 50 ? 7 : 3),
-    box.height >= 40 ? 15 : box.height >= 30 ? 13 : 12,
-  );
-  const lift = term ? (box.height >= 40 ? 8 : Math.min(6.5, box.height * 0.21)) : 0;
+  const term = firstFit(terms, box.width - 2, MIN_FONT_SIZE, true);
+  if (box.width < 22) {
+    const number = firstFit(terms.slice(-1), box.width - 2, MIN_FONT_SIZE, true);
+    return [shape, centered('cell-command', number, box, { mono: true })];
+  }
+  const largest = box.height >= 40 ? 15 : box.height >= 30 ? 13 : 12;
+  const { lines, size, cut } = fitCommand(entry, box.width - 3, largest, box.height);
+  const hasTwoLines = box.height >= 26;
+  // The term says more than the first letters of a command, or than a no-op.
+  if (term && ((cut && box.width < 44) || (entry.noop && !hasTwoLines))) {
+    return [shape, centered('cell-command', term, box, { mono: true })];
+  }
+  const pitch = box.height >= 40 && lines.length === 1 ? 17 : Math.min(14, box.height * 0.42 + 1);
+  const count = lines.length + Number(hasTwoLines && term !== '');
+  const line = (/** @type {number} */ i) => ({ ...box, y: box.y + (i - (count - 1) / 2) * pitch });
   return [
     shape,
-    centered('cell-command', text, { ...box, y: box.y - lift }, { size, mono: true }),
-    centered('cell-term', term, { ...box, y: box.y + lift + 1 }, { mono: true }),
+    ...lines.map((text, i) => ({ ...centered('cell-command', text, line(i), { size, mono: true }), key: `line ${i}` })),
+    hasTwoLines && centered('cell-term', term, line(lines.length), { mono: true }),
   ];
 }
 
@@ -203,7 +225,7 @@ export function drawRuler(columns, log, y, labelsOf) {
     const middle = (x + end) / 2;
     const room = Math.min(end - x + 10, 2 * (middle - free), 2 * (log.width + 6 - middle));
     const text = firstFit(texts, room, MIN_FONT_SIZE, true);
-    if (text) free = middle + measure(text, MIN_FONT_SIZE, true) / 2 + 3;
+    if (text) free = middle + measure(text, MIN_FONT_SIZE, true) / 2 + 1;
     const mark = label('card-faint', text, log.x + middle, y, { size: MIN_FONT_SIZE, mono: true, anchor: 'middle' });
     return { ...mark, key: String(i) };
   });
@@ -228,7 +250,7 @@ export function drawCommit({ id, node, memory, regions: { log }, columns, scene 
   const entry = entryAt(node, index);
   const [name, shown] =
     entry?.counter !== undefined || (scene.protocol.name === 'zab' && index === 0)
-      ? [t('log.mark.committed'), entry ? `${entry.term}:${entry.counter}` : '–']
+      ? [t('log.mark.committed'), entry ? `${entry.term}-${entry.counter}` : '–']
       : ['commitIndex', heardCommit(memory)];
   const width = measure(`${name} ${shown}`, MIN_FONT_SIZE);
   const left = !line ? 0 : follows ? Math.max(line.x, x + 2 - width) : line.x;

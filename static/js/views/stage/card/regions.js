@@ -32,12 +32,12 @@ const WIDE_ROW = 520;
 /** @param {number} x @param {number} y @param {number} width @param {number} height @returns {Box} */
 const box = (x, y, width, height) => ({ x, y, width, height });
 
-/** @param {CardSize} size @returns {Parts} */
-function rowParts({ width, height }) {
+/** @param {CardSize} size @param {number} storeWidth @returns {Parts} */
+function rowParts({ width, height }, storeWidth) {
   const wide = width >= WIDE_ROW;
   const roomy = wide && height >= 62;
   const head = roomy ? 196 : wide ? 156 : 108;
-  const store = wide ? Math.min(132, Math.round(width * 0.14)) : 0;
+  const store = wide ? Math.round(Math.min(width * 0.24, Math.max(width * 0.11, storeWidth))) : 0;
   const labeled = height >= 58;
   const cellHeight = Math.min(wide ? 48 : 38, height - (labeled ? 32 : 14));
   const top = (height - cellHeight - (labeled ? 16 : 3)) / 2;
@@ -91,6 +91,10 @@ function cardParts({ shape, width, height }) {
 
 /**
  * @param {CardSize} size
+ * @param {number} [storeWidth] The width that the store needs in a row, px.
  * @returns {Regions} The card's size and regions. A region is absent if the card has no room for it.
  */
-export const regionsOf = (size) => ({ ...size, ...(size.shape === 'row' ? rowParts(size) : cardParts(size)) });
+export const regionsOf = (size, storeWidth = 0) => ({
+  ...size,
+  ...(size.shape === 'row' ? rowParts(size, storeWidth) : cardParts(size)),
+});

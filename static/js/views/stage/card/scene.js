@@ -6,10 +6,12 @@
 
 import { firstConflict, logColumns } from '../../../geometry/log_columns.js';
 import { entryLabel, value } from '../../../lib/format.js';
-import { lastIndex, snapshotIndex } from '../../../lib/log.js';
+import { entryAt, lastIndex, snapshotIndex } from '../../../lib/log.js';
 import { isStaleLeader, membershipOf } from '../../parts/roles.js';
 import { nodeStatus } from '../node_description.js';
-import { measure } from './marks.js';
+import { commandForms, commandWidth, termLabels } from './log.js';
+import { MIN_FONT_SIZE, measure } from './marks.js';
+import { progressOf } from './progress.js';
 import { explainViolation } from './violation.js';
 
 /** @typedef {import('../../../types.js').Model} Model */
@@ -19,12 +21,18 @@ import { explainViolation } from './violation.js';
  * @property {Model['protocol']} protocol
  * @property {string[]} hidden The fields that the lesson has not introduced.
  * @property {string[]} marked The nodes and entries that the lesson step highlights.
+ * @property {number[]} linked The log indexes that the step's text links to.
+ * @property {boolean} inLesson
+ * @property {boolean} aboutProgress Whether the step's text mentions nextIndex or matchIndex.
  * @property {number} nodeCount
  * @property {import('./violation.js').Violation|null} violation
  */
 
 /** The number of recent entries whose commands determine the width of a cell. */
 const MEASURED_ENTRIES = 6;
+
+/** The space around a cell's text, including the gap to the next cell, px. */
+const CELL_PADDING = 8.5;
 
 /** @returns {(model: Model) => Scene} A function that returns the same scene until its inputs change. */
 export function createSceneCache() {
@@ -37,13 +45,24 @@ export function createSceneCache() {
     // An observer cannot know about a violation.
     const event = model.observer ? null : model.violation;
     const crashed = event && nodes.filter((id) => view.nodes[id]?.crashed).join();
-    const next = [protocol, screen.hidden, screen.marked, nodes.length, event, crashed];
+    const step = model.lesson?.steps[model.step];
+    const next = [protocol, screen.hidden, screen.marked, nodes.length, event, crashed, step];
     if (next.some((each, i) => each !== inputs[i])) {
       inputs = next;
       const violation = event ? explainViolation(model, event) : null;
       // A violation must be visible even if the lesson has not introduced the log.
       const hidden = violation?.entry ? screen.hidden.filter((each) => each !== 'logs') : screen.hidden;
-      scene = { protocol, hidden, marked: screen.marked, nodeCount: nodes.length, violation };
+      const text = step?.html ?? '';
+      scene = {
+        protocol,
+        hidden,
+        marked: screen.marked,
+        linked: [...text.matchAll(/data-link="[^"]+\.log\.(\d+)"/g)].map(([, index]) => Number(index)),
+        inLesson: model.session?.kind === 'lesson',
+        aboutProgress: /nextIndex|matchIndex/.test(text),
+        nodeCount: nodes.length,
+        violation,
+      };
     }
     return scene;
   };
@@ -59,6 +78,20 @@ const memoryOf = (id, node, { violation }) =>
   node.crashed ? (violation?.entry && violation.memories[id]) || null : node;
 
 /**
+ * @param {Model['view']['nodes']} nodes
+ * @returns {number} The width that a row's store needs, px. Recent entries count, so that applying one moves nothing.
+ */
+export function storeWidthFor(nodes) {
+  const pairs = Object.values(nodes).flatMap(({ stateMachine, log }) => [
+    ...Object.keys(stateMachine)
+      .slice(0, MEASURED_ENTRIES)
+      .map((key) => [key, stateMachine[key]]),
+    ...log.slice(-MEASURED_ENTRIES).flatMap(({ set }) => Object.entries(set ?? {})),
+  ]);
+  return Math.max(0, ...pairs.map(([key, each]) => measure(`${key}: ${value(each)}`, 13, true) + 18));
+}
+
+/**
  * Chooses the log columns for all cards.
  * @param {Model['view']['nodes']} nodes
  * @param {Scene} scene
@@ -71,6 +104,10 @@ export function columnsFor(nodes, scene, { log, shape }) {
   const recent = all.flatMap((node) => node.log.slice(-MEASURED_ENTRIES));
   const longest = Math.max(0, ...recent.map((entry) => measure(entryLabel(entry), 12, true)));
   const roomy = shape === 'row' && log.width >= 300;
+  const terms = recent.flatMap((entry) => termLabels(entry, scene.protocol).slice(-1));
+  // A seventh of a narrow column is the gap to the next one.
+  const termWidth = (Math.max(0, ...terms.map((each) => measure(each, MIN_FONT_SIZE, true))) + 3.4) * (7 / 6);
+  const progress = shape === 'row' ? Object.values(progressOf(nodes, scene).followers).flat() : [];
   return logColumns({
     last: Math.max(0, ...all.map(lastIndex)),
     pinned: [
@@ -79,12 +116,22 @@ export function columnsFor(nodes, scene, { log, shape }) {
         memoryOf(id, node, scene)?.commitIndex ?? 0,
         snapshotIndex(node),
       ]),
-      ...scene.marked.map((each) => Number(each.split(' ')[1])),
+      ...progress,
     ],
+    marked: [...scene.linked, ...scene.marked.map((each) => Number(each.split(' ')[1]))],
     featured: atStake ? [atStake] : [],
     width: log.width,
     cellWidth: Math.max(roomy ? 60 : 44, Math.min(roomy ? 130 : 90, longest + 14)),
     maxCells: roomy ? 12 : 6,
+    termWidth: scene.inLesson ? termWidth : undefined,
+    widthsOf(index) {
+      // A no-op asks for no width, because its term is all that matters.
+      const entries = all.flatMap((node) => entryAt(node, index) ?? []).filter(({ noop }) => !noop);
+      const widths = entries.map((entry) =>
+        commandForms(entry, log.height).map((lines) => commandWidth(lines) + CELL_PADDING),
+      );
+      return [Math.max(0, ...widths.map((each) => Math.min(...each))), Math.max(0, ...widths.map(([full]) => full))];
+    },
   });
 }
 
@@ -100,6 +147,8 @@ export function cardOf(model, id, shared) {
   const request = clients.find(
     (each) => each.to === id && each.outcome === 'waiting' && 'value' in each.request,
   )?.request;
+  const { leader, followers } = progressOf(model.view.nodes, shared.scene);
+  const [nextIndex = 0, matchIndex = 0] = (shared.regions.shape === 'row' && followers[id]) || [];
   return {
     ...shared,
     id,
@@ -108,6 +157,9 @@ export function cardOf(model, id, shared) {
     status: nodeStatus(node),
     replaced: isStaleLeader(model, id),
     member: membershipOf(model, id),
+    trackedBy: nextIndex ? leader : '',
+    nextIndex,
+    matchIndex,
     requested: request ? `${request.key}=${value(request.value)}` : '',
   };
 }
