@@ -1,6 +1,6 @@
 /**
- * Status badges on a card's top edge: paused, disk state, lease and clock drift. Each has an icon, a label if there is
- * room, and a text for screen readers.
+ * Status badges on a card: paused, disk state, lease and clock drift. Each has an icon, a label if there is room, and a
+ * text for screen readers.
  *
  * @module views/stage/node_icons
  */
@@ -8,12 +8,23 @@
 import { clockRate } from '../../lib/format.js';
 import { CLOCK, DRUM, HOURGLASS, PLATTER } from '../../lib/icon_shapes.js';
 import { t } from '../../lib/i18n.js';
+import { isAsking } from '../../lib/protocol.js';
 import { diskState, diskText } from '../parts/disk.js';
 import { MIN_FONT_SIZE, group, label, measure, path, rect, round, title } from './card/marks.js';
 
 /** @typedef {import('../../types.js').NodeView} NodeView */
+/** @typedef {import('./card/card.js').Card} Card */
 
 const PAUSE = 'M-2 -3.5V3.5M2 -3.5V3.5';
+
+/** The size of a badge without a label, and the space after it, px. */
+const BADGE = Object.freeze({ width: 17, height: 15, gap: 2 });
+
+/** How far badges extend above a card in a ring, px. */
+export const BADGE_OVERHANG = BADGE.height / 2;
+
+/** The width that labels leave for the role on a shared line, px. */
+const ROLE_WIDTH = 60;
 
 /**
  * @param {NodeView} node
@@ -37,32 +48,60 @@ export function clockRateText({ clock = 1 }) {
 }
 
 /**
- * Draws a badge for everything unusual about a node.
- * @param {import('./card/card.js').Card} card
- * @returns {import('./card/marks.js').Mark}
+ * Chooses the place for a card's badges. In a ring, they straddle the top edge. Rows are too close together for that, so
+ * their badges are inside the header: on a free line, or else next to the role.
+ * @param {Card} card
+ * @returns {{x: number, y: number, width: number, beside?: 'start'|'end'}} `width` limits the labels. `beside` is the
+ *   end of the role's line that the badges take, starting from `x`.
  */
-export function drawBadges({ node, regions }) {
+function badgeSpace({ id, status, regions: { shape, band, name, role, chip, timer } }) {
+  if (shape !== 'row') return { x: 8, y: -BADGE_OVERHANG, width: band.width - 4 };
+  const [top, bottom] = role ? [timer.y + timer.height, band.height] : [chip.y + chip.height, timer.y];
+  if (bottom - top >= BADGE.height + 4) return { x: timer.x - 1, y: top + 2, width: timer.width + 2 };
+  // A candidate's votes take the rest of the line.
+  if (role)
+    return { x: role.x - 3, y: role.y - 11, width: isAsking(status) ? 0 : role.width - ROLE_WIDTH, beside: 'start' };
+  const width = name.width - measure(id, name.size) - ROLE_WIDTH;
+  return { x: name.x + name.width + 5, y: name.y - 12, width, beside: 'end' };
+}
+
+/**
+ * Lays out a badge for everything unusual about a node.
+ * @param {Card} card
+ * @returns The badges, and the widths that they take at the start and at the end of the role's line, px.
+ */
+export function placeBadges(card) {
+  const { node } = card;
   const disk = diskState(node);
   const { clock = 1, crashed } = node;
-  const badges = [
+  const kinds = [
     node.paused && !crashed && { kind: 'paused', icon: PAUSE, text: t('node.paused'), hint: t('node.paused') },
     disk && disk !== 'written' && { kind: disk, icon: DRUM + PLATTER, text: t(`disk.${disk}`), hint: diskText(node) },
     node.lease && !crashed && { kind: 'lease', icon: HOURGLASS, text: t('disk.lease'), hint: t('menu.lease') },
     clock !== 1 && { kind: 'clock', icon: CLOCK, text: clockRate(clock), hint: clockRateText(node) },
   ].flatMap((badge) => (badge ? [badge] : []));
-  let x = 8;
-  const marks = badges.map(({ kind, icon, text, hint }, i) => {
-    const wanted = measure(text, MIN_FONT_SIZE) + 24;
-    const labeled = x + wanted + (badges.length - i - 1) * 22 <= regions.band.width + 4;
-    const box = { x, y: regions.name.y < 20 ? -11 : -9, width: labeled ? wanted : 20, height: 15 };
-    x += box.width + 2;
+  const { x, y, width: available, beside } = badgeSpace(card);
+  let used = 0;
+  const badges = kinds.map((badge, i) => {
+    const wanted = measure(badge.text, MIN_FONT_SIZE) + BADGE.width + 4;
+    const labeled = used + wanted + (kinds.length - i - 1) * (BADGE.width + BADGE.gap) <= available;
+    const width = labeled ? wanted : BADGE.width;
+    const box = { x: beside === 'end' ? x - used - width : x + used, y, width, height: BADGE.height };
+    used += width + BADGE.gap;
+    return { ...badge, labeled, box };
+  });
+  return { badges, start: beside === 'start' ? used : 0, end: beside === 'end' ? used : 0 };
+}
+
+/** @param {Card} card @returns {import('./card/marks.js').Mark} */
+export function drawBadges(card) {
+  const marks = placeBadges(card).badges.map(({ kind, icon, text, hint, labeled, box }) => {
+    const center = `${round(box.x + BADGE.width / 2)} ${round(box.y + box.height / 2)}`;
     return group(kind, { class: 'card-badge', 'data-badge': kind }, [
       title(hint),
-      rect('badge-box', box, 7.5),
-      group('icon', { transform: `translate(${round(box.x + 10)} ${box.y + 7.5}) scale(0.85)` }, [
-        path('badge-icon', icon),
-      ]),
-      labeled && label('badge-text', text, box.x + 18, box.y + 11.4, { size: MIN_FONT_SIZE }),
+      rect('badge-box', box, box.height / 2),
+      group('icon', { transform: `translate(${center}) scale(0.85)` }, [path('badge-icon', icon)]),
+      labeled && label('badge-text', text, box.x + BADGE.width - 1, box.y + 11.4, { size: MIN_FONT_SIZE }),
     ]);
   });
   return group('badges', {}, marks);

@@ -11,6 +11,7 @@ import { wallBetween, wallBoxes } from '../../geometry/wall.js';
 import { svg } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { currentConfiguration } from '../parts/roles.js';
+import { BADGE_OVERHANG } from './node_icons.js';
 import { createWall } from './wall.js';
 
 /** @typedef {import('../../geometry/labels.js').Box} Box */
@@ -69,8 +70,9 @@ function labelPositions(side, width, { boxes, center, scale, arrangement, obstac
   const cards = side.ids.map((id) => boxes[id]).sort((a, b) => a.y - b.y);
   // In rows, the space above the first card belongs to the index header.
   const above = cards.filter((card) => arrangement === 'ring' || card !== obstacles[0]);
+  const gap = arrangement === 'ring' ? Math.ceil(BADGE_OVERHANG) : LABEL.gap;
   return [
-    ...above.map((card) => ({ card, y: card.y - height - LABEL.gap * scale })),
+    ...above.map((card) => ({ card, y: card.y - height - gap * scale })),
     ...cards.reverse().map((card) => ({ card, y: card.y + card.height + LABEL.gap * scale })),
   ].map(({ card, y }) => {
     const alignRight = card.x > center.x;
@@ -161,7 +163,9 @@ export function createSides({ walls, names, wallLabels }) {
       layout,
     );
     const { obstacles, clientArea, chosenArea, scale } = layout;
-    const taken = [...obstacles, clientArea, ...(chosenArea ? [chosenArea] : [])];
+    const overhang = layout.arrangement === 'ring' ? BADGE_OVERHANG * scale : 0;
+    const cards = obstacles.map((box) => ({ ...box, y: box.y - overhang, height: box.height + overhang }));
+    const taken = [...cards, clientArea, ...(chosenArea ? [chosenArea] : [])];
     const wallAreas = wallBoxes(wall?.arms ?? [], 4 * scale);
     const isTight =
       layout.arrangement === 'rows' &&

@@ -9,6 +9,7 @@ import { isAsking, roleStyle, termColor, termText } from '../../../lib/protocol.
 import { whyTopic } from '../../../lib/why_topic.js';
 import { heardTerm } from '../../parts/heard_text.js';
 import { roleLabels } from '../node_description.js';
+import { placeBadges } from '../node_icons.js';
 import { MIN_FONT_SIZE, centered, firstFit, group, grow, label, measure } from './marks.js';
 import { path, rect, round, title, truncate } from './marks.js';
 
@@ -110,11 +111,12 @@ export function drawHeader(card, withChip, reserved) {
   const room = ownLine ? regions.chip.width : Math.max(0, regions.chip.width - needed);
   const space = { ...regions.chip, x: regions.chip.x + regions.chip.width - room, width: room };
   const chip = withChip && termChip(card, space, ownLine ? 'start' : 'end');
-  const free = name.width - (chip && !ownLine ? chip.width + 3 : 0);
+  const badges = placeBadges(card);
+  const free = name.width - (chip && !ownLine ? chip.width + 3 : 0) - badges.end;
   const shown = fitName(id, regions.role ? free : Math.max(free * 0.6, Math.min(free, 44)), name.size);
   const indent = measure(shown, name.size) + (shape === 'mini' ? 4 : 7);
   const line = regions.role ?? { x: name.x + indent, y: name.y, width: free - indent };
-  const role = firstFit(roles, line.width - reserved, roleSize);
+  const role = firstFit(roles, line.width - reserved - badges.start, roleSize);
   const hatched = roleStyle(status).endsWith('candidate');
   const plate =
     shape === 'row'
@@ -129,7 +131,7 @@ export function drawHeader(card, withChip, reserved) {
     rect('card-frame', outline, RADIUS),
     group('name', {}, [shown !== id && title(id), label('card-name', shown, name.x, name.y, { size: name.size })]),
     group('state', { 'data-field': 'state', 'data-ask': whyTopic('node', id) }, [
-      label('card-role', role, line.x, line.y, { size: roleSize }),
+      label('card-role', role, line.x + badges.start, line.y, { size: roleSize }),
     ]),
     chip,
   ];
