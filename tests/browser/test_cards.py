@@ -211,17 +211,14 @@ STATE_LINE_FAULTS = """async (count) => {
     const pinned = document.querySelector('#cluster .state-lines');
     if (!pinned?.checkVisibility()) return [`step ${index + 1}: not pinned`];
     const bounds = pinned.getBoundingClientRect();
-    const copy = document.querySelector('#cluster .state-copy').getBoundingClientRect();
+    if (document.querySelector('#cluster .state-copy').checkVisibility()) faults.push(`step ${index + 1}: shows Copy`);
     for (const line of pinned.querySelectorAll('[data-node-line]')) {
       const range = new Range();
       range.selectNodeContents(line);
-      const { right, top, bottom, height } = range.getBoundingClientRect();
+      const { right, bottom, height } = range.getBoundingClientRect();
       const name = `step ${index + 1}, ${line.dataset.nodeLine}`;
       if (height > 1.5 * parseFloat(getComputedStyle(line).lineHeight)) faults.push(`${name}: wraps`);
       if (right > bounds.right || bottom > bounds.bottom) faults.push(`${name}: is cut off`);
-      else if (right > copy.left && (top + bottom) / 2 > copy.top) {
-        faults.push(`${name}: ends ${Math.round(right - copy.left)} px under Copy`);
-      }
     }
   }
   return faults;
