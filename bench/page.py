@@ -12,7 +12,7 @@ SIZE: ViewportSize = {"width": 1440, "height": 900}
 NOTE_FIRST_STATE = """
 (() => {
   const look = () => {
-    if (window.raftviz?.last > 0 && document.querySelector('#stage svg text')) {
+    if (window.raftviz?.last > 0 && document.querySelector('#stage [data-node]')) {
       requestAnimationFrame(() => requestAnimationFrame(() => { window.drawnAt = performance.now(); }));
     } else setTimeout(look, 4);
   };
@@ -38,9 +38,6 @@ TIME_COMMAND = """
 })
 """
 
-# Marks the guided tour as seen.
-SKIP_TOUR = "if (location.protocol !== 'about:') localStorage.setItem('raftviz:seen:tour', 'yes')"
-
 
 def wait_until(page: Page, expression: str, within: float = 60.0) -> None:
     """Poll until a JavaScript expression is true, or raise TimeoutError after `within` seconds.
@@ -57,7 +54,6 @@ def wait_until(page: Page, expression: str, within: float = 60.0) -> None:
 def open_page(browser: Browser, url: str) -> Page:
     """Open `url` in a fresh browser context, and return the page once its first state is drawn."""
     page = browser.new_context(viewport=SIZE).new_page()
-    page.add_init_script(SKIP_TOUR)
     page.add_init_script(NOTE_FIRST_STATE)
     page.goto(url)
     wait_until(page, "window.drawnAt !== undefined")
