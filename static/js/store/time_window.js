@@ -1,20 +1,23 @@
 /**
- * Chooses the time window of the space-time diagram and the scrub bar: the whole session, a window that pages to follow
- * the cursor, or a window that the user selected.
+ * Chooses the time window of the space-time diagram: the whole session, a window that pages to follow the cursor, or a
+ * window that the user selected.
  *
  * @module store/time_window
  */
 
 /** @typedef {import('../types.js').TimeWindow} TimeWindow */
 
-/** The default window length for a running cluster, µs: about a dozen heartbeat intervals. */
-export const DEFAULT_WINDOW = 700_000;
+/** The default window length for a running cluster, µs: a few heartbeats, so that arrows slant in the drawer. */
+export const DEFAULT_WINDOW = 300_000;
 
 /** The minimum window length, µs: about one message flight. */
 export const MIN_WINDOW = 10_000;
 
 /** Lessons with at most this many messages are shown in full. */
-const MAX_MESSAGES_SHOWN_IN_FULL = 400;
+const MAX_MESSAGES_SHOWN_IN_FULL = 60;
+
+/** Lessons up to this long are also shown in full, µs: cropping them would barely enlarge the diagram. */
+const MAX_LENGTH_SHOWN_IN_FULL = 1.5 * DEFAULT_WINDOW;
 
 /** The headroom factor for a growing session, so that the scale does not change on every frame. */
 const HEADROOM = 1.03;
@@ -137,9 +140,10 @@ export function createTimeWindows() {
   let p = -1;
 
   /** @param {WindowInputs} inputs */
-  function windowLength({ lesson, arrows }) {
+  function windowLength({ lesson, arrows, span }) {
     if (chosenLength > 0) return chosenLength;
-    return lesson && arrows <= MAX_MESSAGES_SHOWN_IN_FULL ? Infinity : DEFAULT_WINDOW;
+    const isShort = arrows <= MAX_MESSAGES_SHOWN_IN_FULL || span[1] - span[0] <= MAX_LENGTH_SHOWN_IN_FULL;
+    return lesson && isShort ? Infinity : DEFAULT_WINDOW;
   }
 
   /** @type {TimeWindows['at']} */

@@ -66,7 +66,7 @@ test('clamps the window to the full range', () => {
 test('shows a lesson in full, and only part of a session that exceeds the default window', () => {
   const of = (/** @type {Parameters<typeof playbackState>[0]} */ fields) =>
     createTimeWindows().at(playbackState(fields));
-  const lesson = of({ lesson: true, auto: false, arrows: 100, span: [0, 5_000_000] });
+  const lesson = of({ lesson: true, auto: false, arrows: 60, span: [0, 5_000_000] });
   assert.deepEqual(lesson.timeWindow, { p0: 0, p1: 5_000_000 });
   assert.equal(lesson.timeWindow, lesson.whole);
   const young = of({ span: [0, DEFAULT_WINDOW / 2], p: DEFAULT_WINDOW / 2 });
@@ -74,6 +74,13 @@ test('shows a lesson in full, and only part of a session that exceeds the defaul
   const old = of({});
   assert.equal(old.timeWindow.p1 - old.timeWindow.p0, DEFAULT_WINDOW);
   assert.ok(old.whole.p0 === 0 && old.whole.p1 >= 60_000_000);
+});
+
+test('crops a lesson with many messages only if it is much longer than the default window', () => {
+  const windowOf = (/** @type {number} */ end) =>
+    createTimeWindows().at(playbackState({ lesson: true, auto: false, arrows: 61, span: [0, end] })).timeWindow;
+  assert.deepEqual(windowOf(5_000_000), { p0: 0, p1: DEFAULT_WINDOW });
+  assert.deepEqual(windowOf(DEFAULT_WINDOW + 20_000), { p0: 0, p1: DEFAULT_WINDOW + 20_000 });
 });
 
 test('as a session grows, the window stays within the full range and both change infrequently', () => {
