@@ -102,8 +102,8 @@ def test_svg_export_is_self_contained_and_printable(open_room: Open, tmp_path: P
         "node1",
         "term 3",
         "AppendEntries",
-        "+1 entry",
-        "majority side · 2 of 3",
+        "key=value",
+        "Quorum",
     ):
         assert expected in texts, expected
     assert texts.count("cut link") == 1
@@ -114,8 +114,8 @@ def test_svg_export_is_self_contained_and_printable(open_room: Open, tmp_path: P
             paint = each.get(name, "none")
             assert paint in known or re.fullmatch("#[0-9a-f]{6}", paint), paint
     seen = image_colors(room.page, base64_of(file), "image/svg+xml")
-    assert (seen["width"], seen["colours"][0]) == (960, "255,255,255")
-    assert "27,127,90" in seen["colours"]  # The leader's green in the light theme.
+    assert (seen["width"], seen["colours"][0]) == (1120, "255,255,255")
+    assert "143,219,224" in seen["colours"]  # Term 1 in the light theme.
     assert "still in flight" in texts and "time axis is stretched where events are dense" in texts
     assert "paint-order" not in text and len(text) < 40_000  # No embedded fonts.
     for font in ("serif", "monospace", "Inter Variable"):
@@ -163,11 +163,11 @@ def test_png_export_respects_size_theme_and_legend(open_room: Open, tmp_path: Pa
     data = file.read_bytes()
     assert data[:8] == b"\x89PNG\r\n\x1a\n"
     width, height = struct.unpack(">II", data[16:24])
-    assert width == 2880
+    assert width == 3360
     assert height == 3 * int(str(preview.get_attribute("height"))) < 3 * int(legend)
     seen = image_colors(room.page, base64_of(file), "image/png")
     assert seen["colours"][0] == "26,30,36"
-    assert "238,168,60" in seen["colours"]  # candidates
+    assert "224,170,78" in seen["colours"]  # Term 2 in the dark theme.
     room.page.keyboard.press("Escape")
     expect(sheet).to_be_hidden()
 
@@ -219,7 +219,7 @@ def test_gif_export_has_every_frame_and_can_be_canceled(open_room: Open, tmp_pat
     width, _, delays = gif_frames(file.read_bytes())
     step = room.model("lesson.steps[1]")
     took = room.model(f"pOf({step['end']})") - room.model(f"pOf({step['start'] - 1})")
-    assert width == 720
+    assert width == 840
     assert len(delays) == round(took / 1e6 * 100 * 20) + 1
     assert (set(delays[:-1]), delays[-1]) == ({5}, 160)
 
@@ -293,7 +293,7 @@ def test_webm_export_is_playable(open_room: Open, tmp_path: Path) -> None:
     speed.select_option("1/200×")
     player = room.page.context.new_page()  # Our own page may not play the video.
     played = player.evaluate(PLAYED, base64_of(save(sheet, "WebM", tmp_path)))
-    assert played == {"duration": 2.4, "width": 720, "at": 0.5}
+    assert played == {"duration": 2.4, "width": 840, "at": 0.5}
 
     # VideoEncoder is unavailable on remote pages served without TLS.
     room.page.evaluate("delete window.VideoEncoder")
@@ -360,6 +360,7 @@ def test_invalid_session_file_shows_an_inline_error(
         file.write_text(text)
         page.locator("#session-file").set_input_files(file)
         expect(alert).to_contain_text(expected)
+        expect(alert).to_be_in_viewport()  # The picker starts in a collapsed section.
     page.evaluate(
         """() => {
           const data = new DataTransfer();

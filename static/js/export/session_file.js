@@ -124,6 +124,9 @@ export function createSessionPicker(surface) {
       await openFile(file);
     } catch (error) {
       errorMessage.textContent = error instanceof Error ? error.message : String(error);
+      // A file can be dropped anywhere on the page, even while the picker is collapsed or out of view.
+      root.closest('details')?.toggleAttribute('open', true);
+      errorMessage.scrollIntoView({ block: 'center' });
     }
     input.value = '';
   };
