@@ -55,7 +55,6 @@ def protocol_to_json(protocol: Description) -> dict[str, object]:
         "messages": {name: purpose.value for name, purpose in protocol.messages.items()},
         "moments": [moment.value for moment in protocol.moments],
         "orders": list(protocol.admin_commands),
-        "readModes": list(protocol.read_modes),
         "line": [
             {"name": field.name, "label": field.display_name, "holds": field.type.value}
             | ({"committed": True} if field.line == "committed" else {})
@@ -64,7 +63,6 @@ def protocol_to_json(protocol: Description) -> dict[str, object]:
         ],
         "disk": [field.name for field in protocol.disk],
         "options": list(protocol.options),
-        "offered": list(protocol.offered_options),
         "mistakes": {name: breaks for name, (breaks, _) in protocol.bugs.items()},
     }
 

@@ -42,11 +42,9 @@ import { t } from './i18n.js';
  * @property {Record<string, Purpose>} messages The purpose of each message type.
  * @property {import('../types.js').Moment[]} moments The kinds of moments that the user can jump to.
  * @property {string[]} orders The protocol-specific commands that this protocol supports.
- * @property {string[]} readModes
  * @property {LineField[]} line
  * @property {string[]} disk
  * @property {string[]} options The names of all the protocol's options.
- * @property {string[]} offered The options offered when creating a sandbox.
  * @property {Record<string, string>} mistakes The injectable bugs, each with the property that it violates.
  */
 
