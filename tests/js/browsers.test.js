@@ -35,6 +35,7 @@ const OPTIONAL = Object.freeze({
   'break-after: avoid': 'affects only printing',
   'break-before: avoid': 'affects only printing',
   '@page': 'affects only printing',
+  'box-decoration-break': 'prefixed in those browsers',
   'line-clamp': 'prefixed in those browsers',
   VideoEncoder: 'videos are recorded while they play',
   VideoFrame: 'as above',

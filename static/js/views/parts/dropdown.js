@@ -27,7 +27,9 @@ export function attachDropdown(button, name, build) {
   const items = () => [...menu.querySelectorAll('a, button:enabled, input, select')].map((e) => /** @type {any} */ (e));
 
   menu.addEventListener('beforetoggle', (event) => {
-    if (/** @type {ToggleEvent} */ (event).newState !== 'open') return;
+    const opens = /** @type {ToggleEvent} */ (event).newState === 'open';
+    attr(menu, 'data-open', opens); // Browsers that need the popover polyfill lack :popover-open.
+    if (!opens) return;
     menu.replaceChildren(...build().filter((each) => each !== null));
     const { left, right, top, bottom } = button.getBoundingClientRect();
     const opensUp = top > innerHeight / 2;
