@@ -5,6 +5,7 @@
  */
 
 import { overlap } from '../../geometry/labels.js';
+import { ROW_GAP } from '../../geometry/rows.js';
 import { attr, svg, text, toggle } from '../../lib/dom.js';
 import { entryAt, snapshotIndex } from '../../lib/log.js';
 import { roleStyle } from '../../lib/protocol.js';
@@ -68,6 +69,15 @@ function enlarge(box, layout) {
   const x = Math.max(6, Math.min(layout.width - width - 6, box.x + (box.width - width) / 2));
   const y = Math.max(10, Math.min(layout.height - height - 6, box.y + (box.height - height) / 2));
   return { x, y, width, height };
+}
+
+/** @param {string} id @param {Layout} layout @returns {number} The free space above a row, px before scaling. */
+function headroomOf(id, { boxes, order, scale }) {
+  const above = boxes[order[order.indexOf(id) - 1]];
+  if (!above) return boxes[id].y / scale;
+  const gap = (boxes[id].y - above.y - above.height) / scale;
+  // A wider gap holds a wall and its labels.
+  return Math.round(gap) > ROW_GAP.max ? 0 : gap;
 }
 
 /**
@@ -209,14 +219,12 @@ export function createNodes(layer, dials, onSelect) {
     const front = reduced && selected !== null && layout.boxes[selected] ? cards.get(selected) : undefined;
     const frontBox = front && enlarge(layout.boxes[String(selected)], layout);
     if (selected !== (last?.selected ?? null) || (selected && moved)) stack(front);
-    let above = 0;
     let leader = '';
     for (const id of layout.ids) {
       const parts = cards.get(id);
       if (!parts || !nodes[id]) continue;
       const box = (parts === front && frontBox) || layout.boxes[id];
-      const headroom = scene.violation ? (box.y - above) / scale : 0;
-      above = box.y + box.height;
+      const headroom = scene.violation ? headroomOf(id, layout) : 0;
       const own =
         parts === front ? { regions: ENLARGED, columns: columnsFor(nodes, scene, ENLARGED) } : { regions, columns };
       const card = cardOf(model, id, { ...own, scene, headroom });
