@@ -40,8 +40,8 @@ import { nodesOf, contextAt, suggestions, defaultValue } from './completion.js';
 
 const SYNTAX_COLORS = Object.freeze({
   key: 'var(--accent)',
-  text: 'var(--leader-ink)',
-  number: 'var(--candidate-ink)',
+  text: 'var(--syntax-string)',
+  number: 'var(--syntax-number)',
   comment: 'var(--ink-3)',
 });
 
@@ -76,7 +76,7 @@ const editorTheme = EditorView.theme({
   '.cm-completionDetail': { fontFamily: 'var(--sans)', fontStyle: 'normal', opacity: '0.85' },
   '.cm-diagnostic': { fontFamily: 'var(--sans)' },
   '.cm-diagnostic-error': { borderLeftColor: 'var(--danger)' },
-  '.cm-diagnostic-warning': { borderLeftColor: 'var(--candidate)' },
+  '.cm-diagnostic-warning': { borderLeftColor: 'var(--ink-3)' },
 });
 
 /**
