@@ -18,7 +18,7 @@ steps:
       You have seen this partition before: node3 is cut off, keeps starting elections, and then rejoins. The first
       cluster runs Raft. The second runs the same commands under another protocol.
 
-      Counters compare the two runs, including the number of messages sent so far. Raft's number comes first.
+      The counters above each cluster include the number of messages that it has sent so far.
     beside: multipaxos
     sources: ["Raft §5.1"]
     expect:
