@@ -200,7 +200,9 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   function leave() {
     const wasOpen = stages !== null;
     close();
-    if (wasOpen) document.getElementById('compare-button')?.focus();
+    if (!wasOpen) return;
+    const button = document.getElementById('compare-button');
+    (button?.offsetParent ? button : document.getElementById('stage'))?.focus();
   }
 
   /**

@@ -78,7 +78,7 @@ function markDifferences(stage, found) {
  */
 export function createTwoStages(stage, actions) {
   const page = document.documentElement;
-  const nameHere = html('h2', { class: 'compare-name', 'data-side': 'here' });
+  const nameHere = html('h2', { class: 'compare-name' });
   const nameThere = html('h2', { class: 'compare-name', id: 'compare-there' });
   const list = html('ul', {});
   const skipped = html('button', {
@@ -106,7 +106,7 @@ export function createTwoStages(stage, actions) {
   });
   const parts = html('span', { class: 'compare-parts', title: t('compare.parts.hint') });
   const counts = [createCountLine(), createCountLine()];
-  const captionHere = html('div', { class: 'compare-caption', 'data-side': 'here' }, [nameHere, counts[0].root]);
+  const captionHere = html('div', { class: 'compare-caption' }, [nameHere, counts[0].root]);
   const there = html('div', { class: 'compare-caption', 'data-side': 'there' }, [
     nameThere,
     parts,
@@ -159,21 +159,14 @@ export function createTwoStages(stage, actions) {
       {
         type: 'button',
         class: 'quiet',
-        'data-right': right,
         title: t('compare.whose.hint'),
         onclick: () => actions.showSide(right),
       },
-      [
-        html('span', { class: 'compare-which', text: t(right ? 'compare.right' : 'compare.left') }),
-        ' ',
-        html('span', { class: 'compare-named' }),
-      ],
+      [html('span', { class: 'compare-named' })],
     ),
   );
   const sides = html('div', { class: 'compare-whose', role: 'group', 'aria-label': t('compare.whose') }, sideButtons);
-  const tabs = document.getElementById('tabs');
-  tabs?.querySelector('.tab-list')?.after(sides);
-  tabs?.setAttribute('data-whose', '');
+  document.querySelector('#tabs .tab-list')?.after(sides);
   const bar = html('section', { class: 'compare-bar', 'aria-label': t('compare.differences') }, [
     html('div', { class: 'compare-told', tabindex: 0, role: 'group', 'aria-label': t('compare.differences') }, [
       verdict,
@@ -269,7 +262,6 @@ export function createTwoStages(stage, actions) {
       swap.hidden = !shown.branch;
       attr(there, 'aria-busy', shown.stale || shown.lagging ? 'true' : null);
       attr(frame, 'data-left', shown.lagging);
-      style(runs, '--nodes', Math.max(here.nodes.length, shown.there.nodes.length));
       text(parts, nodeMappingText(shown.nodeMapping));
       parts.hidden = parts.textContent === '';
       skipped.hidden = shown.skipped.length === 0;
@@ -293,7 +285,6 @@ export function createTwoStages(stage, actions) {
       markDifferences(stage, []);
       frame.replaceWith(stage);
       sides.remove();
-      tabs?.removeAttribute('data-whose');
       attr(page, 'data-compare', null);
     },
   };
