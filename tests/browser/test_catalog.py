@@ -26,7 +26,7 @@ KEEP = f"if (location.protocol !== 'about:') localStorage.setItem('raftviz:progr
 
 def card(page: Page, title: str) -> Locator:
     has = page.get_by_role("link", name=title, exact=True).and_(page.locator(".card-title"))
-    return page.get_by_role("listitem").filter(has=has)
+    return page.locator("#lessons").get_by_role("listitem").filter(has=has)
 
 
 def count(page: Page, text: str) -> None:
@@ -39,6 +39,7 @@ def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server)
     asked: list[str] = []
     page.on("request", lambda request: asked.append(request.url))
     page.goto(f"{server.url}/?lang=en")
+    page.get_by_role("heading", name="All lessons").click()
     count(page, f"{len(ORDER)} lessons")
     expect(card(page, "What is consensus?").get_by_text("Start here")).to_be_visible()
 
@@ -58,7 +59,7 @@ def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server)
     expect(card(page, "Leader election")).to_be_visible()
     field.fill("minority heal zzz")
     expect(page.get_by_text("No matching lessons")).to_be_visible()
-    expect(page.get_by_role("heading", level=3).first).to_be_hidden()
+    expect(page.locator("#lessons").get_by_role("heading", level=3)).to_have_count(0)
     page.get_by_role("button", name="Show all lessons").click()
     expect(field).to_be_focused()
     expect(page.get_by_role("heading", level=3).and_(page.locator(".chapter *"))).to_have_count(
@@ -77,8 +78,9 @@ def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server)
     page.get_by_role("link", name="中文").click()
     expect(page.get_by_role("searchbox", name="搜索课程")).to_have_value("split")
     expect(page.get_by_role("radio", name="入门")).to_be_checked()
-    expect(page.get_by_role("link", name="选票瓜分").first).to_be_visible()
-    assert [url for url in asked if re.search(r"\.js\b", url) and "/home-" not in url] == []
+    expect(card(page, "选票瓜分")).to_be_visible()
+    scripts = [url for url in asked if re.search(r"\.js\b", url)]
+    assert [url for url in scripts if not re.search("/(home|demo)-", url)] == []
     assert [url for url in asked if "socket.io" in url] == []
 
 
@@ -86,7 +88,7 @@ def test_progress_is_shown_and_can_be_cleared(context: Contexts, server: Server)
     browser = context(permissions=["clipboard-write", "clipboard-read"])
     browser.add_init_script(KEEP)
     page = browser.new_page()
-    page.goto(f"{server.url}/?lang=en")
+    page.goto(f"{server.url}/?lang=en#lessons")
     expect(card(page, "What is consensus?").get_by_text("Done · 3 of 4 correct")).to_be_visible()
     begun = card(page, "Leader election")
     expect(begun.get_by_text("Up next")).to_be_visible()
@@ -121,10 +123,10 @@ def test_thumbnails_load_lazily_and_animate_on_focus(context: Contexts, server: 
     page.emulate_media(reduced_motion="no-preference")
     asked: list[str] = []
     page.on("request", lambda request: asked.append(request.url))
-    page.goto(f"{server.url}/?lang=en")
+    page.goto(f"{server.url}/?lang=en#lessons")
     first, last = card(page, "What is consensus?"), page.locator(".card").last
     picture = first.locator("svg.picture")
-    expect(picture.locator(".picture-disc").first).to_be_visible()
+    expect(picture.locator(".picture-frame").first).to_be_visible()
     expect(picture.locator(".frame")).to_have_count(1)
     far = str(last.locator("[data-picture]").get_attribute("data-picture"))
     assert [url for url in asked if url.endswith(far)] == []
@@ -139,7 +141,7 @@ def test_thumbnails_load_lazily_and_animate_on_focus(context: Contexts, server: 
     page.emulate_media(reduced_motion="reduce")
     last.hover()
     expect(last.locator(".frame")).to_have_count(1)
-    ink = "getComputedStyle(document.querySelector('.picture-leader .picture-disc')).fill"
+    ink = "getComputedStyle(document.querySelector('.picture-leader .picture-head')).fill"
     before = page.evaluate(ink)
     page.get_by_role("button", name="Toggle theme").click()
     assert page.evaluate(ink) != before

@@ -38,6 +38,18 @@ def bar(room: Room) -> Locator:
     return room.page.get_by_role("region", name="Differences")
 
 
+def assert_bar_is_usable(room: Room) -> None:
+    """Assert that the bar is visible and that nothing covers its buttons."""
+    expect(bar(room).get_by_role("button", name="Next difference")).to_be_in_viewport(ratio=1)
+    for button in bar(room).get_by_role("button").all():
+        button.click(trial=True)
+
+
+def lower_sheet(room: Room) -> None:
+    """Collapse a phone's half-open sheet."""
+    room.button("Expand panels (currently half open)").press("ArrowDown")
+
+
 @pytest.mark.slow
 def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=5&compare=paper")
@@ -49,32 +61,31 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     room.node("node1", "leader", "term 1").wait_for()
     expect_description(room, "Basic Raft", r"node1: follower, term 2\b")
     expect(bar(room)).to_contain_text("5 differences")
-    expect(bar(room)).to_contain_text("node1 leader | follower, term 1 | 2, votedFor 1 | 3")
-    marked = room.page.locator("[data-differs]")
+    expect(bar(room)).to_contain_text("node1 leader vs. follower · term 1 vs. 2 · votedFor 1 vs. 3")
+    marked = room.page.locator(".node[data-differs]")
     expect(marked).to_have_count(4)
     room.expect_step(7)
 
     # Nothing is covered on a phone or in a short window.
-    room.page.set_viewport_size({"width": 390, "height": 844})
-    for button in bar(room).get_by_role("button").all():
-        button.click(trial=True)
-    room.page.set_viewport_size({"width": 1280, "height": 640})
-    room.page.get_by_role("tab", name="Logs").click()
+    room.resize(390, 844)
+    lower_sheet(room)
+    assert_bar_is_usable(room)
+    room.resize(1280, 640)
+    room.inspect("Logs")
     expect(room.page.get_by_role("list", name="node3's log")).to_be_in_viewport(ratio=1)
-    room.page.set_viewport_size({"width": 1440, "height": 900})
+    room.resize(1440, 900)
 
     # The panels say which run they show, and a key switches to the other.
     whose = room.page.get_by_role("group", name="Run shown in the panels")
-    expect(whose.get_by_role("button", pressed=True)).to_have_text(
-        "left Lesson · leader stickiness"
-    )
+    expect(whose.get_by_role("button", pressed=True)).to_have_text("Lesson · leader stickiness")
     assert "state: leader" in room.lines()[0]
     room.page.keyboard.press("o")
-    expect(whose.get_by_role("button", pressed=True)).to_have_text("right Basic Raft")
+    expect(whose.get_by_role("button", pressed=True)).to_have_text("Basic Raft")
     expect(room.page.locator("[data-node-line]").first).to_contain_text("state: follower, term: 2")
     room.page.keyboard.press("o")
     expect(room.page.locator("[data-node-line]").first).to_contain_text("state: leader, term: 1")
 
+    room.close_inspect()
     before = room.model("p")
     room.press("Next difference")
     room.wait_for(f"model.p > {before}")
@@ -85,6 +96,7 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     room.page.keyboard.press("x")
     expect(other(room, "Basic Raft")).to_be_hidden()
     expect(marked).to_have_count(0)
+    expect(room.page.locator("#stage")).to_be_focused()
     room.page.keyboard.press("d")
     sheet = room.page.get_by_role("dialog", name="Compare with")
     sheet.get_by_role("button", name=re.compile("^Basic Raft with PreVote")).click()
@@ -96,6 +108,7 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     sheet_of = bar(room).get_by_role("button", name="Compare with…")
     sheet_of.click()
     sheet.get_by_role("button", name=re.compile("^Basic Raft(?! with)")).click()
+    expect(sheet_of).to_be_focused()
     room.page.keyboard.press("End")
     room.page.get_by_text("3 commands skipped").click()
     skipped = room.page.get_by_role("dialog", name="Skipped commands")
@@ -109,7 +122,7 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     room.page.keyboard.press("s")
     picture = room.page.get_by_role("dialog", name="Export").locator("img")
     expect(picture).to_have_attribute("alt", re.compile(r"node1: leader.* \| node1: follower"))
-    expect(picture).to_have_attribute("width", "1920")
+    expect(picture).to_have_attribute("width", "2240")
     room.page.keyboard.press("Escape")
 
     # The link to this moment includes the comparison, and a branch can be compared instead.
@@ -117,6 +130,7 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     link = room.page.get_by_role("textbox", name="Current event")
     expect(link).to_have_value(re.compile(r"/lesson/partition\?step=\d+&event=86&compare=paper$"))
     room.page.keyboard.press("Escape")
+    room.tools()
     room.do_to_node("node1", "Crash")
     room.wait_for("model.branch === 'b1' && model.compare === 'paper'")
     expect_description(room, "Basic Raft", r"node1: crashed\b")
@@ -124,9 +138,9 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     sheet.get_by_role("button", name=re.compile("^Lesson")).click()
     expect(other(room, "Lesson · leader stickiness")).to_be_visible()
     room.page.keyboard.press("End")
-    expect(bar(room)).to_contain_text(re.compile(r"node1 down \| running"))
+    expect(bar(room)).to_contain_text("node1 down vs. running")
     room.page.keyboard.press("Shift+O")
-    expect(bar(room)).to_contain_text(re.compile(r"node1 running \| down"))
+    expect(bar(room)).to_contain_text("node1 running vs. down")
 
 
 def test_unknown_comparison_is_reported_and_a_phone_fits_both_runs(
@@ -144,22 +158,27 @@ def test_unknown_comparison_is_reported_and_a_phone_fits_both_runs(
     sheet.get_by_role("button", name=re.compile("^Basic Raft(?! with)")).click()
     second = other(room, "Basic Raft")
     expect(second).to_be_visible()
+    room.close_inspect()
     first = room.page.get_by_role("group", name="Cluster", exact=True)
     story = room.page.get_by_role("heading", name=lessons.find("partition").steps[6].title)
     expect(story).to_be_in_viewport(ratio=1)
-    assert_no_overlap(first, second, "x", "width")
+    assert_no_overlap(first, second, "y", "height")
     room.press("Expand panels (currently half open)")
     expect(story).to_be_in_viewport(ratio=1)
-    assert_no_overlap(first, second, "x", "width")
+    assert_no_overlap(first, second, "y", "height")
     room.press("Collapse panels (currently fully open)")
     assert_no_overlap(first, second, "y", "height")
+    expect(first).to_be_in_viewport(ratio=0.99)
+    expect(second).to_be_in_viewport(ratio=0.99)
     assert room.page.evaluate("document.documentElement.scrollWidth") <= 390
+    room.press("Expand panels (currently collapsed)")
 
-    # In landscape, a phone shows both stages with or without the narration.
+    # In landscape, a phone shows both stages next to the narration or the drawer.
     room.resize(844, 390)
     expect(story).to_be_in_viewport()
     assert_no_overlap(first, second, "x", "width")
-    room.press("Panels")
+    assert_bar_is_usable(room)
+    room.inspect()
     expect(story).to_be_hidden()
     assert_no_overlap(first, second, "x", "width")
 
@@ -167,8 +186,8 @@ def test_unknown_comparison_is_reported_and_a_phone_fits_both_runs(
 def test_comparison_with_another_protocol(open_room: Open) -> None:
     room = open_room("/lesson/election?step=3&compare=protocol:multipaxos")
     expect_description(room, "Multi-Paxos", r"node\d: \w+, ballot \d+\b")
-    counts = bar(room).get_by_text("round trips").locator("xpath=../..")
-    expect(counts).to_contain_text(re.compile(r"messages\d+\|\d+"))
+    counts = re.compile(r"^messages\d+round trips")
+    expect(room.page.locator(".compare-counts")).to_have_text([counts, counts])
     room.page.keyboard.press("o")
     expect(room.page.locator("[data-node-line]").first).to_contain_text("ballot:")
 

@@ -130,6 +130,7 @@ ROUTES = {
     "api.ui_catalog": "/static/words/zh.json",
     "api.glossary": "/api/glossary/zh.json",
     "api.commands": "/api/commands.json",
+    "api.demo": "/api/demo.json",
     "api.lessons": "/api/lessons.json",
     "api.texts": "/api/lessons/course-quiz.zh.json",
     "api.run": "/api/lessons/long/run.json",

@@ -31,6 +31,7 @@ def test_responses_have_security_headers(server: Server) -> None:
         "/nowhere",
         "/static/icon.svg",
         "/api/lessons.json",
+        "/api/demo.json",
         "/healthz",
         "/socket.io/?EIO=4&transport=polling",
         "/socket.io/?EIO=3",
