@@ -23,8 +23,8 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "scripts"))
 from find_browser import FLAGS, find_browser
 
 LOADS = 7
-LAZY_CHUNK = "-lazy-"
-"""Part of the URL of the chunk that a page loads after it is drawn."""
+DEFERRED = ("-lazy-", "/api/phrases/")
+"""Parts of the URLs that a lesson requests only after it is drawn."""
 COMMANDS = 60
 SESSION_EVENTS = 100_000
 POSITIONS = 200
@@ -62,7 +62,7 @@ def _load_once(browser: Browser, url: str) -> _Load:
     hosts: set[str] = set()
 
     def on_request(event: dict[str, Any]) -> None:
-        if LAZY_CHUNK in event["request"]["url"]:
+        if any(part in event["request"]["url"] for part in DEFERRED):
             lazy_ids.add(event["requestId"])
 
     def on_finished(event: dict[str, Any]) -> None:

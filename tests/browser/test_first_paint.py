@@ -11,6 +11,18 @@ from tests.server.process import Server
 LAZY_CHUNK = "**/main-lazy-*"
 """The code that the first paint does not need."""
 
+NARRATION = "**/api/phrases/*"
+
+# Records, for each request for the narration catalog, whether the cards were already drawn.
+NOTE_NARRATION_REQUESTS = """
+window.wasDrawn = [];
+const send = window.fetch;
+window.fetch = (url, options) => {
+  if (String(url).includes('/api/phrases/')) wasDrawn.push(!!document.querySelector('#stage [data-node]'));
+  return send(url, options);
+};
+"""
+
 
 def open_lesson(page: Page, url: str) -> None:
     page.goto(url)
@@ -32,6 +44,16 @@ def test_lesson_is_drawn_before_the_lazy_chunk_is_requested(
     page.get_by_role("button", name="Share").click()
     expect(page.get_by_role("dialog", name="Share")).to_be_visible()
     assert was_drawn == [True]
+
+
+def test_narration_loads_after_the_lesson_is_drawn(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
+    page = context().new_page()
+    page.add_init_script(NOTE_NARRATION_REQUESTS)
+    with page.expect_response(NARRATION):
+        open_lesson(page, f"{server.url}/lesson/election")
+    assert page.evaluate("wasDrawn") == [True]
 
 
 def test_key_press_before_the_lazy_chunk_arrives_is_not_lost(

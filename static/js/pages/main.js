@@ -122,6 +122,13 @@ let dirty = true;
 let awaitingRoom = true;
 const markDrawn = deferIdleUntilDrawn();
 let explain = createPhrases({});
+/** A lesson's opening shows no narration, so the catalog need not compete with the first picture for bandwidth. */
+let isNarrationDeferred = page.kind === 'lesson' && !page.step && !before && !uiState.inspect;
+
+async function loadNarration() {
+  explain = createPhrases(await fetchCatalog(urlOf(`/api/phrases/${language()}.json`)));
+  changed();
+}
 
 /** @returns {Model} */
 const model = () => createModel(store, player, lessonPlayer, uiState, explain);
@@ -154,6 +161,10 @@ function draw(wall) {
     }
     shown = next;
     if (next.last > 0) markDrawn();
+    if (isNarrationDeferred && next.nodes.length > 0) {
+      isNarrationDeferred = false;
+      setTimeout(loadNarration); // After this frame is painted.
+    }
   }
   return player.moving() || player.fading() || lessonPlayer.playing();
 }
@@ -349,10 +360,7 @@ addEventListener('pagehide', () => {
     compare: uiState.compare,
   });
 });
-fetchCatalog(urlOf(`/api/phrases/${language()}.json`)).then((catalog) => {
-  explain = createPhrases(catalog);
-  changed();
-});
+if (!isNarrationDeferred) void loadNarration();
 if (page.kind === 'run') addEventListener('hashchange', () => location.reload());
 setTimeout(() => {
   awaitingRoom = false;

@@ -91,9 +91,8 @@ export function createCaption(root, dispatch) {
   return {
     update(model, previous) {
       if (previous?.view.nodes !== model.view.nodes) drawJoint(model);
-      const inputs = /** @type {const} */ (['seq', 'branch', 'lesson', 'role', 'session']);
-      // The narration loads after the first picture, so retry while an event has no text.
-      if (inputs.some((name) => previous?.[name] !== model[name]) || (event && !shownText)) drawEvent(model);
+      const inputs = /** @type {const} */ (['seq', 'branch', 'lesson', 'role', 'session', 'explain']);
+      if (inputs.some((name) => previous?.[name] !== model[name])) drawEvent(model);
     },
   };
 }

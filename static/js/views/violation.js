@@ -42,8 +42,9 @@ export function createViolation(root, dispatch) {
   root.hidden = true;
 
   return {
-    update(model) {
-      if (model.violation === shown && (!shown || sentence.textContent)) return;
+    update(model, previous) {
+      // The narration may load after the violation is first shown.
+      if (model.violation === shown && model.explain === previous?.explain) return;
       shown = model.violation;
       hide(root, !shown);
       text(sentence, violationText(shown && model.explain(shown), model.nodes));
