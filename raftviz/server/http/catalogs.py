@@ -52,4 +52,4 @@ def glossary_json(lang: str) -> str:
 
 
 def _to_json(catalog: Mapping[str, object]) -> str:
-    return json.dumps(catalog, ensure_ascii=False, indent=2) + "\n"
+    return json.dumps(catalog, ensure_ascii=False, separators=(",", ":")) + "\n"

@@ -62,7 +62,7 @@ def compress_body(body: bytes, encoding: str, *, cached: bool) -> bytes:
     """Compress `body` with the given content encoding, at a higher level if `cached` says the result will be cached."""
     if encoding == "br":
         packer = brotli.Compressor(
-            quality=4 if not cached else 11 if len(body) < LARGE_BYTES else 9
+            quality=5 if not cached else 11 if len(body) < LARGE_BYTES else 9
         )
         process, finish = packer.process, packer.finish
     else:
