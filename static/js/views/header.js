@@ -123,11 +123,11 @@ export function createHeader(root, dispatch) {
       const previous = latest;
       latest = model;
       if (previous?.connection !== model.connection || previous.role !== model.role) {
-        const state = model.connection;
+        const state = recorded ? 'recorded' : model.connection;
         const watching = state === 'open' && model.role === 'viewer';
         attr(connection, 'data-state', state);
-        toggle(connection, 'visually-hidden', recorded || state === 'open' || state === 'connecting');
-        text(connection, t(`connection.${recorded ? 'recorded' : watching ? 'watching' : state}`));
+        toggle(connection, 'visually-hidden', state === 'open' || state === 'connecting');
+        text(connection, t(`connection.${watching ? 'watching' : state}`));
       }
       hide(share, !model.room || recorded);
       hide(save, !model.room || Boolean(model.session.lesson));
