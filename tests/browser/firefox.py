@@ -34,9 +34,12 @@ QUIET = {
 
 BUTTON = """
 (name) => {
-  const called = (each) => (each.getAttribute('aria-label') ?? each.textContent).trim() === name;
+  const label = (each) => each.getAttribute('aria-label') ?? [...each.childNodes]
+    .filter((part) => !part.ariaHidden).map((part) => part.textContent).join('');
+  const called = (each) => label(each).trim() === name;
+  const enabled = (each) => !each.disabled && each.ariaDisabled !== 'true';
   const all = [...document.querySelectorAll('button, label')];
-  const button = all.find((each) => called(each) && each.checkVisibility() && !each.disabled);
+  const button = all.find((each) => called(each) && each.checkVisibility() && enabled(each));
   if (!button) return null;
   button.scrollIntoView({ block: 'nearest' });
   const { left, top, width, height } = button.getBoundingClientRect();

@@ -39,7 +39,7 @@ def test_answer_given_in_chinese_is_kept_after_switching_to_english(
     page = context().new_page()
     room = chinese(page, f"{server.url}/lesson/partition?lang=zh&step={ASKING.index + 1}")
     assert page.title().startswith(CHINESE.lesson.title)
-    expect(page.locator(".header-title")).to_have_text(CHINESE.lesson.title)
+    expect(page.locator(".header-title")).to_have_text(CHINESE.lesson.title, use_inner_text=True)
     expect(page.get_by_role("heading", name=ASKING.title, exact=True)).to_be_visible()
     assert ASKING.ask is not None and PLAIN.steps[ASKING.index].ask is not None
     wrong = next(i for i, each in enumerate(ASKING.ask.choices) if each != ASKING.ask.answer)
@@ -85,9 +85,8 @@ def test_each_client_sees_a_shared_room_in_its_own_language(
     viewer.wait_for("Object.values(model.view.nodes).some(node => node.crashed)")
     phrase = narrate.sentence("crashed", node="node1")
     for room, language in ((presenter, "en"), (viewer, "zh")):
-        expect(
-            room.page.get_by_role("heading", name=narrate.text(phrase, language))
-        ).to_be_visible()
+        caption = room.page.locator("#caption")
+        expect(caption.get_by_role("button", name=narrate.text(phrase, language))).to_be_visible()
 
 
 REJECTED = (
@@ -103,7 +102,8 @@ REJECTED = (
 def test_command_errors_are_shown_in_chinese(context: Contexts, server: Server) -> None:
     page = context().new_page()
     room = chinese(page, f"{server.url}/sandbox?nodes=3&seed=1&lang=zh&play=no")
-    page.locator('[aria-controls="acts"]').click()
+    page.locator('button[data-tool="more"]').click()
+    page.get_by_role("menuitem").last.click()
     form = page.locator(".act-form")
     for act, expected in REJECTED:
         form.get_by_role("combobox").first.select_option(act)

@@ -36,14 +36,14 @@ def test_lesson_plays_and_exports_video(window: Firefox, server: Server) -> None
     # Firefox reports requests that are pending on navigation as errors.
     window.expect("document.querySelector('.sandbox-form .mistakes') !== null", True)
     window.evaluate("document.fonts.ready.then(() => true)")
-    window.evaluate("localStorage.setItem('raftviz:seen:tour', 'yes')")
     window.open(f"{server.url}/lesson/{LESSON.lesson.id}")
     for step in LESSON.steps:
         window.expect("document.querySelector('.lesson h2')?.textContent", step.title)
         window.expect(LINES, step.lines)
         if step is not LESSON.steps[-1]:
-            window.press("Next step")
+            window.press("Skip question" if step.ask or step.predict else "Next step")
 
+    window.press("More options")
     window.press("Export")
     window.press("WebM")
     window.evaluate(AT_FULL_SPEED)

@@ -70,7 +70,7 @@ def test_installed_copy_serves_lessons_and_opens_the_page(
         for step in lessons.run(lessons.find("election")).steps[:3]:
             room.expect_step(step.index + 1)
             room.expect_lines(list(step.lines))
-            room.press("Next step")
+            room.next_step()
     finally:
         server.stop()
     assert list(tmp_path.iterdir()) == []

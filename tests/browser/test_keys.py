@@ -31,6 +31,10 @@ STEPS = (
     ("]", "]", "model.rate > was.rate"),
     ("[", "[", "model.rate < was.rate"),
     ("W", "w", "model.question !== null"),
+    ("I", "i", "!model.inspect"),
+    ("I", "i", "model.inspect"),
+    ("L", "l", "model.screen.arrangement !== was.arrangement"),
+    ("L", "l", "model.screen.arrangement !== was.arrangement"),
     ("T", "t", "model.theme !== was.theme"),
     ("P", "p", "model.guess"),
     ("P", "p", "!model.guess"),
@@ -62,8 +66,9 @@ def test_every_listed_shortcut_works(open_room: Open) -> None:
     done = set()
     for shown, key, comes in STEPS:
         page.evaluate(
-            "(({ seq, step, p, rate, theme, timeWindow }) => {"
-            " window.was = { seq, step, p, rate, theme, long: timeWindow.p1 - timeWindow.p0 }; })(raftviz.model())"
+            "(({ seq, step, p, rate, theme, timeWindow, screen: { arrangement } }) => {"
+            " window.was = { seq, step, p, rate, theme, arrangement, long: timeWindow.p1 - timeWindow.p0 };"
+            " })(raftviz.model())"
         )
         page.keyboard.press(key)
         room.wait_for(comes)
@@ -96,10 +101,12 @@ def test_every_listed_shortcut_works(open_room: Open) -> None:
     expect(page.locator("html[data-slides]")).to_be_attached()
     page.keyboard.press("Escape")
     expect(page.locator("html[data-slides]")).to_have_count(0)
-    page.keyboard.press("l")
-    room.wait_for("model.screen.large")
-    page.keyboard.press("l")
-    room.wait_for("!model.screen.large")
+    page.emulate_media(reduced_motion="no-preference")  # Otherwise a replay ends at once.
+    room.speed(0)
+    page.keyboard.press("r")
+    room.wait_for("model.playing && model.seq < model.lesson.steps[model.step].end")
+    page.keyboard.press(" ")
+    page.emulate_media(reduced_motion="reduce")
     page.evaluate("raftviz.store.setRole('viewer')")
     page.keyboard.press("b")
     room.wait_for("model.classroom.following")
@@ -108,15 +115,16 @@ def test_every_listed_shortcut_works(open_room: Open) -> None:
     expect(room.menu()).to_be_visible()
     page.keyboard.press("Escape")
     room.wait_for("model.selection === null")
-    done |= {"O", "Shift O", "X", "Ctrl P", "V", "F", "L", "B", "Esc"}
+    done |= {"O", "Shift O", "X", "Ctrl P", "V", "F", "R", "B", "Esc"}
 
     # On a focused tab, an arrow selects the next tab, and Shift+arrow still steps the lesson.
-    step = room.model("step")
-    page.get_by_role("tab", name="Logs").click()
+    page.keyboard.press("Home")
+    room.wait_for("model.step === 0")
+    room.inspect("Logs")
     page.keyboard.press("ArrowRight")
     page.keyboard.press("Shift+ArrowRight")
     expect(page.get_by_role("tab", name="Key-value")).to_have_attribute("aria-selected", "true")
-    room.wait_for(f"model.step === {step} + 1")
+    room.wait_for("model.step === 1")
 
     # Focus moves between nodes on the stage, and to a menu and back.
     room.node("node1").focus()

@@ -27,7 +27,7 @@ def test_partition_lesson_from_first_step_to_last(open_room: Open) -> None:
         room.expect_lines(step.lines)
         seen += room.lines()
         if step.index < len(STEPS) - 1:
-            room.press("Next step")
+            room.next_step()
     assert missing(document_lines(), iter(seen)) == []
 
 
@@ -55,7 +55,7 @@ def test_messages_move_while_a_step_plays(open_room: Open) -> None:
     assert after is None or abs(after["x"] - before["x"]) + abs(after["y"] - before["y"]) > 10
 
 
-def test_back_button_and_timeline_reach_each_step(open_room: Open) -> None:
+def test_back_button_and_lesson_menu_reach_each_step(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=7")
     room.expect_step(7)
     for step in reversed(STEPS[:6]):
@@ -64,14 +64,27 @@ def test_back_button_and_timeline_reach_each_step(open_room: Open) -> None:
         room.expect_lines(step.lines)
     expect(room.button("Back")).to_be_disabled()
 
-    room.seek(0.999)
-    room.expect_step(len(STEPS))
-    room.seek(0.3)
-    middle = room.model("step")
-    assert 0 < middle < len(STEPS) - 1
+    menu = room.page.get_by_role("dialog", name="Lesson menu")
+    for step in (STEPS[-1], STEPS[6]):
+        room.page.get_by_role("heading", level=1).get_by_role("button").click()
+        menu.get_by_role("button", name=step.title, exact=True).click()
+        room.expect_step(step.index + 1)
+        room.expect_lines(step.lines)
     room.page.keyboard.press("Home")
     room.expect_step(1)
     room.expect_lines(STEPS[0].lines)
+
+
+def test_timeline_covers_the_current_step(open_room: Open) -> None:
+    before, step = STEPS[6:8]
+    room = open_room(f"/lesson/partition?step={step.index + 1}")
+    room.seek(0.5)
+    room.wait_for(f"model.seq > {before.end_seq} && model.seq < {step.end_seq}")
+    track = room.page.get_by_role("slider", name="Timeline", exact=True)
+    for key, shown in (("Home", before), ("End", step)):
+        track.press(key)
+        room.wait_for(f"model.seq === {shown.end_seq} && model.step === {step.index}")
+    room.expect_lines(step.lines)
 
 
 def test_play_advances_steps_until_paused(open_room: Open) -> None:
@@ -92,13 +105,10 @@ def test_play_shows_what_it_is_waiting_for(open_room: Open) -> None:
     asking = next(step for step in STEPS if step.predict or step.ask)
     room = open_room(f"/lesson/partition?step={asking.index}")
     room.press("Play")
-    expect(
-        room.page.get_by_text("Answer the question or choose Next step to continue")
-    ).to_be_visible()
-    room.press("Next step")
-    expect(
-        room.page.get_by_text("Answer the question or choose Next step to continue")
-    ).to_be_hidden()
+    hint = room.page.get_by_text("Answer the question or choose Skip question to continue")
+    expect(hint).to_be_visible()
+    room.press("Skip question")
+    expect(hint).to_be_hidden()
     room.press("Play")
     expect(room.page.get_by_text("The next step will start shortly")).to_be_visible()
     room.press("Pause")
@@ -107,13 +117,14 @@ def test_play_shows_what_it_is_waiting_for(open_room: Open) -> None:
 
 def test_last_lesson_links_to_a_sandbox(open_room: Open) -> None:
     lesson = lessons.library()[-1]
-    last = len(lessons.run(lesson).steps)
-    room = open_room(f"/lesson/{lesson.id}?step={last}")
-    room.expect_step(last)
-    room.press("Summary")
+    last = lessons.run(lesson).steps[-1]
+    room = open_room(f"/lesson/{lesson.id}?step={last.index + 1}")
+    room.expect_step(last.index + 1)
+    room.press("Skip question" if last.ask or last.predict else "Summary")
     link = room.page.get_by_role("link", name="Open a sandbox", exact=True)
     expect(link).to_have_attribute("href", "/sandbox")
-    expect(room.button("Next step")).to_be_hidden()
+    for name in ("Next step", "Skip question", "Summary"):
+        expect(room.button(name)).to_be_hidden()
 
 
 @pytest.mark.slow
@@ -218,7 +229,7 @@ def test_reload_restores_the_room_and_position_but_a_new_tab_does_not(
     other.wait_until_open()
     assert other.model("room") != name
     there = other.model("step")
-    room.press("Next step")
+    room.next_step()
     room.expect_step(6)
     assert other.model("step") == there
 

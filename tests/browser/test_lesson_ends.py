@@ -52,9 +52,8 @@ def axe_violations(page: Page) -> list[str]:
 
 
 def narration(room: Room) -> Any:
-    """Return the narration panel, which is beside the stage or, on a phone, in the bottom sheet."""
-    beside = room.page.get_by_role("region", name="Narration")
-    return beside.or_(room.page.get_by_role("tabpanel", name="Narration"))
+    """Return the lesson pane, which is beside the stage or, on a phone, in the bottom sheet."""
+    return room.page.get_by_role("region", name="Narration")
 
 
 @pytest.mark.parametrize(
@@ -79,16 +78,11 @@ def test_lesson_from_first_click_to_summary(open_room: Open, name: str, size: An
             expect(narration(room).get_by_text(re.compile("^(Correct|Not quite)"))).to_be_visible()
         if step.index < len(run.steps) - 1:
             room.press("Next step")
-    if size:
-        room.page.get_by_role("tab", name="State").click()
-    room.expect_lines(run.steps[-1].lines)
-    story = room.page.get_by_role("tab", name="Lesson")
-    if story.is_visible():
-        story.click()
+    expect(room.inspect("Raw state").locator("[data-node-line]")).to_have_text(run.steps[-1].lines)
+    room.close_inspect()
     room.press("Summary")
-    # The summary covers the logs, unless they have swapped places with the cluster.
-    logs = room.page.get_by_role("list", name=re.compile("'s log$")).first
-    expect(logs).to_be_visible(visible=name == "figure-8" and not size)
+    # The summary leaves the cards and their logs on the screen.
+    expect(room.page.locator("#stage [data-node] [data-field=log]").first).to_be_in_viewport()
     questions = sum(bool(step.ask or step.predict) for step in run.steps)
     expect(narration(room).get_by_text(f"{right} of {questions} correct")).to_be_visible()
     for lead in run.lesson.follow:
@@ -127,11 +121,14 @@ def test_summary_is_accessible_and_links_to_the_sandbox_and_back(open_room: Open
     story = narration(room)
     heading = story.get_by_role("heading", name=steps[-1].title, exact=True)
     expect(heading).to_be_visible()
-    expect(story.get_by_text("timers fire only when you trigger them")).to_be_visible()
+    expect(room.page.get_by_text("Timers fire only when you trigger them")).to_be_visible()
     room.do_to_node("node1", "Crash")
     expect(room.node("node1", "crashed")).to_be_visible()
-    expect(heading).to_be_hidden()
+    crash = story.get_by_role("list", name="Recent events").get_by_text("node1 crashes")
+    expect(crash).to_be_visible()
+    expect(heading).to_be_visible()
     room.page.keyboard.press("Control+z")
+    expect(crash).to_be_hidden()
     expect(heading).to_be_visible()
     expect(story.get_by_text(f"You branched off at step {len(steps)}.")).to_be_visible()
     room.press("Back to lesson")

@@ -24,13 +24,16 @@ def test_exported_lesson_plays_without_a_network(
     page = offline.new_page()
     page.goto(file.as_uri())
     room = Room(page)
-    expect(page.get_by_text("Recording", exact=True)).to_be_visible()
+    label = page.get_by_text("Recording", exact=True)
+    expect(label).to_be_visible()
+    label.hover()  # Fails if the label is for screen readers only.
     steps = lessons.run(lessons.find("election")).steps
     room.expect_lines(list(steps[0].lines))
     page.get_by_role("button", name="Next step").click()
     room.expect_step(2)
     room.expect_lines(list(steps[1].lines))
-    page.get_by_role("button", name="Show everything").click()
+    room.press("Show everything")
+    room.press("Inspect")
     page.get_by_role("tab", name="Events").click()
     expect(page.get_by_role("tabpanel")).to_contain_text("node1 becomes a candidate for term 1.")
     page.get_by_role("tab", name="Why?").click()
@@ -38,14 +41,21 @@ def test_exported_lesson_plays_without_a_network(
     expect(page.get_by_role("tabpanel")).to_contain_text("node1 is trying to win an election")
     expect(page.get_by_role("toolbar", name="Tools")).to_be_hidden()
     # Features that need a server are hidden.
-    expect(page.get_by_role("button", name="Compare")).to_have_count(0)
+    expect(page.get_by_role("tab", name="Compare")).to_have_count(0)
+    for name in ("Try it", "Share", "Teach"):
+        expect(room.button(name)).to_have_count(0)
     page.keyboard.press("?")
     shortcuts = page.locator(".help")
     expect(shortcuts).to_contain_text("Step forward one event")
     expect(shortcuts).not_to_contain_text("Compare with another branch")
     expect(page.locator("a[href^='/']:visible")).to_have_count(0)
     page.keyboard.press("Escape")
-    page.get_by_role("button", name="Export").click()
+    for menu in (page.get_by_role("heading", level=1), room.button("More options")):
+        menu.click()
+        expect(page.get_by_role("dialog")).to_be_visible()
+        expect(page.locator("a[href^='/']:visible")).to_have_count(0)
+        page.keyboard.press("Escape")
+    room.press("Export")
     expect(page.get_by_role("dialog", name="Export")).to_be_visible()
     assert [url for url in requested if not url.startswith(("data:", "blob:", "file:"))] == []
 
@@ -68,7 +78,7 @@ def test_exported_session_has_no_presenter_or_live_position(
     room = Room(page)
     room.node("node1").wait_for()
     page.keyboard.press("Home")
-    expect(page.get_by_role("heading", name="Recorded run")).to_be_visible()
+    expect(page.locator("#caption")).to_contain_text("This is a recorded run.")
     expect(page.get_by_role("button", name="events behind")).to_have_count(0)
     room.branch("What if 1").click()
     expect(room.node("node1", "crashed")).to_be_visible()

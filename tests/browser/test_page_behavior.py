@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import BrowserContext, WebSocketRoute, expect
+from playwright.sync_api import BrowserContext, Locator, WebSocketRoute, expect
 
 from tests.browser.proxy import Proxy
 from tests.browser.room import Room, elected, follower_of
@@ -19,19 +19,16 @@ pytestmark = pytest.mark.usefixtures("context_pool")
 Open = Callable[..., Room]
 
 
-def test_sandbox_autoplays_and_its_first_pause_starts_the_tour(
+def test_sandbox_autoplays_and_pausing_it_opens_no_dialog(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
-    page = context(first_visit=True).new_page()
+    page = context().new_page()
     room = Room(page)
     page.goto(server.url + "/sandbox?nodes=3&seed=1")
     room.wait_for("Object.values(model.view.nodes).some(({ state }) => state === 'leader')")
     expect(page.get_by_role("dialog")).to_have_count(0)
     room.press("Pause")
-    expect(page.get_by_role("dialog", name="The cluster")).to_be_visible()
-    page.keyboard.press("Escape")
-    room.press("Play")
-    room.press("Pause")
+    room.wait_until_loaded()
     room.wait_until_idle()
     expect(page.get_by_role("dialog")).to_have_count(0)
 
@@ -48,23 +45,23 @@ def test_tour_highlights_its_targets_and_can_be_restarted(
     tour = page.get_by_role("dialog", name="The cluster")
     expect(tour).to_be_visible()
     expect(tour.get_by_role("button", name="Next")).to_be_focused()
-    around = page.locator("#cluster").bounding_box()
+    around = page.locator("#stage").bounding_box()
     ring = page.locator(".tour-spot").bounding_box()
     assert around and ring
     assert abs(ring["x"] - around["x"]) < 8 and abs(ring["width"] - around["width"]) < 16
-    for title in ("Playback controls", "The lesson", "Why?", "Share with others"):
+    for title in ("Playback controls", "The lesson", "Look deeper", "Share with others"):
         page.keyboard.press("Enter")
         expect(page.get_by_role("dialog", name=title)).to_be_visible()
         card = page.locator(".tour-card").bounding_box()
         assert card and card["x"] >= 0 and card["y"] + card["height"] <= 900
     page.set_viewport_size({"width": 360, "height": 640})
     page.keyboard.press("ArrowLeft")
-    expect(page.get_by_role("dialog", name="Why?")).to_be_visible()
-    asked = page.locator("[role=tab]", has_text="Why?")
-    expect(asked).to_be_in_viewport(ratio=0.95)
-    tab, ring = asked.bounding_box(), page.locator(".tour-spot").bounding_box()
-    assert tab and ring
-    assert ring["x"] <= tab["x"] and ring["width"] < tab["width"] + 16
+    expect(page.get_by_role("dialog", name="Look deeper")).to_be_visible()
+    inspect = page.locator(".inspect-button:visible")
+    expect(inspect).to_be_in_viewport(ratio=0.95)
+    button, ring = inspect.bounding_box(), page.locator(".tour-spot").bounding_box()
+    assert button and ring
+    assert ring["x"] <= button["x"] and ring["width"] < button["width"] + 16
     page.set_viewport_size({"width": 1440, "height": 900})
     page.keyboard.press("Escape")
     expect(page.get_by_role("dialog")).to_have_count(0)
@@ -72,12 +69,10 @@ def test_tour_highlights_its_targets_and_can_be_restarted(
     room = Room(page)
     room.wait_until_open()
     expect(page.get_by_role("dialog")).to_have_count(0)
-    room.button("Shortcuts").focus()
-    page.keyboard.press("?")
     room.press("Take the tour")
     expect(page.get_by_role("dialog", name="The cluster")).to_be_visible()
     page.keyboard.press("Escape")
-    expect(room.button("Shortcuts")).to_be_focused()
+    expect(room.button("More options")).to_be_focused()
 
 
 @pytest.mark.slow
@@ -104,7 +99,7 @@ def test_room_stays_usable_when_the_connection_drops_during_playback(
     room.wait_until_idle()
     room.press("Play")
     room.wait_for(f"model.seq === {held}")
-    room.page.get_by_role("tab", name="Why?").click()
+    room.inspect("Why?")
     room.press("Why is nothing happening?")
     offline = room.page.get_by_text("This explanation is unavailable offline.")
     expect(offline).to_be_visible()
@@ -137,7 +132,8 @@ def test_viewer_sees_how_far_behind_it_is_and_can_jump_to_live(open_room: Open) 
     pill = viewer.page.get_by_role("button", name="events behind")
     expect(pill).to_be_visible()
     assert viewer.model("behind") > 10
-    viewer.button("Compare").click(trial=True)  # No invisible element covers it.
+    for name in ("Rows", "Inspect"):
+        viewer.button(name).click(trial=True)  # No invisible element covers it.
     mouse = viewer.page.mouse
     for width, height in ((390, 844), (844, 390)):
         viewer.page.set_viewport_size({"width": width, "height": height})
@@ -248,21 +244,24 @@ def test_print_sheet_fits_two_pages_and_is_removed_afterward(open_room: Open) ->
     expect(sheet).to_have_count(0)
 
 
-# Finds nodes that overlap, leave the stage or are upside down, and off-screen buttons.
+# Finds cards that overlap, leave the stage or are in reverse order, and off-screen buttons.
 MISPLACED = """() => {
   const there = (each) => each.getClientRects().length > 0;
   const edge = document.querySelector('#stage').getBoundingClientRect();
-  const discs = [...document.querySelectorAll('#stage .node')].map((node) => {
-    const { left, top, width, height } = node.querySelector('.node-ring').getBoundingClientRect();
-    return { id: node.dataset.node, x: left + width / 2, y: top + height / 2, half: width / 2 };
+  const cards = [...document.querySelectorAll('#stage .node[data-node]')].map((node) => {
+    const { left, right, top, bottom } = node.querySelector('.card-frame').getBoundingClientRect();
+    return { id: node.dataset.node, left, right, top, bottom };
   });
-  const out = ({ x, y, half }) => x - half < edge.left || x + half > edge.right
-    || y - half < edge.top || y + half > edge.bottom;
-  const wrong = discs.filter(out).map(({ id }) => `${id} leaves the stage`);
-  discs.forEach((a, i) => discs.slice(i + 1).forEach((b) => {
-    if (Math.hypot(a.x - b.x, a.y - b.y) < a.half + b.half - 10) wrong.push(`${a.id} and ${b.id} lie on one another`);
+  const out = ({ left, right, top, bottom }) => left < edge.left || right > edge.right
+    || top < edge.top || bottom > edge.bottom;
+  const wrong = cards.filter(out).map(({ id }) => `${id} leaves the stage`);
+  cards.forEach((a, i) => cards.slice(i + 1).forEach((b) => {
+    const overlap = a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    if (overlap) wrong.push(`${a.id} overlaps ${b.id}`);
   }));
-  if (discs[0].y >= discs[1].y) wrong.push('upside down');
+  // Rows start at the top, and a ring starts on the left.
+  const side = document.querySelector('#stage [data-arrangement=rows]') ? 'top' : 'left';
+  if (cards[0][side] >= cards.at(-1)[side]) wrong.push('reversed order');
   for (const each of document.querySelectorAll('.tool, .transport button, .header button, .lesson-actions > *')) {
     const { left, right, bottom } = each.getBoundingClientRect();
     const out = there(each) && (left < 0 || right > innerWidth || bottom > innerHeight);
@@ -284,8 +283,11 @@ def test_cluster_layout_fits_small_phones(open_room: Open, path: str) -> None:
         assert room.page.evaluate(MISPLACED) == [], (width, height)
         assert room.page.evaluate("document.documentElement.scrollWidth") == width
         if "sandbox" in path:
+            room.press("More")
+            items = room.page.get_by_role("menu").locator("[role^=menuitem]")
             for name in ("Select", "Cut links", "Actions…"):
-                expect(room.button(name)).to_be_in_viewport()
+                items.filter(has_text=re.compile(f"^{name}")).click(trial=True)
+            room.page.keyboard.press("Escape")
             form = room.act("Change options")
             form.get_by_role("button", name="Apply options").click(trial=True)
             room.page.keyboard.press("Escape")
@@ -296,65 +298,76 @@ def test_phone_shows_all_panels_in_a_bottom_sheet(open_room: Open) -> None:
     size = {"width": 390, "height": 844}
     room = open_room("/lesson/partition?step=8", viewport=size, has_touch=True, is_mobile=True)
     page = room.page
-    stage, sheet = page.locator("#stage"), page.locator("#tabs")
+    stage, lesson, sheet = (page.locator(each) for each in ("#stage", "#lesson", "#tabs"))
 
-    def high() -> float:
-        box = sheet.bounding_box()
+    def height(part: Locator) -> float:
+        box = part.bounding_box()
         assert box
         return box["height"]
 
-    half = high()
-    for name in ("Lesson", "Diagram", "Logs", "Events", "Why?"):
-        page.get_by_role("tab", name=name).tap()
-        expect(
-            page.locator("#tabs > :is(.panel, .lesson, .state, .spacetime):visible")
-        ).to_have_count(1)
+    def expect_touch_row(*controls: Locator) -> None:
+        boxes = [box for each in controls if (box := each.bounding_box())]
+        assert len(boxes) == len(controls)
+        assert len({box["y"] for box in boxes}) == 1, "the controls share one row"
+        assert all(min(box["width"], box["height"]) >= 44 for box in boxes), boxes
+
+    expect_touch_row(*map(room.button, ("Back", "Replay", "Next step")))
+    half = height(lesson)
+    room.button("Inspect").tap()
+    expect(lesson).to_be_hidden()
+    assert height(sheet) == half
+    for name in ("Space-time", "Raw state", "Logs", "Events", "Why?"):
+        tab = page.get_by_role("tab", name=name)
+        tab.tap()
+        expect(tab).to_have_attribute("aria-selected", "true")
+        expect(page.get_by_role("tabpanel")).to_have_count(1)
     handle = page.locator(".sheet-handle")
     handle.press("ArrowDown")
-    low = high()
-    assert low < half / 2
+    assert height(sheet) < half / 2
     handle.tap()
-    assert high() == half
+    assert height(sheet) == half
     box = handle.bounding_box()
     assert box
-    page.mouse.move(195, box["y"] + 20)
+    middle = box["y"] + box["height"] / 2
+    page.mouse.move(195, middle)
     page.mouse.down()
-    page.mouse.move(195, box["y"] - 220, steps=4)
+    page.mouse.move(195, middle - 240, steps=4)
     page.mouse.up()
-    assert high() > half
+    assert height(sheet) > half
     expect(stage).to_be_visible()
-    row = [page.locator(".transport").get_by_role("button"), page.get_by_label("More controls")]
-    boxes = [each.bounding_box() for found in row for each in found.all() if each.is_visible()]
-    assert len(boxes) == 5, "back, play, forward, next event and more controls"
-    assert len({each and each["y"] for each in boxes}) == 1, "the controls share one row"
-    assert all(each and min(each["width"], each["height"]) >= 44 for each in boxes)
+    speed = page.get_by_role("button", name=re.compile("^Speed: "))
+    names = ("Previous event", "Play", "Next event", "Jump", "Close Inspect")
+    expect_touch_row(speed, *map(room.button, names))
+    speed.tap()
     expect(page.get_by_role("slider", name="Speed")).to_be_in_viewport()
-    assert room.page.evaluate(MISPLACED) == []
+    page.keyboard.press("Escape")
+    room.wait_until_drawn()
+    assert page.evaluate(MISPLACED) == []
     handle.press("ArrowDown")
-    more = page.get_by_label("More controls")
     for name in (
         "Previous key moment",
-        "next commit",
-        "next election",
+        "Next commit",
+        "Next election",
         "Jump to the end",
         "Jump to the start",
     ):
-        more.tap()
+        room.button("Jump").tap()
         room.button(name).tap()
         expect(room.button(name)).to_be_hidden()
-    page.get_by_role("tab", name="Lesson").tap()
+    room.button("Close Inspect").tap()
     room.press("Next step")
     room.expect_step(2)
     assert page.evaluate("document.documentElement.scrollWidth") == 390
-    language_link = page.get_by_role("banner").get_by_role("link", name="中文").bounding_box()
-    assert (
-        language_link
-        and min(language_link["width"], language_link["height"]) >= 44
-        and language_link["x"] > 0
-    )
-    page.set_viewport_size({"width": 844, "height": 390})
-    for part in (stage, sheet, room.button("Play")):
+    room.button("More options").tap()
+    language_link = page.get_by_role("link", name="中文")
+    expect(language_link).to_be_in_viewport(ratio=1)
+    expect_touch_row(language_link)
+    page.keyboard.press("Escape")
+    room.resize(844, 390)
+    for part in (stage, lesson, room.button("Replay")):
         expect(part).to_be_in_viewport()
     room.press("Jump to the end")
+    for part in (stage, sheet, room.button("Play")):
+        expect(part).to_be_in_viewport()
     page.set_viewport_size(size)
     room.wait_for("innerWidth === 390 && document.documentElement.scrollWidth === 390")

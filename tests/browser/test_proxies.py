@@ -44,6 +44,8 @@ def test_everything_works_under_a_path_prefix(
         ),
     )
     page.goto(f"{there}/")
+    page.locator("#lessons > summary").click()
+    page.locator("#lesson-election").scroll_into_view_if_needed()
     page.locator("#lesson-election .card-picture svg").wait_for(state="attached")
     page.locator("#lesson-election .card-title").click()
     room = Room(page)
