@@ -52,7 +52,9 @@ const DEMO_DELAY = 300;
 const demo = document.getElementById('demo');
 if (demo) {
   const onerror = () => demo.querySelector('.demo-caption')?.replaceChildren(t('demo.offline'));
-  onceIdle(() => document.head.append(html('script', { type: 'module', src: demo.dataset.src, onerror })), DEMO_DELAY);
+  const load = () => document.head.append(html('script', { type: 'module', src: demo.dataset.src, onerror }));
+  // The browser can be idle before its first paint, so wait for a whole frame first.
+  requestAnimationFrame(() => requestAnimationFrame(() => onceIdle(load, DEMO_DELAY)));
 }
 
 const [actions] = document.querySelectorAll('.page-error .page-actions');
