@@ -92,3 +92,8 @@ export function createFrameLoop(
 
   return { request, stop, suspend, resume };
 }
+
+/** Runs a callback once the browser has painted a whole frame. @param {() => void} callback */
+export function afterPaint(callback) {
+  requestAnimationFrame(() => requestAnimationFrame(callback));
+}

@@ -10,6 +10,7 @@ import { createFinder } from '../catalog/finder.js';
 import { unfold, unfoldAnchors } from '../catalog/folds.js';
 import { createThumbnails } from '../catalog/thumbnails.js';
 import { html } from '../lib/dom.js';
+import { afterPaint } from '../lib/frame_loop.js';
 import { fetchWhenIdle, onceIdle } from '../lib/idle.js';
 import { taughtRooms } from '../lib/taught_rooms.js';
 import { urlOf } from '../lib/urls.js';
@@ -54,7 +55,7 @@ if (demo) {
   const onerror = () => demo.querySelector('.demo-caption')?.replaceChildren(t('demo.offline'));
   const load = () => document.head.append(html('script', { type: 'module', src: demo.dataset.src, onerror }));
   // The browser can be idle before its first paint, so wait for a whole frame first.
-  requestAnimationFrame(() => requestAnimationFrame(() => onceIdle(load, DEMO_DELAY)));
+  afterPaint(() => onceIdle(load, DEMO_DELAY));
 }
 
 const [actions] = document.querySelectorAll('.page-error .page-actions');

@@ -52,7 +52,7 @@ export function describeNode(id, model) {
   return t('node.says', { id, facts: joinClauses(...clauses, ...iconDescriptions(node)) });
 }
 
-/** @param {NodeView} node @returns {string} When the observing node last heard from this one; empty in the full view. */
+/** @param {NodeView} node @returns {string} When the observer last heard from this node; empty in the full view. */
 function lastContactText({ heard }) {
   if (heard === undefined) return '';
   return heard === null ? t('known.never') : t('known.at', { time: milliseconds(heard.at) });

@@ -48,8 +48,8 @@ export function clockRateText({ clock = 1 }) {
 }
 
 /**
- * Chooses the place for a card's badges. In a ring, they straddle the top edge. Rows are too close together for that, so
- * their badges are inside the header: on a free line, or else next to the role.
+ * Chooses the place for a card's badges. In a ring, they straddle the top edge. Rows are too close together for that,
+ * so their badges are inside the header: on a free line, or else next to the role.
  * @param {Card} card
  * @returns {{x: number, y: number, width: number, beside?: 'start'|'end'}} `width` limits the labels. `beside` is the
  *   end of the role's line that the badges take, starting from `x`.
