@@ -49,7 +49,8 @@ def test_step_text_is_included_without_revealing_the_previous_answer(
         assert item.html == step.say_html
         (answer,) = (choice.text for choice in item.choices if choice.right)
         if before and not before.isdecimal():  # A number can appear in the text by coincidence.
-            words = re.findall(r"[\w=]+", f"{item.title} {item.html}", re.ASCII)
+            printed = re.sub(r"<[^>]*>", " ", item.html)
+            words = re.findall(r"[\w=]+", f"{item.title} {printed}", re.ASCII)
             assert before not in words, item.title
         before = answer
 
