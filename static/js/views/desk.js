@@ -20,6 +20,7 @@ export function createDesk(root) {
       if (model.session.nodes.length > 0) attr(root, 'data-mode', model.session.lesson ? 'lesson' : 'sandbox');
       attr(root, 'data-inspect', model.inspect);
       attr(root, 'data-predict', model.guess !== null);
+      attr(root, 'data-beside', model.screen.beside !== null);
       attr(root, 'data-tools', model.session.lesson ? model.trying : root.dataset.mode === 'sandbox');
       if (previous?.screen !== model.screen) attr(root, 'data-hidden', model.screen.hidden.join(' '));
     },
