@@ -14,9 +14,9 @@ import { composeStage } from '../views/stage/composition.js';
 /**
  * @typedef {object} Stage
  * @property {HTMLElement} root
- * @property {SVGSVGElement} dials The timer layer, behind the main SVG.
  * @property {SVGSVGElement} picture
- * @property {HTMLElement} air The message layer, in front of the main SVG.
+ * @property {SVGSVGElement} dials The timer layer, in front of the main SVG.
+ * @property {HTMLElement} air The message layer, in front of both.
  * @property {(model: Model, size: Size) => void} draw
  */
 
@@ -33,6 +33,8 @@ export const createStaticStage = (root) => composeStage(root);
  */
 export function createOffscreenStage(theme) {
   const root = html('div', { class: 'stage studio', 'data-scheme': theme, 'aria-hidden': 'true', inert: true });
+  // An image cannot scroll, so its cards shrink to fit.
+  style(root, 'min-height', '0');
   document.body.append(root);
   const stage = createStaticStage(root);
   return {

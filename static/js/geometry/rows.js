@@ -33,6 +33,20 @@ const stripHeight = (width, hasChosen) =>
   (width < CLIENT_COLUMN.from ? STRIP.clients : 0) + (hasChosen ? STRIP.chosen : 0);
 
 /**
+ * Returns the height that rows need at their smallest, px.
+ * @param {number} count The number of cards.
+ * @param {number} walls The number of partition walls between them.
+ * @param {number} width The stage width.
+ * @param {boolean} hasChosen
+ * @returns {number}
+ */
+export function minRowsHeight(count, walls, width, hasChosen) {
+  const rows = count * ROW.minHeight + (count - 1 - walls) * ROW_GAP.min + walls * ROW_GAP.wall;
+  // The extra pixel absorbs rounding.
+  return MARGIN.top + rows + stripHeight(width, hasChosen) + MARGIN.bottom + 1;
+}
+
+/**
  * Returns the factor, at most 1, by which the rows must shrink to fit a stage.
  * @param {number[]} groups The number of cards on each side of the partition.
  * @param {{width: number, height: number}} stage
@@ -41,9 +55,7 @@ const stripHeight = (width, hasChosen) =>
  */
 export function rowsFit(groups, { width, height }, hasChosen) {
   const count = groups.reduce((sum, each) => sum + each, 0);
-  const rows = count * ROW.minHeight + (count - groups.length) * ROW_GAP.min + (groups.length - 1) * ROW_GAP.wall;
-  const needed = MARGIN.top + rows + stripHeight(width, hasChosen) + MARGIN.bottom;
-  return Math.min(1, width / MIN_WIDTH, height / (needed + 1));
+  return Math.min(1, width / MIN_WIDTH, height / minRowsHeight(count, groups.length - 1, width, hasChosen));
 }
 
 /**

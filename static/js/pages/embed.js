@@ -6,7 +6,7 @@
  */
 
 import { choiceOrder } from '../lib/choice_order.js';
-import { attr, html, style, text } from '../lib/dom.js';
+import { attr, html, text } from '../lib/dom.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
 import { urlOf } from '../lib/urls.js';
 import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
@@ -149,7 +149,6 @@ function draw(now) {
   lessonPlayer.tick(now);
   player.tick(now);
   const model = createModel(store, player, lessonPlayer, uiState, () => null);
-  style(byId('stage'), '--nodes', model.nodes.length);
   if (size.width > 0) stage.draw({ ...model, playing: false }, size);
   if (!player.moving()) {
     const nodes = model.nodes.map((id) => (model.view.nodes[id] ? describeNode(id, model) : ''));

@@ -69,6 +69,22 @@ test('a stage without nodes keeps its scale', () => {
   }
 });
 
+test('a stage of the minimum height does not shrink its text, and the minimum does not depend on the height', () => {
+  for (const { width, height, scale } of STAGES) {
+    for (const groups of ['1', '123', '12|345', '123456789', '1234|56789', '1|2|3|4|5|6'].map(split)) {
+      for (const hasChosen of [false, true]) {
+        /** @param {number} high */
+        const at = (high) =>
+          computeLayout(groups.flat(), { width, height: high, scale }, { arrangement: 'rows', groups, hasChosen });
+        const { minHeight } = at(height);
+        const where = `${groups.join('|')} in ${width} px at ${scale}, chosen ${hasChosen}`;
+        assert.ok(at(minHeight).scale >= Math.min(1, scale) - 1e-9, where);
+        assert.equal(at(minHeight).minHeight, minHeight, where);
+      }
+    }
+  }
+});
+
 test('uses the largest cards that fit, at full scale on the usual stages', () => {
   for (const [count, width, height, shape] of /** @type {const} */ ([
     [3, 970, 450, 'full'],

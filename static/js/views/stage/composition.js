@@ -47,9 +47,10 @@ export function composeStage(root, interaction) {
     clients: layer('clients'),
   };
   const picture = svg('svg', { class: 'stage-picture' }, Object.values(layers));
+  // The timers have their own element, so that they repaint alone. It is in front of the cards, which are opaque.
   const dials = svg('svg', { class: 'stage-dials', 'aria-hidden': 'true' });
   const air = html('div', { class: 'stage-air' });
-  root.append(dials, picture, air);
+  root.append(picture, dials, air);
 
   const layouts = createLayoutCache();
   const sides = createSides(layers);
@@ -69,6 +70,7 @@ export function composeStage(root, interaction) {
     const layout = layouts(model, size);
     for (const each of [picture, dials]) attr(each, 'viewBox', `0 0 ${layout.width} ${layout.height}`);
     for (const each of [picture, dials, air]) style(each, '--k', layout.scale);
+    style(root, '--min-height', `${layout.minHeight}px`);
     attr(picture, 'data-arrangement', layout.arrangement);
     const partition = sides(model, layout, interaction !== undefined && model.may('heal'));
     links.update(model, layout, partition);

@@ -6,7 +6,7 @@
 
 import { placeRing } from '../../geometry/ring.js';
 import { ringRoute, rowRoute } from '../../geometry/routes.js';
-import { placeRows, rowsFit } from '../../geometry/rows.js';
+import { minRowsHeight, placeRows, rowsFit } from '../../geometry/rows.js';
 import { connectedGroups, ringOrder } from '../../geometry/sides.js';
 import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
 
@@ -22,6 +22,7 @@ import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
  * @typedef {object} Layout An immutable stage layout, in stage px.
  * @property {number} width
  * @property {number} height
+ * @property {number} minHeight The height below which text would be too small to read. It does not depend on `height`.
  * @property {number} scale The scale factor for cards, text and lines.
  * @property {number} minFontSize
  * @property {string[]} ids The nodes. The array keeps its identity while they are unchanged.
@@ -68,7 +69,11 @@ export function computeLayout(ids, size, options = {}) {
   const vacancies = hasVacancy ? 1 : 0;
   const counts = groups.map((group, i) => group.length + (i === groups.length - 1 ? vacancies : 0));
   const fit = rowsFit(counts, stage(), hasChosen);
-  const wantsRing = stage().width >= MIN_RING_WIDTH && (arrangement === 'ring' || fit < 0.8);
+  const isWide = stage().width >= MIN_RING_WIDTH;
+  // A ring needs no height for walls, but it falls back to rows on a low stage.
+  const walls = Math.min(groups.length - 1, isWide && arrangement === 'ring' ? 1 : Infinity);
+  const minHeight = minRowsHeight(ids.length + vacancies, walls, width / baseScale, hasChosen);
+  const wantsRing = isWide && (arrangement === 'ring' || fit < 0.8);
   const ring = wantsRing ? placeRing(ids.length + vacancies, stage(), hasChosen) : null;
   if (!ring) scale *= fit;
   const { card, slots, center, clientArea, chosenArea } = ring ?? placeRows(counts, stage(), hasChosen);
@@ -96,6 +101,7 @@ export function computeLayout(ids, size, options = {}) {
     ...space,
     width,
     height,
+    minHeight,
     minFontSize: minFontSize * Math.min(1, scale / baseScale),
     ids,
     order,
