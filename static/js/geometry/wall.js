@@ -256,9 +256,10 @@ const DASH_STRIDE = 72;
  * Returns the SVG paths for one section of the wall. A one-way wall has gaps, with an arrow through each.
  * @param {Arm} arm
  * @param {number} scale
+ * @param {Box[]} [taken] The areas that arrows keep away from, unless that would leave no arrow.
  * @returns {{line: string, arrows: string}}
  */
-export function wallPath({ points, open }, scale) {
+export function wallPath({ points, open }, scale, taken = []) {
   const write = (/** @type {Point[]} */ line) =>
     `M${line.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
   if (!open) return { line: write(points), arrows: '' };
@@ -274,10 +275,13 @@ export function wallPath({ points, open }, scale) {
   };
   const count = Math.max(2, Math.round(total / (DASH_STRIDE * scale)));
   const halfGap = 13 * scale;
+  const evenGaps = Array.from({ length: count - 1 }, (_, i) => ((i + 1) * total) / count);
+  const clearGaps = evenGaps.filter((along) => taken.every((box) => distanceToBox(at(along), box) > halfGap));
+  const gaps = clearGaps.length > 0 ? clearGaps : evenGaps;
   let [line, arrows] = ['', ''];
-  for (let i = 0; i < count; i += 1) {
-    const from = (i * total) / count + (i > 0 ? halfGap : 0);
-    const to = ((i + 1) * total) / count - (i < count - 1 ? halfGap : 0);
+  for (let i = 0; i <= gaps.length; i += 1) {
+    const from = i > 0 ? gaps[i - 1] + halfGap : 0;
+    const to = i < gaps.length ? gaps[i] - halfGap : total;
     line += write([at(from), ...points.filter((_, j) => lengths[j] > from && lengths[j] < to), at(to)]);
     if (i === 0) continue;
     const [a, b] = [at(from - 2 * halfGap), at(from)];

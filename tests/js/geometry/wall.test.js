@@ -142,3 +142,13 @@ test('dragging a wall moves the nodes that it sweeps over to the other side', ()
   assert.deepEqual(swept(310), { moved: ['c', 'd'], side: ['a', 'b'] });
   assert.deepEqual(swept(100), { moved: ['b'], side: ['c', 'd'] });
 });
+
+test('the arrows of a one-way wall keep away from labels, but at least one remains', () => {
+  /** @type {import('../../../static/js/geometry/wall.js').Arm} */
+  const arm = { points: [0, 288].map((x) => ({ x, y: 0 })), between: [[], []], open: 1 };
+  /** @param {number} width The width of a label just above the wall. */
+  const shafts = (width) =>
+    [...wallPath(arm, 1, [{ x: 0, y: -29, width, height: 18 }]).arrows.matchAll(/M([\d.]+) -8/g)].map(([, x]) => +x);
+  assert.deepEqual(shafts(150), [216]);
+  assert.deepEqual(shafts(288), [72, 144, 216]);
+});

@@ -69,16 +69,7 @@ export function createWall(layer, labelLayer) {
   return (wall, names, layout, taken, canHeal) => {
     const { scale } = layout;
     const arms = wall?.arms ?? [];
-    layer.replaceChildren(
-      ...arms.map((arm) => {
-        const { line, arrows } = wallPath(arm, scale);
-        return svg('g', { class: 'wall' }, [
-          svg('path', { class: 'wall-line', d: line }),
-          svg('path', { class: 'wall-arrows', d: arrows }),
-          svg('path', { class: 'wall-hit', d: wallPath({ ...arm, open: 0 }, scale).line }),
-        ]);
-      }),
-    );
+    layer.replaceChildren();
     toggle(label, 'on', wall !== null);
     if (!wall) return { labelBox: null, button: null };
     const measure = (/** @type {string} */ caption) =>
@@ -91,6 +82,16 @@ export function createWall(layer, labelLayer) {
     }));
     const { caption, box } =
       options.find((each) => each.covered === 0 && each.box.width < layout.width - 4) ?? options[options.length - 1];
+    layer.append(
+      ...arms.map((arm) => {
+        const { line, arrows } = wallPath(arm, scale, [...taken, box]);
+        return svg('g', { class: 'wall' }, [
+          svg('path', { class: 'wall-line', d: line }),
+          svg('path', { class: 'wall-arrows', d: arrows }),
+          svg('path', { class: 'wall-hit', d: wallPath({ ...arm, open: 0 }, scale).line }),
+        ]);
+      }),
+    );
     text(name, caption);
     attr(name, 'x', (box.x + (box.width - buttonWidth) / 2).toFixed(1));
     attr(name, 'y', (box.y + box.height / 2).toFixed(1));
@@ -115,7 +116,7 @@ export function createWallStops() {
     if (last?.from !== flights || last.wall !== wall) {
       const stops = last?.wall === wall ? last.stops : {};
       const to = flights.map((flight) => {
-        const { message, why, fraction, dies } = flight;
+        const { message, why, fraction } = flight;
         const lane = `${message.from}>${message.to}`;
         if (!(why === 'cut' || (why === null && message.lost)) || !wall.blocked.has(lane)) return flight;
         const stop = (stops[lane] ??= stopFraction(layout.route(message.from, message.to), wall, layout.scale));
