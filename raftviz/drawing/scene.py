@@ -109,9 +109,9 @@ def last_indexes(
 
 
 def entry_label(entry: Mapping[str, Any], protocol: Description | None) -> str:
-    """Return an entry's zxid, such as "2:5", or else its abbreviated term."""
+    """Return an entry's zxid, such as "2-5", or else its abbreviated term."""
     if "counter" in entry:
-        return f"{entry['term']}:{entry['counter']}"
+        return f"{entry['term']}-{entry['counter']}"
     return short_term(entry["term"], protocol)
 
 

@@ -118,7 +118,7 @@ def test_replaced_leader_is_drawn_as_an_old_leader() -> None:
         ("raft", {"term 1", "commitIndex 1", "t1"}),
         ("paxos", {"promised 11", "accepted 11", "b11"}),
         ("multipaxos", {"chosen through 1"}),
-        ("zab", {"epoch 1", "acceptedEpoch 1", "committed 1:1", "1:1"}),
+        ("zab", {"epoch 1", "acceptedEpoch 1", "committed 1-1", "1-1"}),
     ],
 )
 def test_card_has_the_fields_of_its_protocol(protocol: str, expected: set[str]) -> None:
