@@ -10,8 +10,7 @@ import pytest
 from playwright.sync_api import BrowserContext, Page, Route, expect
 
 from raftviz import lessons
-from tests.browser.conftest import DESKTOP
-from tests.browser.room import Room, elected
+from tests.browser.room import Room, elected, follower_of
 from tests.campaigns import sweep
 from tests.server.process import Server
 
@@ -77,7 +76,7 @@ def _without_its_status(route: Route) -> None:
     ("path", "ready"),
     sweep(
         ("/embed?lesson=election", "[data-node]"),
-        ("/", "#opener *"),
+        ("/", "#demo [data-node]"),
         ("/glossary", ".glossary dt"),
         ("/lesson/nothing", "h1"),
         ("/lectures?answers=1", "#exercises"),
@@ -94,6 +93,20 @@ def test_pages_outside_the_room_are_accessible(
     page.goto(server.url + path)
     page.wait_for_selector(ready)
     assert axe_violations(page, phone=True) == []
+
+
+@pytest.mark.slow
+def test_live_cluster_and_folded_sections_of_the_home_page_are_accessible(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
+    page = context().new_page()
+    page.goto(server.url)
+    page.locator("#demo").get_by_role("button", name="Partition").click()
+    expect(page.locator("#demo .wall")).to_have_count(1)
+    for section in ("#sandbox", "#saved"):
+        page.locator(f"{section} > summary").click()
+    page.wait_for_selector("#opener *")
+    assert axe_violations(page, "#demo, #sandbox, #saved", phone=True) == []
 
 
 @pytest.mark.parametrize("every_view", sweep(False, True), ids=["light-desktop", "dark-and-phone"])
@@ -152,9 +165,6 @@ def test_question_and_lesson_summary_are_accessible(open_room: Open) -> None:
     room.page.keyboard.press("End")
     room.press("Summary")
     expect(room.page.get_by_role("link", name=re.compile("^Next lesson"))).to_be_visible()
-    room.page.set_viewport_size(PHONE)
-    room.page.get_by_role("tab", name="Lesson").click()
-    room.page.set_viewport_size(DESKTOP)
     assert axe_violations(room.page, "#lesson", phone=True) == []
 
 
@@ -174,7 +184,7 @@ def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
     assert axe_violations(page, ":popover-open") == []
     page.keyboard.press("Escape")
     for panel in ("Key-value", "Safety"):
-        page.get_by_role("tab", name=re.compile(panel)).click()
+        room.inspect(panel)
         room.act("Partition the cluster" if panel == "Safety" else "Change options")
         assert axe_violations(page, "#acts, #tabs", dark=panel == "Safety") == [], panel
         page.keyboard.press("Escape")
@@ -192,20 +202,74 @@ def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
     assert axe_violations(page, ".menu", dark=False) == []
     room.choose("Crash")
     expect(room.branches().get_by_role("treeitem")).to_have_count(2)
-    assert axe_violations(page, "#branch-popover, #stage") == []
+    assert axe_violations(page, "#tabs, #stage") == []
     page.keyboard.press("Escape")
     page.keyboard.press("p")
-    expect(page.get_by_role("button", name="Predict", exact=True)).to_have_attribute(
-        "aria-pressed", "true"
-    )
+    room.press("More options")
+    expect(room.button("Predict")).to_have_attribute("aria-pressed", "true")
+    assert axe_violations(page, ":popover-open") == []
+    page.keyboard.press("Escape")
     expect(page.get_by_role("region", name="Prediction")).to_be_visible()
     assert axe_violations(page, "#lesson") == []
+
+
+@pytest.mark.slow
+def test_every_tab_of_the_drawer_is_accessible(open_room: Open) -> None:
+    room = elected(open_room)
+    room.do("write: {key: 'x', value: 1}", "advance: 100")
+    room.inspect()
+    assert axe_violations(room.page, phone=True) == []
+    tabs = room.page.get_by_role("tab").all_inner_texts()
+    assert len(tabs) == 9
+    for tab in tabs:
+        room.inspect(tab.splitlines()[0])
+        assert axe_violations(room.page, "#tabs") == [], tab
+
+
+@pytest.mark.slow
+def test_node_popover_is_accessible(open_room: Open) -> None:
+    room = elected(open_room)
+    room.node(follower_of(room)).click()
+    more = room.menu().get_by_role("button", name="More", exact=True)
+    expect(more).to_be_visible()
+    assert axe_violations(room.page, "#stage", phone=True) == []
+    more.click()
+    expect(room.menu().get_by_role("button", name="Pause", exact=True)).to_be_visible()
+    assert axe_violations(room.page, ".menu", phone=True) == []
+
+
+@pytest.mark.slow
+def test_violation_banner_is_accessible(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1&protocol=paxos")
+    room.do("option: {bugs: ['own-value-first']}")
+    for value, node, absent in ((1, "node1", "node3"), (2, "node3", "node1")):
+        room.do(
+            f"partition: [['{node}', 'node2'], ['{absent}']]",
+            f"write: {{key: 'x', value: {value}, to: '{node}'}}",
+            "advance: 400",
+        )
+    expect(room.page.get_by_role("alert").filter(has_text="Safety violation")).to_be_visible()
+    expect(room.node("node2")).to_contain_text("overwrote x=1")
+    assert axe_violations(room.page, phone=True) == []
+
+
+@pytest.mark.slow
+def test_stage_scrolls_on_a_small_phone_instead_of_shrinking(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=9&seed=1", viewport={"width": 320, "height": 480})
+    last = room.node("node9")
+    expect(last).to_have_attribute("transform", re.compile(r"scale\(1\)"))
+    expect(last).not_to_be_in_viewport()
+    room.node("node1").focus()
+    room.page.keyboard.press("ArrowUp")
+    expect(last).to_be_in_viewport()
+    assert axe_violations(room.page, "#cluster", dark=False) == []
 
 
 @pytest.mark.slow
 def test_diagram_can_be_read_as_a_table(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
     page = room.page
+    room.inspect("Space-time")
     page.get_by_role("button", name="List messages").focus()
     page.keyboard.press("Enter")
     table = page.get_by_role("dialog", name=re.compile(r"^\d+ messages in the space-time diagram"))
@@ -228,7 +292,7 @@ def test_diagram_can_be_read_as_a_table(open_room: Open) -> None:
     assert room.model("selection.kind") == "message"
 
 
-CONTROLS = "#header button, .transport :is(button, input), .tab-list [role=tab], .tools button"
+CONTROLS = "#header button, #bar :is(button, [role=slider]), #inspect-head button, [role=tab]"
 
 WATCH = """(controls) => {
   window.shifts = [];
@@ -266,6 +330,7 @@ def test_controls_do_not_move_during_playback(open_room: Open, path: str, far: s
     page = room.page
     room.wait_until_loaded()
     room.speed(9)
+    room.inspect()
     page.evaluate(WATCH, CONTROLS)
     before = page.evaluate(CONTROL_BOXES, CONTROLS)
     room.press("Play")

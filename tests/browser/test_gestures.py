@@ -20,7 +20,8 @@ CUT = "Object.values(model.view.links).filter(link => link.cut).length"
 
 def middle(room: Room, name: str) -> Point:
     """Return the screen coordinates of a node's center."""
-    box = room.node(name).locator(".node-disc").bounding_box()
+    room.wait_until_drawn()
+    box = room.node(name).locator(".card-frame").bounding_box()
     assert box is not None
     return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
 
@@ -33,16 +34,30 @@ def drag(room: Room, start: Point, end: Point) -> None:
     room.page.mouse.move(*end)
 
 
-def around(room: Room, name: str) -> tuple[Point, Point]:
-    """Return the endpoints of a line that separates the topmost node from the others."""
-    x, y = middle(room, name)
-    return (x - 160, y + 75), (x + 160, y + 75)
+LINK_POINT = """([link, share]) => {
+  const path = document.querySelector(`#stage .link[data-link="${link}"] .link-hit`);
+  const { x, y } = path.getPointAtLength(path.getTotalLength() * share).matrixTransform(path.getScreenCTM());
+  return [x, y];
+}"""
+
+
+def on_link(room: Room, link: str, share: float) -> Point:
+    """Return the screen coordinates of the point at a fraction of a link's length."""
+    room.wait_until_drawn()
+    x, y = room.page.evaluate(LINK_POINT, [link, share])
+    return x, y
+
+
+def around_node1(room: Room) -> tuple[Point, Point]:
+    """Return the endpoints of a line across node1's four links. Neither end is on a wall."""
+    start, end = on_link(room, "node1>node2", 0.85), on_link(room, "node1>node5", 0.9)
+    return (start[0] - 30, start[1]), (end[0], end[1] + 15)
 
 
 def test_drawn_line_cuts_links_and_a_second_one_heals_them(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     lit = room.page.locator(".will-cut")
-    line = around(room, "node1")
+    line = around_node1(room)
     before = room.model("last")
 
     drag(room, *line)
@@ -53,12 +68,12 @@ def test_drawn_line_cuts_links_and_a_second_one_heals_them(open_room: Open) -> N
     room.page.mouse.up()
     assert room.model("last") == before
 
-    drag(room, *around(room, "node1"))
+    drag(room, *around_node1(room))
     expect(lit).to_have_count(4)
     room.page.mouse.up()
     room.wait_for(f"{CUT} === 8")
     expect(room.page.get_by_role("dialog", name="Actions", exact=True)).to_be_hidden()
-    drag(room, *around(room, "node1"))
+    drag(room, *around_node1(room))
     expect(room.page.get_by_text("Heals 4 links.")).to_be_visible()
     room.page.mouse.up()
     room.wait_for(f"{CUT} === 0")
@@ -77,7 +92,7 @@ def test_node_can_be_dragged_between_partition_sides(open_room: Open) -> None:
 
     drag(room, middle(room, "node2"), corner)
     expect(room.page.get_by_text("Moves node2 to its own partition.")).to_be_visible()
-    expect(room.page.get_by_text("majority side · 4 of 5")).to_be_visible()
+    expect(room.page.get_by_text("Quorum · 4 of 5 nodes", exact=True)).to_be_visible()
     room.page.mouse.up()
     room.wait_for(f"{CUT} === 8")
     expect(room.page.get_by_role("dialog", name="Actions", exact=True)).to_be_hidden()
@@ -114,7 +129,7 @@ def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     watching = open_room(f"/room/{room.model('room')}")
     heal_button = room.button("Heal the partition")
-    crosses = room.page.locator(".cut-mark.on")
+    crosses = room.page.locator(".cut-mark")
     expect(heal_button).to_be_hidden()
     room.page.evaluate(
         "raftviz.dispatch({ type: 'command', command: { cut: ['node3', 'node4'] } })"
@@ -122,12 +137,12 @@ def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
     expect(crosses).to_have_count(1)
     expect(room.page.locator(".wall")).to_have_count(0)
 
-    drag(room, *around(room, "node1"))
+    drag(room, *around_node1(room))
     expect(room.page.locator(".preview .wall")).to_have_count(1)
     room.page.mouse.up()
     expect(heal_button).to_be_visible()
     expect(crosses).to_have_count(1)
-    expect(watching.page.locator(".wall-label.on")).to_have_text("partition")
+    expect(watching.page.locator(".wall-label.on")).to_have_text("Partition")
     expect(watching.button("Heal the partition")).to_be_hidden()
 
     before = room.model("last")
@@ -155,9 +170,8 @@ def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
 def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     watching = open_room(f"/room/{room.model('room')}")
-    expect(watching.page.get_by_role("heading", name="Live cluster")).to_be_visible()
     expect(
-        watching.page.get_by_text("Click any item for details and an explanation.", exact=True)
+        watching.page.get_by_text("You are watching live. Click any node for details.", exact=True)
     ).to_be_visible()
     expect(watching.page.get_by_role("toolbar", name="Tools")).to_be_hidden()
     for name in ("node1", "node2"):
@@ -189,9 +203,10 @@ def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     expect(here).to_contain_text("What if 1")
     expect(here).to_contain_text("node3 is paused.")
     expect(here).to_contain_text(f"from event {room.model('branches[1].at')}")
+    keys.press("Tab")
     expect(here).to_be_focused()
     keys.press("ArrowLeft")
-    expect(room.branch("Main")).to_be_focused()
+    expect(tree.get_by_role("treeitem", name=re.compile("^Main "))).to_be_focused()
     keys.press("Enter")
     expect(room.node("node2", "crashed")).to_be_visible()
 
@@ -212,9 +227,8 @@ def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     field.fill("Two are down")
     room.press("Rename")
     room.branch("Two are down").click()
-    expect(
-        watching.page.get_by_role("button", name="Branch: Two are down (2 total)")
-    ).to_be_visible()
+    expect(watching.branch("Two are down")).to_have_attribute("aria-selected", "true")
+    expect(watching.branches().get_by_role("treeitem")).to_have_count(2)
 
 
 def test_context_menus_work_by_mouse_and_keyboard(open_room: Open) -> None:
@@ -224,6 +238,7 @@ def test_context_menus_work_by_mouse_and_keyboard(open_room: Open) -> None:
     link = stage.get_by_role("button", name="Link between node1 and node2")
 
     room.node("node1").click(button="right")
+    room.choose("More")
     off = menu.get_by_role("button", name="Send heartbeats")
     expect(off).to_have_attribute("aria-disabled", "true")
     off.hover()
@@ -260,9 +275,7 @@ def test_context_menus_work_by_mouse_and_keyboard(open_room: Open) -> None:
     room.choose("Deliver now")
     expect(room.node("node2", "term 1")).to_be_visible()
 
-    box = link.bounding_box()
-    assert box is not None
-    room.page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2 + 4)
+    room.page.mouse.click(*on_link(room, "node1>node2", 0.5))
     room.choose("Cut node1 → node2")
     expect(link).to_have_accessible_name("Link between node1 and node2, cut from node1 to node2")
 

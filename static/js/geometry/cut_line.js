@@ -22,14 +22,15 @@ import { pairsOf, routePoints } from './routes.js';
  * @param {Point} from
  * @param {Point} to
  * @param {import('./wall.js').StageGeometry} stage
- * @returns {Pair[]} The links that the line crosses. A line between two rows also crosses the links that span the gap.
+ * @returns {Pair[]} The links that the line crosses. In a ring, a link reaches the centers of its cards, so that one
+ *   straight line can cut off any card. A line between two rows also crosses the links that span the gap.
  */
 export function crossedLinks(from, to, { ids, arrangement, boxes, link }) {
   const crosses = (/** @type {Point[]} */ path) => firstCrossing(path, [from, to]) !== null;
-  return pairsOf(ids).filter(
-    ([a, b]) =>
-      crosses(routePoints(link(a, b))) || (arrangement === 'rows' && crosses([centerOf(boxes[a]), centerOf(boxes[b])])),
-  );
+  return pairsOf(ids).filter(([a, b]) => {
+    const [start, path, end] = [centerOf(boxes[a]), routePoints(link(a, b)), centerOf(boxes[b])];
+    return arrangement === 'ring' ? crosses([start, ...path, end]) : crosses(path) || crosses([start, end]);
+  });
 }
 
 /**

@@ -186,3 +186,10 @@ test('summarizes a gesture across several links in one message', () => {
   assert.equal(gestureText(cuts.slice(1)), null);
   assert.equal(gestureText([cuts[0], { crash: 'node1' }]), null);
 });
+
+test('a line through the lower half of the top card cuts all of its links', () => {
+  const { x, y, width, height } = boxes.node3;
+  const [from, to] = [x - 60, x + width + 60].map((each) => ({ x: each, y: y + height * 0.6 }));
+  const others = crossedLinks(from, to, context).map((pair) => pair.filter((id) => id !== 'node3').join());
+  assert.deepEqual(others, ['node1', 'node2', 'node4', 'node5']);
+});

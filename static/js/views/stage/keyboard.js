@@ -147,12 +147,8 @@ export function createStageKeyboard(root, svgRoot, clients, messageLayer, open) 
       if (layout !== lastLayout || model.view.links !== links) drawStops(model, layout);
       lastLayout = layout;
       links = model.view.links;
-      for (const each of messageLayer.children) {
-        attr(each, 'role', 'button');
-        attr(each, 'aria-label', each.getAttribute('title'));
-        attr(each, 'aria-haspopup', 'dialog');
-      }
-      for (const each of clients.children) {
+      // A message's `title` is its accessible name, and starts with the name on its envelope.
+      for (const each of [...messageLayer.children, ...clients.children]) {
         attr(each, 'role', 'button');
         attr(each, 'aria-haspopup', 'dialog');
       }
