@@ -9,6 +9,9 @@
 /** The size limits of a row, px. */
 const ROW = Object.freeze({ minWidth: 270, maxWidth: 1000, minHeight: 36, goodHeight: 56, maxHeight: 96 });
 
+/** The least height of a row whose header has one line, px. Enlarged text uses such rows rather than shrink. */
+const THIN_ROW = 22;
+
 /** The space between rows, px. At a wall, it holds the wall's label or also the labels of both sides. */
 export const ROW_GAP = Object.freeze({ min: 3, max: 10, wall: 30, labeledWall: 64 });
 
@@ -32,16 +35,20 @@ const MIN_WIDTH = ROW.minWidth + 50;
 const stripHeight = (width, hasChosen) =>
   (width < CLIENT_COLUMN.from ? STRIP.clients : 0) + (hasChosen ? STRIP.chosen : 0);
 
+/** @param {number} width The stage width. @param {boolean} mayBeThin @returns {number} The least height of a row, px. */
+const minRowHeight = (width, mayBeThin) => (mayBeThin && width >= CLIENT_COLUMN.from ? THIN_ROW : ROW.minHeight);
+
 /**
  * Returns the height that rows need at their smallest, px.
  * @param {number} count The number of cards.
  * @param {number} walls The number of partition walls between them.
  * @param {number} width The stage width.
  * @param {boolean} hasChosen
+ * @param {boolean} [mayBeThin]
  * @returns {number}
  */
-export function minRowsHeight(count, walls, width, hasChosen) {
-  const rows = count * ROW.minHeight + (count - 1 - walls) * ROW_GAP.min + walls * ROW_GAP.wall;
+export function minRowsHeight(count, walls, width, hasChosen, mayBeThin = false) {
+  const rows = count * minRowHeight(width, mayBeThin) + (count - 1 - walls) * ROW_GAP.min + walls * ROW_GAP.wall;
   // The extra pixel absorbs rounding.
   return MARGIN.top + rows + stripHeight(width, hasChosen) + MARGIN.bottom + 1;
 }
@@ -51,11 +58,12 @@ export function minRowsHeight(count, walls, width, hasChosen) {
  * @param {number[]} groups The number of cards on each side of the partition.
  * @param {{width: number, height: number}} stage
  * @param {boolean} hasChosen
+ * @param {boolean} [mayBeThin]
  * @returns {number}
  */
-export function rowsFit(groups, { width, height }, hasChosen) {
+export function rowsFit(groups, { width, height }, hasChosen, mayBeThin = false) {
   const count = groups.reduce((sum, each) => sum + each, 0);
-  return Math.min(1, width / MIN_WIDTH, height / minRowsHeight(count, groups.length - 1, width, hasChosen));
+  return Math.min(1, width / MIN_WIDTH, height / minRowsHeight(count, groups.length - 1, width, hasChosen, mayBeThin));
 }
 
 /**
@@ -63,9 +71,10 @@ export function rowsFit(groups, { width, height }, hasChosen) {
  * @param {number[]} groups The number of cards on each side of the partition.
  * @param {{width: number, height: number}} stage
  * @param {boolean} hasChosen Whether to reserve space for the chosen value.
+ * @param {boolean} [mayBeThin] Whether rows may have a one-line header.
  * @returns {Placement}
  */
-export function placeRows(groups, stage, hasChosen) {
+export function placeRows(groups, stage, hasChosen, mayBeThin = false) {
   const count = groups.reduce((sum, each) => sum + each, 0);
   const walls = groups.length - 1;
   const isWide = stage.width >= CLIENT_COLUMN.from;
@@ -85,7 +94,10 @@ export function placeRows(groups, stage, hasChosen) {
   const reserved = Math.max(walls, Math.min(1, count - 1));
   const isRoomy = isWide && heightWith(reserved, ROW_GAP.labeledWall, 6) >= ROW.goodHeight;
   const wallGap = isRoomy ? ROW_GAP.labeledWall : ROW_GAP.wall;
-  const height = Math.max(ROW.minHeight, Math.min(ROW.maxHeight, heightWith(reserved, wallGap, isRoomy ? 6 : 4)));
+  const height = Math.max(
+    minRowHeight(stage.width, mayBeThin),
+    Math.min(ROW.maxHeight, heightWith(reserved, wallGap, isRoomy ? 6 : 4)),
+  );
   const rowGaps = count - 1 - walls;
   const free = room - count * height - walls * wallGap;
   const rowGap = Math.min(ROW_GAP.max, Math.floor(free / Math.max(1, rowGaps)));

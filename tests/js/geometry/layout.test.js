@@ -22,13 +22,14 @@ const LIMITS = {
   compact: [200, 260, 114, 114],
   mini: [130, 228, 56, 56],
   row: [270, Infinity, 36, 96],
+  enlargedRow: [270, Infinity, 22, 96],
 };
 
 /**
  * Yields a layout for each size, node count and arrangement, with and without the chosen value.
  * @param {typeof STAGES} sizes
  * @param {(ids: string[]) => string[][]} [groupsOf]
- * @returns {Generator<[Layout, string]>} Each layout with its description.
+ * @returns {Generator<[Layout, string, number]>} Each layout with its description and text scale.
  */
 function* layouts(sizes, groupsOf = (ids) => [ids]) {
   for (const size of sizes) {
@@ -37,7 +38,7 @@ function* layouts(sizes, groupsOf = (ids) => [ids]) {
         for (const hasChosen of [false, true]) {
           const ids = names(count);
           const layout = computeLayout(ids, size, { arrangement, hasChosen, groups: groupsOf(ids) });
-          yield [layout, `${count} in ${size.width}×${size.height}, ${arrangement}, chosen ${hasChosen}`];
+          yield [layout, `${count} in ${size.width}×${size.height}, ${arrangement}, chosen ${hasChosen}`, size.scale];
         }
       }
     }
@@ -45,7 +46,7 @@ function* layouts(sizes, groupsOf = (ids) => [ids]) {
 }
 
 test('nothing overlaps or is clipped, at any stage size and with any number of nodes or sides', () => {
-  for (const [layout, where] of [...layouts(SWEEP), ...layouts(SWEEP, (ids) => ids.map((id) => [id]))]) {
+  for (const [layout, where, textScale] of [...layouts(SWEEP), ...layouts(SWEEP, (ids) => ids.map((id) => [id]))]) {
     const { obstacles, clientArea, chosenArea, card, scale } = layout;
     const areas = [...obstacles, clientArea, ...(chosenArea ? [chosenArea] : [])];
     areas.forEach((box, i) => {
@@ -53,7 +54,8 @@ test('nothing overlaps or is clipped, at any stage size and with any number of n
       assert.ok(spare >= 0, `${where}: area ${i} is clipped`);
       assert.ok(!areas.slice(i + 1).some((other) => overlap(box, other)), `${where}: area ${i} overlaps`);
     });
-    const [minWidth, maxWidth, minHeight, maxHeight] = LIMITS[card.shape];
+    const [minWidth, maxWidth, minHeight, maxHeight] =
+      LIMITS[card.shape === 'row' && textScale > 1 ? 'enlargedRow' : card.shape];
     assert.ok(card.width >= minWidth && card.width <= maxWidth, `${where}: ${card.width} wide`);
     assert.ok(card.height >= minHeight && card.height <= maxHeight, `${where}: ${card.height} high`);
     assert.equal(card.shape === 'row', layout.arrangement === 'rows', where);

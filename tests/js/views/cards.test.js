@@ -20,6 +20,8 @@ const SIZES = [
   { shape: 'full', width: 244, height: 170 },
   { shape: 'compact', width: 200, height: 114 },
   { shape: 'mini', width: 130, height: 56 },
+  { shape: 'row', width: 476, height: 22 },
+  { shape: 'row', width: 760, height: 35 },
   ...[300, 520, 760].flatMap((width) =>
     [36, 48, 58, 62, 96].map((height) => ({ shape: /** @type {const} */ ('row'), width, height })),
   ),

@@ -68,7 +68,8 @@ export function computeLayout(ids, size, options = {}) {
   const stage = () => ({ width: width / scale, height: height / scale });
   const vacancies = hasVacancy ? 1 : 0;
   const counts = groups.map((group, i) => group.length + (i === groups.length - 1 ? vacancies : 0));
-  const fit = rowsFit(counts, stage(), hasChosen);
+  const mayBeThin = baseScale > 1;
+  const fit = rowsFit(counts, stage(), hasChosen, mayBeThin);
   const isWide = stage().width >= MIN_RING_WIDTH;
   // A ring needs no height for walls, but it falls back to rows on a low stage.
   const walls = Math.min(groups.length - 1, isWide && arrangement === 'ring' ? 1 : Infinity);
@@ -76,7 +77,7 @@ export function computeLayout(ids, size, options = {}) {
   const wantsRing = isWide && (arrangement === 'ring' || fit < 0.8);
   const ring = wantsRing ? placeRing(ids.length + vacancies, stage(), hasChosen) : null;
   if (!ring) scale *= fit;
-  const { card, slots, center, clientArea, chosenArea } = ring ?? placeRows(counts, stage(), hasChosen);
+  const { card, slots, center, clientArea, chosenArea } = ring ?? placeRows(counts, stage(), hasChosen, mayBeThin);
 
   /** @param {Box} box @returns {Box} */
   const scaled = (box) => ({

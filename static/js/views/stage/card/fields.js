@@ -196,7 +196,7 @@ export function drawStoreRegion(card, { x, y, width, height }) {
     const store = drawStore(card, line, {
       size: 13,
       anchor: 'middle',
-      lines: Math.max(1, Math.floor((height - 16) / 20)),
+      lines: Math.floor((height - 16) / 20),
     });
     return [store && path('card-rule', `M${round(x)} 1V${round(height - 1)}`), store];
   }

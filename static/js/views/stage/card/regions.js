@@ -29,6 +29,9 @@
 /** A row of at least this width has a column for the store. */
 const WIDE_ROW = 520;
 
+/** A row of at least this height has two lines in its header. */
+const TWO_LINE_ROW = 36;
+
 /** @param {number} x @param {number} y @param {number} width @param {number} height @returns {Box} */
 const box = (x, y, width, height) => ({ x, y, width, height });
 
@@ -36,10 +39,11 @@ const box = (x, y, width, height) => ({ x, y, width, height });
 function rowParts({ width, height }, storeWidth) {
   const wide = width >= WIDE_ROW;
   const roomy = wide && height >= 62;
-  const head = roomy ? 196 : wide ? 156 : 108;
+  const thin = height < TWO_LINE_ROW;
+  const head = thin ? 244 : roomy ? 196 : wide ? 156 : 108;
   const store = wide ? Math.round(Math.min(width * 0.24, Math.max(width * 0.11, storeWidth))) : 0;
   const labeled = height >= 58;
-  const cellHeight = Math.min(wide ? 48 : 38, height - (labeled ? 32 : 14));
+  const cellHeight = Math.min(wide ? 48 : 38, height - (labeled ? 32 : thin ? 8 : 14));
   const top = (height - cellHeight - (labeled ? 16 : 3)) / 2;
   const log = box(head + 9, top, width - head - store - 18, cellHeight);
   const under = labeled ? { x: log.x + 2, y: top + cellHeight + 18, width: log.width - 4 } : undefined;
@@ -48,6 +52,18 @@ function rowParts({ width, height }, storeWidth) {
     log,
     ...(wide ? { commit: under, store: box(width - store, 0, store, height) } : { foot: under }),
   };
+  if (thin) {
+    const y = height / 2 + 3.5;
+    const role = { x: 126, y, width: head - 132 };
+    return {
+      ...body,
+      name: { x: 10, y, width: 110, size: 13 },
+      chip: box(10, y - 12, 110, 16),
+      role,
+      votes: role,
+      timer: box(10, height - 3, head - 20, 2),
+    };
+  }
   if (roomy) {
     const y = Math.min(27, height * 0.33);
     const tall = height >= 80;
