@@ -183,6 +183,15 @@ def test_unknown_comparison_is_reported_and_a_phone_fits_both_runs(
     assert_no_overlap(first, second, "x", "width")
 
 
+def test_step_with_its_own_comparison_shows_the_buttons_on_request(open_room: Open) -> None:
+    room = open_room("/lesson/same-partition?step=2")
+    expect(other(room, "Multi-Paxos")).to_be_visible()
+    expect(bar(room)).to_be_visible()
+    expect(bar(room).get_by_role("button")).to_have_count(0)
+    room.inspect()
+    assert_bar_is_usable(room)
+
+
 def test_comparison_with_another_protocol(open_room: Open) -> None:
     room = open_room("/lesson/election?step=3&compare=protocol:multipaxos")
     expect_description(room, "Multi-Paxos", r"node\d: \w+, ballot \d+\b")
