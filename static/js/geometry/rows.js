@@ -35,7 +35,7 @@ const MIN_WIDTH = ROW.minWidth + 50;
 const stripHeight = (width, hasChosen) =>
   (width < CLIENT_COLUMN.from ? STRIP.clients : 0) + (hasChosen ? STRIP.chosen : 0);
 
-/** @param {number} width The stage width. @param {boolean} mayBeThin @returns {number} The least height of a row, px. */
+/** @param {number} width The stage width. @param {boolean} mayBeThin @returns {number} px. */
 const minRowHeight = (width, mayBeThin) => (mayBeThin && width >= CLIENT_COLUMN.from ? THIN_ROW : ROW.minHeight);
 
 /**
