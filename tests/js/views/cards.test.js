@@ -167,6 +167,13 @@ test('an entry that the step links to gets a cell in a long log', () => {
   assert.ok(textsOn(model, 'node1', PHONE_ROW).includes('x=20'));
 });
 
+test('a shortened key keeps its ellipsis, so that it is not mistaken for another key', () => {
+  const log = [{ index: 1, term: 1, set: { averylongkeyname: 'a very long value that fits no cell' } }];
+  const commands = textsOn(modelOf({ node1: follower({ log }) }), 'node1', PHONE_ROW).filter((each) => /=/.test(each));
+  assert.equal(commands.length, 1);
+  assert.doesNotMatch(commands[0], /^a=/);
+});
+
 test('long values are shown whole in the log and the store', () => {
   const set = { door: 'closed' };
   const log = Array.from({ length: 7 }, (_, i) => ({ index: i + 1, term: 1, set }));

@@ -44,7 +44,7 @@ export function commandForms(entry, height) {
   const text = entryLabel(entry);
   const short = entry.noop ? '∅' : entryLabel(entry, MAX_ABBREVIATION);
   const wrapped = height >= TALL_CELL ? text.match(/^(.+?[=:→]) ?(.+)$/)?.slice(1) : undefined;
-  return [[text], wrapped ?? [text], [short], [short.replace('…', '')]];
+  return [[text], wrapped ?? [text], [short]];
 }
 
 /** @param {string[]} lines @returns {number} The width of a command at the smallest font size, px. */
@@ -62,7 +62,7 @@ export function fitCommand(entry, max, largest, height = 0) {
   const forms = commandForms(entry, height);
   const lines = forms.find((each) => commandWidth(each) <= max);
   const size = Math.max(MIN_FONT_SIZE, Math.min(largest, Math.floor((max - 3) / measure(forms[0][0], 1, true))));
-  return { lines: lines ?? [truncate(forms[3][0], max, size, true)], size, cut: !lines };
+  return { lines: lines ?? [truncate(forms[2][0], max, size, true)], size, cut: !lines };
 }
 
 /**
