@@ -27,6 +27,8 @@ export function createLessonComparison(uiState, open, close) {
   let lastRequested = null;
   /** The comparison that the lesson opened. @type {string|null} */
   let opened = null;
+  /** The comparison that stays on screen while `opened` loads. @type {string|null} */
+  let replaced = null;
   /** The page's initial comparison. @type {string|null|undefined} */
   let first;
   return {
@@ -39,9 +41,11 @@ export function createLessonComparison(uiState, open, close) {
         if (first === requested) opened = requested;
         first = undefined;
       }
+      if (uiState.compare === opened) replaced = null;
       if (requested === lastRequested) return;
       lastRequested = requested;
-      const userSelected = uiState.compare !== null && uiState.compare !== opened;
+      const userSelected = ![null, opened, replaced].includes(uiState.compare);
+      replaced = userSelected ? null : uiState.compare;
       if (userSelected) opened = null;
       else if (requested) open((opened = requested));
       else if (opened) {

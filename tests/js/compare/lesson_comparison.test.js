@@ -94,3 +94,14 @@ for (const [name, first, expected] of INITIAL_STATES) {
     assert.deepEqual(found, expected);
   });
 }
+
+test("a lesson's comparison closes even if the next one has not finished loading", () => {
+  const uiState = { compare: null };
+  const { update } = createLessonComparison(
+    uiState,
+    (what) => (uiState.compare ??= what), // Only the first comparison loads.
+    () => (uiState.compare = null),
+  );
+  for (const beside of ['multipaxos', 'multipaxos', 'zab', 'zab', null]) update({ screen: { beside }, last: 9 });
+  assert.equal(uiState.compare, null);
+});
