@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 
 import pytest
@@ -20,12 +21,14 @@ def test_admin_actions_work_from_the_node_menu(open_room: Open) -> None:
     room.do_to_node("node2", "Node options…")
     room.menu().get_by_role("checkbox", name="PreVote").check()
     room.menu().get_by_role("button", name="Apply options").click()
+    room.wait_for("model.view.nodes.node2.options?.pre_vote")
+    room.press("Raft · 3 nodes")
     expect(room.page.get_by_text("node2: PreVote on", exact=True)).to_be_visible()
+    room.page.keyboard.press("Escape")
 
     room.do_to_node("node2", "Back up disk")
     room.do_to_node("node2", "Restore disk from backup")
-    heading = room.page.get_by_role("heading", name="node2's disk is restored from its backup")
-    expect(heading).to_be_visible()
+    expect(room.page.locator("#caption")).to_contain_text(re.compile("node2.*backup"))
 
     room.do_to_node("node1", "Force a new cluster…")
     expect(room.menu()).to_contain_text(

@@ -44,7 +44,7 @@ def test_added_node_catches_up_and_is_absent_from_earlier_states(open_room: Open
     form.get_by_role("button", name="Add", exact=True).click()
     expect(room.node("node4", "catching up")).to_be_visible()
     advance_until(room, room.node("node4", "follower", "term 1"))
-    expect(room.page.get_by_text("4 nodes · seed 1")).to_be_visible()
+    expect(room.button("Raft · 4 nodes")).to_be_visible()
     assert any("(members, node1 node2 node3 node4)" in line for line in room.lines())
     room.page.keyboard.press("Home")
     expect(room.node("node4")).to_have_count(0)
@@ -96,7 +96,7 @@ def test_disk_stalls_and_compacted_log_shows_one_snapshot_cell(open_room: Open) 
     expect(room.node(name, "disk stalled")).to_have_count(0)
 
     room.do_to_node(name, "Compact log")
-    log = room.page.get_by_role("list", name=f"{name}'s log")
+    log = room.inspect("Logs").get_by_role("list", name=f"{name}'s log")
     expect(log.get_by_role("listitem").filter(has_text="snapshot")).to_be_visible()
     expect(room.page.locator(f'[data-node-line="{name}"]')).to_contain_text("(snapshot 1–1)")
     form = room.act("Compact a log")
@@ -115,11 +115,8 @@ def test_clock_form_validates_and_sets_the_rate(open_room: Open) -> None:
     menu.get_by_role("button", name="Set rate").click()
     alert = menu.get_by_role("alert")
     expect(alert).to_contain_text("from 0.1 to 10")
-    stage, alert_box = room.page.locator("#stage").bounding_box(), alert.bounding_box()
-    assert stage is not None
-    assert alert_box is not None
-    assert alert_box["x"] + alert_box["width"] <= stage["x"] + stage["width"]
-    assert alert_box["y"] + alert_box["height"] <= stage["y"] + stage["height"]
+    expect(alert).to_be_in_viewport(ratio=1)
+    expect(menu).to_be_in_viewport(ratio=1)
     expect(menu.get_by_role("spinbutton", name="Rate")).to_have_attribute("min", "0.1")
     expect(menu.get_by_role("spinbutton", name="Rate")).to_have_attribute("max", "10")
     slider = menu.get_by_role("slider", name="Clock rate")

@@ -28,7 +28,7 @@ def test_focused_element_can_be_explained(open_room: Open) -> None:
     page = room.page
     page.keyboard.press("w")
     expect(heading(room, "Why did this happen?")).to_be_visible()
-    page.get_by_role("tab", name="Logs").click()
+    room.inspect("Logs")
     cell = page.get_by_role("list", name="node1's log").get_by_role("listitem").first
     cell.focus()
     page.keyboard.press("w")
@@ -47,19 +47,19 @@ def test_focused_element_can_be_explained(open_room: Open) -> None:
     page.keyboard.press("w")
     votes = why(room).get_by_role("table", name="Why node1 denied the vote")
     expect(votes.get_by_role("row", name="recently active leader")).to_contain_text("node1")
-    page.get_by_role("tab", name="Key-value").click()
+    room.inspect("Key-value")
     expect(page.get_by_text("Nothing has been applied yet")).to_be_in_viewport(ratio=1)
     page.evaluate("raftviz.dispatch({type: 'lessonStep', index: 8})")
-    page.get_by_role("tab", name="Logs").click()
+    room.inspect("Logs")
     cell.click(button="right")
     page.get_by_role("menuitem", name="Why?").click()
     expect(heading(room, "Why does node1 have key=value at index 1?")).to_be_visible()
-    term = page.get_by_role("group", name="Cluster", exact=True).get_by_text("term 3")
-    term.click()
+    room.node("node3").locator("[data-field=term]").click()
     expect(heading(room, "Why is node3's term 3?")).to_be_visible()
     room.node("node3").focus()
     page.keyboard.press("Enter")
     menu = page.get_by_role("dialog", name="Actions", exact=True)
+    room.choose("More")
     menu.get_by_text("What led to this").click()
     menu.get_by_role("button", name="lastApplied").focus()
     page.keyboard.press("Enter")
@@ -69,20 +69,19 @@ def test_focused_element_can_be_explained(open_room: Open) -> None:
 def test_node_view_shows_only_what_the_node_has_received(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=12")
     page = room.page
-    cell = page.get_by_role("list", name="node1's log").get_by_role("listitem")
+    cell = room.inspect("Logs").get_by_role("list", name="node1's log").get_by_role("listitem")
     expect(cell).to_have_count(1)
     room.node("node3").click()
     expect(room.menu()).to_be_visible()
     verbs = "[...document.querySelectorAll('.menu, .menu-verb')]"
-    assert (
-        page.evaluate(
-            f"{verbs}.filter(e => e.scrollWidth > e.clientWidth + 1).map(e => e.textContent)"
-        )
-        == []
-    )
+    clipped = f"{verbs}.filter(e => e.scrollWidth > e.clientWidth + 1).map(e => e.textContent)"
+    assert page.evaluate(clipped) == []
+    room.choose("More")
+    assert page.evaluate(clipped) == []
     room.choose("See what node3 knows")
     expect(page.get_by_text("Showing only what node3 knows")).to_be_visible()
-    expect(room.node("node1", "leader", "132", "ms ago")).to_be_visible()
+    expect(room.node("node1", "leader", "last heard from at 36")).to_be_visible()
+    expect(page.locator("#stage").get_by_text(re.compile(r"^132\sms ago$"))).to_be_visible()
     expect(room.node("node2", "no contact")).to_be_visible()
     expect(cell).to_have_count(0)
     expect(page.locator("[data-node-line]").nth(1)).to_have_text("node2: no messages received")
@@ -90,17 +89,18 @@ def test_node_view_shows_only_what_the_node_has_received(open_room: Open) -> Non
     heard = page.get_by_role("listitem").filter(has_text="node1: leader, term 1, commit 0")
     expect(heard).to_be_visible()
     page.set_viewport_size({"width": 390, "height": 844})
-    page.get_by_role("tab", name="Cluster").click()  # This step opens on the logs.
+    room.close_inspect()
     page.get_by_text("Messages received", exact=True).click()
+    expect(page.locator("#stage .layer-nodes .card-frame")).to_have_count(3)
     room.wait_for(
-        "[...document.querySelectorAll('.node-disc')].every(e => e.getBoundingClientRect().bottom"
-        " < document.querySelector('.time').getBoundingClientRect().top)"
+        "[...document.querySelectorAll('#stage .layer-nodes .card-frame')].every(e =>"
+        " e.getBoundingClientRect().bottom < document.querySelector('#state').getBoundingClientRect().top)"
     )
     page.keyboard.press("Escape")
     page.keyboard.press("w")
     expect(page.get_by_role("tab", name="Why?")).to_be_in_viewport(ratio=1)
     page.set_viewport_size({"width": 1440, "height": 900})
-    page.get_by_role("tab", name="Logs").click()
+    room.inspect("Logs")
     expect(cell).to_have_count(1)
     expect(page.get_by_text("Showing only what node3 knows")).to_be_hidden()
 
@@ -108,7 +108,7 @@ def test_node_view_shows_only_what_the_node_has_received(open_room: Open) -> Non
 def test_logs_show_the_replication_status_of_an_entry(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=12")
     page = room.page
-    cell = page.get_by_role("list", name="node1's log").get_by_role("listitem")
+    cell = room.inspect("Logs").get_by_role("list", name="node1's log").get_by_role("listitem")
     expect(cell).to_have_attribute(
         "title", re.compile("committed, applied, replied, 2 of 3 replicas counted by the leader")
     )
@@ -117,8 +117,8 @@ def test_logs_show_the_replication_status_of_an_entry(open_room: Open) -> None:
     page.keyboard.press("ArrowDown")
     page.keyboard.press("Enter")
     expect(heading(room, "Why does node2 have key=value at index 1?")).to_be_visible()
-    page.get_by_role("tab", name="Logs").click()
-    room.press("Legend")
+    room.inspect("Logs")
+    room.inspect().get_by_role("button", name="Legend").click()
     expect(
         page.get_by_role(
             "row", name="replied this node has applied the entry and replied to the client"
@@ -146,6 +146,7 @@ HELD = """
 def test_log_cells_are_reused_and_updated_after_a_seek(open_room: Open) -> None:
     room = elected(open_room)
     page = room.page
+    room.inspect("Logs")
     reached = []
     for first, end in ((0, 20), (20, 30), (30, 40)):
         page.evaluate(WRITE, [first, end])

@@ -33,7 +33,9 @@ def count_objects(room: Room) -> ObjectCounts:
     cdp = room.page.context.new_cdp_session(room.page)
     cdp.send("Performance.enable")
     kind = cdp.send("Runtime.evaluate", {"expression": "Animation.prototype"})["result"]
-    cdp.send("HeapProfiler.collectGarbage")
+    # An SVG image is a document of its own, which is released only after the image is collected.
+    for _ in range(2):
+        cdp.send("HeapProfiler.collectGarbage")
     found = cdp.send("Runtime.queryObjects", {"prototypeObjectId": kind["objectId"]})
     count = cdp.send(
         "Runtime.callFunctionOn",
@@ -60,8 +62,10 @@ def use(room: Room) -> None:
     room.wait_for("model.compare")
     room.page.evaluate(PLAY, [0.3, 0.4, 20])
     room.press("Exit comparison")
+    preview = "document.querySelector('.takeaway-preview')"
+    old_url = room.page.evaluate(f"{preview}?.src ?? ''")
     room.page.keyboard.press("s")
-    room.page.locator(".takeaway-preview[src]").wait_for()
+    room.wait_for(f"{preview}?.src && {preview}.src !== '{old_url}' && {preview}.complete")
     room.page.keyboard.press("Escape")
     room.page.evaluate(PLAY, [0.5, 0.6, 20])
 
@@ -72,6 +76,7 @@ def test_page_does_not_leak_during_long_playback(open_room: Open) -> None:
     room.page.evaluate("raftviz.dispatch({ type: 'command', command: { advance: 3000 } })")
     room.wait_for("model.last > 500")
     room.wait_until_idle()
+    room.inspect("Space-time")
     use(room)
     first = count_objects(room)
     use(room)

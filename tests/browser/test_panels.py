@@ -1,4 +1,4 @@
-"""The contents of the side panels are aligned and visible."""
+"""The contents of the panels in the Inspect drawer are aligned and visible."""
 
 from __future__ import annotations
 
@@ -25,23 +25,24 @@ CELL_TOPS = """
 """Script that counts the distinct top offsets of the cells in each key-value row."""
 
 
-DISC = "document.querySelector('.node-disc').getBoundingClientRect().width"
+CARD_SCALE = "document.querySelector('#stage .node').getCTM().a"
 
 
-def test_key_value_rows_align_and_projector_mode_enlarges_nodes(
+def test_key_value_rows_align_and_projector_mode_enlarges_card_text(
     open_room: Open,
 ) -> None:
     room = open_room("/lesson/partition?step=12")
-    room.page.get_by_role("tab", name="Key-value").click()
+    room.inspect("Key-value")
     expect(room.page.get_by_role("cell").filter(has_text="–")).to_have_count(2)
     room.wait_until_drawn()
     assert room.page.evaluate(CELL_TOPS) == [1, 1]
+    room.close_inspect()
     room.resize(1280, 720)
-    default_size = room.page.evaluate(DISC)
+    default_scale = room.page.evaluate(CARD_SCALE)
     room.press("Projector")
-    expect(room.page.get_by_role("tab", name="Diagram")).to_be_visible()
-    room.wait_until_drawn()
-    assert room.page.evaluate(DISC) > default_size
+    room.wait_for(f"{CARD_SCALE} > {default_scale}")
+    room.inspect()
+    expect(room.page.get_by_role("tab", name="Space-time")).to_be_visible()
 
 
 HIDDEN_CHANGES = """
@@ -69,7 +70,7 @@ def test_logs_scroll_to_what_a_step_changed(open_room: Open) -> None:
     hidden = {}
     for size in SIZES:
         room.resize(*size)
-        room.page.get_by_role("tab", name="Logs").click()
+        room.inspect("Logs")
         room.page.keyboard.press("Shift+ArrowRight")
         logs = room.page.get_by_role("group", name="Logs by index")
         expect(logs.locator(".log-index", has_text="7")).to_be_in_viewport()
@@ -82,15 +83,18 @@ def test_logs_scroll_to_what_a_step_changed(open_room: Open) -> None:
 def test_manual_log_scroll_is_kept_until_the_next_step(open_room: Open) -> None:
     phone = {"width": 390, "height": 844}
     room = open_room("/lesson/the-client?step=12", viewport=phone)
-    room.page.get_by_role("tab", name="Logs").click()
+    room.inspect("Logs")
     scroll_left = "document.querySelector('.log-scroller').scrollLeft"
     room.wait_for(f"{scroll_left} > 0")
     room.page.get_by_role("group", name="Logs by index").hover()
     room.page.mouse.wheel(-10_000, 0)
     room.wait_for(f"{scroll_left} === 0")
-    room.page.keyboard.press("ArrowLeft")
+    seq = room.model("seq")
+    room.press("Previous event")
+    room.wait_for(f"model.seq < {seq}")
     room.wait_until_drawn()
     assert room.page.evaluate(scroll_left) == 0
+    room.page.evaluate(f"raftviz.seekSeq({seq})")
     room.page.keyboard.press("Shift+ArrowRight")
     room.wait_for(f"model.step === 12 && {scroll_left} > 0")
 
@@ -110,7 +114,7 @@ COVERED = """
 @pytest.mark.parametrize("nodes", sweep(9, 3, 5, 7))
 def test_replica_dots_do_not_cover_entries(open_room: Open, nodes: int) -> None:
     room = open_room(f"/sandbox?nodes={nodes}&seed=1")
-    room.page.get_by_role("tab", name="Logs").click()
+    room.inspect("Logs")
     room.do("timeout: 'node1'", "advance: 60", "write: {key: 'key', value: 'value'}")
     expect(room.page.locator(".log-row.counted .log-cell.filled")).not_to_have_count(0)
     covered = {}

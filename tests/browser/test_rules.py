@@ -41,7 +41,7 @@ def test_forms_offer_every_option_and_every_bug_with_its_property(
         assert offered[name].endswith(f"violates {breaks}")
 
 
-def test_changed_options_are_shown_next_to_the_branch(open_room: Open) -> None:
+def test_changed_options_are_shown_in_the_cluster_menu(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     form = room.act("Change options")
     form.get_by_role("combobox", name="Reads").select_option("lease")
@@ -54,6 +54,8 @@ def test_changed_options_are_shown_next_to_the_branch(open_room: Open) -> None:
     form.get_by_role("spinbutton", name="Snapshot threshold").fill("5")
     form.get_by_role("button", name="Apply options").click()
     rules = "CheckQuorum, leader stickiness, lease reads, snapshot threshold 5"
+    expect(form).to_be_hidden()
+    room.press("Raft · 3 nodes")
     expect(room.page.get_by_text(rules, exact=True)).to_be_visible()
     assert room.model("view.options.snapshot_threshold") == 5
 
@@ -65,10 +67,14 @@ def test_bug_badge_is_shown_while_the_bug_is_enabled(open_room: Open) -> None:
     form = room.act("Inject bugs")
     form.get_by_role("checkbox", name="commit-old-terms").check()
     form.get_by_role("button", name="Inject bugs").click()
-    expect(badge).to_have_text("Injected bug: commit-old-terms")
+    notice = (
+        "Injected bug: commit-old-terms"
+        " a leader commits entries from earlier terms by counting replicas"
+    )
+    expect(badge).to_have_text(notice)
     watcher = open_room(f"/room/{room.model('room')}", viewport={"width": 390, "height": 844})
     shown = watcher.page.get_by_role("note").filter(has_text=BUG_BADGE)
-    expect(shown).to_have_text("Injected bug: commit-old-terms")
+    expect(shown).to_have_text(notice)
     room.page.keyboard.press("Home")
     expect(badge).to_be_hidden()
     room.page.keyboard.press("End")
@@ -81,7 +87,7 @@ def test_bug_badge_is_shown_while_the_bug_is_enabled(open_room: Open) -> None:
 
 def test_violated_property_is_listed_first_and_links_to_its_event(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1&bugs=majority-minus-one")
-    room.page.get_by_role("tab", name="Safety").click()
+    room.inspect("Safety")
     lamp = room.page.get_by_role("listitem", name="Election Safety: holds")
     expect(lamp).to_be_visible()
     for name in ("node2", "node3"):
@@ -90,7 +96,8 @@ def test_violated_property_is_listed_first_and_links_to_its_event(open_room: Ope
     expect(broken).to_contain_text(
         "node3 became the leader for term 1, but node2 had already won that term"
     )
-    expect(room.page.get_by_role("tab", name="Safety ✗ 1 violated")).to_be_visible()
+    expect(room.page.get_by_role("tab", name="Safety: violated")).to_be_visible()
+    expect(room.page.get_by_role("listitem", name=re.compile(": violated$"))).to_have_count(1)
     top = room.page.get_by_role("listitem", name=re.compile(": (holds|violated)$"))
     tops = top.evaluate_all("all => all.map(e => e.getBoundingClientRect().top)")
     assert min(tops) == broken.evaluate("e => e.getBoundingClientRect().top")
@@ -105,7 +112,7 @@ def test_violated_property_is_listed_first_and_links_to_its_event(open_room: Ope
 
 def test_property_expands_and_linearizability_is_checked_on_request(open_room: Open) -> None:
     room = elected(open_room)
-    room.page.get_by_role("tab", name="Safety").click()
+    room.inspect("Safety")
     lamp = room.page.get_by_role("listitem", name="Log Matching: holds")
     expect(lamp.get_by_text("§5.3")).to_be_hidden()
     lamp.get_by_text("Log Matching", exact=True).click()
@@ -117,7 +124,7 @@ def test_property_expands_and_linearizability_is_checked_on_request(open_room: O
 
 
 def open_from_home(page: Page, server: Server) -> Room:
-    page.goto(server.url)
+    page.goto(f"{server.url}/#sandbox")
     page.get_by_role("combobox", name="Membership").select_option(label="joint consensus")
     page.get_by_role("spinbutton", name="Pipelining").fill("4")
     page.get_by_text("Injected bugs").click()

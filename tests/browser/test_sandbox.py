@@ -14,6 +14,7 @@ from raftviz.simulation import Simulation
 from tests.browser.conftest import create_context
 from tests.browser.proxy import Proxy
 from tests.browser.room import Room, elected, follower_of, leader_of
+from tests.campaigns import sweep
 from tests.server.process import Server
 
 Open = Callable[..., Room]
@@ -63,7 +64,7 @@ def test_cluster_is_controlled_by_forms_menus_and_tools(open_room: Open) -> None
     room.do_to_node(name, "Time out")
     expect(room.node(name, "candidate")).to_be_visible()
 
-    room.press("Isolate")
+    room.tool("Isolate")
     room.node("node3").click()
     room.wait_for("Object.values(model.view.links).filter(link => link.cut).length === 4")
     room.node("node3").click()
@@ -98,9 +99,9 @@ def test_write_is_committed_and_shown_with_markup_escaped(open_room: Open) -> No
     expect(room.nodes("commit 2")).to_have_count(3)
     assert all(f"(set, {key}=<b>bold</b>)" in line for line in room.lines())
     shown = room.page.get_by_role("tabpanel")
-    room.page.get_by_role("tab", name="Key-value").click()
+    room.inspect("Key-value")
     expect(shown.get_by_role("rowheader").filter(has_text="script")).to_have_text(key)
-    room.page.get_by_role("tab", name="Events").click()
+    room.inspect("Events")
     shown.get_by_role("radio", name="Clients").click()
     expect(shown.get_by_text("onerror").first).to_be_attached()
     assert "raftviz" in room.page.title()
@@ -111,8 +112,31 @@ def test_write_is_committed_and_shown_with_markup_escaped(open_room: Open) -> No
 def test_write_tool_opens_the_write_form(open_room: Open) -> None:
     """This also holds on first use, when the form is loaded lazily."""
     room = open_room("/sandbox?play=no")
-    room.press("Write")
+    room.tool("Write or read…")
     expect(room.page.get_by_role("combobox", name="Action", exact=True)).to_have_value("write")
+
+
+@pytest.mark.parametrize("protocol", sweep("raft", "multipaxos", "zab"))
+def test_writes_before_the_first_election_succeed(open_room: Open, protocol: str) -> None:
+    room = open_room(f"/sandbox?nodes=3&seed=1&protocol={protocol}")
+    for write in ("x=1", "y=2"):
+        room.press(f"Write {write}")
+    room.wait_for("Object.keys(model.view.clients).length === 2")
+    room.do("advance: 1500")
+    assert room.model("view.nodes.node1.stateMachine") == {"x": 1, "y": 2}
+    outcomes = [client["outcome"] for client in room.model("view.clients").values()]
+    assert outcomes == ["ok", "ok"]
+
+
+def test_one_undo_reverts_a_write_that_waits_for_a_leader(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1")
+    before = room.model("seq")
+    room.press("Write x=1")
+    room.wait_for("model.view.clients.client1?.outcome === 'waiting'")
+    room.press("Undo")
+    room.wait_for("model.branches.length === 2 && !model.view.clients.client1")
+    assert room.model("seq") == before
+    expect(room.button("Write x=1")).to_be_visible()
 
 
 def test_command_in_the_past_forks_and_keeps_the_old_branch(open_room: Open) -> None:
@@ -231,7 +255,7 @@ def test_run_survives_a_server_restart_and_a_reload(
     room.do_to_node(leader, "Pause")
     room.wait_for("model.branches.length === 2")
     room.wait_until_idle()
-    room.press("Step back")
+    room.press("Previous event")
     watcher = open_room(f"/room/{room.model('room')}", url=server.url)
     lines, seq, old = room.lines(), room.model("seq"), room.model("room")
     saved = room.page.evaluate("raftviz.store.saved(raftviz.model().seq)")
@@ -323,6 +347,7 @@ def test_sandbox_with_prevote_from_the_home_page(
 ) -> None:
     page = context().new_page()
     page.goto(server.url)
+    page.get_by_text("Set up a custom sandbox").click()
     # The form's layout is then stable.
     expect(page.locator(".more-rules .mistakes")).to_be_visible()
     page.get_by_role("radio", name="3").check()

@@ -28,19 +28,20 @@ MARKS_MATCH_MODEL = """
       && dot.dataset.ask === JSON.stringify(['event', mark.from])
       && (!dot.title || dot.title.startsWith(dot.getAttribute('aria-label')))
       && dot.getAttribute('aria-label').includes(mark.label)
-      && ['', mark.label].includes(name?.textContent ?? '');
+      && name.textContent
+        === (mark.kind === 'leader' ? `term ${raftviz.model().event(mark.from).data.term}` : mark.label);
   });
 }
 """
 
 CLOSEST = """
 () => {
-  const found = raftviz.model().flights.filter(({ fade }) => fade === 0).map(({ id, message }) => {
-    const { x, y, width } = document.querySelector(`[data-message="${id}"] .message-dot`).getBoundingClientRect();
-    return { link: `${message.from} ${message.to}`, x: x + width / 2, y: y + width / 2, r: width / 2 };
-  });
-  return found.flatMap((a, i) => found.slice(i + 1).filter((b) => a.link === b.link)
-    .map((b) => Math.hypot(a.x - b.x, a.y - b.y) - a.r - b.r));
+  const found = raftviz.model().flights.filter(({ fade }) => fade === 0).map(({ id, message }) => ({
+    link: `${message.from} ${message.to}`,
+    box: document.querySelector(`[data-message="${id}"] :is(.message-dot, .message-frame)`).getBoundingClientRect(),
+  }));
+  const gap = (a, b) => Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom);
+  return found.flatMap((a, i) => found.slice(i + 1).filter((b) => a.link === b.link).map((b) => gap(a.box, b.box)));
 }
 """
 """Script that returns the gap in px between each pair of messages on the same lane."""
@@ -52,18 +53,19 @@ def length(room: Room) -> float:
 
 
 @pytest.mark.slow
-def test_navigation_between_timeline_marks(open_room: Open) -> None:
+def test_navigation_between_steps_and_key_moments(open_room: Open) -> None:
     room = open_room("/lesson/partition")
     page, keys = room.page, room.page.keyboard
 
-    page.get_by_role("heading").first.click()
+    page.get_by_role("banner").get_by_text(re.compile(r"^Lesson \d+$")).click()
     keys.press("PageDown")
     room.expect_step(2)
     keys.press("PageUp")
     room.expect_step(1)
 
     kinds = page.get_by_role("group", name="Filter key moments")
-    page.get_by_label("Filter key moments").first.click()
+    room.inspect()
+    room.press("Jump")
     for kind in ("votes", "terms", "commits", "clients", "commands", "safety violations"):
         kinds.get_by_role("checkbox", name=kind).uncheck()
     keys.press("Escape")
@@ -77,20 +79,24 @@ def test_navigation_between_timeline_marks(open_room: Open) -> None:
     keys.press("Shift+n")
     assert room.model("seq") == leads
 
-    keys.press("n")
-    assert room.model("seq") != leads
-    marks = page.get_by_role("list", name="Timeline markers")
-    marks.get_by_role("button", name=re.compile("^roles · election: node1 · 0")).focus()
+
+def test_timeline_marks_are_reached_with_the_arrow_keys(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1")
+    room.do("timeout: 'node1'", "advance: 300", "crash: 'node1'", "advance: 900")
+    marks = room.page.get_by_role("list", name="Timeline markers").get_by_role("button")
+    expect(marks).to_have_count(3)
+    marks.first.focus()
     for _ in range(2):
-        keys.press("ArrowRight")
-    keys.press("Enter")
-    assert room.model("seq") == leads, "arrow keys select a mark and Enter seeks to it"
+        room.page.keyboard.press("ArrowRight")
+    room.page.keyboard.press("Enter")
+    elected = room.model("marks.findLast(mark => mark.kind === 'leader').seq")
+    assert room.model("seq") == elected < room.model("last")
 
 
 def test_diagram_zooms_pans_and_highlights_messages(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
     page, keys = room.page, room.page.keyboard
-    diagram = page.get_by_role("application", name=DIAGRAM)
+    diagram = room.inspect("Space-time").get_by_role("application", name=DIAGRAM)
     box = diagram.bounding_box()
     assert box is not None
     whole = length(room)
@@ -150,22 +156,23 @@ def test_diagram_zooms_pans_and_highlights_messages(open_room: Open) -> None:
     keys.press("Escape")
     assert room.model("pointed") is None
 
-    dot = page.locator(
-        f"[data-message='{room.model('flights[0].id')}'] .message-dot"
-    ).bounding_box()
+    dot = page.locator(f"[data-message='{room.model('flights[0].id')}'] > svg").bounding_box()
     assert dot is not None
     page.mouse.move(dot["x"] + dot["width"] / 2, dot["y"] + dot["height"] / 2)
     room.wait_for("model.pointed === model.flights[0].id")
 
 
 def test_messages_follow_the_timeline_while_scrubbing(open_room: Open) -> None:
-    room = open_room("/lesson/partition")
+    room = open_room("/lesson/partition?step=3")
     page = room.page
     track = page.get_by_role("slider", name="Timeline", exact=True)
     box = track.bounding_box()
     assert box is not None
-    arrow = room.model("arrows.find(one => one.end === 'delivered' && one.p1 - one.p0 > 5000)")
-    span = room.model("whole")
+    span = room.model("scrub")
+    in_step = f"one.p0 >= {span['p0']} && one.p1 <= {span['p1']}"
+    arrow = room.model(
+        f"arrows.find(one => one.end === 'delivered' && one.p1 - one.p0 > 5000 && {in_step})"
+    )
 
     def to(share: float) -> float:
         p = arrow["p0"] + share * (arrow["p1"] - arrow["p0"])
@@ -183,7 +190,7 @@ def test_messages_follow_the_timeline_while_scrubbing(open_room: Open) -> None:
         )
         found = page.locator(f"[data-message='{arrow['id']}']").bounding_box()
         assert found is not None
-        places.append((found["x"], found["y"]))
+        places.append((found["x"] + found["width"] / 2, found["y"] + found["height"] / 2))
     page.mouse.up()
     steps = [
         ((b[0] - a[0]) ** 2 + (b[1] - a[1]) ** 2) ** 0.5
@@ -197,6 +204,7 @@ def test_lost_message_is_restored_when_seeking_back(open_room: Open) -> None:
     room = open_room("/lesson/partition")
     arrow = room.model("arrows.find(one => one.end === 'dropped')")
     message = room.page.locator(f"[data-message='{arrow['id']}']")
+    cross = room.page.locator("#stage .message-death")
     for p, dead in (
         (arrow["p1"] - 100, False),
         (arrow["p1"] + 1000, True),
@@ -204,10 +212,13 @@ def test_lost_message_is_restored_when_seeking_back(open_room: Open) -> None:
     ):
         room.page.evaluate(f"raftviz.seek({p})")
         room.wait_until_drawn()
-        expect(message).to_have_class(re.compile(r"\bdead\b") if dead else "message")
+        expect(message).to_have_class(re.compile(r"\bdead\b" if dead else r"^(?!.*\bdead\b)"))
         title = str(message.get_attribute("title"))
         assert ("dropped" in title) == dead, title
-        expect(message.locator(".message-death")).to_be_visible(visible=dead)
+        expect(cross.first).to_be_visible()  # A route across a cut ends in a cross from the start.
+    room.page.evaluate(f"raftviz.seek({arrow['p0'] - 100})")
+    expect(message).to_have_count(0)
+    expect(cross).to_have_count(0)
 
 
 @pytest.mark.slow
@@ -215,7 +226,7 @@ def test_late_joiner_can_load_earlier_events(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=9&seed=1")
     while (last := room.model("last")) < 21_000:
         room.do("advance: 9000")
-    earlier = room.page.get_by_role("button", name="Earlier")
+    earlier = room.inspect("Space-time").get_by_role("button", name="Earlier")
     expect(earlier).to_be_hidden()
     room.page.reload()
     room.wait_until_open()
@@ -235,6 +246,7 @@ def test_late_joiner_can_load_earlier_events(open_room: Open) -> None:
     sheet.get_by_role("spinbutton", name="to", exact=True).fill("10")
     expect(sheet.get_by_text(re.compile("Enter times between [1-9]"))).to_be_visible()
     room.page.keyboard.press("Escape")
+    room.inspect("Space-time")
     earlier.click()
     room.wait_for("model.first === 1")
     expect(earlier).to_be_hidden()
@@ -258,30 +270,32 @@ def box_of(found: Locator) -> FloatRect:
 
 
 @pytest.mark.slow
-def test_timeline_and_diagram_share_one_time_axis(open_room: Open) -> None:
+def test_timeline_and_diagram_show_the_same_time(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     page, keys = room.page, room.page.keyboard
     track = page.get_by_role("slider", name="Timeline", exact=True)
-    diagram = page.get_by_role("application", name=DIAGRAM)
+    diagram = room.inspect("Space-time").get_by_role("application", name=DIAGRAM)
 
-    def expect_one_axis() -> None:
+    def expect_same_time() -> None:
+        """Check both playheads. The timeline covers the run, and the diagram its visible range."""
         room.wait_until_drawn()
-        bar, plane = box_of(track), box_of(diagram)
-        assert (bar["x"], bar["width"]) == (plane["x"], plane["width"])
-        cursor, knob = (
-            box_of(page.locator(".spacetime-cursor")),
-            box_of(page.locator(".scrub-knob")),
-        )
-        apart = cursor["x"] + cursor["width"] / 2 - knob["x"] - knob["width"] / 2
-        assert abs(apart) < 1, "the cursor is aligned with the knob"
+        for axis, playhead, shown in (
+            (track, ".scrub-knob", room.model("scrub")),
+            (diagram, ".spacetime-cursor", room.model("timeWindow")),
+        ):
+            length = shown["p1"] - shown["p0"]
+            share = (room.model("p") - shown["p0"]) / length if length else 1
+            bar, head = box_of(axis), box_of(page.locator(playhead))
+            apart = head["x"] + head["width"] / 2 - bar["x"] - share * bar["width"]
+            assert abs(apart) < 1, playhead
 
-    expect_one_axis()
+    expect_same_time()
     room.do("run_until: {leader: true, within: 5000}", "advance: 3000")
-    expect_one_axis()
+    expect_same_time()
     room.press("Zoom in")
-    expect_one_axis()
+    expect_same_time()
     room.press("Show everything")
-    expect_one_axis()
+    expect_same_time()
     keys.press("+")
     keys.press("+")
 
@@ -289,21 +303,22 @@ def test_timeline_and_diagram_share_one_time_axis(open_room: Open) -> None:
     keys.press("Home")
     room.wait_for("model.p === 0 && model.timeWindow.p0 === 0")
     shown = room.model("timeWindow")
-    for _ in range(13):
+    for _ in range(6):
         keys.press("PageUp")
         room.wait_until_drawn()
     room.wait_for(f"model.p > {shown['p1']} && model.timeWindow.p0 > 0")
-    expect_one_axis()
+    expect_same_time()
     keys.press("End")
     room.wait_for("model.p === model.span[1] && model.timeWindow.p1 >= model.p")
-    expect_one_axis()
+    expect_same_time()
 
 
 @pytest.mark.slow
-def test_dragging_past_the_end_of_the_timeline_scrolls_it(open_room: Open) -> None:
+def test_diagram_follows_a_drag_past_the_ends_of_the_timeline(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     page = room.page
     room.do("run_until: {leader: true, within: 5000}", "advance: 3000")
+    room.inspect("Space-time")
     page.evaluate("raftviz.seek(400000)")
     room.wait_until_drawn()
     track = box_of(page.get_by_role("slider", name="Timeline", exact=True))
@@ -314,18 +329,12 @@ def test_dragging_past_the_end_of_the_timeline_scrolls_it(open_room: Open) -> No
     page.mouse.move(track["x"] + track["width"] + 9, y, steps=3)
     room.wait_for(f"model.timeWindow.p0 > {first['p1']}")
     assert abs(length(room) - (first["p1"] - first["p0"])) < 1, "scrolling must not zoom"
-    room.wait_for("model.p > model.timeWindow.p1 - 5000")
-    room.wait_for("model.timeWindow.p1 > model.span[1]")
+    room.wait_for("model.p === model.span[1] && model.timeWindow.p1 >= model.p")
     page.mouse.move(track["x"] - 9, y, steps=3)
-    room.wait_for("model.timeWindow.p0 === 0")
+    room.wait_for("model.p === 0 && model.timeWindow.p0 === 0")
     page.mouse.move(track["x"] + track["width"] / 2, y)
-    room.wait_for(f"Math.abs(model.p - {(first['p1'] - first['p0']) / 2}) < 5000")
+    room.wait_for("Math.abs(model.p - model.span[1] / 2) < 10000")
     page.mouse.up()
-
-    shown = room.model("timeWindow")
-    page.mouse.click(track["x"] + track["width"] - 1, y)
-    room.wait_until_drawn()
-    assert room.model("timeWindow") == shown, "a click at the end must not scroll"
 
 
 @pytest.mark.slow
@@ -341,7 +350,7 @@ def test_heartbeats_are_small_and_messages_do_not_overlap(open_room: Open) -> No
     def dot(arrow: dict[str, Any]) -> FloatRect:
         page.evaluate(f"raftviz.seek({(arrow['p0'] + arrow['p1']) / 2})")
         room.wait_until_drawn()
-        return box_of(page.locator(f"[data-message='{arrow['id']}'] .message-dot"))
+        return box_of(page.locator(f"[data-message='{arrow['id']}'] > svg"))
 
     assert dot(quiet)["width"] < 0.75 * dot(loud)["width"]
     dot_box = dot(quiet)
@@ -373,6 +382,7 @@ def test_layout_does_not_shift_when_the_overview_appears(
     parts = [page.locator(each) for each in ("#stage", "#transport", "#scrub", "#tabs")]
     if projector:
         room.press("Projector")
+    room.inspect("Space-time")
     room.wait_until_loaded()
 
     def places() -> list[FloatRect]:
@@ -380,7 +390,8 @@ def test_layout_does_not_shift_when_the_overview_appears(
         room.wait_until_drawn()
         boxes = [box_of(each) for each in parts]
         if window.is_visible():
-            assert box_of(window)["y"] >= boxes[1]["y"] + boxes[1]["height"]
+            diagram = box_of(page.get_by_role("application", name=DIAGRAM))
+            assert box_of(window)["y"] >= diagram["y"] + diagram["height"]
         return boxes
 
     room.do("run_until: {leader: true, within: 5000}")
@@ -400,8 +411,10 @@ def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
         "run_until: {leader: true, within: 5000}",
         *["advance: 8000"] * 2,
         "write: {key: 'k', value: 1}",
+        "crash: 'node1'",
     )
     room.wait_for("model.events.length > 10000")
+    room.inspect("Space-time")
     expect(window).to_be_visible()
 
     begin = page.get_by_role("slider", name="Start of the visible range")
@@ -426,8 +439,9 @@ def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
     page.mouse.click(everything["x"] + everything["width"] * 0.6, everything["y"] + 10)
     room.wait_for("model.timeWindow.p0 < model.p && model.p < model.timeWindow.p1 && model.p > 5e6")
     room.seek(0.5)
-    middle = room.model("timeWindow.p0 / 2 + raftviz.model().timeWindow.p1 / 2")
-    assert abs(room.model("p") - middle) < length(room) * 0.02, "the timeline shows the same window"
+    end = room.model("span[1]")
+    assert abs(room.model("p") - end / 2) < end * 0.02, "the timeline shows the whole run"
+    room.wait_for("model.timeWindow.p0 <= model.p && model.p <= model.timeWindow.p1")
     marks = page.get_by_role("list", name="Timeline markers").get_by_role("listitem")
     assert marks.count() <= 150
 

@@ -22,7 +22,9 @@ def chain(room: Room) -> Locator:
 def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
     page = room.page
-    room.page.get_by_role("list", name="node1's log").get_by_role("listitem").first.click()
+    room.inspect("Logs").get_by_role("list", name="node1's log").get_by_role(
+        "listitem"
+    ).first.click()
     lacks = room.page.get_by_text(
         "To mark it committed, the leader must replicate it to a majority."
         " So far it has 1 of the 2 required replicas."
@@ -35,13 +37,13 @@ def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> N
     expect(dots).to_contain_text(re.compile("● node1.*○ node2.*majority.*○ node3"))
     expect(chain(room).first).to_contain_text("node1")
 
-    room.page.get_by_role("tab", name="Events").click()
+    room.inspect("Events")
     row = room.page.get_by_role("group", name="Events").get_by_role("listitem").last
     row.hover()
     row.get_by_role("button", name="Why?").click()
     expect(chain(room).last).to_contain_text("A client asks node1 to set key = value.")
 
-    room.page.get_by_title("Explain node3's term").click()
+    room.inspect("Raw state").get_by_title("Explain node3's term").click()
     expect(room.page.get_by_role("heading", name="Why is node3's term 3?")).to_be_visible()
     expect(chain(room).first).to_contain_text("increments its term from 2 to 3")
     expect(chain(room).last).to_contain_text("node3's election timer is triggered.")
@@ -65,7 +67,7 @@ def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> N
 
 def test_stalled_cluster_is_explained_with_a_working_fix(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=1")
-    room.page.get_by_role("tab", name="Why?").click()
+    room.inspect("Why?")
     room.press("Why is nothing happening?")
     expect(
         room.page.get_by_text(re.compile("^There is no leader. node1 can win an election"))
@@ -82,7 +84,7 @@ def test_diagnosis_follows_the_displayed_event(open_room: Open) -> None:
     page, down = room.page, re.compile("^node1 is down until it is restarted")
     page.evaluate("raftviz.dispatch({type: 'command', command: {crash: 'node1'}})")
     room.wait_for("model.view.nodes.node1?.crashed === true")
-    page.get_by_role("tab", name="Why?").click()
+    room.inspect("Why?")
     page.get_by_role("button", name="Why is nothing happening?").press("Enter")
     expect(page.get_by_text(down)).to_be_visible()
     expect(page.get_by_role("group", name="Why?")).to_be_focused()
@@ -95,7 +97,9 @@ def test_diagnosis_follows_the_displayed_event(open_room: Open) -> None:
 
 def test_snapshot_shows_its_cause(open_room: Open) -> None:
     room = open_room("/lesson/snapshots?step=4")
-    cell = room.page.get_by_role("list", name="node1's log").get_by_title("snapshot").first
+    cell = (
+        room.inspect("Logs").get_by_role("list", name="node1's log").get_by_title("snapshot").first
+    )
     cell.click()
     expect(room.page.get_by_role("heading", name="Why did this happen?")).to_be_visible()
     expect(chain(room).first).to_contain_text("node1")
@@ -105,7 +109,7 @@ def test_snapshot_shows_its_cause(open_room: Open) -> None:
 def test_double_click_runs_one_fix(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=21")
     room.do("crash: 'node1'")
-    room.page.get_by_role("tab", name="Why?").click()
+    room.inspect("Why?")
     room.press("Why is nothing happening?")
     fix = room.button("Do it now").first
     expect(fix).to_be_visible()
@@ -118,5 +122,7 @@ def test_double_click_runs_one_fix(open_room: Open) -> None:
 
 def test_focus_moves_from_a_log_cell_to_its_explanation(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
-    room.page.get_by_role("list", name="node1's log").get_by_role("listitem").first.press("Enter")
+    room.inspect("Logs").get_by_role("list", name="node1's log").get_by_role(
+        "listitem"
+    ).first.press("Enter")
     expect(room.page.get_by_role("group", name="Why?")).to_be_focused()

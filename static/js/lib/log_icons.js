@@ -1,5 +1,5 @@
 /**
- * The log icons, used by the log panel, its legend and the help dialog.
+ * The log icons, used by the log panel and its legend.
  *
  * @module lib/log_icons
  */

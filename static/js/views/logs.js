@@ -38,12 +38,6 @@ const COLUMN_WIDTH = 84;
 /** Number of trailing entries measured per log. Longer logs use the default column width. */
 const MEASURED_ENTRIES = 24;
 
-/** Row count at which the panel gets more space. */
-const MANY_ROWS = 7;
-
-/** Row count at which the panel takes some space from the lesson text. */
-const SEVERAL_ROWS = 5;
-
 /** The fields of a node that this panel shows. @type {ReadonlyArray<keyof NodeView>} */
 const DISPLAYED_FIELDS = [
   'log',
@@ -105,13 +99,12 @@ export function createLogs(root, dispatch) {
   const scroller = html('div', { class: 'log-scroller', tabindex: 0, role: 'group', 'aria-label': t('log.title') }, [
     html('div', { class: 'log-body' }, [names, sheet]),
   ]);
-  const legend = createLogLegend(dispatch);
+  const legend = createLogLegend();
   const answeredAt = createAnsweredLookup();
   let answered = (/** @type {string} */ _node, /** @type {number} */ _index) => false;
   const keyboard = createLogKeyboard(rows);
   root.append(scroller, legend.element);
 
-  const desk = root.closest('.desk');
   /** @type {Model|null} */
   let lastModel = null;
   let width = 0;
@@ -186,9 +179,6 @@ export function createLogs(root, dispatch) {
     rowSizes = rowHeights(count, height, fontScale());
     fontSize = entryFontSize(rowSizes.row, fontScale());
     for (const [name, px] of Object.entries(rowSizes)) style(root, `--${name}`, `${px}px`);
-    if (!desk) return;
-    attr(desk, 'data-several', count >= SEVERAL_ROWS);
-    attr(desk, 'data-crowd', count >= MANY_ROWS);
   }
 
   /** Returns the font size of the replica dots. Matches css/logs.css. */

@@ -1,5 +1,5 @@
 /**
- * An overview bar for sessions longer than the scrub bar's time window. It shows event density and node roles over
+ * An overview bar for sessions longer than the diagram's time window. It shows event density and node roles over
  * time, with a movable, resizable frame that marks the visible window.
  *
  * @module views/overview
@@ -261,7 +261,6 @@ export function createOverview(root, dispatch) {
       latest = model;
       hide(root, !model.partial);
       hide(earlier, model.first === 1 || recorded);
-      if (root.parentElement) attr(root.parentElement, 'data-partial', model.partial);
       if (model.partial) draw(model);
     },
   };

@@ -19,7 +19,7 @@ import {
   sendCommands,
   splitCommand,
   splitSizes,
-  writeCommand,
+  writeCommands,
 } from './parts/quick_commands.js';
 
 /** @typedef {import('../types.js').Model} Model */
@@ -170,10 +170,10 @@ export function createToolbar(root, dispatch) {
   function sendWrite() {
     if (!latest) return;
     const count = Math.max(sentCount, requestCount(latest));
-    const command = writeCommand(latest, count);
-    if (!command) return;
+    const commands = writeCommands(latest, count);
+    if (commands.length === 0) return;
     sentCount = count + 1;
-    dispatch({ type: 'command', command });
+    sendCommands(dispatch, commands);
     const { protocol, session, role } = latest;
     playsAfterWrite ||= count === 0 && !hasLeaders(protocol) && session.timers === 'auto' && role === 'presenter';
     drawWrite(latest);
@@ -188,7 +188,7 @@ export function createToolbar(root, dispatch) {
     text(writeLabel, t(`tool.${kind}`));
     text(writeValue, `${key}=${value}`);
     attr(write, 'title', t(`tool.${kind}.hint`));
-    attr(write, 'aria-disabled', writeCommand(model, count) ? null : 'true');
+    attr(write, 'aria-disabled', writeCommands(model, count).length > 0 ? null : 'true');
   }
 
   /** @param {Model} model */

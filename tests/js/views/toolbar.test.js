@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
-import { nextWrite, splitSizes, writeCommand } from '../../../static/js/views/parts/quick_commands.js';
+import { nextWrite, splitSizes, writeCommand, writeCommands } from '../../../static/js/views/parts/quick_commands.js';
 import { bugGroups, moreGroups } from '../../../static/js/views/parts/tool_menus.js';
 import { quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
 import { healFault } from '../../../static/js/views/toolbar.js';
@@ -43,6 +43,17 @@ test('a write goes to the leader with the highest term, or else to a running nod
   assert.equal(writeCommand(cluster({ nodes: leaders }), 0)?.write.to, 'c');
   assert.equal(writeCommand(cluster({ nodes: { a: down } }), 0)?.write.to, 'b');
   assert.equal(writeCommand(cluster({ nodes: { a: down, b: down, c: down } }), 0), null);
+});
+
+test('without a leader, each key is written by its own retrying client', () => {
+  assert.deepEqual(writeCommands(cluster(), 4), [
+    { client: { client: 'client2', tries: 100 } },
+    { write: { key: 'y', value: 5, to: 'b', client: 'client2' } },
+  ]);
+  const plain = [{ write: { key: 'x', value: 1, to: 'a' } }];
+  assert.deepEqual(writeCommands(cluster({ nodes: { a: { state: 'leader', term: 1 } } }), 0), plain);
+  assert.deepEqual(writeCommands(cluster({ protocol: 'paxos' }), 0), plain, 'no leader is needed');
+  assert.deepEqual(writeCommands(cluster({ allowed: ['write'] }), 0), plain, 'a student may not set up a client');
 });
 
 test('the first partition leaves the leader in a minority', () => {

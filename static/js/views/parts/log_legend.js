@@ -7,20 +7,31 @@
 import { attr, html, text } from '../../lib/dom.js';
 import { LOG_MARKS, logMarksOf, logIcon } from '../../lib/log_icons.js';
 import { t } from '../../lib/i18n.js';
+import { attachDropdown } from './dropdown.js';
 
 /** @typedef {import('../../lib/log_icons.js').LogMark} LogMark */
 /** @typedef {import('../../lib/protocol.js').Protocol} Protocol */
 /** @typedef {import('../../types.js').NodeView} NodeView */
 
+/** @param {Protocol} protocol @returns {HTMLElement} A table that explains every marker that the protocol uses. */
+function markTable(protocol) {
+  const rows = logMarksOf(protocol).map(({ mark, name }) =>
+    html('tr', {}, [
+      html('td', { 'aria-hidden': 'true' }, [logIcon(mark)]),
+      html('td', {}, [html('b', { text: t(`log.mark.${name}`) }), ` ${t(`sign.log.${name}`)}`]),
+    ]),
+  );
+  return html('table', { class: 'log-glossary', tabindex: 0 }, [html('tbody', {}, rows)]);
+}
+
 /**
  * Creates the legend that explains the markers in the log panel.
- * @param {import('../../types.js').Dispatch} dispatch
  * @returns {{
  *   element: HTMLElement,
  *   update: (nodes: NodeView[], hasLeader: boolean, protocol: Protocol, range: {first: number, last: number}) => void,
  * }}
  */
-export function createLogLegend(dispatch) {
+export function createLogLegend() {
   const match = html('span');
   const keys = new Map(
     LOG_MARKS.map((mark) => [
@@ -31,12 +42,10 @@ export function createLogLegend(dispatch) {
       ]),
     ]),
   );
-  const helpButton = html('button', {
-    class: 'log-signs quiet',
-    type: 'button',
-    text: t('log.signs'),
-    onclick: () => dispatch({ type: 'help' }),
-  });
+  /** @type {Protocol|null} */
+  let shownProtocol = null;
+  const helpButton = html('button', { id: 'log-signs', class: 'log-signs quiet', type: 'button' }, [t('log.signs')]);
+  attachDropdown(helpButton, t('log.signs'), () => [shownProtocol && markTable(shownProtocol)]);
   // The last items may not fit. Membership entries go first because they are rare and the least self-explanatory.
   const sorted = [...keys].sort(([a], [b]) => Number(b === 'members') - Number(a === 'members'));
   const element = html('div', { class: 'log-foot' }, [
@@ -51,6 +60,7 @@ export function createLogLegend(dispatch) {
   return {
     element,
     update(nodes, hasLeader, protocol, range) {
+      shownProtocol = protocol;
       const marks = marksIn(nodes, hasLeader, protocol, range);
       for (const [mark, key] of keys) attr(key, 'hidden', !marks.has(mark));
       text(match, t(`log.mark.${marks.get('match') ?? 'match'}`));

@@ -16,6 +16,9 @@ const KEYS = ['x', 'y', 'z'];
 /** Values wrap around after this one, so that they fit the button and a log cell. */
 const MAX_VALUE = 999;
 
+/** The most attempts that the simulator allows a client: about five seconds of rejections. */
+const MAX_TRIES = 100;
+
 /** @param {Model} model @returns {string[]} The nodes that are neither crashed nor paused. */
 const runningNodes = ({ view, nodes }) => nodes.filter((id) => !view.nodes[id]?.crashed && !view.nodes[id]?.paused);
 
@@ -46,6 +49,23 @@ export function writeCommand(model, count) {
   const running = runningNodes(model);
   const to = leader ?? running[count % running.length];
   return to ? { write: { ...write, to } } : null;
+}
+
+/**
+ * Builds the commands of the Write button. While there is no leader, the write comes from a client that retries.
+ *
+ * Each key has its own retrying client, because a client abandons its request when it sends another. The default client
+ * is left alone, so that it still shows a rejection or a write that is stuck on an old leader.
+ * @param {Model} model
+ * @param {number} count The number of earlier requests.
+ * @returns {Command[]} Empty if no node is running.
+ */
+export function writeCommands(model, count) {
+  const command = writeCommand(model, count);
+  if (!command) return [];
+  if (!hasLeaders(model.protocol) || leaderOf(model) || !model.may('client')) return [command];
+  const client = `client${(count % KEYS.length) + 1}`;
+  return [{ client: { client, tries: MAX_TRIES } }, { write: { ...command.write, client } }];
 }
 
 /**
