@@ -66,10 +66,11 @@ def test_paper_rules_diverge_from_the_document() -> None:
 
 
 def test_no_lesson_refers_to_a_text_that_readers_cannot_open() -> None:
-    for lesson in lessons.library():
-        for file in Path(lesson.file).parent.glob(f"{lesson.id}.*yaml"):
-            text = " ".join(file.read_text("utf-8").split())
-            assert not re.search(r'(?i)the document\b|"document:|文档', text), file.name
+    files = list((Path(lessons.__file__).parent / "library").glob("*.yaml"))
+    assert len(files) >= len(lessons.library())
+    for file in files:
+        text = " ".join(file.read_text("utf-8").split())
+        assert not re.search(r'(?i)the document\b|"document:|文档', text), file.name
 
 
 def test_changed_line_is_detected() -> None:
