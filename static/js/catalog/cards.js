@@ -4,7 +4,7 @@
  * @module catalog/cards
  */
 
-import { html, style, svg } from '../lib/dom.js';
+import { createButton, html, style, svg } from '../lib/dom.js';
 import { PROGRESS_KEY, readProgress } from '../lib/lesson_progress.js';
 import { readStored, writeStored } from '../lib/storage.js';
 import { sharedBaseUrl, urlOf } from '../lib/urls.js';
@@ -120,22 +120,10 @@ export function createCards(cards, { beginner, walked, resume, announce }) {
     const { done, begun } = countDone(path, all);
     if (done + begun > 0) {
       resetBackup = null;
-      const button = html('button', {
-        type: 'button',
-        class: 'quiet',
-        'data-forget': true,
-        text: t('catalogue.forget'),
-        onclick: resetProgress,
-      });
+      const button = createButton(t('catalogue.forget'), resetProgress, { class: 'quiet', 'data-forget': true });
       walked.replaceChildren(html('span', { text: summaryText(all) }), button);
     } else if (resetBackup !== null) {
-      const button = html('button', {
-        type: 'button',
-        class: 'quiet',
-        'data-undo': true,
-        text: t('catalogue.undo'),
-        onclick: undoReset,
-      });
+      const button = createButton(t('catalogue.undo'), undoReset, { class: 'quiet', 'data-undo': true });
       walked.replaceChildren(html('span', { text: t('catalogue.forgotten') }), button);
     } else {
       walked.replaceChildren();

@@ -4,7 +4,7 @@
  * @module compare/chooser
  */
 
-import { html } from '../lib/dom.js';
+import { createButton, html } from '../lib/dom.js';
 import { branchName } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { branchTarget, protocolTarget, otherProtocols, ruleSetsOf } from './texts.js';
@@ -40,6 +40,13 @@ export function createChooser(choose, leave) {
     }
   });
 
+  /** Creates a button that closes the popover before it acts. @type {typeof createButton} */
+  function closingButton(content, onclick, attributes) {
+    const button = createButton(content, () => root.hidePopover(), attributes);
+    button.addEventListener('click', onclick);
+    return button;
+  }
+
   /**
    * @param {string} target
    * @param {string} name
@@ -47,22 +54,9 @@ export function createChooser(choose, leave) {
    * @param {boolean} chosen
    */
   function choice(target, name, hint, chosen) {
-    return html('li', {}, [
-      html(
-        'button',
-        {
-          type: 'button',
-          class: 'compare-choice',
-          'data-what': target,
-          'aria-pressed': String(chosen),
-          onclick: () => {
-            root.hidePopover();
-            choose(target);
-          },
-        },
-        [html('strong', { text: name }), html('span', { class: 'compare-hint', text: hint })],
-      ),
-    ]);
+    const content = [html('strong', { text: name }), html('span', { class: 'compare-hint', text: hint })];
+    const attributes = { class: 'compare-choice', 'data-what': target, 'aria-pressed': String(chosen) };
+    return html('li', {}, [closingButton(content, () => choose(target), attributes)]);
   }
 
   /**
@@ -119,19 +113,7 @@ export function createChooser(choose, leave) {
         ...(recorded ? [] : [protocols(model, chosen)]),
         ...(others.length ? [group('compare-branches', t('compare.branches'), others)] : []),
         ...(rules.length ? [group('compare-rules', t('compare.rules'), rules)] : []),
-        ...(chosen
-          ? [
-              html('button', {
-                type: 'button',
-                class: 'quiet',
-                text: t('compare.leave'),
-                onclick: () => {
-                  root.hidePopover();
-                  leave();
-                },
-              }),
-            ]
-          : []),
+        ...(chosen ? [closingButton(t('compare.leave'), leave, { class: 'quiet' })] : []),
       );
       root.showPopover();
       /** @type {HTMLElement} */ (root.querySelector('[aria-pressed="true"]') ?? root.querySelector('button')).focus();

@@ -5,7 +5,7 @@
  * @module compare/compare
  */
 
-import { describeError as refused } from '../lib/error_text.js';
+import { describeError as refused, messageOf } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
 import { wallNow } from '../store/clock.js';
 import { createDifferences, turningPoints } from '../store/differences.js';
@@ -154,7 +154,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
       updateUi({ compare: what, selection: null }); // An open menu would not fit on the smaller stage.
     } catch (error) {
       failed = stateOf(now);
-      updateUi({ error: error instanceof Error ? error.message : String(error) });
+      updateUi({ error: messageOf(error) });
     } finally {
       if (pendingTarget === what) pendingTarget = null;
     }

@@ -4,12 +4,12 @@
  * @module compare/two_stages
  */
 
-import { attr, html, keyed, style, text } from '../lib/dom.js';
+import { attr, createButton, html, keyed, style, text } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { describeError as refused } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
 import { createStaticStage } from '../export/offscreen_stage.js';
-import { icon } from '../views/parts/icons.js';
+import { iconButton } from '../views/parts/icons.js';
 import { stageSize } from '../views/parts/when_visible.js';
 import { describeNode } from '../views/stage/node_description.js';
 import { createCountLine } from './counts.js';
@@ -130,40 +130,17 @@ export function createTwoStages(stage, actions) {
   const verdict = html('p', { class: 'compare-verdict' });
   const lines = html('ul', { class: 'compare-lines' });
   const button = (/** @type {string} */ label, /** @type {() => void} */ act) =>
-    html('button', { type: 'button', class: 'soft', text: label, onclick: act });
-  const leave = html(
-    'button',
-    {
-      type: 'button',
-      class: 'icon',
-      'aria-label': t('compare.leave'),
-      title: t('compare.leave.hint'),
-      onclick: actions.leave,
-    },
-    [icon('close')],
-  );
-  const swap = html(
-    'button',
-    {
-      type: 'button',
-      class: 'icon soft',
-      'aria-label': t('compare.swap'),
-      title: t('compare.swap.hint'),
-      onclick: actions.swap,
-    },
-    [icon('swap')],
-  );
+    createButton(label, act, { class: 'soft' });
+  const leave = iconButton(t('compare.leave'), 'close', actions.leave, { title: t('compare.leave.hint') });
+  const swap = iconButton(t('compare.swap'), 'swap', actions.swap, {
+    class: 'icon soft',
+    title: t('compare.swap.hint'),
+  });
   const sideButtons = [false, true].map((right) =>
-    html(
-      'button',
-      {
-        type: 'button',
-        class: 'quiet',
-        title: t('compare.whose.hint'),
-        onclick: () => actions.showSide(right),
-      },
-      [html('span', { class: 'compare-named' })],
-    ),
+    createButton([html('span', { class: 'compare-named' })], () => actions.showSide(right), {
+      class: 'quiet',
+      title: t('compare.whose.hint'),
+    }),
   );
   const sides = html('div', { class: 'compare-whose', role: 'group', 'aria-label': t('compare.whose') }, sideButtons);
   document.querySelector('#tabs .tab-list')?.after(sides);
@@ -192,14 +169,8 @@ export function createTwoStages(stage, actions) {
   let latest = null;
   // The main stage's observer was registered first, so its layout is up to date when this one fires.
   const resizeObserver = new ResizeObserver((entries) => {
-    for (const {
-      target,
-      contentRect: { width, height },
-    } of entries) {
-      if (target === root) {
-        size = stageSize(root, width, height);
-      }
-    }
+    const resized = entries.find(({ target }) => target === root)?.contentRect;
+    if (resized) size = stageSize(root, resized.width, resized.height);
     if (!latest) return;
     drawOther(latest);
     markDifferences(stage, latest.found);
@@ -220,15 +191,14 @@ export function createTwoStages(stage, actions) {
       const event = latest?.here.event(each.seq);
       const renderedText = event && latest?.here.explain(event)?.text;
       return html('li', {}, [
-        html('button', {
-          type: 'button',
-          class: 'quiet',
-          text: renderedText ?? JSON.stringify(each.command),
-          onclick: () => {
+        createButton(
+          renderedText ?? JSON.stringify(each.command),
+          () => {
             sheet.hidePopover();
             actions.go(each.seq);
           },
-        }),
+          { class: 'quiet' },
+        ),
         html('span', { text: refused(each.error) }),
       ]);
     },
@@ -245,7 +215,6 @@ export function createTwoStages(stage, actions) {
 
   /** @type {Difference[]|null} */
   let drawn = null;
-  let renderedText = '';
 
   return {
     draw(shown) {
@@ -273,7 +242,7 @@ export function createTwoStages(stage, actions) {
       const nodeDescriptions = shown.there.nodes
         .map((id) => (shown.there.view.nodes[id] ? t('node.sentence', { says: describeNode(id, shown.there) }) : ''))
         .join(' ');
-      if (nodeDescriptions !== renderedText) text(description, (renderedText = nodeDescriptions));
+      text(description, nodeDescriptions);
       attr(bar, 'aria-live', here.playing ? 'off' : 'polite');
       const same = drawn?.length === found.length && drawn.every((each, i) => each === found[i]);
       if (!same) drawLines(differenceTexts((drawn = found), here.protocol));

@@ -5,6 +5,7 @@
  * @module controllers/actions
  */
 
+import { errorReporter } from '../lib/error_text.js';
 import { fetchAndSeek } from './earlier_events.js';
 import { nextRate } from '../lib/format.js';
 import { kindsOf } from '../lib/moment_kinds.js';
@@ -48,14 +49,12 @@ const EVENT_TIMEOUT = 2000;
  * @property {Room} room
  * @property {() => number} now Returns the wall time, ms.
  * @property {() => void} changed Requests a redraw.
- * @property {() => void} theme
- * @property {() => void} help
- * @property {() => void} share
- * @property {() => void} openExport
- * @property {Pick<Handlers, 'compare'|'leaveCompare'|'otherSide'|'swapSides'>} comparison
- * @property {() => void} tour
- * @property {() => void} print
  * @property {() => Promise<boolean>} copyState
+ */
+
+/**
+ * @typedef {'theme'|'help'|'share'|'openExport'|'tour'|'print'|'compare'|'leaveCompare'|'otherSide'|'swapSides'}
+ *   PageAction The actions that the page's theme and dialogs handle.
  */
 
 /** The fraction of the minimum election timeout that a new sandbox skips. */
@@ -69,26 +68,11 @@ const IDLE_SKIP_FRACTION = 0.9;
 /**
  * Creates the handlers for the user's actions on the page, such as playback and cluster commands.
  * @param {Context} context
+ * @param {Pick<Handlers, PageAction>} pageHandlers
  * @returns {{handlers: Handlers, onRunChanged: () => void, maxDuration: () => number|undefined}} Call `onRunChanged`
  *   whenever events or branches arrive. `maxDuration` returns the maximum time for animating those events, ms.
  */
-export function createHandlers({
-  store,
-  player,
-  lessonPlayer,
-  uiState,
-  room,
-  now,
-  changed,
-  theme,
-  help,
-  share,
-  openExport,
-  tour,
-  print,
-  comparison,
-  copyState,
-}) {
+export function createHandlers({ store, player, lessonPlayer, uiState, room, now, changed, copyState }, pageHandlers) {
   /** The number of commands awaiting a response. */
   let pendingCommands = 0;
   /** @type {number} */
@@ -98,12 +82,7 @@ export function createHandlers({
   /** @type {Array<{done: Pick<CommandResult, 'branch'|'last'>, resolve: () => void}>} */
   let awaited = [];
   const undoHistory = createUndo({ store, player, room, arrival });
-
-  /** @param {unknown} error */
-  function showError(error) {
-    uiState.error = error instanceof Error ? error.message : String(error);
-    changed();
-  }
+  const showError = errorReporter(uiState, changed);
 
   /** @param {string} text */
   function showNotice(text) {
@@ -440,13 +419,7 @@ export function createHandlers({
       toBranch(id);
     },
     rename: ({ id, name }) => void room.ask('rename', { branch: id, name }).catch(showError),
-    theme,
-    help,
-    share,
-    openExport,
-    ...comparison,
-    tour,
-    print,
+    ...pageHandlers,
     retry: room.again,
     escape() {
       if (uiState.error) uiState.error = null;

@@ -5,7 +5,8 @@
  */
 
 import { attr, hide } from '../lib/dom.js';
-import { fetchWhenIdle } from '../lib/idle.js';
+import { errorReporter } from '../lib/error_text.js';
+import { fetchWhenIdle, lazyParts } from '../lib/idle.js';
 import { t } from '../lib/i18n.js';
 import { hasClass } from '../store/classroom.js';
 import { richText } from '../views/parts/rich_text.js';
@@ -27,22 +28,16 @@ export function createClassView({ model, ask, uiState, changed }, dispatch) {
   const loadViews = fetchWhenIdle(() =>
     Promise.all([import('../classroom/bar.js'), import('../classroom/question.js')]),
   );
-  const loadPanels = fetchWhenIdle(() => import('../classroom/panel.js'));
   /** @type {Array<{update: (model: Model, previous: Model|null) => void}>} */
   let parts = [];
   let loading = false;
-  /** @type {ReturnType<typeof import('../classroom/panel.js').createTeachPanel>|undefined} */
-  let panel;
-  /** @type {ReturnType<typeof import('../classroom/panel.js').createQuestionForm>|undefined} */
-  let form;
+  const showError = errorReporter(uiState, changed);
+  const lazy = lazyParts(showError);
+  const loadPanels = () => import('../classroom/panel.js');
+  const panel = lazy(loadPanels, ({ createTeachPanel }) => createTeachPanel({ model, dispatch, ask, saveAnswers }));
+  const form = lazy(loadPanels, ({ createQuestionForm }) => createQuestionForm({ model, dispatch }));
 
-  /** @param {unknown} error */
-  function showError(error) {
-    uiState.error = error instanceof Error ? error.message : String(error);
-    changed();
-  }
-
-  async function saveTable() {
+  async function saveAnswers() {
     const heads = ['number', 'question', 'choice', 'answers', 'right'].map((each) =>
       t(/** @type {any} */ (`class.table.${each}`)),
     );
@@ -54,18 +49,8 @@ export function createClassView({ model, ask, uiState, changed }, dispatch) {
   }
 
   return {
-    showTeaching() {
-      loadPanels()
-        .then(({ createTeachPanel }) =>
-          (panel ??= createTeachPanel({ model, dispatch, ask, saveAnswers: saveTable })).show(),
-        )
-        .catch(showError);
-    },
-    composeQuestion() {
-      loadPanels()
-        .then(({ createQuestionForm }) => (form ??= createQuestionForm({ model, dispatch })).show())
-        .catch(showError);
-    },
+    showTeaching: () => panel.use((part) => part.show()),
+    composeQuestion: () => form.use((part) => part.show()),
     /** @param {Model} now */
     update(now) {
       if (!root) return;
@@ -79,7 +64,7 @@ export function createClassView({ model, ask, uiState, changed }, dispatch) {
         loading = true;
         loadViews()
           .then(([{ createClassBar }, { createQuestionCard }]) => {
-            const card = createQuestionCard(dispatch, () => void saveTable().catch(showError), richText);
+            const card = createQuestionCard(dispatch, () => void saveAnswers().catch(showError), richText);
             desk?.prepend(card.root); // Put the question first in the tab order.
             parts = [createClassBar(root, dispatch), card];
             changed();
@@ -87,7 +72,7 @@ export function createClassView({ model, ask, uiState, changed }, dispatch) {
           .catch(() => (loading = false)); // Retry on the next frame.
       }
       for (const each of parts) each.update(now, null);
-      panel?.update(now);
+      panel.get()?.update(now);
     },
   };
 }

@@ -6,30 +6,8 @@
  */
 
 import { createLessonComparison } from '../compare/lesson_comparison.js';
-import { fetchWhenIdle } from '../lib/idle.js';
-
-/**
- * Returns a handle to a UI component whose code is loaded lazily and which is created on first use.
- * @template Loaded, Part
- * @param {() => Promise<Loaded>} load
- * @param {(loaded: Loaded) => Part} create
- * @param {(error: unknown) => void} onError
- */
-function createLazyPart(load, create, onError) {
-  const fetch = fetchWhenIdle(load);
-  /** @type {Part|undefined} */
-  let part;
-  return {
-    /** @param {(part: Part) => void} callback */
-    use(callback) {
-      fetch()
-        .then((loaded) => callback((part ??= create(loaded))))
-        .catch(onError);
-    },
-    /** Returns the part, or undefined before its first use. */
-    get: () => part,
-  };
-}
+import { errorReporter } from '../lib/error_text.js';
+import { lazyParts } from '../lib/idle.js';
 
 /**
  * @typedef {object} Source The page state and callbacks that the dialogs need.
@@ -51,45 +29,34 @@ function createLazyPart(load, create, onError) {
  */
 export function createDialogs(source, dispatch, store) {
   const { uiState, changed } = source;
-
-  /** @param {unknown} error */
-  function showError(error) {
-    uiState.error = error instanceof Error ? error.message : String(error);
-    changed();
-  }
+  const lazy = lazyParts(errorReporter(uiState, changed));
 
   /** Returns the other run of the comparison, for export and printing. */
   const comparedRun = () => comparison.get()?.comparedRun() ?? null;
 
-  const exportDialog = createLazyPart(
+  const exportDialog = lazy(
     () => import('../export/dialog.js'),
     ({ createExportDialog }) => createExportDialog({ ...source, print, comparedRun }),
-    showError,
   );
-  const sharePanel = createLazyPart(
+  const sharePanel = lazy(
     () => import('../export/share.js'),
     ({ createShare }) => createShare({ ...source, openExport, teach: () => dispatch({ type: 'teach' }) }),
-    showError,
   );
-  const comparison = createLazyPart(
+  const comparison = lazy(
     () => import('../compare/compare.js'),
     ({ createCompare }) => createCompare({ ...source, dispatch }),
-    showError,
   );
-  const tourCard = createLazyPart(
+  const tourCard = lazy(
     () => Promise.all([import('../ui/tour.js'), import('../geometry/card_position.js')]),
     ([{ createTour }, { cardPosition }]) => createTour({ cardPosition }),
-    showError,
   );
-  const helpDialog = createLazyPart(
+  const helpDialog = lazy(
     () => import('../ui/help.js'),
     ({ createHelp }) => createHelp(tour),
-    showError,
   );
-  const printer = createLazyPart(
+  const printer = lazy(
     () => import('../export/print.js'),
     ({ createPrint }) => createPrint({ ...source, comparedRun }),
-    showError,
   );
 
   function openExport() {
@@ -109,10 +76,6 @@ export function createDialogs(source, dispatch, store) {
     tourCard.use((card) => card.show(store.lesson() ? 'lesson' : 'sandbox'));
   }
 
-  function help() {
-    helpDialog.use((dialog) => dialog.show(source.model().protocol));
-  }
-
   /** An exported page has no server to replay the commands under another protocol. */
   const recorded = 'recorded' in document.body.dataset;
 
@@ -127,18 +90,18 @@ export function createDialogs(source, dispatch, store) {
   const lessonComparison = createLessonComparison(uiState, compareWith, () => withComparison(({ close }) => close()));
 
   return {
-    openExport,
-    share,
-    print,
-    tour,
-    help,
     compareWith,
     /** @param {string|null|undefined} target See `comparisonToRestore`. */
     beginComparing(target) {
       if (target !== undefined) lessonComparison.begin(target);
       if (target) compareWith(target);
     },
-    comparison: {
+    handlers: {
+      openExport,
+      share,
+      print,
+      tour,
+      help: () => helpDialog.use((dialog) => dialog.show(source.model().protocol)),
       compare: () => withComparison(({ choose }) => choose(document.getElementById('compare-button'))),
       leaveCompare: () => comparison.get()?.leave(),
       otherSide: () => comparison.get()?.togglePanelSide(),

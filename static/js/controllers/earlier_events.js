@@ -5,6 +5,7 @@
  * @module controllers/earlier_events
  */
 
+import { messageOf } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
 
 /** The maximum number of events fetched automatically for one seek. The "Earlier" button goes further back. */
@@ -37,7 +38,7 @@ export async function fetchAndSeek({ store, player, uiState, room, changed }, se
       changed();
     }
   } catch (error) {
-    uiState.error = error instanceof Error ? error.message : String(error);
+    uiState.error = messageOf(error);
     changed();
   }
 }

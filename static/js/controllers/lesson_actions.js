@@ -5,9 +5,9 @@
  * @module controllers/lesson_actions
  */
 
+import { errorReporter } from '../lib/error_text.js';
 import { createAnswerKeys } from './answer_keys.js';
 import { createScreenActions } from './screen_actions.js';
-import { createDispatch } from '../lib/dispatch.js';
 import { fetchOrExplain } from '../lib/fetch_or_explain.js';
 import { protocolNamed } from '../lib/protocol.js';
 import { urlOf } from '../lib/urls.js';
@@ -24,7 +24,7 @@ import { newRound, pendingGuess, withTurn } from '../store/prediction_round.js';
  * @typedef {Pick<
  *   import('./actions.js').Context,
  *   'store'|'player'|'lessonPlayer'|'uiState'|'room'|'now'|'changed'
- * > & {dispatch?: import('../types.js').Dispatch}} Context
+ * > & {dispatch: import('../types.js').Dispatch}} Context
  *   `dispatch` is the page's dispatcher, so that a presentation remote behaves like the keyboard.
  */
 
@@ -35,7 +35,6 @@ const MAX_TURN_TIME = 1500;
  * Extends the page's action handlers with those for lessons.
  * @param {Context} context
  * @param {ReturnType<typeof import('./actions.js').createHandlers>} base The handlers and functions to extend.
- * @param {(url: string) => Promise<Response>} [get]
  * @returns {{
  *   handlers: Handlers,
  *   onRunChanged: () => void,
@@ -44,26 +43,20 @@ const MAX_TURN_TIME = 1500;
  * }} The same members with the lesson handlers added, and a view that updates the slideshow.
  */
 export function withLessonActions(
-  { store, player, lessonPlayer, uiState, room, now, changed, dispatch: pageDispatch },
+  { store, player, lessonPlayer, uiState, room, now, changed, dispatch },
   { handlers, onRunChanged, maxDuration },
-  get = fetchOrExplain,
 ) {
   /** Cached outcome requests, by URL. @type {Map<string, Promise<{events: WireEvent[], now: number}>>} */
   const outcomes = new Map();
   const answerKeys = createAnswerKeys({ store, uiState, room, changed });
   const screen = createScreenActions({ store, player, lessonPlayer, uiState }, handlers);
-
-  /** @param {unknown} error */
-  function showError(error) {
-    uiState.error = error instanceof Error ? error.message : String(error);
-    changed();
-  }
+  const showError = errorReporter(uiState, changed);
 
   /** @param {number} step @param {string} url */
   async function loadOutcome(step, url) {
     const sent = answerKeys.handles(step) && (await answerKeys.load(step));
     if (sent) return sent;
-    const answer = await get(url);
+    const answer = await fetchOrExplain(url);
     if (!answer.ok) throw new Error(t('outcome.gone'));
     return answer.json();
   }
@@ -193,10 +186,6 @@ export function withLessonActions(
       })
       .catch(showError);
   }
-
-  /** @type {import('../types.js').Dispatch} */
-  const dispatch = (action) =>
-    (pageDispatch ?? createDispatch(/** @type {import('../lib/dispatch.js').Handlers} */ (all), changed))(action);
 
   /** @type {Handlers} */
   const all = {

@@ -5,6 +5,7 @@
  * @module controllers/run_autosave
  */
 
+import { errorReporter } from '../lib/error_text.js';
 import { fetchWhenIdle } from '../lib/idle.js';
 import { urlOf } from '../lib/urls.js';
 import { language, t } from '../lib/i18n.js';
@@ -109,10 +110,7 @@ export function createRunAutosave({ store, player, lessonPlayer, uiState, change
     if (!all) return;
     loadSessionFile()
       .then(({ downloadSession }) => downloadSession(all, store.session()?.title ?? all.title ?? ''))
-      .catch((error) => {
-        uiState.error = error instanceof Error ? error.message : String(error);
-        changed();
-      });
+      .catch(errorReporter(uiState, changed));
   }
 
   return {

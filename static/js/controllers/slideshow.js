@@ -5,7 +5,7 @@
  * @module controllers/slideshow
  */
 
-import { attr, html, text } from '../lib/dom.js';
+import { attr, createButton, html, text } from '../lib/dom.js';
 import { minutesAndSeconds, timeLeft } from '../lib/slideshow_time.js';
 import { language, t } from '../lib/i18n.js';
 import { richText } from '../views/parts/rich_text.js';
@@ -213,7 +213,7 @@ function createNotesView(restartTimer) {
     title,
     notesText,
     next,
-    html('button', { type: 'button', text: t('talk.again'), onclick: restartTimer }),
+    createButton(t('talk.again'), restartTimer),
     html('p', { class: 'lesson-facts', text: t('talk.keys') }),
   ]);
   let written = '';

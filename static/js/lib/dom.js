@@ -148,6 +148,17 @@ export function html(tag, attributes = {}, children = []) {
 }
 
 /**
+ * Creates a button that does not submit a form.
+ * @param {string|Array<Element|string|null>} content The text or the children.
+ * @param {(event: MouseEvent) => unknown} onclick
+ * @param {Record<string, any>} [attributes]
+ * @returns {HTMLButtonElement}
+ */
+export function createButton(content, onclick, attributes) {
+  return html('button', { type: 'button', ...attributes, onclick }, [content].flat());
+}
+
+/**
  * Returns a function that syncs an element's children with a list, one child per item, in order. A child is created
  * once, moved only if the order changes, and removed with its item.
  *

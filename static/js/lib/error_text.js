@@ -18,3 +18,17 @@ export function describeError({ message, where, remedy, said }) {
   const field = where?.split('.').slice(1).at(-1);
   return field ? t('error.field', { field, message: fullMessage }) : fullMessage;
 }
+
+/** Returns the message of a caught value. @param {unknown} error */
+export const messageOf = (error) => (error instanceof Error ? error.message : String(error));
+
+/**
+ * Creates a function that shows a caught error in the page's banner.
+ * @param {{error: string|null}} uiState
+ * @param {() => void} changed Requests a redraw.
+ * @returns {(error: unknown) => void}
+ */
+export const errorReporter = (uiState, changed) => (error) => {
+  uiState.error = messageOf(error);
+  changed();
+};

@@ -28,3 +28,14 @@ export async function fetchResource(url) {
   const element = findEmbedded(url);
   return element ? new Response(element.textContent) : fetch(url);
 }
+
+/**
+ * Fetches a JSON resource that the page can do without.
+ * @param {string} url
+ * @returns {Promise<any>} The parsed resource; null if it is unavailable.
+ */
+export function fetchOptionalJson(url) {
+  return fetchResource(url)
+    .then((response) => (response.ok ? response.json() : null))
+    .catch(() => null);
+}

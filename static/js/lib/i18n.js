@@ -5,7 +5,7 @@
  * @module lib/i18n
  */
 
-import { fetchResource } from './fetching.js';
+import { fetchOptionalJson } from './fetching.js';
 
 /** @typedef {keyof typeof import('../../words/en.json')} TranslationKey */
 
@@ -73,10 +73,5 @@ export function hasTranslation(key) {
  *   keys.
  */
 export async function fetchTranslations(url) {
-  try {
-    const response = await fetchResource(url);
-    return response.ok ? await response.json() : {};
-  } catch {
-    return {};
-  }
+  return (await fetchOptionalJson(url)) ?? {};
 }

@@ -64,6 +64,27 @@ export function fetchWhenIdle(load, idle = whenIdle) {
 }
 
 /**
+ * Returns a factory for UI components whose code is loaded lazily and which are created on first use.
+ * @param {(error: unknown) => void} onError
+ * @returns {<Loaded, Part>(load: () => Promise<Loaded>, create: (loaded: Loaded) => Part) =>
+ *   {use: (callback: (part: Part) => void) => void, get: () => Part|undefined}} `get` returns undefined before the
+ *   first use.
+ */
+export const lazyParts = (onError) => (load, create) => {
+  const fetch = fetchWhenIdle(load);
+  /** @type {ReturnType<typeof create>|undefined} */
+  let part;
+  return {
+    use(callback) {
+      fetch()
+        .then((loaded) => callback((part ??= create(loaded))))
+        .catch(onError);
+    },
+    get: () => part,
+  };
+};
+
+/**
  * @template {unknown[]} Shown
  * @param {() => Promise<{update: (...shown: Shown) => void}>} create
  * @param {(...shown: Shown) => boolean} needed Returns whether the view has anything to show.

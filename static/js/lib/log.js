@@ -42,3 +42,24 @@ export function entryAt(node, index) {
   const { log } = node;
   return log.length > 0 ? (log[index - log[0].index] ?? null) : null;
 }
+
+/**
+ * @param {NodeView} node
+ * @param {number} index
+ * @returns {number|null} The term of the entry at this index; 0 before the first entry; null if there is no such entry,
+ *   or if a snapshot covers it.
+ */
+export function termAt(node, index) {
+  if (index === snapshotIndex(node)) return node.snapshot?.term ?? 0;
+  return index === 0 ? 0 : (entryAt(node, index)?.term ?? null);
+}
+
+/** Returns the term of a log's last entry; 0 if it is empty. @param {NodeView} node */
+export const lastTerm = (node) => termAt(node, lastIndex(node)) ?? 0;
+
+/**
+ * @param {NodeView} a
+ * @param {NodeView} b
+ * @returns {number} A positive number if the log of `a` is more up-to-date (Raft §5.4.1), and 0 if neither is.
+ */
+export const compareLogs = (a, b) => lastTerm(a) - lastTerm(b) || lastIndex(a) - lastIndex(b);

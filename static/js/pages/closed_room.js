@@ -5,7 +5,7 @@
  * @module pages/closed_room
  */
 
-import { html } from '../lib/dom.js';
+import { createButton, html } from '../lib/dom.js';
 import { urlOf } from '../lib/urls.js';
 import { language, t } from '../lib/i18n.js';
 import { storedRun, successorOf } from '../net/stored_runs.js';
@@ -39,8 +39,8 @@ export function offerSavedRun(room, actions) {
   }
   actions.before(html('p', { class: 'remedy', text: t('kept.page') }));
   actions.prepend(
-    html('button', { type: 'button', class: 'primary', text: t('veil.carry'), onclick: () => void resumeRun(run) }),
-    html('button', { type: 'button', text: t('veil.save'), onclick: () => downloadSession(run, run.title ?? '') }),
+    createButton(t('veil.carry'), () => void resumeRun(run), { class: 'primary' }),
+    createButton(t('veil.save'), () => downloadSession(run, run.title ?? '')),
   );
   actions.querySelector('a.primary')?.classList.remove('primary');
   actions.after(errorMessage);

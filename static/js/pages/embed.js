@@ -6,7 +6,7 @@
  */
 
 import { choiceOrder } from '../lib/choice_order.js';
-import { attr, html, text } from '../lib/dom.js';
+import { attr, createButton, html, text } from '../lib/dom.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
 import { urlOf } from '../lib/urls.js';
 import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
@@ -18,7 +18,7 @@ import { createModel, createUiState } from '../store/model.js';
 import { createPlayer } from '../store/player.js';
 import { createStore } from '../store/store.js';
 import { createStaticStage } from '../export/offscreen_stage.js';
-import { icon } from '../views/parts/icons.js';
+import { icon, iconButton } from '../views/parts/icons.js';
 import { comparisonText, createMisconception } from '../views/parts/narration.js';
 import { richText } from '../views/parts/rich_text.js';
 import { createTermMarker } from '../views/parts/term_marker.js';
@@ -57,24 +57,16 @@ const note = html('p', { class: 'embed-note', role: 'status', hidden: true });
 const stepText = html('div', { class: 'embed-text', role: 'group', 'aria-label': t('lesson.body'), tabindex: 0 });
 byId('words').append(html('p', { class: 'embed-step' }, [count]), note, title, stepText);
 
-const back = html(
-  'button',
-  { type: 'button', class: 'icon', 'aria-label': t('embed.back'), onclick: () => navigate(() => lessonPlayer.back()) },
-  [icon('back')],
-);
-const play = html(
-  'button',
-  {
-    type: 'button',
-    class: 'icon',
-    onclick: () => navigate(() => (lessonPlayer.playing() ? lessonPlayer.stop() : lessonPlayer.play(wallNow()))),
-  },
+const back = iconButton(t('embed.back'), 'back', () => navigate(() => lessonPlayer.back()));
+const play = createButton(
   [icon('play')],
+  () => navigate(() => (lessonPlayer.playing() ? lessonPlayer.stop() : lessonPlayer.play(wallNow()))),
+  { class: 'icon' },
 );
-const next = html(
-  'button',
-  { type: 'button', class: 'primary', onclick: () => navigate(() => lessonPlayer.next(wallNow())) },
+const next = createButton(
   [html('span', { text: t('embed.next') })],
+  () => navigate(() => lessonPlayer.next(wallNow())),
+  { class: 'primary' },
 );
 const bar = html('progress', { max: 1, value: 0, 'aria-hidden': 'true' });
 byId('transport').append(back, play, next, bar);

@@ -14,6 +14,8 @@ import { withLessonActions } from '../controllers/lesson_actions.js';
 import { createLessonUrlSync } from '../controllers/lesson_url.js';
 import { createDispatch } from '../lib/dispatch.js';
 import { readDraft } from '../lib/draft.js';
+import { messageOf } from '../lib/error_text.js';
+import { fetchOptionalJson } from '../lib/fetching.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
 import { deferIdleUntilDrawn } from '../lib/idle.js';
 import { createProgress } from '../lib/lesson_progress.js';
@@ -38,11 +40,12 @@ import { createAnnouncer } from '../ui/announce.js';
 import { listenToQuestions } from '../ui/ask_why.js';
 import { copy } from '../ui/clipboard.js';
 import { listenToKeys } from '../ui/keys.js';
-import { createPhrases, fetchCatalog } from '../ui/phrases.js';
+import { createPhrases } from '../ui/phrases.js';
 import { createProgressBanner } from '../ui/progress.js';
 import { createTheme } from '../ui/theme.js';
 import { createViews } from '../views/index.js';
 import { notationLines, lineText } from '../views/notation.js';
+import { prefersReducedMotion } from '../views/parts/when_visible.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
@@ -106,11 +109,10 @@ phone.addEventListener('change', () => {
   uiState.phone = phone.matches;
   changed();
 });
-const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 const player = createPlayer(
   store.journal(),
   before?.rate ?? (page.kind === 'sandbox' ? DEFAULT_RATE.sandbox : DEFAULT_RATE.lesson),
-  () => reducedMotion.matches,
+  prefersReducedMotion,
 );
 const lessonPlayer = createLessonPlayer(player, store.lesson, (step) => String(step) in uiState.answers);
 const cursors = createCursors(player, lessonPlayer, store);
@@ -126,7 +128,8 @@ let explain = createPhrases({});
 let isNarrationDeferred = page.kind === 'lesson' && !page.step && !before && !uiState.inspect;
 
 async function loadNarration() {
-  explain = createPhrases(await fetchCatalog(urlOf(`/api/phrases/${language()}.json`)));
+  // Without the catalog, events are labeled by their kind.
+  explain = createPhrases((await fetchOptionalJson(urlOf(`/api/phrases/${language()}.json`))) ?? {});
   changed();
 }
 
@@ -155,7 +158,7 @@ function draw(wall) {
       try {
         view.update(next, shown);
       } catch (error) {
-        uiState.error = t('error.draw', { error: error instanceof Error ? error.message : String(error) });
+        uiState.error = t('error.draw', { error: messageOf(error) });
         console.error(error);
       }
     }
@@ -212,11 +215,8 @@ function newRoom() {
 /** Returns whether no virtual time has passed in the room yet. */
 const isUntouched = () => store.journal().timeAt(store.journal().end()) === 0;
 
-const autosave = createRunAutosave({ store, player, lessonPlayer, uiState, changed }, before, {
-  room: () => room,
-  memory: () => memory,
-});
 const context = { store, player, lessonPlayer, uiState, now: pageNow, changed };
+const autosave = createRunAutosave(context, before, { room: () => room, memory: () => memory });
 const listeners = followRoom(context, {
   asked: page,
   event: packed?.session?.moment?.event ?? (page.event ? Number(page.event) : null),
@@ -310,7 +310,7 @@ const {
   part,
 } = withLessonActions(
   { ...context, room, dispatch: (action) => dispatch(action) },
-  createHandlers({ ...context, ...dialogs, room, theme: theme.flip, copyState }),
+  createHandlers({ ...context, room, copyState }, { ...dialogs.handlers, theme: theme.flip }),
 );
 const classView = createClassView({ model, ask: room.ask, uiState, changed }, (action) => dispatch(action));
 const classroom = withClassActions(
@@ -318,7 +318,7 @@ const classroom = withClassActions(
     ...context,
     room,
     saveToken: (id, token) => memory.saveToken(id, token),
-    compareWith: (what) => (what ? dialogs.compareWith(what) : dialogs.comparison.leaveCompare()),
+    compareWith: (what) => (what ? dialogs.compareWith(what) : dialogs.handlers.leaveCompare()),
     showTeaching: classView.showTeaching,
   },
   { ...lessonHandlers, ...autosave.handlers, composeQuestion: classView.composeQuestion },

@@ -34,13 +34,7 @@ export function fillSandboxForm(form) {
     const fields = RULES.filter(({ name }) => protocol.options.includes(name) && !offered.includes(name)).map((rule) =>
       ruleField(rule),
     );
-    linkLeaseRules([
-      ...fields,
-      ...RULES.flatMap((rule) => {
-        const control = checkboxes.find(({ name }) => name === rule.name);
-        return control ? [{ rule, control, label: control, value: () => control.checked }] : [];
-      }),
-    ]);
+    linkLeaseRules([...fields.map(({ control }) => control), ...checkboxes]);
     const bugs = bugFields(protocol);
     more?.replaceChildren(
       html(
@@ -73,7 +67,6 @@ export function fillSandboxForm(form) {
       if (value() === defaultValue) formData.delete(rule.name);
     }
     if (chosen() === protocolNamed(undefined)) formData.delete('protocol');
-    formData.delete('bugs');
     if (bugs.chosen().length > 0) formData.set('bugs', bugs.chosen().join(','));
   });
 }

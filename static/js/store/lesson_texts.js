@@ -5,7 +5,7 @@
  */
 
 import { isWithheld } from '../lib/choice_verdict.js';
-import { fetchResource } from '../lib/fetching.js';
+import { fetchOptionalJson } from '../lib/fetching.js';
 
 /** @typedef {{question: string, choices: string[], answer?: string, why?: string, wrong?: string[]}} Ask */
 
@@ -111,11 +111,5 @@ export function withAnswers(session, questions) {
  *   original language.
  */
 export async function fetchLessonTranslation(url) {
-  if (!url) return null;
-  try {
-    const response = await fetchResource(url);
-    return response.ok ? await response.json() : null;
-  } catch {
-    return null;
-  }
+  return url ? fetchOptionalJson(url) : null;
 }

@@ -17,6 +17,15 @@ export const MIN_INTERVAL = 1500;
 /** The maximum number of skipped events to search for an important one. */
 const LOOK_BACK = 200;
 
+/** The kinds of event that are always worth announcing, from priority 1 to priority 5. */
+const KINDS_BY_PRIORITY = [
+  ['snapshot_taken', 'lease_changed', 'voted', 'pre_voted'],
+  ['snapshot_installed', 'clock_changed', 'disk_copied', 'paused', 'resumed', 'link_changed', 'log_truncated'],
+  ['client_reply', 'client_gave_up', 'learner_changed', 'transfer_changed'],
+  ['crashed', 'disk_restored', 'restarted', 'cluster_forced', 'node_added', 'checked'],
+  ['invariant_violated'],
+];
+
 /**
  * Returns an event's priority for screen-reader announcements. Higher is more important, and 0 means that it is not
  * announced.
@@ -24,48 +33,11 @@ const LOOK_BACK = 200;
  * @returns {number}
  */
 function priorityOf(event) {
-  switch (event.kind) {
-    case 'invariant_violated':
-      return 5;
-    case 'role_changed':
-      return event.data.to === 'leader' ? 4 : 3;
-    case 'crashed':
-    case 'disk_restored':
-    case 'restarted':
-      return 4;
-    case 'index_changed':
-      return isDecided(event.data) ? 3 : 0;
-    case 'client_reply':
-      return 3;
-    case 'cluster_forced':
-    case 'node_added':
-    case 'checked':
-      return 4;
-    case 'client_gave_up':
-    case 'learner_changed':
-      return 3;
-    case 'configuration_changed':
-      return event.data.why === 'appended' || event.data.why === 'truncated' ? 3 : 0;
-    case 'snapshot_installed':
-    case 'clock_changed':
-    case 'disk_copied':
-    case 'paused':
-    case 'resumed':
-    case 'link_changed':
-      return 2;
-    case 'snapshot_taken':
-    case 'lease_changed':
-      return 1;
-    case 'log_truncated':
-      return 2;
-    case 'transfer_changed':
-      return 3;
-    case 'voted':
-    case 'pre_voted':
-      return 1;
-    default:
-      return 0;
-  }
+  const { kind, data } = event;
+  if (kind === 'role_changed') return data.to === 'leader' ? 4 : 3;
+  if (kind === 'index_changed') return isDecided(data) ? 3 : 0;
+  if (kind === 'configuration_changed') return data.why === 'appended' || data.why === 'truncated' ? 3 : 0;
+  return KINDS_BY_PRIORITY.findIndex((kinds) => kinds.includes(kind)) + 1;
 }
 
 /**

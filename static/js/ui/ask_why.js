@@ -32,38 +32,26 @@ export function topicAt(target) {
 /**
  * Installs the page-wide listeners and the context menu for "why?" questions.
  * @param {Dispatch} dispatch
- * @param {Document} [page]
  */
-export function listenToQuestions(dispatch, page = document) {
+export function listenToQuestions(dispatch) {
   const item = html('button', { class: 'menu-verb', type: 'button', role: 'menuitem' });
   const menu = html('div', { class: 'ask-menu', role: 'menu', popover: 'manual', 'aria-label': t('tab.why') }, [item]);
-  page.body.append(menu);
+  document.body.append(menu);
   /** @type {HTMLElement|SVGElement|null} */
   let opener = null;
 
-  /** @param {Element|null} element */
-  const isClickable = (element) => element !== null && element.classList.contains('ask');
-
-  page.addEventListener('click', (event) => {
+  document.addEventListener('click', (event) => {
     const found = closestAskable(event.target);
-    if (event.defaultPrevented || !found || !isClickable(found)) return;
-    dispatch({ type: 'ask', about: found.dataset.ask ?? null });
+    if (!event.defaultPrevented && found?.matches('.ask')) dispatch({ type: 'ask', about: topicAt(found) });
   });
-  page.addEventListener('keydown', (event) => {
+  document.addEventListener('keydown', (event) => {
     const found = closestAskable(event.target);
-    if (
-      (event.key !== 'Enter' && event.key !== ' ') ||
-      event.defaultPrevented ||
-      !found ||
-      found !== event.target ||
-      !isClickable(found)
-    ) {
-      return;
-    }
+    const isPress = (event.key === 'Enter' || event.key === ' ') && !event.defaultPrevented;
+    if (!isPress || found !== event.target || !found?.matches('.ask')) return;
     event.preventDefault();
-    dispatch({ type: 'ask', about: found.dataset.ask ?? null });
+    dispatch({ type: 'ask', about: topicAt(found) });
   });
-  page.addEventListener('contextmenu', (event) => {
+  document.addEventListener('contextmenu', (event) => {
     const found = closestAskable(event.target);
     if (event.defaultPrevented || !found) return;
     event.preventDefault();
@@ -81,7 +69,7 @@ export function listenToQuestions(dispatch, page = document) {
     if (menu.matches(':popover-open')) menu.hidePopover();
   };
   // Close the menu manually. The browser's light dismiss would treat the click that opened it as an outside click.
-  page.addEventListener('pointerdown', (event) => {
+  document.addEventListener('pointerdown', (event) => {
     if (event.target instanceof Node && !menu.contains(event.target)) close();
   });
   item.addEventListener('blur', close);

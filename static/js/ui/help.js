@@ -4,7 +4,7 @@
  * @module ui/help
  */
 
-import { html } from '../lib/dom.js';
+import { createButton, html } from '../lib/dom.js';
 import { languageLinks } from '../lib/languages.js';
 import { supportsAction } from '../lib/protocol.js';
 import { urlOf } from '../lib/urls.js';
@@ -50,14 +50,10 @@ export function createHelp(tour) {
   const keys = recorded ? BINDINGS.filter(({ action }) => !SERVER_ACTIONS.has(action.type)) : BINDINGS;
   const legend = html('div');
   const shortcuts = html('div');
-  const close = html('button', { type: 'button', class: 'button', text: t('keys.close') });
-  const tourButton = html('button', {
-    type: 'button',
-    text: t('keys.tour'),
-    onclick: () => {
-      dialog.close();
-      tour();
-    },
+  const close = createButton(t('keys.close'), () => dialog.close(), { class: 'button' });
+  const tourButton = createButton(t('keys.tour'), () => {
+    dialog.close();
+    tour();
   });
   const dialog = html('dialog', { class: 'help', 'aria-labelledby': 'help-title' }, [
     html('div', { class: 'help-columns' }, [
@@ -79,7 +75,6 @@ export function createHelp(tour) {
       close,
     ]),
   ]);
-  close.addEventListener('click', () => dialog.close());
   dialog.addEventListener('click', (event) => {
     if (event.target === dialog) dialog.close();
   });

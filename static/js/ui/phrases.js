@@ -4,7 +4,6 @@
  * @module ui/phrases
  */
 
-import { fetchResource } from '../lib/fetching.js';
 import { interpolate } from '../lib/i18n.js';
 
 /** @typedef {import('../types.js').WireEvent} WireEvent */
@@ -76,18 +75,4 @@ export function createPhrases(catalog) {
     cache.set(event, sentence);
     return sentence;
   };
-}
-
-/**
- * @param {string} url
- * @returns {Promise<Catalog>} The narration catalog; empty if it is unavailable, in which case events are labeled by
- *   their kind.
- */
-export async function fetchCatalog(url) {
-  try {
-    const response = await fetchResource(url);
-    return response.ok ? await response.json() : {};
-  } catch {
-    return {};
-  }
 }

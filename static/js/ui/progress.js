@@ -4,7 +4,7 @@
  * @module ui/progress
  */
 
-import { attr, html, text } from '../lib/dom.js';
+import { attr, createButton, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 
 /** @typedef {import('../types.js').Progress} Progress */
@@ -28,7 +28,7 @@ export function createProgressBanner(root) {
   const label = html('p', { id: 'progress-label', role: 'status' });
   const bar = html('progress', { max: 1, 'aria-labelledby': 'progress-label' });
   const percent = html('span', { 'aria-hidden': 'true' });
-  const button = html('button', { type: 'button', text: t('progress.cancel'), onclick: () => cancel() });
+  const button = createButton(t('progress.cancel'), () => cancel());
   const banner = html('div', { class: 'progress-banner', hidden: true }, [label, bar, percent, button]);
   root.append(banner);
 

@@ -4,7 +4,7 @@
  * @module ui/tour
  */
 
-import { attr, html, style, text } from '../lib/dom.js';
+import { attr, createButton, html, style, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 
 /** @typedef {import('../lib/i18n.js').TranslationKey} TranslationKey */
@@ -63,9 +63,9 @@ export function createTour({ cardPosition }) {
   const count = html('p', { class: 'tour-count' });
   const title = html('h2', { id: 'tour-title' });
   const body = html('p', { id: 'tour-words' });
-  const back = html('button', { type: 'button', text: t('tour.back'), onclick: () => go(at - 1) });
-  const next = html('button', { type: 'button', class: 'primary', onclick: () => go(at + 1) });
-  const skip = html('button', { type: 'button', class: 'quiet', text: t('tour.skip'), onclick: () => dialog.close() });
+  const back = createButton(t('tour.back'), () => go(at - 1));
+  const next = createButton('', () => go(at + 1), { class: 'primary' });
+  const skip = createButton(t('tour.skip'), () => dialog.close(), { class: 'quiet' });
   const card = html('div', { class: 'tour-card' }, [
     html('div', { 'aria-live': 'polite' }, [count, title, body]),
     html('div', { class: 'tour-foot' }, [skip, html('span', { class: 'header-space' }), back, next]),

@@ -4,7 +4,7 @@
  * @module views/back_to_now
  */
 
-import { hide, html, text } from '../lib/dom.js';
+import { createButton, hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 
 /** Frames between updates of the event count, so that it stays readable. */
@@ -18,11 +18,10 @@ const COUNT_FRAMES = 12;
  */
 export function createBackToNow(root, dispatch) {
   const count = html('span');
-  const button = html(
-    'button',
-    { class: 'behind', type: 'button', hidden: true, onclick: () => dispatch({ type: 'toEnd' }) },
-    [count, html('b', { text: t('behind.go') })],
-  );
+  const button = createButton([count, html('b', { text: t('behind.go') })], () => dispatch({ type: 'toEnd' }), {
+    class: 'behind',
+    hidden: true,
+  });
   // A recording has no live position.
   if (!('recorded' in document.body.dataset)) root.append(button);
 

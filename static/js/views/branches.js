@@ -5,7 +5,7 @@
  */
 
 import { treeRows, treeStep } from '../geometry/branch_tree.js';
-import { attr, html, keyed, text } from '../lib/dom.js';
+import { attr, createButton, html, keyed, text } from '../lib/dom.js';
 import { branchName, milliseconds } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 
@@ -70,15 +70,14 @@ export function createBranches(root, dispatch) {
     html('button', { type: 'submit', text: t('tree.rename') }),
     errorElement,
   ]);
-  const drop = html('button', {
-    type: 'button',
-    class: 'quiet',
-    text: t('tree.drop'),
-    onclick: () => {
+  const drop = createButton(
+    t('tree.drop'),
+    () => {
       if (latest) dispatch({ type: 'dropBranch', id: latest.branch });
       focusRow();
     },
-  });
+    { class: 'quiet' },
+  );
   root.append(html('p', { class: 'branch-about', text: t('tree.about') }), tree, rename, drop);
 
   /** @type {Model|null} */

@@ -4,7 +4,7 @@
  * @module views/compare_tab
  */
 
-import { attr, html } from '../lib/dom.js';
+import { attr, createButton, html } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { icon } from './parts/icons.js';
 
@@ -15,11 +15,10 @@ import { icon } from './parts/icons.js';
  * @returns {import('../types.js').ViewPart}
  */
 export function createCompareTab(root, dispatch) {
-  const button = html(
-    'button',
-    { id: 'compare-button', type: 'button', 'aria-haspopup': 'dialog', onclick: () => dispatch({ type: 'compare' }) },
-    [icon('compare'), t('transport.compare')],
-  );
+  const button = createButton([icon('compare'), t('transport.compare')], () => dispatch({ type: 'compare' }), {
+    id: 'compare-button',
+    'aria-haspopup': 'dialog',
+  });
   root.append(html('p', { text: t('tab.compare.about') }), button);
   return { update: (model) => attr(button, 'aria-pressed', String(model.compare !== null)) };
 }

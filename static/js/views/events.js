@@ -6,7 +6,7 @@
  */
 
 import { firstAtLeast } from '../geometry/time_scale.js';
-import { attr, html, keyed, style, text, toggle } from '../lib/dom.js';
+import { attr, createButton, html, keyed, style, text, toggle } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { displayedRunKey } from '../lib/shown_run.js';
 import { whyTopic } from '../lib/why_topic.js';
@@ -96,14 +96,11 @@ const FILTERS = [
 export function createEvents(root, dispatch) {
   let filter = 'all';
   const chips = FILTERS.map(([id]) =>
-    html('button', {
+    createButton(t(`events.${id}`), () => setFilter(id), {
       class: 'chip',
-      type: 'button',
       role: 'radio',
       'aria-checked': id === filter ? 'true' : 'false',
       tabindex: id === filter ? 0 : -1,
-      text: t(`events.${id}`),
-      onclick: () => setFilter(id),
     }),
   );
   const bar = html('div', { class: 'chips', role: 'radiogroup', 'aria-label': t('events.which') }, chips);
@@ -184,15 +181,13 @@ export function createEvents(root, dispatch) {
           onpointerleave: () => highlightMessageOf(null),
         },
         [
-          html('button', { class: 'event-button', type: 'button', onclick: () => dispatch({ type: 'seekSeq', seq }) }, [
-            html('span', { class: 'event-time' }),
-            html('span', { class: 'event-text' }),
-          ]),
-          html('button', {
+          createButton(
+            [html('span', { class: 'event-time' }), html('span', { class: 'event-text' })],
+            () => dispatch({ type: 'seekSeq', seq }),
+            { class: 'event-button' },
+          ),
+          createButton(t('tab.why'), () => dispatch({ type: 'why', question: { kind: 'event', seq } }), {
             class: 'event-why quiet',
-            type: 'button',
-            text: t('tab.why'),
-            onclick: () => dispatch({ type: 'why', question: { kind: 'event', seq } }),
           }),
         ],
       ),

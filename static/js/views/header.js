@@ -4,7 +4,7 @@
  * @module views/header
  */
 
-import { attr, hide, html, text, toggle } from '../lib/dom.js';
+import { attr, createButton, hide, html, text, toggle } from '../lib/dom.js';
 import { sandboxTitle } from '../lib/protocol.js';
 import { readStored, writeStored } from '../lib/storage.js';
 import { urlOf } from '../lib/urls.js';
@@ -36,25 +36,19 @@ export function createHeader(root, dispatch) {
    * @param {import('../types.js').Action} action
    */
   const dialogButton = (id, label, title, action) =>
-    html('button', {
+    createButton(label, () => dispatch(action), {
       id,
-      type: 'button',
       class: 'plain wide-only',
       hidden: true,
       'aria-haspopup': 'dialog',
       title,
-      text: label,
-      onclick: () => dispatch(action),
     });
   const teach = dialogButton('teach-button', t('teach.button'), t('teach.button.hint'), { type: 'teach' });
   const save = dialogButton('export-button', t('header.takeaway'), t('header.takeaway.hint'), { type: 'openExport' });
   const share = dialogButton('share-button', t('header.share'), t('header.share.hint'), { type: 'share' });
-  const inspect = html('button', {
-    type: 'button',
+  const inspect = createButton(t('inspect.title'), () => dispatch({ type: 'inspect' }), {
     class: 'plain phone-only inspect-button',
     'aria-controls': 'tabs',
-    text: t('inspect.title'),
-    onclick: () => dispatch({ type: 'inspect' }),
   });
   const more = html(
     'button',

@@ -103,12 +103,11 @@ const withSelectedRun = (part) => ({
 /**
  * Creates every view whose element is on the page.
  * @param {import('../types.js').Dispatch} dispatch
- * @param {(id: string) => HTMLElement|null} [find]
  * @returns {import('../types.js').ViewPart[]}
  */
-export function createViews(dispatch, find = (id) => document.getElementById(id)) {
+export function createViews(dispatch) {
   return VIEWS.flatMap(([id, create]) => {
-    const root = find(id);
+    const root = document.getElementById(id);
     if (!root) return [];
     const part = create(root, dispatch);
     return [COMPARABLE_VIEWS.has(id) ? withSelectedRun(part) : part];

@@ -4,14 +4,14 @@
  * @module views/inspect_head
  */
 
-import { attr, hide, html, text } from '../lib/dom.js';
+import { attr, createButton, hide, html, text } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { ALL_MOMENTS } from '../lib/moment_kinds.js';
 import { supportsAction } from '../lib/protocol.js';
 import { attachDropdown, dropdownGroup, dropdownItem } from './parts/dropdown.js';
-import { icon } from './parts/icons.js';
-import { createPlayButton, createSpeedButton, iconButton } from './parts/playback.js';
+import { icon, iconButton } from './parts/icons.js';
+import { createPlayButton, createSpeedButton } from './parts/playback.js';
 
 /** @typedef {import('../types.js').Dispatch} Dispatch */
 /** @typedef {import('../types.js').Model} Model */
@@ -61,7 +61,7 @@ function jumpMenu({ protocol, moments }, dispatch) {
 export function createInspectHead(root, dispatch) {
   /** @param {string} name @param {'step'|'stepBack'} type @param {Element[]} children */
   const stepButton = (name, type, children) =>
-    html('button', { type: 'button', 'aria-label': name, title: name, onclick: () => dispatch({ type }) }, children);
+    createButton(children, () => dispatch({ type }), { 'aria-label': name, title: name });
   const word = () => html('span', { class: 'inspect-word', text: t('inspect.event') });
   const back = stepButton(t('inspect.previous'), 'stepBack', [icon('left'), word()]);
   const forward = stepButton(t('inspect.next'), 'step', [word(), icon('right')]);
@@ -69,8 +69,9 @@ export function createInspectHead(root, dispatch) {
   const play = createPlayButton(dispatch);
   const speed = createSpeedButton('inspect-speed', dispatch);
   const jump = html('button', { id: 'jump-button', class: 'plain', type: 'button' }, [t('inspect.jump'), icon('down')]);
-  const close = iconButton(t('inspect.close'), 'close', () => dispatch({ type: 'inspect', open: false }));
-  close.classList.add('plain');
+  const close = iconButton(t('inspect.close'), 'close', () => dispatch({ type: 'inspect', open: false }), {
+    class: 'icon plain',
+  });
   root.append(
     html('h2', { text: t('inspect.title') }),
     play.element,

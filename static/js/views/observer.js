@@ -5,7 +5,7 @@
  * @module views/observer
  */
 
-import { hide, html, keyed, text } from '../lib/dom.js';
+import { createButton, hide, html, keyed, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { describeHeard } from './parts/heard_text.js';
 import { icon } from './parts/icons.js';
@@ -20,10 +20,10 @@ import { icon } from './parts/icons.js';
  */
 export function createObserverBanner(root, dispatch) {
   const title = html('strong', { role: 'status' });
-  const leave = html(
-    'button',
-    { class: 'soft', type: 'button', onclick: () => dispatch({ type: 'observe', id: null }) },
+  const leave = createButton(
     [icon('close'), html('span', { text: t('known.leave') })],
+    () => dispatch({ type: 'observe', id: null }),
+    { class: 'soft' },
   );
   const list = html('ul', { class: 'observer-list' });
   const details = html('details', {}, [html('summary', { text: t('known.heard') }), list]);

@@ -6,7 +6,7 @@
  */
 
 import { toP, toX } from '../geometry/time_scale.js';
-import { attr, hide, html, style } from '../lib/dom.js';
+import { attr, createButton, hide, html, style } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { roleStyle } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
@@ -71,12 +71,9 @@ export function createOverview(root, dispatch) {
     end,
   ]);
   const recorded = 'recorded' in document.body.dataset;
-  const earlier = html('button', {
+  const earlier = createButton(t('overview.earlier'), () => dispatch({ type: 'earlier' }), {
     class: 'overview-earlier quiet',
-    type: 'button',
-    text: t('overview.earlier'),
     title: t('overview.earlier.title'),
-    onclick: () => dispatch({ type: 'earlier' }),
   });
   root.append(earlier, plane);
 

@@ -5,7 +5,7 @@
  * @module views/safety
  */
 
-import { attr, html, text, toggle } from '../lib/dom.js';
+import { attr, createButton, html, text, toggle } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { propertyName, propertyText } from '../lib/property_names.js';
 import { displayedRunKey } from '../lib/shown_run.js';
@@ -38,12 +38,11 @@ function verdictText(model, event) {
  */
 export function createSafety(root, dispatch) {
   const list = html('ul', { class: 'lamps' });
-  const check = html('button', {
-    class: 'soft',
-    type: 'button',
-    text: t('safety.check'),
-    onclick: () => dispatch({ type: 'command', command: { check: 'linearizability' } }),
-  });
+  const check = createButton(
+    t('safety.check'),
+    () => dispatch({ type: 'command', command: { check: 'linearizability' } }),
+    { class: 'soft' },
+  );
   const verdict = html('p', { class: 'lamp-verdict', role: 'status' });
   const checkSection = html('div', { class: 'lamp-judge' }, [check, verdict]);
   root.append(

@@ -6,7 +6,7 @@
  */
 
 import { toP, toX } from '../geometry/time_scale.js';
-import { attr, hide, html, keyed, style, svg, text, toggle } from '../lib/dom.js';
+import { attr, createButton, hide, html, keyed, style, svg, text, toggle } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { moveAlong } from '../lib/motion.js';
 import { whyTopic } from '../lib/why_topic.js';
@@ -16,7 +16,7 @@ import { createClientLane } from './parts/client_lane.js';
 import { arrowPosition, arrowsIn, drawDiagram, nearestArrow, nextArrow, rowY } from './parts/diagram.js';
 import { drawLabels } from './parts/diagram_labels.js';
 import { listenToDragAndZoom } from './parts/drag_zoom.js';
-import { icon } from './parts/icons.js';
+import { iconButton } from './parts/icons.js';
 import { linesValidUntil, nodesWithLines, revealLimit } from './parts/reveal_limit.js';
 import { inkRole } from './parts/roles.js';
 import { fontScale } from './parts/when_visible.js';
@@ -67,17 +67,7 @@ export function createSpacetime(root, dispatch) {
    * @param {number} factor 0 shows everything.
    */
   const zoomButton = (name, iconName, factor) =>
-    html(
-      'button',
-      {
-        class: 'icon quiet',
-        type: 'button',
-        'aria-label': name,
-        title: name,
-        onclick: () => dispatch({ type: 'zoom', factor }),
-      },
-      [icon(iconName)],
-    );
+    iconButton(name, iconName, () => dispatch({ type: 'zoom', factor }), { class: 'icon quiet' });
   const zoomOut = zoomButton(t('diagram.out'), 'zoomOut', ZOOM);
   const zoomToFit = zoomButton(t('diagram.all'), 'fit', 0);
   const zoomIn = zoomButton(t('diagram.in'), 'zoomIn', 1 / ZOOM);
@@ -98,12 +88,9 @@ export function createSpacetime(root, dispatch) {
     [canvas, futureOverlay, pointed, cursor, tip],
   );
   /** A button mainly for screen readers. It becomes visible on focus. */
-  const listButton = html('button', {
+  const listButton = createButton(t('diagram.list'), () => void showMessageList(), {
     class: 'spacetime-list',
-    type: 'button',
     'aria-haspopup': 'dialog',
-    text: t('diagram.list'),
-    onclick: () => void showMessageList(),
   });
   root.append(names, plane, zoomButtons, listButton, announcer);
 

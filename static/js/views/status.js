@@ -5,10 +5,10 @@
  * @module views/status
  */
 
-import { attr, hide, html, text } from '../lib/dom.js';
+import { attr, createButton, hide, html, text } from '../lib/dom.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
-import { icon } from './parts/icons.js';
+import { closeButton } from './parts/icons.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
@@ -46,14 +46,10 @@ export function createStatus(root, dispatch) {
   const title = html('h2', { id: 'veil-title' });
   const bodyText = html('p', { id: 'veil-words' });
   const reasonText = html('p', { class: 'veil-said' });
-  const continueButton = html('button', {
-    class: 'primary',
-    type: 'button',
-    onclick: () => dispatch({ type: 'resumeRun' }),
-  });
-  const save = html('button', { type: 'button', text: t('veil.save'), onclick: () => dispatch({ type: 'saveRun' }) });
-  const startAgainButton = html('button', { type: 'button', onclick: () => startAgain() });
-  const inspectButton = html('button', { type: 'button', text: t('veil.look'), onclick: () => dismissOverlay() });
+  const continueButton = createButton('', () => dispatch({ type: 'resumeRun' }), { class: 'primary' });
+  const save = createButton(t('veil.save'), () => dispatch({ type: 'saveRun' }));
+  const startAgainButton = createButton('', () => startAgain());
+  const inspectButton = createButton(t('veil.look'), () => dismissOverlay());
   const overlay = html(
     'div',
     {
@@ -78,21 +74,10 @@ export function createStatus(root, dispatch) {
     ],
   );
   const connectionText = html('p');
-  const restart = html('button', {
-    type: 'button',
+  const restart = createButton('', () => (lastModel?.savedRunKind ? dispatch({ type: 'resumeRun' }) : startAgain()), {
     hidden: true,
-    onclick: () => (lastModel?.savedRunKind ? dispatch({ type: 'resumeRun' }) : startAgain()),
   });
-  const dismissButton = html(
-    'button',
-    {
-      class: 'icon quiet',
-      type: 'button',
-      'aria-label': t('banner.dismiss'),
-      onclick: () => dismiss(connectionBanner),
-    },
-    [icon('close')],
-  );
+  const dismissButton = closeButton(() => dismiss(connectionBanner), t('banner.dismiss'));
   const connectionBanner = html('div', { class: 'banner', 'data-tone': 'warn', hidden: true, role: 'status' }, [
     connectionText,
     restart,
@@ -101,33 +86,15 @@ export function createStatus(root, dispatch) {
   const message = html('p');
   const banner = html('div', { class: 'banner', hidden: true, role: 'alert' }, [
     message,
-    html(
-      'button',
-      {
-        class: 'icon quiet',
-        type: 'button',
-        'aria-label': t('banner.dismiss'),
-        onclick: () => dispatch({ type: 'dismissError' }),
-      },
-      [icon('close')],
-    ),
+    closeButton(() => dispatch({ type: 'dismissError' }), t('banner.dismiss')),
   ]);
   const warningText = html('p');
   const warningBar = html('div', { class: 'warning-bar', hidden: true, role: 'alert' }, [
     warningText,
-    html(
-      'button',
-      {
-        class: 'icon quiet',
-        type: 'button',
-        'aria-label': t('banner.dismiss'),
-        onclick: () => {
-          dismiss(warningBar);
-          dispatch({ type: 'dismissWarning' });
-        },
-      },
-      [icon('close')],
-    ),
+    closeButton(() => {
+      dismiss(warningBar);
+      dispatch({ type: 'dismissWarning' });
+    }, t('banner.dismiss')),
   ]);
   root.append(connectionBanner, banner, overlay);
   document.querySelector('.desk')?.before(warningBar);

@@ -4,7 +4,7 @@
  * @module views/tabs
  */
 
-import { attr, hide, html, text, toggle } from '../lib/dom.js';
+import { attr, createButton, hide, html, text, toggle } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { SHOWN_EVENT } from './parts/when_visible.js';
 
@@ -40,18 +40,12 @@ export function createTabs(root, dispatch) {
   const tabs = TABS.map(([id, label]) => {
     const panel = /** @type {HTMLElement} */ (document.getElementById(id === 'spacetime' ? 'timeline' : id));
     const badge = html('span', { class: 'tab-badge' });
-    const button = html(
-      'button',
-      {
-        class: 'tab',
-        type: 'button',
-        role: 'tab',
-        id: `tab-${id}`,
-        'aria-controls': panel.id,
-        onclick: () => dispatch({ type: 'tab', id }),
-      },
-      [t(label), badge],
-    );
+    const button = createButton([t(label), badge], () => dispatch({ type: 'tab', id }), {
+      class: 'tab',
+      role: 'tab',
+      id: `tab-${id}`,
+      'aria-controls': panel.id,
+    });
     return { id, panel, button, badge };
   });
   /** @param {typeof TABS[number][0]} id */

@@ -4,7 +4,7 @@
  * @module views/violation
  */
 
-import { hide, html, text } from '../lib/dom.js';
+import { createButton, hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 
 /**
@@ -32,11 +32,7 @@ export function createViolation(root, dispatch) {
   root.append(
     html('div', { class: 'violation-banner' }, [
       html('p', { role: 'alert' }, [html('strong', { text: t('violation.title') }), ' ', sentence]),
-      html('button', {
-        type: 'button',
-        text: t('tab.why'),
-        onclick: () => shown && dispatch({ type: 'why', question: { kind: 'event', seq: shown.seq } }),
-      }),
+      createButton(t('tab.why'), () => shown && dispatch({ type: 'why', question: { kind: 'event', seq: shown.seq } })),
     ]),
   );
   root.hidden = true;

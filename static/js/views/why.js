@@ -5,12 +5,12 @@
  * @module views/why
  */
 
-import { attr, html } from '../lib/dom.js';
+import { attr, createButton, html } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { causesOf, questionText, sourceEvent } from './parts/causes.js';
-import { comparisonTable } from './parts/comparison_table.js';
+import { comparisonTable, sourceCitations } from './parts/comparison_table.js';
 import { explainRejection } from './parts/rejections.js';
 import { waitingSection } from './parts/waiting.js';
 import { whenVisible } from './parts/when_visible.js';
@@ -45,11 +45,8 @@ export function createWhy(root, dispatch) {
   let timing = 'here';
   /** @type {Map<number, HTMLElement>} */
   let links = new Map();
-  const askAllButton = html('button', {
+  const askAllButton = createButton(t('why.nothing'), () => dispatch({ type: 'ask', about: whyTopic('all') }), {
     class: 'soft why-all',
-    type: 'button',
-    text: t('why.nothing'),
-    onclick: () => dispatch({ type: 'ask', about: whyTopic('all') }),
   });
 
   /**
@@ -71,12 +68,11 @@ export function createWhy(root, dispatch) {
   const staleNotice = (model, question, at) =>
     html('p', { class: 'empty' }, [
       `${t('why.then', { time: milliseconds(model.event(at)?.time ?? 0) })} `,
-      html('button', {
-        class: 'soft',
-        type: 'button',
-        text: t('why.again'),
-        onclick: () => dispatch({ type: 'why', question: /** @type {Question} */ ({ ...question, at: seq }) }),
-      }),
+      createButton(
+        t('why.again'),
+        () => dispatch({ type: 'why', question: /** @type {Question} */ ({ ...question, at: seq }) }),
+        { class: 'soft' },
+      ),
     ]);
 
   /** @param {Model} model @param {Question} question */
@@ -127,19 +123,17 @@ export function createWhy(root, dispatch) {
       'li',
       { class: 'why-link', 'data-ask': whyTopic('event', event.seq), 'data-tone': sentence?.tone ?? 'info' },
       [
-        html(
-          'button',
-          { class: 'event-button', type: 'button', onclick: () => dispatch({ type: 'seekSeq', seq: event.seq }) },
+        createButton(
           [
             html('span', { class: 'event-time', text: milliseconds(event.time) }),
             html('span', { class: 'why-text' }, [
               html('span', { class: 'why-because', text: first ? '' : t(last ? 'why.began' : 'why.because') }),
               sentence?.text ?? event.kind,
-              sentence?.sources.length
-                ? html('span', { class: 'source', text: ` ${sentence.sources.join(' · ')}` })
-                : null,
+              sourceCitations(sentence?.sources ?? []),
             ]),
           ],
+          () => dispatch({ type: 'seekSeq', seq: event.seq }),
+          { class: 'event-button' },
         ),
       ],
     );

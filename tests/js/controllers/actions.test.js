@@ -48,17 +48,21 @@ function page(/** @type {'election'|'sandbox'} */ name, /** @type {'presenter'|'
   };
   const { handlers, onRunChanged } = withLessonActions(
     base,
-    createHandlers({
-      ...base,
-      theme() {},
-      help() {},
-      share() {},
-      openExport() {},
-      tour() {},
-      print() {},
-      comparison: { compare() {}, leaveCompare() {}, otherSide() {}, swapSides() {} },
-      copyState: async () => true,
-    }),
+    createHandlers(
+      { ...base, copyState: async () => true },
+      {
+        theme() {},
+        help() {},
+        share() {},
+        openExport() {},
+        tour() {},
+        print() {},
+        compare() {},
+        leaveCompare() {},
+        otherSide() {},
+        swapSides() {},
+      },
+    ),
   );
   const classroom = withClassActions(
     { ...base, saveToken() {}, compareWith() {}, showTeaching() {}, leave() {}, later() {} },

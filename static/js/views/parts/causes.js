@@ -25,7 +25,7 @@ const MAX_CHAIN_LENGTH = 200;
  * @param {string} field
  * @returns {boolean} Whether the event changed the field of the node.
  */
-function changesField(event, node, field) {
+export function changesField(event, node, field) {
   return event.changes.some(
     ([path]) => path[0] === 'nodes' && path[1] === node && (path.length === 2 || path[2] === field),
   );

@@ -1,34 +1,33 @@
 /**
- * Form fields for each cluster command, and the code that builds the command from them.
+ * The forms of the Actions dialog, one for each cluster command.
  *
  * @module views/parts/command_fields
  */
 
-import { attr, html } from '../../lib/dom.js';
+import { attr, createButton, html } from '../../lib/dom.js';
 import { hasRules, supportsCommand } from '../../lib/protocol.js';
 import { PROTOCOLS } from '../../lib/protocols.js';
 import { urlOf } from '../../lib/urls.js';
 import { t } from '../../lib/i18n.js';
-import { forceWarningList } from './forced_cluster.js';
-import { createSelect, clockFields, field, createNodeSelect, writeForm } from './forms.js';
+import { forceForm } from './forced_cluster.js';
+import {
+  checkboxGroup,
+  clockForm,
+  createSelect,
+  field,
+  nodeChoiceForm,
+  numberInput,
+  readInteger,
+  textInput,
+  writeForm,
+} from './forms.js';
 import { configurationOf, currentConfiguration, leaderOf } from './roles.js';
-import { bugs, rules } from './rule_forms.js';
+import { bugsForm, rulesForm } from './rule_forms.js';
 
 /** @typedef {import('../../lib/protocol.js').Protocol} Protocol */
 /** @typedef {import('../../types.js').Model} Model */
-/** @typedef {HTMLElement|null} FormElement */
-
-/**
- * @typedef {object} FormContext The context passed to a command's field builder.
- * @property {Model} model
- * @property {string[]} nodes The current nodes.
- * @property {string[]} members The voting members; all nodes if membership never changes.
- * @property {(make: () => Record<string, any>|string, label: string) => FormElement[]} submit Creates the submit
- *   button.
- *   `make` returns a command or an error message.
- * @property {import('../../types.js').Dispatch} dispatch
- * @property {() => FormElement} createError Creates the element for error messages.
- */
+/** @typedef {import('./forms.js').Form} Form */
+/** @typedef {(model: Model) => Form} ActionForm */
 
 const SIDES = ['A', 'B', 'C'];
 
@@ -49,111 +48,103 @@ export function partitionGroups(sideOf, nodes) {
  */
 
 /**
- * @type {(act: SingleNodeCommand, command: (node: string) => Record<string, any>) => (context: FormContext) =>
- *   FormElement[]}
+ * @param {SingleNodeCommand} act
+ * @param {(node: string) => Record<string, any>} [command] By default, the command is named after the form.
+ * @returns {ActionForm}
  */
-const singleNodeFields =
-  (act, command) =>
-  ({ nodes, submit }) => {
-    const node = createNodeSelect(nodes);
-    return [field(t('act.node'), node), ...submit(() => command(node.value), t(`act.${act}.do`))];
-  };
+function singleNodeForm(act, command = (node) => ({ [act]: node })) {
+  return ({ nodes }) => nodeChoiceForm(t('act.node'), createSelect(nodes), t(`act.${act}.do`), command);
+}
 
-/** @type {(name: 'cut'|'heal') => (context: FormContext) => FormElement[]} */
-const linkFields =
+/**
+ * Adds a choice of node to a form, and rebuilds the form's fields when the choice changes.
+ * @param {Model} model
+ * @param {Array<string|string[]>} options
+ * @param {(model: Model, id: string) => Form} describe
+ * @returns {Form}
+ */
+function withNodeSelect(model, options, describe) {
+  const select = createSelect(options);
+  let form = describe(model, select.value);
+  const container = html('div', {}, form.fields);
+  select.addEventListener('change', () => {
+    form = describe(model, select.value);
+    container.replaceChildren(...form.fields);
+  });
+  return { fields: [field(t('act.node'), select), container], label: form.label, read: () => form.read?.() ?? [] };
+}
+
+/** Cuts or heals the link between two nodes. @param {'cut'|'heal'} name @returns {ActionForm} */
+const linkForm =
   (name) =>
-  ({ nodes, submit }) => {
-    const from = createNodeSelect(nodes, nodes[0]);
-    const to = createNodeSelect(nodes, nodes[1] ?? nodes[0]);
+  ({ nodes }) => {
+    const from = createSelect(nodes);
+    const to = createSelect(nodes, nodes[1]);
     const direction = createSelect([
       ['both', t('act.way.both')],
       ['one', t('act.way.one')],
     ]);
-    return [
-      field(t('act.from'), from),
-      field(t('act.to'), to),
-      field(t('act.way'), direction),
-      ...submit(
-        () => {
-          if (from.value === to.value) return t('act.link.ends');
-          return { [name]: direction.value === 'both' ? [from.value, to.value] : { from: from.value, to: to.value } };
-        },
-        t(`act.${name}.do`),
-      ),
-    ];
+    return {
+      fields: [field(t('act.from'), from), field(t('act.to'), to), field(t('act.way'), direction)],
+      label: t(`act.${name}.do`),
+      read() {
+        if (from.value === to.value) return t('act.link.ends');
+        return { [name]: direction.value === 'both' ? [from.value, to.value] : { from: from.value, to: to.value } };
+      },
+    };
   };
 
-/**
- * Creates the form fields for partitioning the network, with a choice of side for each node.
- * @param {FormContext} context
- */
-function partitionFields({ nodes, submit }) {
+/** Partitions the network, with a choice of side for each node. @type {ActionForm} */
+function partitionForm({ nodes }) {
   const half = Math.ceil(nodes.length / 2);
   let sideOf = /** @type {Record<string, number>} */ (Object.fromEntries(nodes.map((id, i) => [id, i < half ? 0 : 1])));
   const rows = nodes.map((id) => {
     const buttons = SIDES.map((name, side) =>
-      html('button', {
-        class: 'side-choice',
-        type: 'button',
-        role: 'radio',
-        text: name,
-        'aria-label': t('act.side', { node: id, side: name }),
-        'aria-checked': sideOf[id] === side ? 'true' : 'false',
-        onclick: () => {
+      createButton(
+        name,
+        () => {
           sideOf = { ...sideOf, [id]: side };
           buttons.forEach((each, i) => attr(each, 'aria-checked', i === side ? 'true' : 'false'));
         },
-      }),
+        {
+          class: 'side-choice',
+          role: 'radio',
+          'aria-label': t('act.side', { node: id, side: name }),
+          'aria-checked': sideOf[id] === side ? 'true' : 'false',
+        },
+      ),
     );
     return html('div', { class: 'side-row', role: 'radiogroup', 'aria-label': t('act.sides', { node: id }) }, [
       html('span', { class: 'side-node', text: id }),
       ...buttons,
     ]);
   });
-  return [
-    html('div', { class: 'side-rows' }, rows),
-    ...submit(() => {
+  return {
+    fields: [html('div', { class: 'side-rows' }, rows)],
+    label: t('act.partition.do'),
+    read() {
       const groups = partitionGroups(sideOf, nodes);
       return groups.length < 2 ? t('act.partition.one') : { partition: groups };
-    }, t('act.partition.do')),
-  ];
+    },
+  };
 }
 
-/**
- * Creates the form fields for transferring leadership to a node.
- * @param {FormContext} context
- */
-function transferFields({ model, nodes, submit }) {
-  const leaderId = leaderOf(model);
-  const to = createNodeSelect(
-    nodes,
-    nodes.find((id) => id !== leaderId),
-  );
-  return [field(t('act.to'), to), ...submit(() => ({ transfer: { to: to.value } }), t('act.transfer.do'))];
+/** Transfers leadership to a node. @type {ActionForm} */
+function transferForm(model) {
+  const follower = model.nodes.find((id) => id !== leaderOf(model));
+  const select = createSelect(model.nodes, follower);
+  return nodeChoiceForm(t('act.to'), select, t('act.transfer.do'), (to) => ({ transfer: { to } }));
 }
 
-/**
- * Creates the form fields for changing a node's clock rate.
- * @param {FormContext} context
- */
-function clockRateFields({ model, nodes, submit }) {
-  const node = createNodeSelect(nodes);
-  const { fields, rate } = clockFields(1.05);
+/** Changes a node's clock rate. @type {ActionForm} */
+function clockRateForm({ nodes, view }) {
+  const node = createSelect(nodes);
+  const form = clockForm(() => node.value, 1.05);
   node.addEventListener('change', () => {
-    const now = model.view.nodes[node.value]?.clock ?? 1;
-    if (now === 1) return;
-    const input = /** @type {HTMLInputElement} */ (fields[0].querySelector('input'));
-    input.value = String(now);
-    input.dispatchEvent(new Event('input'));
+    const rate = view.nodes[node.value]?.clock ?? 1;
+    if (rate !== 1) form.setRate(rate);
   });
-  return [
-    field(t('act.node'), node),
-    ...fields,
-    ...submit(() => {
-      const found = rate();
-      return typeof found === 'string' ? found : { clock: { node: node.value, rate: found } };
-    }, t('act.clock.do')),
-  ];
+  return { ...form, fields: [field(t('act.node'), node), ...form.fields] };
 }
 
 /**
@@ -166,183 +157,122 @@ export function unusedName(nodes) {
   return `node${number}`;
 }
 
-/**
- * Creates the form fields for adding a node to the cluster.
- * @param {FormContext} context
- */
-function addNodeFields({ nodes, members, submit }) {
-  const spare = nodes.filter((id) => !members.includes(id));
-  const name = html('input', {
-    type: 'text',
-    value: spare[0] ?? unusedName(nodes),
-    size: 10,
-    autocomplete: 'off',
-    spellcheck: 'false',
-    list: 'spare-servers',
-  });
-  const known = html(
-    'datalist',
-    { id: 'spare-servers' },
-    [...spare, unusedName(nodes)].map((value) => html('option', { value })),
-  );
-  return [
-    field(t('act.server'), name),
-    known,
-    ...submit(() => {
+/** Adds a node to the cluster. @type {ActionForm} */
+function addNodeForm(model) {
+  const members = membersOf(model);
+  const names = [...model.nodes.filter((id) => !members.includes(id)), unusedName(model.nodes)];
+  const name = textInput(names[0], { size: 10, list: 'spare-servers' });
+  const options = names.map((value) => html('option', { value }));
+  return {
+    fields: [field(t('act.server'), name), html('datalist', { id: 'spare-servers' }, options)],
+    label: t('act.add.do'),
+    read() {
       const id = name.value.trim();
-      if (!/^[A-Za-z][A-Za-z0-9_-]{0,19}$/.test(id)) return t('act.server.name');
-      return { add_node: id };
-    }, t('act.add.do')),
-  ];
+      return /^[A-Za-z][A-Za-z0-9_-]{0,19}$/.test(id) ? { add_node: id } : t('act.server.name');
+    },
+  };
 }
 
-/**
- * Creates the form fields for removing a node from the cluster.
- * @param {FormContext} context
- */
-function removeNodeFields({ members, submit }) {
-  const node = createNodeSelect(members);
-  return [field(t('act.server'), node), ...submit(() => ({ remove_node: node.value }), t('act.remove.do'))];
+/** Removes a node from the cluster. @type {ActionForm} */
+const removeNodeForm = (model) =>
+  nodeChoiceForm(t('act.server'), createSelect(membersOf(model)), t('act.remove.do'), (id) => ({ remove_node: id }));
+
+/** Chooses a new set of cluster members. @type {ActionForm} */
+function reconfigureForm(model) {
+  const attributes = { class: 'tick-grid', 'aria-label': t('act.members') };
+  const { root, chosen } = checkboxGroup(attributes, model.nodes, membersOf(model), (id) => html('b', { text: id }));
+  return {
+    fields: [root],
+    label: t('act.reconfigure.do'),
+    read: () => (chosen().length > 0 ? { reconfigure: chosen() } : t('act.members.none')),
+  };
 }
 
-/**
- * Creates the form fields for choosing a new set of cluster members.
- * @param {FormContext} context
- */
-function reconfigureFields({ nodes, members, submit }) {
-  const boxes = nodes.map((id) => {
-    const control = html('input', { type: 'checkbox', value: id });
-    control.checked = members.includes(id);
-    return { control, label: html('label', { class: 'tick' }, [control, html('b', { text: id })]) };
-  });
-  return [
-    html(
-      'div',
-      { class: 'tick-grid', role: 'group', 'aria-label': t('act.members') },
-      boxes.map(({ label }) => label),
-    ),
-    ...submit(() => {
-      const chosen = boxes.filter(({ control }) => control.checked).map(({ control }) => control.value);
-      return chosen.length > 0 ? { reconfigure: chosen } : t('act.members.none');
-    }, t('act.reconfigure.do')),
-  ];
-}
-
-/**
- * Creates the form fields for forcing one node to form a new cluster, with warnings about the consequences.
- * @param {FormContext} context
- */
-function forceClusterFields({ model, nodes, submit }) {
-  const node = createNodeSelect(nodes);
-  const cost = html('div', {}, [forceWarningList(model, node.value)]);
-  node.addEventListener('change', () => cost.replaceChildren(forceWarningList(model, node.value)));
-  return [field(t('act.node'), node), cost, ...submit(() => ({ force_new_cluster: node.value }), t('force.do'))];
-}
-
-/**
- * @param {string} text
- * @param {number} low
- * @param {number} high
- * @returns {number|null} The parsed integer, or null if the text is not an integer within the limits.
- */
-function parseInteger(text, low, high) {
-  const number = Number(text);
-  return text.trim() !== '' && Number.isInteger(number) && number >= low && number <= high ? number : null;
-}
-
-/**
- * Creates the form fields for setting a client's retry timeout and number of attempts.
- * @param {FormContext} context
- */
-function clientFields({ model, submit }) {
-  const known = Object.keys(model.view.clients);
-  const name = html('input', {
-    type: 'text',
-    value: known[0] ?? 'client',
-    size: 10,
-    autocomplete: 'off',
-    spellcheck: 'false',
-  });
-  const timeoutInput = html('input', { type: 'number', min: 0, max: 60000, step: 50, value: 500 });
-  const attemptsInput = html('input', { type: 'number', min: 1, max: 100, step: 1, value: 10 });
-  return [
-    html('p', { class: 'act-hint', text: t('act.client.about') }),
-    field(t('act.client.name'), name),
-    field(t('act.client.patience'), timeoutInput),
-    field(t('act.client.tries'), attemptsInput),
-    ...submit(() => {
+/** Sets a client's retry timeout and number of attempts. @type {ActionForm} */
+function clientForm({ view }) {
+  const name = textInput(Object.keys(view.clients)[0] ?? 'client', { size: 10 });
+  const timeoutInput = numberInput(500, 60_000, { step: 50 });
+  const attemptsInput = numberInput(10, 100, { min: 1, step: 1 });
+  return {
+    fields: [
+      html('p', { class: 'act-hint', text: t('act.client.about') }),
+      field(t('act.client.name'), name),
+      field(t('act.client.patience'), timeoutInput),
+      field(t('act.client.tries'), attemptsInput),
+    ],
+    label: t('act.client.do'),
+    read() {
       if (name.value.trim() === '' || [...name.value].length > 40) return t('act.client.name.wrong');
-      const timeout = parseInteger(timeoutInput.value, 0, 60000);
-      const maxAttempts = parseInteger(attemptsInput.value, 1, 100);
-      if (timeout === null) return t('act.client.patience.wrong');
-      if (maxAttempts === null) return t('act.client.tries.wrong');
-      return { client: { client: name.value.trim(), patience: timeout, tries: maxAttempts } };
-    }, t('act.client.do')),
-  ];
+      const [patience, tries] = [timeoutInput, attemptsInput].map(readInteger);
+      if (patience === null) return t('act.client.patience.wrong');
+      if (tries === null) return t('act.client.tries.wrong');
+      return { client: { client: name.value.trim(), patience, tries } };
+    },
+  };
 }
 
-/**
- * Creates the form for sending a client request, and its error message element.
- * @param {FormContext} context
- */
-function requestFields({ model, nodes, dispatch, createError }) {
-  return [writeForm(nodes, dispatch, { clients: Object.keys(model.view.clients) }), createError()];
+/** Heals all links. @type {ActionForm} */
+const healAllForm = () => ({ fields: [], label: t('act.healAll.do'), read: () => ({ heal: true }) });
+
+/** Sends a client's request. @type {ActionForm} */
+const requestForm = ({ nodes, view }) => writeForm(nodes, { clients: Object.keys(view.clients) });
+
+/** Forces a chosen node to form a new cluster. @type {ActionForm} */
+const anyForceForm = (model) => withNodeSelect(model, model.nodes, forceForm);
+
+/** Changes the rules of one node or of all nodes. @type {ActionForm} */
+const anyRulesForm = (model) => withNodeSelect(model, [['', t('act.rules.all')], ...model.nodes], rulesForm);
+
+/** Injects bugs into one node or into all nodes. @type {ActionForm} */
+function anyBugsForm(model) {
+  const form = withNodeSelect(model, [['', t('act.rules.all')], ...model.nodes], bugsForm);
+  return { ...form, fields: [html('p', { class: 'act-hint', text: t('act.bugs.about') }), ...form.fields] };
 }
 
-/**
- * Creates the button that heals all links.
- * @param {FormContext} context
- */
-function healAllFields({ submit }) {
-  return submit(() => ({ heal: true }), t('act.healAll.do'));
-}
-
-/**
- * Creates the form fields for opening a new sandbox with another protocol, the same node count and the same seed.
- * @param {FormContext} context
- */
-function protocolFields({ model, nodes }) {
+/** Opens a new sandbox with another protocol, the same node count and the same seed. @type {ActionForm} */
+function protocolForm({ nodes, protocol, session }) {
   const names = Object.values(PROTOCOLS).map(({ name }) => name);
   const select = createSelect(names.map((name) => [name, t(`protocol.${name}`)]));
-  select.value = names.find((name) => name !== model.protocol.name) ?? names[0];
+  select.value = names.find((name) => name !== protocol.name) ?? names[0];
   const anchor = html('a', { class: 'button primary', text: t('act.protocol.do') });
   const updateHref = () => {
-    attr(anchor, 'href', urlOf(`/sandbox?protocol=${select.value}&nodes=${nodes.length}&seed=${model.session.seed}`));
+    attr(anchor, 'href', urlOf(`/sandbox?protocol=${select.value}&nodes=${nodes.length}&seed=${session.seed}`));
   };
   select.addEventListener('change', updateHref);
   updateHref();
-  return [html('p', { class: 'act-hint', text: t('act.protocol.about') }), field(t('home.protocol'), select), anchor];
+  const about = html('p', { class: 'act-hint', text: t('act.protocol.about') });
+  return { fields: [about, field(t('home.protocol'), select), anchor] };
 }
 
-/** The form's commands: catalog name, group and field builder. */
+/** The dialog's commands: catalog name, group and form. */
 export const COMMANDS = /** @type {const} */ ([
-  ['partition', 'network', partitionFields],
-  ['cut', 'network', linkFields('cut')],
-  ['heal', 'network', linkFields('heal')],
-  ['isolate', 'network', singleNodeFields('isolate', (isolate) => ({ isolate }))],
-  ['healAll', 'network', healAllFields],
-  ['crash', 'nodes', singleNodeFields('crash', (crash) => ({ crash }))],
-  ['restart', 'nodes', singleNodeFields('restart', (restart) => ({ restart }))],
-  ['pause', 'nodes', singleNodeFields('pause', (pause) => ({ pause }))],
-  ['resume', 'nodes', singleNodeFields('resume', (resume) => ({ resume }))],
-  ['stall', 'nodes', singleNodeFields('stall', (disk) => ({ pause: { disk } }))],
-  ['unstall', 'nodes', singleNodeFields('unstall', (disk) => ({ resume: { disk } }))],
-  ['backup', 'nodes', singleNodeFields('backup', (backup) => ({ backup }))],
-  ['restore', 'nodes', singleNodeFields('restore', (restore) => ({ restore }))],
-  ['clock', 'nodes', clockRateFields],
-  ['timeout', 'nodes', singleNodeFields('timeout', (timeout) => ({ timeout }))],
-  ['heartbeat', 'nodes', singleNodeFields('heartbeat', (heartbeat) => ({ heartbeat }))],
-  ['snapshot', 'nodes', singleNodeFields('snapshot', (snapshot) => ({ snapshot }))],
-  ['transfer', 'cluster', transferFields],
-  ['add', 'cluster', addNodeFields],
-  ['remove', 'cluster', removeNodeFields],
-  ['reconfigure', 'cluster', reconfigureFields],
-  ['force', 'cluster', forceClusterFields],
-  ['write', 'clients', requestFields],
-  ['client', 'clients', clientFields],
-  ['rules', 'rules', rules],
-  ['bugs', 'rules', bugs],
-  ['protocol', 'rules', protocolFields],
+  ['partition', 'network', partitionForm],
+  ['cut', 'network', linkForm('cut')],
+  ['heal', 'network', linkForm('heal')],
+  ['isolate', 'network', singleNodeForm('isolate')],
+  ['healAll', 'network', healAllForm],
+  ['crash', 'nodes', singleNodeForm('crash')],
+  ['restart', 'nodes', singleNodeForm('restart')],
+  ['pause', 'nodes', singleNodeForm('pause')],
+  ['resume', 'nodes', singleNodeForm('resume')],
+  ['stall', 'nodes', singleNodeForm('stall', (disk) => ({ pause: { disk } }))],
+  ['unstall', 'nodes', singleNodeForm('unstall', (disk) => ({ resume: { disk } }))],
+  ['backup', 'nodes', singleNodeForm('backup')],
+  ['restore', 'nodes', singleNodeForm('restore')],
+  ['clock', 'nodes', clockRateForm],
+  ['timeout', 'nodes', singleNodeForm('timeout')],
+  ['heartbeat', 'nodes', singleNodeForm('heartbeat')],
+  ['snapshot', 'nodes', singleNodeForm('snapshot')],
+  ['transfer', 'cluster', transferForm],
+  ['add', 'cluster', addNodeForm],
+  ['remove', 'cluster', removeNodeForm],
+  ['reconfigure', 'cluster', reconfigureForm],
+  ['force', 'cluster', anyForceForm],
+  ['write', 'clients', requestForm],
+  ['client', 'clients', clientForm],
+  ['rules', 'rules', anyRulesForm],
+  ['bugs', 'rules', anyBugsForm],
+  ['protocol', 'rules', protocolForm],
 ]);
 
 /** Cluster command names, for the form entries whose names differ. @type {Record<string, string>} */

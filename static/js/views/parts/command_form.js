@@ -8,7 +8,8 @@ import { html, text } from '../../lib/dom.js';
 import { hasLeaders } from '../../lib/protocol.js';
 import { t } from '../../lib/i18n.js';
 import { COMMANDS, isSupported, membersOf } from './command_fields.js';
-import { field } from './forms.js';
+import { field, renderForm } from './forms.js';
+import { sendCommands } from './quick_commands.js';
 
 /** @typedef {import('../../lib/protocol.js').Protocol} Protocol */
 /** @typedef {import('../../types.js').Dispatch} Dispatch */
@@ -62,30 +63,6 @@ export function createCommandForm(dispatch) {
     build(true);
   });
 
-  function createErrorElement() {
-    errorElement = html('p', { class: 'complaint', role: 'alert' });
-    return errorElement;
-  }
-
-  /**
-   * @param {() => Record<string, any>|string} make Returns a command or an error message.
-   * @param {string} label
-   */
-  function submit(make, label) {
-    const errorOutput = createErrorElement();
-    const button = html('button', {
-      class: 'primary',
-      type: 'button',
-      text: label,
-      onclick: () => {
-        const result = make();
-        text(errorOutput, typeof result === 'string' ? result : '');
-        if (typeof result !== 'string') dispatch({ type: 'command', command: result });
-      },
-    });
-    return [button, errorOutput];
-  }
-
   /** Returns a cache key for the fields' choices. The fields are rebuilt when it changes. @param {Model} model */
   const choicesKey = (model) =>
     JSON.stringify([
@@ -103,18 +80,10 @@ export function createCommandForm(dispatch) {
     const key = choicesKey(latest);
     if (!force && builtKey === key) return;
     builtKey = key;
-    const act = COMMANDS.find(([id]) => id === commandSelect.value);
-    const model = latest;
-    const result =
-      act?.[2]({
-        model,
-        nodes: model.nodes,
-        members: membersOf(model),
-        submit,
-        dispatch,
-        createError: createErrorElement,
-      }) ?? [];
-    fields.replaceChildren(...result.filter((each) => each !== null));
+    const describe = COMMANDS.find(([id]) => id === commandSelect.value)?.[2];
+    const form = renderForm(describe?.(latest) ?? { fields: [] }, (commands) => sendCommands(dispatch, commands));
+    ({ errorElement } = form);
+    fields.replaceChildren(form.root);
   }
 
   return {

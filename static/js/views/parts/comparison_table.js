@@ -5,7 +5,7 @@
  * @module views/parts/comparison_table
  */
 
-import { html } from '../../lib/dom.js';
+import { createButton, html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 
 /**
@@ -94,13 +94,7 @@ export function quorumDots({ dots, needed, have, half }, kind, onAsk) {
       seq === null
         ? html('span', { class: `why-dot ${dot}`, role: 'listitem', title, text: name })
         : html('span', { role: 'listitem' }, [
-            html('button', {
-              class: `why-dot quiet ${dot}`,
-              type: 'button',
-              title,
-              text: name,
-              onclick: () => onAsk(seq),
-            }),
+            createButton(name, () => onAsk(seq), { class: `why-dot quiet ${dot}`, title }),
           ]);
     return index === needed - 1 ? [shown, html('span', { class: 'why-majority', text: t('dot.majority') })] : [shown];
   });

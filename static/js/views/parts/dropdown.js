@@ -4,7 +4,7 @@
  * @module views/parts/dropdown
  */
 
-import { attr, html, style } from '../../lib/dom.js';
+import { attr, createButton, html, style } from '../../lib/dom.js';
 
 /** The gap between a menu and its button or the edge of the window, px. */
 const GAP = 6;
@@ -82,7 +82,7 @@ export function dropdownItem(label, target, note = '', attributes = {}) {
   ];
   return typeof target === 'string'
     ? html('a', { class: 'button dropdown-item', href: target, ...attributes }, children)
-    : html('button', { class: 'dropdown-item', type: 'button', onclick: target, ...attributes }, children);
+    : createButton(children, target, { class: 'dropdown-item', ...attributes });
 }
 
 /**

@@ -6,7 +6,7 @@
  */
 
 import { html } from '../../lib/dom.js';
-import { entryAt, lastIndex, snapshotIndex } from '../../lib/log.js';
+import { compareLogs, lastIndex, snapshotIndex, termAt } from '../../lib/log.js';
 import { t } from '../../lib/i18n.js';
 import { configurationOf } from './roles.js';
 
@@ -23,20 +23,6 @@ import { configurationOf } from './roles.js';
  * @property {NodeId|null} ahead The running node with the most up-to-date log, if it is not this node.
  * @property {boolean} isUnnecessary Whether a majority is running, so that a new cluster is not necessary.
  */
-
-/** @param {NodeView} node @param {number} index */
-const termAt = (node, index) =>
-  entryAt(node, index)?.term ?? (index === node.snapshot?.index ? node.snapshot.term : null);
-
-/**
- * @param {NodeView} a
- * @param {NodeView} b
- * @returns {boolean} Whether the log of `a` is more up-to-date (Raft §5.4.1).
- */
-function isAhead(a, b) {
-  const [ours, theirs] = [a, b].map((node) => termAt(node, lastIndex(node)) ?? 0);
-  return ours > theirs || (ours === theirs && lastIndex(a) > lastIndex(b));
-}
 
 /**
  * @param {Model} model
@@ -84,7 +70,7 @@ export function forceImpact(model, id) {
   const { nodes } = model.view;
   const node = nodes[id];
   const up = model.nodes.filter((each) => !nodes[each].crashed);
-  const best = up.reduce((leading, each) => (isAhead(nodes[each], nodes[leading]) ? each : leading), id);
+  const best = up.reduce((leading, each) => (compareLogs(nodes[each], nodes[leading]) > 0 ? each : leading), id);
   const { members, old } = configurationOf(node) ?? { members: model.nodes, old: [] };
   const configurations = old.length > 0 ? [members, old] : [members];
   return {
@@ -122,15 +108,13 @@ export function forceWarnings(model, id) {
 }
 
 /**
- * Renders the list of warnings shown before forcing one node to form a new cluster.
+ * Describes a form that lists the consequences of forcing one node to form a new cluster, and asks for confirmation.
  * @param {Model} model
  * @param {NodeId} id
- * @returns {HTMLElement}
+ * @returns {import('./forms.js').Form}
  */
-export function forceWarningList(model, id) {
-  return html(
-    'ul',
-    { class: 'act-hint cost' },
-    forceWarnings(model, id).map((text) => html('li', { text })),
-  );
+export function forceForm(model, id) {
+  const warnings = forceWarnings(model, id).map((text) => html('li', { text }));
+  const list = html('ul', { class: 'act-hint cost' }, warnings);
+  return { fields: [list], label: t('force.do'), read: () => ({ force_new_cluster: id }) };
 }

@@ -1,14 +1,21 @@
 /**
- * Form building blocks: labeled fields, a node selector, and forms for client requests, leadership transfer and clock
- * rate, with inline validation.
+ * Building blocks of the command forms, and the forms that the stage menu and the Actions dialog share.
  *
  * @module views/parts/forms
  */
 
-import { html } from '../../lib/dom.js';
+import { attr, html, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 
-/** @typedef {import('../../types.js').Dispatch} Dispatch */
+/** @typedef {import('./quick_commands.js').Command} Command */
+
+/**
+ * @typedef {object} Form The description of a form that sends commands.
+ * @property {HTMLElement[]} fields
+ * @property {string} [label] The text of the submit button; omitted if the form only has a link.
+ * @property {() => Command|Command[]|string} [read] Returns what to send, or an error message.
+ * @property {boolean} [live] Whether to validate the input while the user types.
+ */
 
 /** Maximum key and value lengths in characters, matching the server. */
 const MAX_LENGTH = { key: 200, value: 1000 };
@@ -17,6 +24,36 @@ const MAX_LENGTH = { key: 200, value: 1000 };
 const CLOCK_RATE_LIMITS = { min: 0.1, max: 10 };
 
 let formCount = 0;
+
+/**
+ * Renders a form. On submit, it sends its commands or shows why they are invalid.
+ * @param {Form} form
+ * @param {(commands: Command[]) => void} send
+ * @returns {{root: HTMLFormElement, errorElement: HTMLElement}}
+ */
+export function renderForm({ fields, label, read = () => [], live }, send) {
+  formCount += 1;
+  const errorElement = html('p', { class: 'complaint', id: `complaint-${formCount}`, role: 'alert' });
+  const submit = label ? html('button', { class: 'primary', type: 'submit', text: label }) : null;
+  const root = html('form', { class: 'request-form', novalidate: true }, [...fields, submit, errorElement]);
+
+  function validate() {
+    const result = read();
+    text(errorElement, typeof result === 'string' ? result : '');
+    for (const input of root.querySelectorAll('[aria-invalid]')) {
+      attr(input, 'aria-describedby', input.matches('[aria-invalid=true]') && errorElement.id);
+    }
+    return result;
+  }
+
+  if (live) root.addEventListener('input', validate);
+  root.addEventListener('submit', (event) => {
+    event.preventDefault();
+    const result = validate();
+    if (typeof result !== 'string') send([result].flat());
+  });
+  return { root, errorElement };
+}
 
 /**
  * Wraps a form control in a label.
@@ -29,43 +66,75 @@ export function field(label, control) {
 }
 
 /**
- * Creates a drop-down list from pairs of a value and a label.
- * @param {Array<[value: string, label: string]>} options
+ * Creates an input for a key, a value or a name.
+ * @param {string} value
+ * @param {Record<string, any>} [attributes]
+ */
+export const textInput = (value, attributes) =>
+  html('input', { type: 'text', value, autocomplete: 'off', spellcheck: 'false', size: 8, ...attributes });
+
+/**
+ * Creates an input for a number from 0 to `max`.
+ * @param {number|null} value
+ * @param {number} max
+ * @param {Record<string, any>} [attributes]
+ */
+export const numberInput = (value, max, attributes) =>
+  html('input', { type: 'number', min: 0, max, value, ...attributes });
+
+/**
+ * @param {HTMLInputElement} input
+ * @returns {number|null} The input's numeric value, or null if it is empty or out of range.
+ */
+export function readNumber(input) {
+  const value = input.valueAsNumber;
+  return value >= Number(input.min) && value <= Number(input.max) ? value : null;
+}
+
+/** Like `readNumber`, but also returns null for a fraction. @param {HTMLInputElement} input */
+export const readInteger = (input) => (Number.isInteger(input.valueAsNumber) ? readNumber(input) : null);
+
+/**
+ * Creates a drop-down list.
+ * @param {Array<string|string[]>} options Each is a value and its label, or a value that is its own label.
  * @param {string} [selected]
  * @returns {HTMLSelectElement}
  */
 export function createSelect(options, selected) {
-  const select = html(
-    'select',
-    {},
-    options.map(([value, label]) => html('option', { value, text: label })),
-  );
+  const select = html('select');
+  for (const [value, label = value] of options.map((each) => [each].flat())) {
+    select.append(html('option', { value, text: label }));
+  }
   if (selected !== undefined) select.value = selected;
   return select;
 }
 
 /**
- * Creates a drop-down list of node names.
- * @param {string[]} nodes
- * @param {string} [selected]
- * @returns {HTMLSelectElement}
+ * Creates a group of checkboxes.
+ * @param {Record<string, any>} attributes The attributes of the group.
+ * @param {string[]} values
+ * @param {string[]} checked
+ * @param {(value: string) => HTMLElement} caption
+ * @returns {{root: HTMLElement, chosen: () => string[]}}
  */
-export function createNodeSelect(nodes, selected) {
-  return createSelect(
-    nodes.map((id) => [id, id]),
-    selected,
-  );
+export function checkboxGroup(attributes, values, checked, caption) {
+  const boxes = values.map((value) => html('input', { type: 'checkbox', value, checked: checked.includes(value) }));
+  const labels = boxes.map((box) => html('label', { class: 'tick' }, [box, caption(box.value)]));
+  return {
+    root: html('div', { role: 'group', ...attributes }, labels),
+    chosen: () => values.filter((_, i) => boxes[i].checked),
+  };
 }
 
 /**
  * @param {'key'|'value'} name
- * @param {string} text
+ * @param {string} input
  * @returns {string|null} An error message for an invalid key or value; null if it is valid.
  */
-export function validateField(name, text) {
-  if (name === 'key' && text.trim() === '') return t('form.key.needed');
-  const maxLength = name === 'key' ? MAX_LENGTH.key : MAX_LENGTH.value;
-  const long = [...text].length;
+export function validateField(name, input) {
+  if (name === 'key' && input.trim() === '') return t('form.key.needed');
+  const maxLength = MAX_LENGTH[name];
+  const long = [...input].length;
   if (long > maxLength) return t(`form.${name}.long`, { long, most: maxLength });
   return null;
 }
@@ -84,53 +153,36 @@ export function requestCommand({ op, key, value, to, mode = '', client = '' }) {
 }
 
 /**
- * Creates a form that transfers leadership to one of the given nodes.
- * @param {string[]} candidates The nodes that can become leader.
- * @param {Dispatch} dispatch
- * @param {() => void} done
- * @returns {HTMLFormElement}
+ * Describes a form whose only field is a choice of node.
+ * @param {string} name The label of the field.
+ * @param {HTMLSelectElement} select
+ * @param {string} label The text of the submit button.
+ * @param {(node: string) => Command} command
+ * @returns {Form}
  */
-export function transferForm(candidates, dispatch, done) {
-  const target = createNodeSelect(candidates);
-  const form = html('form', { class: 'request-form' }, [
-    field(t('form.to'), target),
-    html('button', { class: 'primary', type: 'submit', text: t('act.transfer.do') }),
-  ]);
-  form.addEventListener('submit', (event) => {
-    event.preventDefault();
-    dispatch({ type: 'command', command: { transfer: { to: target.value } } });
-    done();
-  });
-  form.addEventListener('keydown', (event) => {
-    if (event.key !== 'Escape') event.stopPropagation();
-  });
-  return form;
+export function nodeChoiceForm(name, select, label, command) {
+  return { fields: [field(name, select)], label, read: () => command(select.value) };
 }
 
 /**
- * @param {string} text
+ * @param {string} input
  * @returns {number|string} The parsed clock rate, or an error message.
  */
-export function parseClockRate(text) {
-  const rate = text.trim() === '' ? NaN : Number(text);
+export function parseClockRate(input) {
+  const rate = input.trim() === '' ? NaN : Number(input);
   return rate >= CLOCK_RATE_LIMITS.min && rate <= CLOCK_RATE_LIMITS.max
     ? rate
     : t('form.rate.needed', { least: CLOCK_RATE_LIMITS.min, most: CLOCK_RATE_LIMITS.max });
 }
 
 /**
- * Creates a number input and a linked slider for a clock rate. The slider is logarithmic, with 1 at its center.
+ * Describes a form that changes a node's clock rate. Its slider is logarithmic, with 1 at its center.
+ * @param {() => string} node Returns the node to change.
  * @param {number} currentRate
- * @returns {{fields: HTMLElement[], rate: () => number|string}}
+ * @returns {Form & {setRate: (rate: number) => void}}
  */
-export function clockFields(currentRate) {
-  const input = html('input', {
-    type: 'number',
-    min: CLOCK_RATE_LIMITS.min,
-    max: CLOCK_RATE_LIMITS.max,
-    step: 0.05,
-    value: currentRate,
-  });
+export function clockForm(node, currentRate) {
+  const input = numberInput(currentRate, CLOCK_RATE_LIMITS.max, { min: CLOCK_RATE_LIMITS.min, step: 0.05 });
   const slider = html('input', {
     type: 'range',
     min: Math.log10(CLOCK_RATE_LIMITS.min),
@@ -151,49 +203,28 @@ export function clockFields(currentRate) {
   });
   input.addEventListener('input', syncSlider);
   syncSlider();
-  return { fields: [field(t('form.rate'), input), slider], rate: () => parseClockRate(input.value) };
+  return {
+    fields: [field(t('form.rate'), input), slider],
+    label: t('act.clock.do'),
+    read() {
+      const rate = parseClockRate(input.value);
+      return typeof rate === 'string' ? rate : { clock: { node: node(), rate } };
+    },
+    setRate(rate) {
+      input.value = String(rate);
+      syncSlider();
+    },
+  };
 }
 
 /**
- * Creates a form that changes a node's clock rate.
- * @param {string} node
- * @param {number} currentRate The node's current clock rate.
- * @param {Dispatch} dispatch
- * @param {() => void} done
- * @returns {HTMLFormElement}
- */
-export function clockForm(node, currentRate, dispatch, done) {
-  const { fields: controls, rate } = clockFields(currentRate);
-  const errorElement = html('p', { class: 'complaint', role: 'alert' });
-  const form = html('form', { class: 'request-form', novalidate: true }, [
-    ...controls,
-    html('button', { class: 'primary', type: 'submit', text: t('act.clock.do') }),
-    errorElement,
-  ]);
-  form.addEventListener('submit', (event) => {
-    event.preventDefault();
-    const found = rate();
-    errorElement.textContent = typeof found === 'string' ? found : '';
-    if (typeof found === 'string') return;
-    dispatch({ type: 'command', command: { clock: { node, rate: found } } });
-    done();
-  });
-  form.addEventListener('keydown', (event) => {
-    if (event.key !== 'Escape') event.stopPropagation();
-  });
-  return form;
-}
-
-/**
- * Creates a form that sends a client's write, read or delete request.
+ * Describes a form that sends a client's write, read or delete request.
  * @param {string[]} nodes
- * @param {Dispatch} dispatch
- * @param {{to?: string, clients?: string[], op?: 'write'|'read'|'delete', done?: () => void}} [options] `to` is the
- *   node that receives the request; empty means the leader. `clients` lists the known clients; if it is omitted, the
- *   default client sends the request.
- * @returns {HTMLFormElement}
+ * @param {{to?: string, clients?: string[], op?: string}} options `to` is the node that receives the request; empty
+ *   means the leader. `clients` lists the known clients; if it is omitted, the default client sends the request.
+ * @returns {Form}
  */
-export function writeForm(nodes, dispatch, { to = '', clients, op: initialOp = 'write', done = () => {} } = {}) {
+export function writeForm(nodes, { to = '', clients, op: initialOp = 'write' }) {
   const op = createSelect(
     [
       ['write', t('form.write')],
@@ -202,81 +233,42 @@ export function writeForm(nodes, dispatch, { to = '', clients, op: initialOp = '
     ],
     initialOp,
   );
-  const key = html('input', { type: 'text', value: 'x', size: 8, autocomplete: 'off', spellcheck: 'false' });
-  const value = html('input', { type: 'text', value: '1', size: 8, autocomplete: 'off', spellcheck: 'false' });
-  const target = createSelect(
-    [['', t('form.leader')], ...nodes.map((id) => /** @type {[string, string]} */ ([id, id]))],
-    to,
-  );
+  const key = textInput('x');
+  const value = textInput('1');
+  const target = createSelect([['', t('form.leader')], ...nodes], to);
   const mode = createSelect([
     ['', t('form.mode')],
     ['linearizable', t('form.mode.linearizable')],
     ['lease', t('rule.read_mode.lease')],
     ['local', t('form.mode.local')],
   ]);
-  const client = html('input', {
-    type: 'text',
-    value: clients?.[0] ?? 'client',
-    size: 8,
-    autocomplete: 'off',
-    spellcheck: 'false',
-  });
-  const modeField = field(t('form.how'), mode);
-  modeField.hidden = initialOp !== 'read';
-  formCount += 1;
-  const errorElement = html('p', { class: 'complaint', id: `complaint-${formCount}`, role: 'alert' });
+  const client = textInput(clients?.[0] ?? 'client');
   const valueField = field(t('form.value'), value);
-  valueField.hidden = initialOp !== 'write';
-  const form = html('form', { class: 'request-form', novalidate: true }, [
-    field(t('form.request'), op),
-    field(t('store.key'), key),
-    valueField,
-    modeField,
-    field(t('form.to'), target),
-    clients ? field(t('client.name'), client) : null,
-    html('button', { class: 'primary', type: 'submit', text: t('form.send') }),
-    errorElement,
-  ]);
-
-  /** @returns {boolean} */
-  function validate() {
-    const errors = {
-      key: validateField('key', key.value),
-      value: op.value === 'write' ? validateField('value', value.value) : null,
-    };
-    for (const [name, input] of Object.entries({ key, value })) {
-      const text = errors[/** @type {'key'|'value'} */ (name)];
-      input.setAttribute('aria-invalid', text ? 'true' : 'false');
-      input.setAttribute('aria-describedby', text ? errorElement.id : '');
-    }
-    errorElement.textContent = errors.key ?? errors.value ?? '';
-    return !errors.key && !errors.value;
-  }
-
-  op.addEventListener('change', () => {
+  const modeField = field(t('form.how'), mode);
+  function showFields() {
     valueField.hidden = op.value !== 'write';
     modeField.hidden = op.value !== 'read';
-    validate();
-  });
-  form.addEventListener('input', validate);
-  form.addEventListener('submit', (event) => {
-    event.preventDefault();
-    if (!validate()) return;
-    dispatch({
-      type: 'command',
-      command: requestCommand({
-        op: op.value,
-        key: key.value,
-        value: value.value,
-        to: target.value,
-        mode: mode.value,
-        client: clients ? client.value.trim() : '',
-      }),
-    });
-    done();
-  });
-  form.addEventListener('keydown', (event) => {
-    if (event.key !== 'Escape') event.stopPropagation();
-  });
-  return form;
+  }
+  op.addEventListener('change', showFields);
+  showFields();
+  return {
+    fields: [
+      field(t('form.request'), op),
+      field(t('store.key'), key),
+      valueField,
+      modeField,
+      field(t('form.to'), target),
+      ...(clients ? [field(t('client.name'), client)] : []),
+    ],
+    label: t('form.send'),
+    live: true,
+    read() {
+      const keyError = validateField('key', key.value);
+      const valueError = op.value === 'write' ? validateField('value', value.value) : null;
+      attr(key, 'aria-invalid', String(keyError !== null));
+      attr(value, 'aria-invalid', String(valueError !== null));
+      const request = { op: op.value, key: key.value, value: value.value, to: target.value, mode: mode.value };
+      return keyError ?? valueError ?? requestCommand({ ...request, client: clients ? client.value.trim() : '' });
+    },
+  };
 }

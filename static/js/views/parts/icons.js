@@ -4,7 +4,8 @@
  * @module views/parts/icons
  */
 
-import { svg } from '../../lib/dom.js';
+import { createButton, svg } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
 
 /** Each icon is a list of paths. A path that begins with "!" is filled. @type {Record<string, string[]>} */
 const PATHS = {
@@ -40,3 +41,17 @@ export function icon(name) {
   );
   return svg('svg', { viewBox: '0 0 16 16', class: 'glyph', 'aria-hidden': 'true' }, paths);
 }
+
+/**
+ * Creates a button that shows only an icon.
+ * @param {string} name The accessible name, which is also the default tooltip.
+ * @param {string} iconName
+ * @param {() => unknown} onclick
+ * @param {Record<string, any>} [attributes]
+ */
+export const iconButton = (name, iconName, onclick, attributes) =>
+  createButton([icon(iconName)], onclick, { class: 'icon', 'aria-label': name, title: name, ...attributes });
+
+/** Creates the cross that closes a panel or banner. @param {() => unknown} onclick @param {string} [name] */
+export const closeButton = (onclick, name = t('keys.close')) =>
+  iconButton(name, 'close', onclick, { class: 'icon quiet' });

@@ -4,11 +4,11 @@
  * @module views/parts/lesson_buttons
  */
 
-import { attr, hide, html, text } from '../../lib/dom.js';
+import { attr, createButton, hide, html, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { nextButton } from '../../lib/next_button.js';
 import { urlOf } from '../../lib/urls.js';
-import { icon } from './icons.js';
+import { iconButton } from './icons.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 
@@ -47,17 +47,10 @@ function createGuard(control) {
  *   question is unanswered.
  */
 export function createLessonButtons(dispatch, linked) {
-  const back = html('button', { type: 'button', text: t('lesson.back'), onclick: () => dispatch({ type: 'back' }) });
-  const replay = html(
-    'button',
-    {
-      class: 'lesson-replay',
-      type: 'button',
-      'aria-label': t('transport.replay'),
-      onclick: () => dispatch({ type: 'replay' }),
-    },
-    [icon('replay')],
-  );
+  const back = createButton(t('lesson.back'), () => dispatch({ type: 'back' }));
+  const replay = iconButton(t('transport.replay'), 'replay', () => dispatch({ type: 'replay' }), {
+    class: 'lesson-replay',
+  });
   const next = html('button', { class: 'primary lesson-next', type: 'button' });
   const skip = html('button', { class: 'lesson-next lesson-skip', type: 'button', text: t('lesson.skip') });
   const onward = html('a', { class: 'button primary lesson-next lesson-onward' });

@@ -5,7 +5,7 @@
  * @module views/parts/lesson_ends
  */
 
-import { html } from '../../lib/dom.js';
+import { createButton, html } from '../../lib/dom.js';
 import { scoreOf, unseenSteps } from '../../lib/lesson_progress.js';
 import { urlOf } from '../../lib/urls.js';
 import { t } from '../../lib/i18n.js';
@@ -102,12 +102,11 @@ function createSkippedSteps(lesson, seen, go) {
       { class: 'lesson-leads' },
       missed.map((index) =>
         html('li', {}, [
-          html('button', {
-            class: 'quiet',
-            type: 'button',
-            text: t('lesson.unseen.step', { step: index + 1, title: lesson.steps[index].title }),
-            onclick: () => go(index),
-          }),
+          createButton(
+            t('lesson.unseen.step', { step: index + 1, title: lesson.steps[index].title }),
+            () => go(index),
+            { class: 'quiet' },
+          ),
         ]),
       ),
     ),
@@ -124,7 +123,7 @@ function createSkippedSteps(lesson, seen, go) {
 export function createSummary(model, lesson, { tryOut, go: toStep, recorded }) {
   const experiments = createExperiments(lesson);
   if (!recorded) {
-    const go = html('button', { type: 'button', text: t('lesson.tryout'), onclick: tryOut });
+    const go = createButton(t('lesson.tryout'), tryOut);
     const about = html('p', { class: 'lesson-facts', text: t('lesson.tryout.about') });
     if (experiments) experiments.append(about, go);
   }

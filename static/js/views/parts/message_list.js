@@ -4,7 +4,7 @@
  * @module views/parts/message_list
  */
 
-import { html } from '../../lib/dom.js';
+import { createButton, html } from '../../lib/dom.js';
 import { milliseconds } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 
@@ -36,12 +36,7 @@ export function createMessageList(onSelect, describe) {
   const title = html('h2', { id: 'message-list-title' });
   const more = html('p', {});
   const body = html('tbody', {});
-  const close = html('button', {
-    type: 'button',
-    class: 'button',
-    text: t('keys.close'),
-    onclick: () => dialog.close(),
-  });
+  const close = createButton(t('keys.close'), () => dialog.close(), { class: 'button' });
   const dialog = html('dialog', { class: 'help message-list', 'aria-labelledby': 'message-list-title' }, [
     title,
     more,
@@ -73,15 +68,14 @@ export function createMessageList(onSelect, describe) {
           html('tr', {}, [
             html('td', { text: milliseconds(arrow.message.sent) }),
             html('td', {}, [
-              html('button', {
-                type: 'button',
-                class: 'quiet',
-                text: describe(arrow),
-                onclick: () => {
+              createButton(
+                describe(arrow),
+                () => {
                   dialog.close();
                   onSelect(arrow);
                 },
-              }),
+                { class: 'quiet' },
+              ),
             ]),
             html('td', { text: outcomeText(model, arrow, revealedSeq) }),
           ]),

@@ -4,8 +4,9 @@
  * @module views/parts/outcome
  */
 
-import { html } from '../../lib/dom.js';
+import { createButton, html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { causesOf, changesField } from './causes.js';
 
 /** @typedef {import('../../types.js').Aside} Aside */
 /** @typedef {import('../../types.js').Model} Model */
@@ -18,12 +19,10 @@ import { t } from '../../lib/i18n.js';
  * @param {string} field node.field, node.field.part, or leader.
  * @returns {boolean}
  */
-function changesField(event, field) {
+function changesPredicted(event, field) {
   if (field === 'leader') return event.kind === 'role_changed' && [event.data.from, event.data.to].includes('leader');
   const [node, name] = field.split('.');
-  return event.changes.some(
-    ([path]) => path[0] === 'nodes' && path[1] === node && (path.length === 2 || path[2] === name),
-  );
+  return changesField(event, node, name);
 }
 
 /**
@@ -35,14 +34,7 @@ function changesField(event, field) {
  * @returns {WireEvent|null}
  */
 function nearestNarrated(model, event, from) {
-  for (
-    let at = /** @type {WireEvent|undefined} */ (event);
-    at && at.seq > from;
-    at = at.cause === null ? undefined : model.event(at.cause)
-  ) {
-    if (at.say) return at;
-  }
-  return null;
+  return causesOf(model, event).find(({ seq, say }) => seq > from && say) ?? null;
 }
 
 /**
@@ -59,7 +51,7 @@ export function reasonOf(model, { from, end }, field) {
   for (let seq = end; seq > from; seq -= 1) {
     const event = model.event(seq);
     if (!event) continue;
-    if (changesField(event, field)) return { changed: true, event: nearestNarrated(model, event, from) };
+    if (changesPredicted(event, field)) return { changed: true, event: nearestNarrated(model, event, from) };
     if (!fallback && event.say && event.node === node && event.kind !== 'message_sent') fallback = event;
   }
   return { changed: false, event: fallback };
@@ -94,17 +86,9 @@ export function describeOutcome(model, predict) {
  */
 export function createOutcome(model, step, predict, dispatch) {
   const shown = model.aside?.step === step;
-  const show = html('button', {
-    type: 'button',
-    text: t(shown ? 'outcome.again' : 'outcome.show'),
-    onclick: () => dispatch({ type: 'outcome', step }),
-  });
+  const show = createButton(t(shown ? 'outcome.again' : 'outcome.show'), () => dispatch({ type: 'outcome', step }));
   if (!shown) return html('div', { class: 'outcome' }, [show]);
-  const back = html('button', {
-    type: 'button',
-    text: t('outcome.back'),
-    onclick: () => dispatch({ type: 'rejoin' }),
-  });
+  const back = createButton(t('outcome.back'), () => dispatch({ type: 'rejoin' }));
   return html('div', { class: 'outcome', 'data-shown': true }, [
     html('p', { role: 'status' }, [
       html('strong', { text: t('lesson.heading', { heading: t('outcome.title') }) }),

@@ -5,7 +5,7 @@
  */
 
 import { gradeChoice } from '../../lib/choice_verdict.js';
-import { html } from '../../lib/dom.js';
+import { createButton, html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 
 /**
@@ -30,7 +30,7 @@ export function createQuestion(question, heading, given, order, answer) {
   /** @param {number} index */
   function openChoice(index) {
     const choice = question.choices[index];
-    return html('button', { class: choiceClass(choice), type: 'button', text: choice, onclick: () => answer(index) });
+    return createButton(choice, () => answer(index), { class: choiceClass(choice) });
   }
 
   /** @param {number} index */
@@ -46,18 +46,19 @@ export function createQuestion(question, heading, given, order, answer) {
       hidden: mark === 'other',
       text: explanation,
     });
-    const button = html('button', {
-      class: choiceClass(choice),
-      type: 'button',
-      'data-mark': mark,
-      disabled: mark !== 'other' || explanation === '',
-      'aria-expanded': mark === 'other' && explanation ? 'false' : null,
-      text: choice,
-      onclick() {
+    const button = createButton(
+      choice,
+      () => {
         feedback.hidden = !feedback.hidden;
         button.setAttribute('aria-expanded', String(!feedback.hidden));
       },
-    });
+      {
+        class: choiceClass(choice),
+        'data-mark': mark,
+        disabled: mark !== 'other' || explanation === '',
+        'aria-expanded': mark === 'other' && explanation ? 'false' : null,
+      },
+    );
     return html('li', {}, [button, feedback]);
   }
 

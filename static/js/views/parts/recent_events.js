@@ -4,7 +4,7 @@
  * @module views/parts/recent_events
  */
 
-import { hide, html, keyed, text } from '../../lib/dom.js';
+import { createButton, hide, html, keyed, text } from '../../lib/dom.js';
 import { milliseconds } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { createHeadlines } from './narration.js';
@@ -23,10 +23,11 @@ export function createRecentEvents(dispatch) {
     (/** @type {{key: string, seq: number, time: number, sentence: string}} */ { key }) => key,
     ({ seq, time }) =>
       html('li', {}, [
-        html('button', { class: 'recent-event', type: 'button', onclick: () => dispatch({ type: 'seekSeq', seq }) }, [
-          html('span', { class: 'event-time', text: milliseconds(time) }),
-          html('span'),
-        ]),
+        createButton(
+          [html('span', { class: 'event-time', text: milliseconds(time) }), html('span')],
+          () => dispatch({ type: 'seekSeq', seq }),
+          { class: 'recent-event' },
+        ),
       ]),
     (item, { sentence }) => text(item.querySelectorAll('span')[1], sentence),
   );

@@ -5,8 +5,9 @@
  * @module views/parts/rejections
  */
 
-import { entryAt, lastIndex, snapshotIndex } from '../../lib/log.js';
+import { lastIndex, lastTerm, termAt } from '../../lib/log.js';
 import { t } from '../../lib/i18n.js';
+import { causesOf } from './causes.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').NodeView} NodeView */
@@ -38,32 +39,14 @@ const MAX_CAUSE_DEPTH = 7;
 const NONE = '–';
 
 /**
- * @param {NodeView} node
- * @param {number} index
- * @returns {number|null} The term of the entry at this index; 0 before the first entry; null if there is no such entry,
- *   or if a snapshot covers it.
- */
-function termAt(node, index) {
-  if (index === 0) return 0;
-  if (node.snapshot && index === snapshotIndex(node)) return node.snapshot.term;
-  return entryAt(node, index)?.term ?? null;
-}
-
-/**
- * Returns the event that delivered the request of the given message type that caused `event`; null if there is none.
+ * Returns the event that delivered the request of the given message type that caused `event`; undefined if none did.
  * @param {Pick<Model, 'event'>} model
  * @param {WireEvent} event
  * @param {string} type
- * @returns {WireEvent|null}
  */
 function requestOf(model, event, type) {
-  /** @type {WireEvent|undefined} */
-  let at = event;
-  for (let step = 0; at && step < MAX_CAUSE_DEPTH; step += 1) {
-    if (at.kind === 'message_delivered' && at.data.type === type && !at.data.reply) return at;
-    at = at.cause ? model.event(at.cause) : undefined;
-  }
-  return null;
+  const causes = causesOf(model, event).slice(0, MAX_CAUSE_DEPTH);
+  return causes.find(({ kind, data }) => kind === 'message_delivered' && data.type === type && !data.reply);
 }
 
 /**
@@ -104,7 +87,6 @@ function explainVote(model, event) {
   const { term, lastLogIndex, lastLogTerm } = request.data;
   const candidate = String(event.data.for);
   const voter = String(event.node);
-  const lastTerm = termAt(node, lastIndex(node)) ?? 0;
   const vote = term === node.term ? node.votedFor : null;
   const termRow = rowOf(t('refusal.term'), term, node.term);
   const voteRow = rowOf(t('refusal.voted', { term }), candidate, typeof vote === 'number' ? `node${vote}` : vote);
@@ -139,17 +121,17 @@ function explainVote(model, event) {
       };
     case 'refused_log_behind': {
       const passed = vote === null ? [termRow] : [termRow, voteRow];
-      const lastTermRow = rowOf(t('refusal.term.last'), lastLogTerm, lastTerm);
+      const lastTermRow = rowOf(t('refusal.term.last'), lastLogTerm, lastTerm(node));
       const lengthRow = rowOf(t('refusal.index.last'), lastLogIndex, lastIndex(node));
       return {
         ...common,
         // This reason covers both rows, so mark the one in which the candidate is behind. Readers expect the longer
         // log to win, so the length is shown even if it was ignored.
         conditions:
-          lastLogTerm < lastTerm
+          lastLogTerm < lastTerm(node)
             ? conditionsOf(passed, lastTermRow, [lengthRow])
             : conditionsOf([...passed, lastTermRow], lengthRow),
-        conclusion: t(lastLogTerm === lastTerm ? 'refusal.moral.length' : 'refusal.moral.last'),
+        conclusion: t(lastLogTerm === lastTerm(node) ? 'refusal.moral.length' : 'refusal.moral.last'),
         sources: ['Fig. 2, RequestVote receiver 2', 'Raft §5.4.1'],
       };
     }

@@ -5,7 +5,7 @@
  */
 
 import { roleStyle } from '../../lib/protocol.js';
-import { entryAt, lastIndex } from '../../lib/log.js';
+import { compareLogs } from '../../lib/log.js';
 import { t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../types.js').Configuration} Configuration */
@@ -88,8 +88,7 @@ export function currentConfiguration(model) {
   const leader = leaderOf(model);
   if (leader !== null) return configurationOf(model.view.nodes[leader]);
   const known = model.nodes.map((id) => model.view.nodes[id]).filter((node) => node?.members?.length);
-  const lastTerm = (/** @type {NodeView} */ node) => entryAt(node, lastIndex(node))?.term ?? node.snapshot?.term ?? 0;
-  return configurationOf(known.sort((a, b) => lastTerm(b) - lastTerm(a) || lastIndex(b) - lastIndex(a))[0]);
+  return configurationOf(known.sort((a, b) => compareLogs(b, a))[0]);
 }
 
 /**

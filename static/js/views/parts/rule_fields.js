@@ -7,6 +7,7 @@
 import { html } from '../../lib/dom.js';
 import { propertyName } from '../../lib/property_names.js';
 import { t } from '../../lib/i18n.js';
+import { checkboxGroup, createSelect, field, numberInput, readInteger } from './forms.js';
 import { bugDescription } from './rules.js';
 
 /** @typedef {import('./rules.js').Rule} Rule */
@@ -20,6 +21,10 @@ import { bugDescription } from './rules.js';
  *   out-of-range integer.
  */
 
+/** Creates the caption of a checkbox. @param {string} name @param {string} hint */
+const tickCaption = (name, hint) =>
+  html('span', {}, [html('b', { text: name }), html('span', { class: 'tick-hint', text: ` ${hint}` })]);
+
 /**
  * Creates the form control for one protocol rule, set to its current value.
  * @param {Rule} rule
@@ -30,80 +35,38 @@ export function ruleField(rule, current) {
   const { name, choices, max } = rule;
   const caption = t(`rule.${name}`);
   const description = t(`rule.${name}.hint`);
-  const hint = { title: description };
+  /** @param {RuleField['control']} control @param {RuleField['value']} value @param {HTMLElement} [label] */
+  function describe(control, value, label = field(caption, control)) {
+    control.name = name;
+    label.title = description;
+    return { rule, control, label, value };
+  }
   if (choices) {
-    const control = html(
-      'select',
-      { name },
-      choices.map(([value, label]) => html('option', { value, text: t(label) })),
-    );
-    control.value = current ?? choices[0][0];
-    return {
-      rule,
-      control,
-      label: html('label', { class: 'field', ...hint }, [
-        html('span', { class: 'field-name', text: caption }),
-        control,
-      ]),
-      value: () => control.value,
-    };
+    const options = choices.map(([value, label]) => [value, t(label)]);
+    const select = createSelect(options, current ?? undefined);
+    return describe(select, () => select.value);
   }
   if (max) {
-    const control = html('input', {
-      type: 'number',
-      name,
-      min: 1,
-      max,
-      step: 1,
-      placeholder: t('rule.off'),
-      value: current ?? null,
-    });
-    const label = html('label', { class: 'field', ...hint }, [
-      html('span', { class: 'field-name', text: caption }),
-      control,
-    ]);
-    return { rule, control, label, value: () => readInteger(control, max) };
+    const input = numberInput(current ?? null, max, { min: 1, step: 1, placeholder: t('rule.off') });
+    return describe(input, () => (input.value === '' && !input.validity.badInput ? null : (readInteger(input) ?? NaN)));
   }
-  const control = html('input', { type: 'checkbox', name, value: '1' });
-  control.checked = current === true;
-  const label = html('label', { class: 'tick', ...hint }, [
-    control,
-    html('span', {}, [html('b', { text: caption }), html('span', { class: 'tick-hint', text: ` ${description}` })]),
-  ]);
-  return { rule, control, label, value: () => control.checked };
-}
-
-/**
- * Returns an input's integer value from 1 to `max`; null if it is empty, NaN if it is invalid.
- * @param {HTMLInputElement} input
- * @param {number} max
- * @returns {number|null}
- */
-function readInteger(input, max) {
-  if (input.value.trim() === '' && !input.validity.badInput) return null;
-  const number = Number(input.value);
-  return Number.isInteger(number) && number >= 1 && number <= max && !input.validity.badInput ? number : NaN;
+  const box = html('input', { type: 'checkbox', value: '1', checked: current === true });
+  return describe(box, () => box.checked, html('label', { class: 'tick' }, [box, tickCaption(caption, description)]));
 }
 
 /**
  * Links lease reads to the two rules they require, CheckQuorum and leader stickiness. Selecting leases enables both,
  * and disabling either deselects leases.
- * @param {RuleField[]} fields
+ * @param {Array<RuleField['control']>} controls
  */
-export function linkLeaseRules(fields) {
-  const find = (/** @type {string} */ name) => fields.find(({ rule }) => rule.name === name)?.control;
-  const reads = find('read_mode');
-  const needed = [find('check_quorum'), find('leader_stickiness')];
-  reads?.addEventListener('change', () => {
-    if (reads.value === 'lease') {
-      for (const each of needed) {
-        if (each instanceof HTMLInputElement) each.checked = true;
-      }
-    }
-  });
-  for (const each of needed) {
-    each?.addEventListener('change', () => {
-      if (reads?.value === 'lease' && each instanceof HTMLInputElement && !each.checked) reads.value = 'linearizable';
+export function linkLeaseRules(controls) {
+  const reads = controls.find(({ name }) => name === 'read_mode');
+  for (const box of controls) {
+    if (!reads || !(box instanceof HTMLInputElement) || !['check_quorum', 'leader_stickiness'].includes(box.name))
+      continue;
+    reads.addEventListener('change', () => (box.checked ||= reads.value === 'lease'));
+    box.addEventListener('change', () => {
+      if (reads.value === 'lease' && !box.checked) reads.value = 'linearizable';
     });
   }
 }
@@ -115,24 +78,12 @@ export function linkLeaseRules(fields) {
  * @returns {{root: HTMLElement, chosen: () => string[]}}
  */
 export function bugFields(protocol, enabled = []) {
-  const boxes = Object.entries(protocol.mistakes).map(([name, breaks]) => {
-    const control = html('input', { type: 'checkbox', name: 'bugs', value: name });
-    control.checked = enabled.includes(name);
-    const caption = html('span', {}, [
-      html('b', { text: name }),
-      html('span', {
-        class: 'tick-hint',
-        text: ` ${t('mistake.option', { what: bugDescription(name, protocol), breaks: propertyName(breaks) })}`,
-      }),
-    ]);
-    return { control, label: html('label', { class: 'tick' }, [control, caption]) };
-  });
-  return {
-    root: html(
-      'div',
-      { class: 'mistake-list', role: 'group', 'aria-label': t('mistake.title') },
-      boxes.map(({ label }) => label),
+  const { mistakes } = protocol;
+  const attributes = { class: 'mistake-list', 'aria-label': t('mistake.title') };
+  return checkboxGroup(attributes, Object.keys(mistakes), enabled, (name) =>
+    tickCaption(
+      name,
+      t('mistake.option', { what: bugDescription(name, protocol), breaks: propertyName(mistakes[name]) }),
     ),
-    chosen: () => boxes.filter(({ control }) => control.checked).map(({ control }) => control.value),
-  };
+  );
 }

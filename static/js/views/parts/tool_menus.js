@@ -8,7 +8,7 @@ import { attr, html, style } from '../../lib/dom.js';
 import { propertyName } from '../../lib/property_names.js';
 import { t } from '../../lib/i18n.js';
 import { createCommandForm } from './command_form.js';
-import { icon } from './icons.js';
+import { closeButton, icon } from './icons.js';
 import { healCommands, restartCommands, sendCommands, splitCommand, splitSizes } from './quick_commands.js';
 import { activeBugs, bugDescription } from './rules.js';
 
@@ -139,12 +139,7 @@ export function createToolMenus(root, buttons, dispatch) {
     dispatch(action);
   });
   const sheet = html('div', { class: 'acts', id: 'acts', hidden: true, role: 'dialog', 'aria-label': t('act.title') }, [
-    html('div', { class: 'menu-head' }, [
-      html('strong', { text: t('act.title') }),
-      html('button', { class: 'icon quiet', type: 'button', 'aria-label': t('keys.close'), onclick: () => close() }, [
-        icon('close'),
-      ]),
-    ]),
+    html('div', { class: 'menu-head' }, [html('strong', { text: t('act.title') }), closeButton(() => close())]),
     form.root,
   ]);
   root.append(menu, sheet);

@@ -5,19 +5,12 @@
  */
 
 import { popoverPosition } from '../../geometry/popover_position.js';
-import { attr, hide, html, keyed, style, text } from '../../lib/dom.js';
+import { attr, createButton, hide, html, keyed, style, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { clockForm, transferForm, writeForm } from '../parts/forms.js';
-import { icon } from '../parts/icons.js';
-import {
-  delayForm,
-  forceForm,
-  linkForm,
-  ownRulesForm,
-  retryForm,
-  autoRetryForm,
-  sideForm,
-} from '../parts/menu_forms.js';
+import { renderForm } from '../parts/forms.js';
+import { closeButton, icon } from '../parts/icons.js';
+import { MENU_FORMS } from '../parts/menu_forms.js';
+import { sendCommands } from '../parts/quick_commands.js';
 import { createMenuCard, omitsFields } from './menu_card.js';
 import { causesSection } from './menu_causes.js';
 import { menuFor, quickItemsFor } from './menu_items.js';
@@ -27,9 +20,6 @@ import { menuFor, quickItemsFor } from './menu_items.js';
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('./menu_items.js').MenuItem} MenuItem */
 /** @typedef {{x: number, y: number, clear: number}} Anchor `clear` is the distance to keep, px. */
-
-/** Forms whose first field is a select element. @type {ReadonlyArray<string>} */
-const SELECT_FIRST_FORMS = ['transfer', 'side', 'link', 'retry'];
 
 /** The minimum distance from the popover to the edges of the window, px. */
 const MARGIN = 8;
@@ -73,17 +63,9 @@ export function createMenu(root, dispatch) {
   const reason = html('p', { class: 'menu-reason', hidden: true });
   const causes = html('div');
   const quickList = html('div', { class: 'menu-quick' });
-  const more = html('button', { class: 'menu-verb menu-more', type: 'button', onclick: showAll }, [
-    t('tool.more'),
-    icon('expand'),
-  ]);
+  const more = createButton([t('tool.more'), icon('expand')], showAll, { class: 'menu-verb menu-more' });
   const body = html('div', { class: 'menu-body' }, [
-    html('div', { class: 'menu-head' }, [
-      html('div', {}, [title, summary]),
-      html('button', { class: 'icon quiet', type: 'button', 'aria-label': t('keys.close'), onclick: close }, [
-        icon('close'),
-      ]),
-    ]),
+    html('div', { class: 'menu-head' }, [html('div', {}, [title, summary]), closeButton(close)]),
     fullCard.root,
     groups,
     reason,
@@ -99,10 +81,9 @@ export function createMenu(root, dispatch) {
     quickList,
     (/** @type {number} */ index) => index,
     (index) =>
-      html('button', { class: 'menu-verb', type: 'button', onclick: () => activate(quickItems[index]) }, [
-        html('span'),
-        html('code', { 'aria-hidden': 'true' }),
-      ]),
+      createButton([html('span'), html('code', { 'aria-hidden': 'true' })], () => activate(quickItems[index]), {
+        class: 'menu-verb',
+      }),
     (button, index) => {
       const { label, detail = '', why } = quickItems[index];
       text(button.children[0], label);
@@ -154,15 +135,12 @@ export function createMenu(root, dispatch) {
       text(reason, item.why ?? '');
       hide(reason, !item.why);
     }
-    return html('button', {
+    return createButton(item.label, () => activate(item), {
       class: `menu-verb${item.danger ? ' danger' : ''}`,
-      type: 'button',
-      text: item.label,
       'aria-disabled': item.why ? 'true' : null,
       title: item.why ?? null,
       onfocus: showDisabledReason,
       onpointerenter: showDisabledReason,
-      onclick: () => activate(item),
     });
   }
 
@@ -195,36 +173,16 @@ export function createMenu(root, dispatch) {
 
   /** @param {Model} model @param {import('./menu_items.js').FormKind} kind */
   function showForm(model, kind) {
-    const id = open?.id ?? '';
-    const client = open?.kind === 'client' ? id : null;
-    const { nodes } = model;
-    const done = () => close();
-    const request = (/** @type {'write'|'read'|'delete'} */ op) =>
-      writeForm(nodes, dispatch, client === null ? { to: id, op, done } : { clients: [client], op, done });
-    const [a, b] = id.split('>');
-    const form = {
-      write: () => request('write'),
-      read: () => request('read'),
-      delete: () => request('delete'),
-      transfer: () =>
-        transferForm(
-          nodes.filter((each) => each !== id),
-          dispatch,
-          done,
-        ),
-      clock: () => clockForm(id, model.view.nodes[id]?.clock ?? 1, dispatch, done),
-      rules: () => ownRulesForm(model, id, dispatch, done),
-      force: () => forceForm(model, id, dispatch, done),
-      side: () => sideForm(model, id, dispatch, done),
-      link: () => linkForm(model, a, b, dispatch, done),
-      delay: () => delayForm(Number(id), dispatch, done),
-      retry: () => retryForm(nodes, id, dispatch, done),
-      self: () => autoRetryForm(id, dispatch, done),
-    }[kind]();
+    const { root: form } = renderForm(MENU_FORMS[kind](model, open?.id ?? ''), (commands) => {
+      sendCommands(dispatch, commands);
+      close();
+    });
+    form.addEventListener('keydown', (event) => {
+      if (event.key !== 'Escape') event.stopPropagation();
+    });
     groups.replaceChildren(form);
     reason.hidden = true;
-    const first =
-      form.querySelector(SELECT_FIRST_FORMS.includes(kind) ? 'select' : 'input') ?? form.querySelector('button');
+    const first = form.querySelector(kind === 'link' ? 'select' : 'input') ?? form.querySelector('select, button');
     if (first instanceof HTMLElement) first.focus();
     place();
   }

@@ -4,11 +4,16 @@
  * @module views/stage/menu_causes
  */
 
-import { html } from '../../lib/dom.js';
+import { createButton, html } from '../../lib/dom.js';
 import { whyTopic } from '../../lib/why_topic.js';
 import { t } from '../../lib/i18n.js';
+import { causesOf } from '../parts/causes.js';
+import { sourceCitations } from '../parts/comparison_table.js';
 
 /** @typedef {import('../../types.js').Model} Model */
+
+/** The number of causes that the section lists. */
+const MAX_CAUSES = 4;
 
 /**
  * @param {Model} model
@@ -52,25 +57,6 @@ function explainingEvent(model) {
   return null;
 }
 
-/**
- * Returns the narration for an event and its chain of causes, back to the originating command.
- * @param {Model} model
- * @param {number} seq
- * @param {number} [max]
- * @returns {Array<{seq: number, text: string, sources: string[]}>} The event itself comes first. Events without
- *   narration are omitted.
- */
-function causeSentences(model, seq, max = 6) {
-  const out = [];
-  for (let at = model.event(seq), steps = 0; at && out.length < max && steps < 64; steps += 1) {
-    const sentence = model.explain(at);
-    if (sentence) out.push({ seq: at.seq, text: sentence.text, sources: sentence.sources });
-    if (at.cause === null || at.cause === undefined || at.cause >= at.seq) break;
-    at = model.event(at.cause);
-  }
-  return out;
-}
-
 /** @param {Model} model @param {string} id @returns {HTMLElement} A "why?" button for each value of the node. */
 function whyButtons({ protocol }, id) {
   return html(
@@ -95,26 +81,21 @@ function whyButtons({ protocol }, id) {
  */
 export function causesSection(model, dispatch) {
   const seq = explainingEvent(model);
-  const chain = seq === null ? [] : causeSentences(model, seq, 4);
+  const event = seq === null ? undefined : model.event(seq);
+  const chain = (event ? causesOf(model, event) : []).filter(model.explain).slice(0, MAX_CAUSES);
   if (chain.length === 0) return null;
+  const sentences = chain.flatMap((each) => model.explain(each) ?? []);
+  const items = sentences.map(({ text, sources }) =>
+    html('li', {}, [html('span', { text }), sourceCitations(sources)]),
+  );
   return html('details', { class: 'menu-why' }, [
     html('summary', { text: t('menu.why') }),
-    html(
-      'ol',
-      {},
-      chain.map((each) =>
-        html('li', {}, [
-          html('span', { text: each.text }),
-          each.sources.length ? html('span', { class: 'source', text: ` ${each.sources.join(' · ')}` }) : null,
-        ]),
-      ),
+    html('ol', {}, items),
+    createButton(
+      t('menu.why.follow'),
+      () => dispatch({ type: 'why', question: { kind: 'event', seq: chain[0].seq } }),
+      { class: 'quiet' },
     ),
-    html('button', {
-      class: 'quiet',
-      type: 'button',
-      text: t('menu.why.follow'),
-      onclick: () => dispatch({ type: 'why', question: { kind: 'event', seq: chain[0].seq } }),
-    }),
     ...(model.selection?.kind === 'node' ? [whyButtons(model, model.selection.id)] : []),
   ]);
 }
