@@ -207,6 +207,10 @@ class Room:
         self.wait_until_drawn()
         return drawer.get_by_role("tabpanel")
 
+    def log_entries(self, node: str) -> Locator:
+        """Open the Logs tab, and return the cells of a node's column that are not empty."""
+        return self.inspect("Logs").locator(f'td[data-log="{node}"][title]')
+
     def close_inspect(self) -> None:
         """Close the Inspect drawer if it is open."""
         if self.model("inspect"):

@@ -31,10 +31,10 @@ RUN = """async ([where, rules, colours]) => {
 
 RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
 
-EXEMPT_TARGETS = re.compile(r"^target-size: .*(scrub-dot|overview-|\"event|log-name)")
+EXEMPT_TARGETS = re.compile(r"^target-size: .*(scrub-dot|overview-|\"event)")
 """Exempt target-size violations (WCAG 2.2, 2.5.8, "Equivalent").
 
-Timeline marks and log names are dense by nature, and the event list and the stage offer the same
+Timeline marks are dense by nature, and the event list and the stage offer the same
 actions. The overview window is as wide as the visible time; clicking beside it moves it, and
 buttons resize it.
 """

@@ -96,14 +96,12 @@ def test_disk_stalls_and_compacted_log_shows_one_snapshot_cell(open_room: Open) 
     expect(room.node(name, "disk stalled")).to_have_count(0)
 
     room.do_to_node(name, "Compact log")
-    log = room.inspect("Logs").get_by_role("list", name=f"{name}'s log")
-    expect(log.get_by_role("listitem").filter(has_text="snapshot")).to_be_visible()
+    expect(room.log_entries(name).filter(has_text="snapshot")).to_be_visible()
     expect(room.page.locator(f'[data-node-line="{name}"]')).to_contain_text("(snapshot 1–1)")
     form = room.act("Compact a log")
     form.get_by_role("combobox", name="Node").select_option(leader_of(room))
     form.get_by_role("button", name="Compact log").click()
-    logs = room.page.get_by_role("list", name=re.compile("'s log$"))
-    expect(logs.get_by_role("listitem").filter(has_text="snapshot")).to_have_count(2)
+    expect(room.page.get_by_role("gridcell").filter(has_text="snapshot")).to_have_count(2)
 
 
 def test_clock_form_validates_and_sets_the_rate(open_room: Open) -> None:

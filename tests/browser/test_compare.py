@@ -72,7 +72,7 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     assert_bar_is_usable(room)
     room.resize(1280, 640)
     room.inspect("Logs")
-    expect(room.page.get_by_role("list", name="node3's log")).to_be_in_viewport(ratio=1)
+    expect(room.page.get_by_role("columnheader", name="node3")).to_be_in_viewport(ratio=1)
     room.resize(1440, 900)
 
     # The panels say which run they show, and a key switches to the other.

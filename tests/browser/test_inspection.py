@@ -28,8 +28,7 @@ def test_focused_element_can_be_explained(open_room: Open) -> None:
     page = room.page
     page.keyboard.press("w")
     expect(heading(room, "Why did this happen?")).to_be_visible()
-    room.inspect("Logs")
-    cell = page.get_by_role("list", name="node1's log").get_by_role("listitem").first
+    cell = room.log_entries("node1").first
     cell.focus()
     page.keyboard.press("w")
     expect(heading(room, "Why does node1 have key=value at index 1?")).to_be_visible()
@@ -69,7 +68,7 @@ def test_focused_element_can_be_explained(open_room: Open) -> None:
 def test_node_view_shows_only_what_the_node_has_received(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=12")
     page = room.page
-    cell = room.inspect("Logs").get_by_role("list", name="node1's log").get_by_role("listitem")
+    cell = room.log_entries("node1")
     expect(cell).to_have_count(1)
     room.node("node3").click()
     expect(room.menu()).to_be_visible()
@@ -108,22 +107,20 @@ def test_node_view_shows_only_what_the_node_has_received(open_room: Open) -> Non
 def test_logs_show_the_replication_status_of_an_entry(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=12")
     page = room.page
-    cell = room.inspect("Logs").get_by_role("list", name="node1's log").get_by_role("listitem")
-    expect(cell).to_have_attribute(
-        "title", re.compile("committed, applied, replied, 2 of 3 replicas counted by the leader")
-    )
-    expect(cell).to_contain_text("●●|○")
+    cell = room.log_entries("node1")
+    expect(cell).to_have_attribute("title", re.compile("committed, applied, replied$"))
+    index = page.get_by_role("rowheader", name="1 2/3")
+    expect(index).to_have_attribute("title", "2 of 3 replicas counted by the leader (2 needed)")
     cell.focus()
-    page.keyboard.press("ArrowDown")
+    page.keyboard.press("ArrowRight")
     page.keyboard.press("Enter")
     expect(heading(room, "Why does node2 have key=value at index 1?")).to_be_visible()
     room.inspect("Logs")
-    room.inspect().get_by_role("button", name="Legend").click()
-    expect(
-        page.get_by_role(
-            "row", name="replied this node has applied the entry and replied to the client"
-        )
-    ).to_be_visible()
+    expect(cell.get_by_text("replied")).to_have_attribute(
+        "title", "this node has applied the entry and replied to the client"
+    )
+    page.get_by_role("columnheader").get_by_role("button", name="node2").click()
+    room.wait_for("model.selection?.id === 'node2'")
 
 
 WRITE = """([first, end]) => {
@@ -132,9 +129,9 @@ WRITE = """([first, end]) => {
   }
 }"""
 CELLS = """
-() => [...document.querySelectorAll('.log-row')].flatMap(row =>
-  [...row.querySelectorAll('.filled')].map(cell =>
-    [row.dataset.log, Number(cell.dataset.index), cell.querySelector('.log-text').textContent, cell.dataset.ask]))
+() => [...document.querySelectorAll('.logs td[title]')].map(cell => [
+  cell.dataset.log, Number(cell.parentElement.querySelector('.log-index').textContent),
+  cell.querySelector('.log-text').textContent, cell.dataset.ask])
 """
 HELD = """
 () => raftviz.model().nodes.flatMap(id => raftviz.model().view.nodes[id].log.map((entry, at) =>
@@ -156,10 +153,22 @@ def test_log_cells_are_reused_and_updated_after_a_seek(open_room: Open) -> None:
     room.wait_for("model.nodes.every(id => model.view.nodes[id].log.length >= 40)")
     end = room.model("last")
     written = {(node, index): (label, asks) for node, index, label, asks in page.evaluate(HELD)}
-    page.evaluate("window.kept = [...document.querySelectorAll('.log-cell')]")
+    page.evaluate("window.kept = [...document.querySelectorAll('.logs td')]")
     for seq in (reached[0], end, reached[1], end):
         page.evaluate(f"raftviz.seekSeq({seq})")
         shown = page.evaluate(CELLS)
         assert shown
         assert all(written[node, index] == (label, asks) for node, index, label, asks in shown)
     assert page.evaluate("kept.every(cell => cell.isConnected)"), "seeking must reuse the cells"
+
+    # The table follows the end of the logs, and the arrow keys reach rows that were not rendered.
+    last = room.log_entries("node1").last
+    expect(last).to_contain_text("k=39")
+    expect(last).to_be_in_viewport(ratio=0.9)
+    assert room.log_entries("node1").count() < 40
+    last.focus()
+    for _ in range(room.model("view.nodes.node1.log.length") - 1):
+        page.keyboard.press("ArrowUp")
+        room.wait_until_drawn()
+    page.keyboard.press("Enter")
+    expect(heading(room, "at index 1?")).to_be_visible()

@@ -42,7 +42,7 @@ def crowded(nodes: int) -> Simulation:
 SHORT = [(1440, 900), (1024, 768), (1280, 640), (1366, 650)]
 """Window sizes that are typical when a lesson or sandbox is shown in a lecture hall."""
 
-# Finds clipped or overlapping controls and labels, and log rows that are out of view.
+# Finds clipped or overlapping controls and labels, and log names that are cut off.
 CLIPPED = """() => {
   const there = (each) => each.getClientRects().length > 0;
   const seen = (selector) => [...document.querySelectorAll(selector)].filter(there);
@@ -66,7 +66,7 @@ CLIPPED = """() => {
     if (each.scrollWidth > each.clientWidth + 1) wrong.push(`${each.textContent} is cut`);
   }
   for (const each of seen('.log-name')) {
-    if (box(each).bottom > box(each.closest('.log-scroller')).bottom + 1)
+    if (box(each).bottom > box(each.closest('.panel-scroll')).bottom + 1)
       wrong.push(`${each.textContent} has no room in the logs`);
   }
   seen('.spacetime-name').map(box).forEach((here, i, all) => {
@@ -88,11 +88,11 @@ CLIPPED = """() => {
 }"""
 
 
-# Returns the vertical offset in px of each log name from the center of its row.
+# Returns the horizontal offset in px of each log name from the entries in its column.
 NAME_OFFSETS = """() => {
-  const middle = (each) => { const { top, bottom } = each.getBoundingClientRect(); return (top + bottom) / 2; };
-  const rows = [...document.querySelectorAll('.log-row')];
-  return [...document.querySelectorAll('.log-name')].map((each, i) => Math.abs(middle(each) - middle(rows[i])));
+  const left = (each) => each.getBoundingClientRect().left;
+  const entries = [...document.querySelectorAll('.logs tbody tr:first-child .log-text')];
+  return [...document.querySelectorAll('.log-name')].map((each, i) => Math.abs(left(each) - left(entries[i])));
 }"""
 
 

@@ -22,9 +22,7 @@ def chain(room: Room) -> Locator:
 def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
     page = room.page
-    room.inspect("Logs").get_by_role("list", name="node1's log").get_by_role(
-        "listitem"
-    ).first.click()
+    room.log_entries("node1").first.click()
     lacks = room.page.get_by_text(
         "To mark it committed, the leader must replicate it to a majority."
         " So far it has 1 of the 2 required replicas."
@@ -97,10 +95,7 @@ def test_diagnosis_follows_the_displayed_event(open_room: Open) -> None:
 
 def test_snapshot_shows_its_cause(open_room: Open) -> None:
     room = open_room("/lesson/snapshots?step=4")
-    cell = (
-        room.inspect("Logs").get_by_role("list", name="node1's log").get_by_title("snapshot").first
-    )
-    cell.click()
+    room.log_entries("node1").filter(has_text="snapshot").first.click()
     expect(room.page.get_by_role("heading", name="Why did this happen?")).to_be_visible()
     expect(chain(room).first).to_contain_text("node1")
     expect(chain(room).filter(has_text="takes a snapshot of its state machine")).to_have_count(1)
@@ -122,7 +117,5 @@ def test_double_click_runs_one_fix(open_room: Open) -> None:
 
 def test_focus_moves_from_a_log_cell_to_its_explanation(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
-    room.inspect("Logs").get_by_role("list", name="node1's log").get_by_role(
-        "listitem"
-    ).first.press("Enter")
+    room.log_entries("node1").first.press("Enter")
     expect(room.page.get_by_role("group", name="Why?")).to_be_focused()

@@ -88,7 +88,7 @@ export function value(value) {
  */
 
 /** @type {Readonly<Abbreviation>} */
-export const NO_ABBREVIATION = Object.freeze({ keyLength: Infinity, ranges: false });
+const NO_ABBREVIATION = Object.freeze({ keyLength: Infinity, ranges: false });
 
 /** @type {Readonly<Abbreviation>} */
 export const MAX_ABBREVIATION = Object.freeze({ keyLength: 1, ranges: true });

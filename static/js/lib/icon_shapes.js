@@ -15,10 +15,3 @@ export const HOURGLASS = 'M-3.5 -4.8H3.5M-3.5 4.8H3.5M-2.8 -4.8C-2.8 -1 2.8 1 2.
 
 /** A drifting clock. */
 export const CLOCK = 'M0 -4.4A4.4 4.4 0 1 0 0 4.4A4.4 4.4 0 1 0 0 -4.4M0 -2.4V0L1.8 1.2';
-
-/** The icons for an entry's progress: committed, applied, answered. */
-export const STAGES = Object.freeze({
-  committed: 'M-3.4 0.2L-1 2.7L3.4 -2.6',
-  applied: 'M-2.8 -2.8H2.8V2.8H-2.8Z',
-  answered: 'M3.4 -3V1H-3.2M-0.8 -1.6L-3.4 1L-0.8 3.6',
-});

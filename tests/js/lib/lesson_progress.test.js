@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { firstUnwrittenIndex } from '../../../static/js/views/parts/log_legend.js';
 import {
   replicaCounts,
   createAnsweredLookup,
-  replicaDots,
+  firstUnwrittenIndex,
   stageOf,
 } from '../../../static/js/views/parts/replication.js';
 import { journalOf, recorded } from '../recorded.js';
@@ -43,21 +42,21 @@ test('an entry is committed, then applied, then answered on the node that replie
 test('counts replicas against the majority, in both halves of a joint configuration', () => {
   const leader = /** @type {any} */ ({ matchIndex: { b: 2, c: 1, d: 0, e: 2 } });
   const all = ['a', 'b', 'c', 'd', 'e'];
-  assert.equal(replicaDots(replicaCounts('a', leader, 2, all)), '●●●|○○');
-  assert.equal(replicaDots(replicaCounts('a', leader, 3, all)), '●○○|○○');
-  assert.equal(replicaDots(replicaCounts('a', leader, 1, ['a'])), '●');
-  assert.equal(
-    replicaDots(replicaCounts('a', leader, 2, ['a', 'b', 'c', 'd'])),
-    '●●○|○',
+  assert.deepEqual(replicaCounts('a', leader, 2, all), [{ have: 3, of: 5, needed: 3 }]);
+  assert.deepEqual(replicaCounts('a', leader, 3, all), [{ have: 1, of: 5, needed: 3 }]);
+  assert.deepEqual(replicaCounts('a', leader, 1, ['a']), [{ have: 1, of: 1, needed: 1 }]);
+  assert.deepEqual(
+    replicaCounts('a', leader, 2, ['a', 'b', 'c', 'd']),
+    [{ have: 2, of: 4, needed: 3 }],
     'exactly half is not a majority',
   );
-  assert.equal(
-    replicaDots(replicaCounts('a', { ...leader, members: ['a', 'b', 'd'], oldMembers: ['a'] }, 2, all)),
-    '●●|○ + ●',
-  );
-  assert.equal(
-    replicaDots(replicaCounts('a', { ...leader, members: ['b', 'd', 'e'], oldMembers: [] }, 2, all)),
-    '●●|○',
+  assert.deepEqual(replicaCounts('a', { ...leader, members: ['a', 'b', 'd'], oldMembers: ['a'] }, 2, all), [
+    { have: 2, of: 3, needed: 2 },
+    { have: 1, of: 1, needed: 1 },
+  ]);
+  assert.deepEqual(
+    replicaCounts('a', { ...leader, members: ['b', 'd', 'e'], oldMembers: [] }, 2, all),
+    [{ have: 2, of: 3, needed: 2 }],
     'a non-member leader does not count itself',
   );
 });

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { logMarksOf } from '../../../static/js/lib/log_icons.js';
 import { protocolNamed, sandboxTitle } from '../../../static/js/lib/protocol.js';
 import { roleSpanColor } from '../../../static/js/views/parts/canvas_colors.js';
-import { marksIn } from '../../../static/js/views/parts/log_legend.js';
+import { describeCell } from '../../../static/js/views/parts/log_cells.js';
+import { leaderPointers } from '../../../static/js/views/parts/replication.js';
 import { roleLabels } from '../../../static/js/views/stage/node_description.js';
 import '../english.js';
 
@@ -18,35 +18,39 @@ test('the title of a sandbox names its protocol unless it is Raft', () => {
   assert.equal(sandboxTitle(5, protocolNamed(undefined)), titles.raft);
 });
 
-test('the help lists only the log markers of the current protocol', () => {
-  const named = (/** @type {string} */ protocol) => logMarksOf(protocolNamed(protocol)).map(({ name }) => name);
-  const explains = (/** @type {string} */ protocol, /** @type {string[]} */ names) =>
-    names.filter((name) => named(protocol).some((each) => each === name));
-  const own = ['next', 'match', 'confirmed', 'count'];
-  assert.deepEqual(explains('raft', own), ['next', 'match', 'count']);
-  assert.deepEqual(explains('zab', own), ['confirmed', 'count']);
-  assert.deepEqual(explains('multipaxos', own), ['count']);
-  assert.deepEqual(explains('paxos', own), []);
+test("the Logs tab shows only the leader's pointers that the protocol has", () => {
+  /** An observed node has the fields of every protocol. */
+  const leader = { state: 'leader', nextIndex: { a: 4, b: 3 }, matchIndex: { a: 3, b: 0 }, heard: {} };
+  const pointers = (/** @type {string} */ name, id = 'b') => {
+    const model = /** @type {any} */ ({ nodes: ['a'], view: { nodes: { a: leader } }, protocol: protocolNamed(name) });
+    return leaderPointers(model, id).map((each) => `${each.name} ${each.index}`);
+  };
+  assert.deepEqual(pointers('raft'), ['next 3', 'match 0']);
+  assert.deepEqual(pointers('raft', 'a'), []);
+  assert.deepEqual(pointers('zab'), ['confirmed 0']);
+  assert.deepEqual(pointers('multipaxos'), []);
+  assert.deepEqual(pointers('paxos'), []);
 });
 
-test("the legend of a node's view lists only the markers of its protocol", () => {
-  /** An observed node has the fields of every protocol. @type {any} */
-  const heard = { commitIndex: 0, lastApplied: 0, log: [], snapshot: null, nextIndex: {}, matchIndex: {}, heard: {} };
-  const range = { first: 1, last: 4 };
-  const named = (/** @type {string} */ protocol) => [
-    ...marksIn([heard], true, protocolNamed(protocol), range).values(),
+test('the Logs tab describes snapshots and configuration, unknown and unwritten entries', () => {
+  const log = [
+    { index: 3, term: 1, configuration: { members: ['node1'], old: [] } },
+    { index: 4, term: 1, unknown: true },
+    { index: 5, term: 2, set: { x: 1 } },
   ];
-  assert.deepEqual(named('raft'), ['open', 'next', 'match', 'count', 'veiled']);
-  assert.deepEqual(named('zab'), ['open', 'confirmed', 'count', 'veiled']);
-  assert.deepEqual(named('multipaxos'), ['open', 'count', 'veiled']);
-});
-
-test('the legend explains configuration entries only if one is visible', () => {
-  const configuration = { members: ['node1'], old: [] };
-  const node = /** @type {any} */ ({ commitIndex: 0, lastApplied: 0, log: [{ index: 3, term: 1, configuration }] });
-  const explained = (/** @type {number} */ first, /** @type {number} */ last) =>
-    marksIn([node], false, protocolNamed('raft'), { first, last }).has('members');
-  assert.deepEqual([explained(1, 3), explained(1, 2), explained(4, 9)], [true, false, false]);
+  const a = { log, snapshot: { index: 2, term: 1 }, commitIndex: 3, lastApplied: 3, disk: { lastIndex: 4 } };
+  const model = /** @type {any} */ ({ view: { nodes: { a } }, marks: [], protocol: protocolNamed('raft') });
+  const cells = [2, 3, 4, 5, 6].map((index) => describeCell(model, 'a', index, false));
+  assert.deepEqual(
+    cells.map(({ title, topic }) => [title, Boolean(topic)]),
+    [
+      ['snapshot of all entries through index 2 (term 1)', true],
+      ['index 3, term 1: members node1, committed, applied', true],
+      ['index 4: an entry exists, but its contents are unknown', false],
+      ['index 5, term 2: x=1, uncommitted, not on disk', true],
+      [undefined, false],
+    ],
+  );
 });
 
 test("a node's line has its term's color, and a proposer's line has that of its own ballot", () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import '../english.js';
-import { entryLabel, value as printed } from '../../../static/js/lib/format.js';
+import { MAX_ABBREVIATION, entryLabel, value as printed } from '../../../static/js/lib/format.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import {
   changedFields,
@@ -12,7 +12,6 @@ import {
   lineText,
   logText,
 } from '../../../static/js/views/notation.js';
-import { labelTruncation, entryWidth } from '../../../static/js/views/parts/log_cells.js';
 import { lastMessageText } from '../../../static/js/views/stage/clients.js';
 
 const RAFT = PROTOCOLS.raft;
@@ -95,17 +94,17 @@ test('quotes a value only if it is empty or blank', () => {
 
 test('truncates keys uniformly across cells and keeps the values', () => {
   const photo = [{ photo: 'cat' }, { photo: 'fish' }, { x: 1 }];
-  /** @type {Array<[sets: Array<Record<string, any>>, width: number, expected: string[]]>} */
+  /** @type {Array<[sets: Array<Record<string, any>>, keyLength: number, expected: string[]]>} */
   const cases = [
-    [photo, 120, ['photo=cat', 'photo=fish', 'x=1']],
-    [photo, 100, ['ph…=cat', 'ph…=fish', 'x=1']],
-    [photo, 84, ['p…=cat', 'p…=fish', 'x=1']],
-    [[{ door: 'open' }, { k: 'a very long value' }], 84, ['d…=open', 'k=a very long value']],
-    [[{ key: '' }], 60, ['k…=""']],
+    [photo, 5, ['photo=cat', 'photo=fish', 'x=1']],
+    [photo, 2, ['ph…=cat', 'ph…=fish', 'x=1']],
+    [photo, 1, ['p…=cat', 'p…=fish', 'x=1']],
+    [[{ door: 'open' }, { k: 'a very long value' }], 1, ['d…=open', 'k=a very long value']],
+    [[{ key: '' }], 1, ['k…=""']],
   ];
-  for (const [sets, width, expected] of cases) {
+  for (const [sets, keyLength, expected] of cases) {
     const entries = sets.map((set, i) => ({ index: i + 1, term: 1, set }));
-    const cut = labelTruncation(entries, 11, width);
+    const cut = { keyLength, ranges: false };
     assert.deepEqual(
       entries.map((entry) => entryLabel(entry, cut)),
       expected,
@@ -131,9 +130,8 @@ test('labels configuration entries in brackets and collapses ranges in narrow ce
     [{ index: 1, term: 1, configuration: { members: ['ann', 'node2'], old: [] } }, '[ann,node2]', '[ann,node2]'],
   ];
   for (const [each, wide, narrow] of cases) {
-    assert.equal(entryLabel(each, labelTruncation([each], 11, 300)), wide);
-    const { known } = entryWidth(each, 11);
-    assert.equal(entryLabel(each, labelTruncation([each], 11, known)), narrow);
+    assert.equal(entryLabel(each), wide);
+    assert.equal(entryLabel(each, MAX_ABBREVIATION), narrow);
   }
 });
 

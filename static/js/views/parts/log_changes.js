@@ -85,13 +85,16 @@ export function changedPositions(model) {
 
 /**
  * @param {Pick<Model, 'screen'|'view'>} model
- * @returns {Array<{node: string, index: number}>} The log entries that the lesson step highlights. A whole log is
- *   represented by its last entry.
+ * @param {LogPosition[]} changed
+ * @returns {LogPosition[]} The log entries that the lesson step highlights. A whole log is represented by a position
+ *   that changed in it, or else by its last entry.
  */
-export function highlightedPositions({ screen, view }) {
+export function highlightedPositions({ screen, view }, changed) {
   return screen.marked.flatMap((each) => {
     const [node, index] = each.split(' ');
     const found = view.nodes[node];
-    return found ? [{ node, index: index ? Number(index) : Math.max(1, lastIndex(found)) }] : [];
+    if (!found) return [];
+    if (index) return { node, index: Number(index) };
+    return changed.find((position) => position.node === node) ?? { node, index: Math.max(1, lastIndex(found)) };
   });
 }

@@ -1,5 +1,5 @@
 /**
- * Keyboard navigation in the log panel: Tab focuses one cell, and the arrow keys move between cells.
+ * Keyboard navigation in the Logs tab: Tab focuses one cell, and the arrow keys move between cells.
  *
  * @module views/parts/log_keyboard
  */
@@ -9,69 +9,36 @@ import { attr } from '../../lib/dom.js';
 /** Row and column offsets for each arrow key. @type {Record<string, [number, number]>} */
 const ARROW_STEPS = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };
 
-/** @param {Element} cell @returns {number} */
-const columnOf = (cell) => Number(cell.getAttribute('data-index'));
-
 /**
- * @param {Element} row
- * @returns {Element[]} The row's nonempty cells, sorted by log index.
- */
-function cellsOf(row) {
-  return [...row.querySelectorAll('[data-ask]')].sort((a, b) => columnOf(a) - columnOf(b));
-}
-
-/**
- * Sets up Tab and arrow-key navigation between the log panel's cells.
- * @param {HTMLElement} rows The element with the rows of all logs.
+ * Sets up Tab and arrow-key navigation between the cells of a table.
+ * @param {HTMLTableSectionElement} body
  * @returns {{settle: () => void}} `settle` ensures that exactly one cell is in the tab order.
  */
-export function createLogKeyboard(rows) {
+export function createLogKeyboard(body) {
   /** @type {Element|null} */
   let tabStop = null;
 
-  /** @param {Element} cell */
+  /** @param {Element|null} cell */
   function setTabStop(cell) {
-    if (tabStop && tabStop !== cell) attr(tabStop, 'tabindex', -1);
+    if (tabStop) attr(tabStop, 'tabindex', -1);
     tabStop = cell;
-    attr(cell, 'tabindex', 0);
+    if (cell) attr(cell, 'tabindex', 0);
   }
 
-  rows.addEventListener('focusin', (event) => {
-    const cell = event.target instanceof Element ? event.target.closest('[data-ask]') : null;
-    if (cell) setTabStop(cell);
-  });
-  rows.addEventListener('keydown', (event) => {
+  body.addEventListener('focusin', ({ target }) => setTabStop(/** @type {Element} */ (target)));
+  body.addEventListener('keydown', (event) => {
     const step = ARROW_STEPS[event.key];
-    const cell = event.target instanceof Element ? event.target.closest('[data-ask]') : null;
-    const row = cell?.parentElement;
-    if (!step || !cell || !row || event.shiftKey) return;
+    if (!step || event.shiftKey) return;
     event.preventDefault();
     event.stopPropagation();
-    const [down, right] = step;
-    const all = [...rows.children];
-    const target = all[all.indexOf(row) + down];
-    if (!target) return;
-    const cells = cellsOf(target);
-    const targetColumn = columnOf(cell) + right;
-    const next =
-      down === 0
-        ? cells[cells.indexOf(cell) + right]
-        : cells.reduce(
-            (/** @type {Element|undefined} */ best, each) =>
-              best && Math.abs(columnOf(best) - targetColumn) <= Math.abs(columnOf(each) - targetColumn) ? best : each,
-            undefined,
-          );
-    if (!(next instanceof HTMLElement)) return;
-    setTabStop(next);
-    next.focus();
+    const cell = /** @type {HTMLTableCellElement} */ (event.target);
+    const row = /** @type {HTMLTableRowElement} */ (cell.parentElement);
+    body.rows[row.sectionRowIndex + step[0]]?.cells[cell.cellIndex + step[1]]?.focus();
   });
 
   return {
     settle() {
-      if (tabStop?.isConnected && tabStop.hasAttribute('data-ask')) return;
-      const first = rows.querySelector('[data-ask]');
-      tabStop = null;
-      if (first) setTabStop(first);
+      if (!tabStop?.isConnected || tabStop.parentElement?.hidden) setTabStop(body.querySelector('td'));
     },
   };
 }

@@ -4,11 +4,12 @@
  * @module views/parts/replication
  */
 
-import { configurationOf } from './roles.js';
+import { entryAt } from '../../lib/log.js';
+import { configurationOf, leaderOf } from './roles.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').NodeView} NodeView */
-/** @typedef {import('../../lib/log_icons.js').Stage} Stage */
+/** @typedef {'committed'|'applied'|'answered'} Stage */
 
 /**
  * Creates a lookup for whether a client has received the result of the entry at a given node and index. It matches each
@@ -53,12 +54,13 @@ export function stageOf(node, index, answered) {
 }
 
 /**
- * @param {NodeView} leader
- * @param {number} index
- * @returns {boolean} Whether the leader is tracking the entry's replicas. A Paxos leader stops once the entry is
- *   chosen.
+ * @param {NodeView} node
+ * @returns {number} The first log index that is not on the node's disk; 0 if all are.
  */
-export const isCounted = ({ matchIndex, acceptances }, index) => Boolean(matchIndex ?? acceptances?.[index]);
+export function firstUnwrittenIndex({ disk, crashed, log }) {
+  const last = log.length > 0 ? log[log.length - 1].index : 0;
+  return disk && !crashed && disk.lastIndex < last ? disk.lastIndex + 1 : 0;
+}
 
 /**
  * @param {string} id
@@ -83,18 +85,36 @@ export function replicaCounts(id, leader, index, all) {
 }
 
 /**
- * @param {ReturnType<typeof replicaCounts>} copies
- * @param {number} [maxLength] The maximum number of characters.
- * @returns {string} A filled dot per counted replica, a hollow dot per missing one, and a bar at the majority. Falls
- *   back to a count such as "4/7" if the dots do not fit.
+ * @param {Pick<Model, 'nodes'|'view'>} model
+ * @param {number} index
+ * @returns {ReturnType<typeof replicaCounts>} The current leader's replica counts for an index; empty if it is not
+ *   tracking that entry. A Paxos leader stops once the entry is chosen.
  */
-export function replicaDots(copies, maxLength = Infinity) {
-  if (copies.reduce((sum, { of }) => sum + of + 1, 0) > maxLength) {
-    return copies.map(({ have, of }) => `${have}/${of}`).join(' ');
+export function leaderCounts(model, index) {
+  const id = leaderOf(model);
+  if (id === null) return [];
+  const leader = model.view.nodes[id];
+  const isCounted = entryAt(leader, index) && (leader.matchIndex ?? leader.acceptances?.[index]);
+  return isCounted ? replicaCounts(id, leader, index, model.nodes) : [];
+}
+
+/**
+ * @param {Pick<Model, 'nodes'|'view'|'protocol'>} model
+ * @param {string} id
+ * @returns {Array<{name: 'next'|'match'|'confirmed', index: number}>} The current leader's nextIndex and matchIndex for
+ *   a follower, if the protocol has them.
+ */
+export function leaderPointers(model, id) {
+  const leader = leaderOf(model);
+  if (leader === null || leader === id) return [];
+  const { nextIndex, matchIndex } = model.view.nodes[leader];
+  const { matching, confirming } = model.protocol;
+  /** @type {ReturnType<typeof leaderPointers>} */
+  const pointers = [];
+  if (matching && nextIndex?.[id] !== undefined) pointers.push({ name: 'next', index: nextIndex[id] });
+  if (confirming && matchIndex?.[id] !== undefined) {
+    // Only with the Log Matching Property does the match index mean that the logs agree up to it.
+    pointers.push({ name: matching ? 'match' : 'confirmed', index: matchIndex[id] });
   }
-  return copies
-    .map(({ have, of, needed }) =>
-      Array.from({ length: of }, (_, i) => `${i < have ? '●' : '○'}${i === needed - 1 && of > 1 ? '|' : ''}`).join(''),
-    )
-    .join(' + ');
+  return pointers;
 }
