@@ -104,8 +104,8 @@ def test_lists_are_joined_per_language() -> None:
     assert "with a, b and c as" in render(["a", "b", "c"])[0]
     assert render(["a", "b", "c"])[1] == "请求成员变更：新配置为 a、b 和 c。"
     narrated_sentence = sentence("command.partition", groups=[["a", "b"], ["c"]])
-    assert "group: a and b | c." in text(narrated_sentence)
-    assert "分区为 a 和 b | c：" in text(narrated_sentence, "zh")
+    assert "partitioned: a and b | c." in text(narrated_sentence)
+    assert "分区：a 和 b | c。" in text(narrated_sentence, "zh")
 
 
 def test_nested_sentence_is_translated() -> None:
