@@ -296,3 +296,25 @@ def test_context_menus_work_by_mouse_and_keyboard(open_room: Open) -> None:
     client.click()
     room.choose("Retry")
     room.wait_for("model.events.filter(e => e.data.command?.retry).length === 1")
+
+
+def test_touch_draws_a_wall_between_rows_and_drags_a_node_across_it(open_room: Open) -> None:
+    room = open_room(
+        "/sandbox?nodes=5&seed=1", viewport={"width": 390, "height": 844}, has_touch=True
+    )
+    device = room.page.context.new_cdp_session(room.page)
+
+    def swipe(start: Point, end: Point, hint: str) -> None:
+        for kind, (x, y) in (("touchStart", start), ("touchMove", end)):
+            device.send(
+                "Input.dispatchTouchEvent", {"type": kind, "touchPoints": [{"x": x, "y": y}]}
+            )
+        expect(room.page.locator(".stage-says")).to_have_text(hint)
+        device.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
+
+    gap = (middle(room, "node2")[1] + middle(room, "node3")[1]) / 2
+    swipe((20, gap), (385, gap), "Cuts 6 links.")
+    room.wait_for(f"{CUT} === 12")
+    hint = "Moves node3 to the same partition as node1, node2."
+    swipe(middle(room, "node3"), middle(room, "node1"), hint)
+    room.wait_for("model.view.links['node3>node4']?.cut && !model.view.links['node3>node1']?.cut")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import FloatRect, expect
 
 from tests.browser.layout import LAPTOP, PHONE, measure
 from tests.browser.room import Room, elected
@@ -44,9 +44,10 @@ def test_first_lesson_reveals_controls_gradually(open_room: Open) -> None:
     expect(later[0]).to_be_hidden()
 
     open_room("/lesson/leader-crash", page=page)
-    legend = room.inspect("Logs").locator(".log-legend")
-    expect(legend).to_contain_text("committed", use_inner_text=True)
-    expect(legend).not_to_contain_text("nextIndex", use_inner_text=True)
+    logs = room.inspect("Logs").get_by_role("grid")
+    expect(logs).to_contain_text("replicas", use_inner_text=True)
+    expect(logs).to_contain_text("nextIndex")
+    expect(logs).not_to_contain_text("nextIndex", use_inner_text=True)
 
 
 @pytest.mark.parametrize("size", [LAPTOP, PHONE], ids=["laptop", "phone"])
@@ -111,3 +112,63 @@ def test_branch_of_a_lesson_lists_recent_events(open_room: Open) -> None:
     expect(recent).to_have_count(11)
     recent.nth(6).click()
     room.wait_for("model.seq < model.last")
+
+
+def test_phone_hides_nothing_about_a_one_way_partition(open_room: Open) -> None:
+    room = open_room("/lesson/partition?step=4", viewport=PHONE)
+    label = room.page.locator("#stage .wall-label.on").bounding_box()
+    arrows = room.page.locator("#stage .wall-arrows").bounding_box()
+    assert label and arrows
+    assert label["x"] + label["width"] < arrows["x"] < PHONE["width"] - arrows["width"]
+    # The state lines overflow, so their right edge has a shadow until they are scrolled to the end.
+    lines = room.page.get_by_role("group", name="Node state")
+    box = lines.bounding_box()
+    assert box
+    edge = FloatRect(x=box["x"] + box["width"] - 12, y=box["y"] + 2, width=4, height=4)
+    shaded = room.page.screenshot(clip=edge)
+    lines.evaluate("e => e.scrollTo(e.scrollWidth, 0)")
+    assert room.page.screenshot(clip=edge) != shaded
+
+
+def test_bug_notice_wraps_and_keeps_its_space(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1", viewport=PHONE)
+    room.do("option: {bugs: ['commit-old-terms']}")
+    notice = room.page.locator(".mistake-badge")
+    expect(notice.locator("span")).to_be_in_viewport(ratio=1)
+    box = notice.bounding_box()
+    room.do("option: {bugs: []}")
+    expect(notice).to_be_hidden()
+    assert notice.bounding_box() == box
+
+
+def test_extra_clicks_on_crash_leader_crash_nothing_else(open_room: Open) -> None:
+    room = elected(open_room, "/sandbox?nodes=5&seed=1")
+    room.do("split: [2, 3]", "advance: 1000")
+    expect(room.nodes("leader")).to_have_count(2)
+    button = room.button("Crash leader")
+    for crashed in (1, 2):
+        button.evaluate("e => [1, 2, 3].forEach(() => e.click())")
+        room.do("advance: 1")
+        expect(room.nodes("crashed")).to_have_count(crashed)
+        assert room.model("error") is None
+    button.click(force=True)
+    expect(room.page.get_by_role("status").get_by_text("There is no leader.")).to_be_visible()
+
+
+def test_wall_says_that_clients_can_cross_it(open_room: Open) -> None:
+    room = elected(open_room, "/sandbox?nodes=5&seed=1", viewport=LAPTOP)
+    name = room.page.locator("#stage .wall-label.on")
+    room.do("split: [2, 3]")
+    expect(name).to_have_text("Partition")
+    room.do("write: {key: 'x', value: 1}")
+    expect(name).to_have_text("Partition · clients can cross")
+
+
+def test_speed_button_says_when_the_server_is_too_slow(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1")
+    room.page.evaluate(
+        "raftviz.store.setPlaying({on: true, rate: 0.05, reached: 0.04});"
+        " raftviz.dispatch({type: 'dismissError'})"  # Any action redraws the page.
+    )
+    button = room.button("Speed: Server busy")
+    expect(button).to_have_attribute("title", "Playback is limited to 1/25× by the server")

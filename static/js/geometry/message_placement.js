@@ -6,6 +6,8 @@
  */
 
 import { overlap } from './labels.js';
+import { lerp } from './message_path.js';
+import { routePoint as pointOnRoute } from './routes.js';
 
 /** @typedef {import('./labels.js').Box} Box */
 /** @typedef {{x: number, y: number}} Point */
@@ -48,17 +50,12 @@ const CLEARANCE = Object.freeze({ card: 4, message: 3 });
 /** The share of the free stretch that a message leaves at each end, so that the ends of its arrow stay visible. */
 const END_MARGIN = 0.12;
 
-/** @param {Point} a @param {Point} b @param {number} t @returns {Point} */
-const between = (a, b, t) => ({ x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t });
-
-/** @param {Route} route @param {number} t From 0 to 1. @returns {Point} */
-export const pointOnRoute = ({ start, control, end }, t) =>
-  between(between(start, control, t), between(control, end, t), t);
+export { pointOnRoute };
 
 /** @param {Route} route @param {number} t @returns {Route} The part of the route from 0 to `t`. */
 export const routeUpTo = (route, t) => ({
   start: route.start,
-  control: between(route.start, route.control, t),
+  control: lerp(route.start, route.control, t),
   end: pointOnRoute(route, t),
 });
 
@@ -133,7 +130,7 @@ function trackOf(route, size, side, stage, required) {
 function pointOnTrack(track, at) {
   const position = at * (track.length - 1);
   const index = Math.min(track.length - 2, Math.floor(position));
-  return between(track[index], track[index + 1], position - index);
+  return lerp(track[index], track[index + 1], position - index);
 }
 
 /**

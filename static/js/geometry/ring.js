@@ -57,8 +57,8 @@ const CHOSEN_WIDTH = 244;
 /** The minimum width of the space inside the ring, px. */
 const MIN_MIDDLE_WIDTH = 100;
 
-/** The horizontal distance between cards that fits a labeled message, px. Cards get narrower to make room for it. */
-const ROOMY_GAP = 170;
+/** The horizontal gap that fits a labeled message, px. Cards get narrower to leave it, and a small ring gets more. */
+const ROOMY_GAP = Object.freeze({ small: 240, large: 170 });
 
 /**
  * @param {number} count
@@ -108,7 +108,7 @@ function place(count, stage, card, hasChosen, inCorners) {
   const [left, right] = inCorners ? [0, 0] : [COLUMN.clients, hasChosen ? COLUMN.chosen : 0];
   const maxWidth = count === 1 ? card.width : count < 5 ? 2 * card.width + 280 : Math.min(1280, 3.2 * stage.height);
   const width = Math.min(stage.width - 2 * MARGIN.x - left - right, maxWidth);
-  const height = Math.min(stage.height - MARGIN.top - MARGIN.bottom, count < 5 ? 490 : 680);
+  const height = Math.min(stage.height - MARGIN.top - MARGIN.bottom, count < 5 ? 560 : 680);
   if (width < card.width || height < Math.max(card.height, hasChosen ? 150 : 0)) return null;
   const x = Math.round((stage.width - width + left - right) / 2);
   const y = Math.round((stage.height - height + MARGIN.top - MARGIN.bottom) / 2);
@@ -141,6 +141,7 @@ function place(count, stage, card, hasChosen, inCorners) {
  */
 export function placeRing(count, stage, hasChosen) {
   const hasCorners = count >= 5 && count % 2 === 1;
+  const roomyGap = count < 5 ? ROOMY_GAP.small : ROOMY_GAP.large;
   for (const { shape, height, minWidth, maxWidth, gapX, gapY } of SHAPES) {
     for (const inCorners of hasCorners ? [true, false] : [false]) {
       /** @type {Placement|null} */
@@ -150,7 +151,7 @@ export function placeRing(count, stage, hasChosen) {
         if (!placement || !areApart(placement.slots, gapX, gapY) || !hasOpenMiddle(placement, gapX)) continue;
         found = placement;
         // Give up at most half of the shape's range of widths for more room between the cards.
-        if (areApart(found.slots, ROOMY_GAP, gapY) || width <= (minWidth + maxWidth) / 2) break;
+        if (areApart(found.slots, roomyGap, gapY) || width <= (minWidth + maxWidth) / 2) break;
       }
       if (found) return found;
     }

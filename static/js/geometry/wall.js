@@ -90,20 +90,15 @@ function gapBetween(a, b, center) {
  * @returns {Point[]} The points, starting at the far end.
  */
 function extend(from, direction, { width, height, scale, obstacles, clientArea, chosenArea }) {
-  const cards = { left: Infinity, right: 0, top: Infinity, bottom: 0 };
-  for (const box of obstacles) {
-    cards.left = Math.min(cards.left, box.x);
-    cards.right = Math.max(cards.right, box.x + box.width);
-    cards.top = Math.min(cards.top, box.y);
-    cards.bottom = Math.max(cards.bottom, box.y + box.height);
-  }
+  const xs = obstacles.flatMap((box) => [box.x, box.x + box.width]);
+  const ys = obstacles.flatMap((box) => [box.y, box.y + box.height]);
   const overhang = (obstacles.length > 2 ? 16 : 70) * scale;
   const taken = [...obstacles, clientArea, ...(chosenArea ? [chosenArea] : [])];
   const isFree = (/** @type {Point} */ at) =>
-    at.x >= Math.max(8 * scale, cards.left - overhang) &&
-    at.x <= Math.min(width - 8 * scale, cards.right + overhang) &&
-    at.y >= Math.max(8 * scale, cards.top - overhang) &&
-    at.y <= Math.min(height - 8 * scale, cards.bottom + overhang) &&
+    at.x >= Math.max(8 * scale, Math.min(...xs) - overhang) &&
+    at.x <= Math.min(width - 8 * scale, Math.max(...xs) + overhang) &&
+    at.y >= Math.max(8 * scale, Math.min(...ys) - overhang) &&
+    at.y <= Math.min(height - 8 * scale, Math.max(...ys) + overhang) &&
     taken.every((box) => distanceToBox(at, box) > 6 * scale);
   const points = [from];
   for (let at = advance(from, direction, STEP); isFree(at); at = advance(at, direction, STEP)) points.unshift(at);
@@ -276,8 +271,9 @@ export function wallPath({ points, open }, scale, taken = []) {
   const count = Math.max(2, Math.round(total / (DASH_STRIDE * scale)));
   const halfGap = 13 * scale;
   const evenGaps = Array.from({ length: count - 1 }, (_, i) => ((i + 1) * total) / count);
-  const clearGaps = evenGaps.filter((along) => taken.every((box) => distanceToBox(at(along), box) > halfGap));
-  const gaps = clearGaps.length > 0 ? clearGaps : evenGaps;
+  const isClear = (/** @type {number} */ along) => taken.every((box) => distanceToBox(at(along), box) > halfGap);
+  const anyGap = lengths.filter((along) => along > halfGap && along < total - halfGap && isClear(along)).slice(0, 1);
+  const gaps = [evenGaps.filter(isClear), anyGap].find(({ length }) => length > 0) ?? evenGaps;
   let [line, arrows] = ['', ''];
   for (let i = 0; i <= gaps.length; i += 1) {
     const from = i > 0 ? gaps[i - 1] + halfGap : 0;

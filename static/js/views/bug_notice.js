@@ -65,9 +65,10 @@ export function createBugNotice(root) {
       const notice = bugNoticeText(bugs, model.session.cluster?.corrected ?? []);
       if (lastNotice === notice) return;
       lastNotice = notice;
-      // The notice keeps its space once it has appeared, so that scrubbing past the change does not resize the stage.
       root.hidden = false;
       attr(badge, 'data-empty', bugs.length === 0);
+      // The hidden notice keeps its text and size, so that scrubbing past the change does not resize the stage.
+      if (bugs.length === 0) return;
       text(label, notice);
       text(detail, bugs.length === 1 ? bugDescription(bugs[0].name, model.protocol) : '');
       badge.title = bugs

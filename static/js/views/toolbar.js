@@ -36,6 +36,13 @@ import {
 /** The commands for which the More menu has an item that a student can use. */
 const CLASS_COMMANDS = ['cut', 'isolate', 'crash'];
 
+/** How long the reason for a disabled button stays visible, ms. */
+const REASON_DURATION = 4000;
+
+/** @param {Model} model @returns {string} A key that changes once a fault button's commands are displayed. */
+const faultState = (model) =>
+  JSON.stringify([crashTarget(model) ?? model.seq, restartCommands(model), model.view.links]);
+
 /** @param {Model} model @returns {Fault} */
 function partitionFault(model) {
   const [sizes] = splitSizes(model.nodes.length);
@@ -98,6 +105,9 @@ export function createToolbar(root, dispatch) {
   let sentCount = 0;
   /** A leaderless cluster is paused until its first proposal, and cannot play before that has arrived. */
   let playsAfterWrite = false;
+  /** The last fault button clicked, until its effect is displayed. @type {{name: string, state: string}|null} */
+  let pending = null;
+  const reason = html('div', { class: 'tools-reason', role: 'status' });
 
   /** @param {string} name @param {Record<string, any>} attributes @param {Element[]} children */
   const button = (name, attributes, children) =>
@@ -114,7 +124,13 @@ export function createToolbar(root, dispatch) {
    */
   function faultButton(name, describe, widest) {
     const label = html('span');
-    const onclick = firstClickOnly(() => sendCommands(dispatch, latest ? describe(latest).commands : []));
+    const onclick = firstClickOnly(() => {
+      if (!latest || pending?.name === name) return;
+      const { commands, hint } = describe(latest);
+      if (commands.length > 0) pending = { name, state: faultState(latest) };
+      else explain(hint);
+      sendCommands(dispatch, commands);
+    });
     return { label, describe, element: button(name, { 'data-widest': widest, onclick }, [label]) };
   }
   const faults = [
@@ -151,7 +167,7 @@ export function createToolbar(root, dispatch) {
   const scope = html('span', { class: 'tools-scope', hidden: true });
   const buttons = [write, ...faults.map(({ element }) => element), bugs, more, undo];
   const tools = html('div', { class: 'tools', role: 'toolbar', 'aria-label': t('tool.title') }, [scope, ...buttons]);
-  root.append(tools);
+  root.append(reason, tools);
 
   let clicked = false;
   tools.addEventListener('keydown', (event) => {
@@ -166,6 +182,13 @@ export function createToolbar(root, dispatch) {
   });
   tools.addEventListener('click', ({ detail }) => (clicked = detail > 0));
   tools.addEventListener('focusout', () => (clicked = false));
+
+  /** Shows why a button is disabled, because a touch screen has no tooltips. @param {string} hint */
+  function explain(hint) {
+    const note = html('p', { class: 'stage-hint', text: hint });
+    reason.replaceChildren(note);
+    setTimeout(() => note.remove(), REASON_DURATION);
+  }
 
   function sendWrite() {
     if (!latest) return;
@@ -216,6 +239,8 @@ export function createToolbar(root, dispatch) {
       const previous = latest;
       latest = model;
       if (previous && (model.seq < previous.seq || (model.error && model.error !== previous.error))) sentCount = 0;
+      if (pending && (model.error || model.seq < (previous?.seq ?? 0) || pending.state !== faultState(model)))
+        pending = null;
       const isOffered = !isRecorded && model.nodes.length > 0 && (model.lesson === null || model.trying);
       if (isOffered && (root.hidden || model.parallelRun || hasChanged(model, previous))) draw(model);
       hide(root, !isOffered || buttons.every(({ hidden }) => hidden));

@@ -192,3 +192,14 @@ test('draws the links that have a fault which no wall shows, and a fault of all 
   const lossy = Object.fromEntries(Object.keys(linksBetween([names(3)])).map((id) => [id, { loss: 0.1 }]));
   assert.deepEqual(linkFaults(lossy, layout), { faults: [], shared: 'drops 10%' });
 });
+
+test('a ring of three leaves room for an envelope to travel along every link', () => {
+  for (const [width, height, length] of [
+    [970, 530, 150],
+    [1366, 600, 220],
+  ]) {
+    const { boxes, link } = computeLayout(names(3), { width, height });
+    assert.ok(boxes.node3.x - boxes.node1.x - boxes.node1.width >= 230);
+    for (const [a, b] of pairsOf(names(3))) assert.ok(distance(link(a, b).start, link(a, b).end) >= length);
+  }
+});

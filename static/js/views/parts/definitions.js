@@ -30,7 +30,7 @@ function describe({ name, definition, equivalents }) {
 
 /** Creates the tooltip that all terms share. */
 function createTooltip() {
-  const tooltip = html('div', { class: 'definition', id: 'definition', role: 'tooltip', hidden: true });
+  const tooltip = html('div', { class: 'definition overlay', id: 'definition', role: 'tooltip', hidden: true });
   document.body.append(tooltip);
   /** @type {HTMLElement|null} */
   let owner = null;
@@ -107,9 +107,11 @@ function createTooltip() {
 export async function loadDefinitions() {
   const terms = await fetchGlossary();
   const tooltip = createTooltip();
+  /** @type {Record<string, ReturnType<typeof createTermFinder>>} */
+  const finders = {};
   return (root, earlier, protocol) => {
     tooltip.hide();
-    const find = createTermFinder(terms, protocol);
+    const find = (finders[protocol] ??= createTermFinder(terms, protocol));
     const used = new Set(find(earlier.join(' ').replace(/<[^>]*>/g, '')).map(({ term }) => term));
     const marked = new Set();
     for (const node of textNodes(root)) {

@@ -96,12 +96,11 @@ export function createSpeedButton(id, dispatch) {
       if (rate === model.rate && reached === model.reached) return;
       ({ rate, reached } = model);
       const shown = reached ?? rate;
-      const preset = PRESETS.find(([value]) => value === shown);
-      const speed = preset ? t(preset[1]) : speedText(shown);
+      const name = reached ? 'speed.limited' : PRESETS.find(([value]) => value === rate)?.[1];
+      const speed = name ? t(name) : speedText(rate);
       text(label, speed);
       text(output, speedText(shown));
       attr(element, 'aria-label', t('speed.button', { speed }));
-      attr(element, 'data-slowed', reached !== null);
       attr(element, 'title', t(reached ? 'transport.slowed' : 'transport.rate', { rate: speedText(shown) }));
       slider.value = String(Math.log10(rate));
       attr(slider, 'aria-valuetext', t('transport.rate', { rate: speedText(rate) }));

@@ -5,11 +5,12 @@
  */
 
 import { clientRoute, placeClients, placeClientLabel } from '../../geometry/client_positions.js';
+import { routePath } from '../../geometry/routes.js';
 import { attr, keyed, svg, text, toggle } from '../../lib/dom.js';
 import { value as printed } from '../../lib/format.js';
 import { whyTopic } from '../../lib/why_topic.js';
 import { hasTranslation, t } from '../../lib/i18n.js';
-import { headPath, linePath } from './message_arrows.js';
+import { headPath } from './message_arrows.js';
 
 /** @typedef {import('../../types.js').ClientView} ClientView */
 /** @typedef {import('../../types.js').Model} Model */
@@ -108,7 +109,7 @@ export function createClients(lines, boxes, onSelect) {
       const isAnswered = client.outcome === 'ok' || client.outcome === 'failed';
       const route = isAnswered ? { start: end, control, end: start } : { start, control, end };
       attr(group, 'data-outcome', client.outcome);
-      attr(group.children[0], 'd', linePath(route));
+      attr(group.children[0], 'd', routePath(route));
       attr(group.children[1], 'd', headPath(route, 8 * layout.scale));
     },
   );

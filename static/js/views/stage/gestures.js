@@ -19,7 +19,8 @@ import { createSides, sideLayers } from './sides.js';
 /** @typedef {import('../../geometry/wall.js').Arm} Arm */
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('./sides.js').Partition} Partition */
-/** @typedef {{kind: 'cut'|'mend'|'none', pairs: Array<[string, string]>, commands: Array<Record<string, any>>}} Plan */
+/** @typedef {import('../../geometry/cut_line.js').Plan} Plan */
+/** @typedef {{down: PointerEvent, from: Point, node: string|null, arm: Arm|null, on: boolean, plan: Plan}} Drag */
 
 /** Pointer movement below which a press counts as a click, px. */
 const DRAG_THRESHOLD = 8;
@@ -51,7 +52,7 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
   root.append(hint);
   const preview = createSides(layers);
 
-  /** @type {{pointer: number, from: Point, node: string|null, arm: Arm|null, on: boolean, plan: Plan}|null} */
+  /** @type {Drag|null} */
   let drag = null;
   /** Whether to suppress the click that ends a gesture. */
   let suppressClick = false;
@@ -64,14 +65,14 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
 
   /** @param {string} message @param {'cut'|'mend'|'none'} kind */
   function showHint(message, kind) {
-    text(hint, message ? t('gesture.cancel', { says: message }) : '');
+    text(hint, message && drag?.down.pointerType !== 'touch' ? t('gesture.cancel', { says: message }) : message);
     attr(hint, 'data-kind', kind);
     hint.hidden = !message;
     attr(root, 'data-says', Boolean(message));
   }
 
-  /** @param {Plan} plan The plan whose links to highlight. */
-  function highlightLinks({ kind, pairs }) {
+  /** @param {Plan['kind']} kind @param {Plan['pairs']} pairs */
+  function highlightLinks(kind, pairs) {
     const lit = new Set(pairs.map((pair) => pair.join('>')));
     for (const each of links.children) {
       const on = lit.has(each.getAttribute('data-link') ?? '');
@@ -110,7 +111,7 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
     const changed = now.pairs.flatMap(([a, b]) => [`${a}>${b}`, `${b}>${a}`]);
     const cut = now.kind === 'cut';
     previewSides(model, layout, { ...model.view.links, ...Object.fromEntries(changed.map((id) => [id, { cut }])) });
-    highlightLinks(now);
+    highlightLinks(now.kind, now.pairs);
     showHint(t(`gesture.${now.kind}`, { count: now.pairs.length }), now.kind);
     return now;
   }
@@ -134,7 +135,7 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
       });
     const cuts = command ? changedPairs(true) : [];
     const kind = cuts.length > 0 ? 'cut' : command ? 'mend' : 'none';
-    highlightLinks({ kind, pairs: command && kind === 'mend' ? changedPairs(false) : cuts, commands: [] });
+    highlightLinks(kind, kind === 'mend' ? changedPairs(false) : cuts);
     return { kind, pairs: cuts, commands: command ? [command] : [] };
   }
 
@@ -194,7 +195,7 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
 
   function stop() {
     drag = null;
-    highlightLinks(EMPTY_PLAN);
+    highlightLinks('none', []);
     showHint('', 'none');
     for (const name of ['cutting', 'carrying', 'pulling', 'foreseeing']) toggle(svgRoot, name, false);
     document.removeEventListener('keydown', onKey, true);
@@ -213,21 +214,22 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
     const now = getState();
     if (drag) stop();
     if (event.button !== 0 || !event.isPrimary || !now) return;
-    const { target: on } = event;
-    const node = on instanceof Element ? (on.closest('[data-node]')?.getAttribute('data-node') ?? null) : null;
+    // Browsers retarget a touch to the nearest card, which would turn a line between two rows into a node drag.
+    const on = document.elementFromPoint(event.clientX, event.clientY) ?? svgRoot;
+    const node = on.closest('[data-node]')?.getAttribute('data-node') ?? null;
     if (!now.model.may(node ? 'partition' : 'cut')) return;
     const selects = now.model.tool === 'select';
-    const wall = on instanceof Element ? on.closest('.wall') : null;
+    const wall = on.closest('.wall');
     const part = [...(wall?.parentElement?.children ?? [])].findIndex((each) => each === wall);
     const arm = selects && now.model.may('partition') ? (now.partition.wall?.arms[part] ?? null) : null;
-    const empty = on === svgRoot || wall !== null || (on instanceof Element && on.matches('.link-hit'));
+    const empty = on === svgRoot || wall !== null || on.matches('.link-hit');
     if (node ? selects && now.model.nodes.length > 1 : empty) {
-      drag = { pointer: event.pointerId, from: pointerPosition(event), node, arm, on: false, plan: EMPTY_PLAN };
+      drag = { down: event, from: pointerPosition(event), node, arm, on: false, plan: EMPTY_PLAN };
     }
   });
   svgRoot.addEventListener('pointermove', (event) => {
     const now = getState();
-    if (!drag || event.pointerId !== drag.pointer || !now) return;
+    if (!drag || event.pointerId !== drag.down.pointerId || !now) return;
     const to = pointerPosition(event);
     if (!drag.on) {
       if (Math.hypot(to.x - drag.from.x, to.y - drag.from.y) < DRAG_THRESHOLD) return;
@@ -246,13 +248,10 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
     else drag.plan = dragCutLine(from, to, now.model, now.layout);
   });
   svgRoot.addEventListener('pointerup', (event) => {
-    if (!drag || event.pointerId !== drag.pointer) return;
-    const {
-      on,
-      plan: { commands },
-    } = drag;
+    if (!drag || event.pointerId !== drag.down.pointerId) return;
+    const { commands } = drag.plan;
     stop();
-    if (on && commands.length > 0) dispatch({ type: 'gesture', commands });
+    if (commands.length > 0) dispatch({ type: 'gesture', commands });
   });
   svgRoot.addEventListener('pointercancel', stop);
   svgRoot.addEventListener(

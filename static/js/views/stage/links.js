@@ -6,10 +6,10 @@
  */
 
 import { placeLabels, textWidth } from '../../geometry/labels.js';
-import { distance, lerp } from '../../geometry/message_path.js';
 import { pairsOf, routePath, routePoint } from '../../geometry/routes.js';
 import { svg, toggle } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { headPath } from './message_arrows.js';
 
 /** @typedef {import('../../geometry/labels.js').Box} Box */
 /** @typedef {import('../../geometry/routes.js').Route} Route */
@@ -76,18 +76,6 @@ export function linkFaults(links, layout, walled = new Set()) {
 }
 
 /**
- * @param {Route} route
- * @param {number} scale
- * @returns {SVGPathElement} An arrowhead at the end of the route.
- */
-function arrowhead({ control, end }, scale) {
-  const { x, y } = lerp(end, control, (2 * scale) / distance(end, control));
-  const angle = (Math.atan2(end.y - control.y, end.x - control.x) * 180) / Math.PI;
-  const transform = `translate(${x} ${y}) rotate(${angle}) scale(${scale})`;
-  return svg('path', { class: 'lane-head', d: 'M0 0L-9 -4.5V4.5Z', transform });
-}
-
-/**
  * Creates the view that draws the links between nodes.
  * @param {SVGGElement} layer
  * @param {SVGGElement} marks The layer above the links, for crosses and labels.
@@ -119,7 +107,7 @@ export function createLinks(layer, marks, onSelect) {
           own.length === 0 ? svg('path', { class: 'lane idle', d }) : null,
           ...own.flatMap(({ route, isOneWay, note }) => [
             svg('path', { class: note ? 'lane odd' : 'lane cut', d: routePath(route) }),
-            isOneWay ? arrowhead(route, scale) : null,
+            isOneWay ? svg('path', { class: 'lane-head', d: headPath(route, 10 * scale) }) : null,
           ]),
         ]);
       }),

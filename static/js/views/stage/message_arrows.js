@@ -4,6 +4,7 @@
  * @module views/stage/message_arrows
  */
 
+import { routePath } from '../../geometry/routes.js';
 import { attr, keyed, style, svg, toggle } from '../../lib/dom.js';
 
 /** @typedef {import('../../geometry/message_placement.js').Route} Route */
@@ -20,10 +21,6 @@ import { attr, keyed, style, svg, toggle } from '../../lib/dom.js';
 
 /** @param {{x: number, y: number}} point */
 const coordinates = ({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`;
-
-/** @param {Route} route @returns {string} The route's path data. */
-export const linePath = ({ start, control, end }) =>
-  `M${coordinates(start)}Q${coordinates(control)} ${coordinates(end)}`;
 
 /** @param {Route} route @param {number} size px. @returns {string} The path data of the arrowhead. */
 export function headPath({ control, end }, size) {
@@ -62,7 +59,7 @@ export function createMessageArrows(layer) {
       style(group, 'opacity', opacity < 1 ? opacity.toFixed(1) : null);
       if (drawn.get(group) === route) return;
       drawn.set(group, route);
-      attr(group.children[0], 'd', linePath(route));
+      attr(group.children[0], 'd', routePath(route));
       attr(group.children[1], 'd', blocked ? crossPath(route, 5 * size) : headPath(route, 8 * size));
     },
   );

@@ -82,19 +82,19 @@ function labelPositions(side, width, { boxes, center, scale, arrangement, obstac
 
 /**
  * Returns the texts for the wall's label, longest first. Rows that have no room for the labels of the sides say on the
- * wall where the quorum is.
+ * wall where the quorum is. Otherwise, once there are clients, the label explains why their arrows cross the wall.
  * @param {Wall} wall
  * @param {Side[]} sides
  * @param {boolean} isTight
+ * @param {boolean} hasClients
  * @returns {string[]}
  */
-function wallNames({ arms }, sides, isTight) {
+function wallNames({ arms }, sides, isTight, hasClients) {
   const name = t(arms.some(({ open }) => open) ? 'wall.way' : 'wall.name');
-  if (!isTight) return [name];
+  if (!isTight) return hasClients ? [`${name} · ${t('wall.clients')}`, name] : [name];
   const quorum = sides.findIndex((side) => side.hasQuorum);
-  if (quorum < 0) return [`${name} · ${t('wall.no_quorum')}`, name];
-  if (quorum === 0) return [`${name} · ${t('wall.no_quorum.below')}`, name];
-  return [`${name} · ${t('wall.no_quorum.above')}`, name];
+  const where = quorum < 0 ? 'wall.no_quorum' : quorum === 0 ? 'wall.no_quorum.below' : 'wall.no_quorum.above';
+  return [`${name} · ${t(where)}`, name];
 }
 
 /**
@@ -148,10 +148,11 @@ export function createSides({ walls, names, wallLabels }) {
   return (model, layout, canHeal = false) => {
     const { view } = model;
     const isSame = last?.layout === layout && last.view.links === view.links && last.canHeal === canHeal;
-    if (isSame && last?.view.nodes === view.nodes) return partition;
+    if (isSame && last?.view.nodes === view.nodes && last.view.clients === view.clients) return partition;
+    const hasClients = Object.keys(view.clients).length > 0;
     const configuration = currentConfiguration(model);
     const stopped = layout.ids.filter((id) => view.nodes[id]?.crashed || view.nodes[id]?.paused);
-    const key = `${configuration?.members}/${configuration?.old}/${stopped}`;
+    const key = `${configuration?.members}/${configuration?.old}/${stopped}/${hasClients}`;
     const isCurrent = isSame && key === last?.key;
     last = { view, layout, canHeal, key };
     if (isCurrent) return partition;
@@ -171,7 +172,7 @@ export function createSides({ walls, names, wallLabels }) {
       layout.arrangement === 'rows' &&
       obstacles.slice(1).every((card, i) => card.y - obstacles[i].y - card.height < (ROW_GAP.labeledWall - 1) * scale);
     const labels = drawLabels(wall && isTight ? [] : sides, stopped, layout, [...taken, ...wallAreas]);
-    const captions = wall ? wallNames(wall, sides, isTight) : [];
+    const captions = wall ? wallNames(wall, sides, isTight, hasClients) : [];
     const { labelBox, button } = drawWall(wall, captions, layout, [...taken, ...labels], canHeal);
     partition = { wall, button, boxes: labelBox ? [...labels, labelBox] : labels, wallAreas };
     return partition;

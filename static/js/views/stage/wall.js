@@ -19,6 +19,9 @@ import { t } from '../../lib/i18n.js';
 /** The size of the wall's label, px. */
 const LABEL = Object.freeze({ height: 24, fontSize: 12.5, padding: 11 });
 
+/** The width that the label of a one-way wall leaves free for an arrow, px. */
+const ARROW_SPACE = 64;
+
 /**
  * Returns the position on the wall where its label covers the least. In rows, it prefers the middle of the cards; in a
  * ring, a point near the bottom of the stage, away from the messages.
@@ -80,8 +83,9 @@ export function createWall(layer, labelLayer) {
       caption,
       ...placeWallLabel(arms, measure(caption) + buttonWidth, layout, taken),
     }));
+    const maxWidth = layout.width - (arms[0].open ? ARROW_SPACE * scale : 4);
     const { caption, box } =
-      options.find((each) => each.covered === 0 && each.box.width < layout.width - 4) ?? options[options.length - 1];
+      options.find((each) => each.covered === 0 && each.box.width < maxWidth) ?? options[options.length - 1];
     layer.append(
       ...arms.map((arm) => {
         const { line, arrows } = wallPath(arm, scale, [...taken, box]);
