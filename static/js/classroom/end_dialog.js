@@ -26,13 +26,13 @@ export function createEndDialog(saveAnswers, endClass) {
   const end = html('button', { type: 'button', class: 'danger', text: t('teach.end.delete'), onclick: confirm });
   const root = html(
     'dialog',
-    { class: 'compose', 'aria-labelledby': 'end-class-title', 'aria-describedby': warning.id },
+    { class: 'compose overlay', 'aria-labelledby': 'end-class-title', 'aria-describedby': warning.id },
     [
       html('form', {}, [
         html('h2', { id: 'end-class-title', text: t('teach.end.title') }),
         warning,
         status,
-        html('div', { class: 'teach-ends' }, [save, cancel, end]),
+        html('div', { class: 'teach-ends row' }, [save, cancel, end]),
       ]),
     ],
   );

@@ -48,7 +48,7 @@ export function createTeachPanel({ model, dispatch, ask, saveAnswers }) {
   const copied = html('span', { role: 'status' });
   const boxes = STUDENT_COMMANDS.map((act) => {
     const box = html('input', { type: 'checkbox', value: act, onchange: allow });
-    return html('label', {}, [box, t(`class.act.${act}`)]);
+    return html('label', { class: 'row' }, [box, t(`class.act.${act}`)]);
   });
   const helper = html('input', { type: 'text', readonly: true, hidden: true, 'aria-label': t('teach.helper') });
   const helpers = html('p', { class: 'share-hint' });
@@ -60,24 +60,24 @@ export function createTeachPanel({ model, dispatch, ask, saveAnswers }) {
     html('h3', { text: t('teach.helper') }),
     helpers,
     helper,
-    html('div', { class: 'teach-buttons' }, [invite, dismiss]),
+    html('div', { class: 'teach-buttons wrap-row' }, [invite, dismiss]),
   ]);
   const end = html('button', { type: 'button', class: 'danger', text: t('teach.end'), onclick: () => finish() });
-  const root = html('dialog', { class: 'teach', 'aria-labelledby': 'teach-title' }, [
-    html('div', { class: 'teach-in' }, [
+  const root = html('dialog', { class: 'teach overlay', 'aria-labelledby': 'teach-title' }, [
+    html('div', {}, [
       html('h2', { id: 'teach-title', text: t('teach.title') }),
       where,
       code,
       people,
       isLocalOnly() ? html('p', { class: 'complaint', text: t('teach.local') }) : null,
-      html('div', { class: 'teach-buttons' }, [
+      html('div', { class: 'teach-buttons wrap-row' }, [
         html('button', { type: 'button', text: t('teach.copy'), onclick: () => void copyLink() }),
         copied,
       ]),
     ]),
     qrImage,
     html('div', { class: 'teach-more' }, [permissions, more, problem]),
-    html('div', { class: 'teach-ends' }, [
+    html('div', { class: 'teach-ends row' }, [
       end,
       html('span', { class: 'header-space' }),
       html('button', { type: 'button', class: 'primary', text: t('teach.go'), onclick: () => root.close() }),
@@ -187,15 +187,15 @@ export function createQuestionForm({ model, dispatch }) {
   const form = html('form', { method: 'dialog', novalidate: true }, [
     html('h2', { id: 'compose-title', text: t('class.ask') }),
     html('label', {}, [html('span', { text: t('compose.question') }), question]),
-    html('label', { class: 'compose-nodes' }, [nodes, t('compose.nodes')]),
+    html('label', { class: 'row' }, [nodes, t('compose.nodes')]),
     typed,
     problem,
-    html('div', { class: 'teach-ends' }, [
+    html('div', { class: 'teach-ends row' }, [
       html('button', { type: 'button', text: t('compose.cancel'), onclick: () => root.close() }),
       html('button', { type: 'submit', class: 'primary', text: t('compose.go') }),
     ]),
   ]);
-  const root = html('dialog', { class: 'compose', 'aria-labelledby': 'compose-title' }, [form]);
+  const root = html('dialog', { class: 'compose overlay', 'aria-labelledby': 'compose-title' }, [form]);
   document.body.append(root);
 
   function updateChoiceFields() {

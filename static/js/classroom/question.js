@@ -104,9 +104,9 @@ export function voteStatus({ classroom: { votes, pendingVote }, connection }, { 
  * @returns {{root: HTMLElement, update: (model: Model) => void}}
  */
 export function createQuestionCard(dispatch, save, richText) {
-  const before = html('div', { class: 'class-before' });
+  const before = html('div', { class: 'class-before stack' });
   const title = html('h2', { id: 'class-question' });
-  const list = html('ul', { class: 'class-choices' });
+  const list = html('ul', { class: 'class-choices stack' });
   const statusText = html('p', { class: 'class-answered', role: 'status' });
   const close = html('button', {
     class: 'primary',
@@ -134,7 +134,7 @@ export function createQuestionCard(dispatch, save, richText) {
     before,
     title,
     list,
-    html('div', { class: 'class-question-ends' }, [statusText, back, close, table, away, next]),
+    html('div', { class: 'class-question-ends wrap-row' }, [statusText, back, close, table, away, next]),
   ]);
 
   /** @type {Model|null} */
@@ -148,7 +148,7 @@ export function createQuestionCard(dispatch, save, richText) {
         html(
           'button',
           {
-            class: 'class-choice',
+            class: 'class-choice multiline',
             type: 'button',
             onclick: () => dispatch({ type: 'replyClass', choice: choiceIndex }),
           },

@@ -19,7 +19,7 @@ import { branchTarget, protocolTarget, otherProtocols, ruleSetsOf } from './text
  */
 export function createChooser(choose, leave) {
   const root = html('div', {
-    class: 'compare-chooser',
+    class: 'compare-chooser overlay',
     popover: 'auto',
     role: 'dialog',
     'aria-labelledby': 'compare-title',
@@ -55,7 +55,7 @@ export function createChooser(choose, leave) {
    */
   function choice(target, name, hint, chosen) {
     const content = [html('strong', { text: name }), html('span', { class: 'compare-hint', text: hint })];
-    const attributes = { class: 'compare-choice', 'data-what': target, 'aria-pressed': String(chosen) };
+    const attributes = { class: 'compare-choice multiline', 'data-what': target, 'aria-pressed': String(chosen) };
     return html('li', {}, [closingButton(content, () => choose(target), attributes)]);
   }
 
@@ -65,7 +65,10 @@ export function createChooser(choose, leave) {
    * @param {HTMLElement[]} items
    */
   function group(id, title, items) {
-    return html('section', {}, [html('h3', { id, text: title }), html('ul', { 'aria-labelledby': id }, items)]);
+    return html('section', {}, [
+      html('h3', { id, text: title }),
+      html('ul', { class: 'compare-list', 'aria-labelledby': id }, items),
+    ]);
   }
 
   /**

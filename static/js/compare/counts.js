@@ -68,7 +68,7 @@ export function createCountLine() {
   });
   const root = html(
     'dl',
-    { class: 'compare-counts', 'aria-label': t('compare.counts') },
+    { class: 'compare-counts wrap-row', 'aria-label': t('compare.counts') },
     items.map((item) => item.root),
   );
   return {

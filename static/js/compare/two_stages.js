@@ -78,9 +78,9 @@ function markDifferences(stage, found) {
  */
 export function createTwoStages(stage, actions) {
   const page = document.documentElement;
-  const nameHere = html('h2', { class: 'compare-name' });
-  const nameThere = html('h2', { class: 'compare-name', id: 'compare-there' });
-  const list = html('ul', {});
+  const nameHere = html('h2', { class: 'compare-name truncate' });
+  const nameThere = html('h2', { class: 'compare-name truncate', id: 'compare-there' });
+  const list = html('ul', { class: 'compare-list' });
   const skipped = html('button', {
     type: 'button',
     class: 'quiet compare-skipped',
@@ -90,7 +90,7 @@ export function createTwoStages(stage, actions) {
   const sheet = html(
     'div',
     {
-      class: 'compare-sheet',
+      class: 'compare-sheet overlay',
       id: 'compare-skipped',
       popover: 'auto',
       role: 'dialog',
@@ -106,8 +106,8 @@ export function createTwoStages(stage, actions) {
   });
   const parts = html('span', { class: 'compare-parts', title: t('compare.parts.hint') });
   const counts = [createCountLine(), createCountLine()];
-  const captionHere = html('div', { class: 'compare-caption' }, [nameHere, counts[0].root]);
-  const there = html('div', { class: 'compare-caption', 'data-side': 'there' }, [
+  const captionHere = html('div', { class: 'compare-caption wrap-row' }, [nameHere, counts[0].root]);
+  const there = html('div', { class: 'compare-caption wrap-row', 'data-side': 'there' }, [
     nameThere,
     parts,
     skipped,
@@ -128,7 +128,7 @@ export function createTwoStages(stage, actions) {
     [root, description],
   );
   const verdict = html('p', { class: 'compare-verdict' });
-  const lines = html('ul', { class: 'compare-lines' });
+  const lines = html('ul', { class: 'compare-lines wrap-row' });
   const button = (/** @type {string} */ label, /** @type {() => void} */ act) =>
     createButton(label, act, { class: 'soft' });
   const leave = iconButton(t('compare.leave'), 'close', actions.leave, { title: t('compare.leave.hint') });
@@ -144,7 +144,7 @@ export function createTwoStages(stage, actions) {
   );
   const sides = html('div', { class: 'compare-whose', role: 'group', 'aria-label': t('compare.whose') }, sideButtons);
   document.querySelector('#tabs .tab-list')?.after(sides);
-  const bar = html('section', { class: 'compare-bar', 'aria-label': t('compare.differences') }, [
+  const bar = html('section', { class: 'compare-bar row', 'aria-label': t('compare.differences') }, [
     html('div', { class: 'compare-told', tabindex: 0, role: 'group', 'aria-label': t('compare.differences') }, [
       verdict,
       lines,
@@ -197,7 +197,7 @@ export function createTwoStages(stage, actions) {
             sheet.hidePopover();
             actions.go(each.seq);
           },
-          { class: 'quiet' },
+          { class: 'quiet multiline' },
         ),
         html('span', { text: refused(each.error) }),
       ]);

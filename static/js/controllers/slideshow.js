@@ -132,7 +132,7 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
     const other = window.open('', 'raftviz-notes', WINDOW_FEATURES);
     const timer = setInterval(() => (other?.closed ? close() : renderNotes()), SECOND);
     if (!other) {
-      const panel = html('aside', { class: 'card talk-panel', 'aria-label': t('talk.notes') }, [sheet.root]);
+      const panel = html('aside', { class: 'talk-panel overlay', 'aria-label': t('talk.notes') }, [sheet.root]);
       document.body.append(panel);
       return { sheet, close: () => (clearInterval(timer), panel.remove()) };
     }
@@ -204,7 +204,7 @@ function createNotesView(restartTimer) {
   const left = html('dd');
   const here = html('dd');
   const root = html('div', { class: 'talk-sheet' }, [
-    html('dl', { class: 'talk-times' }, [
+    html('dl', { class: 'talk-times stack' }, [
       html('div', {}, [html('dt', { text: t('talk.elapsed') }), elapsed]),
       html('div', {}, [html('dt', { text: t('talk.left') }), left]),
       html('div', {}, [html('dt', { text: t('talk.step') }), here]),

@@ -84,7 +84,7 @@ const draftCheck = createDraftCheck({
         html('li', { 'data-severity': severity }, [
           line === null
             ? html('p', { text: message })
-            : html('button', { type: 'button', class: 'quiet', onclick: () => code.go(line) }, [
+            : html('button', { type: 'button', class: 'quiet multiline', onclick: () => code.go(line) }, [
                 html('span', { class: 'problem-line', text: t('edit.line', { line }) }),
                 html('span', { text: message }),
               ]),

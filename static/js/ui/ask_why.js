@@ -35,7 +35,9 @@ export function topicAt(target) {
  */
 export function listenToQuestions(dispatch) {
   const item = html('button', { class: 'menu-verb', type: 'button', role: 'menuitem' });
-  const menu = html('div', { class: 'ask-menu', role: 'menu', popover: 'manual', 'aria-label': t('tab.why') }, [item]);
+  const menu = html('div', { class: 'ask-menu overlay', role: 'menu', popover: 'manual', 'aria-label': t('tab.why') }, [
+    item,
+  ]);
   document.body.append(menu);
   /** @type {HTMLElement|SVGElement|null} */
   let opener = null;

@@ -55,7 +55,7 @@ export function createHelp(tour) {
     dialog.close();
     tour();
   });
-  const dialog = html('dialog', { class: 'help', 'aria-labelledby': 'help-title' }, [
+  const dialog = html('dialog', { class: 'help overlay', 'aria-labelledby': 'help-title' }, [
     html('div', { class: 'help-columns' }, [
       html('section', {}, [
         html('h2', { id: 'help-title', text: t('header.keyboard') }),
@@ -65,7 +65,7 @@ export function createHelp(tour) {
       ]),
       html('section', {}, [html('h2', { text: t('sign.title') }), legend]),
     ]),
-    html('div', { class: 'help-foot' }, [
+    html('div', { class: 'help-foot wrap-row' }, [
       recorded ? null : languageLinks(),
       html('span', { class: 'header-space' }),
       recorded

@@ -29,7 +29,7 @@ export function createProgressBanner(root) {
   const bar = html('progress', { max: 1, 'aria-labelledby': 'progress-label' });
   const percent = html('span', { 'aria-hidden': 'true' });
   const button = createButton(t('progress.cancel'), () => cancel());
-  const banner = html('div', { class: 'progress-banner', hidden: true }, [label, bar, percent, button]);
+  const banner = html('div', { class: 'progress-banner overlay', hidden: true }, [label, bar, percent, button]);
   root.append(banner);
 
   return (progress) => {

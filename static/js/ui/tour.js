@@ -60,15 +60,15 @@ function firstVisible(selectors) {
  */
 export function createTour({ cardPosition }) {
   const spot = html('div', { class: 'tour-spot', 'aria-hidden': 'true' });
-  const count = html('p', { class: 'tour-count' });
+  const count = html('p', { class: 'tour-count hint' });
   const title = html('h2', { id: 'tour-title' });
   const body = html('p', { id: 'tour-words' });
   const back = createButton(t('tour.back'), () => go(at - 1));
   const next = createButton('', () => go(at + 1), { class: 'primary' });
   const skip = createButton(t('tour.skip'), () => dialog.close(), { class: 'quiet' });
-  const card = html('div', { class: 'tour-card' }, [
+  const card = html('div', { class: 'tour-card overlay' }, [
     html('div', { 'aria-live': 'polite' }, [count, title, body]),
-    html('div', { class: 'tour-foot' }, [skip, html('span', { class: 'header-space' }), back, next]),
+    html('div', { class: 'tour-foot row' }, [skip, html('span', { class: 'header-space' }), back, next]),
   ]);
   const dialog = html('dialog', { class: 'tour', 'aria-labelledby': 'tour-title', 'aria-describedby': 'tour-words' }, [
     spot,

@@ -65,7 +65,7 @@ export function createBranches(root, dispatch) {
   const tree = html('div', { class: 'branch-tree', role: 'tree', 'aria-label': t('tree.title') });
   const input = html('input', { type: 'text', autocomplete: 'off', spellcheck: 'false' });
   const errorElement = html('p', { class: 'complaint', id: 'branch-complaint', role: 'alert' });
-  const rename = html('form', { class: 'branch-rename', novalidate: true }, [
+  const rename = html('form', { class: 'branch-rename wrap-row', novalidate: true }, [
     html('label', {}, [html('span', { text: t('tree.name') }), input]),
     html('button', { type: 'submit', text: t('tree.rename') }),
     errorElement,
@@ -96,7 +96,7 @@ export function createBranches(root, dispatch) {
         [
           html('span', { class: 'branch-rails', 'aria-hidden': 'true' }),
           html('span', { class: 'branch-mark', 'aria-hidden': 'true' }),
-          html('span', { class: 'branch-words' }, [
+          html('span', { class: 'branch-words wrap-row' }, [
             html('strong'),
             ' ',
             html('span', { class: 'branch-here' }),

@@ -184,7 +184,7 @@ export function createEvents(root, dispatch) {
           createButton(
             [html('span', { class: 'event-time' }), html('span', { class: 'event-text' })],
             () => dispatch({ type: 'seekSeq', seq }),
-            { class: 'event-button' },
+            { class: 'event-button multiline' },
           ),
           createButton(t('tab.why'), () => dispatch({ type: 'why', question: { kind: 'event', seq } }), {
             class: 'event-why quiet',

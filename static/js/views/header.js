@@ -70,8 +70,8 @@ export function createHeader(root, dispatch) {
     { id: 'cluster-button', type: 'button', class: 'plain header-cluster', hidden: true },
     [cluster, icon('down')],
   );
-  const number = html('p', { class: 'header-number wide-only' });
-  const connection = html('span', { class: 'pill connection visually-hidden', text: t('connection.connecting') });
+  const number = html('p', { class: 'header-number wide-only hint' });
+  const connection = html('span', { class: 'connection visually-hidden', text: t('connection.connecting') });
   const name = html('span', { text: 'raftviz' });
   root.append(
     recorded
@@ -80,7 +80,7 @@ export function createHeader(root, dispatch) {
     title,
     clusterButton,
     number,
-    html('div', { class: 'header-actions' }, [connection, teach, save, share, inspect, more]),
+    html('div', { class: 'header-actions row' }, [connection, teach, save, share, inspect, more]),
   );
 
   function toggleProjector() {

@@ -48,7 +48,7 @@ function jumpMenu({ protocol, moments }, dispatch) {
       item(t('moment.next'), { type: 'moment', direction: 1 }, 'N'),
       item(t('moment.previous'), { type: 'moment', direction: -1 }, 'Shift N'),
     ]),
-    dropdownGroup([html('div', { class: 'moment-kinds' }, labels)], t('moment.choose')),
+    dropdownGroup([html('div', { class: 'moment-kinds stack' }, labels)], t('moment.choose')),
   ];
 }
 

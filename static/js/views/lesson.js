@@ -34,9 +34,9 @@ const INPUTS = ['seq', 'step', 'waiting', 'lesson', 'answers', 'branch', 'ended'
 
 /** Creates the step count and the progress bar, which has one segment per step. */
 function createProgress() {
-  const count = html('p', { class: 'lesson-count' });
+  const count = html('p', { class: 'lesson-count hint' });
   const bar = html('div', { class: 'lesson-progress', role: 'progressbar', 'aria-label': t('lesson.progress') });
-  const root = html('div', { class: 'lesson-head', hidden: true }, [count, bar]);
+  const root = html('div', { class: 'lesson-head stack', hidden: true }, [count, bar]);
   return {
     root,
     /** @param {string} label @param {number} done @param {number} total */
@@ -67,14 +67,14 @@ export function createLesson(root, dispatch) {
   const title = html('h2', { class: 'lesson-title' });
   const lessonText = html('div', { class: 'lesson-text' });
   const extra = html('div', { class: 'lesson-extra' });
-  const sources = html('p', { class: 'lesson-sources' });
+  const sources = html('p', { class: 'lesson-sources hint' });
   const body = html('div', { class: 'lesson-body', tabindex: 0, role: 'group', 'aria-label': t('lesson.body') }, [
     title,
     lessonText,
     extra,
     sources,
   ]);
-  const pause = html('p', { class: 'lesson-pause', 'aria-live': 'polite' });
+  const pause = html('p', { class: 'lesson-pause hint', 'aria-live': 'polite' });
   // The buttons precede the text, so that its links come after Next in the tab order.
   root.append(progress.root, buttons.root, body, pause);
 

@@ -28,7 +28,10 @@ export function createObserverBanner(root, dispatch) {
   const list = html('ul', { class: 'observer-list' });
   const details = html('details', {}, [html('summary', { text: t('known.heard') }), list]);
   root.append(
-    html('div', { class: 'observer-banner' }, [html('div', { class: 'observer-head' }, [title, leave]), details]),
+    html('div', { class: 'observer-banner' }, [
+      html('div', { class: 'observer-head wrap-row' }, [title, leave]),
+      details,
+    ]),
   );
   root.hidden = true;
 

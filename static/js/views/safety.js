@@ -44,7 +44,7 @@ export function createSafety(root, dispatch) {
     { class: 'soft' },
   );
   const verdict = html('p', { class: 'lamp-verdict', role: 'status' });
-  const checkSection = html('div', { class: 'lamp-judge' }, [check, verdict]);
+  const checkSection = html('div', { class: 'lamp-judge wrap-row' }, [check, verdict]);
   root.append(
     html('div', { class: 'panel-scroll', tabindex: 0, role: 'group', 'aria-label': t('safety.title') }, [
       checkSection,
@@ -78,7 +78,7 @@ export function createSafety(root, dispatch) {
     });
     const item = html('li', { class: 'lamp-row' }, [
       html('details', {}, [
-        html('summary', {}, [
+        html('summary', { class: 'row' }, [
           html('span', { class: 'lamp', 'aria-hidden': 'true' }, [icon('check'), icon('close')]),
           html('span', { class: 'lamp-name', text: propertyName(name) }),
         ]),

@@ -56,7 +56,7 @@ export function createSpacetime(root, dispatch) {
   const futureOverlay = html('div', { class: 'spacetime-veil' });
   const timeLabel = html('output', { class: 'spacetime-flag', 'aria-live': 'off' });
   const cursor = html('div', { class: 'spacetime-cursor' }, [timeLabel]);
-  const tip = html('div', { class: 'spacetime-tip', hidden: true });
+  const tip = html('div', { class: 'spacetime-tip overlay', hidden: true });
   const line = svg('line', { class: 'pointed-line' });
   const ends = [svg('circle', { class: 'pointed-end', r: 5 }), svg('circle', { class: 'pointed-end', r: 5 })];
   const pointed = svg('svg', { class: 'spacetime-pointed', 'aria-hidden': 'true' }, [line, ...ends]);
@@ -256,7 +256,7 @@ export function createSpacetime(root, dispatch) {
   const drawNames = keyed(
     names,
     (/** @type {string} */ id) => id,
-    (id) => html('span', { class: 'spacetime-name', text: id, title: id }),
+    (id) => html('span', { class: 'spacetime-name truncate', text: id, title: id }),
     (element, id, index) => {
       if (latest) attr(element, 'data-role', inkRole(latest, id));
       style(element, 'top', `${rowY(index, rows, size).toFixed(1)}px`);

@@ -45,7 +45,7 @@ const continueLabel = ({ savedRunKind }) => t(savedRunKind === 'copy' ? 'veil.co
 export function createStatus(root, dispatch) {
   const title = html('h2', { id: 'veil-title' });
   const bodyText = html('p', { id: 'veil-words' });
-  const reasonText = html('p', { class: 'veil-said' });
+  const reasonText = html('p', { class: 'hint' });
   const continueButton = createButton('', () => dispatch({ type: 'resumeRun' }), { class: 'primary' });
   const save = createButton(t('veil.save'), () => dispatch({ type: 'saveRun' }));
   const startAgainButton = createButton('', () => startAgain());
@@ -64,7 +64,7 @@ export function createStatus(root, dispatch) {
       title,
       bodyText,
       reasonText,
-      html('div', { class: 'veil-actions' }, [
+      html('div', { class: 'veil-actions wrap-row' }, [
         continueButton,
         save,
         startAgainButton,
@@ -78,18 +78,18 @@ export function createStatus(root, dispatch) {
     hidden: true,
   });
   const dismissButton = closeButton(() => dismiss(connectionBanner), t('banner.dismiss'));
-  const connectionBanner = html('div', { class: 'banner', 'data-tone': 'warn', hidden: true, role: 'status' }, [
-    connectionText,
-    restart,
-    dismissButton,
-  ]);
+  const connectionBanner = html(
+    'div',
+    { class: 'banner overlay row', 'data-tone': 'warn', hidden: true, role: 'status' },
+    [connectionText, restart, dismissButton],
+  );
   const message = html('p');
-  const banner = html('div', { class: 'banner', hidden: true, role: 'alert' }, [
+  const banner = html('div', { class: 'banner overlay row', hidden: true, role: 'alert' }, [
     message,
     closeButton(() => dispatch({ type: 'dismissError' }), t('banner.dismiss')),
   ]);
   const warningText = html('p');
-  const warningBar = html('div', { class: 'warning-bar', hidden: true, role: 'alert' }, [
+  const warningBar = html('div', { class: 'warning-bar row', hidden: true, role: 'alert' }, [
     warningText,
     closeButton(() => {
       dismiss(warningBar);

@@ -133,7 +133,7 @@ export function createWhy(root, dispatch) {
             ]),
           ],
           () => dispatch({ type: 'seekSeq', seq: event.seq }),
-          { class: 'event-button' },
+          { class: 'event-button multiline' },
         ),
       ],
     );

@@ -106,6 +106,6 @@ export function quorumDots({ dots, needed, have, half }, kind, onAsk) {
         : t(`why.votes.${half}`, { have, needed });
   return html('div', { class: 'why-count' }, [
     html('p', { 'aria-hidden': 'true', text: summary }),
-    html('div', { class: 'why-dots', role: 'list', 'aria-label': summary }, items),
+    html('div', { class: 'why-dots wrap-row', role: 'list', 'aria-label': summary }, items),
   ]);
 }

@@ -17,7 +17,7 @@ const GAP = 6;
  */
 export function attachDropdown(button, name, build) {
   const id = `${button.id}-menu`;
-  const menu = html('div', { class: 'dropdown', id, popover: 'auto', role: 'dialog', 'aria-label': name });
+  const menu = html('div', { class: 'dropdown overlay', id, popover: 'auto', role: 'dialog', 'aria-label': name });
   attr(button, 'popovertarget', id);
   attr(button, 'aria-haspopup', 'dialog');
   attr(button, 'aria-expanded', 'false');
@@ -95,7 +95,7 @@ export function dropdownGroup(children, title) {
   const shown = /** @type {Element[]} */ (children.filter(Boolean));
   if (shown.length === 0) return null;
   return html('div', { class: 'dropdown-group', role: title && 'group', 'aria-label': title }, [
-    title ? html('p', { class: 'dropdown-title', 'aria-hidden': 'true', text: title }) : null,
+    title ? html('p', { class: 'dropdown-title hint', 'aria-hidden': 'true', text: title }) : null,
     ...shown,
   ]);
 }

@@ -29,7 +29,7 @@ function optionsLine({ protocol, view }) {
   const overrides = describeNodeOverrides(view);
   const summary = describeRules(protocol, view.options, overrides);
   const title = [t('transport.options'), ...activeRules(view.options), ...overrides].join('\n');
-  return summary ? html('p', { class: 'dropdown-text rules', title, text: summary }) : null;
+  return summary ? html('p', { class: 'dropdown-text rules hint', title, text: summary }) : null;
 }
 
 /** Creates the links to the catalog and the glossary. */
@@ -92,19 +92,19 @@ function choices(title, name, options, current) {
 /** Builds the cluster menu: this run's settings, and a form that opens a new sandbox. @param {Model} model */
 export function clusterMenu(model) {
   const facts = dropdownGroup([
-    html('p', { class: 'dropdown-text', text: t('header.seed', { seed: model.session.seed }) }),
+    html('p', { class: 'dropdown-text hint', text: t('header.seed', { seed: model.session.seed }) }),
     optionsLine(model),
   ]);
   if (isRecorded()) return [facts];
   const form = html('form', { class: 'dropdown-group dropdown-form', action: urlOf('/sandbox') }, [
-    html('p', { class: 'dropdown-title', text: t('header.new.protocol') }),
+    html('p', { class: 'dropdown-title hint', text: t('header.new.protocol') }),
     choices(
       t('header.new.protocol'),
       'protocol',
       Object.values(PROTOCOLS).map(({ name }) => [name, t(`protocol.${name}`)]),
       model.protocol.name,
     ),
-    html('p', { class: 'dropdown-title', text: t('header.new.nodes') }),
+    html('p', { class: 'dropdown-title hint', text: t('header.new.nodes') }),
     choices(
       t('header.new.nodes'),
       'nodes',

@@ -78,7 +78,7 @@ function createScore(lesson, answers) {
   if (questions === 0) return null;
   const unanswered = questions - asked;
   return section(t('lesson.score'), [
-    html('p', { class: 'lesson-score' }, [
+    html('p', { class: 'lesson-score row' }, [
       html('meter', { min: 0, max: questions, value: right, 'aria-hidden': 'true' }),
       html('span', { text: t('lesson.score.right', { right, of: questions }) }),
     ]),
@@ -105,7 +105,7 @@ function createSkippedSteps(lesson, seen, go) {
           createButton(
             t('lesson.unseen.step', { step: index + 1, title: lesson.steps[index].title }),
             () => go(index),
-            { class: 'quiet' },
+            { class: 'quiet multiline' },
           ),
         ]),
       ),

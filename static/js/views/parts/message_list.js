@@ -37,7 +37,7 @@ export function createMessageList(onSelect, describe) {
   const more = html('p', {});
   const body = html('tbody', {});
   const close = createButton(t('keys.close'), () => dialog.close(), { class: 'button' });
-  const dialog = html('dialog', { class: 'help message-list', 'aria-labelledby': 'message-list-title' }, [
+  const dialog = html('dialog', { class: 'help message-list overlay', 'aria-labelledby': 'message-list-title' }, [
     title,
     more,
     html('table', {}, [
@@ -52,7 +52,7 @@ export function createMessageList(onSelect, describe) {
       ]),
       body,
     ]),
-    html('div', { class: 'help-foot' }, [html('span', { class: 'header-space' }), close]),
+    html('div', { class: 'help-foot wrap-row' }, [html('span', { class: 'header-space' }), close]),
   ]);
   document.body.append(dialog);
 
@@ -74,7 +74,7 @@ export function createMessageList(onSelect, describe) {
                   dialog.close();
                   onSelect(arrow);
                 },
-                { class: 'quiet' },
+                { class: 'quiet multiline' },
               ),
             ]),
             html('td', { text: outcomeText(model, arrow, revealedSeq) }),

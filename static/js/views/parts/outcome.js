@@ -87,9 +87,9 @@ export function describeOutcome(model, predict) {
 export function createOutcome(model, step, predict, dispatch) {
   const shown = model.aside?.step === step;
   const show = createButton(t(shown ? 'outcome.again' : 'outcome.show'), () => dispatch({ type: 'outcome', step }));
-  if (!shown) return html('div', { class: 'outcome' }, [show]);
+  if (!shown) return html('div', { class: 'outcome wrap-row' }, [show]);
   const back = createButton(t('outcome.back'), () => dispatch({ type: 'rejoin' }));
-  return html('div', { class: 'outcome', 'data-shown': true }, [
+  return html('div', { class: 'outcome wrap-row', 'data-shown': true }, [
     html('p', { role: 'status' }, [
       html('strong', { text: t('lesson.heading', { heading: t('outcome.title') }) }),
       describeOutcome(model, predict),

@@ -57,9 +57,9 @@ export function createPrediction(dispatch) {
   const field = labeledSelect(t('guess.field'), () => onChange());
   const value = labeledSelect(t('guess.value'), () => onChange());
   const submit = html('button', { class: 'primary', type: 'submit', text: t('guess.go') });
-  const form = html('form', { class: 'guess-form' }, [node.label, field.label, value.label, submit]);
+  const form = html('form', { class: 'guess-form wrap-row' }, [node.label, field.label, value.label, submit]);
   const verdict = html('p', { class: 'guess-verdict', role: 'status' });
-  const chips = html('ul', { class: 'guess-chips', 'aria-label': t('guess.changed') });
+  const chips = html('ul', { class: 'guess-chips wrap-row', 'aria-label': t('guess.changed') });
   const score = html('p', { class: 'lesson-facts' });
   const root = html('section', { class: 'question guess', 'aria-label': t('guess.title') }, [
     html('p', {}, [html('strong', { text: t('guess.question') })]),

@@ -12,7 +12,7 @@ import { t } from '../../lib/i18n.js';
  * @param {string} choice
  * @returns {string} The CSS classes for an answer choice. Lists of log terms get wider spacing than words.
  */
-const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice digits' : 'choice');
+const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice multiline digits' : 'choice multiline');
 
 /**
  * Renders a multiple-choice question.

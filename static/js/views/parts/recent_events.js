@@ -26,7 +26,7 @@ export function createRecentEvents(dispatch) {
         createButton(
           [html('span', { class: 'event-time', text: milliseconds(time) }), html('span')],
           () => dispatch({ type: 'seekSeq', seq }),
-          { class: 'recent-event' },
+          { class: 'recent-event multiline' },
         ),
       ]),
     (item, { sentence }) => text(item.querySelectorAll('span')[1], sentence),

@@ -79,7 +79,7 @@ export function linkLeaseRules(controls) {
  */
 export function bugFields(protocol, enabled = []) {
   const { mistakes } = protocol;
-  const attributes = { class: 'mistake-list', 'aria-label': t('mistake.title') };
+  const attributes = { class: 'mistake-list stack', 'aria-label': t('mistake.title') };
   return checkboxGroup(attributes, Object.keys(mistakes), enabled, (name) =>
     tickCaption(
       name,

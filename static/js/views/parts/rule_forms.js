@@ -44,7 +44,7 @@ export function rulesForm(model, id) {
   linkLeaseRules(fields.map(({ control }) => control));
   const labels = fields.map(({ label }) => label);
   return {
-    fields: [html('div', { class: 'rule-list' }, labels)],
+    fields: [html('div', { class: 'rule-list stack' }, labels)],
     label: t('act.rules.do'),
     read() {
       const invalid = fields.find(({ value }) => Number.isNaN(value()));
