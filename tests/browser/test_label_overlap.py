@@ -257,3 +257,10 @@ def test_stage_text_is_large_enough_in_projector_mode(
     assert ("wall-name" if nodes == 9 else "side-name") in dict(texts)
     assert [each for each in texts if each[1] < height * 0.025 - 0.1] == []
     assert dict(texts)["card-name"] > name_size
+    if nodes == 3:
+        # The enlarged cards are low, but they keep the field that this step links to.
+        room = open_room("/lesson/partition?step=12", page=room.page)
+        expect(room.page.locator("html")).to_have_attribute("data-projector", "")
+        cited = room.page.locator("#stage [data-node='node2'] [data-field='commitIndex']")
+        expect(cited).to_have_text("commitIndex 0")
+        assert measure(room, "stageFaults") == []

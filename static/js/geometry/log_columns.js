@@ -163,6 +163,7 @@ function cellsOf(minimums, width, order, featured, widthsOf) {
  * Divides the space for a log into columns.
  * @param {object} log
  * @param {number} log.last The highest index on any node.
+ * @param {number[]} [log.ends] The last index on each node, which gets a cell so that a lagging node shows a command.
  * @param {number[]} [log.pinned] Indexes that are never folded.
  * @param {number[]} [log.featured] Indexes that always get a wide cell.
  * @param {number[]} [log.marked] Indexes that get a cell before the others do.
@@ -188,6 +189,8 @@ export function logColumns(log) {
   const last = Math.max(log.last, ...featured);
   const exists = (/** @type {number} */ index) => index >= 1 && index <= last;
   const marked = (log.marked ?? []).filter(exists);
+  const ends = [...new Set([...tail(last, 1), ...(log.ends ?? []).filter(exists)])].sort((a, b) => b - a);
+  const latest = [...new Set([...ends, ...tail(last, MAX_UNFOLDED)])];
   const widen = (/** @type {Span[]} */ spans) =>
     spans.map((span) => (featured.includes(span.first) ? { ...span, width: span.width * FEATURED_FACTOR } : span));
   if (termWidth ? last * termWidth <= width : last <= maxCells && (last + featured.length) * MIN_WIDTH.cell <= width) {
@@ -195,16 +198,18 @@ export function logColumns(log) {
     const narrowest = Math.min(termWidth ?? TWO_DIGIT_WIDTH, width / count);
     const indexed = Math.min(TWO_DIGIT_WIDTH, (width - 9 * narrowest) / (count - 9));
     const minimums = Array.from({ length: count }, (_, i) => Math.max(narrowest, i < 9 ? 0 : indexed));
-    return place(cellsOf(minimums, width, [...featured, ...marked, ...tail(last, last)], featured, widthsOf), width);
+    const order = [...featured, ...marked, ...ends, ...tail(last, last)];
+    return place(cellsOf(minimums, width, order, featured, widthsOf), width);
   }
   const pins = [...pinned.filter(exists), ...marked];
-  const recent = Math.max(2, maxCells - EMPTY_COLUMNS);
-  // Give up detail in this order: extra cells, slivers, the width of cells, the last two commands, the fold's label.
-  for (let cells = recent; cells >= 0; cells -= 1) {
-    const fewest = cells > 2 || (cells > 0 && last <= MAX_UNFOLDED) ? MAX_UNFOLDED : Math.max(1, cells);
-    for (const each of cells > 2 ? [cellWidth] : [cellWidth, (cellWidth + MIN_WIDTH.cell) / 2, MIN_WIDTH.cell]) {
+  const needed = 2 + ends.filter((index) => index < last - 1).length;
+  // Give up detail in this order: extra cells, slivers, the width of cells, the last commands, the fold's label.
+  for (let cells = Math.max(needed, maxCells - EMPTY_COLUMNS); cells >= 0; cells -= 1) {
+    const fewest =
+      cells > needed || (cells > 0 && last <= MAX_UNFOLDED) ? MAX_UNFOLDED : Math.max(1, Math.min(2, cells));
+    for (const each of cells > needed ? [cellWidth] : [cellWidth, (cellWidth + MIN_WIDTH.cell) / 2, MIN_WIDTH.cell]) {
       for (let shown = MAX_UNFOLDED; shown >= fewest; shown -= 1) {
-        const wide = [...featured, ...marked, ...tail(last, cells)];
+        const wide = [...featured, ...marked, ...latest.slice(0, cells)];
         const spans = widen(spansOf(wide, [...pins, ...tail(last, shown)], each, true));
         if (totalWidth(spans) <= width) return place(spans, width);
       }

@@ -9,7 +9,7 @@
 /** The size limits of a row, px. */
 const ROW = Object.freeze({ minWidth: 270, maxWidth: 1000, minHeight: 36, goodHeight: 56, maxHeight: 96 });
 
-/** The least height of a row whose header has one line, px. Enlarged text uses such rows rather than shrink. */
+/** The least height of a row whose header has one line, px. Enlarged text and crowded phones use such rows. */
 const THIN_ROW = 22;
 
 /** The space between rows, px. At a wall, it holds the wall's label or also the labels of both sides. */
@@ -35,8 +35,9 @@ const MIN_WIDTH = ROW.minWidth + 50;
 const stripHeight = (width, hasChosen) =>
   (width < CLIENT_COLUMN.from ? STRIP.clients : 0) + (hasChosen ? STRIP.chosen : 0);
 
-/** @param {number} width The stage width. @param {boolean} mayBeThin @returns {number} px. */
-const minRowHeight = (width, mayBeThin) => (mayBeThin && width >= CLIENT_COLUMN.from ? THIN_ROW : ROW.minHeight);
+/** @param {number} count @param {number} width The stage width. @param {boolean} mayBeThin @returns {number} px. */
+const minRowHeight = (count, width, mayBeThin) =>
+  (width < CLIENT_COLUMN.from ? count > 7 : mayBeThin) ? THIN_ROW : ROW.minHeight;
 
 /**
  * Returns the height that rows need at their smallest, px.
@@ -48,7 +49,7 @@ const minRowHeight = (width, mayBeThin) => (mayBeThin && width >= CLIENT_COLUMN.
  * @returns {number}
  */
 export function minRowsHeight(count, walls, width, hasChosen, mayBeThin = false) {
-  const rows = count * minRowHeight(width, mayBeThin) + (count - 1 - walls) * ROW_GAP.min + walls * ROW_GAP.wall;
+  const rows = count * minRowHeight(count, width, mayBeThin) + (count - 1 - walls) * ROW_GAP.min + walls * ROW_GAP.wall;
   // The extra pixel absorbs rounding.
   return MARGIN.top + rows + stripHeight(width, hasChosen) + MARGIN.bottom + 1;
 }
@@ -95,7 +96,7 @@ export function placeRows(groups, stage, hasChosen, mayBeThin = false) {
   const isRoomy = isWide && heightWith(reserved, ROW_GAP.labeledWall, 6) >= ROW.goodHeight;
   const wallGap = isRoomy ? ROW_GAP.labeledWall : ROW_GAP.wall;
   const height = Math.max(
-    minRowHeight(stage.width, mayBeThin),
+    minRowHeight(count, stage.width, mayBeThin),
     Math.min(ROW.maxHeight, heightWith(reserved, wallGap, isRoomy ? 6 : 4)),
   );
   const rowGaps = count - 1 - walls;

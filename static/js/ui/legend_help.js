@@ -66,6 +66,7 @@ export function createIconLegend(protocol) {
     ),
     row(sampleCells('solid'), t('sign.solid'), t(`sign.solid.${decided}`)),
     row(sampleCells('dashed'), t('sign.dashed'), t(`sign.dashed.${decided}`)),
+    row(html('i', { class: 'legend-marked' }), t('sign.marked'), t('sign.marked.says')),
     row(envelope, t('sign.envelope'), t('sign.envelope.says')),
     row(icon('circle', { class: 'message-dot', r: 3.5 }), t('sign.dot'), t('sign.dot.says')),
     row(icon('path', { class: 'message-death', d: 'M-5 -5L5 5M5 -5L-5 5' }), t('sign.cross'), t('sign.cross.says')),

@@ -1,5 +1,5 @@
 /**
- * The one-line legend under the stage, which explains the cells of a log.
+ * The one-line legend under the stage, which explains the cells of a log and a lesson's blue outlines.
  *
  * @module views/legend
  */
@@ -23,25 +23,37 @@ export function legendTexts({ owned, term }) {
   };
 }
 
+/** @param {Element|null} sample @param {string} long @param {string} short The text for a narrow stage. */
+const item = (sample, long, short) =>
+  html('span', {}, [
+    sample,
+    html('span', { class: 'legend-long', text: long }),
+    html('span', { class: 'legend-short', text: short }),
+  ]);
+
 /**
  * Creates the legend.
  * @param {HTMLElement} root
  * @returns {import('../types.js').ViewPart}
  */
 export function createLegend(root) {
-  /** @type {Protocol|null} */
-  let shown = null;
+  let shown = '';
   return {
-    update({ protocol, screen }) {
-      hide(root, screen.hidden.includes('signs') || screen.hidden.includes('logs'));
-      if (protocol === shown) return;
-      shown = protocol;
+    update({ protocol, screen, lesson, step }) {
+      const hasLogs = !screen.hidden.includes('logs');
+      const hasBlue = screen.marked.length > 0 || Boolean(lesson?.steps[step]?.html.includes('data-link'));
+      hide(root, screen.hidden.includes('signs'));
+      const key = [protocol.name, hasLogs, hasBlue].join();
+      if (key === shown) return;
+      shown = key;
       const { solid, dashed, color } = legendTexts(protocol);
-      root.replaceChildren(
-        html('span', {}, [sampleCells('solid'), solid]),
-        html('span', {}, [sampleCells('dashed'), dashed]),
-        html('span', { text: color }),
-      );
+      const cells = [
+        item(sampleCells('solid'), solid, t(protocol.owned ? 'legend.short.chosen' : 'legend.short.committed')),
+        item(sampleCells('dashed'), dashed, t('legend.short.dashed')),
+        item(null, color, color),
+      ];
+      const blue = item(html('i', { class: 'legend-marked' }), t('legend.marked'), t('legend.short.marked'));
+      root.replaceChildren(...(hasLogs ? cells : []), ...(hasBlue ? [blue] : []));
     },
   };
 }

@@ -22,7 +22,7 @@ const LIMITS = {
   compact: [200, 260, 114, 114],
   mini: [130, 228, 56, 56],
   row: [270, Infinity, 36, 96],
-  enlargedRow: [270, Infinity, 22, 96],
+  thinRow: [270, Infinity, 22, 96],
 };
 
 /**
@@ -55,7 +55,7 @@ test('nothing overlaps or is clipped, at any stage size and with any number of n
       assert.ok(!areas.slice(i + 1).some((other) => overlap(box, other)), `${where}: area ${i} overlaps`);
     });
     const [minWidth, maxWidth, minHeight, maxHeight] =
-      LIMITS[card.shape === 'row' && textScale > 1 ? 'enlargedRow' : card.shape];
+      LIMITS[card.shape === 'row' && (textScale > 1 || layout.ids.length > 7) ? 'thinRow' : card.shape];
     assert.ok(card.width >= minWidth && card.width <= maxWidth, `${where}: ${card.width} wide`);
     assert.ok(card.height >= minHeight && card.height <= maxHeight, `${where}: ${card.height} high`);
     assert.equal(card.shape === 'row', layout.arrangement === 'rows', where);
@@ -102,6 +102,11 @@ test('uses the largest cards that fit, at full scale on the usual stages', () =>
     const { card, scale } = computeLayout(names(count), { width, height });
     assert.deepEqual([card.shape, scale], [shape, 1], `${count} in ${width}×${height}`);
   }
+});
+
+test('nine rows fit above the drawer on a phone', () => {
+  const { minHeight, scale } = computeLayout(names(9), { width: 390, height: 340 });
+  assert.ok(minHeight <= 340 && scale === 1, `${minHeight} px at scale ${scale}`);
 });
 
 test('a route runs from card edge to card edge, on the stage and around other cards, in its own lane', () => {

@@ -7,7 +7,7 @@ import { setLanguage } from '../../../static/js/lib/i18n.js';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { drawCard, drawRowHeadings } from '../../../static/js/views/stage/card/card.js';
 import { fitName } from '../../../static/js/views/stage/card/header.js';
-import { measure } from '../../../static/js/views/stage/card/marks.js';
+import { grow, measure } from '../../../static/js/views/stage/card/marks.js';
 import { regionsOf } from '../../../static/js/views/stage/card/regions.js';
 import { cardOf, columnsFor, createSceneCache, storeWidthFor } from '../../../static/js/views/stage/card/scene.js';
 import { accessibleName } from '../../../static/js/views/stage/node_description.js';
@@ -20,10 +20,11 @@ const SIZES = [
   { shape: 'full', width: 244, height: 170 },
   { shape: 'compact', width: 200, height: 114 },
   { shape: 'mini', width: 130, height: 56 },
+  { shape: 'row', width: 270, height: 22 },
   { shape: 'row', width: 476, height: 22 },
   { shape: 'row', width: 760, height: 35 },
-  ...[300, 520, 760].flatMap((width) =>
-    [36, 48, 58, 62, 96].map((height) => ({ shape: /** @type {const} */ ('row'), width, height })),
+  ...[270, 300, 520, 760].flatMap((width) =>
+    [36, 48, 54, 58, 62, 96].map((height) => ({ shape: /** @type {const} */ ('row'), width, height })),
   ),
 ];
 
@@ -143,6 +144,10 @@ test('a lost entry becomes a block on the crashed node that had applied it', () 
   assert.match(textsOn(model, 'node1', row).join('\n'), /commitIndex 2\nx: 2\nCommitted, lost\nx=2\nindex 2 · term 2$/);
   const disputed = flatten(drawCard(cardIn(model, 'node2', row))).filter(({ key }) => key === 'card-disputed');
   assert.equal(disputed.length, 2, 'the cell and the stored value');
+  const card = cardIn(model, 'node2', row);
+  const [note, cell] = ['alarm-note', 'card-disputed'].map((key) => partOf(card, key).attributes);
+  assert.ok(Math.abs(note.x + note.width / 2 - cell.x - cell.width / 2) < 1, 'the note is centered under its cell');
+  assert.ok(!overlap(note, boundsOf(textMarks([partOf(card, 'commit')])[0])), 'commitIndex makes way');
   assert.equal(createSceneCache()({ ...model, observer: 'node2' }).violation, null);
 });
 
@@ -156,9 +161,66 @@ test('a lesson shows every term and index of Figure 7 on a phone', () => {
   const terms = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7];
   const log = terms.map((term, i) => ({ index: i + 1, term, noop: true }));
   const card = cardIn(modelOf({ d: follower({ log }) }, inLesson()), 'd', PHONE_ROW);
-  const cells = flatten(drawCard(card)).filter(({ attributes }) => attributes['data-index']);
-  assert.deepEqual(textMarks(cells).map(textOf), terms.map(String));
+  const runs = flatten(drawCard(card)).filter(({ attributes }) => attributes['data-field'] === 'log');
+  assert.equal(textMarks(runs).map(textOf).join(' '), 't1 t4 t5 t6 t7');
   assert.equal(textMarks(drawRowHeadings(card, '')).map(textOf).join(' '), 'index 1 2 3 4 5 6 7 8 9 10 11 12');
+});
+
+/** @param {any} card @param {string} key @returns {any} */
+const partOf = (card, key) => flatten(drawCard(card)).find((mark) => mark.key === key);
+
+test('a long log has terms in its cells and indexes above them, and a lagging node shows a command', () => {
+  const log = [1, 1, 1, 2, 2, 2, 2, 2, 2].map((term, i) => entry(i + 1, term, i + 1));
+  const model = modelOf({ node1: follower({ log }), node2: follower({ log: log.slice(0, 3) }) });
+  const texts = (/** @type {string} */ id, /** @type {string} */ key) =>
+    textMarks([partOf(cardIn(model, id), key)])
+      .map(textOf)
+      .join(' ');
+  assert.equal(texts('node1', 'ruler'), '1–2 3 4–7 8 9');
+  assert.equal(texts('node1', 'log'), 'x=3 term 1 x=8 term 2 x=9 term 2 t1 t2');
+  assert.equal(texts('node2', 'log'), 'x=3 term 1 t1');
+});
+
+test('adjacent marked cells share one outline', () => {
+  const screen = { hidden: [], marked: ['node1 1', 'node1 2', 'node1 4'] };
+  const marks = flatten(drawCard(cardIn(modelOf({ node1: follower() }, { screen }), 'node1')));
+  const [pair, single, ...rest] = marks.filter(({ attributes }) => attributes.class === 'card-marked');
+  assert.ok(pair.attributes.width > 1.9 * single.attributes.width && rest.length === 0);
+});
+
+test('a field that the step links to is spelled out on a card of any size', () => {
+  for (const [name, text] of [
+    ['commitIndex', /^commit(Index)? 1$/m],
+    ['votedFor', /^vote(dFor)? node2$/m],
+    ['stateMachine', /^x: 1$/m],
+  ]) {
+    const model = modelOf({ node1: follower() }, inLesson(`<span data-link="node1.${name}">it</span>`));
+    for (const size of SIZES) {
+      const texts = textsOn(model, 'node1', size).join('\n');
+      assert.match(texts, RegExp(text), `${Object.values(size)}`);
+    }
+  }
+});
+
+test("the stripes of a low candidate card stay clear of its name's line", () => {
+  for (const size of [SIZES[3], { ...PHONE_ROW, height: 36 }]) {
+    const card = cardIn(modelOf({ node1: follower({ state: 'candidate' }) }), 'node1', size);
+    const { x, y, height } = partOf(card, 'card-plate').attributes;
+    assert.deepEqual([x <= card.regions.name.x - 3, y, height], [true, 0, card.regions.band.height]);
+  }
+});
+
+test('a Paxos row on a phone keeps its proposer line clear of the cell and the frame', () => {
+  const nodes = {
+    node1: follower({ state: 'proposing', commitIndex: 0, stateMachine: {} }),
+    node2: follower({ commitIndex: 0, stateMachine: {} }),
+  };
+  const model = modelOf(nodes, { protocol: protocolNamed('paxos') });
+  const size = { ...PHONE_ROW, height: 60 };
+  const card = cardIn(model, 'node1', size);
+  const [cell, line] = [partOf(card, 'cell-box').attributes, boundsOf(textMarks([partOf(card, 'proposer')])[0])];
+  assert.ok(line.y >= cell.y + cell.height + 4 && line.y + line.height <= size.height - 7);
+  assert.ok(!textsOn(model, 'node2', size).includes('empty'));
 });
 
 test('an entry that the step links to gets a cell in a long log', () => {
@@ -249,6 +311,7 @@ function randomModel(random) {
       ...{ state: pick(Object.keys(protocol.roles)), term, log, commitIndex, lastApplied: commitIndex },
       ...{ stateMachine: pick([{}, set, { ...set, a: 1, b: 22, c: 333, d: 4, e: 5 }]), leader: pick([null, ids[0]]) },
       ...{ crashed: random(6) === 0, paused: random(4) === 0, lease: random(4) === 0, clock: pick([1, 1.05]) },
+      disk: pick([undefined, { term: 0, lastIndex: 0, snapshotIndex: 0 }]),
       votedFor: protocol.name === 'raft' ? ids[0] : undefined,
       ...(zab && { vote: ids[0], acceptedEpoch: term, phase: pick(['election', 'synchronization', 'broadcast']) }),
     });
@@ -258,7 +321,8 @@ function randomModel(random) {
     const progress = { nextIndex: { [ids[0]]: length + 1 }, matchIndex: { [ids[0]]: random(length + 1) } };
     Object.assign(nodes[ids[1]], { state: 'leader', ...progress });
   }
-  return modelOf(nodes, { protocol, ...pick([{}, inLesson('nextIndex')]) });
+  const link = `data-link="${ids[0]}.${pick(['commitIndex', 'votedFor', 'stateMachine'])}"`;
+  return modelOf(nodes, { protocol, ...pick([{}, inLesson('nextIndex'), inLesson(link)]) });
 }
 
 test('text is at least 11 px, stays on its card and never overlaps, in every shape, protocol and language', (context) => {
@@ -270,7 +334,9 @@ test('text is at least 11 px, stays on its card and never overlaps, in every sha
     for (let round = 0; round < 60; round += 1) {
       const model = randomModel(random);
       for (const size of SIZES) {
-        const marks = textMarks(drawCard(cardIn(model, model.nodes[0], size)));
+        const card = drawCard(cardIn(model, model.nodes[0], size));
+        const marks = textMarks(card);
+        const badges = flatten(card).filter(({ key }) => key === 'badge-box');
         const boxes = marks.map(boundsOf);
         boxes.forEach((box, i) => {
           const where = `"${textOf(marks[i])}" on ${model.protocol.name} ${Object.values(size)}`;
@@ -279,6 +345,9 @@ test('text is at least 11 px, stays on its card and never overlaps, in every sha
             box.x >= 0 && box.x + box.width <= size.width && box.y + box.height <= size.height,
             `${where} sticks out`,
           );
+          const isCovered =
+            marks[i].key !== 'badge-text' && badges.some(({ attributes }) => overlap(box, grow(attributes, -1)));
+          assert.ok(!isCovered, `${where} is under a badge`);
           const other = boxes.findIndex((each, j) => j < i && overlap(box, each));
           assert.ok(other < 0, `${where} overlaps "${other < 0 ? '' : textOf(marks[other])}"`);
         });

@@ -14,8 +14,8 @@ import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
 /** @typedef {import('../../geometry/routes.js').Route} Route */
 /** @typedef {import('../../types.js').Model} Model */
 /**
- * @typedef {{width: number, height: number, scale?: number, minFontSize?: number}} Size The stage size, px. `scale`
- *   multiplies font sizes and line widths (default 1), and `minFontSize` is the minimum font size.
+ * @typedef {{width: number, height: number, scale?: number, minFontSize?: number, isProjected?: boolean}} Size
+ *   The stage size, px. `scale` multiplies font sizes and line widths (default 1), and `minFontSize` is the minimum font size.
  */
 
 /**
@@ -25,6 +25,7 @@ import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
  * @property {number} minHeight The height below which text would be too small to read. It does not depend on `height`.
  * @property {number} scale The scale factor for cards, text and lines.
  * @property {number} minFontSize
+ * @property {boolean} isPoll Whether the stage is next to a class question on a projector.
  * @property {string[]} ids The nodes. The array keeps its identity while they are unchanged.
  * @property {string[]} order The nodes as they are placed: around the ring, or from top to bottom.
  * @property {'ring'|'rows'} arrangement The arrangement in use. It may differ from a request that cannot fit.
@@ -44,6 +45,9 @@ const MIN_RING_WIDTH = 560;
 /** A lane's offset from the center line of its link, px. */
 const LANE = 7;
 
+/** The scale at which the smallest text is 21 px, for a class question on a projector. */
+const POLL_SCALE = 21 / 11;
+
 /** On a stage larger than this, px, everything grows by up to the factor `growth`. */
 const LARGE_STAGE = Object.freeze({ width: 1280, height: 640, growth: 1.35 });
 
@@ -56,15 +60,17 @@ const LARGE_STAGE = Object.freeze({ width: 1280, height: 640, growth: 1.35 });
  * @param {string[][]} [options.groups] The sides of the partition. The cards of each side are placed together.
  * @param {boolean} [options.hasChosen] Whether to reserve space for the chosen value.
  * @param {boolean} [options.hasVacancy] Whether to leave a place for a node that is about to join.
+ * @param {boolean} [options.isPoll]
  * @returns {Layout}
  */
 export function computeLayout(ids, size, options = {}) {
-  const { arrangement = 'ring', hasChosen = false, hasVacancy = false } = options;
+  const { arrangement = 'ring', hasChosen = false, hasVacancy = false, isPoll = false } = options;
   // Until the first state arrives, there are no nodes and therefore no groups.
   const groups = options.groups?.length ? options.groups : [ids];
   const { width, height, scale: baseScale = 1, minFontSize = 11 * baseScale } = size;
   const room = Math.min(width / LARGE_STAGE.width, height / LARGE_STAGE.height) / baseScale;
   let scale = baseScale * Math.max(1, Math.min(LARGE_STAGE.growth, Math.floor(room * 20) / 20));
+  if (isPoll) scale = Math.max(scale, POLL_SCALE);
   const stage = () => ({ width: width / scale, height: height / scale });
   const vacancies = hasVacancy ? 1 : 0;
   const counts = groups.map((group, i) => group.length + (i === groups.length - 1 ? vacancies : 0));
@@ -103,6 +109,7 @@ export function computeLayout(ids, size, options = {}) {
     width,
     height,
     minHeight,
+    isPoll,
     minFontSize: minFontSize * Math.min(1, scale / baseScale),
     ids,
     order,
@@ -145,9 +152,10 @@ export function createLayoutCache() {
     const { arrangement } = model.screen;
     const hasChosen = Boolean(model.protocol.oneDecision);
     const hasVacancy = isNodeJoining(model);
-    const { width, height, scale, minFontSize } = size;
-    const key = [ids, ...groups, width, height, scale, minFontSize, arrangement, hasChosen, hasVacancy].join('/');
-    if (!cached || key !== lastKey) cached = computeLayout(ids, size, { arrangement, groups, hasChosen, hasVacancy });
+    const isPoll = Boolean(size.isProjected) && (model.classroom?.question?.id ?? 0) > model.classroom?.dismissed;
+    const options = { arrangement, groups, hasChosen, hasVacancy, isPoll };
+    const key = JSON.stringify([ids, size, options]);
+    if (!cached || key !== lastKey) cached = computeLayout(ids, size, options);
     lastKey = key;
     return cached;
   };

@@ -206,8 +206,11 @@ export function createNodes(layer, dials, onSelect) {
     const { scale } = layout;
     const moved = layout !== last?.layout;
     if (layout.ids !== last?.layout.ids) build(layout.ids);
-    const sized = regionsOf(layout.card, layout.card.shape === 'row' ? storeWidthFor(nodes) : 0);
-    const sameSize = last && matches(layout.card, last.layout.card, []) && sized.log.width === last.regions.log.width;
+    const sized = regionsOf(layout.card, layout.card.shape === 'row' ? storeWidthFor(nodes) : 0, layout.isPoll);
+    const sameSize =
+      last?.layout.isPoll === layout.isPoll &&
+      matches(layout.card, last.layout.card, []) &&
+      sized.log.width === last.regions.log.width;
     const regions = last && sameSize ? last.regions : sized;
     const fresh = columnsFor(nodes, scene, regions);
     const same = last?.columns.length === fresh.length && last.columns.every((each, i) => matches(each, fresh[i], []));
@@ -246,7 +249,7 @@ export function createNodes(layer, dials, onSelect) {
 
   return {
     update(model, layout) {
-      const scene = sceneOf(model);
+      const scene = sceneOf(model, layout.isPoll);
       const selected = model.selection?.kind === 'node' ? model.selection.id : null;
       const { nodes, clients } = model.view;
       const same = layout === last?.layout && scene === last.scene && selected === last.selected;

@@ -8,7 +8,7 @@ import { entryLabel } from '../../../lib/format.js';
 import { t } from '../../../lib/i18n.js';
 import { entryAt } from '../../../lib/log.js';
 import { whyTopic } from '../../../lib/why_topic.js';
-import { COMMIT_LABEL_WIDTH, fitCommand, termLabels } from './log.js';
+import { fitCommand, termLabels } from './log.js';
 import { MIN_FONT_SIZE, centered, firstFit, group, measure, rect } from './marks.js';
 import { isSameEntry } from './violation.js';
 
@@ -16,29 +16,36 @@ import { isSameEntry } from './violation.js';
 /** @typedef {import('./marks.js').Box} Box */
 
 /**
+ * Draws a note under the entry at stake if the node has overwritten it.
+ * @param {Card} card
+ * @param {Box} cell
+ * @returns {(import('./marks.js').Mark & {box: Box})|null}
+ */
+export function drawOverwrite({ id, node, regions, scene: { violation, protocol } }, cell) {
+  const entry = violation?.entry;
+  if (!entry || id === violation.holder || !violation.holders.includes(id)) return null;
+  const current = entryAt(node, entry.index);
+  // A single-decree card has no commitIndex line, but a tall row has room under the accepted value.
+  const under = { x: cell.x, y: cell.y + cell.height + 15, width: cell.width };
+  const line = protocol.oneDecision
+    ? regions.shape === 'row' && under.y + 6 <= regions.height && under
+    : regions.commit;
+  const text = t('card.overwrote', { entry: entryLabel(entry) });
+  const width = measure(text, MIN_FONT_SIZE) + 12;
+  if (!line || width > line.width || !current || isSameEntry(current, entry, protocol)) return null;
+  const x = Math.max(line.x, Math.min(line.x + line.width - width, cell.x + (cell.width - width) / 2));
+  const box = { x, y: line.y - 11.5, width, height: 15 };
+  return { ...group('note', {}, [rect('alarm-note', box, 5), centered('alarm-verdict', text, box)]), box };
+}
+
+/**
  * @param {Card} card
  * @param {Box} cell The box of the entry at stake.
- * @param {number} taken Where the commitIndex label ends, px.
  * @returns {import('./marks.js').Mark|null}
  */
-export function drawAlarm({ id, node, regions, headroom, scene: { violation, protocol } }, cell, taken) {
+export function drawAlarm({ id, regions, headroom, scene: { violation, protocol } }, cell) {
   const entry = violation?.entry;
-  if (!violation || !entry) return null;
-  if (id !== violation.holder) {
-    const current = entryAt(node, entry.index);
-    // A single-decree card has no commitIndex line, but a tall row has room under the accepted value.
-    const under = { x: cell.x, y: cell.y + cell.height + 15, width: cell.width };
-    const hasRoom = regions.shape === 'row' && under.y + 6 <= regions.height;
-    const line = protocol.oneDecision ? hasRoom && under : regions.commit;
-    if (!line || !current || !violation.holders.includes(id) || isSameEntry(current, entry, protocol)) return null;
-    const text = t('card.overwrote', { entry: entryLabel(entry) });
-    const width = measure(text, MIN_FONT_SIZE) + 12;
-    const after = Math.max(taken + 6, cell.x + (cell.width - width) / 2);
-    const x = after + width <= line.x + line.width ? after : taken - COMMIT_LABEL_WIDTH - width;
-    if (x < line.x) return null;
-    const box = { x, y: line.y - 11.5, width, height: 15 };
-    return group('note', {}, [rect('alarm-note', box, 5), centered('alarm-verdict', text, box)]);
-  }
+  if (!violation || !entry || id !== violation.holder) return null;
   const top = regions.shape === 'row' ? -Math.max(4, Math.min(44, headroom - 2)) : regions.band.height + 4;
   const bottom = cell.y + cell.height + 3;
   const { log } = regions;

@@ -5,10 +5,9 @@
  */
 
 import { t } from '../../../lib/i18n.js';
-import { entryAt } from '../../../lib/log.js';
-import { isAsking, termText } from '../../../lib/protocol.js';
-import { drawBadges } from '../node_icons.js';
-import { drawAlarm } from './alarm.js';
+import { isAsking } from '../../../lib/protocol.js';
+import { drawBadges, placeBadges } from '../node_icons.js';
+import { drawAlarm, drawOverwrite } from './alarm.js';
 import { drawPhases, drawStore, drawStoreRegion, drawVote, drawVotes } from './fields.js';
 import { drawHeader } from './header.js';
 import { COMMIT_LABEL_WIDTH, columnBox, columnOf, drawCommit, drawLog, drawRuler } from './log.js';
@@ -46,14 +45,18 @@ const TIME_WIDTH = 108;
 /** The width of ZAB's phase strip in a row, px. */
 const PHASES_WIDTH = 180;
 
+/** @param {Card['scene']} scene @param {number|string} index @returns {string} For example "index 3" or "slot 1–4". */
+const nameOf = ({ protocol }, index) => t(protocol.owned ? 'card.slot' : 'card.index', { index });
+
 /** @param {Line} line @param {number} width @returns {Line} The end of a line. */
 const endOf = (line, width) => ({ ...line, x: line.x + line.width - width, width });
 
-/** @param {Pick<Card, 'node'|'status'>} card @returns {boolean} Whether the card shows the votes it has collected. */
-const showsVotes = ({ node, status }) => isAsking(status) && node.heard === undefined;
+/** @param {Card} card @returns {boolean} Whether the card shows the votes it has collected. */
+const showsVotes = ({ node, status, scene }) => isAsking(status) && node.heard === undefined && !scene.isPoll;
 
 /** @param {Card} card @returns {boolean} Whether the node's election timer is running. */
-export const hasTimer = ({ node }) => Boolean(node.timers?.election) && !node.crashed && node.state !== 'leader';
+export const hasTimer = ({ node, scene }) =>
+  Boolean(node.timers?.election) && !node.crashed && node.state !== 'leader' && !scene.isPoll;
 
 /**
  * @param {Card} card
@@ -120,7 +123,7 @@ function drawStoreOnly(card) {
  *   label under the log.
  */
 function phaseLine({ node, regions: { ruler, commit, foot }, scene }, taken) {
-  if (scene.violation?.entry) return undefined;
+  if (scene.violation?.entry || scene.isPoll) return undefined;
   // The store has the line of a narrow row, except during a leader change.
   const line = commit ?? (node.phase === 'broadcast' ? undefined : foot);
   if (ruler) return { ...ruler, y: ruler.y - 2 };
@@ -131,45 +134,57 @@ function phaseLine({ node, regions: { ruler, commit, foot }, scene }, taken) {
   return after >= before ? endOf(line, after) : { ...line, width: before };
 }
 
-/** @param {Card} card @param {number} y @returns {import('./marks.js').Mark} The labels above a card's own log. */
-function drawIndexes({ node, regions, columns, scene }, y) {
-  return drawRuler(columns, regions.log, y, ({ kind, first }) => {
-    if (kind === 'cell') return [String(first)];
-    const term = kind === 'sliver' && !scene.hidden.includes('term') && entryAt(node, first)?.term;
-    return term ? [termText(scene.protocol, term, true).toLowerCase()] : [];
-  });
-}
-
 /**
  * Draws the body of a card that has a log.
  * @param {Card} card
  * @param {number} chipWidth
- * @returns {{marks: Marks, taken: number}} `taken` is where the commitIndex label ends, px.
+ * @param {Box} [note] A box under the log that the commitIndex label must avoid.
+ * @returns {Marks}
  */
-function drawReplica(card, chipWidth) {
+function drawReplica(card, chipWidth, note) {
   const { node, regions, scene } = card;
   const { shape, facts, ruler, log, foot, store } = regions;
   const inRow = shape === 'row';
-  if (shape === 'mini' && showsVotes(card)) {
-    return { marks: [drawVotes(card, { ...log, x: log.x - 2, y: log.y + 13 })], taken: 0 };
+  if (shape === 'mini' && showsVotes(card) && !isCited(card, 'log')) {
+    return [drawVotes(card, { ...log, x: log.x - 2, y: log.y + 13 })];
   }
   const leaderless = node.heard === undefined && !node.leader && node.state !== 'leader';
   const electing = shape === 'compact' && (showsVotes(card) || leaderless);
   const election = electing ? foot : facts && inRow ? endOf(facts, facts.width - chipWidth - 5) : facts;
   const marks = election ? drawElection(card, election) : [];
-  if (scene.hidden.includes('logs')) return { marks: [...marks, ...drawStoreOnly(card)], taken: 0 };
-  const commit = drawCommit(card, regions.commit ?? (electing ? undefined : foot), Boolean(regions.commit));
+  if (scene.hidden.includes('logs')) return [...marks, ...drawStoreOnly(card)];
+  const commit = drawCommit(card, regions.commit ?? (electing ? undefined : foot), Boolean(regions.commit), note);
   const taken = commit?.end ?? log.x;
   const strip = phaseLine(card, taken);
   const phases = strip && (drawPhases(card, strip) ?? drawProgressValues(card, strip));
-  marks.push(phases ?? (ruler ? drawIndexes(card, ruler.y) : null), drawLog(card), commit, drawProgress(card));
+  const labelsOf = (/** @type {string} */ range) => (range.includes('–') ? [nameOf(scene, range), range] : [range]);
+  const indexes = ruler ? drawRuler(card.columns, log, ruler.y, labelsOf) : null;
+  marks.push(phases ?? indexes, drawLog(card), commit, drawProgress(card));
   const spare = foot && !electing && !(inRow && phases) && endOf(foot, foot.x + foot.width - taken - 12);
   if (store) marks.push(...drawStoreRegion(card, store));
   else if (spare && spare.width >= 44) {
     marks.push(drawStore(card, spare, { size: MIN_FONT_SIZE, anchor: 'end', limit: inRow ? 3 : 1 }));
   }
-  return { marks, taken };
+  return marks;
 }
+
+/** @param {Card} card @param {string} name @returns {boolean} Whether the lesson step links to a field of the card. */
+const isCited = ({ id, scene }, name) => scene.links.some(({ node, field }) => node === id && field === name);
+
+/** The fields that a small card may omit, drawn on one line. @type {Record<string, import('./header.js').DrawLine>} */
+const OPTIONAL_FIELDS = {
+  commitIndex: (card, line) => drawCommit(card, line, false)?.children?.at(-1) || null,
+  votedFor: (card, line) => drawVote(card, line, MIN_FONT_SIZE),
+  stateMachine: (card, line) => drawStore(card, line, { size: MIN_FONT_SIZE }),
+};
+
+/** @param {Marks} marks @param {string} name @returns {boolean} Whether the marks spell out a field. */
+const spellsOut = (marks, name) =>
+  marks.some(
+    (mark) =>
+      mark &&
+      (mark.attributes['data-field'] === name ? mark.key !== 'labeled post' : spellsOut(mark.children ?? [], name)),
+  );
 
 /** @param {Card} card @returns {Marks} */
 export function drawCard(card) {
@@ -178,16 +193,23 @@ export function drawCard(card) {
   const ownPromise = oneDecision && paxosRegions(regions).promised !== null;
   const withChip = !scene.hidden.includes('term') && (!ownPromise || isAsking(status));
   const line = showsVotes(card) && regions.votes;
-  const votes = line ? drawVotes(card, endOf(line, Math.max(0, line.width - 66))) : null;
+  const free = line ? line.width - placeBadges(card).start : 0;
+  const votes = line && free >= 24 ? drawVotes(card, endOf(line, Math.max(0, free - 66))) : null;
   const header = drawHeader(card, withChip, votes ? votes.width + 2 : 0);
-  const body = oneDecision ? { marks: drawPaxos(card), taken: 0 } : drawReplica(card, header.chipWidth);
   const cell = scene.violation?.entry && cellBox(card, scene.violation.entry.index);
+  const note = cell ? drawOverwrite(card, cell) : null;
+  const body = oneDecision ? drawPaxos(card) : drawReplica(card, header.chipWidth, note?.box);
+  // A field that the step links to is more important than the name of the role, which the header's ink also shows.
+  const lost = Object.keys(OPTIONAL_FIELDS).find((name) => isCited(card, name) && !spellsOut(body, name));
+  const isRescued = lost && OPTIONAL_FIELDS[lost](card, regions.name);
+  const keepsChip = withChip && (regions.shape !== 'mini' || isCited(card, 'term'));
+  const top = isRescued ? drawHeader(card, keepsChip, 0, OPTIONAL_FIELDS[lost]).marks : [...header.marks, votes];
   return [
-    group('header', { class: 'card-header' }, [...header.marks, votes]),
+    group('header', { class: 'card-header' }, top),
     hasTimer(card) && group('timer', { 'data-field': 'timer' }, [rect('timer-track', regions.timer, 1.5)]),
-    group('body', {}, body.marks),
+    group('body', {}, body),
     drawBadges(card),
-    cell ? drawAlarm(card, cell, body.taken) : null,
+    cell ? (note ?? drawAlarm(card, cell)) : null,
   ];
 }
 
@@ -197,7 +219,8 @@ export function drawCard(card) {
  * @param {string} leader The leader whose nextIndex and matchIndex are marked on any row; empty if none are.
  * @returns {Marks}
  */
-export function drawRowHeadings({ regions, columns, scene: { protocol, hidden } }, leader) {
+export function drawRowHeadings({ regions, columns, scene }, leader) {
+  const { protocol, hidden } = scene;
   const { store, log } = regions;
   /** @param {string} text @param {Box} box */
   const heading = (text, box) => ({
@@ -214,16 +237,13 @@ export function drawRowHeadings({ regions, columns, scene: { protocol, hidden } 
   const withStore = !hidden.includes('key-value');
   if (hidden.includes('logs'))
     return [withStore && heading(t('card.store'), { ...log, width: regions.width - log.x - 9 })];
-  const nameOf = (/** @type {number|string} */ index) => t(protocol.owned ? 'card.slot' : 'card.index', { index });
   // Either every column is named in full, or the name appears once, before the numbers.
-  const named = columns.every(({ first, width }) => measure(nameOf(first), MIN_FONT_SIZE, true) <= width);
+  const named = columns.every(({ first, width }) => measure(nameOf(scene, first), MIN_FONT_SIZE, true) <= width);
   return [
     leader
       ? drawProgressKey(leader, log.x - 2)
-      : !named && label('card-faint', nameOf('').trim(), log.x - 12, -6, { size: MIN_FONT_SIZE, anchor: 'end' }),
-    drawRuler(columns, log, -6, ({ kind, first, width }) =>
-      kind === 'fold' || (kind === 'sliver' && width < 12) ? [] : [named ? nameOf(first) : String(first)],
-    ),
+      : !named && label('card-faint', nameOf(scene, '').trim(), log.x - 12, -6, { size: MIN_FONT_SIZE, anchor: 'end' }),
+    drawRuler(columns, log, -6, (range) => [named ? nameOf(scene, range) : range]),
     store && withStore ? heading(t('card.store'), store) : null,
   ];
 }

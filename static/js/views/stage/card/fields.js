@@ -92,7 +92,8 @@ export function drawVote({ id, node, scene }, line, size) {
     'data-field': vote ? 'votedFor' : 'promised',
     'data-ask': whyTopic('field', id, vote ? name : 'term'),
   };
-  const text = name === 'promised' || name === 'vote' ? t(`card.${name}`) : name;
+  const isLong = name === 'votedFor' && measure(`${name} ${shown}`, size) > line.width;
+  const text = name === 'promised' ? t('card.promised') : name === 'vote' || isLong ? t('card.vote') : name;
   return group('vote', attributes, [field(text, String(shown), line.x, line.y, { size, max: line.width })]);
 }
 

@@ -17,6 +17,8 @@ import { path, rect, round, title, truncate } from './marks.js';
 /** @typedef {import('./marks.js').Box} Box */
 /** @typedef {import('./marks.js').Marks} Marks */
 
+/** @typedef {(card: Card, line: import('./regions.js').Line) => import('./marks.js').Mark|null} DrawLine */
+
 /** The corner radius of a card, px. */
 const RADIUS = 10;
 
@@ -98,16 +100,18 @@ export function termChip({ id, node, scene: { protocol } }, space, align, size =
  * @param {Card} card
  * @param {boolean} withChip
  * @param {number} reserved Width at the end of the role's line that other marks use, px.
+ * @param {DrawLine} [drawInstead] Draws something else in the role's place.
  * @returns {{marks: Marks, chipWidth: number}}
  */
-export function drawHeader(card, withChip, reserved) {
+export function drawHeader(card, withChip, reserved, drawInstead) {
   const { id, regions, status } = card;
   const { band, name, shape, width, height } = regions;
   const outline = { x: 0, y: 0, width, height };
   const roles = roleTexts(card);
   const roleSize = Math.max(MIN_FONT_SIZE, name.size - 2);
   const ownLine = shape === 'row' && regions.facts;
-  const needed = measure(id, name.size) + (regions.role ? 4 : measure(roles.at(-2) ?? '', roleSize) + 14);
+  const needed =
+    measure(id, name.size) + (regions.role ? 4 : drawInstead ? width : measure(roles.at(-2) ?? '', roleSize) + 14);
   const room = ownLine ? regions.chip.width : Math.max(0, regions.chip.width - needed);
   const space = { ...regions.chip, x: regions.chip.x + regions.chip.width - room, width: room };
   const chip = withChip && termChip(card, space, ownLine ? 'start' : 'end');
@@ -116,23 +120,26 @@ export function drawHeader(card, withChip, reserved) {
   const shown = fitName(id, regions.role ? free : Math.max(free * 0.6, Math.min(free, 44)), name.size);
   const indent = measure(shown, name.size) + (shape === 'mini' ? 4 : 7);
   const line = regions.role ?? { x: name.x + indent, y: name.y, width: free - indent };
-  const role = firstFit(roles, line.width - reserved - badges.start, roleSize);
+  const rest = { ...line, x: line.x + badges.start, width: line.width - badges.start };
+  const role = firstFit(roles, rest.width - reserved, roleSize);
   const hatched = roleStyle(status).endsWith('candidate');
+  // In a low header, stripes above and below the text would run into its letters.
+  const beside = { x: 7, y: 0, width: band.width - 11, height: band.height };
+  const end = line.x + (drawInstead ? line.width : measure(role, roleSize));
   const plate =
-    shape === 'row'
-      ? grow(band, height < 48 ? -3 : -6)
-      : { ...regions.chip, x: name.x - 5, width: indent + measure(role, roleSize) + 9 };
+    shape !== 'row' ? { ...band, x: name.x - 4, width: end - name.x + 9 } : height < 48 ? beside : grow(band, -6);
   const marks = [
     rect('card-halo', grow(outline, 4), RADIUS + 4),
     rect('card-ground', outline, RADIUS),
     path('card-band', bandPath(card)),
     hatched && path('card-hatch', hatch(band)),
-    hatched && rect('card-plate', plate, 6),
+    hatched && rect('card-plate', plate, plate.y > 0 ? 6 : 0),
     rect('card-frame', outline, RADIUS),
     group('name', {}, [shown !== id && title(id), label('card-name', shown, name.x, name.y, { size: name.size })]),
-    group('state', { 'data-field': 'state', 'data-ask': whyTopic('node', id) }, [
-      label('card-role', role, line.x + badges.start, line.y, { size: roleSize }),
-    ]),
+    (rest.width >= 48 && drawInstead?.(card, rest)) ||
+      group('state', { 'data-field': 'state', 'data-ask': whyTopic('node', id) }, [
+        label('card-role', role, rest.x, rest.y, { size: roleSize }),
+      ]),
     chip,
   ];
   return { marks, chipWidth: chip ? chip.width : 0 };

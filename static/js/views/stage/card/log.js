@@ -28,11 +28,32 @@ export const COMMIT_LABEL_WIDTH = 112;
 /** The least height of a cell that has two lines for its command, px. */
 const TALL_CELL = 44;
 
+/** A narrower cell has no text of its own, and shares a term label with its neighbors, px. */
+const NARROW_CELL = 22;
+
 /** @param {Box} log @param {Pick<Column, 'x'|'width'>} column @returns {Box} */
 export const columnBox = (log, { x, width }) => ({ ...log, x: log.x + x, width });
 
 /** @param {Column[]} columns @param {number} index @returns {Column|undefined} */
 export const columnOf = (columns, index) => columns.find(({ first, last }) => first <= index && index <= last);
+
+/**
+ * Merges adjacent columns that have the same key, and leaves out those that have none.
+ * @param {Column[]} columns
+ * @param {(column: Column) => unknown} keyOf
+ * @returns {Column[]}
+ */
+function runsOf(columns, keyOf) {
+  const keys = columns.map(keyOf);
+  return columns.flatMap((start, i) => {
+    if (!keys[i] || keys[i] === keys[i - 1]) return [];
+    const end = columns[keys.findIndex((key, j) => j >= i && key !== keys[j + 1])];
+    return [{ ...start, last: end.last, width: end.x + end.width - start.x }];
+  });
+}
+
+/** @param {number} first @param {number} last */
+const rangeText = (first, last) => (first === last ? String(first) : `${first}–${last}`);
 
 /**
  * @param {Entry} entry
@@ -72,26 +93,23 @@ export function fitCommand(entry, max, largest, height = 0) {
  */
 export function termLabels({ term, counter }, protocol) {
   if (counter !== undefined) return [`${term}-${counter}`];
-  return term ? [termText(protocol, term), termText(protocol, term, true).toLowerCase(), String(term)] : [];
+  return term ? [termText(protocol, term), termText(protocol, term, true).toLowerCase()] : [];
 }
 
 /**
- * Draws an entry's box, with its command and term if they fit. A narrow cell shows only the term.
+ * Draws an entry's box, with its command and term if they fit.
  * @param {Entry} entry
  * @param {Box} box
  * @param {Pick<Card['scene'], 'protocol'|'hidden'>} scene
  * @returns {Marks}
  */
-export function entryMarks(entry, box, { protocol, hidden }) {
+function entryMarks(entry, box, { protocol, hidden }) {
   const shape = rect('cell-box', box, box.width < 20 ? 2 : 5);
   const terms = hidden.includes('term')
     ? []
     : termLabels(entry, protocol).slice(box.width < 62 && !entry.counter ? 1 : 0);
   const term = firstFit(terms, box.width - 2, MIN_FONT_SIZE, true);
-  if (box.width < 22) {
-    const number = firstFit(terms.slice(-1), box.width - 2, MIN_FONT_SIZE, true);
-    return [shape, centered('cell-command', number, box, { mono: true })];
-  }
+  if (box.width < NARROW_CELL) return [shape];
   const largest = box.height >= 40 ? 15 : box.height >= 30 ? 13 : 12;
   const { lines, size, cut } = fitCommand(entry, box.width - 3, largest, box.height);
   const hasTwoLines = box.height >= 26;
@@ -109,8 +127,8 @@ export function entryMarks(entry, box, { protocol, hidden }) {
   ];
 }
 
-/** @param {Card} card @param {Entry} entry @returns {boolean} Whether the node knows that an entry is committed. */
-function isCommitted({ memory, scene }, { index }) {
+/** @param {Card} card @param {number} index @returns {boolean} Whether the node knows that an entry is committed. */
+function isCommitted({ memory, scene }, index) {
   if (!memory) return false;
   if (index <= memory.commitIndex) return true;
   // A Paxos proposer knows that a slot is chosen once a quorum accepts it, even if an earlier slot is still open.
@@ -127,11 +145,9 @@ function isCommitted({ memory, scene }, { index }) {
 export function drawCell(card, index, box) {
   const { id, node, scene } = card;
   const entry = entryAt(node, index);
-  const underAlarm = scene.violation?.holder === id && scene.violation.entry?.index === index;
-  const marked = !underAlarm && scene.marked.includes(`${id} ${index}`) && rect('card-marked', grow(box, 2), 7);
-  if (!entry || entry.gap) return group(`slot ${index}`, {}, [rect('card-slot', box, box.width < 20 ? 2 : 5), marked]);
+  if (!entry || entry.gap) return group(`slot ${index}`, {}, [rect('card-slot', box, box.width < 20 ? 2 : 5)]);
   const { protocol, violation } = scene;
-  const committed = isCommitted(card, entry);
+  const committed = isCommitted(card, index);
   const disputed =
     violation?.entry?.index === index &&
     !isSameEntry(entry, violation.entry, protocol) &&
@@ -154,7 +170,7 @@ export function drawCell(card, index, box) {
         : t(committed ? 'log.entry.committed' : 'log.entry.open', facts),
     ),
     ...entryMarks(entry, box, scene),
-    disputed ? rect('card-disputed', box, 5) : marked,
+    disputed && rect('card-disputed', box, 5),
   ]);
 }
 
@@ -168,7 +184,7 @@ export function drawCell(card, index, box) {
  */
 function drawRange({ id, node, memory }, first, last, box) {
   const isSnapshot = last <= snapshotIndex(node);
-  const range = first === last ? String(first) : `${first}–${last}`;
+  const range = rangeText(first, last);
   const name = isSnapshot && box.height >= 30 ? firstFit([t('log.mark.snapshot')], box.width - 2, MIN_FONT_SIZE) : '';
   const text = firstFit([range, `–${last}`, '…'], box.width - 2, MIN_FONT_SIZE, true);
   const attributes = {
@@ -186,11 +202,31 @@ function drawRange({ id, node, memory }, first, last, box) {
   ]);
 }
 
+/** @param {Card} card @param {number} index @returns {boolean} Whether the lesson step highlights a cell. */
+export const isMarked = ({ id, scene: { marked, violation } }, index) =>
+  marked.includes(`${id} ${index}`) && !(violation?.holder === id && violation.entry?.index === index);
+
+/** @param {Card} card @returns {Marks} One label for each run of narrow cells from the same term. */
+function drawTermRuns(card) {
+  const { node, regions, columns, scene } = card;
+  const termAt = (/** @type {number} */ index) => entryAt(node, index)?.term ?? 0;
+  const narrow = runsOf(columns, ({ kind, first, width }) => kind !== 'fold' && width < NARROW_CELL && termAt(first));
+  return (scene.hidden.includes('term') ? [] : narrow).map((run) => {
+    const text = termText(scene.protocol, termAt(run.first), true).toLowerCase();
+    const width = measure(text, MIN_FONT_SIZE, true);
+    const { x, y, height } = columnBox(regions.log, run);
+    const box = { x: x + (run.width - width) / 2 - 1, y: y + height / 2 - 6.5, width: width + 2, height: 13 };
+    const marks = [run.last > run.first && rect('terms-box', box, 3), centered('cell-run', text, box, { mono: true })];
+    const name = isCommitted(card, run.first) ? 'card-terms solid' : 'card-terms';
+    const attributes = { class: name, 'data-term': termColor(termAt(run.first), scene.protocol) };
+    return width <= run.width + 1 && group(`terms ${run.first}`, attributes, marks);
+  });
+}
+
 /** @param {Card} card @returns {Mark} The node's entries, in the columns that all cards share. */
 export function drawLog(card) {
   const { node, regions, columns } = card;
   const covered = columns.filter(({ last }) => last <= snapshotIndex(node));
-  const end = covered.at(-1);
   const cells = columns.slice(covered.length).map((column) => {
     const box = columnBox(regions.log, column);
     const last = Math.min(column.last, lastIndex(node));
@@ -198,33 +234,32 @@ export function drawLog(card) {
       ? drawRange(card, column.first, last, box)
       : drawCell(card, column.first, box);
   });
-  const span = end && { x: columns[0].x, width: end.x + end.width - columns[0].x };
-  const snapshot = end && span ? drawRange(card, 1, end.last, columnBox(regions.log, span)) : null;
-  return group('log', { 'data-field': 'log' }, [snapshot, ...cells]);
+  const snapshot = runsOf(covered, () => true).map((run) => drawRange(card, 1, run.last, columnBox(regions.log, run)));
+  const marked = runsOf(columns, ({ first }) => isMarked(card, first)).map((run) => ({
+    ...rect('card-marked', grow(columnBox(regions.log, run), 2.5), 7),
+    key: `marked ${run.first}`,
+  }));
+  return group('log', { 'data-field': 'log' }, [...marked, ...snapshot, ...cells, ...drawTermRuns(card)]);
 }
 
 /**
- * Labels the columns: a cell with its index, and a run of slivers with its term. Labels that would touch are left out.
+ * Labels the columns with their indexes. Slivers that are too narrow for a number share a range.
  * @param {Column[]} columns
  * @param {Box} log
  * @param {number} y The baseline.
- * @param {(column: Column) => string[]} labelsOf Returns a column's labels, longest first.
+ * @param {(range: string) => string[]} labelsOf Returns the labels for an index or a range, longest first.
  * @returns {Mark}
  */
 export function drawRuler(columns, log, y, labelsOf) {
-  /** @type {Array<{texts: string[], x: number, end: number}>} */
-  const runs = [];
-  for (const column of columns) {
-    const texts = labelsOf(column);
-    const run = runs.at(-1);
-    if (run && run.texts[0] === texts[0]) run.end = column.x + column.width;
-    else runs.push({ texts, x: column.x, end: column.x + column.width });
-  }
   let free = -Infinity;
-  const labels = runs.map(({ texts, x, end }, i) => {
-    const middle = (x + end) / 2;
-    const room = Math.min(end - x + 10, 2 * (middle - free), 2 * (log.width + 6 - middle));
-    const text = firstFit(texts, room, MIN_FONT_SIZE, true);
+  const runs = runsOf(
+    columns,
+    ({ kind, first, width }) => kind !== 'fold' && (kind === 'cell' || width >= 15 ? first : -1),
+  );
+  const labels = runs.map(({ first, last, x, width }, i) => {
+    const middle = x + width / 2;
+    const room = Math.min(width + 10, 2 * (middle - free), 2 * (log.width + 6 - middle));
+    const text = firstFit(labelsOf(rangeText(first, last)), room, MIN_FONT_SIZE, true);
     if (text) free = middle + measure(text, MIN_FONT_SIZE, true) / 2 + 1;
     const mark = label('card-faint', text, log.x + middle, y, { size: MIN_FONT_SIZE, mono: true, anchor: 'middle' });
     return { ...mark, key: String(i) };
@@ -237,9 +272,10 @@ export function drawRuler(columns, log, y, labelsOf) {
  * @param {Card} card
  * @param {Line|undefined} line The space for the label.
  * @param {boolean} follows Whether the label follows the post.
+ * @param {Box} [note] A box on the same line. The label moves out of its way.
  * @returns {(Mark & {end: number})|null} `end` is where the label ends.
  */
-export function drawCommit({ id, node, memory, regions: { log }, columns, scene }, line, follows) {
+export function drawCommit({ id, node, memory, regions: { log }, columns, scene }, line, follows, note) {
   if (!memory || scene.hidden.includes('commitIndex')) return null;
   const index = memory.commitIndex;
   const column = index > 0 ? (columnOf(columns, index) ?? columns.at(-1)) : null;
@@ -253,8 +289,13 @@ export function drawCommit({ id, node, memory, regions: { log }, columns, scene 
       ? [t('log.mark.committed'), entry ? `${entry.term}-${entry.counter}` : '–']
       : ['commitIndex', heardCommit(memory)];
   const width = measure(`${name} ${shown}`, MIN_FONT_SIZE);
-  const left = !line ? 0 : follows ? Math.max(line.x, x + 2 - width) : line.x;
-  const text = line && field(name, shown, left, line.y, { size: MIN_FONT_SIZE, max: line.width });
+  let left = !line ? 0 : follows ? Math.max(line.x, x + 2 - width) : line.x;
+  if (line && note && left < note.x + note.width && left + width > note.x - 4) {
+    left = note.x - 6 - width >= line.x ? note.x - 6 - width : note.x + note.width + 6;
+  }
+  const fits = line && (!note || left + width <= line.x + line.width);
+  const text =
+    fits && field(width > line.width ? 'commit' : name, shown, left, line.y, { size: MIN_FONT_SIZE, max: line.width });
   const attributes = { class: 'ask', 'data-field': 'commitIndex', 'data-ask': whyTopic('field', id, 'commitIndex') };
   const post = path('card-post', `M${x} ${round(log.y - 3)}V${bottom}`);
   const marks = [

@@ -130,7 +130,8 @@ export function centered(name, text, { x, y, width, height }, { size = MIN_FONT_
 export function field(name, value, x, y, { max = Infinity, ...options } = {}) {
   const { size = 12, mono } = options;
   const cut = truncate(value, max - measure(`${name} `, size, mono), size, mono);
-  const [start, end] = cut || !value ? [name && `${name} `, cut] : ['', truncate(value, max, size, mono)];
+  const [start, end] =
+    cut || !value ? [name && truncate(`${name} `, max, size, mono), cut] : ['', truncate(value, max, size, mono)];
   return {
     ...label('card-label', '', x, y, options),
     text: undefined,

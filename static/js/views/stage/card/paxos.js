@@ -10,8 +10,8 @@ import { entryAt } from '../../../lib/log.js';
 import { isAsking, supportersOf } from '../../../lib/protocol.js';
 import { drawStore, drawStoreRegion, drawVotes, voterCount } from './fields.js';
 import { termChip } from './header.js';
-import { drawCell } from './log.js';
-import { MIN_FONT_SIZE, centered, field, firstFit, group, label, measure, path, rect, round } from './marks.js';
+import { drawCell, isMarked } from './log.js';
+import { MIN_FONT_SIZE, centered, field, firstFit, group, grow, label, measure, path, rect, round } from './marks.js';
 
 /** @typedef {import('./card.js').Card} Card */
 /** @typedef {import('./marks.js').Box} Box */
@@ -29,8 +29,13 @@ export function paxosRegions({ shape, log, store, foot, width, height }) {
     const high = Math.min(48, height - 12);
     const cell = { ...log, y: (height - high) / 2, height: high };
     if (!store) {
-      const proposer = foot ? { ...foot, x: foot.x + 4, y: foot.y - 13, width: foot.width - 8, height: 19 } : null;
-      return { promised: null, accepted: foot ? log : cell, proposer };
+      if (!foot) return { promised: null, accepted: cell, proposer: null };
+      const accepted = { ...log, y: 5, height: Math.max(26, Math.min(38, height - 32)) };
+      return {
+        promised: null,
+        accepted,
+        proposer: { ...foot, y: accepted.height + 6, height: height - accepted.height - 9 },
+      };
     }
     const accepted = { ...cell, width: Math.min(150, log.width * 0.42) };
     const x = accepted.x + accepted.width + 16;
@@ -65,7 +70,9 @@ function drawPhase(card, phase, line) {
     phase > current ? t('card.waiting') : needs ? t('card.needs', { count: quorum - count }) : t('card.quorum');
   const text = firstFit([state], room - taken, MIN_FONT_SIZE);
   return group(name, {}, [
-    votes && rect('card-slot', { x: line.x - 6, y: line.y - 13, width: line.width + 12, height: 18 }, 5),
+    votes &&
+      !card.regions.foot &&
+      rect('card-slot', { x: line.x - 6, y: line.y - 13, width: line.width + 12, height: 18 }, 5),
     label(votes ? 'card-value' : 'card-faint', name, line.x, line.y),
     label('card-label', text, line.x + line.width - taken, line.y, { size: MIN_FONT_SIZE, anchor: 'end' }),
     votes,
@@ -109,6 +116,7 @@ export function drawPaxos(card) {
       ]),
     group('accepted', { 'data-field': 'accepted' }, [
       caption('accepted', accepted),
+      isMarked(card, 1) && rect('card-marked', grow(cell, 2.5), 7),
       drawCell(card, 1, cell),
       !entryAt(node, 1) &&
         centered('card-faint', node.heard === undefined ? t('card.nothing') : '?', cell, { size: 12 }),
@@ -122,7 +130,9 @@ export function drawPaxos(card) {
   }
   const learned = (card.memory?.commitIndex ?? 0) > 0;
   const known = card.memory && node.heard === undefined ? t(learned ? 'card.learned' : 'card.unlearned') : '';
-  if (!regions.store) return [...acceptor, drawStore(card, { ...proposer, y: proposer.y + proposer.height / 2 + 4 })];
+  const line = { ...proposer, y: proposer.y + proposer.height / 2 + 4 };
+  // Without a heading, "empty" would seem to describe the accepted value.
+  if (!regions.store) return [...acceptor, learned && drawStore(card, line)];
   const y = regions.shape === 'row' ? regions.height / 2 + 4 : proposer.y + 19;
   const max = regions.shape === 'row' ? regions.store.x - proposer.x - 6 : proposer.width;
   const note = label('card-faint', firstFit([known], max, 12), proposer.x, y);

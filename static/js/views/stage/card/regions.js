@@ -35,15 +35,15 @@ const TWO_LINE_ROW = 36;
 /** @param {number} x @param {number} y @param {number} width @param {number} height @returns {Box} */
 const box = (x, y, width, height) => ({ x, y, width, height });
 
-/** @param {CardSize} size @param {number} storeWidth @returns {Parts} */
-function rowParts({ width, height }, storeWidth) {
-  const wide = width >= WIDE_ROW;
+/** @param {CardSize} size @param {number} storeWidth @param {boolean} isPoll @returns {Parts} */
+function rowParts({ width, height }, storeWidth, isPoll) {
+  const wide = width >= WIDE_ROW && !isPoll;
   const roomy = wide && height >= 62;
   const thin = height < TWO_LINE_ROW;
-  const head = thin ? 244 : roomy ? 196 : wide ? 156 : 108;
+  const head = thin ? (width < 400 ? 164 : 244) : roomy ? 196 : wide ? 156 : 108;
   const store = wide ? Math.round(Math.min(width * 0.24, Math.max(width * 0.11, storeWidth))) : 0;
-  const labeled = height >= 58;
-  const cellHeight = Math.min(wide ? 48 : 38, height - (labeled ? 32 : thin ? 8 : 14));
+  const labeled = height >= 54 && !isPoll;
+  const cellHeight = Math.min(wide ? 48 : 38, labeled ? Math.max(26, height - 32) : height - (thin ? 8 : 14));
   const top = (height - cellHeight - (labeled ? 16 : 3)) / 2;
   const log = box(head + 9, top, width - head - store - 18, cellHeight);
   const under = labeled ? { x: log.x + 2, y: top + cellHeight + 18, width: log.width - 4 } : undefined;
@@ -54,11 +54,12 @@ function rowParts({ width, height }, storeWidth) {
   };
   if (thin) {
     const y = height / 2 + 3.5;
-    const role = { x: 126, y, width: head - 132 };
+    const named = head < 244 ? 72 : 110;
+    const role = { x: named + 16, y, width: head - named - 22 };
     return {
       ...body,
-      name: { x: 10, y, width: 110, size: 13 },
-      chip: box(10, y - 12, 110, 16),
+      name: { x: 10, y, width: named, size: 13 },
+      chip: box(10, y - 12, named, 16),
       role,
       votes: role,
       timer: box(10, height - 3, head - 20, 2),
@@ -108,9 +109,10 @@ function cardParts({ shape, width, height }) {
 /**
  * @param {CardSize} size
  * @param {number} [storeWidth] The width that the store needs in a row, px.
+ * @param {boolean} [isPoll] Whether a row needs room only for its header and log.
  * @returns {Regions} The card's size and regions. A region is absent if the card has no room for it.
  */
-export const regionsOf = (size, storeWidth = 0) => ({
+export const regionsOf = (size, storeWidth = 0, isPoll = false) => ({
   ...size,
-  ...(size.shape === 'row' ? rowParts(size, storeWidth) : cardParts(size)),
+  ...(size.shape === 'row' ? rowParts(size, storeWidth, isPoll) : cardParts(size)),
 });

@@ -6,6 +6,7 @@
 
 import { firstConflict, logColumns } from '../../../geometry/log_columns.js';
 import { entryLabel, value } from '../../../lib/format.js';
+import { parseTarget } from '../../../lib/link_target.js';
 import { entryAt, lastIndex, snapshotIndex } from '../../../lib/log.js';
 import { isStaleLeader, membershipOf } from '../../parts/roles.js';
 import { nodeStatus } from '../node_description.js';
@@ -21,7 +22,8 @@ import { explainViolation } from './violation.js';
  * @property {Model['protocol']} protocol
  * @property {string[]} hidden The fields that the lesson has not introduced.
  * @property {string[]} marked The nodes and entries that the lesson step highlights.
- * @property {number[]} linked The log indexes that the step's text links to.
+ * @property {import('../../../lib/link_target.js').LinkTarget[]} links What the step's text links to.
+ * @property {boolean} isPoll Whether the cards are next to a class question on a projector.
  * @property {boolean} inLesson
  * @property {boolean} aboutProgress Whether the step's text mentions nextIndex or matchIndex.
  * @property {number} nodeCount
@@ -34,19 +36,22 @@ const MEASURED_ENTRIES = 6;
 /** The space around a cell's text, including the gap to the next cell, px. */
 const CELL_PADDING = 8.5;
 
-/** @returns {(model: Model) => Scene} A function that returns the same scene until its inputs change. */
+/** The fields that cards leave out next to a class question on a projector. */
+const HIDDEN_IN_POLLS = ['votedFor', 'commitIndex', 'nextIndex', 'key-value'];
+
+/** @returns {(model: Model, isPoll?: boolean) => Scene} A function that returns the same scene until its inputs change. */
 export function createSceneCache() {
   /** @type {unknown[]} */
   let inputs = [];
   /** @type {Scene} */
   let scene;
-  return (model) => {
+  return (model, isPoll = false) => {
     const { protocol, nodes, screen, view } = model;
     // An observer cannot know about a violation.
     const event = model.observer ? null : model.violation;
     const crashed = event && nodes.filter((id) => view.nodes[id]?.crashed).join();
     const step = model.lesson?.steps[model.step];
-    const next = [protocol, screen.hidden, screen.marked, nodes.length, event, crashed, step];
+    const next = [protocol, screen.hidden, screen.marked, nodes.length, event, crashed, step, isPoll];
     if (next.some((each, i) => each !== inputs[i])) {
       inputs = next;
       const violation = event ? explainViolation(model, event) : null;
@@ -55,9 +60,10 @@ export function createSceneCache() {
       const text = step?.html ?? '';
       scene = {
         protocol,
-        hidden,
+        hidden: isPoll ? [...hidden, ...HIDDEN_IN_POLLS] : hidden,
+        isPoll,
         marked: screen.marked,
-        linked: [...text.matchAll(/data-link="[^"]+\.log\.(\d+)"/g)].map(([, index]) => Number(index)),
+        links: [...text.matchAll(/data-link="([^"]+)"/g)].map(([, target]) => parseTarget(target)),
         inLesson: model.session?.kind === 'lesson',
         aboutProgress: /nextIndex|matchIndex/.test(text),
         nodeCount: nodes.length,
@@ -106,10 +112,14 @@ export function columnsFor(nodes, scene, { log, shape }) {
   const roomy = shape === 'row' && log.width >= 300;
   const terms = recent.flatMap((entry) => termLabels(entry, scene.protocol).slice(-1));
   // A seventh of a narrow column is the gap to the next one.
-  const termWidth = (Math.max(0, ...terms.map((each) => measure(each, MIN_FONT_SIZE, true))) + 3.4) * (7 / 6);
+  const labeled = (Math.max(0, ...terms.map((each) => measure(each, MIN_FONT_SIZE, true))) + 0.4) * (7 / 6);
+  const last = Math.max(0, ...all.map(lastIndex));
+  // Cells that are a little too narrow for a label each can still share one.
+  const termWidth = Math.max(labeled - 4, Math.min(labeled, Math.floor(log.width / last)));
   const progress = shape === 'row' ? Object.values(progressOf(nodes, scene).followers).flat() : [];
   return logColumns({
-    last: Math.max(0, ...all.map(lastIndex)),
+    last,
+    ends: all.map(lastIndex),
     pinned: [
       firstConflict(all, Boolean(scene.protocol.owned)),
       ...Object.entries(nodes).flatMap(([id, node]) => [
@@ -118,7 +128,7 @@ export function columnsFor(nodes, scene, { log, shape }) {
       ]),
       ...progress,
     ],
-    marked: [...scene.linked, ...scene.marked.map((each) => Number(each.split(' ')[1]))],
+    marked: [...scene.links.map(({ index = 0 }) => index), ...scene.marked.map((each) => Number(each.split(' ')[1]))],
     featured: atStake ? [atStake] : [],
     width: log.width,
     cellWidth: Math.max(roomy ? 60 : 44, Math.min(roomy ? 130 : 90, longest + 14)),
