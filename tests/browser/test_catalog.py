@@ -65,7 +65,7 @@ def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server)
     expect(page.get_by_role("heading", level=3).and_(page.locator(".chapter *"))).to_have_count(
         len(CHAPTERS)
     )
-    page.get_by_text("beginner", exact=True).first.click()
+    page.get_by_role("radio", name="beginner").click()
     easy = [lesson for lesson in library() if lesson.level == "beginner"]
     count(page, f"{len(easy)} of {len(ORDER)} lessons")
     field.fill("split")
