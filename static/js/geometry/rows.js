@@ -9,7 +9,7 @@
 /** The size limits of a row, px. */
 const ROW = Object.freeze({ minWidth: 270, maxWidth: 1000, minHeight: 36, goodHeight: 56, maxHeight: 96 });
 
-/** The least height of a row whose header has one line, px. Enlarged text and crowded phones use such rows. */
+/** The least height of a row whose header has one line, px. Enlarged text and large clusters may use such rows. */
 const THIN_ROW = 22;
 
 /** The space between rows, px. At a wall, it holds the wall's label or also the labels of both sides. */
@@ -37,7 +37,7 @@ const stripHeight = (width, hasChosen) =>
 
 /** @param {number} count @param {number} width The stage width. @param {boolean} mayBeThin @returns {number} px. */
 const minRowHeight = (count, width, mayBeThin) =>
-  (width < CLIENT_COLUMN.from ? count > 7 : mayBeThin) ? THIN_ROW : ROW.minHeight;
+  count > 7 || (mayBeThin && width >= CLIENT_COLUMN.from) ? THIN_ROW : ROW.minHeight;
 
 /**
  * Returns the height that rows need at their smallest, px.

@@ -15,7 +15,7 @@ import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
 /** @typedef {import('../../types.js').Model} Model */
 /**
  * @typedef {{width: number, height: number, scale?: number, minFontSize?: number, isProjected?: boolean}} Size
- *   The stage size, px. `scale` multiplies font sizes and line widths (default 1), and `minFontSize` is the minimum font size.
+ *   The stage size, px. `scale` multiplies font sizes and line widths (default 1).
  */
 
 /**

@@ -39,7 +39,7 @@ const CELL_PADDING = 8.5;
 /** The fields that cards leave out next to a class question on a projector. */
 const HIDDEN_IN_POLLS = ['votedFor', 'commitIndex', 'nextIndex', 'key-value'];
 
-/** @returns {(model: Model, isPoll?: boolean) => Scene} A function that returns the same scene until its inputs change. */
+/** @returns {(model: Model, isPoll?: boolean) => Scene} A function that reuses a scene until its inputs change. */
 export function createSceneCache() {
   /** @type {unknown[]} */
   let inputs = [];
