@@ -30,6 +30,10 @@ PALETTE: Mapping[str, tuple[str, str]] = {
     "term-6": ("#f3e97f", "#d9cd5c"),
     "term-7": ("#aac6f2", "#88a9de"),
     "term-8": ("#ccc5a6", "#b0a888"),
+    "term-9": ("#d9b08c", "#c2956c"),
+    "term-10": ("#8fd6b4", "#62bd94"),
+    "term-11": ("#d9a0e8", "#c583d6"),
+    "term-12": ("#a9bcc4", "#8aa3ad"),
 }
 THEMES = ("light", "dark")
 

@@ -28,7 +28,7 @@ SYMBOLS = {
     "paused": "‖",
 }
 
-_TERM_COLORS = 8
+_TERM_COLORS = 12
 """Number of term colors before they repeat (static/css/tokens.css)."""
 
 Point = tuple[float, float]

@@ -36,7 +36,7 @@ _SLANTS = {(1, 1): "↘", (-1, -1): "↖", (1, -1): "↗", (-1, 1): "↙"}
 class InkedText:
     """A span of text with one color name.
 
-    The name is a role, "term-0" to "term-8", "link", "cut", "message", or "" for blank space.
+    The name is a role, "term-0" to "term-12", "link", "cut", "message", or "" for blank space.
     """
 
     text: str

@@ -252,7 +252,9 @@ def test_drawer_remembers_whether_it_was_open(open_room: Open) -> None:
 
 
 @pytest.mark.parametrize("device", ["mouse", "keyboard"])
-def test_question_takes_the_focus_and_survives_rapid_presses(open_room: Open, device: str) -> None:
+def test_question_takes_the_focus_and_survives_rapid_presses(
+    open_room: Open, device: str, request: pytest.FixtureRequest
+) -> None:
     number = next(step.index for step in PARTITION if step.ask) + 1
     room = open_room(f"/lesson/partition?step={number - 1}", viewport=LAPTOP)
     page = room.page
@@ -260,6 +262,8 @@ def test_question_takes_the_focus_and_survives_rapid_presses(open_room: Open, de
     room.wait_until_loaded()
     page.clock.install(time=0)
     page.clock.pause_at(3_600)
+    # Later tests reuse the browser context, so a failure must not leave its clock frozen.
+    request.addfinalizer(page.context.clock.resume)
     room.button("Next step").hover()
     room.button("Next step").focus()
     for press in range(6):
@@ -293,3 +297,31 @@ def test_hovering_a_linked_word_outlines_its_object(open_room: Open) -> None:
         assert drawn == pytest.approx(card, abs=10)
     room.page.get_by_role("heading", level=2).first.hover()
     expect(outline).to_be_hidden()
+
+
+def test_projector_poll_shows_only_name_role_term_and_log_at_21_px(open_room: Open) -> None:
+    room = open_room("/lesson/partition?step=12", viewport={"width": 1280, "height": 720})
+    room.press("Teach")
+    room.button("Start class").click()
+    room.press("Projector")
+    room.page.evaluate(
+        "raftviz.dispatch({ type: 'askClass', question: { text: 'Why?', choices: ['a', 'b'] } })"
+    )
+    expect(room.page.locator(".class-question")).to_be_visible()
+    assert min(size for _, size in measure(room, "fontSizes")) >= 20.95
+    assert set(fields(room, "node2")) == {"state", "term", "log"}
+    assert measure(room, "stageFaults") == []
+
+
+def test_legend_stays_on_one_line_with_inspect_and_on_a_phone(open_room: Open) -> None:
+    room = open_room("/lesson/partition?step=12", viewport=LAPTOP)
+    legend = room.page.locator("#legend")
+    expect(legend).to_contain_text("blue: mentioned in this step", use_inner_text=True)
+    room.press("Inspect")
+    for size in (LAPTOP, {"width": 320, "height": 844}):
+        room.resize(**size)
+        expect(legend).to_have_text(
+            "committed not known color: term this step", use_inner_text=True
+        )
+        expect(legend).to_be_in_viewport(ratio=1)
+        assert legend.evaluate("legend => legend.offsetHeight") < 22

@@ -170,5 +170,5 @@ def test_speed_button_says_when_the_server_is_too_slow(open_room: Open) -> None:
         "raftviz.store.setPlaying({on: true, rate: 0.05, reached: 0.04});"
         " raftviz.dispatch({type: 'dismissError'})"  # Any action redraws the page.
     )
-    button = room.button("Speed: Server busy")
+    button = room.button("Speed: Lagging")
     expect(button).to_have_attribute("title", "Playback is limited to 1/25× by the server")

@@ -66,7 +66,7 @@ export function createOptions(changed) {
     });
     return html('fieldset', { class: 'choices', 'data-choice': name }, [
       html('legend', { text: title }),
-      html('div', { class: 'choice-row' }, labels),
+      html('div', { class: 'segments' }, labels),
     ]);
   }
 

@@ -5,7 +5,7 @@
  */
 
 import { overlap, textWidth } from './labels.js';
-import { pointOnRoute } from './message_placement.js';
+import { routePoint } from './routes.js';
 
 /** @typedef {import('./labels.js').Box} Box */
 /** @typedef {import('./message_placement.js').Route} Route */
@@ -133,7 +133,7 @@ export function clientRoute(from, to, obstacles, { width, height }) {
   function lengthOf(route) {
     let [length, before] = [0, route.start];
     for (let i = 1; i <= SAMPLES; i += 1) {
-      const { x, y } = pointOnRoute(route, i / SAMPLES);
+      const { x, y } = routePoint(route, i / SAMPLES);
       const around = { x: x - CLEARANCE, y: y - CLEARANCE, width: 2 * CLEARANCE, height: 2 * CLEARANCE };
       if (others.some((each) => overlap(each, around)) || overlap(to, { x, y, width: 0, height: 0 })) return Infinity;
       length += Math.hypot(x - before.x, y - before.y);

@@ -7,7 +7,7 @@
 
 import { overlap } from './labels.js';
 import { lerp } from './message_path.js';
-import { routePoint as pointOnRoute } from './routes.js';
+import { routePoint } from './routes.js';
 
 /** @typedef {import('./labels.js').Box} Box */
 /** @typedef {{x: number, y: number}} Point */
@@ -50,13 +50,11 @@ const CLEARANCE = Object.freeze({ card: 4, message: 3 });
 /** The share of the free stretch that a message leaves at each end, so that the ends of its arrow stay visible. */
 const END_MARGIN = 0.12;
 
-export { pointOnRoute };
-
 /** @param {Route} route @param {number} t @returns {Route} The part of the route from 0 to `t`. */
 export const routeUpTo = (route, t) => ({
   start: route.start,
   control: lerp(route.start, route.control, t),
-  end: pointOnRoute(route, t),
+  end: routePoint(route, t),
 });
 
 /** @param {Point} center @param {Size} size @param {number} [margin] @returns {Box} */
@@ -83,7 +81,7 @@ function findTrack(route, size, side, stage) {
   /** @param {number} value @param {number} extent @param {number} limit */
   const clamp = (value, extent, limit) => Math.max(extent / 2 + 1, Math.min(limit - extent / 2 - 1, value));
   const centerAt = (/** @type {number} */ t) => {
-    const { x, y } = pointOnRoute(route, t);
+    const { x, y } = routePoint(route, t);
     return {
       x: clamp(x + normal.x * offset, size.width, stage.width),
       y: clamp(y + normal.y * offset, size.height, stage.height),
@@ -120,7 +118,7 @@ function trackOf(route, size, side, stage, required) {
   tracks.set(route, known);
   const key = `${size.width} ${size.height} ${side} ${required}`;
   if (!known.has(key)) {
-    const whole = required ? [0.1, 0.3, 0.5, 0.7, 0.9].map((t) => pointOnRoute(route, t)) : null;
+    const whole = required ? [0.1, 0.3, 0.5, 0.7, 0.9].map((t) => routePoint(route, t)) : null;
     known.set(key, findTrack(route, size, side, stage) ?? whole);
   }
   return /** @type {Point[]|null} */ (known.get(key));

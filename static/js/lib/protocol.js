@@ -166,7 +166,7 @@ export function termText({ term: name }, term, short = false) {
 }
 
 /** The number of term colors, after which they repeat. */
-const TERM_COLORS = 8;
+const TERM_COLORS = 12;
 
 /**
  * @param {number} term

@@ -7,8 +7,8 @@
 
 import { attr, hide, html } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
-import { icon } from './parts/icons.js';
-import { createPlayButton, createSpeedButton, iconButton } from './parts/playback.js';
+import { icon, iconButton } from './parts/icons.js';
+import { createPlayButton, createSpeedButton } from './parts/playback.js';
 
 /** @typedef {import('../types.js').Model} Model */
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { clientRoute, placeClients, placeClientLabel } from '../../../static/js/geometry/client_positions.js';
 import { overlap } from '../../../static/js/geometry/labels.js';
-import { pointOnRoute } from '../../../static/js/geometry/message_placement.js';
+import { routePoint } from '../../../static/js/geometry/routes.js';
 
 /** @param {number} width @param {number} height The size of the client area. */
 const stageOf = (width, height) => ({ clientArea: { x: 600, y: 10, width, height }, width: 1000, scale: 1 });
@@ -48,7 +48,7 @@ test("a client's arrow bends around a card that is in the way", () => {
   const [client, other, target] = [20, 200, 500].map((x) => ({ x, y: 200, width: 100, height: 60 }));
   const route = clientRoute(client, target, [other, target], { width: 700, height: 460 });
   assert.ok(route);
-  for (let i = 0; i <= 20; i += 1) assert.ok(!overlap({ ...pointOnRoute(route, i / 20), width: 1, height: 1 }, other));
+  for (let i = 0; i <= 20; i += 1) assert.ok(!overlap({ ...routePoint(route, i / 20), width: 1, height: 1 }, other));
 });
 
 test('a client has no arrow if the cards leave no room for one', () => {

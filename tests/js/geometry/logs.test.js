@@ -18,8 +18,8 @@ test('draws only the visible rows and a few around them', () => {
 
 test('terms cycle through the color palette', () => {
   const colors = (/** @type {number[]} */ terms, owned = false) => terms.map((term) => termColor(term, { owned }));
-  assert.deepEqual(colors([0, 1, 8, 9, 17]), [0, 1, 8, 1, 1]);
-  assert.deepEqual(colors([0, 11, 21, 13, 33], true), [0, 1, 1, 3, 3], 'a ballot has the color of its node');
+  assert.deepEqual(colors([0, 1, 9, 12, 13, 25]), [0, 1, 9, 12, 1, 1]);
+  assert.deepEqual(colors([0, 11, 21, 13, 19], true), [0, 1, 1, 3, 9], 'a ballot has the color of its node');
 });
 
 test('scrolls the minimum distance needed to show changes', () => {

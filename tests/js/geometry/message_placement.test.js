@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { overlap } from '../../../static/js/geometry/labels.js';
-import { placeMessages, pointOnRoute, routeUpTo } from '../../../static/js/geometry/message_placement.js';
+import { placeMessages, routeUpTo } from '../../../static/js/geometry/message_placement.js';
+import { routePoint } from '../../../static/js/geometry/routes.js';
 
 const FORMS = [
   { width: 150, height: 32 },
@@ -72,5 +73,5 @@ test('a message that gave way in motion stays small', () => {
 
 test('a shortened route follows the original', () => {
   const route = { start: { x: 0, y: 0 }, control: { x: 100, y: 200 }, end: { x: 200, y: 0 } };
-  assert.deepEqual(pointOnRoute(routeUpTo(route, 0.5), 0.5), pointOnRoute(route, 0.25));
+  assert.deepEqual(routePoint(routeUpTo(route, 0.5), 0.5), routePoint(route, 0.25));
 });

@@ -355,3 +355,12 @@ test('text is at least 11 px, stays on its card and never overlaps, in every sha
     }
   }
 });
+
+test('column headings never touch each other', () => {
+  const log = [1, 2, 3].map((index) => entry(index, 1, index));
+  for (let width = 270; width <= 520; width += 2) {
+    const card = cardIn(modelOf({ d: follower({ log }) }), 'd', { ...PHONE_ROW, width });
+    const named = textMarks(drawRowHeadings(card, '')).some((mark) => textOf(mark) === 'index 2');
+    if (named) assert.ok(card.columns[0].width - measure('index 1', 11, true) >= 8, `${width} px`);
+  }
+});

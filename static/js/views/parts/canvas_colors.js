@@ -19,6 +19,10 @@ export const TERM_COLORS = /** @type {const} */ ([
   'term-6',
   'term-7',
   'term-8',
+  'term-9',
+  'term-10',
+  'term-11',
+  'term-12',
 ]);
 
 const NAMES = /** @type {const} */ (['danger', 'ink', 'ink-2', 'ink-3', 'line', 'card', ...TERM_COLORS]);

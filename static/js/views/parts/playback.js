@@ -8,7 +8,7 @@ import { attr, html, text } from '../../lib/dom.js';
 import { RATES, snapRate, speedText } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { attachDropdown, dropdownGroup, dropdownItem } from './dropdown.js';
-import { icon } from './icons.js';
+import { icon, iconButton } from './icons.js';
 
 /** @typedef {import('../../types.js').Dispatch} Dispatch */
 /** @typedef {import('../../types.js').Model} Model */
@@ -25,15 +25,6 @@ const PRESETS = /** @type {const} */ ([
   [1, 'speed.real'],
   [5, 'speed.fast'],
 ]);
-
-/**
- * Creates a button that shows only an icon.
- * @param {string} name
- * @param {string} iconName
- * @param {() => void} onclick
- */
-export const iconButton = (name, iconName, onclick) =>
-  html('button', { class: 'icon', type: 'button', 'aria-label': name, title: name, onclick }, [icon(iconName)]);
 
 /**
  * Creates the button that plays or pauses.

@@ -77,8 +77,8 @@ const PROJECTED_TEXT_RATIO = 0.025;
  * @param {HTMLElement} stage
  * @param {number} width px.
  * @param {number} height px.
- * @returns {{width: number, height: number, scale: number, minFontSize: number}} `scale` is the font scale factor, and
- *   `minFontSize` the minimum font size in px.
+ * @returns {{width: number, height: number, scale: number, minFontSize: number, isProjected: boolean}} `scale` is the
+ *   font scale factor, and `minFontSize` the minimum font size in px.
  */
 export function stageSize(stage, width, height) {
   const page = document.documentElement;
@@ -88,5 +88,10 @@ export function stageSize(stage, width, height) {
     : fontScale();
   style(stage, '--k', scale);
   const rounded = { width: Math.round(width), height: Math.round(height) };
-  return { ...rounded, scale, minFontSize: scale * (isProjected ? MIN_FONT_SIZE.projected : MIN_FONT_SIZE.node) };
+  return {
+    ...rounded,
+    scale,
+    isProjected,
+    minFontSize: scale * (isProjected ? MIN_FONT_SIZE.projected : MIN_FONT_SIZE.node),
+  };
 }

@@ -5,7 +5,7 @@
  * @module views/stage/message_canvas
  */
 
-import { pointOnRoute } from '../../geometry/message_placement.js';
+import { routePoint } from '../../geometry/routes.js';
 import { isQuiet } from '../../geometry/message_weight.js';
 import { hide, html, style, toggle } from '../../lib/dom.js';
 import { termColor } from '../../lib/protocol.js';
@@ -121,7 +121,7 @@ export function createMessageCanvas(layer) {
     for (const quiet of [true, false]) {
       for (const { message, fade, fraction, dies } of flights) {
         if (isQuiet(message) !== quiet) continue;
-        const { x, y } = pointOnRoute(
+        const { x, y } = routePoint(
           routeOf(message),
           fade > 0 ? (dies ?? fraction) : still ? (dies ?? 1) / 2 : fraction,
         );

@@ -6,7 +6,8 @@
  * @module views/stage/messages
  */
 
-import { placeMessages, pointOnRoute, routeUpTo } from '../../geometry/message_placement.js';
+import { placeMessages, routeUpTo } from '../../geometry/message_placement.js';
+import { routePoint } from '../../geometry/routes.js';
 import { isQuiet } from '../../geometry/message_weight.js';
 import { attr, html, keyed, style, toggle } from '../../lib/dom.js';
 import { hasTranslation, t } from '../../lib/i18n.js';
@@ -192,7 +193,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
         drawing.center = { x: x + width / 2, y: y + height / 2 };
         moveOnTrack(element, placement);
       } else {
-        drawing.center = pointOnRoute(route, fade > 0 ? 1 : Math.min(1, flight.fraction / (flight.dies || 1)));
+        drawing.center = routePoint(route, fade > 0 ? 1 : Math.min(1, flight.fraction / (flight.dies || 1)));
         moveTo(element, toTranslate(drawing.center));
       }
       const summary = model.screen.hidden.includes('nextIndex') ? flight.plain : flight.detail;

@@ -238,7 +238,7 @@ export function drawRowHeadings({ regions, columns, scene }, leader) {
   if (hidden.includes('logs'))
     return [withStore && heading(t('card.store'), { ...log, width: regions.width - log.x - 9 })];
   // Either every column is named in full, or the name appears once, before the numbers.
-  const named = columns.every(({ first, width }) => measure(nameOf(scene, first), MIN_FONT_SIZE, true) <= width);
+  const named = columns.every(({ first, width }) => measure(nameOf(scene, first), MIN_FONT_SIZE, true) + 8 <= width);
   return [
     leader
       ? drawProgressKey(leader, log.x - 2)

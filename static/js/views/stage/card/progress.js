@@ -1,5 +1,5 @@
 /**
- * Marks a Raft leader's nextIndex and matchIndex on its followers' rows, with the same symbols as the Logs tab.
+ * Marks a Raft leader's nextIndex and matchIndex on its followers' rows.
  *
  * @module views/stage/card/progress
  */
