@@ -1,0 +1,99 @@
+/**
+ * Computes what the class screens show of a question, so that all of them use the same letters and order.
+ *
+ * @module classroom/poll
+ */
+
+import { choiceOrder } from '../lib/choice_order.js';
+import { gradeChoice } from '../lib/choice_verdict.js';
+
+/** @typedef {import('../types.js').Model} Model */
+/** @typedef {import('../store/classroom.js').ClassQuestion} ClassQuestion */
+
+/**
+ * @typedef {object} PollRow One choice of a question.
+ * @property {number} index The choice's index in the question.
+ * @property {string} letter
+ * @property {string} text
+ * @property {number} [count] The number of votes; absent while the tally is hidden.
+ * @property {number} [before] The number of votes in the first round, if there were several.
+ * @property {'right'|'wrong'|null} [mark]
+ * @property {string} [explanation]
+ * @property {boolean} [mine] Whether the user chose it.
+ * @property {boolean} [pending] Whether the server has yet to acknowledge that vote.
+ */
+
+/**
+ * @param {Pick<Model, 'session'>} model
+ * @param {Pick<ClassQuestion, 'kind'|'step'|'choices'>} question
+ * @returns {import('../types.js').Ask|import('../types.js').Predict|null} The lesson's version of the question, in the
+ *   page's language; null if the lesson has no matching question.
+ */
+export function lessonQuestion({ session }, { kind, step, choices }) {
+  const found =
+    step !== undefined && (kind === 'ask' || kind === 'predict') ? session.lesson?.steps[step]?.[kind] : null;
+  return found && found.choices.length === choices.length ? found : null;
+}
+
+/**
+ * @param {Pick<Model, 'session'>} model
+ * @param {Pick<ClassQuestion, 'kind'|'step'|'choices'|'text'>} question
+ * @returns {string} The question in the page's language.
+ */
+export const questionText = (model, question) => lessonQuestion(model, question)?.question ?? question.text;
+
+/**
+ * @param {Pick<ClassQuestion, 'answers'|'counts'>} question
+ * @returns {number} The number of votes in the current round.
+ */
+export const answerCount = ({ answers, counts = [] }) => answers ?? counts.reduce((sum, each) => sum + each, 0);
+
+/**
+ * @param {Pick<Model, 'room'>} model
+ * @param {Pick<ClassQuestion, 'step'|'choices'>} question
+ * @returns {number[]} The indexes of the choices in the order of their letters, which is the same in every language.
+ */
+export const letterOrder = ({ room }, { step, choices }) =>
+  step === undefined ? choices.map((_, index) => index) : choiceOrder(choices, room, step);
+
+/**
+ * Returns the feedback for one choice. Once the answer is revealed, every choice shows its explanation, and the correct
+ * choice and the student's own are marked right or wrong.
+ * @param {Pick<Model, 'session'|'classroom'>} model
+ * @param {ClassQuestion} question
+ * @param {number} index The index of a choice.
+ * @returns {{mark: 'right'|'wrong'|null, explanation: string}}
+ */
+export function choiceFeedback(model, question, index) {
+  const { id, open, right, choices, why } = question;
+  const own = lessonQuestion(model, question);
+  const source = own?.answer === undefined ? { choices, answer: choices[right ?? -1], why } : own;
+  if (open || source.answer === undefined) return { mark: null, explanation: '' };
+  const { mark, explanation } = gradeChoice(source, index, model.classroom.votes[id] ?? -1);
+  return { mark: mark === 'other' ? null : mark, explanation };
+}
+
+/**
+ * Returns a question's choices in the order of their letters. Counts and marks appear only after the reveal.
+ * @param {Pick<Model, 'room'|'session'|'classroom'>} model
+ * @param {ClassQuestion} question
+ * @param {{tally?: boolean}} [options] `tally` includes the counts and the correct choice while the question is open.
+ * @returns {PollRow[]}
+ */
+export function pollRows(model, question, { tally = false } = {}) {
+  const { id, open, right, counts, earlier } = question;
+  const { votes, pendingVote } = model.classroom;
+  const { choices } = lessonQuestion(model, question) ?? question;
+  const isPending = open && pendingVote?.question === id;
+  const chosen = isPending ? pendingVote.choice : votes[id];
+  return letterOrder(model, question).map((index, position) => ({
+    index,
+    letter: String.fromCharCode(65 + position),
+    text: choices[index],
+    ...choiceFeedback(model, question, index),
+    ...((tally || !open) && { count: counts?.[index], before: earlier?.[0]?.[index] }),
+    ...(tally && index === right && { mark: /** @type {const} */ ('right') }),
+    mine: index === chosen,
+    pending: isPending && index === chosen,
+  }));
+}

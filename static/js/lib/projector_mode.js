@@ -1,0 +1,23 @@
+/**
+ * Switches projector mode, which enlarges text and lines. It is on while any feature asks for it.
+ *
+ * @module lib/projector_mode
+ */
+
+/** @type {Set<string>} */
+const reasons = new Set();
+
+/**
+ * Adds or removes one reason for projector mode.
+ * @param {'setting'|'slides'|'class'} reason
+ * @param {boolean} on
+ */
+export function setProjectorMode(reason, on) {
+  if (reasons.has(reason) === on) return;
+  if (on) reasons.add(reason);
+  else reasons.delete(reason);
+  document.documentElement.toggleAttribute('data-projector', reasons.size > 0);
+}
+
+/** Returns whether the page is set up for a projector, so that an audience may be reading it. */
+export const isProjectorMode = () => document.documentElement.hasAttribute('data-projector');

@@ -1,0 +1,18 @@
+/**
+ * Blanks the screen during a presentation.
+ *
+ * @module ui/blank_screen
+ */
+
+import { html } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+
+/** @type {HTMLElement|null} */
+let cover = null;
+
+/** Covers or uncovers the page. @param {boolean} [on] Toggles if omitted. */
+export function blankScreen(on = cover === null) {
+  cover?.remove();
+  cover = on ? html('div', { class: 'talk-blank', role: 'img', 'aria-label': t('talk.blank') }) : null;
+  if (cover) document.body.append(cover);
+}
