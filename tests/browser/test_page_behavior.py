@@ -41,7 +41,7 @@ def test_tour_highlights_its_targets_and_can_be_restarted(
     page.goto(server.url + "/lesson/partition")
     Room(page).wait_until_open()
     page.keyboard.press("?")
-    Room(page).press("Take the tour")
+    Room(page).button("Take the tour").click()  # Waits for the dialog, which loads on demand.
     tour = page.get_by_role("dialog", name="The cluster")
     expect(tour).to_be_visible()
     expect(tour.get_by_role("button", name="Next")).to_be_focused()

@@ -82,7 +82,7 @@ def test_navigation_between_steps_and_key_moments(open_room: Open) -> None:
 
 def test_timeline_marks_are_reached_with_the_arrow_keys(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
-    room.do("timeout: 'node1'", "advance: 300", "crash: 'node1'", "advance: 900")
+    room.do("timeout: 'node1'", "advance: 300", "crash: 'node1'", "advance: 600")
     marks = room.page.get_by_role("list", name="Timeline markers").get_by_role("button")
     expect(marks).to_have_count(3)
     marks.first.focus()
