@@ -8,15 +8,18 @@ from collections.abc import Generator, Iterator, Mapping
 
 import yaml
 
+from raftviz.lessons.yaml_tree import plain_scalar
 from raftviz.utils.generators import batches
 
 _EVENTS_PER_SLICE = 200
+_MAX_FLOW_TEXT = 60
 
 
 def dumping(document: object) -> Generator[None, None, str]:
     """Return JSON-compatible data as YAML without anchors, yielding regularly.
 
-    Collections that hold only scalars are written in flow style.
+    Collections that hold only short scalars are written in flow style, and text with line breaks
+    as a literal block.
     """
     output = io.StringIO()
     dumper = yaml.SafeDumper(output, allow_unicode=True, width=100)
@@ -34,14 +37,14 @@ def dumping(document: object) -> Generator[None, None, str]:
 def _events(value: object, dumper: yaml.SafeDumper) -> Iterator[yaml.Event]:
     if isinstance(value, Mapping):
         yield yaml.MappingStartEvent(
-            None, None, True, flow_style=all(map(_is_scalar, value.values()))
+            None, None, True, flow_style=all(map(_fits_flow, value.values()))
         )
         for key, item in value.items():
             yield from _events(str(key), dumper)
             yield from _events(item, dumper)
         yield yaml.MappingEndEvent()
     elif isinstance(value, list | tuple):
-        yield yaml.SequenceStartEvent(None, None, True, flow_style=all(map(_is_scalar, value)))
+        yield yaml.SequenceStartEvent(None, None, True, flow_style=all(map(_fits_flow, value)))
         for item in value:
             yield from _events(item, dumper)
         yield yaml.SequenceEndEvent()
@@ -51,8 +54,16 @@ def _events(value: object, dumper: yaml.SafeDumper) -> Iterator[yaml.Event]:
             node.tag == dumper.resolve(yaml.ScalarNode, node.value, style)  # type: ignore[no-untyped-call]
             for style in ((True, False), (False, True))
         )
-        yield yaml.ScalarEvent(None, node.tag, (plain, quoted), node.value)
+        block = None
+        if isinstance(value, str):
+            plain = plain and isinstance(
+                plain_scalar(value), str
+            )  # YAML 1.2 reads 1e3 as a number.
+            block = "|" if "\n" in value else None
+        yield yaml.ScalarEvent(None, node.tag, (plain, quoted), node.value, style=block)
 
 
-def _is_scalar(value: object) -> bool:
+def _fits_flow(value: object) -> bool:
+    if isinstance(value, str):
+        return len(value) <= _MAX_FLOW_TEXT and "\n" not in value
     return not isinstance(value, Mapping | list | tuple)

@@ -32,7 +32,7 @@ from raftviz.server.patches import (
     guard_websockets,
     queue_packets,
 )
-from raftviz.server.routes import api, errors, health, join, pages, teacher
+from raftviz.server.routes import api, errors, health, join, pages, publish, teacher
 from raftviz.server.routes.jobs import SlicedFlask
 from raftviz.server.sockets.dispatch import Dispatcher
 from raftviz.server.storage import RoomStore
@@ -144,9 +144,9 @@ def create_http_app(
     app.jinja_env.lstrip_blocks = True
     frame_packer = app.extensions["frame_packer"] = FramePacker()
     app.register_blueprint(pages.blueprint(lesson_library, rooms, limits))
-    app.register_blueprint(
-        api.blueprint(lesson_library, DraftRunner(limits, time.monotonic, time.sleep), frame_packer)
-    )
+    drafts = DraftRunner(limits, time.monotonic, time.sleep)
+    app.register_blueprint(api.blueprint(lesson_library, drafts, frame_packer))
+    app.register_blueprint(publish.blueprint(lesson_library, rooms, drafts, limits))
     app.register_blueprint(join.blueprint(lesson_library, rooms, limits, deployment))
     app.register_blueprint(teacher.blueprint())
     install_teacher_key(app, TeacherKey(teacher_key, limits))

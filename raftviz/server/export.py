@@ -7,32 +7,36 @@ translations and the room's responses. It needs no server or network, and the ru
 from __future__ import annotations
 
 import base64
+import functools
 import json
 import re
 import time
-import zlib
+from collections.abc import Callable, Generator
 from pathlib import Path
 from typing import Any, cast
 
 import flask
 
 from raftviz import session
-from raftviz.lessons import Lesson
-from raftviz.server.app import create_http_app
+from raftviz.lessons import Lesson, Run
 from raftviz.server.content.library import LessonLibrary, lesson_title
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.auth import ClientRole
+from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.core.jobs import Interrupted
 from raftviz.server.core.limits import Limits, ServerQuota
-from raftviz.server.http import catalogs, locale
-from raftviz.server.http.assets import read_manifest
-from raftviz.server.manager.registry import RoomRegistry
-from raftviz.server.room.diagnosis import precompute_waits
+from raftviz.server.core.paths import WEB
+from raftviz.server.core.time_slicing import run_sliced
+from raftviz.server.http import assets, catalogs, locale
+from raftviz.server.room.branches import Branch
+from raftviz.server.room.diagnosis import PrecomputedWaits, precompute_waits
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
 from raftviz.server.wire.lessons import LessonInfo, LessonTexts
-from raftviz.server.wire.serialize import Json
+from raftviz.server.wire.serialize import Encoded, Json, deflate, encode_long_lists
 from raftviz.session.schema import SessionDocument
 from raftviz.utils.generators import finish
+from raftviz.utils.yielding import yield_point
 
 #: Generous limits: the export runs on the user's own machine, and the page gets all events at once.
 _LIMITS = Limits(
@@ -41,6 +45,9 @@ _LIMITS = Limits(
     events_without_snapshot=2_000_000,
     branches=1_000,
 )
+
+#: The part of a draft's time limit that may be spent on the explanations for the Why? tab.
+_WAITS_SHARE = 0.6
 
 _MEDIA_TYPES = {".js": "text/javascript", ".svg": "image/svg+xml", ".woff2": "font/woff2"}
 
@@ -62,6 +69,40 @@ def lesson_page(lesson: Lesson, language: str, step: int | None = None) -> str:
     title = lesson_title(lesson, language)
     page_data = {"kind": "lesson", "lesson": lesson.id, "step": step, "title": title}
     return _render_page(served.start(lesson.id), page_data, language, texts, served)
+
+
+def draft_page(run: Run, language: str, limits: Limits) -> str:
+    """Return the run of an untrusted lesson as one HTML page, within the limits for drafts.
+
+    The page lacks the explanations of what the cluster is waiting for if they take too long. Raises
+    RequestError if the lesson's predictions have too many events.
+    """
+    lesson = run.lesson
+    served = LessonLibrary([lesson], [run])
+    predicted = 0
+    for step in run.steps:
+        predicted += len(served.outcome(lesson.id, step.index + 1)["events"]) if step.predict else 0
+        if predicted > limits.draft_events:
+            raise RequestError(ErrorCode.LIMIT, kind="publish.events", most=limits.draft_events)
+    page_data = {"kind": "lesson", "lesson": lesson.id, "title": lesson.title}
+    waits = functools.partial(_waits_within, _WAITS_SHARE * limits.draft_seconds)
+    return _render_page(served.start(lesson.id), page_data, language, None, served, waits)
+
+
+def _waits_within(seconds: float, branch: Branch) -> PrecomputedWaits:
+    """Precompute a branch's wait explanations, or none if that takes more than `seconds`."""
+
+    def work() -> Generator[None, None, PrecomputedWaits]:
+        yield
+        return precompute_waits(branch)
+
+    timeout = RequestError(ErrorCode.LIMIT, kind="draft.slow", seconds=f"{seconds:g}")
+    try:
+        return run_sliced(work(), seconds, time.perf_counter, time.sleep, lambda: timeout)
+    except Interrupted as interrupted:
+        if interrupted.error is not timeout:
+            raise
+    return {"last": 0, "waits": Encoded([]), "changes": []}
 
 
 def session_page(text: str, language: str, library: list[Lesson]) -> str:
@@ -119,13 +160,12 @@ def _render_page(
     language: str,
     texts: LessonTexts | None,
     served: LessonLibrary,
+    waits: Callable[[Branch], PrecomputedWaits] = precompute_waits,
 ) -> str:
     outcomes = _outcomes(served, start.session.get("lesson"))
-    app = create_http_app(LessonLibrary([]), RoomRegistry(_LIMITS, time.perf_counter), _LIMITS)
-    static = Path(app.static_folder or "static")
     defaults = {"lesson": None, "step": None, "room": "recording", "config": None, "event": None}
     context = {**defaults, "branch": "", "texts": "texts" if texts else "", **page_data}
-    with app.test_request_context(f"/?{locale.COOKIE}={language}"):
+    with _template_app().test_request_context(f"/?{locale.COOKIE}={language}"):
         page = flask.render_template("room.html", **context)
     resources = {
         f"/static/words/{language}.json": catalogs.ui_json(language),
@@ -134,12 +174,25 @@ def _render_page(
     }
     if texts:
         resources["texts"] = json.dumps(texts, ensure_ascii=False)
-    resources["recording"] = _compress(_room_responses(start))
+    resources["recording"] = _compress(_room_responses(start, waits))
     resources |= outcomes
-    return _inline_assets(page, static, resources)
+    return _inline_assets(page, WEB / "static", resources)
 
 
-def _room_responses(start: RoomStart) -> dict[str, Any]:
+@functools.cache
+def _template_app() -> flask.Flask:
+    """Return an application that only renders templates, so that no server's settings reach the page."""
+    app = flask.Flask("raftviz", root_path=str(WEB))
+    app.jinja_env.trim_blocks = True
+    app.jinja_env.lstrip_blocks = True
+    locale.install(app)
+    assets.install(app)
+    return app
+
+
+def _room_responses(
+    start: RoomStart, waits: Callable[[Branch], PrecomputedWaits]
+) -> dict[str, Any]:
     """Precompute the server responses that an offline page needs.
 
     They cover opening the room, loading each branch, saving, and explaining what is blocked.
@@ -159,13 +212,13 @@ def _room_responses(start: RoomStart) -> dict[str, Any]:
         "open": room.welcome(ClientRole.VIEWER, None),
         "branches": {branch.id: room.resync(branch.id, 0) for branch in room.branches},
         "save": room.save(None),
-        "why": {branch.id: precompute_waits(branch) for branch in room.branches},
+        "why": {branch.id: waits(branch) for branch in room.branches},
     }
 
 
 def _compress(responses: dict[str, Any]) -> str:
-    text = Json.dumps(responses, separators=(",", ":")).encode()
-    return base64.b64encode(zlib.compress(text, 9)).decode("ascii")
+    text = Json.dumps(encode_long_lists(responses), separators=(",", ":")).encode()
+    return base64.b64encode(deflate(text, 9)).decode("ascii")
 
 
 def _inline_assets(page: str, static: Path, resources: dict[str, str]) -> str:
@@ -182,7 +235,7 @@ def _inline_assets(page: str, static: Path, resources: dict[str, str]) -> str:
         f'<script type="application/json" data-baked="{url}">{_escape_script(text)}</script>\n'
         for url, text in resources.items()
     )
-    script = _data_url(static / "dist" / read_manifest(static)["offline"]["file"])
+    script = _data_url(static / "dist" / assets.read_manifest(static)["offline"]["file"])
     before, end_tag, after = page.rpartition("</body>")
     assert end_tag, "the page has no </body>"
     return f'{before}{embedded}<script type="module" src="{script}"></script>\n{end_tag}{after}'
@@ -199,6 +252,7 @@ def _inline_css(path: Path) -> str:
 
 
 def _data_url(path: Path) -> str:
+    yield_point()
     encoded = base64.b64encode(path.read_bytes()).decode("ascii")
     return f"data:{_MEDIA_TYPES[path.suffix]};base64,{encoded}"
 

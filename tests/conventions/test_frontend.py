@@ -40,10 +40,13 @@ MAY_IMPORT: dict[str, list[str]] = {
     "demo": ["export", "lib", "net", "store", "ui", "views"],
     "editor": ["lib", "npm"],
     "export": ["geometry", "lib", "npm", "store", "ui", "views"],
+    "publish": ["export", "lib", "ui", "views"],
     "controllers": [
+        "publish",
         "classroom", "compare", "export", "geometry", "lib", "net", "store", "ui", "views",
     ],
     "pages": [
+        "publish",
         "catalog", "controllers", "demo", "editor", "export", "lib", "net", "npm", "store", "ui",
         "views",
     ],

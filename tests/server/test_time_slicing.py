@@ -119,11 +119,13 @@ ROUTES = {
     "pages.lesson": "/lesson/long",
     "pages.paper": "/lesson/long/sheet?answers=1",
     "pages.lectures": "/lectures?answers=1",
+    "pages.lesson_format": "/format",
     "pages.glossary": "/glossary",
     "pages.sandbox": "/sandbox?nodes=9",
     "pages.watch": "/room/{room}",
     "pages.run": "/run",
     "pages.draft": "/draft",
+    "pages.published": "/published",
     "pages.edit": "/edit",
     "pages.embed": "/embed?lesson=long",
     "api.phrases": "/api/phrases/zh.json",
@@ -140,9 +142,13 @@ ROUTES = {
     "api.task": "/api/exercises/lost-write.yaml",
     "api.solution": "/api/solutions/lost-write.yaml",
     "api.template": "/api/lesson-template.yaml",
+    "api.challenge_template": "/api/challenge-template.yaml",
     "api.schema": "/api/lesson-schema.json",
     "api.draft": "/api/draft",
     "api.frames": "/api/frames/{dictionary}.txt",
+    "publish.source": "/api/publish",
+    "publish.offline": "/api/publish/offline",
+    "publish.answer": "/api/lessons/long/answers/1/0",
     "classes.join": "/join?code={code}",
     "classes.qr_code": "/room/{room}/qr.svg",
     "classes.room": "/api/rooms/{room}.json",
@@ -155,6 +161,9 @@ ROUTES = {
 
 BODIES = {
     "api.draft": {"data": LESSON, "content_type": "application/yaml"},
+    "publish.source": {"data": LESSON, "content_type": "application/yaml"},
+    "publish.offline": {"data": LESSON, "content_type": "application/yaml"},
+    "publish.answer": {},
     "teacher.sign_in": {"data": {"key": "k" * 10_000}},
 }
 

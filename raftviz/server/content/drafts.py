@@ -7,12 +7,16 @@ same limits as commands received over the socket.
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Generator
-from typing import Literal, TypedDict
+from collections.abc import Callable, Generator, Iterator, Iterator
+from contextlib import contextmanager
+from itertools import islice
+from typing import Literal, TypedDict, TypeVar
 
 from raftviz import lessons
 from raftviz.errors import Error, LessonError
 from raftviz.lessons import Lesson, Run
+from raftviz.lessons.error_list import MAX_ERRORS
+from raftviz.lessons.loader import with_other_errors
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import (
     ErrorCode,
@@ -31,6 +35,8 @@ from raftviz.server.room.start import RoomStart
 from raftviz.server.wire.lessons import WireFailure, wire_failure
 from raftviz.server.wire.responses import Ok, SessionInfo
 from raftviz.server.wire.serialize import Encoded
+
+Result = TypeVar("Result")
 
 DRAFT_FILENAME = "lesson.yaml"
 """File name that error messages use for a draft."""
@@ -59,10 +65,15 @@ class DraftError(ErrorDetails):
 
 
 class DraftErrorResponse(TypedDict):
-    """The response for a draft that cannot be run."""
+    """The response for a draft that cannot be run.
+
+    `errors` includes `error` and is sorted by line. `more` means that the list was cut off.
+    """
 
     ok: Literal[False]
     error: DraftError
+    errors: list[DraftError]
+    more: bool
 
 
 class DraftResponse(Ok):
@@ -94,14 +105,21 @@ def run_draft(text: str, limits: Limits) -> Generator[None, None, Run]:
     except StopIteration as end:
         run: Run = end.value
         return run
-    except BaseException:
+    except BaseException as error:
         work.close()
         simulation.release()
+        if isinstance(error, LessonError):
+            raise with_other_errors(lesson, error) from None
         raise
 
 
 def _check_limits(lesson: Lesson, limits: Limits) -> None:
     """Raise LessonError if any command in the lesson exceeds the limits for socket commands."""
+    if errors := list(islice(_limit_errors(lesson, limits), MAX_ERRORS)):
+        raise with_other_errors(lesson, *errors)
+
+
+def _limit_errors(lesson: Lesson, limits: Limits) -> Iterator[LessonError]:
     for step in lesson.steps:
         prediction_commands = step.predict.after if step.predict else ()
         for commands, path in ((step.do, ("do",)), (prediction_commands, ("predict", "after"))):
@@ -110,7 +128,23 @@ def _check_limits(lesson: Lesson, limits: Limits) -> None:
                     check_command_size(command, limits)
                     check_command_span(command, limits)
                 except RequestError as error:
-                    raise lesson.error(error, (*step.path, *path)) from None
+                    yield lesson.error(error, (*step.path, *path))
+
+
+def draft_error_response(error: Error) -> DraftErrorResponse:
+    """Return the response that reports `error` and the other errors in the same draft."""
+    errors = error.errors if isinstance(error, LessonError) else [error]
+    return {
+        "ok": False,
+        "error": _with_line(error),
+        "errors": [_with_line(each) for each in errors],
+        "more": isinstance(error, LessonError) and error.has_more,
+    }
+
+
+def _with_line(error: Error) -> DraftError:
+    line = error.line if isinstance(error, LessonError) else None
+    return {**error_response(error, with_location=False)["error"], "line": line}
 
 
 def draft_room_start(run: Run) -> RoomStart:
@@ -154,10 +188,7 @@ class DraftRunner:
             self._check_rate_limit(visitor)
             run = self._run(text)
         except (Error, Interrupted) as caught:
-            error = caught.error if isinstance(caught, Interrupted) else caught
-            line = error.line if isinstance(error, LessonError) else None
-            details = error_response(error, with_location=False)["error"]
-            return {"ok": False, "error": {**details, "line": line}}
+            return draft_error_response(caught.error if isinstance(caught, Interrupted) else caught)
         start = draft_room_start(run)
         run.simulation.release()
         return {
@@ -175,24 +206,45 @@ class DraftRunner:
             ],
         }
 
+    def process(
+        self, text: str, visitor: Visitor, work: Callable[[Run], Generator[None, None, Result]]
+    ) -> Result:
+        """Run a draft lesson, and return what `work` makes of its run. Raises Error.
+
+        The work has a time limit of its own, and keeps the draft's slot.
+        """
+        self._check_rate_limit(visitor)
+        with self._slot():
+            run = self._within_time_limit(run_draft(text, self._limits))
+            try:
+                return self._within_time_limit(work(run))
+            finally:
+                run.simulation.release()
+
     def _run(self, text: str) -> Run:
         """Run a draft lesson in time slices, waiting if too many are running. Raises Error."""
+        with self._slot():
+            return self._within_time_limit(run_draft(text, self._limits))
+
+    def _within_time_limit(self, work: Generator[None, None, Result]) -> Result:
         seconds = self._limits.draft_seconds
+        return run_sliced(
+            work,
+            seconds,
+            self._clock,
+            self._sleep,
+            lambda: RequestError(
+                ErrorCode.LIMIT, kind="draft.slow", where=DRAFT_FILENAME, seconds=f"{seconds:g}"
+            ),
+        )
+
+    @contextmanager
+    def _slot(self) -> Iterator[None]:
+        """Wait for one of the slots for running drafts, and hold it in the `with` block."""
         self._wait_for_slot()
         self._running += 1
         try:
-            return run_sliced(
-                run_draft(text, self._limits),
-                seconds,
-                self._clock,
-                self._sleep,
-                lambda: RequestError(
-                    ErrorCode.LIMIT,
-                    kind="draft.slow",
-                    where=DRAFT_FILENAME,
-                    seconds=f"{seconds:g}",
-                ),
-            )
+            yield
         finally:
             self._running -= 1
 

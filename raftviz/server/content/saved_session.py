@@ -11,7 +11,7 @@ from raftviz.server.core.jobs import set_progress
 from raftviz.server.core.limits import Limits, check_command_size
 from raftviz.server.room.branches import Branch, sanitize_name
 from raftviz.server.room.start import RoomStart, describe_session
-from raftviz.session import SavedBranch, Session, events_in, replay
+from raftviz.session import SavedBranch, Session, digest, events_in, replay
 
 
 def start_saved(
@@ -58,6 +58,16 @@ def start_saved(
     for branch in branches_by_id.values():
         branch.collect()  # The replay may have fewer events than the file declares.
     return _room_start(session, branches_by_id, lesson_library)
+
+
+def with_draft(saved: RoomStart, draft: RoomStart) -> RoomStart:
+    """Return a restored session with the text of a draft lesson, if it started with that lesson's run."""
+    is_same_run = digest(saved.branch.simulation) == digest(draft.branch.simulation)
+    if "lesson" not in draft.session or not is_same_run:
+        return saved
+    description = draft.session.copy()
+    description["replayed"] = saved.session["replayed"]
+    return RoomStart(description, draft.branch, saved.others, saved.active)
 
 
 def _lazy_counts(branches: object, limits: Limits) -> dict[str, int]:

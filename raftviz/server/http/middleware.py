@@ -30,13 +30,13 @@ The page's security headers cover them, so they get none of their own.
 _log = logging.getLogger("raftviz.http")
 
 
-def content_security_policy(host: str | None, frames: str = "'self'") -> str:
+def content_security_policy(host: str | None, embedded: bool = False) -> str:
     """Return the Content-Security-Policy header value.
 
     It allows only this server's scripts, styles and connections, and no inline scripts or styles.
 
-    `host` is listed for WebSockets, which older browsers do not count as 'self'. `frames` is the
-    value of frame-ancestors.
+    `host` is listed for WebSockets, which older browsers do not count as 'self'. An `embedded` page
+    has no frame-ancestors directive, because even `*` excludes pages that are opened from disk.
     """
     sockets = f" ws://{host} wss://{host}" if host and _HOST.fullmatch(host) else ""
     return "; ".join(
@@ -47,7 +47,7 @@ def content_security_policy(host: str | None, frames: str = "'self'") -> str:
             "style-src 'self'",
             "img-src 'self' data: blob:",
             "font-src 'self'",
-            f"frame-ancestors {frames}",
+            *(() if embedded else ("frame-ancestors 'self'",)),
             "form-action 'self'",
             "object-src 'none'",
             "base-uri 'none'",
@@ -110,7 +110,7 @@ def _document_headers(environ: WSGIEnvironment, embedded: bool) -> list[tuple[st
     """Return the security headers for a response that a browser can display directly, such as HTML, SVG or JSON."""
     host = environ.get("HTTP_HOST")
     framing = (
-        [("Content-Security-Policy", content_security_policy(host, frames="*"))]
+        [("Content-Security-Policy", content_security_policy(host, embedded=True))]
         if embedded
         else [
             ("Content-Security-Policy", content_security_policy(host)),

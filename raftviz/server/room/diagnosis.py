@@ -17,6 +17,7 @@ from raftviz.server.room.branches import Branch
 from raftviz.server.wire.responses import Wait, WhyResponse
 from raftviz.server.wire.serialize import Encoded, Say
 from raftviz.simulation import Simulation
+from raftviz.utils.yielding import yield_between
 
 MAX_PRECOMPUTED_EVENTS = 5_000
 """Offline pages include explanations up to this event.
@@ -109,7 +110,7 @@ def precompute_waits(branch: Branch) -> PrecomputedWaits:
     last = min(len(branch.simulation.event_log), MAX_PRECOMPUTED_EVENTS)
     indexes: dict[str, int] = {}
     changes = []
-    for seq, answers in branch.simulation.waiting_throughout(last):
+    for seq, answers in yield_between(branch.simulation.waiting_throughout(last)):
         texts = [json.dumps(serialize_wait(each), separators=(",", ":")) for each in answers]
         changes.append((seq, [indexes.setdefault(text, len(indexes)) for text in texts]))
     return {"last": last, "waits": Encoded(list(indexes)), "changes": changes}

@@ -16,6 +16,7 @@ from raftviz.errors import format_user_value
 from raftviz.i18n import narration
 from raftviz.lessons import lesson_schema, starter_lesson
 from raftviz.lessons.exercises import exercise_file
+from raftviz.lessons.starter import starter_challenge
 from raftviz.server.content.demo import record_demo
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.lectures import find_exercise
@@ -27,6 +28,7 @@ from raftviz.server.core.once import compute_once
 from raftviz.server.http import catalogs, locale
 from raftviz.server.http.teacher_key import has_teacher_access, require_teacher_access
 from raftviz.server.http.visitors import visitor
+from raftviz.server.routes.publish import posted_draft
 from raftviz.server.wire.frames import FramePacker
 from raftviz.server.wire.lessons import without_answers
 from raftviz.server.wire.messages import MAX_RATE, MESSAGE_KINDS, MIN_RATE, PROTOCOL
@@ -193,6 +195,11 @@ def blueprint(
             starter_lesson(lang=locale.request_language()), mimetype="application/yaml"
         )
 
+    @api.get("/api/challenge-template.yaml")
+    def challenge_template() -> flask.Response:
+        text = starter_challenge(locale.request_language())
+        return flask.Response(text, mimetype="application/yaml")
+
     @api.get("/api/lesson-schema.json")
     def schema() -> flask.Response:
         response = flask.jsonify(lesson_schema())
@@ -201,19 +208,7 @@ def blueprint(
 
     @api.post("/api/draft")
     def draft() -> flask.Response:
-        # Cross-site forms cannot send this content type, which prevents CSRF.
-        if flask.request.mimetype != "application/yaml":
-            raise RequestError(
-                ErrorCode.BAD_REQUEST,
-                kind="draft.type",
-                where="Content-Type",
-                type=format_user_value(flask.request.mimetype),
-            )
-        try:
-            text = flask.request.get_data().decode("utf-8")
-        except UnicodeDecodeError:
-            raise RequestError(ErrorCode.BAD_REQUEST, kind="draft.encoding") from None
-        response = json_response(drafts.attempt(text, visitor()))
+        response = json_response(drafts.attempt(posted_draft(), visitor()))
         response.cache_control.no_store = True
         return response
 

@@ -11,6 +11,8 @@ import flask
 from raftviz.engine.core.settings import DEFAULT_TIMING
 from raftviz.lessons import Lesson
 from raftviz.server.content.catalog import beginner_path, build_catalog
+from raftviz.lessons.starter import starter_challenge, starter_lesson
+from raftviz.server.content.format_reference import command_table, key_tables
 from raftviz.server.content.glossary import glossary_by_letter
 from raftviz.server.content.lectures import exercise_cards, find_exercise, translated_plans
 from raftviz.server.content.library import LessonLibrary, lesson_title
@@ -114,6 +116,18 @@ def blueprint(
         title = locale.translate("glossary.title")
         return flask.render_template("glossary.html", title=title, letters=letters)
 
+    @pages.get("/format", strict_slashes=False)
+    def lesson_format() -> str:
+        language = locale.request_language()
+        return flask.render_template(
+            "format.html",
+            title=locale.translate("format.title"),
+            lesson=starter_lesson(lang=language),
+            challenge=starter_challenge(language),
+            commands=command_table(language),
+            tables=key_tables(language),
+        )
+
     @pages.get("/sandbox", strict_slashes=False)
     def sandbox() -> str:
         sandbox_config = parse_sandbox_query(flask.request.args)
@@ -140,6 +154,12 @@ def blueprint(
     def draft() -> str:
         return room("draft", locale.translate("draft.title"))
 
+    @pages.get("/published", strict_slashes=False)
+    def published() -> str:
+        step = flask.request.args.get("step")
+        number = None if step is None else _parse_int("step", step)
+        return room("published", locale.translate("published.title"), step=number)
+
     @pages.get("/edit", strict_slashes=False)
     def edit() -> str:
         for param in ("exercise", "solution"):
@@ -154,7 +174,8 @@ def blueprint(
     @pages.get(EMBED)
     def embed() -> str:
         query = flask.request.args
-        found = None if query.get("draft") == "1" else lesson_library.find(query.get("lesson", ""))
+        kind = next((each for each in ("draft", "published") if query.get(each) == "1"), "lesson")
+        found = lesson_library.find(query.get("lesson", "")) if kind == "lesson" else None
         numbers = {
             name: None if query.get(name) is None else _parse_int(name, query[name])
             for name in ("step", "event")
@@ -166,9 +187,9 @@ def blueprint(
         title = (
             lesson_title(found, locale.request_language())
             if found
-            else locale.translate("draft.title")
+            else locale.translate("draft.title" if kind == "draft" else "published.title")
         )
-        return flask.render_template("embed.html", lesson=found, title=title, **context)
+        return flask.render_template("embed.html", kind=kind, lesson=found, title=title, **context)
 
     return pages
 

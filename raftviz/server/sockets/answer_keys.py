@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import weakref
+from collections.abc import Sequence
+
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.errors import ErrorCode, RequestError
@@ -9,9 +12,18 @@ from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import library_lesson_id
 from raftviz.server.sockets.client import ConnectedClient
-from raftviz.server.wire.lessons import without_answers
+from raftviz.server.wire.lessons import (
+    Outcome,
+    StepQuestion,
+    StepTexts,
+    outcome_of,
+    without_answers,
+)
 from raftviz.server.wire.requests import Answer
 from raftviz.server.wire.responses import AnswerResponse, SessionInfo
+
+_latest_outcomes: weakref.WeakKeyDictionary[Room, tuple[int, Outcome]] = weakref.WeakKeyDictionary()
+"""The step and outcome of the latest prediction in each draft's room. A class asks for the same one."""
 
 
 def visible_session(room: Room, role: ClientRole, client: ConnectedClient) -> SessionInfo:
@@ -37,25 +49,16 @@ def feedback(
     still working on it.
     """
     lesson = room.session.get("lesson")
-    steps = lesson["steps"] if lesson else []
-    step = steps[request.step] if request.step < len(steps) else None
-    question = step and (step["ask"] or step["predict"])
-    if not question:
-        raise RequestError(ErrorCode.BAD_REQUEST, kind="answer.step", where="answer.step")
+    question = question_at(lesson["steps"] if lesson else [], request.step)
     if _is_withheld(room, client, request.step, rooms):
         raise RequestError(ErrorCode.FORBIDDEN, kind="answer.withheld")
-    count = len(question["choices"])
-    has_answered = request.choice is not None and request.choice < count
-    if not has_answered and not room.classroom.has_revealed(request.step):
-        raise RequestError(
-            ErrorCode.BAD_REQUEST,
-            kind="question.choice",
-            where="answer.choice",
-            most=str(count - 1),
-        )
+    if not room.classroom.has_revealed(request.step):
+        check_choice(question, request.choice)
     response: AnswerResponse = {"ok": True, "question": question}
     lesson_id = library_lesson_id(room.session)
     if lesson_id is None:
+        if "after" in question:
+            response["outcome"] = _draft_outcome(room, request.step)
         return response
     if request.language in library.find(lesson_id).texts:
         texts = library.texts(lesson_id, request.language)["steps"][request.step]
@@ -63,6 +66,39 @@ def feedback(
     if "after" in question:
         response["outcome"] = library.outcome(lesson_id, request.step + 1)
     return response
+
+
+def question_at(steps: Sequence[StepTexts], index: int) -> StepQuestion:
+    """Return the question in a 0-based step. Raises RequestError if there is none."""
+    step = steps[index] if index < len(steps) else None
+    question = step and (step["ask"] or step["predict"])
+    if not question:
+        raise RequestError(ErrorCode.BAD_REQUEST, kind="answer.step", where="answer.step")
+    return question
+
+
+def check_choice(question: StepQuestion, choice: int | None) -> None:
+    """Raise RequestError unless `choice` is the index of one of the question's choices."""
+    count = len(question["choices"])
+    if choice is None or choice >= count:
+        raise RequestError(
+            ErrorCode.BAD_REQUEST,
+            kind="question.choice",
+            where="answer.choice",
+            most=str(count - 1),
+        )
+
+
+def _draft_outcome(room: Room, index: int) -> Outcome:
+    """Return the events that resolve the prediction in a step of the room's draft lesson."""
+    latest = _latest_outcomes.get(room)
+    if latest is None or latest[0] != index:
+        step = room.session["lesson"]["steps"][index]
+        assert step["predict"] is not None
+        simulation = next(iter(room.branches)).simulation
+        outcome = outcome_of(step["predict"]["after"], simulation, step["end"])
+        latest = _latest_outcomes[room] = index, outcome
+    return latest[1]
 
 
 def _is_withheld(room: Room, client: ConnectedClient, step: int, rooms: RoomRegistry) -> bool:
@@ -73,6 +109,11 @@ def _is_withheld(room: Room, client: ConnectedClient, step: int, rooms: RoomRegi
     if client.teacher_access or lesson_id is None:
         return False
     # Otherwise a student could look the answer up by taking the same lesson in another window.
+    return is_being_polled(lesson_id, step, rooms)
+
+
+def is_being_polled(lesson_id: str, step: int, rooms: RoomRegistry) -> bool:
+    """Return whether a teacher who has the teacher key is asking a class the question in `step`."""
     return any(
         other.classroom.has_teacher_key and other.members and other.classroom.is_polling(step)
         for other in rooms.with_lesson(lesson_id)

@@ -10,7 +10,7 @@ from raftviz.errors import Error
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
-from raftviz.server.content.saved_session import start_saved
+from raftviz.server.content.saved_session import start_saved, with_draft
 from raftviz.server.core import errors
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.errors import ErrorCode, NoResponseError, RequestError
@@ -191,10 +191,13 @@ class Handlers:
         """Build a new room's initial state from the lesson, saved session, draft or sandbox in the request."""
         if request.lesson is not None:
             return self._lesson_library.start(request.lesson)
+        session = request.session
         if request.deflated is not None:
-            return self.start_saved(inflate_json(request.deflated, self._limits.session_bytes))
-        if request.session is not None:
-            return self.start_saved(request.session)
+            session = inflate_json(request.deflated, self._limits.session_bytes)
+        if session is not None and request.draft is not None:
+            return with_draft(self.start_saved(session), self._drafts.start(request.draft))
+        if session is not None:
+            return self.start_saved(session)
         if request.draft is not None:
             return self._drafts.start(request.draft)
         return start_sandbox(request.sandbox or {}, self._limits)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from copy import deepcopy
 from pathlib import Path
 from typing import NotRequired, TypedDict, TypeVar
@@ -11,6 +11,7 @@ from raftviz.engine.core.events import Event
 from raftviz.lessons import Failure, Lesson, Run, StepResult, template
 from raftviz.lessons.model import Screen
 from raftviz.server.wire.serialize import Encoded, encode_event
+from raftviz.simulation import Simulation
 
 
 class LessonLink(TypedDict):
@@ -266,9 +267,15 @@ def outcome(run: Run, step: int) -> Outcome | None:
     predict = run.steps[step].predict
     if predict is None:
         return None
-    start = run.steps[step].end_seq
-    fork = run.simulation.fork(at=start)
-    for command in predict.after:
+    return outcome_of(predict.after, run.simulation, run.steps[step].end_seq)
+
+
+def outcome_of(
+    commands: Iterable[Mapping[str, object]], simulation: Simulation, start: int
+) -> Outcome:
+    """Return the events that `commands` cause on a fork of `simulation` at event `start`."""
+    fork = simulation.fork(at=start)
+    for command in commands:
         fork.do(command)
     events = fork.event_log
 

@@ -148,7 +148,9 @@ _OPEN = fields(
 
 
 def _open(**data: Unpack[OpenFields]) -> Open:
-    sources = ("lesson", "sandbox", "session", "deflated", "draft")
+    sources = ["lesson", "sandbox", "session", "deflated", "draft"]
+    if "session" in data or "deflated" in data:
+        sources.remove("draft")  # A saved session may come with the draft that it started from.
     if "room" not in data and sum(name in data for name in sources) != 1:
         raise RequestError(ErrorCode.BAD_REQUEST, kind="message.open", where="open")
     return Open(

@@ -17,6 +17,7 @@ import { lazyParts } from '../lib/idle.js';
  * @property {() => string[]} lines Returns the cluster state as lines of text.
  * @property {(name: 'save'|'record'|'variant'|'resync'|'earlier', request: Record<string, any>) => Promise<any>} ask
  * @property {import('../store/model.js').UiState} uiState
+ * @property {string} [draft] The source of the draft or published lesson from which the page opened its room.
  * @property {() => void} changed Requests a redraw.
  * @property {import('../store/player.js').Player['stayBehind']} stayBehind
  */
@@ -39,8 +40,14 @@ export function createDialogs(source, dispatch, store) {
     ({ createExportDialog }) => createExportDialog({ ...source, print, comparedRun }),
   );
   const sharePanel = lazy(
-    () => import('../export/share.js'),
-    ({ createShare }) => createShare({ ...source, openExport, teach: () => dispatch({ type: 'teach' }) }),
+    () => Promise.all([import('../export/share.js'), import('../publish/linked_lesson.js')]),
+    ([{ createShare }, { createDraftSharing }]) =>
+      createShare({
+        ...source,
+        draft: source.draft ? createDraftSharing(source.draft) : null,
+        openExport,
+        teach: () => dispatch({ type: 'teach' }),
+      }),
   );
   const comparison = lazy(
     () => import('../compare/compare.js'),

@@ -10,8 +10,8 @@ import { parseRunFragment, unpack } from '../export/links.js';
 
 /**
  * @param {string} fragment
- * @returns {Promise<{session: any, texts: string, problem: string|null}>} The decoded session. `texts` is the URL of
- *   the lesson's translation; `problem` is the error message if decoding failed.
+ * @returns {Promise<{session: any, texts: string, problem: string|null, draft?: string}>} The decoded session. `texts`
+ *   is the URL of the lesson's translation; `problem` is the error message if decoding failed.
  */
 export async function openLinkedRun(fragment) {
   const packed = parseRunFragment(fragment);
@@ -27,4 +27,16 @@ export async function openLinkedRun(fragment) {
   } catch {
     return { session: null, texts: '', problem: t('run.damaged') };
   }
+}
+
+/**
+ * Reloads the page when another link is opened in its tab. A link within the page, such as the skip link, must not
+ * remove the run or lesson from the URL.
+ */
+export function followLinkChanges() {
+  const own = location.hash;
+  addEventListener('hashchange', () => {
+    if (own && !location.hash.includes('=')) history.replaceState(history.state, '', own);
+    else location.reload();
+  });
 }

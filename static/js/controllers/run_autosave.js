@@ -46,9 +46,11 @@ function runAt(run, position) {
  * @param {{
  *   room: () => Room,
  *   memory: () => ReturnType<typeof import('../net/reload_memory.js').createReloadStorage>,
- * }} getters Getters for the room connection and the reload storage.
+ *   draft?: string,
+ * }} page Getters for the room connection and the reload storage, and the source of a draft or published lesson.
  */
-export function createRunAutosave({ store, player, lessonPlayer, uiState, changed }, before, { room, memory }) {
+export function createRunAutosave({ store, player, lessonPlayer, uiState, changed }, before, page) {
+  const { room, memory, draft } = page;
   const loadSessionFile = fetchWhenIdle(() => import('../export/session_file.js'));
   const text = before && storedRun(before.room);
   const found = parseRun(text);
@@ -102,7 +104,8 @@ export function createRunAutosave({ store, player, lessonPlayer, uiState, change
         };
     // If another page in this browser has already resumed the run, join its room.
     const successor = store.session() && store.role() !== 'presenter' ? null : successorOf(old);
-    room().resumeRun({ room: successor, token: successor && memory().token(successor), fresh: { session: fittedRun } });
+    const fresh = { session: fittedRun, ...(draft && { draft }) };
+    room().resumeRun({ room: successor, token: successor && memory().token(successor), fresh });
   }
 
   function saveRun() {

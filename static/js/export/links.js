@@ -41,36 +41,59 @@ export function fromBase64(text) {
 }
 
 /**
+ * @param {string} text
+ * @returns {Promise<string>} The text, compressed and encoded for a URL fragment.
+ */
+export async function deflate(text) {
+  const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate'));
+  return toBase64(new Uint8Array(await new Response(stream).arrayBuffer()));
+}
+
+/** How many compressed bytes are inflated at a time. They can expand about a thousandfold. */
+const INFLATE_CHUNK_BYTES = 1024;
+
+/**
+ * @param {string} encoded The output of `deflate`.
+ * @param {number} maxBytes
+ * @returns {Promise<string>} The text. Rejects if it is corrupt, and with a RangeError if it exceeds `maxBytes`.
+ */
+export async function inflate(encoded, maxBytes) {
+  const bytes = fromBase64(encoded);
+  let offset = 0;
+  // A browser inflates a whole chunk before any of it can be counted.
+  const chunks = new ReadableStream({
+    pull(controller) {
+      if (offset >= bytes.length) controller.close();
+      else controller.enqueue(bytes.subarray(offset, (offset += INFLATE_CHUNK_BYTES)));
+    },
+  });
+  const reader = chunks.pipeThrough(new DecompressionStream('deflate')).getReader();
+  const decoder = new TextDecoder('utf-8', { fatal: true });
+  let size = 0;
+  let text = '';
+  for (;;) {
+    const { done, value } = await reader.read();
+    if (done) return text + decoder.decode();
+    size += value.length;
+    if (size > maxBytes) {
+      await reader.cancel();
+      throw new RangeError('too long');
+    }
+    text += decoder.decode(value, { stream: true });
+  }
+}
+
+/**
  * @param {any} session The session as the server saved it.
  * @returns {Promise<string>} The session, compressed and encoded for a URL fragment.
  */
-export async function pack(session) {
-  const stream = new Blob([JSON.stringify(session)]).stream().pipeThrough(new CompressionStream('deflate'));
-  return toBase64(new Uint8Array(await new Response(stream).arrayBuffer()));
-}
+export const pack = (session) => deflate(JSON.stringify(session));
 
 /**
  * @param {string} text The output of `pack`.
  * @returns {Promise<any>} The session. Rejects if the text is corrupt or decompresses to more than the size limit.
  */
-export async function unpack(text) {
-  const stream = new Blob([fromBase64(text)]).stream().pipeThrough(new DecompressionStream('deflate'));
-  const reader = stream.getReader();
-  const decoder = new TextDecoder('utf-8', { fatal: true });
-  let size = 0;
-  let json = '';
-  for (;;) {
-    const { done, value } = await reader.read();
-    if (done) break;
-    size += value.length;
-    if (size > MAX_SESSION_BYTES) {
-      await reader.cancel();
-      throw new Error('too long');
-    }
-    json += decoder.decode(value, { stream: true });
-  }
-  return JSON.parse(json + decoder.decode());
-}
+export const unpack = async (text) => JSON.parse(await inflate(text, MAX_SESSION_BYTES));
 
 /**
  * @param {string} fragment A URL fragment, including the "#".

@@ -4,29 +4,36 @@
  * @module export/share
  */
 
-import { html, text } from '../lib/dom.js';
+import { createButton, html } from '../lib/dom.js';
+import { messageOf } from '../lib/error_text.js';
 import { sharedBaseUrl } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
-import { copy } from '../ui/clipboard.js';
+import { createCopyRow } from './copy_row.js';
 import { MAX_LINK_LENGTH, liveLink, momentLink, pack, runLink } from './links.js';
 import { downloadSession } from './session_file.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
-/** How long a button shows "Copied", ms. */
-const COPIED_DURATION = 2500;
+/**
+ * @typedef {object} DraftSharing The actions for a room whose lesson is a draft or a published one.
+ * @property {() => void} publish Opens the Publish dialog.
+ * @property {() => Promise<string>} editorLink
+ * @property {(parameters: Record<string, string|number|null>) => Promise<string>} link Returns the lesson's permanent
+ *   link, with the given query parameters.
+ */
 
 /**
  * Creates the Share popover with links to the current run.
  * @param {{
  *   model: () => Model,
  *   ask: (name: 'save', request: Record<string, any>) => Promise<any>,
+ *   draft: DraftSharing|null,
  *   openExport: () => void,
  *   teach: () => void,
  * }} source
  * @returns {{show: (anchor: Element|null) => void}}
  */
-export function createShare({ model, ask, openExport, teach }) {
+export function createShare({ model, ask, draft, openExport, teach }) {
   const root = html('div', {
     class: 'share',
     id: 'share',
@@ -35,34 +42,9 @@ export function createShare({ model, ask, openExport, teach }) {
     'aria-labelledby': 'share-title',
   });
 
-  /**
-   * @param {'live'|'moment'|'run'} name
-   * @param {string} title
-   * @param {string} hint
-   */
-  function row(name, title, hint) {
-    const link = html('input', { type: 'text', readonly: true, 'aria-label': title, onfocus: () => link.select() });
-    const button = html('button', {
-      type: 'button',
-      text: t('share.copy'),
-      'aria-label': t('share.copy.what', { what: title }),
-    });
-    const hintElement = html('p', { class: 'share-hint', text: hint });
-    button.addEventListener('click', async () => {
-      text(button, t((await copy(link.value)) ? 'share.copied' : 'share.by-hand'));
-      link.select();
-      setTimeout(() => text(button, t('share.copy')), COPIED_DURATION);
-    });
-    const root = html('section', { class: 'share-row', 'data-link': name }, [
-      html('h3', { text: title }),
-      hintElement,
-      html('div', { class: 'share-line' }, [link, button]),
-    ]);
-    return { root, link, button, hintElement };
-  }
-  const live = row('live', t('share.live'), t('share.live.hint'));
-  const moment = row('moment', t('share.moment'), '');
-  const run = row('run', t('share.run'), '');
+  const live = createCopyRow('live', t('share.live'), t('share.live.hint'));
+  const moment = createCopyRow('moment', t('share.moment'));
+  const run = createCopyRow('run', t('share.run'));
   const file = html('button', { type: 'button', text: t('share.run.file'), hidden: true });
   run.root.append(file);
   const more = html('button', {
@@ -85,6 +67,7 @@ export function createShare({ model, ask, openExport, teach }) {
   });
   root.append(
     html('h2', { class: 'visually-hidden', id: 'share-title', text: t('header.share') }),
+    ...(draft ? [createDraftActions(draft)] : []),
     teachButton,
     live.root,
     moment.root,
@@ -99,27 +82,63 @@ export function createShare({ model, ask, openExport, teach }) {
     if (saved) downloadSession(saved, model().session.title);
   });
 
-  /** @param {ReturnType<typeof row>} of @param {string|null} url */
-  function fill(of, url) {
-    of.link.value = url ?? '';
-    of.button.disabled = url === null;
-    /** @type {HTMLElement} */ (of.link.parentElement).hidden = url === null;
+  /** @param {DraftSharing} sharing */
+  function createDraftActions({ publish, editorLink }) {
+    const edit = html('a', { class: 'button', target: '_blank', rel: 'noopener', text: t('publish.edit') });
+    void editorLink().then((url) => (edit.href = url));
+    function openDialog() {
+      root.hidePopover();
+      publish();
+    }
+    return html('div', { class: 'wrap-row' }, [
+      createButton(t('publish.menu'), openDialog, { class: 'primary' }),
+      edit,
+    ]);
   }
 
-  async function fillRun() {
-    const { branch, seq } = model();
-    fill(run, null);
+  /** Counts the openings, so that a slow link from an earlier one is discarded. */
+  let opening = 0;
+
+  /** @param {Model} now @param {import('./links.js').LinkTarget} target */
+  async function fillMoment(now, target) {
+    const { lesson, event, compare = null } = target;
+    const isLessonLink = lesson !== null && !compare?.startsWith('branch:');
+    const id = opening;
+    let url = momentLink(now.session.draft ? { ...target, lesson: null } : target);
+    let opensLesson = isLessonLink && !now.session.draft;
+    if (draft && isLessonLink) {
+      moment.fill(null);
+      moment.describe(t('share.run.making'));
+      // If publishing fails, the link to the room still works.
+      const published = await draft.link({ step: lesson.step + 1, event, compare }).catch(() => null);
+      opensLesson = published !== null;
+      url = published ?? url;
+    }
+    if (id !== opening) return;
+    moment.fill(url);
+    moment.describe(t(opensLesson ? 'share.moment.lesson' : 'share.moment.room', { event }));
+  }
+
+  /** @param {Model} now */
+  async function fillRun({ branch, seq, session, compare }) {
+    const id = opening;
+    run.fill(null);
     file.hidden = true;
-    text(run.hintElement, t('share.run.making'));
+    run.describe(t('share.run.making'));
     try {
-      saved = (await ask('save', { moment: { branch, seq } })).session;
-      const url = runLink(sharedBaseUrl(), await pack(saved));
-      const short = url.length <= MAX_LINK_LENGTH;
-      fill(run, short ? url : null);
+      const response = await ask('save', { moment: { branch, seq } });
+      const packed = await pack(response.session);
+      const plain = runLink(sharedBaseUrl(), packed);
+      const withText = draft && session.lesson ? await draft.link({ compare }).catch(() => null) : null;
+      if (id !== opening) return;
+      saved = response.session;
+      const short = plain.length <= MAX_LINK_LENGTH;
+      run.fill(short ? (withText ? `${withText}&s=${packed}` : plain) : null);
       file.hidden = short;
-      text(run.hintElement, short ? t('share.run.hint') : t('share.run.long'));
+      const lacksText = session.draft && session.lesson && !withText;
+      run.describe(t(short ? (lacksText ? 'share.run.bare' : 'share.run.hint') : 'share.run.long'));
     } catch (error) {
-      text(run.hintElement, error instanceof Error ? error.message : String(error));
+      if (id === opening) run.describe(messageOf(error));
     }
   }
 
@@ -139,10 +158,10 @@ export function createShare({ model, ask, openExport, teach }) {
         compare: now.compare,
         lesson: now.lesson ? { id: now.lesson.id, step: Math.max(0, now.step) } : null,
       };
-      fill(live, liveLink(target));
-      fill(moment, momentLink(target));
-      text(moment.hintElement, t(now.lesson ? 'share.moment.lesson' : 'share.moment.room', { event: now.seq }));
-      void fillRun();
+      opening += 1;
+      live.fill(liveLink(target));
+      void fillMoment(now, target);
+      void fillRun(now);
       root.showPopover();
       live.button.focus();
       root.addEventListener(

@@ -4,7 +4,7 @@
  * @module lib/draft
  */
 
-import { readStored, writeStored } from './storage.js';
+import { readStored, tabStorage, writeStored } from './storage.js';
 
 const KEY = 'raftviz:draft';
 
@@ -19,6 +19,17 @@ export const readDraft = () => readStored(KEY) ?? '';
  * @returns {boolean} Whether the draft was saved.
  */
 export const storeDraft = (text) => writeStored(KEY, text);
+
+/**
+ * Returns the draft that this tab presents. The editor may change the saved draft while the tab keeps its room.
+ * @param {boolean} isReturning Whether the tab returns to a room that it opened earlier.
+ * @returns {string} The draft; empty if there is none.
+ */
+export function presentedDraft(isReturning) {
+  const draft = (isReturning && readStored(`${KEY}:presented`, tabStorage)) || readDraft();
+  writeStored(`${KEY}:presented`, draft, tabStorage);
+  return draft;
+}
 
 /** @param {string} exercise */
 const keyOf = (exercise) => `${KEY}:exercise:${exercise}`;

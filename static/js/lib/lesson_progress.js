@@ -174,7 +174,7 @@ export function createProgress(now, storage) {
   return {
     update(model) {
       const { lesson } = model;
-      if (!lesson || model.step < 0) return;
+      if (!lesson || model.step < 0 || model.session?.draft) return; // A draft may have a built-in lesson's id.
       const reached = currentProgress(model, lesson);
       const serialized = JSON.stringify([lesson.id, reached]);
       if (serialized === lastSaved) return;

@@ -27,7 +27,7 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
  * @property {(
  *   | {lesson: string}
  *   | {sandbox: Record<string, any>}
- *   | {session: Record<string, any>}
+ *   | {session: Record<string, any>, draft?: string}
  *   | {draft: string}
  *   | null
  * )} fresh What to create if the room does not exist; null to create nothing.

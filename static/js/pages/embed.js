@@ -1,16 +1,20 @@
 /**
- * A lesson embedded in another page: the stage, the step's text and basic playback controls. It fetches the whole run
- * once and needs no room, socket or storage.
+ * A lesson embedded in another page: the stage, the step's text and question, and basic playback controls. It fetches
+ * the whole run once and needs no room, socket or storage. The lesson is one of the server's, a published one in the
+ * URL's fragment, or the editor's draft.
  *
  * @module pages/embed
  */
 
-import { choiceOrder } from '../lib/choice_order.js';
-import { attr, createButton, html, text } from '../lib/dom.js';
+import { attr, createButton, hide, html, text } from '../lib/dom.js';
+import { messageOf } from '../lib/error_text.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
 import { urlOf } from '../lib/urls.js';
 import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
 import { goToEvent, goToStep, isOutsideStep } from '../controllers/start_position.js';
+import { createEmbedQuestion } from '../publish/embed_question.js';
+import { readLesson } from '../publish/lesson_link.js';
+import { post, publishedLink } from '../publish/publication.js';
 import { wallNow } from '../store/clock.js';
 import { createLessonPlayer } from '../store/lesson_player.js';
 import { fetchLessonTranslation } from '../store/lesson_texts.js';
@@ -55,7 +59,12 @@ const title = html('h2');
 /** The notice that the step in the URL does not exist. It disappears on the first navigation. */
 const note = html('p', { class: 'embed-note', role: 'status', hidden: true });
 const stepText = html('div', { class: 'embed-text', role: 'group', 'aria-label': t('lesson.body'), tabindex: 0 });
-byId('words').append(html('p', { class: 'embed-step' }, [count]), note, title, stepText);
+const lessonApi = `/api/lessons/${encodeURIComponent(page.lesson ?? '')}`;
+const question = createEmbedQuestion(
+  async (step, choice) => (await post(`${lessonApi}/answers/${step}/${choice}?lang=${pageLanguage}`)).question,
+  (step) => navigate(() => lessonPlayer.answered(step, wallNow())),
+);
+byId('words').append(html('p', { class: 'embed-step' }, [count]), note, title, stepText, question.root);
 
 const back = iconButton(t('embed.back'), 'back', () => navigate(() => lessonPlayer.back()));
 const play = createButton(
@@ -74,8 +83,8 @@ byId('transport').append(back, play, next, bar);
 let store = createStore(texts);
 const stage = createStaticStage(byId('stage'));
 let player = createPlayer(store.journal(), RATE, prefersReducedMotion);
-/** Questions are treated as answered, because an embed only displays them. */
-let lessonPlayer = createLessonPlayer(player, store.lesson, () => true);
+const isAnswered = (/** @type {number} */ step) => question.isAnswered(store.lesson()?.steps[step]);
+let lessonPlayer = createLessonPlayer(player, store.lesson, isAnswered);
 const uiState = createUiState();
 let size = { width: 0, height: 0 };
 let drawnStep = -2;
@@ -107,30 +116,33 @@ function renderStep(model) {
     play.replaceChildren(icon(playing));
     attr(play, 'aria-label', t(`embed.${/** @type {'play'|'pause'} */ (playing)}`));
   }
-  if (!step || !model.lesson || model.step === drawnStep) return;
-  drawnStep = model.step;
-  text(count, t('embed.step', { number: step.index + 1, of: model.lesson.steps.length }));
-  text(title, step.title);
-  richText(stepText, step.html);
-  for (const link of stepText.querySelectorAll('a')) link.target = '_blank'; // Other pages cannot be framed.
+  const { lesson } = model;
+  if (!step || !lesson) return;
+  const isEnd = model.ended && Boolean(lesson.recap);
+  const position = isEnd ? lesson.steps.length : step.index;
+  if (position === drawnStep) return;
+  drawnStep = position;
+  text(count, isEnd ? t('lesson.end') : t('embed.step', { number: step.index + 1, of: lesson.steps.length }));
+  text(title, isEnd ? t('lesson.recap') : step.title);
+  richText(stepText, isEnd ? (lesson.recap ?? '') : step.html);
   markTerms(model);
-  const question = step.ask ?? step.predict;
-  if (question) {
-    const choices = choiceOrder(question.choices, null, step.index).map((i) =>
-      html('li', { text: question.choices[i] }),
-    );
-    stepText.append(html('p', {}, [html('strong', { text: question.question })]), html('ul', {}, choices));
+  if (!isEnd && step.beside) stepText.append(html('p', { text: comparisonText(step.beside) }));
+  if (!isEnd && step.differs) stepText.append(createMisconception(step.differs));
+  for (const link of stepText.querySelectorAll('a')) link.target = '_blank'; // Other pages cannot be framed.
+  hide(stepText, !stepText.hasChildNodes());
+  question.show(isEnd ? undefined : step);
+  attr(byId('main'), 'data-question', !question.root.hidden);
+  stepText.scrollTop = question.root.scrollTop = 0;
+  bar.value = (step.index + 1) / lesson.steps.length;
+  back.disabled = position === 0;
+  next.disabled = position === lesson.steps.length - (lesson.recap ? 0 : 1);
+  if (page.kind === 'lesson') {
+    attr(byId('open'), 'href', urlOf(`/lesson/${encodeURIComponent(lesson.id)}?step=${step.index + 1}`));
+  } else if (page.kind === 'published') {
+    attr(byId('open'), 'href', publishedLink(urlOf(''), location.hash, { step: step.index + 1 }));
+    hide(byId('open'), false);
   }
-  if (step.beside) stepText.append(html('p', { text: comparisonText(step.beside) }));
-  if (step.differs) stepText.append(createMisconception(step.differs));
-  stepText.scrollTop = 0;
-  bar.value = (step.index + 1) / model.lesson.steps.length;
-  back.disabled = step.index === 0;
-  next.disabled = step.index === model.lesson.steps.length - 1;
-  if (!page.draft) {
-    attr(byId('open'), 'href', urlOf(`/lesson/${encodeURIComponent(model.lesson.id)}?step=${step.index + 1}`));
-  }
-  text(byId('announce'), step.title);
+  text(byId('announce'), title.textContent ?? '');
 }
 
 /**
@@ -169,8 +181,9 @@ function loadRun({ session, events }) {
     branches: [{ id: 'main', name: '', parent: null, at: null, last: events.length, now: 0, lesson: true }],
   });
   player = createPlayer(store.journal(), RATE, prefersReducedMotion);
-  lessonPlayer = createLessonPlayer(player, store.lesson, () => true);
+  lessonPlayer = createLessonPlayer(player, store.lesson, isAnswered);
   drawnStep = -2;
+  text(byId('title'), store.session()?.title ?? '');
   loop.request();
 }
 
@@ -218,18 +231,25 @@ function listenToEditor() {
   ready();
 }
 
-if (page.draft) {
+/** @returns {Promise<Pick<Opened, 'session'|'events'>>} The lesson's run. Rejects with a user-facing message. */
+async function fetchRun() {
+  if (page.kind === 'published') return post('/api/draft', await readLesson(location.hash));
+  const response = await fetch(urlOf(`${lessonApi}/run.json`)).catch(() => null);
+  if (!response?.ok) throw new Error(t('embed.offline'));
+  return response.json();
+}
+
+if (page.kind === 'draft') {
   listenToEditor();
 } else {
-  fetch(urlOf(`/api/lessons/${encodeURIComponent(page.lesson ?? '')}/run.json`))
-    .then((answer) => (answer.ok ? answer.json() : Promise.reject(new Error(String(answer.status)))))
+  if (page.kind === 'published') addEventListener('hashchange', () => location.reload());
+  fetchRun()
     .then((data) => {
       loadRun(data);
       goToUrlPosition();
       fitStage();
     })
     .catch((error) => {
-      console.error(error);
-      byId('words').replaceChildren(html('p', { class: 'embed-problem', role: 'alert', text: t('embed.offline') }));
+      byId('main').replaceChildren(html('p', { class: 'embed-problem', role: 'alert', text: messageOf(error) }));
     });
 }

@@ -13,7 +13,7 @@ import { DEFAULT_RATE, followRoom } from '../controllers/follow_room.js';
 import { withLessonActions } from '../controllers/lesson_actions.js';
 import { createLessonUrlSync } from '../controllers/lesson_url.js';
 import { createDispatch } from '../lib/dispatch.js';
-import { readDraft } from '../lib/draft.js';
+import { presentedDraft } from '../lib/draft.js';
 import { messageOf } from '../lib/error_text.js';
 import { fetchOptionalJson } from '../lib/fetching.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
@@ -25,7 +25,7 @@ import { createOfflineLink, isOfflinePage } from '../net/offline_link.js';
 import { createReloadStorage, historyEntryTime } from '../net/reload_memory.js';
 import { createRoom } from '../net/room.js';
 import { createLink } from '../net/socket.js';
-import { openLinkedRun } from '../controllers/linked_run.js';
+import { followLinkChanges, openLinkedRun } from '../controllers/linked_run.js';
 import { createRunAutosave } from '../controllers/run_autosave.js';
 import { comparisonToRestore } from '../controllers/start_position.js';
 import { createPageTime, dateNow, wallNow } from '../store/clock.js';
@@ -71,8 +71,13 @@ const [translations, lessonTexts] = await Promise.all([
 ]);
 setLanguage(pageLanguage, translations);
 
-/** The run embedded in the URL. */
-const packed = page.kind === 'run' ? await openLinkedRun(location.hash) : null;
+/** The run or published lesson embedded in the URL. */
+const packed =
+  page.kind === 'run'
+    ? await openLinkedRun(location.hash)
+    : page.kind === 'published'
+      ? await (await import('../publish/linked_lesson.js')).openLinkedLesson(location.hash)
+      : null;
 const texts = packed ? await fetchLessonTranslation(packed.texts) : lessonTexts;
 
 /**
@@ -99,6 +104,8 @@ function openMemory() {
   );
 }
 const before = memory.load();
+/** The source of a draft or published lesson; empty on other pages. */
+const draft = page.kind === 'draft' ? presentedDraft(before !== null) : (packed?.draft ?? '');
 
 const store = createStore(texts);
 const uiState = createUiState();
@@ -207,8 +214,8 @@ function changed() {
  */
 function newRoom() {
   if (page.kind === 'lesson' && page.lesson) return { lesson: page.lesson };
-  if (packed?.session) return { session: packed.session };
-  if (page.kind === 'draft') return { draft: readDraft() };
+  if (packed?.session) return { session: packed.session, ...(draft && { draft }) };
+  if (draft) return { draft };
   return page.kind === 'sandbox' ? { sandbox: JSON.parse(page.config || '{}') ?? {} } : null;
 }
 
@@ -216,7 +223,7 @@ function newRoom() {
 const isUntouched = () => store.journal().timeAt(store.journal().end()) === 0;
 
 const context = { store, player, lessonPlayer, uiState, now: pageNow, changed };
-const autosave = createRunAutosave(context, before, { room: () => room, memory: () => memory });
+const autosave = createRunAutosave(context, before, { room: () => room, memory: () => memory, draft });
 const listeners = followRoom(context, {
   asked: page,
   event: packed?.session?.moment?.event ?? (page.event ? Number(page.event) : null),
@@ -266,7 +273,7 @@ const room = createRoom(
   },
 );
 
-const problem = packed?.problem ?? (page.kind === 'draft' && !readDraft() ? t('draft.none') : null);
+const problem = packed?.problem ?? (page.kind === 'draft' && !draft ? t('draft.none') : null);
 if (problem) {
   uiState.connection = 'error';
   uiState.error = problem;
@@ -292,6 +299,7 @@ const dialogs = createDialogs(
     window: () => model().timeWindow,
     lines: stateLines,
     ask: autosave.ask,
+    draft,
     uiState,
     changed,
     stayBehind: player.stayBehind,
@@ -361,7 +369,7 @@ addEventListener('pagehide', () => {
   });
 });
 if (!isNarrationDeferred) void loadNarration();
-if (page.kind === 'run') addEventListener('hashchange', () => location.reload());
+if (packed) followLinkChanges();
 setTimeout(() => {
   awaitingRoom = false;
   changed();

@@ -16,7 +16,7 @@ export async function copy(text) {
     const area = document.createElement('textarea');
     area.value = text;
     area.className = 'visually-hidden';
-    document.body.append(area);
+    (document.querySelector('dialog:modal') ?? document.body).append(area); // Everything outside a modal is inert.
     area.select();
     const done = document.execCommand('copy');
     area.remove();

@@ -109,7 +109,7 @@ export function createHeader(root, dispatch) {
     text(lessonTitle, session.title);
     attr(title, 'aria-label', lesson ? null : sandboxTitle(session.nodes.length, protocol));
     text(cluster, t('header.cluster', { protocol: t(`protocol.${protocol.name}`), count: nodes.length }));
-    text(number, lesson && !recorded ? t('header.number', { number: lesson.number }) : '');
+    text(number, lesson && !recorded && !session.draft ? t('header.number', { number: lesson.number }) : '');
   }
 
   return {

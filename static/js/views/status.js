@@ -111,6 +111,10 @@ export function createStatus(root, dispatch) {
     }
     dispatch({ type: 'discardRun' });
     const { kind, lesson } = document.body.dataset;
+    if (kind === 'published') {
+      location.reload(); // Assigning a URL with the same fragment would do nothing.
+      return;
+    }
     const fallbackUrl =
       kind === 'draft' ? urlOf('/edit') : kind === 'room' || kind === 'run' ? urlOf('/') : location.href;
     const step = lastModel && lastModel.step > 0 ? `?step=${lastModel.step + 1}` : '';
@@ -138,14 +142,14 @@ export function createStatus(root, dispatch) {
     const terminal = terminalState(model);
     const savedRunKind = terminal === 'gone' ? model.savedRunKind : null;
     const { kind } = document.body.dataset;
-    const run = terminal === 'error' && (kind === 'run' || kind === 'draft');
+    const run = terminal === 'error' && (kind === 'run' || kind === 'draft' || kind === 'published');
     const appears = Boolean(terminal) && overlay.hidden;
     overlay.hidden = !terminal;
     overlay.toggleAttribute('data-beside', Boolean(savedRunKind) && model.last > 0);
     const ended = terminal === 'gone' && model.classroom.over;
     text(
       title,
-      run ? t(kind === 'draft' ? 'draft.title' : 'veil.run') : terminal ? t(`veil.${ended ? 'ended' : terminal}`) : '',
+      run ? t(kind === 'run' ? 'veil.run' : kind === 'draft' ? 'draft.title' : 'embed.error.title') : terminal ? t(`veil.${ended ? 'ended' : terminal}`) : '',
     );
     text(
       bodyText,

@@ -315,6 +315,7 @@ def get_page(server: Server, path: str) -> requests.Response:
         ("/embed?lesson=partition&step=3", 200),
         ("/embed?lesson=partition&event=40&lang=zh&theme=dark&autoplay=1", 200),
         ("/embed?lesson=nowhere", 404),
+        ("/embed?published=1", 200),
         ("/embed", 404),
         ("/embed?lesson=partition&step=x", 400),
         ("/embed?lesson=partition&theme=blue", 400),
@@ -325,7 +326,7 @@ def test_embed_page_can_be_framed(server: Server, path: str, status: int) -> Non
     answer = get_page(server, path)
     assert answer.status_code == status
     policy = answer.headers["Content-Security-Policy"]
-    assert "frame-ancestors *" in policy
+    assert "frame-ancestors" not in policy, "even * would exclude pages opened from disk"
     assert "script-src 'self';" in policy
     assert "X-Frame-Options" not in answer.headers
     assert answer.headers["Cross-Origin-Resource-Policy"] == "cross-origin"
@@ -334,7 +335,17 @@ def test_embed_page_can_be_framed(server: Server, path: str, status: int) -> Non
 
 
 @pytest.mark.parametrize(
-    "path", ["/", "/lesson/partition", "/sandbox", "/run", "/embedded", "/embed/", "/healthz"]
+    "path",
+    [
+        "/",
+        "/lesson/partition",
+        "/sandbox",
+        "/run",
+        "/published",
+        "/embedded",
+        "/embed/",
+        "/healthz",
+    ],
 )
 def test_other_pages_cannot_be_framed_by_other_sites(server: Server, path: str) -> None:
     headers = get_page(server, path).headers

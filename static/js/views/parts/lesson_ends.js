@@ -136,7 +136,7 @@ export function createSummary(model, lesson, { tryOut, go: toStep, recorded }) {
     createScore(lesson, model.answers),
     createSkippedSteps(lesson, model.seen, toStep),
     experiments,
-    recorded
+    recorded || model.session.draft
       ? null
       : html('p', {}, [
           html('a', { href: urlOf(`/lesson/${encodeURIComponent(lesson.id)}/sheet`), text: t('sheet.title') }),

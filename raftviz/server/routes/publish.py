@@ -1,0 +1,91 @@
+"""Routes that publish a draft lesson, and that grade the answers given in an embedded lesson.
+
+Publishing stores nothing: the browser puts the returned source in a link.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Generator, Mapping
+
+import flask
+
+from raftviz.errors import format_user_value
+from raftviz.lessons import Run
+from raftviz.lessons.publishing import publishing
+from raftviz.server import export
+from raftviz.server.content.drafts import DraftRunner
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.core.limits import Limits
+from raftviz.server.http import locale
+from raftviz.server.http.teacher_key import has_teacher_access
+from raftviz.server.http.visitors import visitor
+from raftviz.server.manager.registry import RoomRegistry
+from raftviz.server.sockets import answer_keys
+from raftviz.server.wire.messages import MAX_DRAFT_CHARACTERS
+
+Fields = Generator[None, None, Mapping[str, object]]
+"""Incremental work that returns the fields of a response."""
+
+
+def posted_draft() -> str:
+    """Return the draft lesson in the request's body. Raises RequestError."""
+    # Cross-site forms cannot send this content type, which prevents CSRF.
+    if flask.request.mimetype != "application/yaml":
+        raise RequestError(
+            ErrorCode.BAD_REQUEST,
+            kind="draft.type",
+            where="Content-Type",
+            type=format_user_value(flask.request.mimetype),
+        )
+    try:
+        return flask.request.get_data().decode("utf-8")
+    except UnicodeDecodeError:
+        raise RequestError(ErrorCode.BAD_REQUEST, kind="draft.encoding") from None
+
+
+def blueprint(
+    lesson_library: LessonLibrary, rooms: RoomRegistry, drafts: DraftRunner, limits: Limits
+) -> flask.Blueprint:
+    """Return the blueprint with the routes for publishing and embedding."""
+    routes = flask.Blueprint("publish", __name__)
+
+    def respond(work: Callable[[Run], Fields]) -> dict[str, object]:
+        return {"ok": True, **drafts.process(posted_draft(), visitor(), work)}
+
+    @routes.post("/api/publish")
+    def source() -> dict[str, object]:
+        def work(run: Run) -> Fields:
+            lesson = run.lesson
+            return {
+                "id": lesson.id,
+                "title": lesson.title,
+                "challenge": getattr(lesson, "challenge", None) is not None,
+                "source": (yield from publishing(lesson, MAX_DRAFT_CHARACTERS)),
+            }
+
+        return respond(work)
+
+    @routes.post("/api/publish/offline")
+    def offline() -> dict[str, object]:
+        def work(run: Run) -> Fields:
+            yield
+            return {"page": export.draft_page(run, locale.request_language(), limits)}
+
+        return respond(work)
+
+    @routes.post("/api/lessons/<lesson_id>/answers/<int:step>/<int:choice>")
+    def answer(lesson_id: str, step: int, choice: int) -> dict[str, object]:
+        steps = lesson_library.start(lesson_id).session["lesson"]["steps"]
+        question = answer_keys.question_at(steps, step)
+        if not has_teacher_access() and answer_keys.is_being_polled(lesson_id, step, rooms):
+            raise RequestError(ErrorCode.FORBIDDEN, kind="answer.withheld")
+        answer_keys.check_choice(question, choice)
+        language = locale.request_language()
+        if language in lesson_library.find(lesson_id).texts:
+            question = answer_keys.question_at(
+                lesson_library.texts(lesson_id, language)["steps"], step
+            )
+        return {"ok": True, "question": question}
+
+    return routes

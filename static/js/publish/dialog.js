@@ -1,0 +1,121 @@
+/**
+ * The Publish dialog: a lesson's permanent link, its embed code and its offline file.
+ *
+ * @module publish/dialog
+ */
+
+import { createCopyRow } from '../export/copy_row.js';
+import { MAX_LINK_LENGTH } from '../export/links.js';
+import { download } from '../export/session_file.js';
+import { attr, createButton, html, text, toggle } from '../lib/dom.js';
+import { messageOf } from '../lib/error_text.js';
+import { language, t } from '../lib/i18n.js';
+import { isLocalOnly, sharedBaseUrl, urlOf } from '../lib/urls.js';
+import { closeButton } from '../views/parts/icons.js';
+import { createOfflineFile, createPublication, embedCode, publishedLink } from './publication.js';
+
+/** @typedef {import('./publication.js').Publication} Publication */
+
+/** Creates a line that reports progress or an error. */
+function createStatusLine() {
+  const root = html('p', { class: 'publish-status', role: 'status' });
+  return {
+    root,
+    /** @param {string} message @param {boolean} [isError] */
+    show(message, isError = false) {
+      text(root, message);
+      toggle(root, 'failed', isError);
+    },
+  };
+}
+
+/** Creates the row with the permanent link. @param {Publication} publication */
+function createLinkRow({ fragment }) {
+  const url = publishedLink(sharedBaseUrl(), fragment);
+  const row = createCopyRow('lesson', t('publish.link'), t('publish.link.hint'));
+  row.fill(url);
+  row.button.classList.add('primary');
+  const cautions = [
+    isLocalOnly() && t('publish.local', { origin: sharedBaseUrl() }),
+    url.length > MAX_LINK_LENGTH && t('publish.long', { length: url.length.toLocaleString(language()) }),
+  ];
+  row.root.append(
+    ...cautions.flatMap((caution) => (caution ? html('p', { class: 'publish-status', text: caution }) : [])),
+    html('a', { href: publishedLink(urlOf(''), fragment), target: '_blank', rel: 'noopener', text: t('publish.open') }),
+  );
+  return row;
+}
+
+/** Creates the row with the embed code. @param {Publication} publication */
+function createEmbedRow(publication) {
+  const row = createCopyRow('embed', t('publish.embed'), t('publish.embed.hint'));
+  row.fill(embedCode(sharedBaseUrl(), publication));
+  return row.root;
+}
+
+/** Creates the row that downloads the offline file. @param {string} draft @param {string} name The file's name. */
+function createFileRow(draft, name) {
+  const status = createStatusLine();
+  const button = createButton(t('publish.file.save'), save);
+
+  async function save() {
+    if (button.hasAttribute('aria-disabled')) return;
+    attr(button, 'aria-disabled', 'true'); // A disabled button would lose focus.
+    status.show(t('publish.file.making'));
+    try {
+      download(await createOfflineFile(draft), name);
+      status.show(t('publish.file.saved', { name }));
+    } catch (error) {
+      status.show(messageOf(error), true);
+    }
+    attr(button, 'aria-disabled', null);
+  }
+
+  return html('section', { class: 'share-row' }, [
+    html('h3', { text: t('publish.file') }),
+    html('p', { class: 'share-hint', text: t('publish.file.hint') }),
+    html('div', { class: 'publish-file wrap-row' }, [button, status.root]),
+  ]);
+}
+
+/**
+ * Opens the Publish dialog for a draft lesson.
+ * @param {string} draft The lesson as YAML.
+ */
+export function showPublishDialog(draft) {
+  const status = createStatusLine();
+  const retry = createButton(t('veil.retry'), load);
+  const body = html('div', { class: 'publish-body' }, [status.root, retry]);
+  const dialog = html('dialog', { class: 'publish overlay', 'aria-labelledby': 'publish-title' }, [
+    html('header', { class: 'row' }, [
+      html('h2', { id: 'publish-title', text: t('publish.button') }),
+      closeButton(() => dialog.close()),
+    ]),
+    body,
+  ]);
+
+  /** @param {Publication} publication */
+  function show(publication) {
+    const link = createLinkRow(publication);
+    const others = publication.challenge
+      ? [html('p', { class: 'share-row share-hint', text: t('publish.challenge') })]
+      : [createEmbedRow(publication), createFileRow(draft, `${publication.id}.html`)];
+    const warning = t(publication.challenge ? 'publish.warning.challenge' : 'publish.warning');
+    body.replaceChildren(link.root, ...others, html('p', { class: 'publish-warning', role: 'note', text: warning }));
+    link.button.focus();
+  }
+
+  function load() {
+    retry.hidden = true;
+    status.show(t('share.run.making'));
+    createPublication(draft).then(show, (error) => {
+      status.show(messageOf(error), true);
+      retry.hidden = false;
+    });
+  }
+
+  dialog.addEventListener('close', () => dialog.remove());
+  document.body.append(dialog);
+  load();
+  dialog.showModal();
+}
