@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 import argparse
-from collections.abc import Iterator, Sequence
+import sys
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
-from raftviz import lessons
-from raftviz.cli.exit_codes import FAILED, OK
+from raftviz import challenges, lessons
+from raftviz.cli.exit_codes import FAILED, OK, USAGE
 from raftviz.cli.language import diagnostic_language
 from raftviz.cli.options import Subparsers, add_subcommand
 from raftviz.errors import Error, LessonError, Part
 from raftviz.i18n.console import console_text
+from raftviz.lessons.loader import with_other_errors
 from raftviz.utils import files
 
 
@@ -37,21 +39,46 @@ def _check(arguments: argparse.Namespace) -> int:
     return check(arguments.paths, diagnostic_language(arguments))
 
 
-def _check_all(paths: Sequence[str], lang: str) -> int:
+def _print_error(message: str) -> None:
+    print(f"raftviz: {message}", file=sys.stderr)
+
+
+def _check_all(
+    paths: Sequence[str], lang: str, report: Callable[[str], None] = _print_error
+) -> int:
+    """Check every lesson at `paths`, `report` all errors, and return the most severe exit code."""
     code = OK
     for file in lesson_files(paths):
-        lesson = lessons.load(file)
-        run, error = lessons.run_until_error(lesson)
-        if run.ok and not error:
-            _print_success(run, file, lang)
-        else:
-            print(*run.failures, sep="\n", end="\n" if run.failures else "")
-            _print_legacy_hint(lesson, file, lang)
-            code = FAILED
-        for warning in lesson.warnings:
-            print(f"warn {warning.localize(lang)}")
-        if error:
-            raise error
+        try:
+            code = max(code, _check_file(file, lang))
+        except LessonError as error:
+            for each in error.errors:
+                report(each.localize(lang))
+            if error.has_more:
+                report(console_text("check.more", lang, file=files.display_name(file)))
+            code = USAGE
+    return code
+
+
+def _check_file(file: str, lang: str) -> int:
+    """Run one lesson, print the result and return the exit code. Raise LessonError if it is invalid."""
+    code = OK
+    lesson = lessons.load(file)
+    run, error = lessons.run_until_error(lesson)
+    problems = challenges.check(lesson) if lesson.challenge and not error else []
+    if problems:
+        print(*run.failures, *(problem.localize(lang) for problem in problems), sep="\n")
+        code = FAILED
+    elif run.ok and not error:
+        _print_success(run, file, lang)
+    else:
+        print(*run.failures, sep="\n", end="\n" if run.failures else "")
+        _print_legacy_hint(lesson, file, lang)
+        code = FAILED
+    for warning in lesson.warnings:
+        print(f"warn {warning.localize(lang)}")
+    if error:
+        raise with_other_errors(lesson, error)
     return code
 
 
@@ -66,7 +93,12 @@ def _print_success(run: lessons.Run, file: str, lang: str) -> None:
     """Print a success line for a lesson, then render and report each of its translations."""
     lesson = run.lesson
     where = files.display_name(file)
-    print(console_text("check.lesson", lang, lesson=lesson.id, steps=len(run.steps), file=where))
+    if lesson.challenge:
+        moves = challenges.verify(lesson, challenges.best_solution(lesson).commands).moves
+        print(console_text("check.challenge", lang, lesson=lesson.id, moves=moves, file=where))
+    else:
+        params = {"lesson": lesson.id, "steps": len(run.steps)}
+        print(console_text("check.lesson", lang, **params, file=where))
     for other, texts in lesson.texts.items():
         lessons.translate_run(run, other)
         params = {"lesson": lesson.id, "other": other, "steps": len(texts.steps)}
@@ -93,7 +125,7 @@ def _watch(paths: Sequence[str], lang: str) -> int:
 
 def _check_reporting_errors(paths: Sequence[str], lang: str) -> int:
     try:
-        code = _check_all(paths, lang)
+        code = min(_check_all(paths, lang, print), FAILED)
     except Error as error:
         print(error.localize(lang))
         code = FAILED

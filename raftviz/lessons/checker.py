@@ -9,7 +9,7 @@ from typing import Any
 from raftviz.engine.actions.leader import LEADER
 from raftviz.errors import Hint, LessonError, Part
 from raftviz.lessons import links, template, typos
-from raftviz.lessons.document import LessonDocument, QuestionDocument, StepDocument
+from raftviz.lessons.document import LessonDocument, QuestionDocument, as_list
 from raftviz.lessons.schema_parts import node_schema_for, protocol_of
 from raftviz.lessons.yaml_tree import Path, Tree
 from raftviz.protocols import vocabulary
@@ -194,16 +194,20 @@ def initial_nodes(lesson: LessonDocument) -> list[str]:
 
 def known_nodes(lesson: LessonDocument) -> list[str]:
     """Return the node names a lesson may refer to: its initial nodes and those it adds later."""
-    return list(dict.fromkeys([*initial_nodes(lesson), *_added_nodes(lesson["steps"])]))
+    return list(dict.fromkeys([*initial_nodes(lesson), *_added_nodes(lesson)]))
 
 
-def _added_nodes(steps: list[StepDocument]) -> Iterator[str]:
-    """Yield the names of the nodes that the commands in `steps` may add to the cluster."""
-    for step in steps:
-        for written in (step.get("do", []), step.get("predict", {}).get("after", [])):
-            for command in [written] if isinstance(written, dict) else written:
-                for _, name in joining_nodes(command):
-                    yield name
+def _added_nodes(lesson: LessonDocument) -> Iterator[str]:
+    """Yield the names of the nodes that a lesson's commands may add to the cluster."""
+    challenge = lesson.get("challenge", {})
+    scripts = [challenge.get("setup", []), challenge.get("solution", [])]
+    scripts += [decision.get("do", []) for decision in challenge.get("decisions", ())]
+    for step in lesson["steps"]:
+        scripts += [step.get("do", []), step.get("predict", {}).get("after", [])]
+    for written in scripts:
+        for command in as_list(written):
+            for _, name in joining_nodes(command):
+                yield name
 
 
 def joining_nodes(command: Mapping[str, object]) -> Iterator[tuple[Path, str]]:

@@ -7,7 +7,7 @@ structure as its lesson, with only the text fields.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import NotRequired, TypedDict, cast
+from typing import Any, NotRequired, TypedDict, cast
 
 from raftviz.lessons.yaml_tree import Tree
 from raftviz.protocols.base import Value
@@ -91,6 +91,50 @@ class StepDocument(TypedDict, total=False):
     seconds: int
 
 
+Condition = Mapping[str, Any]
+"""The `expect` block of a goal, which also has the keys in `challenge_schema.GOAL_KEYS`."""
+
+
+class GoalDocument(TypedDict):
+    """An item of a challenge's `goals`. In a translation, it is only the text."""
+
+    text: str
+    expect: Condition
+
+
+class DecisionDocument(TypedDict, total=False):
+    """An item of a challenge's `decisions`."""
+
+    do: Command | list[Command]
+    ask: str
+    message: Fields
+    say: str
+    question: str
+    why: str
+
+
+class ChallengeDocument(TypedDict, total=False):
+    """A lesson's `challenge` block."""
+
+    kind: str
+    say: str
+    setup: Command | list[Command]
+    allow: list[str]
+    goals: list[GoalDocument]
+    solution: Command | list[Command]
+    node: str
+    decisions: list[DecisionDocument]
+    hints: list[str]
+    success: str
+    after: list[str]
+    order: int
+
+
+def as_list(written: Any) -> list[Any]:
+    """Return a value that may be written either as one item or as a list, as a list."""
+    return written if isinstance(written, list) else [written]
+
+
 _Try = TypedDict("_Try", {"try": str}, total=False)  # `try` is a Python keyword.
 
 
@@ -115,6 +159,7 @@ class LessonDocument(_Try, total=False):
     recap: str
     needs: list[str]
     next: list[str]
+    challenge: ChallengeDocument
 
 
 def document_of(tree: Tree) -> LessonDocument:

@@ -156,8 +156,8 @@ def _compare_node(node: str, expected: Fields, actual: StepState) -> list[Differ
         return [Difference((node,), node, "state", wanted, "no such node yet")]
     found = []
     for field, value in expected.items():
-        got = state.get(LABELS.get(field, field))
-        if not _field_matches(field, value, got, actual):
+        if not node_field_matches(state, field, value, actual):
+            got = state.get(LABELS.get(field, field))
             found.append(
                 Difference(
                     (node, field),
@@ -168,6 +168,13 @@ def _compare_node(node: str, expected: Fields, actual: StepState) -> list[Differ
                 )
             )
     return found
+
+
+def node_field_matches(
+    node: Mapping[str, Any], field: str, expected: object, actual: StepState
+) -> bool:
+    """Return whether a field of `node`, one of the nodes in `actual`, has the `expected` value."""
+    return _field_matches(field, expected, node.get(LABELS.get(field, field)), actual)
 
 
 def _field_matches(field: str, expected: Any, got: Any, actual: StepState) -> bool:
@@ -195,10 +202,11 @@ def _vote_as_name(voted_for: object, nodes: list[str]) -> object:
 
 def log_matches(expected: Sequence[object], got: Sequence[Mapping[str, Any]]) -> bool:
     """Return whether a log matches `expected`, a list of mappings, "(set, k=v)" strings or terms."""
-    return len(expected) == len(got) and all(map(_entry_matches, expected, got))
+    return len(expected) == len(got) and all(map(entry_matches, expected, got))
 
 
-def _entry_matches(expected: object, got: Mapping[str, Any]) -> bool:
+def entry_matches(expected: object, got: Mapping[str, Any]) -> bool:
+    """Return whether a log entry matches a term, a string such as "(set, k=v)", or some fields."""
     if isinstance(expected, int):
         return strictly_equal(expected, got.get("term"))
     if expected == GAP:

@@ -12,14 +12,17 @@ import pathlib
 import re
 import shlex
 from collections.abc import Mapping
-from typing import Any
+from contextlib import suppress
+from typing import Any, cast
 
 from raftviz.checks import property_label
+from raftviz.engine.actions.leader import LEADER
 from raftviz.engine.core import commands
 from raftviz.engine.core.events import KINDS
 from raftviz.engine.core.gc import pause_gc
 from raftviz.errors import Error, LessonError, Part
-from raftviz.lessons import expect, template, typos
+from raftviz.lessons import command_errors, expect, recovery, template, typos
+from raftviz.lessons.challenge_reader import with_challenge, with_default_step
 from raftviz.lessons.checker import Checker, initial_nodes, joining_nodes, name_hint
 from raftviz.lessons.document import (
     RESERVED_KEYS,
@@ -31,9 +34,9 @@ from raftviz.lessons.document import (
     document_of,
     node_expectations,
 )
+from raftviz.lessons.error_list import ErrorList
 from raftviz.lessons.model import Ask, Differs, Lesson, Predict, Screen, Step
 from raftviz.lessons.schema import loader_schema
-from raftviz.lessons.schema_errors import schema_error
 from raftviz.lessons.schema_parts import protocol_of
 from raftviz.lessons.spelling import normalize_spelling
 from raftviz.lessons.translations import parse_translation_name, with_translations
@@ -44,7 +47,7 @@ from raftviz.protocols.command_types import Command
 from raftviz.simulation.inputs import LessonConfig
 from raftviz.utils import files as text_files
 from raftviz.utils.program_name import program_name
-from raftviz.validation import Schema, find_problem, hint_with_suggestion
+from raftviz.validation import Schema, hint_with_suggestion
 
 MAX_FILE_BYTES = 4 * MAX_BYTES
 """Maximum file size in bytes. Other encodings take up to four times as much space as UTF-8."""
@@ -164,20 +167,43 @@ def loads(text: str, name: str, trusted: bool = False) -> Lesson:
     """Parse and validate a lesson from YAML `text`, and raise LessonError if it is invalid.
 
     `name` is the file name to use in error messages. Set `trusted` for built-in lessons, to use the
-    faster parser and skip input cleanup.
+    faster parser and skip input cleanup. The exception's `errors` lists everything that was found.
     """
     if is_session(text):
         raise LessonError(
             kind="lesson.session", file=name, program=program_name(), name=_shell_quote(name)
         )
-    tree = parse(text, name, trusted)
+    errors = ErrorList()
+    tree = parse(text, name, True) if trusted else recovery.parse_with_repairs(text, name, errors)
     if not trusted:
         tree = normalize_spelling(tree, _schema(protocol_of(tree.value)))
-    schema = _schema(protocol_of(tree.value))
-    problem = find_problem(tree.value, schema)
-    if problem:
-        raise schema_error(problem, schema, tree, name)
-    return _Reader(tree, name).lesson()
+    tree = with_default_step(tree)
+    invalid = recovery.check_schema(tree, _schema(protocol_of(tree.value)), name, errors)
+    if invalid:
+        recovery.remove_invalid(tree, invalid)
+    reader = _Reader(tree, name, errors)
+    with errors.collecting():
+        lesson = reader.lesson()
+        if not errors or not any(path[0] in ("cluster", "given") for path in invalid):
+            lesson.start()  # Reports invalid options and initial states.
+    if errors:
+        reader.check_command_nodes()
+        errors.raise_if_any()
+    return lesson
+
+
+def with_other_errors(lesson: Lesson, error: LessonError, *more: LessonError) -> LessonError:
+    """Return an `error` that stopped `lesson`, with `more` and any unknown node names attached."""
+    errors = ErrorList()
+    with suppress(LessonError):
+        for each in (error, *more):
+            errors.add(each)
+            errors.ignore_line(each.line)
+        reader = _Reader(lesson.tree, lesson.file, errors)
+        reader.lesson()
+        reader.check_command_nodes()
+        errors.raise_if_any()
+    return error
 
 
 def _shell_quote(name: str) -> str:
@@ -245,13 +271,16 @@ def _as_tuple(written: str | list[str]) -> tuple[str, ...]:
 class _Reader(Checker):
     """Builder of a Lesson from parsed YAML, with the checks that a schema cannot express."""
 
-    def __init__(self, tree: Tree, file: str) -> None:
+    def __init__(self, tree: Tree, file: str, errors: ErrorList) -> None:
+        self.errors = errors
+        self.collecting = errors.collecting
+        self._valid_commands: list[tuple[Path, Command]] = []
         self.document = document_of(tree)
         super().__init__(tree, file, self.document)
         self.nodes = initial_nodes(self.document)
 
     def lesson(self) -> Lesson:
-        """Build the Lesson, and start its cluster once so that invalid options are reported early."""
+        """Build the Lesson, which is usable only if no errors were collected."""
         value = self.document
         for i, name in enumerate(self.nodes):
             if name in RESERVED_KEYS or name == "none":
@@ -259,9 +288,10 @@ class _Reader(Checker):
             if name in self.nodes[:i]:
                 raise self.error("lesson.name.twice", ("cluster", "nodes", i), name=name)
         for name, given in (value.get("given") or {}).items():
-            self.check_node(name, ("given", name), self.nodes)
-            if any(field.given for field in self.description.fields):
-                self._check_members(given, ("given", name))
+            with self.collecting():
+                self.check_node(name, ("given", name), self.nodes)
+                if any(field.given for field in self.description.fields):
+                    self._check_members(given, ("given", name))
         cluster: LessonConfig = {
             "seed": 1,
             "timers": "manual",
@@ -289,47 +319,64 @@ class _Reader(Checker):
             picture=self._thumbnail_step(value),
             warnings=find_warnings(self.tree, self.file),
         )
-        lesson.start()
+        if "challenge" in value:
+            with self.collecting():
+                return with_challenge(lesson, self, self._commands, self._check_expect)
         return lesson
 
     def _thumbnail_step(self, value: LessonDocument) -> int | None:
         """Return the number of the lesson's thumbnail step, if set, and check that the step exists."""
         number = value.get("picture")
         if number is not None and number > len(value["steps"]):
-            raise self.error(
-                "lesson.picture.none", ("picture",), step=str(number), count=len(value["steps"])
+            self.errors.add(
+                self.error(
+                    "lesson.picture.none", ("picture",), step=str(number), count=len(value["steps"])
+                )
             )
         return number
 
     def _step(self, step: StepDocument, path: Path) -> Step:
         comments = step.get("comments", {})
         for name in comments:
-            self.check_node(name, (*path, "comments", name))
-        self.check_placeholders(step, ("title", "say"), path)
-        self.check_links(step.get("say", ""), (*path, "say"))
+            with self.collecting():
+                self.check_node(name, (*path, "comments", name))
+        for key in ("title", "say"):
+            with self.collecting():
+                self.check_placeholders(step, (key,), path)
+        with self.collecting():
+            self.check_links(step.get("say", ""), (*path, "say"))
         expected = step.get("expect", {})
         self._check_expect(expected, (*path, "expect"))
         differs = step.get("differs")
         if differs:
-            self.check_placeholders(differs, ("document", "paper"), (*path, "differs"))
+            with self.collecting():
+                self.check_placeholders(differs, ("document", "paper"), (*path, "differs"))
+        do = self._commands(step.get("do", []), (*path, "do"))
+        ask, predict, screen = None, None, Screen()
+        with self.collecting():
+            ask = self._ask(step["ask"], (*path, "ask")) if "ask" in step else None
+        with self.collecting():
+            predict = (
+                self._predict(step["predict"], (*path, "predict")) if "predict" in step else None
+            )
+        with self.collecting():
+            screen = self._screen(step, path)
         return Step(
             path=path,
             title=step.get("title") or template.default_title(template.step_kind(step)),
             say=step.get("say", "").strip(),
-            do=self._commands(step.get("do", []), (*path, "do")),
+            do=do,
             expect=expected,
             comments=comments,
             sources=tuple(step.get("sources", ())),
             differs=Differs(differs["document"].strip(), differs["paper"].strip())
             if differs
             else None,
-            ask=self._ask(step["ask"], (*path, "ask")) if "ask" in step else None,
-            predict=self._predict(step["predict"], (*path, "predict"))
-            if "predict" in step
-            else None,
+            ask=ask,
+            predict=predict,
             notes=step.get("notes", "").strip(),
             seconds=step.get("seconds"),
-            screen=self._screen(step, path),
+            screen=screen,
         )
 
     def _screen(self, step: StepDocument, path: Path) -> Screen:
@@ -365,12 +412,24 @@ class _Reader(Checker):
                 self.check_node(name, (*path, "log", i), self.nodes)
 
     def _commands(self, written: Command | list[Command], path: Path) -> tuple[Command, ...]:
-        if isinstance(written, dict):
-            self._check_command(written, path)
-            return (written,)
-        for i, command in enumerate(written):
-            self._check_command(command, (*path, i))
-        return tuple(written)
+        located: list[tuple[Path, Command]] = (
+            [(path, written)]
+            if isinstance(written, dict)
+            else [((*path, i), command) for i, command in enumerate(written)]
+        )
+        for location, command in located:
+            with self.collecting():
+                self._check_command(command, location)
+                self._valid_commands.append((location, command))
+        return tuple(command for _, command in located)
+
+    def check_command_nodes(self) -> None:
+        """Collect the unknown node names in commands, which running the lesson reports one by one."""
+        for path, command in self._valid_commands:
+            for location, name in command_errors.node_arguments(command):
+                with self.collecting():
+                    if name != LEADER:
+                        self.check_node(name, (*path, *location))
 
     def _check_command(self, command: Command, path: Path) -> None:
         for location, name in joining_nodes(command):
@@ -383,9 +442,16 @@ class _Reader(Checker):
             line = self.tree.line((*path, *keys))
             if typo := typos.find_in_error(error.message):
                 raise typo.error(self.file, typo.find_line(self.tree.text, line)) from None
+            if params := command_errors.reworded(command, error):
+                raise LessonError(file=self.file, line=line, **params) from None
             raise LessonError.of(error, error.where, file=self.file, line=line) from None
 
     def _check_expect(self, expected: Expect, path: Path) -> None:
+        for key, value in expected.items():
+            with self.collecting():
+                self._check_expectation(cast("Expect", {key: value}), path)
+
+    def _check_expectation(self, expected: Expect, path: Path) -> None:
         for key, value in node_expectations(expected).items():
             if key not in self.known_nodes:
                 names = [*self.known_nodes, *RESERVED_KEYS]
@@ -442,7 +508,8 @@ class _Reader(Checker):
         choices = tuple(template.format_value(choice) for choice in predict.get("choices", ()))
         self.check_distinct(choices, (*path, "choices"))
         field = predict["field"]
-        self.check_field(field, (*path, "field"))
+        with self.collecting():
+            self.check_field(field, (*path, "field"))
         after = self._commands(predict["after"], (*path, "after"))
         if not after:
             raise self.error("lesson.after", (*path, "after"))

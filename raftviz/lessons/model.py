@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from raftviz.errors import CommandError, Error, LessonError
 from raftviz.lessons import typos
-from raftviz.lessons.document import Expect, document_of
+from raftviz.lessons.document import Condition, Expect, Fields, document_of
 from raftviz.lessons.yaml_tree import Path, Tree
 from raftviz.protocols.command_types import Command
 from raftviz.simulation import Simulation
@@ -94,6 +94,59 @@ class Step:
 
 
 @dataclass(frozen=True, slots=True)
+class Decision:
+    """A yes-or-no question of the type `ask`, about a `message` that `do` puts in flight."""
+
+    do: tuple[Command, ...]
+    ask: str
+    message: Fields
+
+
+@dataclass(frozen=True, slots=True)
+class DecisionTexts:
+    """The texts of a decision. `say` and `question` may be empty."""
+
+    say: str
+    question: str
+    why: str
+
+
+@dataclass(frozen=True, slots=True)
+class ChallengeTexts:
+    """The texts of a challenge in one language. All but `goals` and the questions are Markdown."""
+
+    say: str
+    goals: tuple[str, ...]
+    decisions: tuple[DecisionTexts, ...]
+    hints: tuple[str, ...]
+    success: str
+
+
+@dataclass(frozen=True, slots=True)
+class Challenge:
+    """A task that starts from the lesson's cluster after `setup`.
+
+    - `kind`: "make" or "break", which have `allow`, `goals` and `solution`, or "node", which has
+      `node` and `decisions`.
+    - `after`: the ids of the lessons that offer the challenge at their end.
+    - `order`: its rank in lists of challenges.
+    - `standalone`: whether the file has no steps of its own.
+    """
+
+    kind: str
+    texts: ChallengeTexts
+    setup: tuple[Command, ...]
+    allow: tuple[str, ...]
+    goals: tuple[Condition, ...]
+    solution: tuple[Command, ...]
+    node: str | None
+    decisions: tuple[Decision, ...]
+    after: tuple[str, ...]
+    order: int
+    standalone: bool
+
+
+@dataclass(frozen=True, slots=True)
 class QuestionTranslation:
     """The translation of a question. Empty `choices` means that the lesson's own choices apply."""
 
@@ -127,6 +180,7 @@ class Translation:
     try_it: str
     steps: tuple[StepTranslation, ...]
     file: str
+    challenge: ChallengeTexts | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,6 +194,7 @@ class Lesson:
     - `needs`: the ids of prerequisite lessons, or None if unspecified.
     - `picture`: the 1-based number of the step to use as the thumbnail, or None if unspecified.
     - `warnings`: valid but probably unintended input in the lesson or its translations.
+    - `challenge`: the task for the student, if the lesson is a challenge.
     """
 
     id: str
@@ -160,6 +215,7 @@ class Lesson:
     picture: int | None = None
     texts: dict[str, Translation] = field(default_factory=dict, repr=False, compare=False)
     warnings: tuple[LessonError, ...] = field(default=(), repr=False, compare=False)
+    challenge: Challenge | None = None
 
     def __post_init__(self) -> None:
         """Also accept the positional arguments `follow, picture, texts`, without `needs`."""

@@ -28,7 +28,9 @@ def publishing(lesson: Lesson, max_bytes: int) -> Generator[None, None, str]:
 
 def _without_notes(lesson: Lesson) -> LessonDocument:
     document = document_of(lesson.tree).copy()
-    if "steps" in document:
+    if lesson.challenge and lesson.challenge.standalone:
+        del document["steps"]
+    else:
         document["steps"] = [step.copy() for step in document["steps"]]
         for written, step in zip(document["steps"], lesson.steps):
             written.pop("notes", None)

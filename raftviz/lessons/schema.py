@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from raftviz.engine.core import commands
 from raftviz.errors import Part
+from raftviz.lessons.challenge_schema import challenge_schema, goal_schema
 from raftviz.lessons.schema_parts import (
     CLUSTER,
     ID,
@@ -169,12 +170,14 @@ def lesson_schema(protocol: str | None = None) -> Schema:
     command = dict(commands.json_schema())
     definitions: Schema = command.pop("$defs", {})
     command.pop("$schema", None)
+    goal = goal_schema(node_schema.expect)
     return {
         "$schema": "https://json-schema.org/draft/2020-12/schema",
         "title": Part("thing.lesson"),
         "type": "object",
         "additionalProperties": False,
-        "required": ["id", "title", "summary", "steps"],
+        "required": ["id", "title", "summary"],
+        "anyOf": [{"required": ["steps"]}, {"required": ["challenge"]}],
         "properties": {
             "id": ID,
             "title": {**LINE, "maxLength": 120, "description": Part("lesson.title")},
@@ -224,8 +227,9 @@ def lesson_schema(protocol: str | None = None) -> Schema:
                 "maxItems": 4,
                 "description": Part("lesson.next"),
             },
+            "challenge": challenge_schema(_do, goal),
         },
-        "$defs": {**definitions, "command": command},
+        "$defs": {**definitions, "command": command, "goal": goal},
     }
 
 
@@ -233,7 +237,11 @@ def loader_schema(protocol: str = DEFAULT_PROTOCOL) -> Schema:
     """Return the lesson schema with commands relaxed to any object.
 
     The loader validates commands with `engine.core.commands`, which gives better error messages.
+    It gives a challenge a default step first, so `steps` is always required.
     """
     schema = lesson_schema(protocol)
-    schema["$defs"] = {"command": {"type": "object", "description": Part("lesson.command")}}
+    command = {"type": "object", "description": Part("lesson.command")}
+    schema["$defs"] = {"command": command, "goal": schema["$defs"]["goal"]}
+    schema["required"] = [*schema["required"], "steps"]
+    del schema["anyOf"]
     return schema

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from raftviz.errors import Part
+from raftviz.lessons.challenge_schema import challenge_translation_schema
 from raftviz.lessons.schema import lesson_schema
 from raftviz.validation import Schema
 
@@ -22,13 +23,14 @@ def translation_file_schema() -> Schema:
         "title": Part("thing.texts"),
         "type": "object",
         "additionalProperties": False,
-        "required": ["title", "summary", "steps"],
+        "required": ["title", "summary"],
         "properties": {
             "title": lesson["title"],
             "summary": lesson["summary"],
             "goal": lesson["goal"],
             "recap": lesson["recap"],
             "try": lesson["try"],
+            "challenge": challenge_translation_schema(),
             "steps": {
                 **lesson["steps"],
                 "items": {

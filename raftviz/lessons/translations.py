@@ -14,6 +14,7 @@ from dataclasses import replace
 from raftviz import narrate
 from raftviz.errors import LessonError, Part
 from raftviz.lessons import template
+from raftviz.lessons.challenge_reader import has_default_step, read_translation, with_default_step
 from raftviz.lessons.checker import Checker
 from raftviz.lessons.choices import choice_labels
 from raftviz.lessons.document import QuestionDocument, StepDocument, document_of
@@ -70,7 +71,7 @@ def with_translations(
         tree = parse(text, file, trusted)
         if not trusted:
             tree = normalize_spelling(tree, _schema())
-        found[language] = _read(tree, file, lesson, language)
+        found[language] = _read(with_default_step(tree), file, lesson, language)
         warnings += find_warnings(tree, file)
     return replace(lesson, texts=found, warnings=warnings)
 
@@ -107,7 +108,8 @@ def localize_sources(sources: Iterable[str], language: str) -> tuple[str, ...]:
 
 @functools.cache
 def _schema() -> Schema:
-    return translation_file_schema()
+    schema = translation_file_schema()
+    return {**schema, "required": [*schema["required"], "steps"]}
 
 
 def _read(tree: Tree, name: str, lesson: Lesson, language: str) -> Translation:
@@ -138,11 +140,18 @@ class _Reader(Checker):
                 lesson=lesson.file,
                 steps=len(wanted),
             )
-        self._check_same_keys(value, document_of(lesson.tree), ("goal", "recap", "try"), ())
+        self._check_same_keys(
+            value, document_of(lesson.tree), ("goal", "recap", "try", "challenge"), ()
+        )
         steps = tuple(
             self._step(step, source_item, ("steps", i))
             for i, (step, source_item) in enumerate(zip(written, wanted, strict=True))
         )
+        challenge = read_translation(self, lesson) if lesson.challenge else None
+        if challenge and has_default_step(lesson.tree):
+            steps = (replace(steps[0], title=value["title"], say=challenge.say),)
+        elif has_default_step(self.tree):
+            self._require({}, document_of(lesson.tree), "steps", ())
         return Translation(
             title=value["title"],
             summary=value["summary"],
@@ -151,6 +160,7 @@ class _Reader(Checker):
             try_it=value.get("try", "").strip(),
             steps=steps,
             file=self.file,
+            challenge=challenge,
         )
 
     def _step(self, step: StepDocument, source_item: StepDocument, path: Path) -> StepTranslation:

@@ -10,7 +10,8 @@ from raftviz.lessons.yaml_tree import Path, Tree, plain_scalar
 
 #: Keys whose values are free text or lists of it. The two sets after this one also allow numbers.
 _TEXT_KEYS = frozenset(
-    ("title", "summary", "goal", "recap", "try", "say", "question", "why", "document", "paper", "notes", "sources")
+    ("title", "summary", "goal", "recap", "try", "say", "question", "why", "document", "paper", "notes", "sources",
+     "text", "hints", "success")
 )  # fmt: skip
 _DATA_KEYS = frozenset(("key", "value", "expected"))
 _VALUE_KEYS = frozenset(("choices", "answer", *_DATA_KEYS))

@@ -1,0 +1,67 @@
+"""The author's solution to a challenge, and the checks that show the challenge is sound."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from raftviz.challenges.replay import verify
+from raftviz.challenges.rules import challenge_of, prepare
+from raftviz.challenges.solutions import Solution
+from raftviz.errors import Error, LessonError
+from raftviz.lessons import Lesson
+from raftviz.lessons.challenge_reader import ROOT
+
+_DOING_NOTHING = ([{"settle": True}, {"advance": 5_000}], [{"advance": 5_000}])
+
+
+def best_solution(lesson: Lesson) -> Solution:
+    """Return the author's solution to a challenge. Raise LessonError if the challenge is invalid."""
+    challenge = challenge_of(lesson)
+    if not challenge.decisions:
+        return Solution(lesson.id, list(challenge.solution))
+    simulation, rules = prepare(lesson)
+    simulation.release()
+    return Solution(lesson.id, [{"decide": each["answer"]} for each in rules["questions"]])
+
+
+def check(lesson: Lesson) -> list[LessonError]:
+    """Play a challenge, and return its problems with their lines. A sound challenge has none."""
+    try:
+        problems = [_check_solution(lesson), _check_doing_nothing(lesson), _check_bug(lesson)]
+    except LessonError as error:
+        return [error]
+    return [problem for problem in problems if problem]
+
+
+def _check_solution(lesson: Lesson) -> LessonError | None:
+    verdict = verify(lesson, best_solution(lesson).commands)
+    if verdict.error:
+        cause = verdict.error.params.get("why", verdict.error)
+        return lesson.error(cause, (*ROOT, "solution", verdict.position or 0))
+    if not verdict.solved:
+        text = challenge_of(lesson).texts.goals[verdict.goals_met]
+        error = Error(kind="challenge.unsolved", text=text)
+        return lesson.error(error, (*ROOT, "goals", verdict.goals_met))
+    if 0 < verdict.moves < verdict.best:
+        error = Error(kind="challenge.long", moves=str(verdict.moves), best=str(verdict.best))
+        return lesson.error(error, (*ROOT, "solution"))
+    return None
+
+
+def _check_doing_nothing(lesson: Lesson) -> LessonError | None:
+    if any(verify(lesson, commands).solved for commands in _DOING_NOTHING):
+        return lesson.error(Error(kind="challenge.trivial"), (*ROOT, "goals"))
+    return None
+
+
+def _check_bug(lesson: Lesson) -> LessonError | None:
+    challenge = challenge_of(lesson)
+    if challenge.kind != "break":
+        return None
+    options = {**lesson.cluster["options"], "bugs": []}
+    correct = replace(lesson, cluster={**lesson.cluster, "options": options})
+    try:
+        solved = verify(correct, challenge.solution).solved
+    except LessonError:  # Even the setup needs the bug.
+        return None
+    return lesson.error(Error(kind="challenge.bug_unused"), (*ROOT, "solution")) if solved else None

@@ -1,0 +1,76 @@
+"""The decisions of a "be the node" challenge, whose answers come from the simulated node."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from raftviz.engine.core.events import Event
+from raftviz.errors import Error, Part
+from raftviz.lessons.challenge_schema import QUESTIONS
+from raftviz.lessons.expect import matches_partially, to_wire_names
+from raftviz.lessons.model import Decision
+from raftviz.protocols import event_data as ev
+from raftviz.protocols.description import LEADER
+from raftviz.simulation import Simulation
+
+_VERDICT_FIELDS = {
+    "vote": "voteGranted",
+    "prevote": "voteGranted",
+    "append": "success",
+    "promise": "promised",
+    "accept": "accepted",
+}
+"""For the questions that a node answers in its reply, the field with the answer."""
+
+
+def find_message(simulation: Simulation, node: str, decision: Decision) -> dict[str, Any]:
+    """Return the first in-flight message that a decision can be about. Raise Error if there is none."""
+    request = QUESTIONS[simulation.protocol][decision.ask]
+    wanted = {**to_wire_names(decision.message), "to": node, "lost": None}
+    if request:
+        wanted |= {"type": request, "reply": False}
+    messages = [
+        message
+        for message in simulation.view()["messages"].values()
+        if matches_partially(wanted, message)
+    ]
+    if not messages or simulation.state(node)["crashed"]:
+        raise Error(kind="challenge.no_message", node=node, ask=decision.ask)
+    first: dict[str, Any] = min(messages, key=lambda each: (each["arrives"], each["id"]))
+    return first
+
+
+def answer_of(
+    ask: str, events: Sequence[Event], before: Mapping[str, Any], after: Mapping[str, Any]
+) -> bool:
+    """Return a node's answer to `ask`, given the events of a delivery and its state around them."""
+    if ask == "commit":
+        is_chosen = any(event.kind in (ev.CHOSEN, ev.LEARNED) for event in events)
+        return is_chosen or after.get("commitIndex", 0) > before.get("commitIndex", 0)
+    if ask in ("lead", "step_down"):
+        roles = (before["state"], after["state"])
+        if ask == "lead":
+            return roles[0] != LEADER and roles[1] == LEADER
+        return roles[0] != roles[1] and roles[1] != LEADER
+    request = next(data for event in events if (data := event.data_if(ev.MESSAGE_DELIVERED)))
+    if request["type"] == "Notification":
+        votes = [data for event in events if (data := event.data_if(ev.VOTE_CHANGED))]
+        return bool(votes) and votes[-1]["to"] == request["vote"]["node"]
+    replies = [
+        event.data
+        for event in events
+        if (sent := event.data_if(ev.MESSAGE_SENT))
+        and sent["reply"]
+        and sent["type"] == request["type"]
+    ]
+    # A ZAB node rejects a request by not replying.
+    return any(ask not in _VERDICT_FIELDS or reply[_VERDICT_FIELDS[ask]] for reply in replies)
+
+
+def default_question(ask: str, message: Mapping[str, Any], language: str) -> str:
+    """Return the question for a decision whose author wrote none."""
+    name = "adopt" if message["type"] == "Notification" and ask == "vote" else ask
+    return Part(f"challenge.ask.{name}", node=message["to"], sender=message["from"]).localize(
+        language
+    )

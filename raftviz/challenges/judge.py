@@ -1,0 +1,128 @@
+"""The judge, which follows a run's events and records the moves and the goals that they meet.
+
+Goals are tested after each simulation step, never on a node that is halfway through an input. The
+result therefore depends only on the events, not on how playback sliced them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from raftviz.challenges.entries import EntryHistory
+from raftviz.challenges.goals import Goal, Moment
+from raftviz.challenges.rules import MAX_EVENTS, Rules, count_moves
+from raftviz.checks.linearizability import check_linearizability
+from raftviz.engine.changes import copy_view, empty_view, put
+from raftviz.engine.core.events import Event
+from raftviz.lessons.expect import StepState
+from raftviz.lessons.schema_parts import node_schema_for
+from raftviz.protocols import event_data as ev
+from raftviz.utils.yielding import yield_between, yield_point
+
+_INPUTS = frozenset(
+    {ev.COMMAND, ev.MESSAGE_DELIVERED, ev.MESSAGE_DROPPED, ev.TIMER_FIRED, ev.CLIENT_TIMED_OUT}
+)
+
+_MAX_SEARCH_STATES = 5_000
+"""The budget of one linearizability check, which a goal repeats after every reply to a client."""
+
+
+@dataclass(frozen=True, slots=True)
+class Progress:
+    """The event numbers of an attempt's moves, and of the events that met its goals."""
+
+    moves: Sequence[int]
+    met: Sequence[int]
+    solved: bool
+
+
+class Judge:
+    """Judge of one run of a challenge with goals. It stops once the challenge is solved."""
+
+    def __init__(self, rules: Rules, protocol: str) -> None:
+        self._start = rules["start"]
+        self._goals = [Goal(condition) for condition in rules["goals"]]
+        self._holds = node_schema_for(protocol).holds
+        self._view = empty_view()
+        self._entries = EntryHistory(protocol)
+        self._violations: list[str] = []
+        self._client_events: list[Event] = []
+        self._outcomes: dict[bool, str] = {}
+        self._moves: list[int] = []
+        self._met: list[int] = []
+        self._seq = 0
+
+    @property
+    def solved(self) -> bool:
+        """Whether all goals have been met."""
+        return len(self._met) == len(self._goals)
+
+    def follow(self, events: Sequence[Event]) -> None:
+        """Judge the new events of a run. `events` is the whole run, and must end with a full step."""
+        step: list[Event] = []
+        if self.solved:
+            return
+        for event in yield_between(events[self._seq : self._start + MAX_EVENTS]):
+            if step and _begins_step(event, step[0]):
+                self._judge(step)
+                if self.solved:
+                    return
+                step = []
+            step.append(event)
+        if step and len(events) <= self._start + MAX_EVENTS:
+            self._judge(step)
+
+    def progress(self, seq: int) -> Progress:
+        """Return the progress after event `seq`, which the judge must have followed."""
+        met = [each for each in self._met if each <= seq]
+        moves = [each for each in self._moves if each <= seq]
+        return Progress(moves, met, len(met) == len(self._goals))
+
+    def _judge(self, step: Sequence[Event]) -> None:
+        for event in step:
+            yield_point()
+            self._apply(event)
+        self._seq = step[-1].seq
+        self._entries.observe(step, self._view["nodes"])
+        if self._seq < self._start:
+            return
+        state = StepState(
+            nodes=self._view["nodes"],
+            messages=list(self._view["messages"].values()),
+            events=[event.to_json() for event in yield_between(step) if event.seq > self._start],
+            violations=self._violations,
+            new_violations=(),
+            holds=self._holds,
+        )
+        moment = Moment(state, self._entries, self._linearizability)
+        while not self.solved and self._goals[len(self._met)].is_met(moment):
+            self._met.append(self._seq)
+
+    def _apply(self, event: Event) -> None:
+        for path, _, new in event.changes:
+            put(self._view, path, copy_view(new))
+        if command := event.data_if(ev.COMMAND):
+            if event.seq > self._start and count_moves([command["command"]]):
+                self._moves.append(event.seq)
+        elif violation := event.data_if(ev.INVARIANT_VIOLATED):
+            self._violations.append(violation["property"])
+        if event.kind in (ev.CLIENT_REQUEST, ev.CLIENT_REPLY) or event.seq <= self._start:
+            self._client_events.append(event)  # The setup supplies the initial values.
+        if event.kind == ev.CLIENT_REPLY:
+            self._outcomes.clear()
+
+    def _linearizability(self, local_reads: bool) -> str:
+        if local_reads not in self._outcomes:
+            verdict = check_linearizability(self._client_events, local_reads, _MAX_SEARCH_STATES)
+            self._outcomes[local_reads] = verdict.outcome
+        return self._outcomes[local_reads]
+
+
+def _begins_step(event: Event, first: Event) -> bool:
+    """Return whether `event` begins a new step, after the one that began with `first`.
+
+    A client's request that waited at a paused node has no input event, only an older cause.
+    """
+    cause = event.cause
+    return event.kind in _INPUTS or (cause is not None and first.cause != cause < first.seq)

@@ -1,0 +1,162 @@
+"""Reading of a lesson's `challenge` block and its translation, after schema validation."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import replace
+from typing import Any, cast
+
+from raftviz.lessons import template
+from raftviz.lessons.challenge_schema import BOUNDS, GOAL_KEYS, QUESTIONS, REQUIRED_KEYS
+from raftviz.lessons.checker import Checker, name_hint
+from raftviz.lessons.document import ChallengeDocument, Condition, Expect, as_list, document_of
+from raftviz.lessons.model import Challenge, ChallengeTexts, Decision, DecisionTexts, Lesson
+from raftviz.lessons.yaml_tree import Path, Tree
+from raftviz.protocols.command_types import Command
+
+ROOT: Path = ("challenge",)
+
+DEFAULT_ORDER = 1000
+
+_PLACEHOLDER = "…"
+
+CommandReader = Callable[[Command | list[Command], Path], tuple[Command, ...]]
+ExpectChecker = Callable[[Expect, Path], None]
+
+
+def with_default_step(tree: Tree) -> Tree:
+    """Give a challenge file without `steps` a placeholder step, so that it is also a lesson."""
+    value = tree.value
+    if not isinstance(value, dict) or "challenge" not in value or "steps" in value:
+        return tree
+    step, setup = ("steps", 0), (*ROOT, "setup")
+    lines = {(*step, "do", *path[2:]): at for path, at in tree.lines.items() if path[:2] == setup}
+    return replace(
+        tree,
+        value={**value, "steps": [{"title": _PLACEHOLDER}]},
+        lines={**tree.lines, **lines, step: tree.line(ROOT)},
+    )
+
+
+def has_default_step(tree: Tree) -> bool:
+    """Return whether the only step of a file is the placeholder from `with_default_step`."""
+    return ("steps",) not in tree.lines and document_of(tree)["steps"] == [{"title": _PLACEHOLDER}]
+
+
+def with_challenge(
+    lesson: Lesson, checker: Checker, read_commands: CommandReader, check_expect: ExpectChecker
+) -> Lesson:
+    """Return `lesson` with the challenge that its file describes. Raise LessonError if it is invalid.
+
+    The placeholder step, if any, becomes the challenge's task and setup.
+    """
+    block = document_of(lesson.tree)["challenge"]
+    _check_keys(block, checker)
+    if block["kind"] == "break" and not lesson.cluster.get("options", {}).get("bugs"):
+        raise checker.error("challenge.no_bug", (*ROOT, "kind"))
+    if "node" in block:
+        checker.check_node(block["node"], (*ROOT, "node"))
+    goals = block.get("goals", [])
+    for i, goal in enumerate(goals):
+        _check_condition(goal["expect"], (*ROOT, "goals", i, "expect"), checker, check_expect)
+    challenge = Challenge(
+        kind=block["kind"],
+        texts=_read_texts(block, (goal["text"] for goal in goals), checker),
+        setup=read_commands(block.get("setup", []), (*ROOT, "setup")),
+        allow=tuple(block.get("allow", ())),
+        goals=tuple(goal["expect"] for goal in goals),
+        solution=read_commands(block.get("solution", []), (*ROOT, "solution")),
+        node=block.get("node"),
+        decisions=_read_decisions(block, checker, read_commands),
+        after=tuple(block.get("after", ())),
+        order=block.get("order", DEFAULT_ORDER),
+        standalone=has_default_step(lesson.tree),
+    )
+    if not challenge.standalone:
+        return replace(lesson, challenge=challenge)
+    step = replace(lesson.steps[0], title=lesson.title, say=challenge.texts.say, do=challenge.setup)
+    return replace(lesson, challenge=challenge, steps=(step,))
+
+
+def read_translation(checker: Checker, lesson: Lesson) -> ChallengeTexts:
+    """Read a translation file's `challenge` block. Raise LessonError unless it matches `lesson`."""
+    block = document_of(checker.tree)["challenge"]
+    original = document_of(lesson.tree)["challenge"]
+    for key in ("goals", "hints", "decisions"):
+        count, wanted = (len(as_list(each.get(key, []))) for each in (block, original))
+        if count != wanted:
+            params = {"key": key, "count": str(count), "wanted": str(wanted)}
+            raise checker.error("challenge.texts.count", (*ROOT, key), **params)
+    for i, decision in enumerate(original.get("decisions", ())):
+        for key in ("say", "question"):
+            if key in decision and key not in block["decisions"][i]:
+                line = str(lesson.line((*ROOT, "decisions", i, key)))
+                params = {"key": key, "what": "`decisions`", "place": line, "lesson": lesson.file}
+                raise checker.error("texts.missing", (*ROOT, "decisions", i), **params)
+    return _read_texts(block, cast("list[str]", block.get("goals", [])), checker)
+
+
+def _check_keys(block: ChallengeDocument, checker: Checker) -> None:
+    """Raise LessonError unless a challenge has the keys of its kind and none of another kind."""
+    kind = block["kind"]
+    required = REQUIRED_KEYS[kind]
+    for key in (key for keys in REQUIRED_KEYS.values() for key in keys):
+        if key in required and key not in block:
+            raise checker.error("challenge.key.missing", ROOT, key=key, name=kind, names=required)
+        if key in block and key not in required:
+            raise checker.error("challenge.key.extra", (*ROOT, key), key=key, name=kind)
+
+
+def _check_condition(
+    condition: Condition, path: Path, checker: Checker, check_expect: ExpectChecker
+) -> None:
+    """Raise LessonError if a goal names something unknown, or has a `count` without a bound."""
+    plain = {key: value for key, value in condition.items() if key not in GOAL_KEYS}
+    check_expect(cast("Expect", plain), path)
+    for counted in as_list(condition.get("count", [])):
+        if counted.keys().isdisjoint(BOUNDS):
+            raise checker.error("challenge.count", (*path, "count"), names=BOUNDS)
+    if "not" in condition:
+        _check_condition(condition["not"], (*path, "not"), checker, check_expect)
+    for i, alternative in enumerate(condition.get("any_of", ())):
+        _check_condition(alternative, (*path, "any_of", i), checker, check_expect)
+
+
+def _read_decisions(
+    block: ChallengeDocument, checker: Checker, read_commands: CommandReader
+) -> tuple[Decision, ...]:
+    known = list(QUESTIONS[checker.description.name])
+    decisions = []
+    for i, decision in enumerate(block.get("decisions", ())):
+        path, ask = (*ROOT, "decisions", i), decision["ask"]
+        if ask not in known:
+            raise checker.error(
+                "challenge.question", (*path, "ask"), name=ask, right=name_hint(ask, known)
+            )
+        commands = read_commands(decision.get("do", []), (*path, "do"))
+        decisions.append(Decision(commands, ask, decision.get("message", {})))
+    return tuple(decisions)
+
+
+def _read_texts(block: ChallengeDocument, goals: Iterable[str], checker: Checker) -> ChallengeTexts:
+    """Collect the texts of a challenge or its translation, and check their links and placeholders."""
+
+    def markdown(text: str, *path: str | int) -> str:
+        checker.check_links(text, (*ROOT, *path))
+        return text.strip()
+
+    def decision_texts(i: int, decision: Mapping[str, Any]) -> DecisionTexts:
+        return DecisionTexts(
+            say=markdown(decision.get("say", ""), "decisions", i, "say"),
+            question=template.unwrap(decision.get("question", "")),
+            why=markdown(decision["why"], "decisions", i, "why"),
+        )
+
+    checker.check_placeholders(block, ("say",), ROOT)
+    return ChallengeTexts(
+        say=markdown(block["say"], "say"),
+        goals=tuple(map(template.unwrap, goals)),
+        decisions=tuple(decision_texts(*each) for each in enumerate(block.get("decisions", ()))),
+        hints=tuple(markdown(hint, "hints", i) for i, hint in enumerate(block.get("hints", ()))),
+        success=markdown(block["success"], "success"),
+    )

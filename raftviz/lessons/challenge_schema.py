@@ -1,0 +1,155 @@
+"""The JSON Schema of a lesson's `challenge` block, its goals and its translation."""
+
+from __future__ import annotations
+
+from raftviz.engine.core.commands import COMMANDS
+from raftviz.errors import Part
+from raftviz.lessons.schema_parts import ENTRY, ID, INDEX, LINE, NODE, PARTIAL, TEXT
+from raftviz.validation import Schema
+
+REQUIRED_KEYS = {
+    "make": ("allow", "goals", "solution"),
+    "break": ("allow", "goals", "solution"),
+    "node": ("node", "decisions"),
+}
+"""The kinds of challenge, each with the keys that it needs. It may not have those of other kinds."""
+
+_ANY_MESSAGE = {"commit": None, "lead": None, "step_down": None}
+_PAXOS = {"promise": "Prepare", "accept": "Accept", **_ANY_MESSAGE}
+QUESTIONS: dict[str, dict[str, str | None]] = {
+    "raft": {
+        "vote": "RequestVote",
+        "prevote": "PreVote",
+        "append": "AppendEntries",
+        **_ANY_MESSAGE,
+    },
+    "paxos": _PAXOS,
+    "multipaxos": _PAXOS,
+    "zab": {"vote": "Notification", "epoch": "LeaderInfo", "ack": "Proposal", **_ANY_MESSAGE},
+}
+"""By protocol, what a decision may ask, and the type of request that it concerns (None for any)."""
+
+BOUNDS = ("at_least", "at_most", "exactly")
+"""The keys of `count` that are not node fields."""
+
+HISTORY_KEYS = ("committed", "overwritten", "lost_write")
+"""The goal keys that refer to the history of log entries."""
+
+GOAL_KEYS = ("any", "count", *HISTORY_KEYS, "not", "any_of")
+"""The keys that a goal has in addition to those of `expect`."""
+
+_GOAL = {"$ref": "#/$defs/goal"}
+_SAY = {**TEXT, "description": Part("challenge.say")}
+_SUCCESS = {**TEXT, "description": Part("challenge.success")}
+_GOAL_TEXT = {**LINE, "description": Part("challenge.goal.text")}
+_HINTS = {"type": "array", "items": TEXT, "maxItems": 5, "description": Part("challenge.hints")}
+_DECISION_TEXTS = {
+    "say": {**TEXT, "description": Part("challenge.decision.say")},
+    "question": {**LINE, "description": Part("challenge.decision.question")},
+    "why": {**TEXT, "description": Part("challenge.decision.why")},
+}
+
+
+def _object(title: str, required: list[str], properties: Schema, description: str) -> Schema:
+    return {
+        "type": "object",
+        "title": title,
+        "additionalProperties": False,
+        "required": required,
+        "properties": properties,
+        "description": description,
+    }
+
+
+def _list(items: Schema, most: int, description: str) -> Schema:
+    return {
+        "type": "array",
+        "items": items,
+        "minItems": 1,
+        "maxItems": most,
+        "description": description,
+    }
+
+
+def _one_or_more(item: Schema, description: str) -> Schema:
+    return {"anyOf": [item, _list(item, 10, description)], "description": description}
+
+
+def goal_schema(expect: Schema) -> Schema:
+    """Return the schema of a goal's condition, which extends the schema of a step's `expect`."""
+    entries = _one_or_more(ENTRY, Part("challenge.goal.entries"))
+    node = expect["additionalProperties"]
+    node = {**node, "properties": {**node["properties"], "has": entries, "lacks": entries}}
+    counted = {**node, "properties": {**dict.fromkeys(BOUNDS, INDEX), **node["properties"]}}
+    history = {
+        key: {
+            "anyOf": [{"const": True}, *ENTRY["anyOf"]],
+            "description": Part(f"challenge.goal.{key}"),
+        }
+        for key in HISTORY_KEYS
+    }
+    return {
+        **expect,
+        "properties": {
+            **expect["properties"],
+            "any": _one_or_more(node, Part("challenge.goal.any")),
+            "count": _one_or_more(counted, Part("challenge.goal.count")),
+            **history,
+            "not": {**_GOAL, "description": Part("challenge.goal.not")},
+            "any_of": _list(_GOAL, 10, Part("challenge.goal.any_of")),
+        },
+        "additionalProperties": node,
+        "description": Part("challenge.goal.expect"),
+    }
+
+
+def challenge_schema(commands: Schema, condition: Schema) -> Schema:
+    """Return the schema of `challenge`, given those of a command list and of a goal's condition."""
+    goal = _object(
+        Part("thing.goal"),
+        ["text", "expect"],
+        {"text": _GOAL_TEXT, "expect": condition},
+        Part("challenge.goals"),
+    )
+    questions = dict.fromkeys(name for each in QUESTIONS.values() for name in each)
+    decision = _object(
+        Part("thing.decision"),
+        ["ask", "why"],
+        {
+            "do": {**commands, "description": Part("challenge.decision.do")},
+            "ask": {"enum": list(questions), "description": Part("challenge.decision.ask")},
+            "message": {**PARTIAL, "description": Part("challenge.decision.message")},
+            **_DECISION_TEXTS,
+        },
+        Part("challenge.decisions"),
+    )
+    properties = {
+        "kind": {"enum": list(REQUIRED_KEYS), "description": Part("challenge.kind")},
+        "say": _SAY,
+        "setup": {**commands, "description": Part("challenge.setup")},
+        "allow": _list({"enum": list(COMMANDS)}, len(COMMANDS), Part("challenge.allow")),
+        "goals": _list(goal, 10, Part("challenge.goals")),
+        "solution": {**commands, "description": Part("challenge.solution")},
+        "node": {**NODE, "description": Part("challenge.node")},
+        "decisions": _list(decision, 20, Part("challenge.decisions")),
+        "hints": _HINTS,
+        "success": _SUCCESS,
+        "after": _list(ID, 20, Part("challenge.after")),
+        "order": {**INDEX, "description": Part("challenge.order")},
+    }
+    return _object(
+        Part("thing.challenge"), ["kind", "say", "success"], properties, Part("lesson.challenge")
+    )
+
+
+def challenge_translation_schema() -> Schema:
+    """Return the schema of `challenge` in a translation file."""
+    decision = _object(Part("thing.decision"), ["why"], _DECISION_TEXTS, Part("challenge.texts"))
+    properties = {
+        "say": _SAY,
+        "goals": _list(_GOAL_TEXT, 10, Part("challenge.texts")),
+        "decisions": _list(decision, 20, Part("challenge.texts")),
+        "hints": _HINTS,
+        "success": _SUCCESS,
+    }
+    return _object(Part("thing.challenge"), ["say", "success"], properties, Part("challenge.texts"))
