@@ -15,8 +15,8 @@ from raftviz.server.core import logs
 from raftviz.server.core.jobs import Scheduler
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.paths import WEB
-from raftviz.server.core.proxy import Deployment, IpNetwork, is_local, is_same_origin
-from raftviz.server.http import assets, locale, visitors
+from raftviz.server.core.proxy import Deployment, IpNetwork, is_same_origin
+from raftviz.server.http import assets, locale, share_links, visitors
 from raftviz.server.http.middleware import SecurityMiddleware
 from raftviz.server.http.teacher_key import TeacherKey
 from raftviz.server.http.teacher_key import install as install_teacher_key
@@ -34,6 +34,8 @@ from raftviz.server.patches import (
 )
 from raftviz.server.routes import api, errors, health, join, pages, publish, teacher
 from raftviz.server.routes.jobs import SlicedFlask
+from raftviz.server.routes.network import NetworkSwitch
+from raftviz.server.routes.network import blueprint as network_blueprint
 from raftviz.server.sockets.dispatch import Dispatcher
 from raftviz.server.storage import RoomStore
 from raftviz.server.wire.frames import FramePacker
@@ -58,6 +60,7 @@ def create_app(
     metrics_readers: Sequence[IpNetwork] = (),
     manager: SharedFrames | None = None,
     teacher_key: str = "",
+    network: NetworkSwitch | None = None,
 ) -> flask.Flask:
     """Create the Flask application with its routes and Socket.IO handlers, without starting it.
 
@@ -65,7 +68,8 @@ def create_app(
     `deployment` describes the reverse proxy. Rooms are persisted to `disk` if given, and otherwise
     live only in memory. `metrics_readers` are the networks allowed to read /metrics. `manager`
     relays messages when several processes share the rooms. If `teacher_key` is set, presenter
-    notes, answer keys and solutions require it.
+    notes, answer keys and solutions require it. Without `network`, the Teach dialog cannot open the
+    server to other devices.
 
     The Socket.IO server is at `app.extensions["socketio"]`. Raises LessonError if a lesson cannot
     be loaded.
@@ -75,7 +79,7 @@ def create_app(
     rooms = RoomRegistry(limits, time.perf_counter, disk)
     deployment = deployment or Deployment()
     metrics = Metrics(rooms)
-    app = create_http_app(lesson_library, rooms, limits, deployment, metrics, teacher_key)
+    app = create_http_app(lesson_library, rooms, limits, deployment, metrics, teacher_key, network)
     readiness = app.extensions["readiness"] = Readiness(rooms)
     app.register_blueprint(health.blueprint(rooms, readiness, metrics, metrics_readers))
     socketio = SocketIO(
@@ -128,6 +132,7 @@ def create_http_app(
     deployment: Deployment | None = None,
     metrics: Metrics | None = None,
     teacher_key: str = "",
+    network: NetworkSwitch | None = None,
 ) -> SlicedFlask:
     """Create the HTTP part of the application (pages, static files and API), without Socket.IO."""
     app = SlicedFlask(
@@ -147,16 +152,13 @@ def create_http_app(
     drafts = DraftRunner(limits, time.monotonic, time.sleep)
     app.register_blueprint(api.blueprint(lesson_library, drafts, frame_packer))
     app.register_blueprint(publish.blueprint(lesson_library, rooms, drafts, limits))
-    app.register_blueprint(join.blueprint(lesson_library, rooms, limits, deployment))
+    app.register_blueprint(join.blueprint(rooms, limits))
+    app.register_blueprint(network_blueprint(network))
     app.register_blueprint(teacher.blueprint())
     install_teacher_key(app, TeacherKey(teacher_key, limits))
     shared = deployment.shared if deployment else ""
-    app.context_processor(
-        lambda: {
-            "base": flask.request.script_root,
-            "shared": shared if is_local(flask.request.host) else "",
-        }
-    )
+    app.context_processor(lambda: {"base": flask.request.script_root})
+    share_links.install(app, lambda: network.url if network else shared)
     locale.install(app)
     visitors.install(app)
     assets.install(app)

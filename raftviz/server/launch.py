@@ -6,12 +6,14 @@ import json
 import logging
 import operator
 import os
+import socket
 import subprocess
 import sys
 import time
 import webbrowser
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from ipaddress import ip_address
 from typing import NoReturn
 
 from raftviz.engine.core import gc
@@ -25,6 +27,7 @@ from raftviz.server.core.paths import WEB
 from raftviz.server.core.proxy import is_local
 from raftviz.server.core.settings import Settings
 from raftviz.server.http.locale import translate, ui_catalogs
+from raftviz.server.http.owner import Owner
 from raftviz.server.listener import (
     CLIENT_SHARE,
     CONNECTION_SHARE,
@@ -32,9 +35,11 @@ from raftviz.server.listener import (
     BoundedListener,
     addresses,
     listen,
+    network_addresses,
     raise_file_limit,
     url,
 )
+from raftviz.server.network_access import NetworkAccess, StoppableListener
 from raftviz.server.patches import SharedFrames
 from raftviz.server.shutdown import shut_down_on_signal
 from raftviz.server.storage import RoomStore
@@ -51,12 +56,15 @@ _log = logging.getLogger("raftviz.rooms")
 
 
 def serve(
-    host: str | None = None, port: int | None = None, lesson_files: Sequence[str] = ()
+    host: str | None = None,
+    port: int | None = None,
+    lesson_files: Sequence[str] = (),
+    network_button: bool = True,
 ) -> NoReturn:
     """Run app.py in a fresh interpreter, so that eventlet can monkey-patch before any import.
 
-    `host`, `port` and `lesson_files` override the environment. This process exits with the server's
-    exit code.
+    `host`, `port` and `lesson_files` override the environment. If `network_button` is false, the
+    Teach dialog cannot open the server to the network. This process exits with the server's exit code.
     """
     environment = dict(os.environ)
     if host is not None:
@@ -65,6 +73,8 @@ def serve(
         environment["RAFTVIZ_PORT"] = str(port)
     if lesson_files:
         environment["RAFTVIZ_LESSONS"] = json.dumps([*map(os.path.abspath, lesson_files)])
+    if not network_button:
+        environment["RAFTVIZ_NETWORK_BUTTON"] = "no"
     command = [sys.executable, str(WEB / "app.py")]
     if os.name == "posix":
         sys.stdout.flush()
@@ -75,11 +85,33 @@ def serve(
         sys.exit(0)
 
 
-def run(server: Callable[..., object], run_blocking: Callable[..., object] = operator.call) -> None:
+def run(
+    server: Callable[..., object],
+    run_blocking: Callable[..., object] = operator.call,
+    find_addresses: Callable[[], list[str]] | None = network_addresses,
+) -> None:
     """Serve with eventlet's `wsgi.server` until interrupted. See `Settings` for configuration.
 
     `run_blocking` calls a function in a native thread, as eventlet's `tpool.execute` does.
+    `find_addresses` returns the addresses that the Teach dialog may open to the network. If it is
+    None, the dialog cannot open any.
     """
+
+    def serve_on(bounded: BoundedListener) -> None:
+        server(
+            bounded,
+            bounded.wrap_app(app),
+            max_size=2
+            * connections,  # `bounded` enforces the limit; finished tasks linger briefly.
+            log_output=False,
+            log=NullLogger(),
+            keepalive=IDLE_SECONDS,
+            socket_timeout=STALLED_SECONDS,
+        )
+
+    def start_network_listener(extra: StoppableListener) -> None:
+        socketio.start_background_task(extra.run, lambda each: serve_on(main.sharing_limit(each)))
+
     configure_output()
     # First, so that invalid settings are logged too.
     configure_logging(os.environ.get("RAFTVIZ_LOG") == "json")
@@ -91,6 +123,9 @@ def run(server: Callable[..., object], run_blocking: Callable[..., object] = ope
         reachable = [url(address, port) for address in addresses(settings.host)]
         if settings.host in WILDCARD_HOSTS and not is_local(reachable[0].removeprefix("http://")):
             deployment = replace(deployment, shared=reachable[0])
+        network = None
+        if find_addresses and settings.offers_network_access and _is_loopback(listener):
+            network = NetworkAccess(port, find_addresses, start_network_listener)
         connections = int(raise_file_limit() * CONNECTION_SHARE)
         limits = Limits(retention_days=settings.days)
         limits = replace(limits, clients=min(limits.clients, int(connections * CLIENT_SHARE)))
@@ -107,6 +142,7 @@ def run(server: Callable[..., object], run_blocking: Callable[..., object] = ope
             metrics_readers=settings.metrics,
             manager=manager,
             teacher_key=settings.teacher_key,
+            network=network,
         )
     except Error as error:
         sys.exit(f"raftviz: {error.localize(system_language())}")
@@ -116,24 +152,22 @@ def run(server: Callable[..., object], run_blocking: Callable[..., object] = ope
     socketio.start_background_task(
         shut_down_on_signal, socketio, app.extensions["rooms"], readiness
     )
-    socketio.start_background_task(_announce, reachable, port, settings)
+    socketio.start_background_task(
+        _announce, reachable, port, settings, network.owner if network else None
+    )
     socketio.start_background_task(readiness.mark_started)
     # A full garbage collection would block the server while it scans every event of every room.
     # Freeze the existing objects, and collect the rest only after rooms close (manager/cleanup.py).
     gc.reduce_gc_frequency()
     full = "\n".join(translate("connections.full", language) for language in ui_catalogs())
-    bounded = BoundedListener(
+    main = BoundedListener(
         listener, connections, full, time.monotonic, socketio.sleep, socketio.start_background_task
     )
-    server(
-        bounded,
-        bounded.wrap_app(app),
-        max_size=2 * connections,  # `bounded` enforces the limit; finished tasks linger briefly.
-        log_output=False,
-        log=NullLogger(),
-        keepalive=IDLE_SECONDS,
-        socket_timeout=STALLED_SECONDS,
-    )
+    serve_on(main)
+
+
+def _is_loopback(listener: socket.socket) -> bool:
+    return ip_address(listener.getsockname()[0]).is_loopback
 
 
 def _open_sqlite_store(port: int, settings: Settings, limits: Limits) -> RoomStore | None:
@@ -163,7 +197,7 @@ def _open_redis_store(
     return disk, SharedFrames(channel="raftviz")
 
 
-def _announce(reachable: list[str], port: int, settings: Settings) -> None:
+def _announce(reachable: list[str], port: int, settings: Settings, owner: Owner | None) -> None:
     """Print the server's URLs and, if configured, open the first one in a browser."""
     address, *others = reachable
     lang = system_language()
@@ -174,8 +208,11 @@ def _announce(reachable: list[str], port: int, settings: Settings) -> None:
     if others:
         urls = console_text("serve.or", lang).join(others)
         print(f"raftviz: {console_text('serve.others', lang, addresses=urls)}", flush=True)
+    if owner:
+        link = console_text("serve.token", lang, address=f"{address}/?token={owner.token}")
+        print(f"raftviz: {link}", flush=True)
     if settings.open_browser:
         try:
-            webbrowser.open(address)
+            webbrowser.open(f"{address}/?token={owner.browser_token}" if owner else address)
         except webbrowser.Error:
             print(f"raftviz: {console_text('serve.browser', lang, address=address)}", flush=True)

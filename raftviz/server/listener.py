@@ -118,6 +118,11 @@ def addresses(
     return [address for _, _, address in found]
 
 
+def network_addresses() -> list[str]:
+    """Return this machine's IPv4 addresses that other devices may reach, most likely first."""
+    return [each for each in addresses("0.0.0.0") if not ip_address(each).is_loopback]
+
+
 def url(address: str, port: int) -> str:
     """Return the HTTP URL for an IP address and port."""
     return f"http://[{address}]:{port}" if ":" in address else f"http://{address}:{port}"
@@ -191,7 +196,7 @@ class BoundedListener:
     ) -> None:
         self._listener = listener
         self._max_connections = max_connections
-        self._busy_response = _http_503(busy_text)
+        self._busy_text = busy_text
         self._clock = clock
         self._sleep = sleep
         self._start = start
@@ -202,6 +207,14 @@ class BoundedListener:
     def __getattr__(self, name: str) -> Any:
         """Delegate all other attributes to the wrapped socket."""
         return getattr(self._listener, name)
+
+    def sharing_limit(self, listener: socket.socket) -> BoundedListener:
+        """Return a wrapper for another listener, whose connections count toward the same limit."""
+        other = BoundedListener(
+            listener, self._max_connections, self._busy_text, self._clock, self._sleep, self._start
+        )
+        other._connections = self._connections
+        return other
 
     def accept(self) -> tuple[socket.socket, tuple[object, ...]]:
         """Return the next connection that fits within the limit, and its peer address."""
@@ -293,7 +306,7 @@ class BoundedListener:
             client.settimeout(MIN_IDLE_SECONDS)
             with suppress(OSError):
                 client.recv(65_536)
-                client.sendall(self._busy_response)
+                client.sendall(_http_503(self._busy_text))
                 client.shutdown(socket.SHUT_WR)
                 client.recv(65_536)
         finally:

@@ -42,6 +42,7 @@ class Server:
                 **os.environ,
                 "RAFTVIZ_PORT": str(port),
                 "RAFTVIZ_OPEN": "no",
+                "RAFTVIZ_NETWORK_BUTTON": "no",  # No test may open a real network interface.
                 "PYTHONUNBUFFERED": "1",
                 **environment,
             },

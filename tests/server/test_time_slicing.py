@@ -152,6 +152,8 @@ ROUTES = {
     "classes.join": "/join?code={code}",
     "classes.qr_code": "/room/{room}/qr.svg",
     "classes.room": "/api/rooms/{room}.json",
+    "network.status": "/api/network",
+    "network.change": "/api/network",
     "teacher.status": "/teacher",
     "teacher.sign_in": "/teacher",
     "health.liveness": "/healthz",
@@ -164,6 +166,7 @@ BODIES = {
     "publish.source": {"data": LESSON, "content_type": "application/yaml"},
     "publish.offline": {"data": LESSON, "content_type": "application/yaml"},
     "publish.answer": {},
+    "network.change": {"json": {"open": False}},
     "teacher.sign_in": {"data": {"key": "k" * 10_000}},
 }
 
@@ -234,7 +237,7 @@ def test_routes_yield_regularly(metered: MeteredServer) -> None:
                 **BODIES.get(route, {}),
             )
         response.close()
-        assert response.status_code < 400 or route == "health.ready", route
+        assert response.status_code < 400 or route in ("health.ready", "network.change"), route
         assert route != "api.draft" or response.json["ok"], response.json
         if metered.meter.longest > MOST_CALLS:
             excessive[route] = metered.meter.longest

@@ -22,6 +22,7 @@ _MAX_PREFIX_LENGTH = 200
 _ORIGIN = re.compile(r"(https?)://([\w.-]+|\[[0-9a-f:.]+\])(:\d+)?", re.ASCII)
 _DEFAULT_PORTS = {"http": ":80", "https": ":443"}
 _WITH_PORT = re.compile(r"\[([^\]]+)\](?::\d+)?|([^:]+):\d+")
+_FORWARDING_HEADERS = ("HTTP_X_FORWARDED_", "HTTP_FORWARDED", "HTTP_X_REAL_IP", "HTTP_VIA")
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,6 +84,11 @@ def is_same_origin(origin: str | None, environ: WSGIEnvironment) -> bool:
     known = (name + port, name, f"{name}{port or _DEFAULT_PORTS[scheme]}")
     request_hosts = (environ.get("HTTP_HOST", ""), environ.get("HTTP_X_FORWARDED_HOST", ""))
     return any(each.split(",")[0].strip().lower() in known for each in request_hosts)
+
+
+def is_proxied(environ: WSGIEnvironment) -> bool:
+    """Return whether a request has a header that proxies add. Not every proxy adds one."""
+    return any(name.startswith(_FORWARDING_HEADERS) for name in environ)
 
 
 def is_within(text: str, networks: Iterable[IpNetwork]) -> bool:

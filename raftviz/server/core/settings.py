@@ -45,6 +45,7 @@ class Settings:
     - RAFTVIZ_LEASE: the seconds after which other processes take over an unresponsive process's
       rooms.
     - RAFTVIZ_TEACHER_KEY: the key that is needed to read presenter notes, answer keys and solutions.
+    - RAFTVIZ_NETWORK_BUTTON: yes or no, whether the Teach dialog may open the server to the network.
     """
 
     host: str
@@ -59,6 +60,19 @@ class Settings:
     redis: str = ""
     lease: float = LEASE
     teacher_key: str = field(default="", repr=False)
+    network_button: bool = True
+    json_log: bool = False
+
+    @property
+    def offers_network_access(self) -> bool:
+        """Whether the settings describe a personal server, which its owner may open to the network.
+
+        A JSON log rules this out because it captures standard output, and so would hold the token.
+        """
+        is_service = (
+            self.deployment.proxies or self.deployment.prefix or self.redis or self.json_log
+        )
+        return self.network_button and not is_service
 
     @classmethod
     def from_environment(cls, environment: Mapping[str, str]) -> Settings:
@@ -82,7 +96,16 @@ class Settings:
             environment.get("RAFTVIZ_REDIS_URL") or "",
             _seconds(environment, "RAFTVIZ_LEASE", LEASE),
             _teacher_key(environment.get("RAFTVIZ_TEACHER_KEY") or ""),
+            _yes_or_no(environment, "RAFTVIZ_NETWORK_BUTTON"),
+            log == "json",
         )
+
+
+def _yes_or_no(environment: Mapping[str, str], name: str) -> bool:
+    text = environment.get(name) or "yes"
+    if text not in ("yes", "no", "1", "0"):
+        raise Error(kind="setting.yes_no", where=name, text=format_user_value(text))
+    return text in ("yes", "1")
 
 
 def _teacher_key(text: str) -> str:

@@ -25,6 +25,7 @@ from raftviz.server.http import teacher_key
 from raftviz.server.http.locale import request_language, translate
 from raftviz.server.http.middleware import EMBED
 from raftviz.server.manager.metrics import Metrics
+from raftviz.server.routes.join import join_page
 from raftviz.server.routes.teacher import sign_in_page
 
 _STATUS = {
@@ -93,6 +94,8 @@ def _render_error(error: Error, status: int) -> tuple[flask.Response, int]:
         if error.kind == teacher_key.ERROR_KIND:
             return flask.make_response(sign_in_page(flask.request.full_path)), status
         message, hint = _message_and_hint(error)
+        if flask.request.endpoint == "classes.join":
+            return flask.make_response(join_page(message, hint)), status
         page = flask.render_template(
             "embed_error.html" if flask.request.path == EMBED else "error.html",
             code=status,

@@ -2,68 +2,46 @@
 
 from __future__ import annotations
 
-import io
 import time
 import unicodedata
 
 import flask
-import segno
 from flask.typing import ResponseReturnValue
 
-from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
-from raftviz.server.core.proxy import Deployment, is_local
+from raftviz.server.http.share_links import qr_code_response, share_url
 from raftviz.server.http.visitors import failed_attempt_limiter, visitor
 from raftviz.server.manager.registry import RoomRegistry, room_gone_error
 from raftviz.server.room.classroom import CODE_DIGITS
 
-QUIET_MODULES = 4
-"""Width of the QR code's quiet zone, in modules."""
+MAX_TYPED_LENGTH = 40
 
 
-def blueprint(
-    lesson_library: LessonLibrary,
-    rooms: RoomRegistry,
-    limits: Limits,
-    deployment: Deployment | None,
-) -> flask.Blueprint:
+def blueprint(rooms: RoomRegistry, limits: Limits) -> flask.Blueprint:
     """Return the blueprint for join codes, room QR codes and room summaries."""
     pages = flask.Blueprint("classes", __name__)
     failed_attempts = failed_attempt_limiter(limits)
 
     @pages.get("/join")
     def join() -> ResponseReturnValue:
-        typed = flask.request.args.get("code", "")[:40]
-        code = digits(typed)
+        typed = _typed_code()
+        if not typed.strip():
+            return join_page()
         if failed_attempts.wait(visitor(), time.monotonic()):
             raise RequestError(ErrorCode.LIMIT, kind="class.codes")
+        code = digits(typed)
         room_id = rooms.by_code(code) if len(code) == CODE_DIGITS else None
         if room_id is None:
             failed_attempts.take(visitor(), time.monotonic())
-            raise RequestError(
-                ErrorCode.GONE, kind="class.code", typed=typed, digits=str(CODE_DIGITS)
-            )
+            raise _wrong_code_error(typed)
         return flask.redirect(flask.url_for("pages.watch", room_id=room_id), 303)
 
     @pages.get("/room/<room_id>/qr.svg")
     def qr_code(room_id: str) -> flask.Response:
         if rooms.session(room_id) is None:  # Generate QR codes only for existing rooms.
             raise room_gone_error()
-        request = flask.request
-        home = request.host_url.rstrip("/")
-        if deployment and deployment.shared and is_local(request.host):
-            home = deployment.shared
-        elif request.args.get("https") == "1":  # Proxies may not forward the browser's scheme.
-            home = home.replace("http://", "https://", 1)
-        url = f"{home}{request.script_root}/room/{room_id}"
-        out = io.BytesIO()
-        segno.make(url, micro=False, error="m").save(
-            out, "svg", border=QUIET_MODULES, light="#fff", xmldecl=False, omitsize=True
-        )
-        response = flask.Response(out.getvalue(), mimetype="image/svg+xml")
-        response.cache_control.no_store = True
-        return response
+        return qr_code_response(share_url(f"/room/{room_id}"))
 
     @pages.get("/api/rooms/<room_id>.json")
     def room(room_id: str) -> dict[str, str | int]:
@@ -73,6 +51,34 @@ def blueprint(
         return {"title": session["title"], "kind": session["kind"], "nodes": len(session["nodes"])}
 
     return pages
+
+
+def join_page(problem: str = "", hint: str = "") -> str:
+    """Render the form for a join code, with the code that was typed and what is wrong with it."""
+    return flask.render_template(
+        "join_page.html",
+        typed=_typed_code(),
+        problem=problem,
+        hint=hint,
+        digits=CODE_DIGITS,
+        max_length=MAX_TYPED_LENGTH,
+    )
+
+
+def _typed_code() -> str:
+    return flask.request.args.get("code", "")[:MAX_TYPED_LENGTH]
+
+
+def _wrong_code_error(typed: str) -> RequestError:
+    """Return the error that best explains why `typed` matches no class."""
+    count, expected = len(digits(typed)), str(CODE_DIGITS)
+    if count == CODE_DIGITS:
+        return RequestError(ErrorCode.GONE, kind="class.code", typed=typed, digits=expected)
+    if letter := next(filter(str.isalpha, typed), None):
+        return RequestError(
+            ErrorCode.GONE, kind="class.code.letter", letter=letter, digits=expected
+        )
+    return RequestError(ErrorCode.GONE, kind="class.code.length", found=str(count), digits=expected)
 
 
 def digits(typed: str) -> str:

@@ -16,11 +16,19 @@ export const urlOf = (path) => `${pageSetting('base')}${path}`;
 /** Matches loopback host names, which other machines cannot reach. */
 const LOOPBACK_HOST = /^(localhost|127\.[\d.]+|\[::1\])$/;
 
+/** @returns {boolean} Whether the page was opened through a loopback host name. */
+export const isOnLoopback = () => LOOPBACK_HOST.test(location.hostname);
+
+/** @param {string} url The server's current URL on the local network, or '' if it has none. */
+export function setNetworkUrl(url) {
+  document.documentElement.dataset.shared = url;
+}
+
 /** @returns {string} The origin to use in shared links. */
-const sharedOrigin = () => (LOOPBACK_HOST.test(location.hostname) && pageSetting('shared')) || location.origin;
+const sharedOrigin = () => (isOnLoopback() && pageSetting('shared')) || location.origin;
 
 /** @returns {boolean} Whether the page is on a loopback host and the server has no shareable URL. */
-export const isLocalOnly = () => LOOPBACK_HOST.test(location.hostname) && !pageSetting('shared');
+export const isLocalOnly = () => isOnLoopback() && !pageSetting('shared');
 
 /** @returns {string} The base URL for shared links. */
 export const sharedBaseUrl = () => `${sharedOrigin()}${pageSetting('base')}`;

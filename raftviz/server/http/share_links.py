@@ -1,0 +1,53 @@
+"""URLs and QR codes for other devices, which cannot use the presenter's loopback address."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Callable
+
+import flask
+import segno
+
+from raftviz.server.core.proxy import is_local
+
+QUIET_MODULES = 4
+"""Width of the QR code's quiet zone, in modules."""
+
+_EXTENSION = "network_url"
+
+
+def install(app: flask.Flask, network_url: Callable[[], str]) -> None:
+    """Register `network_url`, which returns the server's URL on the local network, or ""."""
+    app.extensions[_EXTENSION] = network_url
+    app.context_processor(lambda: {"shared": _network_origin()})
+
+
+def share_url(path: str) -> str:
+    """Return the absolute URL at which another device can open `path`."""
+    request = flask.request
+    origin = request.host_url.rstrip("/")
+    if request.args.get("https") == "1":  # Proxies may not forward the browser's scheme.
+        origin = origin.replace("http://", "https://", 1)
+    return f"{_network_origin() or origin}{request.script_root}{path}"
+
+
+def qr_code_svg(url: str) -> bytes:
+    """Return the QR code for `url` as an SVG image."""
+    out = io.BytesIO()
+    segno.make(url, micro=False, error="m").save(
+        out, "svg", border=QUIET_MODULES, light="#fff", xmldecl=False, omitsize=True
+    )
+    return out.getvalue()
+
+
+def qr_code_response(url: str) -> flask.Response:
+    """Return an uncacheable response with the QR code for `url`."""
+    response = flask.Response(qr_code_svg(url), mimetype="image/svg+xml")
+    response.cache_control.no_store = True
+    return response
+
+
+def _network_origin() -> str:
+    """Return the server's URL on the local network if the request used a loopback address."""
+    network_url: Callable[[], str] = flask.current_app.extensions[_EXTENSION]
+    return network_url() if is_local(flask.request.host) else ""

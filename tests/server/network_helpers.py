@@ -1,0 +1,22 @@
+"""A server with the network button, whose "network" is a second port on the loopback address."""
+
+from __future__ import annotations
+
+from tests.server.process import Server
+
+_SCRIPT = """
+import app, webbrowser
+webbrowser.open = lambda url: print("opened", url)
+app.run(app.wsgi.server, find_addresses={finder})
+"""
+
+
+def start_with_button(finder: str = "lambda: ['127.0.0.1']", **environment: str) -> Server:
+    """Start a server whose `find_addresses` is the Python expression `finder`."""
+    settings = {"RAFTVIZ_NETWORK_BUTTON": "", "RAFTVIZ_OPEN": "yes", **environment}
+    return Server(["-c", _SCRIPT.format(finder=finder)], 0, RAFTVIZ_DATA="none", **settings)
+
+
+def token_url(server: Server) -> str:
+    """Return the URL with the token that the server printed."""
+    return server.wait_for_line(r"^raftviz: .*(http://\S+\?token=\w+)$")[1]
