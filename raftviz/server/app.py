@@ -32,7 +32,7 @@ from raftviz.server.patches import (
     guard_websockets,
     queue_packets,
 )
-from raftviz.server.routes import api, errors, health, join, pages, publish, teacher
+from raftviz.server.routes import api, errors, health, join, pages, publish, remote, teacher
 from raftviz.server.routes.jobs import SlicedFlask
 from raftviz.server.routes.network import NetworkSwitch
 from raftviz.server.routes.network import blueprint as network_blueprint
@@ -153,6 +153,7 @@ def create_http_app(
     app.register_blueprint(api.blueprint(lesson_library, drafts, frame_packer))
     app.register_blueprint(publish.blueprint(lesson_library, rooms, drafts, limits))
     app.register_blueprint(join.blueprint(rooms, limits))
+    app.register_blueprint(remote.blueprint(rooms))
     app.register_blueprint(network_blueprint(network))
     app.register_blueprint(teacher.blueprint())
     install_teacher_key(app, TeacherKey(teacher_key, limits))

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
+from raftviz import challenges
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
@@ -150,6 +151,10 @@ def screen_of(harness: RoomHarness) -> Screen:
 def wire(simulation: Simulation) -> list[dict[str, Any]]:
     events = simulation.events
     return [wire_event(event, lambda seq: events[seq - 1]) for event in events]
+
+
+def best_solution(challenge: str = "two-leaders") -> dict[str, Any]:
+    return dict(challenges.best_solution(challenges.builtin()[challenge]).to_json())
 
 
 def write_request(i: int) -> Do:

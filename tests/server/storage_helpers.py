@@ -17,6 +17,8 @@ from raftviz.server.storage import Database, RoomStore
 from raftviz.server.wire.requests import (
     Allow,
     Ask,
+    AskAgain,
+    Assign,
     Close,
     ControlRequest,
     Do,
@@ -24,12 +26,18 @@ from raftviz.server.wire.requests import (
     Fork,
     HistoryPoint,
     Invite,
+    Pair,
     Play,
+    Redeem,
     Rename,
+    Replay,
     Reply,
     Show,
+    Submit,
     SwitchBranch,
     Teach,
+    Unassign,
+    Unpair,
 )
 
 MEGABYTES = 1_000_000
@@ -92,6 +100,19 @@ def random_request(rng: random.Random, room: Room) -> Any:
     point = HistoryPoint(branch.id, rng.randint(1, branch.last))
     node, other = rng.sample(room.session["nodes"], 2)
     question = room.classroom.questions.latest
+    assignment, moves = len(room.classroom.assignments), rng.randint(1, 5)
+    class_request = rng.choice(
+        [
+            AskAgain(question.id if question else 1),
+            Assign("two-leaders", title="Two leaders"),
+            *[Submit(assignment, {"commands": [node]}, f"voter {other}", moves)] * 3,
+            Replay(assignment, 1),
+            Unassign(assignment),
+            Pair(hashed="code", teacher_access=True),
+            Redeem(hashed=node, code_hash="code"),
+            Unpair(),
+        ]
+    )
     return rng.choice(
         [
             Do(rng.choice([{"crash": node}, {"restart": node}, WRITE, {"step": 3}]), None),
@@ -113,6 +134,7 @@ def random_request(rng: random.Random, room: Room) -> Any:
                 f"voter {rng.randint(1, 9)}",
             ),
             Close(question.id if question else 1),
+            *[class_request] * 4,
         ]
     )
 
@@ -136,7 +158,9 @@ def observable_state(room: Room) -> dict[str, Any]:
         },
         "class": room.classroom.to_json(True, 0),
         "place": room.classroom.position,
-        "votes": [question.votes for question in room.classroom.questions],
+        "votes": [(each.round, each.votes) for each in room.classroom.questions],
+        "assignments": [(each.state, each.solvers) for each in room.classroom.assignments],
+        "pairing": room.classroom.pairing,
     }
 
 

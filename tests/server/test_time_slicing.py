@@ -12,7 +12,8 @@ from typing import Any
 
 import pytest
 
-from raftviz import Simulation, session
+from raftviz import Simulation, challenges, session
+from raftviz.server.core.auth import token_hash
 from raftviz.server.core.limits import Limits
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
@@ -70,6 +71,8 @@ LONG_START = {
 }
 POINT = {"branch": "main", "seq": EVENTS - 1}
 QUESTION = {"text": "?" * 500, "choices": ["!" * 300] * 12}
+SOLUTION = challenges.best_solution(challenges.builtin()["two-leaders"]).to_json()
+LONG_SOLUTION = [*[{"settle": True}] * 500, *SOLUTION["commands"]]
 
 #: The payloads for each message. They are sent in this order, in a room that holds `saved_run`.
 MESSAGES: dict[str, list[object]] = {
@@ -96,8 +99,18 @@ MESSAGES: dict[str, list[object]] = {
     "allow": [{"acts": ["crash", "restart"]}],
     "ask": [{"question": QUESTION}],
     "reply": [{"question": 1, "choice": 0}],
-    "close": [{"question": 1}],
-    "results": [{"heads": ["h"] * 5}],
+    "again": [{"question": 1}],
+    "close": [{"question": 2}],
+    "assign": [{"challenge": "two-leaders"}],
+    "submit": [{"assignment": 1, "solution": {**SOLUTION, "commands": LONG_SOLUTION}}],
+    "solutions": [{"assignment": 1}],
+    "replay": [{"assignment": 1, "solution": 1}],
+    "unassign": [{"assignment": 1}],
+    "report": [{}],
+    "results": [{"heads": ["h"] * 7}],
+    "redeem": [{}],
+    "pair": [{}],
+    "unpair": [{}],
     "invite": [{}],
     "dismiss": [{}],
     "cancel": [{}],
@@ -154,6 +167,8 @@ ROUTES = {
     "classes.room": "/api/rooms/{room}.json",
     "network.status": "/api/network",
     "network.change": "/api/network",
+    "remote.pair": "/remote",
+    "remote.link": "/room/{room}/pairing",
     "teacher.status": "/teacher",
     "teacher.sign_in": "/teacher",
     "health.liveness": "/healthz",
@@ -167,6 +182,7 @@ BODIES = {
     "publish.offline": {"data": LESSON, "content_type": "application/yaml"},
     "publish.answer": {},
     "network.change": {"json": {"open": False}},
+    "remote.link": {"data": {"code": "c" * 64}},
     "teacher.sign_in": {"data": {"key": "k" * 10_000}},
 }
 
@@ -214,6 +230,8 @@ def test_messages_yield_regularly(metered: MeteredServer) -> None:
     welcome = send("open", {"protocol": 1, "deflated": deflated(saved_run())})
     metered.rooms.release(welcome["room"])  # It must be loaded from storage again.
     assert send("open", opening(room=welcome["room"], token=welcome["token"]))["ok"]
+    code = {"hashed": token_hash(welcome["token"]), "expires": float("inf"), "teacher": True}
+    metered.rooms.find(welcome["room"]).classroom.pairing.code = code  # for `redeem`
     for name, payloads in MESSAGES.items():
         for payload in payloads:
             response = send(name, payload)

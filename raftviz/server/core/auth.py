@@ -1,4 +1,4 @@
-"""Room authorization: control requires the presenter's token or a helper key."""
+"""Room authorization: control requires the presenter's token, or a helper's or remote's key."""
 
 from __future__ import annotations
 
@@ -18,12 +18,19 @@ class ClientRole(StrEnum):
     PRESENTER = "presenter"
     HELPER = "helper"
     """A co-presenter, who controls the room with a key that the presenter issued and can revoke."""
+    REMOTE = "remote"
+    """A device that the presenter has paired. It is a helper that may also read notes and end the class."""
     VIEWER = "viewer"
 
     @property
     def can_control(self) -> bool:
         """Whether this role may control the room."""
         return self is not ClientRole.VIEWER
+
+    @property
+    def is_teacher(self) -> bool:
+        """Whether this role belongs to one of the presenter's own devices."""
+        return self in (ClientRole.PRESENTER, ClientRole.REMOTE)
 
 
 def new_token() -> str:
@@ -41,18 +48,26 @@ def new_room_id() -> str:
     return "".join(secrets.choice(_ROOM_ID_ALPHABET) for _ in range(10))
 
 
-def role_of(key: str, helpers: Iterable[str], token: str | None) -> ClientRole:
+def role_of(
+    key: str, helpers: Iterable[str], token: str | None, remotes: Iterable[str] = ()
+) -> ClientRole:
     """Return the role of a client that presents the token `token`, or no token.
 
-    `key` is the hash of the presenter's token, and `helpers` are the hashes of the helper keys.
-    Comparisons take constant time.
+    `key` is the hash of the presenter's token, and `helpers` and `remotes` are the hashes of the
+    other keys. Comparisons take constant time.
     """
-    return ClientRole.VIEWER if token is None else role_by_hash(key, helpers, token_hash(token))
+    if token is None:
+        return ClientRole.VIEWER
+    return role_by_hash(key, helpers, token_hash(token), remotes)
 
 
-def role_by_hash(key: str, helpers: Iterable[str], client_hash: str) -> ClientRole:
+def role_by_hash(
+    key: str, helpers: Iterable[str], client_hash: str, remotes: Iterable[str] = ()
+) -> ClientRole:
     """Return a client's role, given only the hash of its token."""
     if hmac.compare_digest(key, client_hash):
         return ClientRole.PRESENTER
-    known = [hmac.compare_digest(each, client_hash) for each in helpers]
-    return ClientRole.HELPER if any(known) else ClientRole.VIEWER
+    for role, hashes in ((ClientRole.HELPER, helpers), (ClientRole.REMOTE, remotes)):
+        if any(hmac.compare_digest(each, client_hash) for each in hashes):
+            return role
+    return ClientRole.VIEWER

@@ -54,7 +54,13 @@ class Limits:
     student_commands_per_second: float = 0.5  # commands from one student
     student_commands_burst: float = 3.0
     helpers: int = 20  # co-presenter keys
+    remotes: int = 10  # paired devices
+    pairing_seconds: int = 300  # before an unused pairing code expires
     questions: int = 500
+    assignments: int = 50  # challenges set for a class
+    solvers: int = 2_000  # per assignment
+    listed_solutions: int = 20  # kept for the teacher to replay
+    solution_bytes: int = 16_000
     position_bytes: int = 2_000
     codes_per_second: float = 0.1  # wrong join codes per browser
     codes_burst: float = 10.0

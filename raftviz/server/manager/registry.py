@@ -233,10 +233,11 @@ class RoomRegistry:
             )
         if self._memberships.get(client, ("",))[0] != room.id:
             self.leave(client, now)
+        helpers, remotes = room.classroom.helpers, room.classroom.pairing.remotes
         if hashed_token is None:
-            role = role_of(room.key, room.classroom.helpers, token)
+            role = role_of(room.key, helpers, token, remotes)
         else:
-            role = role_by_hash(room.key, room.classroom.helpers, hashed_token)
+            role = role_by_hash(room.key, helpers, hashed_token, remotes)
         room.members[client] = role
         self._memberships[client] = room.id, role
         entry = self._entries[room.id]
@@ -256,13 +257,13 @@ class RoomRegistry:
             entry.vacant_since = now
         return entry.room
 
-    def demote_helpers(self, room: Room) -> list[str]:
-        """Demote all of a room's helpers to viewers, and return their client ids."""
-        helpers = [each for each, role in room.members.items() if role is ClientRole.HELPER]
-        for client in helpers:
+    def demote(self, room: Room, role: ClientRole) -> list[str]:
+        """Demote all of a room's members with `role` to viewers, and return their client ids."""
+        clients = [each for each, own in room.members.items() if own is role]
+        for client in clients:
             room.members[client] = ClientRole.VIEWER
             self._memberships[client] = room.id, ClientRole.VIEWER
-        return helpers
+        return clients
 
     def room_id_of(self, client: str) -> str | None:
         """Return the id of the client's room, or None."""

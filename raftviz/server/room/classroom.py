@@ -1,7 +1,7 @@
 """A room's classroom state and the requests that change it.
 
 The state covers the join code, the teacher's position and presence, the commands students may run,
-helper keys and polls. Like the room, it does no I/O and reads no clock.
+helper keys, remotes, polls and challenges. Like the room, it does no I/O and reads no clock.
 """
 
 from __future__ import annotations
@@ -12,21 +12,31 @@ from typing import TypedDict
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.rate_limit import TokenBucket
+from raftviz.server.room.assignments import Assignments
 from raftviz.server.room.outbox import Outbox, RoomMessage
+from raftviz.server.room.pairing import Pairing, PairingCode
 from raftviz.server.room.polls import Question, Questions
-from raftviz.server.wire.broadcasts import ClassState
+from raftviz.server.wire.broadcasts import ClassState, StudentCommand
 from raftviz.server.wire.requests import (
     Allow,
     Ask,
+    AskAgain,
+    Assign,
+    AssignmentRequest,
     ClassRequest,
     Close,
     Dismiss,
     Invite,
+    Pair,
+    PairingRequest,
     PollDefinition,
     Position,
+    Redeem,
     Reply,
     Show,
+    Submit,
     Teach,
+    Unassign,
 )
 from raftviz.server.wire.responses import ClassResponse
 from raftviz.server.wire.serialize import json_size
@@ -47,11 +57,13 @@ def new_code() -> str:
 
 
 class SavedClassroom(TypedDict, total=False):
-    """The persisted classroom state, apart from the questions."""
+    """The persisted classroom state, apart from the questions and assignments."""
 
     code: str | None
     acts: list[str]
     helpers: list[str]
+    remotes: dict[str, bool]
+    pairing: PairingCode | None
     place: Position | None
 
 
@@ -66,15 +78,20 @@ class Classroom:
         limits: Limits,
         saved: SavedClassroom | None = None,
         questions: Questions | None = None,
+        assignments: Assignments | None = None,
     ) -> None:
         saved = saved or {}
         self.code: str | None = saved.get("code")
         self.allowed_commands: tuple[str, ...] = tuple(saved.get("acts", ()))
         self.helpers: list[str] = list(saved.get("helpers", ()))
         """Hashes of the helper keys."""
+        self.pairing = Pairing(saved.get("pairing"), saved.get("remotes", {}))
         self.position: Position | None = saved.get("place")
         """The teacher's current position, as reported by the browser."""
         self.questions = questions or Questions()
+        self.assignments = assignments or Assignments()
+        self.acted: StudentCommand | None = None
+        """The latest command from a student. It is not persisted."""
         self.away = False
         self.has_teacher_key = False
         """Whether the presenter had teacher access on last joining."""
@@ -89,11 +106,13 @@ class Classroom:
         self._next_update = 0.0
 
     def saved_state(self) -> SavedClassroom:
-        """Return the classroom state to persist, excluding the poll questions."""
+        """Return the classroom state to persist, excluding the questions and assignments."""
         return {
             "code": self.code,
             "acts": list(self.allowed_commands),
             "helpers": self.helpers,
+            "remotes": dict(self.pairing.remotes),
+            "pairing": self.pairing.code,
             "place": self.position,
         }
 
@@ -126,12 +145,21 @@ class Classroom:
 
     def ask(self, definition: PollDefinition) -> Question:
         """Open a new poll question. Raises RequestError if there are too many."""
+        self._check_question_limit()
+        self.version += 1
+        return self.questions.ask(definition)
+
+    def ask_again(self, question: int) -> Question:
+        """Open the next round of the latest question. Raises RequestError."""
+        self._check_question_limit()
+        self.version += 1
+        return self.questions.ask_again(question)
+
+    def _check_question_limit(self) -> None:
         if sum(1 for _ in self.questions) >= self._limits.questions:
             raise RequestError(
                 ErrorCode.LIMIT, kind="questions.many", most=str(self._limits.questions)
             )
-        self.version += 1
-        return self.questions.ask(definition)
 
     def vote(self, question: int, voter: str, choice: int) -> None:
         """Record a student's vote.
@@ -201,16 +229,21 @@ class Classroom:
         """Serialize the classroom state for a presenter or helper if `can_control` is true, and
         otherwise for a viewer.
         """
-        question = self.questions.latest
+        assignment = self.assignments.current
         state: ClassState = {
             "taught": self.code is not None,
             "away": self.away,
             "acts": list(self.allowed_commands),
-            "question": question.to_json(can_control or not question.open) if question else None,
+            "question": self.questions.latest_json(results=can_control),
+            "challenge": assignment.to_json(can_control) if assignment else None,
+            "acted": self.acted,
         }
         if can_control:
             state |= {"code": self.code, "people": viewers, "helpers": len(self.helpers)}
-            state["answered"] = any(each.votes for each in self.questions)
+            state["remotes"] = len(self.pairing.remotes)
+            state["answered"] = any(each.votes for each in self.questions) or any(
+                each.solvers for each in self.assignments
+            )
         return state
 
     def take_updates(self, now: float, viewers: int) -> list[RoomMessage]:
@@ -268,13 +301,67 @@ def apply_class_request(
                 ErrorCode.BAD_REQUEST, kind="question.right", where="ask.question.right"
             )
         response["question"] = classroom.ask(request.question).id
+    elif isinstance(request, AskAgain):
+        response["question"] = classroom.ask_again(request.question).id
     elif isinstance(request, Reply):
         classroom.vote(request.question, request.voter, request.choice)
     elif isinstance(request, Close):
-        response["question"] = classroom.close(request.question).to_json(results=True)
+        classroom.close(request.question)
+        response["question"] = classroom.questions.latest_json(results=True)
     elif isinstance(request, Invite):
         classroom.invite(request.hashed)
         response["key"] = request.key
     elif isinstance(request, Dismiss):
         classroom.revoke_helpers()
+    elif isinstance(request, PairingRequest):
+        response = _apply_pairing_request(request, classroom.pairing, limits)
+        classroom.version += 1
+    elif isinstance(request, AssignmentRequest):
+        response = _apply_assignment_request(request, classroom, limits)
+        classroom.version += 1
     return response
+
+
+def _apply_pairing_request(
+    request: PairingRequest, pairing: Pairing, limits: Limits
+) -> ClassResponse:
+    if isinstance(request, Pair):
+        if len(pairing.remotes) >= limits.remotes:
+            raise RequestError(ErrorCode.LIMIT, kind="pairing.many", most=str(limits.remotes))
+        pairing.code = PairingCode(
+            hashed=request.hashed,
+            expires=request.date + limits.pairing_seconds,
+            teacher=request.teacher_access,
+        )
+        return {"ok": True, "key": request.key, "seconds": limits.pairing_seconds}
+    if isinstance(request, Redeem):
+        pairing.redeem(request.code_hash, request.hashed, request.date)
+        return {"ok": True, "key": request.key}
+    pairing.revoke()
+    return {"ok": True}
+
+
+def _apply_assignment_request(
+    request: AssignmentRequest, classroom: Classroom, limits: Limits
+) -> ClassResponse:
+    assignments = classroom.assignments
+    if isinstance(request, Assign):
+        if len(assignments) >= limits.assignments:
+            raise RequestError(
+                ErrorCode.LIMIT, kind="assignment.many", most=str(limits.assignments)
+            )
+        if question := classroom.questions.latest:  # An open one would cover the challenge.
+            classroom.close(question.id)
+        return {"ok": True, "assignment": assignments.start(request.challenge, request.title).id}
+    if isinstance(request, Submit):
+        moves = assignments.final_moves(request.assignment, request.voter)
+        if moves is None:
+            assignment = assignments.require_open(request.assignment)
+            moves = assignment.record(request.voter, request.moves, request.solution, limits)
+        return {"ok": True, "moves": moves}
+    assignment = assignments.require_open(request.assignment)
+    if isinstance(request, Unassign):
+        assignment.end()
+    else:
+        assignment.replay(request.solution)
+    return {"ok": True}

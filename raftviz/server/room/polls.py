@@ -2,25 +2,27 @@
 
 from __future__ import annotations
 
-import csv
-import io
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.wire.broadcasts import Poll, PollResults
 from raftviz.server.wire.requests import PollDefinition
-from raftviz.utils.spreadsheet import escape_cell
+
+MAX_ROUNDS = 5
+"""Maximum number of rounds of one question. Every class update counts the votes of them all."""
 
 
 @dataclass(slots=True)
 class Question:
-    """A poll question. `votes` maps anonymous, room-specific voter ids to choices."""
+    """One round of a poll question. `votes` maps anonymous, room-specific voter ids to choices."""
 
     id: int
     definition: PollDefinition
     open: bool = True
     votes: dict[str, int] = field(default_factory=dict)
+    round: int = 1
+    """The round, from 1. The rounds of a question have consecutive ids."""
     changes: int = 0
     """Number of votes cast, including changed votes."""
     unsaved_voters: set[str] = field(default_factory=set)
@@ -33,17 +35,6 @@ class Question:
         for choice in self.votes.values():
             counts[choice] += 1
         return counts
-
-    def to_json(self, results: bool) -> Poll:
-        """Serialize the question for the browser.
-
-        Include vote counts and the correct choice only if `results` is true.
-        """
-        payload: Poll = {"id": self.id, "open": self.open, **self.definition}
-        if not results:
-            payload.pop("right", None)
-            return payload
-        return PollResults({**payload, "counts": self.counts})
 
 
 class Questions:
@@ -60,11 +51,45 @@ class Questions:
         """The most recent question, which is the one displayed."""
         return self._questions[-1] if self._questions else None
 
-    def ask(self, definition: PollDefinition) -> Question:
-        """Open a new question, closing the previous one."""
+    def by_question(self) -> list[list[Question]]:
+        """Return the rounds grouped by question."""
+        groups: list[list[Question]] = []
+        for each in self._questions:
+            if each.round == 1:
+                groups.append([])
+            groups[-1].append(each)
+        return groups
+
+    def latest_json(self, results: bool) -> Poll | None:
+        """Serialize the latest question for the browser.
+
+        While it is open, include the counts, the correct choice and its explanation only if
+        `results` is true.
+        """
+        question = self.latest
+        if question is None:
+            return None
+        payload: Poll = {
+            "id": question.id,
+            "open": question.open,
+            "round": question.round,
+            "answers": len(question.votes),
+            **question.definition,
+        }
+        if question.open and not results:
+            payload.pop("right", None)
+            payload.pop("why", None)
+            return payload
+        *earlier, counts = (each.counts for each in self._questions[-question.round :])
+        return PollResults({**payload, "counts": counts, "earlier": earlier})
+
+    def ask(self, definition: PollDefinition, round_number: int = 1) -> Question:
+        """Open a new question or round, closing the previous one."""
         if self.latest:
             self.latest.open = False
-        question = Question(self.latest.id + 1 if self.latest else 1, definition)
+        question = Question(
+            self.latest.id + 1 if self.latest else 1, definition, round=round_number
+        )
         self._questions.append(question)
         return question
 
@@ -93,38 +118,28 @@ class Questions:
         question.unsaved_voters.add(voter)
         return question
 
+    def ask_again(self, number: int) -> Question:
+        """Open the next round of the latest question.
+
+        The earlier round stops being the latest as it closes, so its results are not revealed.
+        Raises RequestError if the question is not the latest or has too many rounds.
+        """
+        question = self._require_latest(number, "again.question")
+        if question.round >= MAX_ROUNDS:
+            raise RequestError(ErrorCode.LIMIT, kind="question.rounds", most=str(MAX_ROUNDS))
+        return self.ask(question.definition, question.round + 1)
+
     def close(self, number: int) -> Question:
         """Close a question to further votes, which reveals its results.
 
         Raises RequestError unless it is the latest.
         """
-        question = self.latest
-        if question is None or question.id != number:
-            raise RequestError(ErrorCode.COMMAND, kind="question.none", where="close.question")
+        question = self._require_latest(number, "close.question")
         question.open = False
         return question
 
-    def to_csv(self, headings: list[str]) -> str:
-        """Return all results as CSV text, one row per choice.
-
-        `headings` are the headings of the five columns: number, question, choice, votes and correct.
-        """
-        out = io.StringIO()
-        writer = csv.writer(out, lineterminator="\r\n")
-        writer.writerow(headings)
-        for question in self._questions:
-            definition = question.definition
-            for index, (choice, count) in enumerate(
-                zip(definition["choices"], question.counts, strict=True)
-            ):
-                right = "x" if definition.get("right") == index else ""
-                writer.writerow(
-                    [
-                        question.id,
-                        escape_cell(definition["text"]),
-                        escape_cell(choice),
-                        count,
-                        right,
-                    ]
-                )
-        return "\ufeff" + out.getvalue()  # The BOM makes spreadsheets detect UTF-8.
+    def _require_latest(self, number: int, where: str) -> Question:
+        question = self.latest
+        if question is None or question.id != number:
+            raise RequestError(ErrorCode.COMMAND, kind="question.none", where=where)
+        return question

@@ -36,6 +36,7 @@ from raftviz.server.wire.requests import (
     Play,
     Rename,
     Reply,
+    Submit,
     SwitchBranch,
 )
 from raftviz.server.wire.responses import (
@@ -138,7 +139,8 @@ class Room:
             "ok": True,
             "room": self.id,
             "role": (ClientRole.PRESENTER if role.can_control else role).value,
-            "helper": role is ClientRole.HELPER,
+            "helper": role.can_control and not owns,
+            "remote": role is ClientRole.REMOTE,
             "class": self.classroom.to_json(role.can_control, self.viewers),
             "place": self.classroom.position,
             "session": self.session,
@@ -187,9 +189,8 @@ class Room:
         """
         if self.save_error:
             raise self.save_error
-        max_queued = (
-            self._limits.viewers if isinstance(request, Reply) else self._limits.queued_commands
-        )
+        from_everyone = isinstance(request, Reply | Submit)
+        max_queued = self._limits.viewers if from_everyone else self._limits.queued_commands
         if len(self._queue) >= max_queued:
             raise RequestError(
                 ErrorCode.BUSY,
@@ -355,6 +356,12 @@ class Room:
         self._player.after_command(
             branch, len(branch.simulation.violations) > violations_before, now
         )
+        if request.by_student:
+            self.classroom.acted = {
+                "branch": branch.id,
+                "seq": events[0].seq,
+                "command": request.command,
+            }
         return {"ok": True, "branch": branch.id, "first": events[0].seq, "last": events[-1].seq}
 
     def _fork(self, at: HistoryPoint, now: float) -> BranchResponse:

@@ -12,6 +12,7 @@ from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import library_lesson_id
 from raftviz.server.sockets.client import ConnectedClient
+from raftviz.server.sockets.permissions import has_teacher_access_in
 from raftviz.server.wire.lessons import (
     Outcome,
     StepQuestion,
@@ -30,8 +31,9 @@ def visible_session(room: Room, role: ClientRole, client: ConnectedClient) -> Se
     """Return the room's session description, without the answers that the client may not read."""
     session = room.session
     is_student = role is ClientRole.VIEWER and room.classroom.in_progress
-    is_author = role is ClientRole.PRESENTER and session.get("draft", False)
-    if "lesson" not in session or ((client.teacher_access or is_author) and not is_student):
+    is_author = role.is_teacher and session.get("draft", False)
+    may_read = is_author or has_teacher_access_in(room, client)
+    if "lesson" not in session or (may_read and not is_student):
         return session
     return {**session, "lesson": without_answers(session["lesson"])}
 
@@ -106,7 +108,7 @@ def _is_withheld(room: Room, client: ConnectedClient, step: int, rooms: RoomRegi
     if room.members.get(client.sid) is ClientRole.VIEWER and room.classroom.withholds(step):
         return True
     lesson_id = library_lesson_id(room.session)
-    if client.teacher_access or lesson_id is None:
+    if has_teacher_access_in(room, client) or lesson_id is None:
         return False
     # Otherwise a student could look the answer up by taking the same lesson in another window.
     return is_being_polled(lesson_id, step, rooms)

@@ -40,6 +40,9 @@ class ConnectedClient:
     log_quiet_until: float = 0.0
     """Until this time, further rate-limited messages are rejected without logging."""
 
+    room_token_hash: str = ""
+    """Hash of the token or pairing code with which the client opened its room, if any."""
+
     hashed_token: str | None = None
     """Hash of the client's token, for a client of another process."""
     new_token_hash: str = ""
@@ -53,7 +56,7 @@ class ConnectedClient:
         server.enter_room(self.sid, room_id)
 
     def new_key(self) -> tuple[str | None, str]:
-        """Return a new access token for a helper (co-presenter), and the token's hash.
+        """Return a new token, such as a helper's key or a pairing code, and its hash.
 
         The token is None if another server process generated it and passed on only the hash.
         """

@@ -286,7 +286,9 @@ class Dispatcher:
         job.hold(self._loader.find(self._rooms.require_room_id(sid)).lock)
         room, role = self._rooms.room_of(sid, self._clock())
         required_role = messages.MESSAGE_KINDS[name].required_role
-        if required_role == "owner" and role is not ClientRole.PRESENTER:
+        if (required_role == "owner" and role is not ClientRole.PRESENTER) or (
+            required_role == "teacher" and not role.is_teacher
+        ):
             raise RequestError(
                 ErrorCode.FORBIDDEN, kind="helping" if role.can_control else "watching", where=name
             )

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import replace
 
 from raftviz import lessons, narrate
 from raftviz.errors import Error
@@ -12,7 +11,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.content.saved_session import start_saved, with_draft
 from raftviz.server.core import errors
-from raftviz.server.core.auth import ClientRole
+from raftviz.server.core.auth import ClientRole, token_hash
 from raftviz.server.core.errors import ErrorCode, NoResponseError, RequestError
 from raftviz.server.core.jobs import Job, interruptible
 from raftviz.server.core.limits import Limits
@@ -23,32 +22,35 @@ from raftviz.server.manager.loader import RoomLoader
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.branches import sanitize_name
 from raftviz.server.room.diagnosis import DiagnosisCache
+from raftviz.server.room.report import class_csv, class_report
 from raftviz.server.room.room import RequestResult, Room
 from raftviz.server.room.start import RoomStart, copy_of, library_lesson_id
 from raftviz.server.room.variants import VariantCache
 from raftviz.server.room.worker import RoomTasks
 from raftviz.server.sockets import answer_keys
+from raftviz.server.sockets.class_requests import ClassRequests
 from raftviz.server.sockets.client import ConnectedClient
+from raftviz.server.sockets.permissions import has_teacher_access_in
 from raftviz.server.wire.broadcasts import RoleUpdate, SocketServer, notice
 from raftviz.server.wire.requests import (
     Answer,
+    ClassRequest,
     Compare,
     ControlRequest,
     Copy,
     Delete,
     Dismiss,
     Earlier,
-    Invite,
     Notes,
     Open,
     Record,
-    Reply,
+    Report,
     Request,
     Results,
     Resync,
     Save,
-    Show,
-    Teach,
+    Solutions,
+    Unpair,
     Why,
 )
 from raftviz.server.wire.responses import (
@@ -93,6 +95,7 @@ class Handlers:
         self._drafts = DraftRunner(limits, clock, socketio.sleep)
         self._variants = VariantCache(limits, clock, socketio.sleep, self._make_event)
         self._waits = DiagnosisCache(clock, socketio.sleep)
+        self._class_requests = ClassRequests(rooms, lesson_library, limits, clock)
 
     def open(self, client: ConnectedClient, request: Open, job: Job) -> Welcome:
         """Add a client to the room that it names, or to a newly created one, and return the welcome response."""
@@ -111,6 +114,7 @@ class Handlers:
         job.raise_if_canceled()  # A client that has left must not become a member.
         room = self._rooms.find(room.id)
         role = self._rooms.enter(sid, room, token, self._clock(), client.hashed_token)
+        client.room_token_hash = client.hashed_token or (token_hash(token) if token else "")
         client.join(self._io.server, room.id)
         self._room_tasks.wake(room)  # Broadcast the new viewer count.
         if role is ClientRole.PRESENTER:
@@ -144,10 +148,13 @@ class Handlers:
         if isinstance(request, Answer):
             return answer_keys.feedback(room, client, request, self._rooms, self._lesson_library)
         if isinstance(request, Notes):
-            if not client.teacher_access:
+            if not has_teacher_access_in(room, client):
                 raise key_required_error()
-            lesson = room.session.get("lesson")
-            steps = self._lesson_library.notes(lesson["id"], request.language) if lesson else []
+            lesson, library = room.session.get("lesson"), self._lesson_library
+            known = {each.id for each in library.lessons()}  # A draft may have any id.
+            if lesson is None or lesson["id"] not in known:
+                return NotesResponse(ok=True, steps=[])
+            steps = library.notes(lesson["id"], request.language)
             return NotesResponse(ok=True, steps=steps)
         if isinstance(request, Copy):
             branch, seq = room.resolve_point(request.at)
@@ -155,8 +162,15 @@ class Handlers:
             own = self._create_room(copy, client, client.new_token_hash)
             return CopyResponse(ok=True, room=own.id, token=own.token)
         if isinstance(request, Results):
-            table = room.classroom.questions.to_csv(list(request.headings))
-            return ClassResponse(ok=True, table=table)
+            return ClassResponse(ok=True, table=class_csv(room.classroom, request.headings))
+        if isinstance(request, Report):
+            return class_report(room.classroom)
+        if isinstance(request, Solutions):
+            listed = room.classroom.assignments.require_open(request.assignment).state["solutions"]
+            return ClassResponse(
+                ok=True,
+                solutions=[{"number": each["number"], "moves": each["moves"]} for each in listed],
+            )
         if isinstance(request, Delete):
             self._rooms.delete(room)
             ended = errors.serialize_error(
@@ -165,25 +179,20 @@ class Handlers:
             self._io.emit("gone", ended, to=room.id, skip_sid=client.sid)
             self._io.close_room(room.id)
             return Ok(ok=True)
-        if isinstance(request, Show):
-            request = replace(request, place={**request.place, "by": client.name})
-        elif isinstance(request, Reply):
-            request = replace(request, voter=client.voter_id(room.id))
-        elif isinstance(request, Invite):
-            request = Invite(*client.new_key())
-        elif isinstance(request, Teach):
-            code = room.classroom.code or self._rooms.new_code() if request.on else None
-            request = replace(request, code=code)
+        if isinstance(request, ClassRequest):
+            request = self._class_requests.complete(room, client, request, job)
         if isinstance(request, ControlRequest):
             response = self._submit(room, request, job)
             if isinstance(request, Dismiss):
-                self._demote_helpers(room)
+                self._demote(room, ClientRole.HELPER)
+            elif isinstance(request, Unpair):
+                self._demote(room, ClientRole.REMOTE)
             return response
         raise TypeError(request)
 
-    def _demote_helpers(self, room: Room) -> None:
-        """Demote the room's helpers to viewers and notify them."""
-        for sid in self._rooms.demote_helpers(room):
+    def _demote(self, room: Room, role: ClientRole) -> None:
+        """Demote the room's members with `role` to viewers and notify them."""
+        for sid in self._rooms.demote(room, role):
             self._io.emit("role", RoleUpdate(role="viewer"), to=sid)
         self._room_tasks.wake(room)
 

@@ -1,4 +1,4 @@
-"""Permission and rate-limit checks for commands sent by viewers."""
+"""Permission checks: teacher access in a room, and commands sent by viewers."""
 
 from __future__ import annotations
 
@@ -6,6 +6,15 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.room.room import Room
 from raftviz.server.sockets.client import ConnectedClient
 from raftviz.server.wire.requests import Do, HistoryPoint, Request
+
+
+def has_teacher_access_in(room: Room, client: ConnectedClient) -> bool:
+    """Return whether a client may read notes and answers in its room.
+
+    A remote inherits this from the teacher who paired it, for that room only.
+    """
+    remotes = room.classroom.pairing.remotes
+    return client.teacher_access or remotes.get(client.room_token_hash, False)
 
 
 def authorize_student_command(
@@ -34,7 +43,7 @@ def authorize_student_command(
         raise RequestError(ErrorCode.LIMIT, kind="class.fast")
     client.command_limit.take(now)
     classroom.rate_limit.take(now)
-    return Do(request.command, _teacher_position(room))
+    return Do(request.command, _teacher_position(room), by_student=True)
 
 
 def _teacher_position(room: Room) -> HistoryPoint | None:

@@ -5,9 +5,10 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Literal, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
 from raftviz.engine.journal import CommandLogItem
+from raftviz.server.room.assignments import Assignment, AssignmentState
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.polls import Question
 from raftviz.server.room.room import Room
@@ -21,8 +22,8 @@ Row = (
     | tuple[Literal["branch.gone"], str, str]
     | tuple[Literal["done"], str, str, int, str]
     | tuple[Literal["done.until"], str, str, int]
-    | tuple[Literal["question"], str, int, str]
-    | tuple[Literal["answer"], str, int, str, int]
+    | tuple[Literal["question", "assignment"], str, int, str]
+    | tuple[Literal["answer", "solver"], str, int, str, int]
 )
 """The name of a statement in `sqlite.ROWS`, followed by its parameters."""
 
@@ -39,6 +40,7 @@ class SavedQuestion(TypedDict):
 
     asked: PollDefinition
     open: bool
+    round: NotRequired[int]
 
 
 @dataclass(slots=True)
@@ -51,6 +53,7 @@ class SavedState:
     entries: dict[str, int] = field(default_factory=dict)
     """Length of each branch's saved command log."""
     questions: dict[int, tuple[bool, int]] = field(default_factory=dict)
+    assignments: dict[int, AssignmentState] = field(default_factory=dict)
 
 
 class Changes:
@@ -127,16 +130,27 @@ class Changes:
             yield "room", code, active, fork_count, playing, json.dumps(class_state), room.id
         for question in classroom.questions:
             yield from self._question(question)
+        for assignment in classroom.assignments:
+            yield from self._assignment(assignment)
 
     def _question(self, question: Question) -> Iterator[Row]:
         known = self._saved.questions.get(question.id)
         if known == (question.open, question.changes):
             return
         if known is None or known[0] != question.open:
-            saved = json.dumps(SavedQuestion(asked=question.definition, open=question.open))
-            yield "question", self._room.id, question.id, saved
-        for voter in question.unsaved_voters:
+            saved = SavedQuestion(
+                asked=question.definition, open=question.open, round=question.round
+            )
+            yield "question", self._room.id, question.id, json.dumps(saved)
+        for voter in question.votes if known is None else question.unsaved_voters:
             yield "answer", self._room.id, question.id, voter, question.votes[voter]
+
+    def _assignment(self, assignment: Assignment) -> Iterator[Row]:
+        known = self._saved.assignments.get(assignment.id)
+        if known is not assignment.state:
+            yield "assignment", self._room.id, assignment.id, json.dumps(assignment.state)
+        for voter in assignment.solvers if known is None else assignment.unsaved_solvers:
+            yield "solver", self._room.id, assignment.id, voter, assignment.solvers[voter]
 
     def mark_saved(self) -> None:
         """Mark the changes as saved."""
@@ -148,3 +162,6 @@ class Changes:
         for question in self._room.classroom.questions:
             saved.questions[question.id] = question.open, question.changes
             question.unsaved_voters.clear()
+        for assignment in self._room.classroom.assignments:
+            saved.assignments[assignment.id] = assignment.state
+            assignment.unsaved_solvers.clear()

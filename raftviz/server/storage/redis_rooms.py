@@ -200,8 +200,6 @@ class RedisRoomStore(RoomStore):
         """Mark the whole room as unsaved, so that the next write replaces an overlong or incomplete log."""
         self._saved[room.id] = SavedState()
         owned.progress_rows, owned.entries = "", 0
-        for question in room.classroom.questions:
-            question.unsaved_voters.update(question.votes)
 
     def _write(self, room: Room, owned: _Owned, rows: str, append: bool, staged: int) -> bool:
         events = sum(branch.last - (branch.at or 0) for branch in room.branches)

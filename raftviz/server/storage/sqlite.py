@@ -18,7 +18,7 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.logs import one_line
 from raftviz.utils.yielding import yield_point
 
-SCHEMA_VERSION = 1
+SCHEMA_VERSION = 2
 
 MIN_SQLITE = (3, 24)
 """The first version with upserts. Before 3.35, an upsert must name its conflict target."""
@@ -83,7 +83,26 @@ CREATE TABLE answers (
 ) WITHOUT ROWID;
 """
 
-MIGRATIONS = {1: _SCHEMA_1}
+_SCHEMA_2 = """
+-- Challenges set for a class.
+CREATE TABLE assignments (
+    room TEXT NOT NULL REFERENCES rooms (id) ON DELETE CASCADE,
+    id INTEGER NOT NULL,
+    state TEXT NOT NULL,     -- JSON
+    PRIMARY KEY (room, id)
+) WITHOUT ROWID;
+
+CREATE TABLE solvers (
+    room TEXT NOT NULL,
+    assignment INTEGER NOT NULL,
+    who TEXT NOT NULL,       -- anonymous, room-specific voter id
+    moves INTEGER NOT NULL,  -- in the student's shortest solution
+    PRIMARY KEY (room, assignment, who),
+    FOREIGN KEY (room, assignment) REFERENCES assignments (room, id) ON DELETE CASCADE
+) WITHOUT ROWID;
+"""
+
+MIGRATIONS = {1: _SCHEMA_1, 2: _SCHEMA_2}
 """Migration script for each schema version, applied to the previous version.
 
 An empty file has version 0.
@@ -108,6 +127,11 @@ ROWS = {
         " asked = excluded.asked"
     ),
     "answer": "INSERT OR REPLACE INTO answers VALUES (?, ?, ?, ?)",
+    "assignment": (
+        "INSERT INTO assignments VALUES (?, ?, ?) ON CONFLICT (room, id) DO UPDATE SET"
+        " state = excluded.state"
+    ),
+    "solver": "INSERT OR REPLACE INTO solvers VALUES (?, ?, ?, ?)",
 }
 """SQL statement for each kind of row. The names and parameters are also stored in the Redis logs.
 """

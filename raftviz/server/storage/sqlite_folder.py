@@ -30,6 +30,8 @@ _ROOM_ROWS = {
     "log": "room = ?",
     "questions": "room = ?",
     "answers": "room = ?",
+    "assignments": "room = ?",
+    "solvers": "room = ?",
 }
 """The condition that selects one room's rows in each table, in foreign key order."""
 

@@ -23,6 +23,7 @@ from raftviz.server.core.errors import RequestError
 from raftviz.server.core.jobs import interruptible
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import room_extra
+from raftviz.server.room.assignments import Assignment, Assignments
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.classroom import Classroom, SavedClassroom
 from raftviz.server.room.polls import Question, Questions
@@ -94,8 +95,6 @@ class RoomStore:
         On failure the room lives only in memory, and the call can be repeated later.
         """
         saved_state = self._saved[room.id] = SavedState()
-        for question in room.classroom.questions:
-            question.unsaved_voters.update(question.votes)
         changes = Changes(room, saved_state)
         parts = batches(changes.rows(), ROWS_AT_ONCE)
         try:
@@ -330,7 +329,12 @@ class RoomStore:
         first.lesson = log is not None
         start = RoomStart(session, first, tuple(others), active if active in branches else None)
         class_state: SavedClassroom = json.loads(class_json)
-        classroom = Classroom(self._limits, {**class_state, "code": code}, self._questions(room_id))
+        classroom = Classroom(
+            self._limits,
+            {**class_state, "code": code},
+            self._questions(room_id),
+            self._assignments(room_id),
+        )
         return StoredRoom(room_id, key, start, classroom, fork_count, json.loads(playing))
 
     def mark_loaded(self, room: Room) -> None:
@@ -378,8 +382,23 @@ class RoomStore:
                 "SELECT who, choice FROM answers WHERE room = ? AND question = ?", room_id, number
             )
             stored: SavedQuestion = json.loads(asked)
-            found.append(Question(number, stored["asked"], stored["open"], dict(votes)))
+            found.append(
+                Question(
+                    number, stored["asked"], stored["open"], dict(votes), stored.get("round", 1)
+                )
+            )
         return Questions(found)
+
+    def _assignments(self, room_id: str) -> Assignments:
+        found = []
+        for number, state in self.database.read(
+            "SELECT id, state FROM assignments WHERE room = ? ORDER BY id", room_id
+        ):
+            solvers = self.database.read(
+                "SELECT who, moves FROM solvers WHERE room = ? AND assignment = ?", room_id, number
+            )
+            found.append(Assignment(number, json.loads(state), dict(solvers)))
+        return Assignments(found)
 
 
 def _serialize_initial_state(session: SessionInfo, first: Branch) -> tuple[bytes, bytes | None]:

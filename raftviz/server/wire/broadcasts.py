@@ -5,7 +5,7 @@ Virtual times are in microseconds. The browser's counterparts are in static/js/t
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Literal, NotRequired, Protocol, TypedDict
 
 from socketio import Server
@@ -77,16 +77,50 @@ class BranchUpdate(TypedDict):
 
 
 class Poll(PollDefinition):
-    """A poll question."""
+    """One round of a poll question, with the number of votes so far."""
 
     id: int
     open: bool
+    round: int
+    answers: int
 
 
 class PollResults(Poll):
     """A poll question with the number of votes for each choice."""
 
     counts: list[int]
+    earlier: list[list[int]]
+    """The counts of the earlier rounds, oldest first."""
+
+
+class ClassSolution(TypedDict):
+    """A student's solution to the class's challenge."""
+
+    number: int
+    moves: int
+    solution: Mapping[str, object]
+
+
+class ClassChallenge(TypedDict):
+    """The challenge set for the class. `solved` counts students, and `best` is their fewest moves."""
+
+    id: int
+    challenge: str
+    title: str
+    solved: int
+    best: int | None
+    replay: NotRequired[ClassSolution | None]
+    """The solution on the projector. Students do not receive it."""
+    revision: NotRequired[int]
+    """A number that changes with the list of solutions."""
+
+
+class StudentCommand(TypedDict):
+    """A command that a student ran in the teacher's cluster, starting at event `seq`."""
+
+    branch: str
+    seq: int
+    command: Mapping[str, object]
 
 
 class ClassState(TypedDict):
@@ -96,11 +130,14 @@ class ClassState(TypedDict):
     away: bool
     acts: list[str]
     question: Poll | PollResults | None
+    challenge: ClassChallenge | None
+    acted: StudentCommand | None
     code: NotRequired[str | None]
     people: NotRequired[int]
     helpers: NotRequired[int]
+    remotes: NotRequired[int]
     answered: NotRequired[bool]
-    """Whether any question, including earlier ones, has a vote."""
+    """Whether any question, including earlier ones, has a vote, or any challenge a solver."""
 
 
 class Notice(SerializedError):
@@ -116,7 +153,7 @@ class OutageNotice(Notice):
 
 
 class RoleUpdate(TypedDict):
-    """The demotion of a helper."""
+    """The demotion of a helper or remote."""
 
     role: Literal["viewer"]
 

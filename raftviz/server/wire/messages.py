@@ -19,6 +19,8 @@ from raftviz.server.wire.requests import (
     Allow,
     Answer,
     Ask,
+    AskAgain,
+    Assign,
     Cancel,
     Close,
     Compare,
@@ -33,18 +35,26 @@ from raftviz.server.wire.requests import (
     Invite,
     Notes,
     Open,
+    Pair,
     Pause,
     Play,
     Record,
+    Redeem,
     Rename,
+    Replay,
     Reply,
+    Report,
     Request,
     Results,
     Resync,
     Save,
     Show,
+    Solutions,
+    Submit,
     SwitchBranch,
     Teach,
+    Unassign,
+    Unpair,
     Why,
 )
 from raftviz.server.wire.untrusted import check_values
@@ -87,8 +97,14 @@ _QUESTION = fields(
         "text": text(Part("message.question"), 500),
         "choices": list_of(text(Part("message.choice"), 300), 2, 12),
     },
-    {"right": _NUMBER, "step": _NUMBER, "kind": choice("ask", "predict", "nodes")},
+    {
+        "right": _NUMBER,
+        "why": text(Part("message.why"), 500),
+        "step": _NUMBER,
+        "kind": choice("ask", "predict", "nodes"),
+    },
 )
+_ASSIGNMENT = {"assignment": _NUMBER}
 
 
 def _anything(description: str) -> Schema:
@@ -102,8 +118,8 @@ class MessageKind:
     schema: Schema
     request: Callable[..., Request]
     """Constructor that takes the message's fields as keyword arguments."""
-    required_role: Literal["anyone", "presenter", "owner"]
-    """Required role. Helpers may send "presenter" messages, but not "owner" messages."""
+    required_role: Literal["anyone", "presenter", "teacher", "owner"]
+    """Required role. Helpers may send "presenter" messages, and remotes also "teacher" messages."""
     cost: float
 
 
@@ -204,7 +220,7 @@ MESSAGE_KINDS: dict[str, MessageKind] = {
         "anyone",
         10.0,
     ),
-    "notes": MessageKind(fields({"language": _LANGUAGE}), Notes, "owner", 2.0),
+    "notes": MessageKind(fields({"language": _LANGUAGE}), Notes, "teacher", 2.0),
     "answer": MessageKind(
         fields({"step": _NUMBER}, {"choice": _NUMBER, "language": _LANGUAGE}), Answer, "anyone", 2.0
     ),
@@ -233,14 +249,34 @@ MESSAGE_KINDS: dict[str, MessageKind] = {
     "reply": MessageKind(fields({"question": _NUMBER, "choice": _NUMBER}), Reply, "anyone", 2.0),
     "close": MessageKind(fields({"question": _NUMBER}), Close, "presenter", 1.0),
     "results": MessageKind(
-        fields({"heads": list_of(text(Part("message.head"), 60), 5, 5)}),
+        fields({"heads": list_of(text(Part("message.head"), 60), 5, 7)}),
         lambda heads: Results(tuple(heads)),
         "presenter",
         2.0,
     ),
+    "again": MessageKind(fields({"question": _NUMBER}), AskAgain, "presenter", 2.0),
+    "assign": MessageKind(
+        fields({"challenge": text(Part("shape.lesson"))}, {"language": _LANGUAGE}),
+        Assign,
+        "presenter",
+        2.0,
+    ),
+    "unassign": MessageKind(fields(_ASSIGNMENT), Unassign, "presenter", 1.0),
+    "submit": MessageKind(
+        fields({**_ASSIGNMENT, "solution": _anything(Part("message.submitted"))}),
+        Submit,
+        "anyone",
+        20.0,
+    ),
+    "solutions": MessageKind(fields(_ASSIGNMENT), Solutions, "presenter", 1.0),
+    "replay": MessageKind(fields(_ASSIGNMENT, {"solution": _NUMBER}), Replay, "presenter", 1.0),
+    "report": MessageKind(fields({}), Report, "presenter", 2.0),
+    "pair": MessageKind(fields({}), Pair, "owner", 2.0),
+    "redeem": MessageKind(fields({}), Redeem, "anyone", 4.0),
+    "unpair": MessageKind(fields({}), Unpair, "owner", 2.0),
     "invite": MessageKind(fields({}), Invite, "owner", 2.0),
     "dismiss": MessageKind(fields({}), Dismiss, "owner", 2.0),
-    "delete": MessageKind(fields({}), Delete, "owner", 2.0),
+    "delete": MessageKind(fields({}), Delete, "teacher", 2.0),
     "variant": MessageKind(
         fields(
             {"branch": _BRANCH, "rules": text(Part("message.rules"), 40)},

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Literal, NotRequired, TypedDict
 
@@ -18,11 +19,15 @@ class Position(TypedDict, total=False):
 
 
 class PollDefinition(TypedDict):
-    """A poll question as the teacher sends it. `right` is the index of the correct choice."""
+    """A poll question as the teacher sends it.
+
+    `right` is the index of the correct choice, and `why` explains it.
+    """
 
     text: str
     choices: list[str]
     right: NotRequired[int]
+    why: NotRequired[str]
     step: NotRequired[int]
     kind: NotRequired[Literal["ask", "predict", "nodes"]]
 
@@ -61,6 +66,7 @@ class Do:
 
     command: Command
     at: HistoryPoint | None
+    by_student: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -239,8 +245,61 @@ class Close:
 
 
 @dataclass(frozen=True, slots=True)
+class AskAgain:
+    """Request to open another round of a poll question without revealing its results."""
+
+    question: int
+
+
+@dataclass(frozen=True, slots=True)
+class Assign:
+    """Request to set a challenge for the class. The server fills in `title`."""
+
+    challenge: str
+    language: str = "en"
+    title: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Unassign:
+    """Request to end the class's challenge."""
+
+    assignment: int
+
+
+@dataclass(frozen=True, slots=True)
+class Submit:
+    """A solution to the class's challenge. The server replays it, and fills in `voter` and `moves`."""
+
+    assignment: int
+    solution: Mapping[str, object]
+    voter: str = ""
+    moves: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Solutions:
+    """Request for the list of the shortest solutions to the class's challenge."""
+
+    assignment: int
+
+
+@dataclass(frozen=True, slots=True)
+class Replay:
+    """Request to show a listed solution on the projector, or none."""
+
+    assignment: int
+    solution: int | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Report:
+    """Request for the results of the class's questions and challenges."""
+
+
+@dataclass(frozen=True, slots=True)
 class Results:
-    """Request for all poll results as CSV. `headings` are the column headings."""
+    """Request for the class's results as CSV. `headings` are the column headings."""
 
     headings: tuple[str, ...]
 
@@ -262,6 +321,35 @@ class Dismiss:
 
 
 @dataclass(frozen=True, slots=True)
+class Pair:
+    """Request for a single-use code that pairs a remote. The server fills in all fields."""
+
+    key: str | None = None
+    hashed: str = ""
+    date: float = 0.0
+    teacher_access: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Redeem:
+    """Request to exchange a pairing code for a remote's key. The server fills in all fields.
+
+    The client presents the code as its token when it opens the room, so that only `code_hash`
+    passes between server processes.
+    """
+
+    key: str | None = None
+    hashed: str = ""
+    date: float = 0.0
+    code_hash: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Unpair:
+    """Request to revoke all remotes and any unused pairing code."""
+
+
+@dataclass(frozen=True, slots=True)
 class Delete:
     """Request to close the room and delete it from storage."""
 
@@ -273,6 +361,8 @@ class Cancel:
     job: int | None = None
 
 
+AssignmentRequest = Assign | Unassign | Submit | Replay
+PairingRequest = Pair | Redeem | Unpair
 Request = (
     Open
     | Cancel
@@ -298,12 +388,29 @@ Request = (
     | Ask
     | Reply
     | Close
+    | AskAgain
+    | AssignmentRequest
+    | Solutions
+    | Report
     | Results
+    | PairingRequest
     | Invite
     | Dismiss
     | Delete
 )
-ClassRequest = Teach | Show | Allow | Ask | Reply | Close | Invite | Dismiss
+ClassRequest = (
+    Teach
+    | Show
+    | Allow
+    | Ask
+    | AskAgain
+    | Reply
+    | Close
+    | Invite
+    | Dismiss
+    | AssignmentRequest
+    | PairingRequest
+)
 """Requests that change a room's classroom state."""
 ControlRequest = Do | Play | Pause | Fork | SwitchBranch | Rename | Drop | ClassRequest
 """Requests that change a room and therefore go through its queue."""

@@ -16,7 +16,7 @@ from raftviz.server.wire.broadcasts import (
     PollResults,
 )
 from raftviz.server.wire.lessons import LessonInfo, Outcome, StepNotes, StepQuestion
-from raftviz.server.wire.requests import Position
+from raftviz.server.wire.requests import PollDefinition, Position
 from raftviz.server.wire.serialize import Encoded, Json, Say, deflate, encode_long_lists
 from raftviz.session.schema import SavedCluster
 
@@ -96,6 +96,7 @@ class Welcome(Ok, _WithClass, CatchUp, Identity):
     room: str
     role: str
     helper: bool
+    remote: bool
     place: Position | None
     session: SessionInfo
     branches: list[BranchInfo]
@@ -173,17 +174,62 @@ class CopyResponse(Ok):
     token: str | None
 
 
+class ListedSolution(TypedDict):
+    """A solution that the teacher can replay."""
+
+    number: int
+    moves: int
+
+
 class ClassResponse(Ok, total=False):
     """The response to a classroom request.
 
-    It has `code` for `teach`, `key` for `invite`, the question's id for `ask`, the question for
-    `close`, and the CSV `table` for `results`. A relaying process fills in a `key` that is None.
+    It has `code` for `teach`; `key` for `invite`, `redeem` and `pair`, which adds its lifetime in
+    `seconds`; the question's id for `ask` and `again`; the question for `close`; the assignment's
+    id for `assign`; the student's fewest `moves` for `submit`; `solutions` for `solutions`; and the
+    CSV `table` for `results`. A relaying process fills in a `key` that is None.
     """
 
     code: str | None
     key: str | None
-    question: int | Poll | PollResults
+    question: int | Poll | PollResults | None
     table: str
+    seconds: int
+    assignment: int
+    moves: int
+    solutions: list[ListedSolution]
+
+
+class QuestionReport(PollDefinition):
+    """A question with the number of votes for each choice in each round."""
+
+    number: int
+    rounds: list[list[int]]
+
+
+class WrongAnswer(TypedDict):
+    """A wrong choice in the first round of question `number`, and its number of votes."""
+
+    number: int
+    choice: int
+    count: int
+
+
+class ChallengeReport(TypedDict):
+    """The results of a challenge. `moves` pairs each move count with its number of solvers."""
+
+    challenge: str
+    title: str
+    solved: int
+    moves: list[tuple[int, int]]
+
+
+class ReportResponse(Ok):
+    """The response to `report`. `wrong` lists the most common wrong answers."""
+
+    questions: list[QuestionReport]
+    wrong: list[WrongAnswer]
+    challenges: list[ChallengeReport]
 
 
 StatsChanges = Mapping[str, list[tuple[int, float | str | None]]]

@@ -7,7 +7,10 @@ import csv
 import pytest
 
 from raftviz.server.core.errors import RequestError
+from raftviz.server.core.limits import Limits
+from raftviz.server.room.classroom import Classroom
 from raftviz.server.room.polls import Questions
+from raftviz.server.room.report import class_csv
 
 POLL = {"text": "Which?", "choices": ["a", "b"]}
 
@@ -25,9 +28,9 @@ def test_resent_vote_counts_once_and_is_confirmed_after_the_question_closes():
 
 
 def exported(choice):
-    questions = Questions()
-    questions.ask({"text": "Which?", "choices": [choice, "b"]})
-    return list(csv.reader(questions.to_csv(list("abcde")).splitlines()))[1][2]
+    classroom = Classroom(Limits())
+    classroom.ask({"text": "Which?", "choices": [choice, "b"]})
+    return list(csv.reader(class_csv(classroom, "abcde").splitlines()))[1][2]
 
 
 @pytest.mark.parametrize(

@@ -17,6 +17,7 @@ from raftviz.server.storage.redis import RedisClient
 from tests.campaigns import campaign, slow
 from tests.server.process import DEADLINE, Client, Server
 from tests.server.redis_helpers import LEASE, Page, RedisServer
+from tests.server.room_helpers import best_solution
 
 pytestmark = pytest.mark.integration
 
@@ -121,6 +122,32 @@ def test_clients_of_different_processes_share_a_room(
     assert join(there).error("open", {"protocol": 1, "room": room["room"]})["code"] == "gone"
 
 
+def test_remote_and_challenge_work_across_processes_and_survive_their_owner(
+    both: tuple[Server, Server], join: Join
+) -> None:
+    here, there = both
+    teacher, phone, student = join(here), join(there), join(there)
+    room = teacher.open(lesson="election")["room"]
+    phone.open(room=room, token=teacher.request_ok("pair")["key"])
+    key = phone.request_ok("redeem")["key"]
+    assert phone.open(room=room, token=key)["remote"]
+    phone.request_ok("assign", {"challenge": "two-leaders"})
+    student.open(room=room)
+    student.request_ok("submit", {"assignment": 1, "solution": best_solution()})
+    phone.request_ok("ask", {"question": {"text": "who?", "choices": ["a", "b"]}})
+    student.request_ok("reply", {"question": 1, "choice": 1})
+    phone.request_ok("again", {"question": 1})
+    report = phone.request_ok("report")
+
+    here.stop(signal.SIGKILL)
+    phone = join(there)
+    state = phone.open(room=room, token=key)["class"]
+    assert (state["question"]["earlier"], state["challenge"]["solved"]) == ([[0, 1]], 1)
+    assert phone.request_ok("report") == report
+    assert phone.request_ok("notes", {"language": "en"})["steps"]
+    phone.request_ok("replay", {"assignment": 1, "solution": 1})
+
+
 def test_tokens_never_reach_redis_or_the_log(
     both: tuple[Server, Server], join: Join, store: RedisServer, tmp_path_factory: Any
 ) -> None:
@@ -134,7 +161,10 @@ def test_tokens_never_reach_redis_or_the_log(
         room["token"],
         other.request_ok("invite")["key"],
         other.request_ok("copy", {"at": START})["token"],
+        code := other.request_ok("pair")["key"],
     ]
+    other.open(room=room["room"], token=code)
+    secrets.append(other.request_ok("redeem")["key"])
     store.client.publish("the", "end")
     heard = []
     for message in overheard.listen():

@@ -20,7 +20,7 @@ from raftviz.server.room import branches, event_store
 from raftviz.server.room.room import Room
 from raftviz.server.storage import Database
 from raftviz.server.storage.sqlite import SCHEMA_VERSION
-from raftviz.server.wire.requests import Do, Fork, HistoryPoint
+from raftviz.server.wire.requests import Assign, Do, Fork, HistoryPoint
 from raftviz.server.wire.serialize import encode_event
 from tests.campaigns import campaign
 from tests.conventions.files import ROOT
@@ -246,8 +246,17 @@ def test_rooms_in_every_format_can_be_loaded(
     assert {branch.name: branch.last for branch in room.branches} == {"Main": 53, "a cut": 24}
     assert room.active.name == "a cut"
     assert (room.classroom.code, room.classroom.allowed_commands) == ("1234567", ("cut", "heal"))
-    (question,) = room.classroom.questions
-    assert (question.open, question.counts) == (True, [0, 1])
+    classroom = room.classroom
+    questions = [(each.round, each.open, each.counts) for each in classroom.questions]
+    state = classroom.to_json(True, 0)
+    if sample.stem == "format-1":
+        assert (questions, state["challenge"], state["remotes"]) == ([(1, True, [0, 1])], None, 0)
+    else:
+        assert questions == [(1, False, [0, 1]), (2, True, [1, 0])]
+        assert (state["challenge"]["solved"], state["challenge"]["replay"]["moves"]) == (1, 1)
+        classroom.pairing.redeem("unused code", "new key", stored.date)
+        assert classroom.pairing.remotes == {"remote key": True, "new key": False}
+    assert isinstance(stored.request(room, Assign("split-vote")), dict)
     assert caplog.text == "", "the replay must not diverge"
     assert isinstance(stored.request(room, Do({"heal": True}, None)), dict)
 
@@ -281,6 +290,6 @@ def test_store_counts_the_events_needed_to_load_a_room(stored: StoredRooms) -> N
 
 
 def test_every_format_has_a_sample() -> None:
-    assert [path.stem for path in SAMPLES.glob("*.sql")] == [
+    assert sorted(path.stem for path in SAMPLES.glob("*.sql")) == [
         f"format-{n + 1}" for n in range(SCHEMA_VERSION)
     ]

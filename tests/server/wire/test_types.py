@@ -51,7 +51,11 @@ CONVERSATION = [
     ("teach", {"on": True}, responses.ClassResponse),
     ("show", {"place": POINT}, responses.Ok),
     ("ask", {"question": {"text": "Who?", "choices": ["a", "b"]}}, responses.ClassResponse),
-    ("close", {"question": 1}, responses.ClassResponse),
+    ("reply", {"question": 1, "choice": 0}, responses.ClassResponse),
+    ("again", {"question": 1}, responses.ClassResponse),
+    ("close", {"question": 2}, responses.ClassResponse),
+    ("pair", {}, responses.ClassResponse),
+    ("report", {}, responses.ReportResponse),
 ]
 
 

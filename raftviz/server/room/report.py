@@ -1,0 +1,105 @@
+"""The report of a class: its questions and challenges, as JSON and as CSV."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from raftviz.server.room.assignments import Assignment
+from raftviz.server.room.classroom import Classroom
+from raftviz.server.room.polls import Question
+from raftviz.server.wire.responses import (
+    ChallengeReport,
+    QuestionReport,
+    ReportResponse,
+    WrongAnswer,
+)
+from raftviz.utils.spreadsheet import to_csv
+from raftviz.utils.yielding import yield_between
+
+MAX_WRONG_ANSWERS = 5
+"""Length of the list of the most common wrong answers."""
+
+POLL_COLUMNS = 5
+"""Number of CSV columns without `round` and `moves`."""
+
+
+def class_report(classroom: Classroom) -> ReportResponse:
+    """Return the results of every question that was answered, and of every challenge."""
+    questions = [
+        QuestionReport(
+            **rounds[0].definition, number=number, rounds=[each.counts for each in rounds]
+        )
+        for number, rounds in _answered_questions(classroom)
+    ]
+    wrong = sorted(
+        (each for question in questions for each in _wrong_answers(question)),
+        key=lambda each: -each["count"],
+    )
+    return {
+        "ok": True,
+        "questions": questions,
+        "wrong": wrong[:MAX_WRONG_ANSWERS],
+        "challenges": [_challenge_report(each) for each in yield_between(classroom.assignments)],
+    }
+
+
+def class_csv(classroom: Classroom, headings: Sequence[str]) -> str:
+    """Return the results as CSV text, with one column for each of `headings`.
+
+    The columns are number, question, choice, votes, correct, round and moves. There is a row for
+    each choice in each round and, given the last column, for each move count in each challenge.
+    """
+    rows = [*_question_rows(classroom, by_round=len(headings) > POLL_COLUMNS)]
+    if len(headings) > POLL_COLUMNS + 1:
+        rows += [
+            ["", each.state["title"], "", count, "x", "", moves]
+            for each in yield_between(classroom.assignments)
+            for moves, count in _solvers_by_moves(each)
+        ]
+    return to_csv(yield_between([headings, *(row[: len(headings)] for row in rows)]))
+
+
+def _answered_questions(classroom: Classroom) -> Iterator[tuple[int, list[Question]]]:
+    """Yield the number and the rounds of each question, leaving out those without votes."""
+    for number, rounds in enumerate(yield_between(classroom.questions.by_question()), 1):
+        if answered := [each for each in rounds if each.votes]:
+            yield number, answered
+
+
+def _wrong_answers(question: QuestionReport) -> Iterator[WrongAnswer]:
+    """Yield the wrong choices of a question's first round, which precedes any discussion."""
+    counts = question["rounds"][0]
+    for choice, count in enumerate(counts):
+        if count and question.get("right", choice) != choice:
+            yield {"number": question["number"], "choice": choice, "count": count}
+
+
+def _challenge_report(assignment: Assignment) -> ChallengeReport:
+    return {
+        "challenge": assignment.state["challenge"],
+        "title": assignment.state["title"],
+        "solved": len(assignment.solvers),
+        "moves": _solvers_by_moves(assignment),
+    }
+
+
+def _solvers_by_moves(assignment: Assignment) -> list[tuple[int, int]]:
+    return sorted(Counter(assignment.solvers.values()).items())
+
+
+def _question_rows(classroom: Classroom, by_round: bool) -> Iterator[list[str | int]]:
+    """Yield a CSV row for each choice. Unless `by_round`, every round has a number of its own."""
+    for number, rounds in enumerate(classroom.questions.by_question(), 1):
+        for question in yield_between(rounds):
+            definition = question.definition
+            for index, count in enumerate(question.counts):
+                yield [
+                    number if by_round else question.id,
+                    definition["text"],
+                    definition["choices"][index],
+                    count,
+                    "x" if definition.get("right") == index else "",
+                    question.round,
+                    "",
+                ]

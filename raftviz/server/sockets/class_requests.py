@@ -1,0 +1,98 @@
+"""The part of a classroom request that runs outside the room: secrets, dates, lookups and replays."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from dataclasses import replace
+
+from raftviz import challenges
+from raftviz.server.content.library import LessonLibrary, lesson_title
+from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.core.jobs import Job
+from raftviz.server.core.limits import Limits
+from raftviz.server.http.visitors import failed_attempt_limiter
+from raftviz.server.manager.registry import RoomRegistry
+from raftviz.server.room.room import Room
+from raftviz.server.sockets.client import ConnectedClient
+from raftviz.server.wire.requests import (
+    Assign,
+    ClassRequest,
+    Invite,
+    Pair,
+    Redeem,
+    Reply,
+    Show,
+    Submit,
+    Teach,
+)
+from raftviz.server.wire.serialize import json_size
+
+
+class ClassRequests:
+    """Completer of classroom requests. `clock` is monotonic, and `date` returns the Unix time."""
+
+    def __init__(
+        self,
+        rooms: RoomRegistry,
+        lesson_library: LessonLibrary,
+        limits: Limits,
+        clock: Callable[[], float],
+        date: Callable[[], float] = time.time,
+    ) -> None:
+        self._rooms = rooms
+        self._lesson_library = lesson_library
+        self._limits = limits
+        self._clock = clock
+        self._date = date
+        self._pairing_attempts = failed_attempt_limiter(limits)
+
+    def complete(
+        self, room: Room, client: ConnectedClient, request: ClassRequest, job: Job
+    ) -> ClassRequest:
+        """Return `request` with the fields that the server fills in. Raises Error."""
+        if isinstance(request, Show):
+            return replace(request, place={**request.place, "by": client.name})
+        if isinstance(request, Reply):
+            return replace(request, voter=client.voter_id(room.id))
+        if isinstance(request, Invite):
+            return Invite(*client.new_key())
+        if isinstance(request, Teach):
+            code = room.classroom.code or self._rooms.new_code() if request.on else None
+            return replace(request, code=code)
+        if isinstance(request, Pair):
+            return Pair(*client.new_key(), self._date(), client.teacher_access)
+        if isinstance(request, Redeem):
+            wait, _ = self._pairing_attempts.take(client.visitor, self._clock())
+            if wait:
+                raise RequestError(ErrorCode.LIMIT, kind="pairing.attempts")
+            return Redeem(*client.new_key(), self._date(), client.room_token_hash)
+        if isinstance(request, Assign):
+            lesson = self._lesson_library.challenges.find(request.challenge)
+            return replace(request, title=lesson_title(lesson, request.language))
+        if isinstance(request, Submit):
+            return self._verify(room, replace(request, voter=client.voter_id(room.id)), job)
+        return request
+
+    def _verify(self, room: Room, request: Submit, job: Job) -> Submit:
+        """Replay a solution against the server's copy of the challenge, and fill in its moves.
+
+        Raises Error unless it solves the challenge.
+        """
+        assignments = room.classroom.assignments
+        if assignments.final_moves(request.assignment, request.voter) is not None:
+            return request  # It was resent after a lost acknowledgment, and changes nothing.
+        challenge_id = assignments.require_open(request.assignment).state["challenge"]
+        if json_size(request.solution) > self._limits.solution_bytes:
+            raise RequestError(ErrorCode.BAD_REQUEST, kind="assignment.long")
+        job.release_lock()  # The class continues during the replay.
+        lesson = self._lesson_library.challenges.find(challenge_id)
+        commands = challenges.read_solution(request.solution).commands
+        verdict = challenges.verify(lesson, commands)
+        if not verdict.solved:
+            raise verdict.error or RequestError(ErrorCode.COMMAND, kind="assignment.unsolved")
+        job.hold(room.lock)
+        if self._rooms.find(room.id) is not room:  # It was reloaded from storage meanwhile.
+            raise RequestError(ErrorCode.BUSY, kind="waiting", waiting=room.queued)
+        solution = challenges.Solution(challenge_id, commands).to_json()
+        return replace(request, solution=solution, moves=verdict.moves)
