@@ -35,19 +35,21 @@ MAY_IMPORT: dict[str, list[str]] = {
     "views": ["geometry", "lib"],
     "ui": ["lib"],
     "catalog": ["lib", "npm", "ui"],
-    "classroom": ["lib", "ui"],
+    "challenge": ["export", "geometry", "lib", "store", "ui", "views"],
+    "classroom": ["export", "lib", "ui", "views"],
     "compare": ["geometry", "lib", "store", "export", "ui", "views"],
     "demo": ["export", "lib", "net", "store", "ui", "views"],
     "editor": ["lib", "npm"],
     "export": ["geometry", "lib", "npm", "store", "ui", "views"],
     "publish": ["export", "lib", "ui", "views"],
     "controllers": [
+        "challenge",
         "publish",
         "classroom", "compare", "export", "geometry", "lib", "net", "store", "ui", "views",
     ],
     "pages": [
         "publish",
-        "catalog", "controllers", "demo", "editor", "export", "lib", "net", "npm", "store", "ui",
+        "catalog", "classroom", "controllers", "demo", "editor", "export", "lib", "net", "npm", "store", "ui",
         "views",
     ],
 }  # fmt: skip

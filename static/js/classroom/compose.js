@@ -1,0 +1,105 @@
+/**
+ * The dialog in which the teacher writes a question for the class.
+ *
+ * @module classroom/compose
+ */
+
+import { createButton, html, keyed, text } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+
+/** The maximum number of choices in a question. */
+const MAX_CHOICES = 6;
+
+/**
+ * Builds a question from the form's values.
+ * @param {{text: string, choices: string[], right: number, why: string}} values `right` is an index into `choices`,
+ *   which may contain blanks, or -1.
+ * @returns {{text: string, choices: string[], right?: number, why?: string}}
+ */
+export function composedQuestion({ text: question, choices, right, why }) {
+  const filled = choices.flatMap((choice, index) => (choice.trim() ? [index] : []));
+  return {
+    text: question.trim(),
+    choices: filled.map((index) => choices[index].trim()),
+    ...(filled.includes(right) && { right: filled.indexOf(right), ...(why.trim() && { why: why.trim() }) }),
+  };
+}
+
+/**
+ * Creates the dialog in which the teacher composes a question for the class.
+ * @param {{model: () => import('../types.js').Model, dispatch: import('../types.js').Dispatch}} source
+ * @returns {{show: () => void}}
+ */
+export function createQuestionForm({ model, dispatch }) {
+  /** @param {number} maxlength @param {Record<string, any>} [more] */
+  const createField = (maxlength, more) => html('input', { type: 'text', maxlength, autocomplete: 'off', ...more });
+  const question = createField(300, { required: true });
+  const nodes = html('input', { type: 'checkbox', onchange: () => (right.value = '-1') });
+  const choices = Array.from({ length: MAX_CHOICES }, (_, index) =>
+    createField(120, { 'aria-label': t('compose.choice', { place: index + 1 }) }),
+  );
+  const typed = html('fieldset', { class: 'compose-choices' }, [
+    html('legend', { text: t('compose.choices') }),
+    ...choices,
+  ]);
+  const right = html('select');
+  const why = createField(300);
+  const explanation = html('label', {}, [html('span', { text: t('compose.why') }), why]);
+  const problem = html('p', { class: 'complaint', role: 'alert' });
+  const form = html('form', { method: 'dialog', novalidate: true, oninput: draw, onchange: draw, onsubmit: submit }, [
+    html('h2', { id: 'compose-title', text: t('class.ask') }),
+    html('label', {}, [html('span', { text: t('compose.question') }), question]),
+    html('label', { class: 'row' }, [nodes, t('compose.nodes')]),
+    typed,
+    html('label', {}, [html('span', { text: t('compose.right') }), right]),
+    explanation,
+    problem,
+    html('div', { class: 'teach-ends row' }, [
+      createButton(t('compose.cancel'), () => root.close()),
+      html('button', { type: 'submit', class: 'primary', text: t('compose.go') }),
+    ]),
+  ]);
+  const root = html('dialog', { class: 'compose overlay', 'aria-labelledby': 'compose-title' }, [form]);
+  document.body.append(root);
+
+  const choiceTexts = () => (nodes.checked ? model().nodes : choices.map(({ value }) => value));
+  const drawOptions = keyed(
+    right,
+    (/** @type {{index: number, label: string}} */ { index }) => index,
+    ({ index }) => html('option', { value: index }),
+    (option, { label }) => text(option, label),
+  );
+
+  function draw() {
+    const options = choiceTexts().map((label, index) => ({ index, label: label.trim() }));
+    drawOptions([{ index: -1, label: t('compose.right.none') }, ...options.filter(({ label }) => label)]);
+    typed.hidden = nodes.checked;
+    explanation.hidden = right.value === '-1';
+  }
+
+  /** @param {SubmitEvent} event */
+  function submit(event) {
+    event.preventDefault();
+    const values = { text: question.value, choices: choiceTexts(), right: Number(right.value), why: why.value };
+    const made = composedQuestion(values);
+    const errorKey = !made.text ? 'compose.question.needed' : made.choices.length < 2 ? 'compose.choices.needed' : null;
+    text(problem, errorKey ? t(errorKey) : '');
+    if (errorKey) {
+      (made.text ? choices.find(({ value }) => !value.trim()) : question)?.focus();
+      return;
+    }
+    dispatch({ type: 'askClass', question: { ...made, ...(nodes.checked && { kind: 'nodes' }) } });
+    root.close();
+    for (const each of [question, why, ...choices]) each.value = '';
+    right.value = '-1';
+  }
+
+  return {
+    show() {
+      text(problem, '');
+      draw();
+      if (!root.open) root.showModal();
+      question.focus();
+    },
+  };
+}

@@ -1,0 +1,115 @@
+/**
+ * Renders the contents of the class report, with the letters and choice order that the class saw.
+ *
+ * @module classroom/report_sections
+ */
+
+import { html } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+import { createBars } from './bars.js';
+import { lessonQuestion, letterOrder, questionText } from './poll.js';
+
+/** @typedef {Pick<import('../types.js').Model, 'room'|'session'>} Model */
+
+/**
+ * @typedef {Pick<import('../store/classroom.js').ClassQuestion, 'text'|'choices'|'kind'|'step'|'right'> & {
+ *   number: number,
+ *   rounds: number[][],
+ * }} QuestionReport
+ */
+
+/**
+ * @typedef {object} Report The server's response to `report`.
+ * @property {QuestionReport[]} questions
+ * @property {Array<{number: number, choice: number, count: number}>} wrong The most common wrong answers.
+ * @property {Array<{title: string, solved: number, moves: Array<[number, number]>}>} challenges `moves` pairs each move
+ *   count with its number of solvers.
+ */
+
+/** @param {number[]} counts */
+const sum = (counts) => counts.reduce((total, each) => total + each, 0);
+
+/**
+ * Returns one line for each round of a question, with its number of answers and the share that was correct.
+ * @param {Pick<QuestionReport, 'rounds'|'right'>} question
+ * @returns {string[]}
+ */
+export function roundSummaries({ rounds, right }) {
+  return rounds.map((counts, index) => {
+    const answers = t('report.answers', { count: sum(counts) });
+    const percent = Math.round((100 * counts[right ?? 0]) / sum(counts));
+    const answered = right === undefined ? answers : t('report.correct', { answers, percent });
+    return rounds.length > 1 ? t('remote.round', { round: index + 1, answered }) : answered;
+  });
+}
+
+/** @param {Model} model @param {QuestionReport} question */
+const choicesOf = (model, question) => (lessonQuestion(model, question) ?? question).choices;
+
+/** @param {Model} model @param {QuestionReport} question */
+function questionItem(model, question) {
+  const { number, rounds, right } = question;
+  const bars = createBars({ unit: 'count' });
+  bars.update(
+    letterOrder(model, question).map((index, position) => ({
+      index,
+      letter: String.fromCharCode(65 + position),
+      text: choicesOf(model, question)[index],
+      count: rounds[rounds.length - 1][index],
+      before: rounds.length > 1 ? rounds[0][index] : undefined,
+      mark: index === right ? 'right' : null,
+    })),
+  );
+  return html('li', { class: 'stack' }, [
+    html('h4', { text: `${number}. ${questionText(model, question)}` }),
+    ...roundSummaries(question).map((line) => html('p', { class: 'hint', text: line })),
+    bars.root,
+  ]);
+}
+
+/** @param {Model} model @param {QuestionReport} question @param {Report['wrong'][number]} wrong */
+const wrongItem = (model, question, { choice, count }) =>
+  html('li', {}, [
+    html('h4', { text: choicesOf(model, question)[choice] }),
+    html('p', {
+      class: 'hint',
+      text: t('report.chosen', {
+        count,
+        total: sum(question.rounds[0]),
+        number: question.number,
+        question: questionText(model, question),
+      }),
+    }),
+  ]);
+
+/** @param {Report['challenges'][number]} challenge */
+const challengeItem = ({ title, solved, moves }) =>
+  html('li', {}, [
+    html('h4', { text: title }),
+    html('p', { text: t('report.solved', { count: solved }) }),
+    ...moves.map(([length, count]) =>
+      html('p', { class: 'hint', text: t('report.solvers', { moves: t('report.moves', { count: length }), count }) }),
+    ),
+  ]);
+
+/**
+ * Renders the report's sections, leaving out the empty ones.
+ * @param {Model} model
+ * @param {Report} report
+ * @returns {HTMLElement[]}
+ */
+export function reportSections(model, { questions, wrong, challenges }) {
+  /** @param {string} title @param {HTMLElement[]} items */
+  const section = (title, items) =>
+    items.length > 0 ? [html('section', {}, [html('h3', { text: title }), html('ul', { class: 'stack' }, items)])] : [];
+  const wrongItems = wrong.flatMap((each) =>
+    questions.filter(({ number }) => number === each.number).map((question) => wrongItem(model, question, each)),
+  );
+  const questionItems = questions.map((question) => questionItem(model, question));
+  const sections = [
+    ...section(t('report.wrong'), wrongItems),
+    ...section(t('report.questions'), questionItems),
+    ...section(t('report.challenges'), challenges.map(challengeItem)),
+  ];
+  return sections.length > 0 ? sections : [html('p', { text: t('report.empty') })];
+}
