@@ -206,6 +206,7 @@
  * @property {Timing} timing
  * @property {Record<string, any>} options
  * @property {LessonInfo|null} [lesson]
+ * @property {import('./challenge/progress.js').Challenge} [challenge]
  * @property {boolean} [draft] Whether the lesson is a draft or a published one. Its id means nothing to the server.
  * @property {Array<any>} [differences] The points on which the lessons' source document differs from the paper.
  * @property {Property[]} [properties] The checked properties, in display order.

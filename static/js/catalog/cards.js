@@ -4,16 +4,21 @@
  * @module catalog/cards
  */
 
+import { CHALLENGES_KEY } from '../lib/challenge_progress.js';
 import { createButton, html, style, svg } from '../lib/dom.js';
 import { PROGRESS_KEY, readProgress } from '../lib/lesson_progress.js';
 import { readStored, writeStored } from '../lib/storage.js';
 import { sharedBaseUrl, urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { copy } from '../ui/clipboard.js';
+import { showChallengeResults } from './challenges.js';
 import { countDone, summarizeProgress, recommendLesson } from './next_lesson.js';
 
 /** @typedef {import('./next_lesson.js').ProgressSummary} ProgressSummary */
 /** @typedef {import('./next_lesson.js').ListedLesson} ListedLesson */
+
+/** The storage keys that "Reset my progress" clears. */
+const KEYS = [PROGRESS_KEY, CHALLENGES_KEY];
 
 /**
  * Reads a lesson's id, step count and successors from its catalog card.
@@ -87,22 +92,22 @@ function renderCardProgress(card, progress) {
 export function createCards(cards, { beginner, walked, resume, announce }) {
   const path = cards.map(listedLessonOf);
   const first = resume?.textContent ?? '';
-  /** The most recently reset progress, saved for undo. @type {string|null} */
+  /** The most recently reset progress, saved for undo. @type {Array<string|null>|null} */
   let resetBackup = null;
 
   /** @param {string} selector */
   const focusOn = (selector) => /** @type {HTMLElement|null} */ (walked.querySelector(selector))?.focus();
 
   function resetProgress() {
-    resetBackup = readStored(PROGRESS_KEY);
-    writeStored(PROGRESS_KEY, null);
+    resetBackup = KEYS.map((key) => readStored(key));
+    for (const key of KEYS) writeStored(key, null);
     show();
     announce(t('catalogue.forgotten'));
     focusOn('[data-undo]');
   }
 
   function undoReset() {
-    writeStored(PROGRESS_KEY, resetBackup);
+    resetBackup?.forEach((value, index) => writeStored(KEYS[index], value));
     resetBackup = null;
     show();
     announce(summaryText(readProgress()));
@@ -118,7 +123,8 @@ export function createCards(cards, { beginner, walked, resume, announce }) {
   /** @param {Record<string, import('../lib/lesson_progress.js').Progress>} all */
   function renderSummary(all) {
     const { done, begun } = countDone(path, all);
-    if (done + begun > 0) {
+    const solved = showChallengeResults();
+    if (done + begun + solved > 0) {
       resetBackup = null;
       const button = createButton(t('catalogue.forget'), resetProgress, { class: 'quiet', 'data-forget': true });
       walked.replaceChildren(html('span', { text: summaryText(all) }), button);
@@ -167,7 +173,7 @@ export function createCards(cards, { beginner, walked, resume, announce }) {
       announce(t('catalogue.copied'));
     });
   }
-  addEventListener('storage', ({ key }) => (key === PROGRESS_KEY || key === null) && show());
+  addEventListener('storage', ({ key }) => (key === null || KEYS.includes(key)) && show());
   addEventListener('pageshow', ({ persisted }) => persisted && show());
   show();
 }

@@ -28,7 +28,8 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
  *   | {lesson: string}
  *   | {sandbox: Record<string, any>}
  *   | {session: Record<string, any>, draft?: string}
- *   | {draft: string}
+ *   | {draft: string, solution?: string}
+ *   | {challenge: string, solution?: string}
  *   | null
  * )} fresh What to create if the room does not exist; null to create nothing.
  * @property {boolean} [hasSavedRun] Whether the browser has a saved run for this room. If so, no new room is created

@@ -10,6 +10,7 @@ import { createFinder } from '../catalog/finder.js';
 import { unfold, unfoldAnchors } from '../catalog/folds.js';
 import { createThumbnails } from '../catalog/thumbnails.js';
 import { html } from '../lib/dom.js';
+import { messageOf } from '../lib/error_text.js';
 import { afterPaint } from '../lib/frame_loop.js';
 import { fetchWhenIdle, onceIdle } from '../lib/idle.js';
 import { taughtRooms } from '../lib/taught_rooms.js';
@@ -73,6 +74,15 @@ if (roomList && taughtRooms().length > 0) {
     () => {}, // The page works without the room list.
   );
 }
+
+document.getElementById('open-solution')?.addEventListener('click', async () => {
+  try {
+    const { chooseSolution, solutionPath } = await import('../export/solution_file.js');
+    location.assign(await solutionPath(await chooseSolution()));
+  } catch (error) {
+    document.getElementById('solution-error')?.replaceChildren(messageOf(error));
+  }
+});
 
 const opener = document.getElementById('opener');
 // A file can be dropped anywhere on the page, and the picker shows what is wrong with it.

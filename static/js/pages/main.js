@@ -6,6 +6,7 @@
  */
 
 import { createHandlers } from '../controllers/actions.js';
+import { solutionToOpen, withChallenge } from '../controllers/challenge_page.js';
 import { withClassActions } from '../controllers/class_actions.js';
 import { createClassView } from '../controllers/class_view.js';
 import { createDialogs } from '../controllers/dialogs.js';
@@ -97,6 +98,7 @@ function openMemory() {
       branch,
       event,
       ...(compare ? [compare] : []),
+      ...(page.challenge ? [page.challenge, queryParam('framed'), queryParam('projector')] : []),
       ...(kind === 'sandbox' ? [historyEntryTime(history, dateNow())] : []),
       location.hash.slice(-24),
     ].join(':'),
@@ -215,7 +217,9 @@ function changed() {
 function newRoom() {
   if (page.kind === 'lesson' && page.lesson) return { lesson: page.lesson };
   if (packed?.session) return { session: packed.session, ...(draft && { draft }) };
-  if (draft) return { draft };
+  const solution = solutionToOpen(uiState.room ?? before?.room);
+  if (page.challenge) return { challenge: page.challenge, solution };
+  if (draft) return { draft, solution };
   return page.kind === 'sandbox' ? { sandbox: JSON.parse(page.config || '{}') ?? {} } : null;
 }
 
@@ -251,10 +255,12 @@ if (roomId && presenterKey) {
   memory.saveToken(roomId, presenterKey);
   history.replaceState(null, '', location.pathname + location.search); // Remove the secret key from the address bar.
 }
+/** A challenge whose room is gone is restored from its moves instead. */
+const hasSavedRun = autosave.hasSavedRun && !solutionToOpen(before?.room);
 const room = createRoom(
   link,
   store,
-  { room: roomId, token: roomId && memory.token(roomId), fresh: newRoom(), hasSavedRun: autosave.hasSavedRun },
+  { room: roomId, token: roomId && memory.token(roomId), fresh: newRoom(), hasSavedRun },
   {
     ...listeners,
     opened(answer, again) {
@@ -331,13 +337,17 @@ const classroom = withClassActions(
   },
   { ...lessonHandlers, ...autosave.handlers, composeQuestion: classView.composeQuestion },
 );
-const { handlers } = classroom;
+const { handlers, part: challenge } = withChallenge({ ...context, room }, classroom.handlers, {
+  dispatch: (action) => dispatch(action),
+  newRoom,
+});
 const dispatch = createDispatch(handlers, changed);
 const region = document.getElementById('announce');
 const parts = [
   ...createViews(dispatch),
   dialogs,
   part,
+  challenge,
   ...(isOfflinePage() ? [] : [classroom.part, classView]),
   createProgress(dateNow),
   ...(page.kind === 'lesson' && !isOfflinePage()

@@ -60,6 +60,7 @@ import { fetchOptionalJson } from '../lib/fetching.js';
  * @property {string} [try] Suggested experiments, as safe HTML.
  * @property {LessonLink[]} [leads] The suggested follow-up lessons.
  * @property {LessonLink[]} [builds] The prerequisite lessons.
+ * @property {LessonLink|null} [challenge] The challenge that the summary offers.
  * @property {LessonStep[]} steps
  */
 

@@ -174,7 +174,9 @@ export function layoutAt(store, player, lessonPlayer, uiState) {
   const step = lessonPlayer.lastStep();
   const branched = lesson !== null && !store.lesson();
   const current = branched ? (branchOrigin(store.branches(), store.active(), lesson, step).step?.index ?? -1) : step;
-  const violation = violationAt(player.journal(), player.seq(), lesson?.steps.slice(0, current + 1));
+  const found = violationAt(player.journal(), player.seq(), lesson?.steps.slice(0, current + 1));
+  // A violation in a challenge's setup is not the student's doing.
+  const violation = found && found.seq > (store.session()?.challenge?.start ?? 0) ? found : null;
   const screen = screenOf(lesson, step, uiState, { violation: violation?.seq, branched });
   const { override, tab } = uiState;
   const chosen = tab !== null && TABS.includes(tab) ? tab : TABS[0];
@@ -271,7 +273,8 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     reached: (store.playing().on && store.playing().reached) || null,
     live: player.following() && store.playing().on,
     role: store.role(),
-    may: (command) => maySendCommand(uiState.classroom, store.role(), command),
+    may: (command) =>
+      maySendCommand(uiState.classroom, store.role(), command) && (session.challenge?.allow.includes(command) ?? true),
     behind: follows && !player.atHead() && !lessonPlayer.playing() ? store.journal().last() - player.seq() : 0,
     branches: store.branches(),
     branch: store.active(),

@@ -17,11 +17,15 @@ export function createDesk(root) {
   return {
     update(model, previous) {
       // Until the session arrives, the layout stays as the server rendered it.
-      if (model.session.nodes.length > 0) attr(root, 'data-mode', model.session.lesson ? 'lesson' : 'sandbox');
+      const { nodes, lesson, challenge } = model.session;
+      if (nodes.length > 0) {
+        attr(root, 'data-mode', lesson || challenge ? 'lesson' : 'sandbox');
+        attr(root, 'data-challenge', challenge?.kind);
+      }
       attr(root, 'data-inspect', model.inspect);
       attr(root, 'data-predict', model.guess !== null);
       attr(root, 'data-beside', model.screen.beside !== null);
-      attr(root, 'data-tools', model.session.lesson ? model.trying : root.dataset.mode === 'sandbox');
+      attr(root, 'data-tools', lesson ? model.trying : Boolean(challenge) || root.dataset.mode === 'sandbox');
       if (previous?.screen !== model.screen) attr(root, 'data-hidden', model.screen.hidden.join(' '));
     },
   };

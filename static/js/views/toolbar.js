@@ -4,7 +4,7 @@
  * @module views/toolbar
  */
 
-import { attr, firstClickOnly, hide, html, text } from '../lib/dom.js';
+import { attr, firstClickOnly, hide, html, text, toggle } from '../lib/dom.js';
 import { fetchWhenIdle } from '../lib/idle.js';
 import { hasLeaders } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
@@ -47,7 +47,7 @@ const faultState = (model) =>
 function partitionFault(model) {
   const [sizes] = splitSizes(model.nodes.length);
   return {
-    shown: model.may('split'),
+    shown: model.may('split') && !model.session.challenge, // A challenge asks for the sides instead.
     label: t('tool.partition'),
     hint: sizes ? t('trouble.split.hint', { here: sizes[0], there: sizes[1] }) : t('not.single'),
     commands: sizes ? [splitCommand(model, sizes)] : [],
@@ -174,7 +174,7 @@ export function createToolbar(root, dispatch) {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     // After a click, the arrow keys still step through the run.
     if (!step || clicked) return;
-    const shown = buttons.filter(({ hidden }) => !hidden);
+    const shown = [...tools.querySelectorAll('button')].filter(({ hidden }) => !hidden);
     const at = shown.findIndex((each) => each === document.activeElement);
     shown[(at + step + shown.length) % shown.length].focus();
     event.preventDefault();
@@ -198,7 +198,8 @@ export function createToolbar(root, dispatch) {
     sentCount = count + 1;
     sendCommands(dispatch, commands);
     const { protocol, session, role } = latest;
-    playsAfterWrite ||= count === 0 && !hasLeaders(protocol) && session.timers === 'auto' && role === 'presenter';
+    const playsLive = session.timers === 'auto' && role === 'presenter' && !session.challenge;
+    playsAfterWrite ||= count === 0 && !hasLeaders(protocol) && playsLive;
     drawWrite(latest);
   }
 
@@ -225,9 +226,11 @@ export function createToolbar(root, dispatch) {
       // Unlike `disabled`, this keeps the focus on a button whose own click disables it.
       attr(element, 'aria-disabled', fault.commands.length > 0 ? null : 'true');
     }
+    const { challenge } = model.session;
+    toggle(write, 'primary', !challenge);
     hide(bugs, !model.may('option'));
-    hide(more, !CLASS_COMMANDS.some(model.may));
-    hide(undo, model.role !== 'presenter');
+    hide(more, Boolean(challenge) || !CLASS_COMMANDS.some(model.may));
+    hide(undo, model.role !== 'presenter' || challenge?.kind === 'node');
     attr(more, 'data-active', model.tool !== 'select');
     hide(scope, !model.compare);
     text(scope, t(model.parallelRun ? 'trouble.both' : 'trouble.left'));

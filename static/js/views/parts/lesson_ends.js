@@ -88,6 +88,17 @@ function createScore(lesson, answers) {
 
 /**
  * @param {LessonInfo} lesson
+ * @returns {HTMLElement|null} A section that links to the lesson's challenge; null if it has none.
+ */
+function createChallengeOffer({ challenge }) {
+  if (!challenge) return null;
+  const href = urlOf(`/challenge/${encodeURIComponent(challenge.id)}`);
+  const label = t('challenge.offer.go', { title: challenge.title });
+  return section(t('challenge.offer'), [html('a', { class: 'button multiline lesson-challenge', href, text: label })]);
+}
+
+/**
+ * @param {LessonInfo} lesson
  * @param {Model['seen']} seen
  * @param {(index: number) => void} go
  * @returns {HTMLElement|null} A section that links to the steps the user has not seen; null if there are none.
@@ -134,6 +145,7 @@ export function createSummary(model, lesson, { tryOut, go: toStep, recorded }) {
   return [
     lesson.recap ? section(t('lesson.recap'), [richTextBlock(lesson.recap)]) : null,
     createScore(lesson, model.answers),
+    recorded ? null : createChallengeOffer(lesson),
     createSkippedSteps(lesson, model.seen, toStep),
     experiments,
     recorded || model.session.draft

@@ -28,6 +28,31 @@ const DRAG_THRESHOLD = 8;
 /** @type {Plan} */
 const EMPTY_PLAN = { kind: 'none', pairs: [], commands: [] };
 
+/** Returns the link states after a drawn line takes effect. @param {Plan} plan @param {Model} model */
+function linksAfter({ kind, pairs }, { view }) {
+  const changed = pairs.flatMap(([a, b]) => [`${a}>${b}`, `${b}>${a}`]);
+  return /** @type {Model['view']['links']} */ ({
+    ...view.links,
+    ...Object.fromEntries(changed.map((id) => [id, { cut: kind === 'cut' }])),
+  });
+}
+
+/**
+ * Turns a drawn line into a single command if it leaves a clean partition, because a challenge counts each command.
+ * @param {Plan} plan
+ * @param {Model} model
+ * @returns {Plan} An empty plan if the challenge does not allow the line.
+ */
+export function asFewestMoves(plan, model) {
+  const links = linksAfter(plan, model);
+  const groups = connectedGroups(model.nodes, links);
+  const single = partitionCommand(groups, links) === null ? partitionCommand(groups, model.view.links) : null;
+  const commands = [single ? [single] : [], plan.commands].find(
+    (each) => each.length > 0 && each.flatMap(Object.keys).every(model.may),
+  );
+  return commands ? { ...plan, commands } : EMPTY_PLAN;
+}
+
 /**
  * Sets up the drag gestures that cut links and partition the network in the cluster view.
  * @param {SVGSVGElement} svgRoot
@@ -106,13 +131,15 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
    */
   function dragCutLine(from, to, model, layout) {
     for (const [name, value] of Object.entries({ x1: from.x, y1: from.y, x2: to.x, y2: to.y })) attr(line, name, value);
-    const now = planCut(crossedLinks(from, to, layout), model.view.links);
+    const drawn = planCut(crossedLinks(from, to, layout), model.view.links);
+    const now = model.session.challenge ? asFewestMoves(drawn, model) : drawn;
     attr(line, 'data-kind', now.kind);
-    const changed = now.pairs.flatMap(([a, b]) => [`${a}>${b}`, `${b}>${a}`]);
-    const cut = now.kind === 'cut';
-    previewSides(model, layout, { ...model.view.links, ...Object.fromEntries(changed.map((id) => [id, { cut }])) });
+    previewSides(model, layout, linksAfter(now, model));
     highlightLinks(now.kind, now.pairs);
-    showHint(t(`gesture.${now.kind}`, { count: now.pairs.length }), now.kind);
+    showHint(
+      t(now.kind === drawn.kind ? `gesture.${now.kind}` : 'gesture.across', { count: now.pairs.length }),
+      now.kind,
+    );
     return now;
   }
 
@@ -217,7 +244,8 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
     // Browsers retarget a touch to the nearest card, which would turn a line between two rows into a node drag.
     const on = document.elementFromPoint(event.clientX, event.clientY) ?? svgRoot;
     const node = on.closest('[data-node]')?.getAttribute('data-node') ?? null;
-    if (!now.model.may(node ? 'partition' : 'cut')) return;
+    const { may, session } = now.model;
+    if (!may(node ? 'partition' : 'cut') && !(session.challenge && may('partition'))) return;
     const selects = now.model.tool === 'select';
     const wall = on.closest('.wall');
     const part = [...(wall?.parentElement?.children ?? [])].findIndex((each) => each === wall);

@@ -24,6 +24,9 @@ import { menuFor, quickItemsFor } from './menu_items.js';
 /** The minimum distance from the popover to the edges of the window, px. */
 const MARGIN = 8;
 
+/** The forms whose first field chooses among these commands. */
+const REQUESTS = ['write', 'read', 'delete'];
+
 /**
  * Returns the box of a node's card as drawn, which is larger than its box in the layout if the card is enlarged.
  * @param {HTMLElement} stage
@@ -177,6 +180,9 @@ export function createMenu(root, dispatch) {
       sendCommands(dispatch, commands);
       close();
     });
+    for (const option of form.querySelector('select')?.querySelectorAll('option') ?? []) {
+      if (REQUESTS.includes(kind) && !model.may(option.value)) option.remove();
+    }
     form.addEventListener('keydown', (event) => {
       if (event.key !== 'Escape') event.stopPropagation();
     });

@@ -15,7 +15,7 @@ import { describeOverrides } from '../parts/rules.js';
 import { lastMessageText } from './clients.js';
 import { clientMenuItems, linkMenuItems, messageMenuItems } from './link_menu_items.js';
 import { linkState } from './link_state.js';
-import { nodeMenuItems, quickNodeItems } from './node_menu_items.js';
+import { challengeNodeItems, nodeMenuItems, quickNodeItems } from './node_menu_items.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').Selection} Selection */
@@ -173,8 +173,8 @@ const FORM_COMMANDS = {
   side: 'partition',
   link: 'link',
   delay: 'delay',
-  retry: 'client',
-  self: 'inject',
+  retry: 'retry',
+  self: 'client',
 };
 
 /**
@@ -187,7 +187,8 @@ function isOffered(model, { action, commands = [], form }) {
   const names = form ? [FORM_COMMANDS[form]] : commands.flatMap((command) => Object.keys(command));
   if (!names.every((name) => supportsCommand(model.protocol, name))) return false;
   if (form === 'rules' && !hasRules(model.protocol)) return false;
-  return model.role !== 'viewer' || (names.length > 0 && names.every(model.may));
+  const isRestricted = model.role === 'viewer' || Boolean(model.session.challenge);
+  return !isRestricted || (names.length > 0 && names.every(model.may));
 }
 
 /**
@@ -220,7 +221,9 @@ export function menuFor(model, selection) {
 export function quickItemsFor(model, id) {
   const about = topicOfSelection({ kind: 'node', id });
   return [
-    ...quickNodeItems(model, id).filter((item) => isOffered(model, item)),
+    ...(model.session.challenge ? challengeNodeItems : quickNodeItems)(model, id).filter((item) =>
+      isOffered(model, item),
+    ),
     { group: 'why', label: t('verb.why.node'), action: { type: 'ask', about } },
   ];
 }

@@ -86,6 +86,37 @@ export function quickNodeItems(model, id) {
 }
 
 /**
+ * Returns every move on a node, with the most common ones first. A challenge allows so few that all of them fit.
+ * @param {Model} model
+ * @param {string} id
+ * @returns {MenuItem[]}
+ */
+export function challengeNodeItems(model, id) {
+  const why = model.view.nodes[id].crashed ? t('not.down', { node: id }) : null;
+  const write = nextWrite(model);
+  const [latest] = Object.values(model.view.clients).sort((one, other) => other.sent - one.sent);
+  const key = latest?.request.key ?? write.key;
+  const [timeout, ...protocol] = protocolItems(model, id, why);
+  const [isolate, reconnect, side] = networkItems(model, id);
+  return [
+    { ...timeout, label: t('verb.timeout') },
+    {
+      group: 'client',
+      label: t(hasLeaders(model.protocol) ? 'verb.write.here' : 'verb.propose.here'),
+      detail: `${write.key}=${write.value}`,
+      commands: [{ write: { ...write, to: id } }],
+      why,
+    },
+    { group: 'client', label: t('verb.read.here'), detail: key, commands: [{ read: { key, to: id } }], why },
+    ...protocol,
+    ...machineItems(model, id, why),
+    isolate,
+    reconnect,
+    side,
+  ];
+}
+
+/**
  * Returns a node's context menu items for protocol commands, such as firing its election timer.
  * @param {Model} model
  * @param {string} id

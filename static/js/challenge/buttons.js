@@ -1,0 +1,97 @@
+/**
+ * The buttons at the bottom of the challenge pane. Their meaning changes with the state, but they stay the same
+ * elements, so that the keyboard focus is kept.
+ *
+ * @module challenge/buttons
+ */
+
+import { attr, createButton, firstClickOnly, hide, html, toggle } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+import { urlOf } from '../lib/urls.js';
+import { icon } from '../views/parts/icons.js';
+
+/** @typedef {{label: string, run: () => unknown, icon?: string, primary?: boolean, disabled?: boolean}} Choice */
+
+/**
+ * Chooses the three buttons, from left to right.
+ * @param {import('./progress.js').Challenge} challenge
+ * @param {import('./pane.js').PaneState} state
+ * @param {import('./attempt.js').Attempt} attempt
+ * @param {import('./pane.js').PageMode} page
+ * @returns {Array<Choice|null>}
+ */
+export function choicesFor({ kind, id, next }, state, attempt, { isReplay, isFramed, isListed }) {
+  const { model, progress, status, feedback, isPaused } = state;
+  const reset = { label: t('challenge.reset'), run: attempt.reset };
+  const replay = { label: t('transport.replay'), run: attempt.replay };
+  const first = isReplay || model.role !== 'presenter' ? replay : reset;
+  const go = (/** @type {string} */ path) => () => location.assign(urlOf(path));
+
+  if (progress.solved) {
+    if (isFramed) return [first, null, null];
+    const onward =
+      isReplay && isListed
+        ? { label: t('challenge.try'), run: go(`/challenge/${encodeURIComponent(id)}`) }
+        : next
+          ? { label: t('challenge.next'), run: go(`/challenge/${encodeURIComponent(next.id)}`) }
+          : { label: t('challenge.all'), run: go('/#challenges') };
+    return [first, null, { ...onward, primary: true }];
+  }
+  if (kind === 'node' && first === reset) {
+    if (feedback?.right) return [first, null, { label: t('challenge.continue'), run: attempt.proceed, primary: true }];
+    const answer = (/** @type {boolean} */ value) => ({
+      label: t(value ? 'challenge.yes' : 'challenge.no'),
+      run: () => attempt.decide(value),
+      disabled: !status?.decision || feedback?.answer === value,
+    });
+    return [first, answer(true), answer(false)];
+  }
+  if (!isPaused) {
+    const canWait = model.session.timers === 'auto' && !isReplay;
+    const wait = { label: t('challenge.wait'), run: attempt.resume, disabled: model.playing };
+    return [first, canWait ? wait : null, { label: t('transport.pause.name'), icon: 'pause', run: attempt.pause }];
+  }
+  const isSettled = model.seq >= model.last && Object.keys(model.view.messages).length === 0;
+  return [
+    first,
+    { label: t('challenge.step'), run: attempt.step, disabled: isSettled },
+    { label: t('challenge.resume'), icon: 'play', run: attempt.resume, primary: true },
+  ];
+}
+
+/**
+ * Creates the row of buttons.
+ * @param {() => void} changed Requests a redraw.
+ * @returns {{root: HTMLElement, update: (choices: Array<Choice|null>) => void}}
+ */
+export function createButtons(changed) {
+  /** @type {Array<Choice|null>} */
+  let current = [];
+  const buttons = [0, 1, 2].map((index) => {
+    const run = () => {
+      if (!current[index]?.disabled) current[index]?.run();
+      changed();
+    };
+    // The second click of a double-click would hit whatever the button has become.
+    const once = firstClickOnly(run);
+    return createButton('', (event) => (current[index]?.label === t('challenge.step') ? run() : once(event)));
+  });
+  return {
+    root: html('div', { class: 'lesson-actions challenge-actions' }, buttons),
+    update(choices) {
+      const focused = buttons.findIndex((button) => button === document.activeElement);
+      buttons.forEach((button, index) => {
+        const choice = choices[index];
+        hide(button, !choice);
+        if (!choice) return;
+        if (choice.label !== current[index]?.label) {
+          button.replaceChildren(...(choice.icon ? [icon(choice.icon)] : []), choice.label);
+        }
+        toggle(button, 'primary', Boolean(choice.primary));
+        attr(button, 'aria-disabled', choice.disabled && 'true');
+      });
+      current = choices;
+      if (buttons[focused]?.hidden) buttons.findLast(({ hidden }) => !hidden)?.focus();
+    },
+  };
+}

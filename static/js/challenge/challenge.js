@@ -1,0 +1,130 @@
+/**
+ * Turns the room page into a challenge: connects the attempt to the pane, the header, the tools and the shortcuts.
+ *
+ * @module challenge/challenge
+ */
+
+import { chooseSolution, solutionFragment, solutionPath } from '../export/solution_file.js';
+import { storeResult } from '../lib/challenge_progress.js';
+import { attr } from '../lib/dom.js';
+import { errorReporter } from '../lib/error_text.js';
+import { t } from '../lib/i18n.js';
+import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
+import { loadStylesheet } from '../lib/stylesheet.js';
+import { createAttempt } from './attempt.js';
+import { createPane } from './pane.js';
+import { progressAt } from './progress.js';
+import { createTitle } from './title.js';
+import { createChallengeTools } from './tools.js';
+
+/** @typedef {import('../lib/dispatch.js').Handlers} Handlers */
+
+/**
+ * @typedef {object} Page
+ * @property {Handlers} handlers The room page's own handlers.
+ * @property {import('../types.js').Dispatch} dispatch
+ * @property {() => import('../net/room.js').JoinOptions['fresh']} newRoom
+ * @property {boolean} isReplay Whether the page was opened with a solution.
+ * @property {() => string} storageKey Returns the key of the attempt in the tab's storage.
+ */
+
+/**
+ * Starts the challenge that the room's session describes.
+ * @param {Omit<import('../controllers/actions.js').Context, 'copyState'> & Page} context
+ * @returns {Promise<import('../types.js').ViewPart & {handlers: Partial<Handlers>}>} The view, and the handlers that
+ *   replace the page's.
+ */
+export async function startChallenge(context) {
+  const { store, uiState, room, changed, handlers, dispatch, isReplay, storageKey } = context;
+  const { kind, challengeSheet = '' } = document.body.dataset;
+  if (kind !== 'challenge') await loadStylesheet(challengeSheet);
+  const challenge = /** @type {import('./progress.js').Challenge} */ (store.session()?.challenge);
+  const query = new URLSearchParams(location.search);
+  const isFramed = query.get('framed') === '1';
+  const isProjector = isFramed && query.get('projector') === '1';
+  /** Whether the challenge has a page on this server, unlike a draft. */
+  const isListed = kind === 'challenge';
+  const root = document.documentElement;
+  attr(root, 'data-framed', isFramed && (isProjector ? 'projector' : 'student'));
+  if (isFramed) root.toggleAttribute('data-projector', isProjector);
+
+  const attempt = createAttempt(context, challenge);
+  let hints = Number(readStoredValue(storageKey(), tabStorage)?.hints) || 0;
+  let saved = '';
+  /** The latest solution that was recorded. */
+  let recorded = '';
+
+  async function openSolution() {
+    const solution = await chooseSolution();
+    const isThisDraft = kind === 'draft' && solution.challenge === challenge.id;
+    location.assign(await (isThisDraft ? solutionFragment(solution) : solutionPath(solution)));
+  }
+
+  const pane = createPane(/** @type {HTMLElement} */ (document.getElementById('lesson')), challenge, {
+    attempt,
+    changed,
+    showHint: () => (hints += 1),
+    page: { isFramed, isProjector, isReplay, isListed },
+  });
+  createTitle(challenge, () => void openSolution().catch(errorReporter(uiState, changed)));
+  const tools = createChallengeTools(challenge, dispatch);
+  if (isReplay) void attempt.replay();
+
+  /** Records the student's own solution, and hands it to the class page. @param {import('./progress.js').Status} status */
+  function record({ link, moves, solution }) {
+    if (link === recorded || isReplay || store.role() !== 'presenter') return;
+    recorded = link;
+    if (isListed) storeResult(challenge.id, moves);
+    if (isFramed) parent.postMessage({ type: 'raftviz:solved', solution }, location.origin);
+  }
+
+  /** Replaces a room that is gone with a new one that has the same moves. */
+  function resumeRun() {
+    const fresh = context.newRoom();
+    if (fresh && !('session' in fresh)) room.resumeRun({ room: null, token: null, fresh });
+    else handlers.resumeRun({ type: 'resumeRun' });
+  }
+
+  const unavailable = () => void (uiState.notice = t('challenge.unavailable'));
+  /** @type {Record<string, (action: any) => void>} */
+  const own = {
+    command: ({ command }) => attempt.move([command]),
+    gesture: ({ commands }) => attempt.move(commands),
+    applyHint: ({ commands }) => attempt.move(commands),
+    play: attempt.resume,
+    pause: attempt.pause,
+    toggle: attempt.toggle,
+    step: attempt.step,
+    undo: attempt.undo,
+    replay: () => void attempt.replay(),
+    resumeRun,
+    ...Object.fromEntries(
+      ['predict', 'compare', 'tour', 'nextElection', 'nextCommit'].map((key) => [key, unavailable]),
+    ),
+  };
+  // A challenge's run that is continued as a saved session becomes a sandbox.
+  const guarded = Object.entries(own).map(([type, handler]) => [
+    type,
+    (/** @type {any} */ action) =>
+      (store.session()?.challenge ? handler : handlers[/** @type {keyof Handlers} */ (type)])(action),
+  ]);
+
+  return {
+    handlers: Object.fromEntries(guarded),
+    update(model) {
+      if (!model.session.challenge) return;
+      attempt.update();
+      const state = attempt.state();
+      const progress = progressAt(challenge, state.status, model);
+      if (state.status) {
+        const memory = { link: state.status.link, hints };
+        const key = `${storageKey()} ${JSON.stringify(memory)}`;
+        if (key !== saved) writeStoredValue(storageKey(), memory, tabStorage);
+        saved = key;
+        if (progress.solved) record(state.status);
+      }
+      tools.update(model);
+      pane.update({ ...state, model, progress, hints });
+    },
+  };
+}

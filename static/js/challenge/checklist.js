@@ -1,0 +1,42 @@
+/**
+ * The list of a challenge's goals, each with the move that met it.
+ *
+ * @module challenge/checklist
+ */
+
+import { attr, html, text } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+import { icon } from '../views/parts/icons.js';
+import { moveText } from './progress.js';
+
+/**
+ * Creates the checklist.
+ * @param {string[]} goals
+ * @returns {{root: HTMLElement, update: (met: import('./progress.js').MetGoal[]) => void}}
+ */
+export function createChecklist(goals) {
+  const rows = goals.map((goal) => {
+    const [state, move] = [html('span', { class: 'visually-hidden' }), html('small')];
+    const item = html('li', {}, [
+      html('span', { class: 'challenge-check' }, [icon('check')]),
+      html('p', {}, [state, goal, move]),
+    ]);
+    return { item, state, move };
+  });
+  return {
+    root: html(
+      'ol',
+      { class: 'challenge-goals', role: 'list', 'aria-label': t('challenge.goals') },
+      rows.map(({ item }) => item),
+    ),
+    update(met) {
+      rows.forEach(({ item, state, move }, index) => {
+        const goal = met.at(index);
+        attr(item, 'data-met', Boolean(goal));
+        attr(item, 'aria-current', index === met.length && 'step');
+        text(state, goal ? t('challenge.met') : '');
+        text(move, goal?.command ? t('challenge.move', { number: goal.move, move: moveText(goal.command) }) : '');
+      });
+    },
+  };
+}

@@ -1,0 +1,219 @@
+/**
+ * The challenge pane: progress, the task, the goals or the open decision, the move count, hints and the result.
+ *
+ * @module challenge/pane
+ */
+
+import { attr, createButton, hide, html, text } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+import { createLinkedWords } from '../views/parts/linked_words.js';
+import { choicesFor, createButtons } from './buttons.js';
+import { createChecklist } from './checklist.js';
+import { decidedList, decisionParts, feedbackPart, textBlock } from './decision.js';
+import { commandName, localized } from './progress.js';
+import { successPart } from './success.js';
+
+/** @typedef {import('./attempt.js').Attempt} Attempt */
+/** @typedef {import('./progress.js').Challenge} Challenge */
+/** @typedef {{isFramed: boolean, isProjector: boolean, isReplay: boolean, isListed: boolean}} PageMode */
+
+/**
+ * @typedef {ReturnType<Attempt['state']> & {
+ *   model: import('../types.js').Model,
+ *   progress: import('./progress.js').Progress,
+ *   hints: number,
+ * }} PaneState `hints` is the number of hints that the student has asked for.
+ */
+
+/** Creates a container that is filled again only when its key changes. */
+function createSlot() {
+  const root = html('div', { class: 'challenge-slot' });
+  let shown = '';
+  return {
+    root,
+    /**
+     * @param {string} key Empty to show nothing.
+     * @param {() => Element[]} create
+     * @returns {boolean} Whether there is new content.
+     */
+    show(key, create) {
+      if (key === shown) return false;
+      shown = key;
+      root.replaceChildren(...(key ? create() : []));
+      return key !== '';
+    },
+  };
+}
+
+/** Lists the allowed moves in a sentence. @param {Challenge} challenge */
+function allowedText({ allow }) {
+  const names = allow.filter((name) => name !== 'split').map(commandName);
+  return t('challenge.allowed', { moves: names.join(t('comma.list')) });
+}
+
+/** Marks the student's node and the message that it must answer. @param {string|null} node @param {number} [message] */
+function markStage(node, message) {
+  for (const element of document.querySelectorAll('#stage :is(.node, .message)')) {
+    const isYours = element.getAttribute('data-node') === node || element.getAttribute('data-message') === `${message}`;
+    attr(element, 'data-yours', isYours);
+  }
+}
+
+/**
+ * Creates the challenge pane.
+ * @param {HTMLElement} root The lesson pane, whose own parts the style sheet hides.
+ * @param {Challenge} challenge
+ * @param {{attempt: Attempt, changed: () => void, showHint: () => void, page: PageMode}} options
+ * @returns {{update: (state: PaneState) => void}}
+ */
+export function createPane(root, challenge, { attempt, changed, showHint, page }) {
+  const texts = localized(challenge.texts);
+  const hasDecisions = challenge.kind === 'node';
+  const count = html('p', { class: 'lesson-count hint', role: 'status' });
+  const segments = Array.from({ length: challenge.count }, () => html('span'));
+  const bar = html(
+    'div',
+    {
+      class: 'lesson-progress',
+      role: 'progressbar',
+      'aria-label': t('challenge.goals'),
+      'aria-valuemax': challenge.count,
+    },
+    segments,
+  );
+  const task = textBlock(texts.html, true);
+  const linkedWords = createLinkedWords(task);
+  const allowed = html('p', { class: 'lesson-facts', text: hasDecisions ? '' : allowedText(challenge) });
+  const checklist = createChecklist(texts.goals);
+  const [decision, feedback, success, decided, hints] = Array.from({ length: 5 }, createSlot);
+  const exhausted = html('p', { class: 'complaint', role: 'alert', hidden: true, text: t('challenge.exhausted') });
+  const body = html('div', { class: 'lesson-body', tabindex: 0, role: 'group', 'aria-label': t('challenge.title') }, [
+    html('h2', { class: 'lesson-title', text: texts.title }),
+    page.isReplay ? html('p', { class: 'eyebrow', text: t('challenge.replaying') }) : null,
+    task,
+    hasDecisions ? decision.root : checklist.root,
+    feedback.root,
+    success.root,
+    decided.root,
+    allowed,
+    exhausted,
+    hints.root,
+  ]);
+  const question = html('p', { class: 'challenge-question', id: 'challenge-question', 'aria-live': 'polite' });
+  const [moves, movesLabel] = [html('b'), html('strong')];
+  const hintButton = createButton('', () => {
+    showHint();
+    changed();
+  });
+  const score = html('div', { class: 'challenge-score row' }, [
+    html('p', { class: 'challenge-moves' }, [
+      moves,
+      ' ',
+      movesLabel,
+      ' ',
+      html('small', { text: t('challenge.best', { count: challenge.best }) }),
+    ]),
+    hintButton,
+  ]);
+  const buttons = createButtons(changed);
+  const pane = html('div', { class: 'challenge' }, [
+    html('div', { class: 'lesson-head stack' }, [count, bar]),
+    body,
+    html('div', { class: 'challenge-foot' }, [score, question]),
+    buttons.root,
+  ]);
+  root.append(pane);
+  attr(root, 'aria-label', t('challenge.title'));
+
+  /** @type {number|null} */
+  let metBefore = null;
+  let isFirstDraw = true;
+
+  /** @param {Element|null} element @param {ScrollLogicalPosition} block */
+  function reveal(element, block = 'nearest') {
+    if (!element) return;
+    // Unlike scrollIntoView, this never scrolls the page that frames the challenge.
+    const [box, frame] = [element, body].map((each) => each.getBoundingClientRect());
+    const toTop = box.top - frame.top - 8;
+    body.scrollTop +=
+      block === 'start' || toTop < 0 ? toTop : Math.min(toTop, Math.max(0, box.bottom - frame.bottom + 8));
+  }
+
+  /** @param {PaneState} state */
+  function drawDecision({ model, status, progress, feedback: response }) {
+    const open = progress.solved || page.isReplay ? null : (response?.decision ?? status?.decision ?? null);
+    const isReady = open !== null && open.seq <= model.last;
+    const isNew = decision.show(isReady ? `${open.index} ${open.seq}` : '', () =>
+      open ? decisionParts(model, open) : [],
+    );
+    if (isNew && open?.index) reveal(decision.root, 'start');
+    const key = response ? `${response.decision.index} ${response.answer}` : '';
+    if (feedback.show(key, () => (response ? [feedbackPart(response)] : []))) reveal(feedback.root);
+    const made = progress.solved || page.isReplay ? (status?.decided.slice(0, progress.goals.length) ?? []) : [];
+    decided.show(made.length > 0 ? String(made.length) : '', () => [decidedList(made)]);
+    text(question, open?.question ?? '');
+    attr(buttons.root, 'role', open && 'group');
+    attr(buttons.root, 'aria-labelledby', open && question.id);
+    markStage(challenge.node, open?.message.id);
+    return open;
+  }
+
+  /** @param {PaneState} state */
+  function drawHints({ hints: asked, progress }) {
+    const all = texts.hints;
+    const shown = progress.solved ? [] : all.slice(0, asked);
+    const hadFocus = document.activeElement === hintButton;
+    text(hintButton, t(asked > 0 ? 'challenge.hint.next' : 'challenge.hint'));
+    hide(hintButton, asked >= all.length || page.isProjector || page.isReplay);
+    const isNew = hints.show(shown.length > 0 ? String(shown.length) : '', () =>
+      shown.map((markup, index) =>
+        html('div', { class: 'challenge-note', tabindex: -1 }, [
+          html('strong', { text: t('challenge.hint.number', { number: index + 1, of: all.length }) }),
+          textBlock(markup),
+        ]),
+      ),
+    );
+    const latest = hints.root.lastElementChild;
+    if (!isNew || !hadFocus || !(latest instanceof HTMLElement)) return;
+    latest.focus({ preventScroll: true }); // Screen readers read the hint, and Tab leads back to the button.
+    reveal(latest);
+  }
+
+  /** @param {PaneState} state */
+  function drawSuccess({ status, progress, feedback: response }) {
+    const solved = progress.solved ? status : null;
+    if (!success.show(solved?.link ?? '', () => (solved ? [successPart(challenge, solved, page)] : []))) return;
+    if (!page.isReplay) /** @type {HTMLElement} */ (success.root.firstElementChild).focus({ preventScroll: true });
+    reveal(response ? feedback.root : success.root, response ? 'start' : 'nearest');
+  }
+
+  return {
+    update(state) {
+      const { model, progress, status } = state;
+      const met = progress.goals.length;
+      if (isFirstDraw) linkedWords.mark(model);
+      isFirstDraw = false;
+      linkedWords.update(model);
+      attr(pane, 'data-busy', state.isBusy || model.playing || status?.seq !== model.last);
+      attr(pane, 'data-solved', progress.solved);
+      hide(score, progress.solved || (page.isProjector && !page.isReplay));
+      hide(allowed, hasDecisions || progress.solved || page.isReplay);
+      hide(exhausted, !status?.exhausted);
+      text(moves, progress.moves);
+      text(movesLabel, t('challenge.moves', { count: progress.moves }));
+      attr(bar, 'aria-valuenow', met);
+      segments.forEach((segment, index) => attr(segment, 'data-done', index < met));
+      buttons.update(choicesFor(challenge, state, attempt, page));
+
+      const open = hasDecisions ? drawDecision(state) : null;
+      const key = hasDecisions ? 'challenge.count.decided' : 'challenge.count';
+      const of = challenge.count;
+      text(count, open ? t('challenge.count.decision', { number: open.index + 1, of }) : t(key, { met, of }));
+      checklist.update(progress.goals);
+      if (met !== (metBefore ?? met)) reveal(checklist.root.querySelector('[aria-current]'));
+      metBefore = met;
+      drawHints(state);
+      drawSuccess(state);
+    },
+  };
+}

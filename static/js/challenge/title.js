@@ -1,0 +1,47 @@
+/**
+ * The challenge's title in the header, with a menu that leads to its lessons and to other challenges.
+ *
+ * @module challenge/title
+ */
+
+import { html } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+import { urlOf } from '../lib/urls.js';
+import { attachDropdown, dropdownGroup, dropdownItem } from '../views/parts/dropdown.js';
+import { icon } from '../views/parts/icons.js';
+import { localized } from './progress.js';
+
+/**
+ * Adds the title to the header. The style sheet hides the sandbox's title.
+ * @param {import('./progress.js').Challenge} challenge
+ * @param {() => void} openSolution
+ */
+export function createTitle({ texts, needs, next }, openSolution) {
+  const button = html('button', { id: 'challenge-button', type: 'button', class: 'plain' }, [
+    html('span', { text: localized(texts).title }),
+    icon('down'),
+  ]);
+  attachDropdown(button, t('challenge.menu'), () => [
+    dropdownGroup([
+      ...needs.map(({ id, title }) =>
+        dropdownItem(t('challenge.lesson', { title: localized(title) }), urlOf(`/lesson/${encodeURIComponent(id)}`)),
+      ),
+      next &&
+        dropdownItem(
+          t('challenge.next.title', { title: localized(next.title) }),
+          urlOf(`/challenge/${encodeURIComponent(next.id)}`),
+        ),
+    ]),
+    dropdownGroup([dropdownItem(t('challenge.open'), openSolution)]),
+    dropdownGroup([
+      dropdownItem(t('challenge.all'), urlOf('/#challenges')),
+      dropdownItem(t('glossary.title'), urlOf('/glossary')),
+    ]),
+  ]);
+  document
+    .querySelector('#header .brand')
+    ?.after(
+      html('h1', { class: 'header-title challenge-only' }, [button]),
+      html('p', { class: 'header-number challenge-only wide-only hint', text: t('challenge.title') }),
+    );
+}

@@ -1,0 +1,77 @@
+/**
+ * Loads the challenge code when the room holds a challenge, and lets it take over the actions that make moves.
+ *
+ * @module controllers/challenge_page
+ */
+
+import { errorReporter } from '../lib/error_text.js';
+import { readStoredValue, tabStorage } from '../lib/storage.js';
+
+/** @typedef {import('../lib/dispatch.js').Handlers} Handlers */
+
+/** Returns the encoded solution in the page's URL, if any. */
+export const linkedSolution = () => /^#solution=(.*)$/.exec(location.hash)?.[1];
+
+/** Returns the key under which this tab stores its attempt in a room. @param {string|null} room */
+const attemptKey = (room) => `raftviz:attempt:${room}`;
+
+/**
+ * Returns the encoded solution to play in a new room: the one in the URL, or this tab's attempt in a room that is gone.
+ * @param {string|null|undefined} room The room that the tab showed last.
+ * @returns {string|undefined}
+ */
+export const solutionToOpen = (room) =>
+  linkedSolution() ?? (room ? readStoredValue(attemptKey(room), tabStorage)?.link : undefined);
+
+/** Reloads the page when its URL gains or loses a solution. The skip link's fragment must not replace the solution. */
+function followSolutionLinks() {
+  const own = location.href;
+  addEventListener('hashchange', () => {
+    if (location.hash === '' || linkedSolution() !== undefined) location.reload();
+    else history.replaceState(history.state, '', own);
+  });
+}
+
+/**
+ * Creates the part of the page that runs a challenge. It does nothing in other rooms.
+ * @param {Omit<import('./actions.js').Context, 'copyState'>} context
+ * @param {Handlers} handlers
+ * @param {{dispatch: import('../types.js').Dispatch, newRoom: () => import('../net/room.js').JoinOptions['fresh']}} page
+ * @returns {{handlers: Handlers, part: import('../types.js').ViewPart}}
+ */
+export function withChallenge(context, handlers, page) {
+  const { store, uiState, changed } = context;
+  const all = { ...handlers };
+  /** @type {import('../types.js').ViewPart|null} */
+  let view = null;
+  let isRequested = false;
+
+  async function load() {
+    isRequested = true;
+    const { startChallenge } = await import('../challenge/challenge.js');
+    const started = await startChallenge({
+      ...context,
+      ...page,
+      handlers,
+      isReplay: linkedSolution() !== undefined,
+      storageKey: () => attemptKey(uiState.room),
+    });
+    view = started;
+    Object.assign(all, started.handlers);
+    changed();
+  }
+
+  // Fetch the code while the room is opening. A failure is reported by `load`.
+  const { kind } = document.body.dataset;
+  if (kind === 'challenge') import('../challenge/challenge.js').catch(() => {});
+  if (kind === 'challenge' || kind === 'draft') followSolutionLinks();
+  return {
+    handlers: all,
+    part: {
+      update(model, previous) {
+        if (!isRequested && store.session()?.challenge) load().catch(errorReporter(uiState, changed));
+        view?.update(model, previous);
+      },
+    },
+  };
+}
