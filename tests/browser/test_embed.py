@@ -6,11 +6,13 @@ import re
 import threading
 from collections.abc import Callable, Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 from typing import Any
 
 import pytest
 from playwright.sync_api import Browser, BrowserContext, expect
 
+from raftviz import lessons
 from tests.browser.conftest import create_context
 from tests.browser.room import Room
 from tests.conventions.files import ROOT
@@ -93,6 +95,31 @@ def test_lesson_can_be_embedded_in_another_site(
     whole.tools()
     whole.do_to_node("node1", "Crash")  # Submits a form, which a sandboxed page could not.
     whole.wait_for("model.view.nodes.node1.crashed")
+
+
+def test_embed_in_a_file_gets_feedback_from_a_server_that_withholds_answers(
+    context: Callable[..., BrowserContext],
+    start_server: Callable[..., Server],
+    host: Host,
+    tmp_path: Path,
+) -> None:
+    server = start_server(RAFTVIZ_TEACHER_KEY="a long teacher key")
+    host.show(f"{server.url}/embed?lesson=what-is-consensus&amp;step=5")
+    course = tmp_path / "course.html"
+    course.write_text(host.page, "utf-8")
+    page = context().new_page()
+    page.goto(course.as_uri())
+    frame = page.frame_locator("iframe")
+    question = lessons.find("what-is-consensus").steps[4].ask
+    assert question is not None
+    frame.get_by_role("button", name=question.answer).click()
+    feedback = frame.get_by_role("status").filter(has_text=question.why)
+    expect(feedback).to_be_in_viewport()
+    expect(frame.get_by_role("button", name="Next step")).to_be_in_viewport(ratio=1)
+    frame.get_by_role("button", name="Next step").click()
+    expect(feedback).to_have_count(0)
+    frame.get_by_role("button", name="Back").click()
+    expect(feedback).to_be_visible()
 
 
 def test_other_pages_cannot_be_embedded(browser: Browser, server: Server, host: Host) -> None:

@@ -60,7 +60,7 @@ def blueprint(
             return {
                 "id": lesson.id,
                 "title": lesson.title,
-                "challenge": getattr(lesson, "challenge", None) is not None,
+                "challenge": lesson.challenge is not None,
                 "source": (yield from publishing(lesson, MAX_DRAFT_CHARACTERS)),
             }
 

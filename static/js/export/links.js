@@ -144,8 +144,9 @@ export function momentLink(target) {
 /**
  * @param {string} origin
  * @param {string} packed
+ * @param {string|null} [compare] The comparison target, in URL form.
  * @returns {string} A link with the whole run embedded.
  */
-export function runLink(origin, packed) {
-  return `${origin}/run#s=${packed}`;
+export function runLink(origin, packed, compare) {
+  return `${origin}/run${compareParam(compare, '?')}#s=${packed}`;
 }

@@ -67,8 +67,7 @@ export function createShare({ model, ask, draft, openExport, teach }) {
   });
   root.append(
     html('h2', { class: 'visually-hidden', id: 'share-title', text: t('header.share') }),
-    ...(draft ? [createDraftActions(draft)] : []),
-    teachButton,
+    html('div', { class: 'share-actions wrap-row' }, [teachButton, ...(draft ? createDraftActions(draft) : [])]),
     live.root,
     moment.root,
     run.root,
@@ -90,10 +89,7 @@ export function createShare({ model, ask, draft, openExport, teach }) {
       root.hidePopover();
       publish();
     }
-    return html('div', { class: 'wrap-row' }, [
-      createButton(t('publish.menu'), openDialog, { class: 'primary' }),
-      edit,
-    ]);
+    return [createButton(t('publish.menu'), openDialog), edit];
   }
 
   /** Counts the openings, so that a slow link from an earlier one is discarded. */
@@ -128,7 +124,7 @@ export function createShare({ model, ask, draft, openExport, teach }) {
     try {
       const response = await ask('save', { moment: { branch, seq } });
       const packed = await pack(response.session);
-      const plain = runLink(sharedBaseUrl(), packed);
+      const plain = runLink(sharedBaseUrl(), packed, compare);
       const withText = draft && session.lesson ? await draft.link({ compare }).catch(() => null) : null;
       if (id !== opening) return;
       saved = response.session;

@@ -4,9 +4,14 @@
  * @module lib/draft
  */
 
-import { readStored, tabStorage, writeStored } from './storage.js';
+import { readStored, readStoredValue, tabStorage, writeStored, writeStoredValue } from './storage.js';
 
 const KEY = 'raftviz:draft';
+const COPY_KEY = `${KEY}:copy`;
+const EARLIER_KEY = `${KEY}:earlier`;
+
+/** The number of replaced drafts that can be restored. */
+export const MAX_EARLIER_DRAFTS = 10;
 
 /** The maximum size of a lesson that the server accepts, in bytes. */
 export const MAX_DRAFT_BYTES = 60_000;
@@ -16,9 +21,31 @@ export const readDraft = () => readStored(KEY) ?? '';
 
 /**
  * @param {string} text
+ * @param {boolean} [isCopy] Whether the text also exists elsewhere, so that nothing is lost when it is replaced.
  * @returns {boolean} Whether the draft was saved.
  */
-export const storeDraft = (text) => writeStored(KEY, text);
+export function storeDraft(text, isCopy = false) {
+  if (text !== readDraft()) writeStored(COPY_KEY, isCopy ? '1' : null);
+  return writeStored(KEY, text);
+}
+
+/** @returns {string[]} The drafts that others have replaced, newest first. */
+export function readEarlierDrafts() {
+  const stored = readStoredValue(EARLIER_KEY);
+  return Array.isArray(stored) ? stored.filter((each) => typeof each === 'string') : [];
+}
+
+/**
+ * Adds the saved draft to the earlier drafts, before something else replaces it.
+ * @param {string} replacement
+ * @returns {'unneeded'|'archived'|'failed'}
+ */
+export function archiveDraft(replacement) {
+  const draft = readDraft();
+  if (draft.trim() === '' || draft === replacement || readStored(COPY_KEY)) return 'unneeded';
+  const others = readEarlierDrafts().filter((each) => each !== draft && each !== replacement);
+  return writeStoredValue(EARLIER_KEY, [draft, ...others].slice(0, MAX_EARLIER_DRAFTS)) ? 'archived' : 'failed';
+}
 
 /**
  * Returns the draft that this tab presents. The editor may change the saved draft while the tab keeps its room.

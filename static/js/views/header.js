@@ -107,6 +107,7 @@ export function createHeader(root, dispatch) {
     hide(clusterButton, Boolean(lesson));
     text(plainTitle, t('home.sandbox'));
     text(lessonTitle, session.title);
+    if (session.draft) document.title = `${session.title} · raftviz`; // The server rendered the page without the lesson.
     attr(title, 'aria-label', lesson ? null : sandboxTitle(session.nodes.length, protocol));
     text(cluster, t('header.cluster', { protocol: t(`protocol.${protocol.name}`), count: nodes.length }));
     text(number, lesson && !recorded && !session.draft ? t('header.number', { number: lesson.number }) : '');

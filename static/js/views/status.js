@@ -166,6 +166,7 @@ export function createStatus(root, dispatch) {
     text(reasonText, canRetry(terminal) || terminal === 'gone' ? (model.reason ?? '') : '');
     reasonText.hidden = !reasonText.textContent;
     text(startAgainButton, t(canRetry(terminal) ? 'veil.retry' : 'veil.again'));
+    startAgainButton.hidden = run && kind === 'published'; // The same link would fail again.
     startAgainButton.classList.toggle('primary', !savedRunKind);
     continueButton.hidden = save.hidden = !savedRunKind;
     text(continueButton, continueLabel(model));

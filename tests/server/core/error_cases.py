@@ -15,8 +15,10 @@ from unittest.mock import MagicMock, patch
 import flask
 import flask_socketio
 
+from raftviz import lessons
 from raftviz.engine.actions.clients import MAX_CLIENTS
 from raftviz.errors import Error
+from raftviz.lessons.publishing import publishing
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.lectures import find_exercise
 from raftviz.server.content.library import LessonLibrary
@@ -25,6 +27,7 @@ from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core import errors
 from raftviz.server.core.jobs import Scheduler
 from raftviz.server.core.limits import Limits
+from raftviz.server.export import draft_page
 from raftviz.server.http import teacher_key
 from raftviz.server.http.visitors import Visitor
 from raftviz.server.manager.metrics import Metrics
@@ -45,6 +48,7 @@ from raftviz.server.wire.requests import (
 )
 from raftviz.session import Session, load, parse, save
 from raftviz.simulation import Simulation
+from raftviz.utils.generators import finish
 from raftviz.variants import replay_commands, rule_set
 from tests.server import room_helpers
 from tests.server.core import (
@@ -206,6 +210,15 @@ def draft_error(limits: Limits, text: str = "") -> Mapping[str, Any]:
     runner = DraftRunner(limits, lambda: float(next(ticks)), lambda _: None)
     serialized: Mapping[str, Any] = runner.attempt(text, Visitor("here", "mine"))
     return serialized["error"]
+
+
+def publish_error(publish: Callable[[lessons.Run], object]) -> Error:
+    """Return the error that `publish` raises for a lesson with a prediction."""
+    try:
+        publish(lessons.run(lessons.find("leader-crash")))
+    except Error as error:
+        return error
+    raise AssertionError("the lesson was published")
 
 
 def request_context() -> Any:
@@ -460,6 +473,12 @@ CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
     "a lesson that takes too long": lambda: draft_error(Limits(draft_seconds=0.0), LESSON),
     "a lesson of many events": lambda: draft_error(Limits(draft_events=1), LESSON),
     "a lesson while many are tried": lambda: draft_error(Limits(concurrent_drafts=0), LESSON),
+    "a lesson too large to publish": lambda: publish_error(
+        lambda run: finish(publishing(run.lesson, 1))
+    ),
+    "predictions too long for a file": lambda: publish_error(
+        lambda run: draft_page(run, "en", Limits(draft_events=0))
+    ),
     "too many tries": lambda: draft_error(Limits(drafts_burst=0.0)),
     # Comparing.
     "rules that there are not": variant_case(Limits(), "papers"),

@@ -217,6 +217,23 @@ def test_open_question_cannot_be_looked_up_in_another_room(join, teacher):
     outsider.request_ok("answer", GUESS)
 
 
+def test_embed_gets_feedback_unless_a_class_is_answering(server, teacher):
+    def answer(step=PREDICT.index, choice=0, lang="en"):
+        url = f"{server.url}/api/lessons/{LESSON}/answers/{step}/{choice}?lang={lang}"
+        return requests.post(url, timeout=DEADLINE).json()
+
+    assert answer()["question"]["answer"] == PREDICT.predict.answer
+    chinese = lessons.translate_run(RUN, "zh").steps[PREDICT.index].predict
+    assert answer(lang="zh")["question"]["why"] == chinese.why
+    assert answer(choice=99)["error"]["where"] == "answer.choice"
+    assert answer(step=99)["error"]["where"] == "answer.step"
+    teacher.open(lesson=LESSON)
+    number = teacher.request_ok("ask", {"question": POLL})["question"]
+    assert answer()["error"]["code"] == "forbidden"
+    teacher.request_ok("close", {"question": number})
+    assert answer()["ok"]
+
+
 def test_class_gets_an_answer_only_after_its_question_closes(join, public_server):
     teacher, student = join(public_server), join(public_server)
     room = teacher.open(lesson=LESSON)["room"]

@@ -1,0 +1,181 @@
+"""Publishing a lesson from the browser, and reading it elsewhere."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import BrowserContext, FrameLocator, Locator, Page, expect
+
+from tests.browser.room import Room
+from tests.conventions.files import ROOT
+from tests.server.process import Server
+
+Contexts = Callable[..., BrowserContext]
+
+SAMPLES = ROOT / "tests" / "fixtures" / "links"
+SAMPLE = (SAMPLES / "lesson-v1.yaml").read_text("utf-8")
+FRAGMENT = (SAMPLES / "lesson-v1.txt").read_text("utf-8").strip()
+
+MARKUP = '"></script></iframe><img id=planted src=x>'
+"""Text that would add an element wherever it was treated as HTML."""
+
+QUESTION = {
+    "title": f"Step {MARKUP}",
+    "say": f"My own words. {MARKUP} [bad](javascript:alert(1)) ![image](/planted.png)",
+    "notes": "Only for the presenter.",
+    "ask": {
+        "question": f"Who won? {MARKUP}",
+        "choices": [f"node1 {MARKUP}", "Nobody"],
+        "answer": f"node1 {MARKUP}",
+        "why": f"It has a majority. {MARKUP}",
+    },
+}
+
+
+def answer_question(reader: Page | FrameLocator) -> None:
+    """Check that the step with `QUESTION` is shown as text, and answer it."""
+    expect(reader.get_by_role("heading", name=f"Step {MARKUP}")).to_be_visible()
+    expect(reader.get_by_text(f"My own words. {MARKUP}").first).to_be_visible()
+    reader.get_by_role("button", name=f"node1 {MARKUP}").click()
+    expect(reader.locator(".feedback")).to_have_text(f"Correct. It has a majority. {MARKUP}")
+    expect(reader.locator("#planted, img[src*=planted], [href^=javascript]")).to_have_count(0)
+
+
+def link_in(parent: Page | Locator, name: str) -> str:
+    field = parent.get_by_role("textbox", name=name, exact=True)
+    expect(field).to_be_visible()
+    return field.input_value()
+
+
+def open_link(context: Contexts, url: str) -> Room:
+    """Open a link in a browser that has never visited the server."""
+    room = Room(context().new_page())
+    room.page.goto(url)
+    room.wait_until_open()
+    return room
+
+
+def editor_text(page: Page) -> str:
+    return str(page.evaluate("localStorage.getItem('raftviz:draft')"))
+
+
+@pytest.mark.slow
+def test_recorded_lesson_is_published_and_read_on_another_server(
+    context: Contexts, server: Server, start_server: Callable[..., Server], tmp_path: Path
+) -> None:
+    sandbox = open_link(context, f"{server.url}/sandbox?nodes=3&seed=1&play=no")
+    sandbox.do("timeout: 'node1'", "advance: 100")
+    sandbox.press("Export")
+    with sandbox.page.context.expect_page() as opened:
+        sandbox.press("Open in editor")
+    editor = opened.value
+    expect(editor.get_by_text("All checks passed")).to_be_visible()
+    head, _, rest = editor_text(editor).partition("\ntitle: ")
+    title = json.dumps(f"Mine {MARKUP}")
+    edited = f"{head}\ntitle: {title}\n{rest.partition(chr(10))[2]}- {json.dumps(QUESTION)}\n"
+    editor.locator(".cm-content").click()
+    editor.keyboard.press("ControlOrMeta+A")
+    editor.keyboard.insert_text(edited)
+    preview = editor.frame_locator("#preview")
+    expect(preview.get_by_role("heading", level=1)).to_have_text(f"Mine {MARKUP}")
+    editor.keyboard.press("ArrowUp")  # The preview follows the cursor.
+    answer_question(preview)
+    step = int(preview.locator(".embed-count").inner_text().split()[1])
+
+    editor.get_by_role("button", name="Publish").click()
+    dialog = editor.get_by_role("dialog", name="Publish")
+    expect(dialog.get_by_role("note")).to_contain_text("can read the answers")
+    other = start_server()
+    link, code = (
+        link_in(dialog, name).replace(server.url, other.url)
+        for name in ("Permanent link", "Embed code")
+    )
+    with editor.expect_download() as download:
+        dialog.get_by_role("button", name="Download HTML").click()
+    download.value.save_as(tmp_path / "lesson.html")
+    editor.context.close()
+
+    reader = open_link(context, link)
+    expect(reader.page).to_have_title(f"Mine {MARKUP} · raftviz")
+    for number in range(2, step + 1):
+        reader.next_step()
+        reader.expect_step(number)
+    answer_question(reader.page)
+    reader.press("Share")
+    with reader.page.context.expect_page() as opened:
+        reader.page.get_by_role("link", name="Open a copy in the editor").click()
+    expect(opened.value.get_by_text("All checks passed")).to_be_visible()
+    assert "My own words." in editor_text(opened.value)
+    assert QUESTION["notes"] not in editor_text(opened.value)
+
+    (tmp_path / "course.html").write_text(f"<!doctype html><meta charset=utf-8>{code}", "utf-8")
+    course = context().new_page()
+    course.goto((tmp_path / "course.html").as_uri())
+    expect(course.locator("body *")).to_have_attribute("title", f"Mine {MARKUP}")
+    embed = course.frame_locator("iframe")
+    for number in range(1, step):
+        expect(embed.get_by_text(f"Step {number} of {step}")).to_be_visible()
+        embed.get_by_role("button", name="Next step").click()
+    answer_question(embed)
+    target = link.removeprefix(other.url).replace("#", f"?step={step}#")
+    expect(embed.get_by_role("link", name="Open in raftviz")).to_have_attribute("href", target)
+
+    offline = Room(context(offline=True).new_page())
+    offline.page.goto((tmp_path / "lesson.html").as_uri())
+    for number in range(1, step):
+        offline.expect_step(number)
+        offline.next_step()
+    answer_question(offline.page)
+
+
+@pytest.mark.slow
+def test_share_links_of_a_draft_work_in_another_browser(context: Contexts, server: Server) -> None:
+    author = Room(context().new_page())
+    author.page.goto(f"{server.url}/healthz")
+    save_draft = "text => localStorage.setItem('raftviz:draft', text)"
+    author.page.evaluate(save_draft, SAMPLE)
+    author.page.goto(f"{server.url}/draft")
+    author.wait_until_open()
+    author.next_step()
+    author.expect_step(2)
+    author.page.evaluate(save_draft, SAMPLE.replace("Your turn", "Edited in another tab"))
+    author.page.reload()
+    author.wait_until_open()
+    author.press("Share")
+    moment = link_in(author.page, "Current event")
+    author.page.keyboard.press("Escape")
+    author.do("crash: 'node2'")
+    author.press("Share")
+    run = link_in(author.page, "Permanent link to this run")
+    author.press("Publish…")
+    assert (
+        link_in(author.page, "Permanent link") == f"{server.url}/published#{moment.split('#')[1]}"
+    )
+
+    reader = open_link(context, moment)
+    expect(reader.page.get_by_role("heading", name="Your turn")).to_be_visible()
+    reader.page.locator(".choices").get_by_role("button", name="node3").click()
+    expect(reader.page.get_by_text("Nobody else is running.")).to_be_visible()
+    expect(reader.page.locator(".outcome")).to_contain_text("What happens")
+
+    reader.page.goto(run)
+    reader.wait_for("model.view.nodes.node2?.crashed")
+    expect(reader.page.get_by_role("heading", name="The first vote")).to_be_visible()
+
+
+def test_stored_link_opens_and_a_truncated_one_is_explained(
+    context: Contexts, server: Server
+) -> None:
+    url = f"{server.url}/published{FRAGMENT}"
+    page = open_link(context, url).page
+    expect(page.get_by_role("heading", name="A timeout")).to_be_visible()
+    page.locator("a.skip").press("Enter")
+    expect(page.locator("#stage")).to_be_focused()
+    expect(page).to_have_url(url)
+    page.goto(url[:-20])
+    expect(page.get_by_role("alertdialog")).to_contain_text("This link is incomplete")
+    page.goto(f"{server.url}/embed?published=1{FRAGMENT[:-20]}")
+    expect(page.get_by_role("alert")).to_contain_text("This link is incomplete")

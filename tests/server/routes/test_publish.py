@@ -1,0 +1,161 @@
+"""Publishing over HTTP, and the rooms that published lessons open."""
+
+from __future__ import annotations
+
+import base64
+import json
+import re
+import time
+import zlib
+from collections.abc import Callable
+from html.parser import HTMLParser
+from typing import Any
+
+import pytest
+from flask.testing import FlaskClient
+
+from raftviz import lessons
+from raftviz.server import export
+from raftviz.server.app import create_http_app
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.core.jobs import Scheduler
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.proxy import Deployment
+from raftviz.server.manager.registry import RoomRegistry
+from tests.conventions.files import ROOT
+from tests.server.process import Client
+
+Join = Callable[..., Client]
+
+SAMPLE = (ROOT / "tests/fixtures/links/lesson-v1.yaml").read_text("utf-8")
+WITH_NOTES = SAMPLE.replace("  say:", "  notes: A secret.\n  say:")
+ROUTES = ["/api/publish", "/api/publish/offline"]
+
+
+def browser(deployment: Deployment | None = None, **limits: Any) -> FlaskClient:
+    chosen = Limits(**{"draft_seconds": 600, **limits})
+    rooms = RoomRegistry(chosen, time.perf_counter)
+    return create_http_app(LessonLibrary([]), rooms, chosen, deployment).test_client()
+
+
+def post(client: FlaskClient, path: str, text: str, kind: str = "application/yaml") -> Any:
+    return client.post(path, data=text, content_type=kind).json
+
+
+def baked(page: str, name: str) -> str:
+    """Return a resource that is embedded in an offline page."""
+    return re.findall(f'data-baked="{name}">([^<]*)</script>', page)[0]
+
+
+def recording(page: str) -> Any:
+    return json.loads(zlib.decompress(base64.b64decode(baked(page, "recording"))))
+
+
+def tags(page: str) -> list[tuple[str, list[str]]]:
+    """Return a page's elements with the names of their attributes."""
+    found = []
+
+    class Parser(HTMLParser):
+        def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+            found.append((tag, [name for name, _ in attrs]))
+
+    Parser().feed(page)
+    return found
+
+
+def test_published_source_has_no_notes() -> None:
+    assert post(browser(), "/api/publish", WITH_NOTES) == {
+        "ok": True,
+        "id": "first-vote",
+        "title": "The first vote",
+        "challenge": False,
+        "source": SAMPLE,
+    }
+
+
+def test_offline_page_has_answers_and_outcomes_but_no_notes() -> None:
+    client = browser(Deployment(shared="http://192.0.2.1:5000"))
+    page = post(client, "/api/publish/offline?lang=zh", WITH_NOTES)["page"]
+    responses = recording(page)
+    assert "A secret" not in page + json.dumps(responses)
+    assert "192.0.2.1" not in page
+    assert '<html lang="zh">' in page
+    assert responses["open"]["session"]["lesson"]["steps"][1]["predict"]["answer"] == "node1"
+    assert responses["why"]["main"]["last"] == len(responses["open"]["events"])
+    assert json.loads(baked(page, "/api/lessons/first-vote/outcome/2.json"))["events"]
+
+
+def test_lesson_text_adds_no_markup_to_the_offline_page() -> None:
+    hostile = '"></title></script></body><link rel="stylesheet" href="/static/../app.py"><b x='
+    text = SAMPLE
+    for part in ("The first vote", "Nobody else is running.", "Elected"):
+        text = text.replace(part, json.dumps(hostile))
+    plain, page = (post(browser(), ROUTES[1], each)["page"] for each in (SAMPLE, text))
+    assert tags(page) == tags(plain)
+    assert recording(page)["open"]["session"]["title"] == hostile
+
+
+@pytest.mark.parametrize("path", ROUTES)
+def test_publishing_has_the_limits_of_a_draft(path: str) -> None:
+    def kind(client: FlaskClient, text: str = SAMPLE, **options: str) -> str:
+        return post(client, path, text, **options)["error"]["kind"]
+
+    assert kind(browser(), kind="text/plain") == "draft.type"
+    assert kind(browser(), SAMPLE + "- do: {advance: 20000}") == "command.span"
+    assert kind(browser(draft_events=3)) == "draft.events"
+    assert kind(browser(address_drafts_burst=0)) == "drafts.fast"
+    assert kind(browser(concurrent_drafts=0, drafts_wait_seconds=0)) == "drafts.busy"
+
+
+def test_offline_page_limits_the_events_of_all_predictions_together() -> None:
+    text = SAMPLE.replace(
+        "- title: Elected",
+        "- predict: {field: leader, after: {settle: true}}\n" * 9 + "- title: Elected",
+    )
+    client = browser(draft_events=100)
+    assert post(client, ROUTES[0], text)["ok"]
+    assert post(client, ROUTES[1], text)["error"]["kind"] == "publish.events"
+
+
+def test_offline_page_omits_explanations_that_take_too_long(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr("raftviz.server.core.jobs.SLICE_SECONDS", -1)  # Check at every yield point.
+    run = lessons.run(lessons.loads(SAMPLE, "lesson.yaml"))
+    with Scheduler(Limits(), time.perf_counter, time.sleep).run():
+        responses = recording(export.draft_page(run, "en", Limits(draft_seconds=0)))
+    assert responses["why"]["main"] == {"last": 0, "waits": [], "changes": []}
+    assert responses["open"]["events"]
+
+
+def test_prediction_in_a_published_lesson_has_its_outcome(join: Join) -> None:
+    reader = join()
+    second = "- predict: {field: node2.term, after: {timeout: node2}}\n"
+    reader.open(draft=SAMPLE.replace("first-vote", "election") + second)
+    library = LessonLibrary([lessons.loads(SAMPLE + second, "lesson.yaml")])
+    for step in (1, 3, 1):
+        outcome = reader.request_ok("answer", {"step": step, "choice": 0})["outcome"]
+        assert outcome["events"] == json.loads(
+            library.outcome("first-vote", step + 1)["events"].text()
+        )
+
+
+def test_saved_run_keeps_the_text_of_its_draft(join: Join) -> None:
+    author, reader = join(), join()
+    author.open(draft=SAMPLE)
+    author.request_ok("do", {"command": {"crash": "node1"}})
+    saved = author.request_ok("save", {})["session"]
+
+    opened = reader.open(session=saved, draft=SAMPLE)
+    assert opened["session"]["draft"] is True
+    assert opened["session"]["lesson"]["steps"][0]["title"] == "A timeout"
+    assert [(each["id"], each["lesson"]) for each in opened["branches"]] == [
+        ("main", True),
+        ("b1", False),
+    ]
+    assert opened["branch"] == "b1"
+    assert reader.request_ok("do", {"command": {"restart": "node1"}})["branch"] == "b1"
+
+    other = reader.open(session=saved, draft=SAMPLE.replace("timeout: node1", "timeout: node2"))
+    assert "lesson" not in other["session"], "the text describes another run"
+    assert reader.error("open", {"protocol": 1, "lesson": "election", "draft": SAMPLE})
