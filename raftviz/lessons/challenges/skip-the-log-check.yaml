@@ -1,7 +1,7 @@
 id: skip-the-log-check
-title: Elect a node that is behind
-summary: Nodes vote without comparing logs. Lose a committed write.
-level: intermediate
+title: Vote without checking the log
+summary: Voters ignore the candidate's log. Use that to lose a committed write.
+level: beginner
 needs: [leader-crash]
 cluster:
   nodes: 3
@@ -10,32 +10,37 @@ cluster:
   options: {bugs: [vote-without-log-check]}
 challenge:
   kind: break
-  order: 100
+  order: 60
+  after: [the-document]
   say: |
-    These nodes have a bug: they grant a vote without comparing logs. The
-    write x=1 is committed on node1 and node2, but [node3](@node3.log) missed
-    it. Make the cluster lose it.
+    These nodes have a bug: they vote without looking at the candidate's log.
+    [x=1](@node1.log.1) was committed while node3 was down. Make the cluster
+    lose it.
   setup:
     - timeout: node1
     - settle: true
-    - isolate: node3
-    - write: {key: x, value: 1}
+    - crash: node3
+    - write: {key: x, value: 1, client: ann}
     - settle: true
-    - heal: true
-  allow: [timeout, write, crash, restart]
+  allow: [timeout, crash, restart, write]
   goals:
-    - text: Elect a leader that lacks x=1
+    - text: Elect a leader that does not have x=1
       expect: {any: {state: leader, lacks: "(set, x=1)"}}
-    - text: Lose the committed write
+    - text: Overwrite the committed write
       expect: {lost_write: true}
   hints:
-    - A leader's log overwrites the logs of its followers.
-    - Time out node3, then send it a write.
+    - Followers make their logs match the leader's. Which node would be the worst leader?
+    - Get node3 elected before it catches up. A follower deletes an entry only when the leader sends a conflicting one.
+    - Restart node3, time it out, and then send it a write.
   success: |
-    The **election restriction** prevents this. A correct node denies its vote
-    to a candidate whose log is less up to date than its own.
+    node3 won without x=1 and put a different entry at the same index, so a
+    write that Ann was told had succeeded is gone. Correct voters would have
+    denied node3 because its log was behind theirs. This **election
+    restriction** works because any majority of voters includes a node that
+    stores each committed entry.
   solution:
+    - restart: node3
     - timeout: node3
     - settle: true
-    - write: {key: y, value: 2}
+    - write: {key: y, value: 2, to: node3}
     - settle: true
