@@ -573,12 +573,22 @@
  *   | {type: 'followClass'}
  *   | {type: 'tryHere'}
  *   | {type: 'composeQuestion'}
- *   | {type: 'askClass', question: {text: string, choices: string[], kind?: string}}
+ *   | {type: 'askClass', question: {text: string, choices: string[], kind?: string, right?: number, why?: string}}
  *   | {type: 'closeQuestion'}
  *   | {type: 'replyClass', choice: number}
  *   | {type: 'dismissQuestion'}
  *   | {type: 'allowClass', acts: string[]}
  *   | {type: 'dropBranch', id: string}
+ *   | {type: 'advance'}
+ *   | {type: 'askAgain'}
+ *   | {type: 'chooseChallenge'}
+ *   | {type: 'setChallenge', id: string|null}
+ *   | {type: 'showSolution', number: number|null}
+ *   | {type: 'submitSolution', solution: unknown}
+ *   | {type: 'showJoin', on?: boolean}
+ *   | {type: 'showReport'}
+ *   | {type: 'project', on: boolean, greet?: boolean}
+ *   | {type: 'lookAround'}
  * )} Action
  */
 

@@ -1,11 +1,11 @@
 /**
- * The class bar below the header. It shows the teacher the join code and the number of students. It shows a student
- * whether the page is following the teacher, and how to resume following.
+ * The class bar below the header. It shows the teacher the join code and the number of students. It tells a student
+ * what to do now, or how to resume following the teacher.
  *
  * @module classroom/bar
  */
 
-import { attr, hide, html, text } from '../lib/dom.js';
+import { attr, createButton, hide, html, text } from '../lib/dom.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 
@@ -14,75 +14,84 @@ import { t } from '../lib/i18n.js';
 /** @param {string} code @returns {string} The join code split into two groups, for reading aloud. */
 export const formatJoinCode = (code) => `${code.slice(0, 3)} ${code.slice(3)}`;
 
+/** @param {string[]} acts Command names. @returns {string} What the commands let students do. */
+export const allowedText = (acts) =>
+  acts.map((each) => t(/** @type {any} */ (`class.act.${each}`))).join(t('comma.list'));
+
 /**
  * Returns the user's status in a class, such as teaching or following the teacher, for the classroom bar to display.
  * @param {Pick<Model, 'classroom'|'role'|'connection'>} model
- * @returns {'teacher'|'own'|'ended'|'gone'|'away'|'alone'|'acts'|'with'}
+ * @returns {'teacher'|'own'|'ended'|'gone'|'away'|'alone'|'solve'|'submitting'|'unsubmitted'|'solved'|'waiting'|'acts'
+ *   |'with'}
  */
 export function classStatus({ classroom, role, connection }) {
   if (classroom.from !== null && role === 'presenter' && !classroom.taught) return 'own';
   if (connection === 'gone') return classroom.over ? 'ended' : 'gone';
   if (role === 'presenter') return 'teacher';
+  const { challenge, following, pendingSolution, solutions } = classroom;
+  if (challenge && following) {
+    if (pendingSolution?.assignment === challenge.id) return connection === 'open' ? 'submitting' : 'unsubmitted';
+    return challenge.id in solutions ? 'solved' : 'solve';
+  }
   if (classroom.away) return 'away';
-  if (classroom.teacherPosition && !classroom.following) return 'alone';
-  return classroom.acts.length > 0 ? 'acts' : 'with';
+  if (classroom.teacherPosition && !following) return 'alone';
+  if (classroom.acts.length > 0) return 'acts';
+  return classroom.joining ? 'waiting' : 'with';
 }
 
 /**
- * Creates the classroom bar, which shows the join code to the teacher and the follow status to a student.
+ * Creates the classroom bar.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
- * @returns {import('../types.js').ViewPart}
+ * @returns {{update: (model: Model, screen: string|null) => void}}
  */
 export function createClassBar(root, dispatch) {
+  /**
+   * @param {import('../lib/i18n.js').TranslationKey} label
+   * @param {import('../types.js').Action} action
+   * @param {Record<string, any>} [attributes]
+   */
+  const button = (label, action, attributes) => createButton(t(label), () => dispatch(action), attributes);
   const statusText = html('p', { class: 'class-words', role: 'status' });
-  const code = html('button', {
+  const code = createButton([], () => dispatch({ type: 'teach' }), {
     class: 'class-code',
-    type: 'button',
     title: t('class.code.hint'),
-    onclick: () => dispatch({ type: 'teach' }),
   });
   const people = html('span', { class: 'class-people' });
-  const ask = html('button', {
-    type: 'button',
-    text: t('class.ask'),
-    title: t('class.ask.hint'),
-    'aria-haspopup': 'dialog',
-    onclick: () => dispatch({ type: 'composeQuestion' }),
-  });
-  const back = html('button', {
-    class: 'primary',
-    type: 'button',
-    text: t('class.back'),
-    title: t('class.back.hint'),
-    onclick: () => dispatch({ type: 'followClass' }),
-  });
-  const own = html('button', {
-    class: 'class-own',
-    type: 'button',
-    text: t('class.try'),
-    title: t('class.try.hint'),
-    onclick: () => dispatch({ type: 'tryHere' }),
-  });
+  const ask = button(
+    'class.ask',
+    { type: 'composeQuestion' },
+    { title: t('class.ask.hint'), 'aria-haspopup': 'dialog' },
+  );
+  const challenge = createButton([], () => dispatch({ type: 'chooseChallenge' }), { 'aria-haspopup': 'dialog' });
+  const project = button('class.project', { type: 'project', on: true, greet: true }, { class: 'wide-only' });
+  const back = button('class.back', { type: 'followClass' }, { class: 'primary', title: t('class.back.hint') });
+  const own = button('class.try', { type: 'tryHere' }, { class: 'class-own', title: t('class.try.hint') });
   const home = html('a', { class: 'button primary', text: t('class.return') });
-  root.append(statusText, code, people, html('span', { class: 'header-space' }), ask, own, home, back);
+  const space = html('span', { class: 'header-space' });
+  root.append(statusText, code, people, space, ask, challenge, project, own, home, back);
 
   return {
-    update(model) {
+    update(model, screen) {
       const { classroom } = model;
       const status = classStatus(model);
       attr(root, 'data-standing', status);
-      const acts = classroom.acts.map((each) => t(/** @type {any} */ (`class.act.${each}`))).join(t('comma.list'));
       const closed = status === 'ended' || status === 'gone';
-      text(statusText, closed ? t(`veil.${status}`) : t(`class.${status}`, { acts }));
+      const facts = {
+        acts: allowedText(classroom.acts),
+        count: classroom.solutions[classroom.challenge?.id ?? 0] ?? 0,
+      };
+      const hint = status === 'acts' ? ` ${t('class.acts.hint')}` : '';
+      text(statusText, closed ? t(`veil.${status}`) : `${t(`class.${status}`, facts)}${hint}`);
       text(code, classroom.code ? formatJoinCode(classroom.code) : '');
       text(people, t('class.people', { count: classroom.people ?? 0 }));
+      const solved = classroom.challenge && t('class.challenge.solved', { count: classroom.challenge.solved });
+      text(challenge, solved || t('class.challenge.set'));
       const isTeacher = status === 'teacher';
       hide(code, !isTeacher || !classroom.code);
-      hide(people, !isTeacher);
-      hide(ask, !isTeacher);
+      for (const each of [people, ask, challenge, project]) hide(each, !isTeacher);
       hide(back, status !== 'alone');
-      hide(own, closed || model.role === 'presenter' || model.last === 0);
+      hide(own, closed || model.role === 'presenter' || model.last === 0 || screen === 'student');
       hide(home, status !== 'own');
       if (classroom.from) attr(home, 'href', urlOf(`/room/${encodeURIComponent(classroom.from)}`));
     },

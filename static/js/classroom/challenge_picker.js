@@ -42,6 +42,7 @@ export function createChallengePicker({ model, dispatch, ask }) {
   const list = html('ul', { class: 'class-picks stack' });
   const problem = html('p', { class: 'complaint', role: 'alert' });
   const end = createButton(t('class.challenge.end'), () => choose({ type: 'setChallenge', id: null }));
+  /** @type {HTMLDialogElement} */
   const root = html('dialog', { class: 'compose class-picker overlay', 'aria-labelledby': title.id }, [
     title,
     hint,

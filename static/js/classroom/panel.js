@@ -1,231 +1,133 @@
 /**
- * The teacher's dialogs. One shows the join code, link and QR code, the students' permissions, and co-presenter links.
- * The other composes a question.
+ * The Teach dialog: how students join, the remote, the way to the projector view, the students' permissions, and
+ * co-presenter links.
  *
  * @module classroom/panel
  */
 
-import { html, text } from '../lib/dom.js';
-import { isLocalOnly, sharedBaseUrl, urlOf } from '../lib/urls.js';
+import { createButton, hide, html, text } from '../lib/dom.js';
+import { messageOf } from '../lib/error_text.js';
+import { sharedBaseUrl } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { copy } from '../ui/clipboard.js';
-import { formatJoinCode } from './bar.js';
-import { createEndDialog } from './end_dialog.js';
+import { createJoinCard } from './join_card.js';
+import { createNetworkAccess } from './network.js';
+import { createPairingPanel } from './pairing_panel.js';
+import { createPermissions } from './permissions.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
-/** The commands that a teacher can allow students to send. */
-export const STUDENT_COMMANDS = /** @type {const} */ ([
-  'cut',
-  'heal',
-  'isolate',
-  'crash',
-  'restart',
-  'write',
-  'timeout',
-  'drop',
-]);
-
-/** The maximum number of choices in a question. */
-const MAX_CHOICES = 6;
-
 /**
- * Creates the teacher's dialog with the join code, student permissions and co-presenter links.
- * @param {{
- *   model: () => Model,
- *   dispatch: import('../types.js').Dispatch,
- *   ask: (name: 'invite'|'dismiss') => Promise<any>,
- *   saveAnswers: () => Promise<void>,
- * }} source
- * @returns {{show: () => void, update: (model: Model) => void}}
+ * Creates the Teach dialog.
+ * @param {import('../controllers/class_parts.js').ClassSource} source
+ * @returns {{root: HTMLElement, show: () => void, update: (model: Model) => void}}
  */
-export function createTeachPanel({ model, dispatch, ask, saveAnswers }) {
-  const endDialog = createEndDialog(saveAnswers, () => dispatch({ type: 'endClass' }));
-  const code = html('p', { class: 'teach-code' });
-  const where = html('p', { class: 'teach-where' });
-  const qrImage = html('img', { class: 'teach-qr', alt: t('teach.qr') });
-  const people = html('p', { class: 'teach-people', role: 'status' });
+export function createTeachPanel(source) {
+  const { model, dispatch, ask, changed } = source;
+  const joinCard = createJoinCard();
+  const network = createNetworkAccess({ changed });
+  const pairing = createPairingPanel(source);
+  const permissions = createPermissions(dispatch);
   const copied = html('span', { role: 'status' });
-  const boxes = STUDENT_COMMANDS.map((act) => {
-    const box = html('input', { type: 'checkbox', value: act, onchange: allow });
-    return html('label', { class: 'row' }, [box, t(`class.act.${act}`)]);
-  });
-  const helper = html('input', { type: 'text', readonly: true, hidden: true, 'aria-label': t('teach.helper') });
-  const helpers = html('p', { class: 'share-hint' });
+  const helperLink = html('input', { type: 'text', readonly: true, hidden: true, 'aria-label': t('teach.helper') });
+  const helperHint = html('p', { class: 'hint' });
   const problem = html('p', { class: 'complaint', role: 'alert' });
-  const permissions = html('fieldset', { class: 'teach-acts' }, [html('legend', { text: t('teach.acts') }), ...boxes]);
-  const invite = html('button', { type: 'button', text: t('teach.invite'), onclick: () => void invitePresenter() });
-  const dismiss = html('button', { type: 'button', text: t('teach.takeBack'), onclick: () => void revokePresenters() });
-  const more = html('section', { class: 'teach-helpers' }, [
+  const revoke = createButton(t('teach.takeBack'), () => reportErrors(revokePresenters()));
+  const helpers = html('section', { class: 'teach-helpers stack' }, [
     html('h3', { text: t('teach.helper') }),
-    helpers,
-    helper,
-    html('div', { class: 'teach-buttons wrap-row' }, [invite, dismiss]),
-  ]);
-  const end = html('button', { type: 'button', class: 'danger', text: t('teach.end'), onclick: () => finish() });
-  const root = html('dialog', { class: 'teach overlay', 'aria-labelledby': 'teach-title' }, [
-    html('div', {}, [
-      html('h2', { id: 'teach-title', text: t('teach.title') }),
-      where,
-      code,
-      people,
-      isLocalOnly() ? html('p', { class: 'complaint', text: t('teach.local') }) : null,
-      html('div', { class: 'teach-buttons wrap-row' }, [
-        html('button', { type: 'button', text: t('teach.copy'), onclick: () => void copyLink() }),
-        copied,
-      ]),
+    helperHint,
+    helperLink,
+    html('div', { class: 'wrap-row' }, [
+      createButton(t('teach.invite'), () => reportErrors(invitePresenter())),
+      revoke,
     ]),
-    qrImage,
-    html('div', { class: 'teach-more' }, [permissions, more, problem]),
-    html('div', { class: 'teach-ends row' }, [
+    problem,
+  ]);
+  const end = createButton(t('teach.end'), () => closeWith({ type: 'showReport' }));
+  const project = createButton(t('teach.project'), () => closeWith({ type: 'project', on: true, greet: true }), {
+    class: 'primary',
+    autofocus: true,
+  });
+  /** @type {HTMLDialogElement} */
+  const root = html('dialog', { class: 'teach overlay', 'aria-labelledby': 'teach-title', onclose: pairing.clear }, [
+    html('h2', { id: 'teach-title', text: t('teach.title') }),
+    html('div', { class: 'teach-body' }, [
+      html('section', { class: 'stack' }, [
+        html('h3', { text: t('teach.students') }),
+        joinCard.root,
+        network.root,
+        html('div', { class: 'wrap-row' }, [createButton(t('teach.copy'), copyLink), copied]),
+      ]),
+      pairing.root,
+      permissions.root,
+      helpers,
+    ]),
+    html('div', { class: 'teach-ends wrap-row' }, [
       end,
       html('span', { class: 'header-space' }),
-      html('button', { type: 'button', class: 'primary', text: t('teach.go'), onclick: () => root.close() }),
+      createButton(t('teach.close'), () => root.close()),
+      project,
     ]),
   ]);
-  document.body.append(root);
 
   const link = () => `${sharedBaseUrl()}/room/${encodeURIComponent(String(model().room))}`;
 
   async function copyLink() {
-    text(copied, t((await copy(link())) ? 'share.copied' : 'share.by-hand'));
+    text(copied, (await copy(link())) ? t('share.copied') : link());
   }
 
-  function allow() {
-    const chosen = boxes.map((each) => /** @type {HTMLInputElement} */ (each.firstElementChild));
-    dispatch({ type: 'allowClass', acts: chosen.filter(({ checked }) => checked).map(({ value }) => value) });
-  }
-
-  /** @param {() => Promise<void>} act */
-  async function reportErrors(act) {
-    try {
-      await act();
-      text(problem, '');
-    } catch (error) {
-      text(problem, error instanceof Error ? error.message : String(error));
-    }
-  }
-
-  const invitePresenter = () =>
-    reportErrors(async () => {
-      const { key } = await ask('invite');
-      // The key goes in the fragment to keep it out of server logs and Referer headers.
-      helper.value = `${link()}#steer=${key}`;
-      helper.hidden = false;
-      helper.select();
-      text(helpers, t((await copy(helper.value)) ? 'teach.handed' : 'teach.handed.by-hand'));
-    });
-
-  const revokePresenters = () =>
-    reportErrors(async () => {
-      await ask('dismiss');
-      helper.hidden = true;
-      helper.value = '';
-    });
-
-  function finish() {
+  /** @param {import('../types.js').Action} action */
+  function closeWith(action) {
+    pairing.clear(); // The close event comes too late for the next frame.
     root.close();
-    endDialog.show(Boolean(model().classroom.answered));
+    dispatch(action);
   }
 
-  /** The permissions last rendered. The checkboxes are updated only when these change, so a click is not reverted. */
-  let acts = '';
+  /** @param {Promise<void>} request */
+  function reportErrors(request) {
+    request.then(
+      () => text(problem, ''),
+      (error) => text(problem, messageOf(error)),
+    );
+  }
+
+  async function invitePresenter() {
+    const { key } = await ask('invite');
+    // The key goes in the fragment to keep it out of server logs and Referer headers.
+    helperLink.value = `${link()}#steer=${key}`;
+    helperLink.hidden = false;
+    helperLink.select();
+    text(helperHint, t((await copy(helperLink.value)) ? 'teach.handed' : 'teach.handed.by-hand'));
+  }
+
+  async function revokePresenters() {
+    await ask('dismiss');
+    helperLink.hidden = true;
+    helperLink.value = '';
+  }
 
   /** @param {Model} now */
   function draw(now) {
-    const { classroom, room } = now;
-    text(code, classroom.code ? formatJoinCode(classroom.code) : '');
-    text(where, t('teach.where', { address: sharedBaseUrl().replace(/^https?:\/\//, '') }));
-    text(people, t('class.people', { count: classroom.people ?? 0 }));
-    const secure = location.protocol === 'https:' ? '?https=1' : '';
-    const qrUrl = urlOf(`/room/${encodeURIComponent(String(room))}/qr.svg${secure}`);
-    if (qrImage.getAttribute('src') !== qrUrl) qrImage.setAttribute('src', qrUrl);
-    for (const each of acts === classroom.acts.join() ? [] : boxes) {
-      const box = /** @type {HTMLInputElement} */ (each.firstElementChild);
-      box.checked = classroom.acts.includes(box.value);
-    }
-    acts = classroom.acts.join();
-    more.hidden = end.hidden = classroom.helper;
-    dismiss.hidden = !classroom.helpers;
-    if (helper.hidden) text(helpers, t('teach.helper.hint', { count: classroom.helpers ?? 0 }));
+    const { helper, remote, projecting, helpers: count = 0 } = now.classroom;
+    for (const part of [joinCard, pairing, permissions]) part.update(now);
+    hide(helpers, helper || projecting); // A co-presenter link is as secret as a pairing code.
+    hide(end, helper && !remote);
+    hide(project, remote || projecting);
+    hide(revoke, count === 0);
+    if (helperLink.hidden) text(helperHint, t('teach.helper.hint', { count }));
   }
 
   return {
+    root,
     show() {
       draw(model());
       text(copied, '');
       if (!root.open) root.showModal();
+      changed();
     },
     update(now) {
+      network.update(now);
       if (root.open) draw(now);
-      endDialog.update(Boolean(now.classroom.answered));
-    },
-  };
-}
-
-/**
- * Creates the dialog in which the teacher composes a question for the class.
- * @param {{model: () => Model, dispatch: import('../types.js').Dispatch}} source
- * @returns {{show: () => void}}
- */
-export function createQuestionForm({ model, dispatch }) {
-  const question = html('input', { type: 'text', maxlength: 300, required: true, autocomplete: 'off' });
-  const nodes = html('input', { type: 'checkbox', onchange: () => updateChoiceFields() });
-  const choices = Array.from({ length: MAX_CHOICES }, (_, index) =>
-    html('input', {
-      type: 'text',
-      maxlength: 120,
-      autocomplete: 'off',
-      'aria-label': t('compose.choice', { place: index + 1 }),
-    }),
-  );
-  const typed = html('fieldset', { class: 'compose-choices' }, [
-    html('legend', { text: t('compose.choices') }),
-    ...choices,
-  ]);
-  const problem = html('p', { class: 'complaint', role: 'alert' });
-  const form = html('form', { method: 'dialog', novalidate: true }, [
-    html('h2', { id: 'compose-title', text: t('class.ask') }),
-    html('label', {}, [html('span', { text: t('compose.question') }), question]),
-    html('label', { class: 'row' }, [nodes, t('compose.nodes')]),
-    typed,
-    problem,
-    html('div', { class: 'teach-ends row' }, [
-      html('button', { type: 'button', text: t('compose.cancel'), onclick: () => root.close() }),
-      html('button', { type: 'submit', class: 'primary', text: t('compose.go') }),
-    ]),
-  ]);
-  const root = html('dialog', { class: 'compose overlay', 'aria-labelledby': 'compose-title' }, [form]);
-  document.body.append(root);
-
-  function updateChoiceFields() {
-    typed.hidden = nodes.checked;
-  }
-
-  form.addEventListener('submit', (event) => {
-    event.preventDefault();
-    const questionText = question.value.trim();
-    const chosen = nodes.checked ? model().nodes : choices.map(({ value }) => value.trim()).filter(Boolean);
-    const errorKey = !questionText ? 'compose.question.needed' : chosen.length < 2 ? 'compose.choices.needed' : null;
-    text(problem, errorKey ? t(errorKey) : '');
-    if (errorKey) {
-      (questionText ? choices.find(({ value }) => !value.trim()) : question)?.focus();
-      return;
-    }
-    dispatch({
-      type: 'askClass',
-      question: { text: questionText, choices: chosen, ...(nodes.checked && { kind: 'nodes' }) },
-    });
-    root.close();
-    for (const each of [question, ...choices]) each.value = '';
-  });
-
-  return {
-    show() {
-      text(problem, '');
-      updateChoiceFields();
-      if (!root.open) root.showModal();
-      question.focus();
     },
   };
 }

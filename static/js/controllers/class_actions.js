@@ -9,8 +9,9 @@ import { createVoteSender } from './class_votes.js';
 import { fetchAndSeek } from './earlier_events.js';
 import { rememberTaught } from '../lib/taught_rooms.js';
 import { urlOf } from '../lib/urls.js';
-import { t } from '../lib/i18n.js';
-import { emptyClassroom } from '../store/classroom.js';
+import { language, t } from '../lib/i18n.js';
+import { readStored, tabStorage, writeStored } from '../lib/storage.js';
+import { classActivity, emptyClassroom } from '../store/classroom.js';
 
 /** @typedef {import('../lib/dispatch.js').Handlers} Handlers */
 /** @typedef {import('../types.js').Action} Action */
@@ -18,7 +19,7 @@ import { emptyClassroom } from '../store/classroom.js';
 /** @typedef {import('../types.js').Opened} Opened */
 /** @typedef {import('../store/classroom.js').TeacherPosition} TeacherPosition */
 /** @typedef {import('../store/classroom.js').ClassState} ClassState */
-/** @typedef {Exclude<import('../lib/dispatch.js').ClassAction, 'composeQuestion'>} ClassAction */
+/** @typedef {import('../lib/dispatch.js').ClassAction} ClassAction */
 
 /** Actions that navigate to another moment or another part of the run. */
 const NAVIGATION_ACTIONS = /** @type {const} */ ([
@@ -68,10 +69,11 @@ const MAX_CATCH_UP_TIME = 900;
  * @param {Pick<import('./actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'|'room'|'now'|'changed'> & {
  *   saveToken: (room: string, token: string) => void,
  *   compareWith: (what: string|null) => void,
- *   showTeaching: () => void,
+ *   showDialog: (name: import('./class_parts.js').ClassDialog) => void,
+ *   wantsRemote?: boolean,
  *   leave?: (address: string) => void,
  *   later?: (call: () => void, ms: number) => void,
- * }} context `compareWith(null)` closes the comparison; `showTeaching` opens the teacher's dialog.
+ * }} context `compareWith(null)` closes the comparison; `wantsRemote` is true if the URL asks for the remote.
  * @param {Omit<Handlers, ClassAction>} handlers The page's handlers, which are extended.
  */
 export function withClassActions(context, handlers) {
@@ -87,6 +89,10 @@ export function withClassActions(context, handlers) {
   let throttled = false;
   /** The steps whose question this page has sent to the class. @type {Set<number>} */
   const asked = new Set();
+  /** The step whose question this page has sent but not yet seen open. @type {number|null} */
+  let opening = null;
+  /** Whether this page started the class and has not shown the join screen yet. */
+  let isNewClass = false;
 
   const classroom = () => uiState.classroom;
 
@@ -123,6 +129,7 @@ export function withClassActions(context, handlers) {
       override: uiState.override,
       compare: uiState.compare,
       dismissed: classroom().dismissed,
+      joining: classroom().joining,
     };
   }
 
@@ -215,7 +222,7 @@ export function withClassActions(context, handlers) {
     else if (store.playing().on) player.live(now());
     else if (player.seq() < player.journal().last())
       player.moveTo(player.journal().last(), now(), { maxDuration: MAX_CATCH_UP_TIME });
-    uiState.selection = position.selection;
+    if (!classroom().selecting) uiState.selection = position.selection;
     if (JSON.stringify(position.why) !== JSON.stringify(uiState.question)) {
       uiState.inspect ||= Boolean(position.why); // Set here, so that it is not stored as the student's preference.
       if (position.why) handlers.why({ type: 'why', question: position.why });
@@ -232,6 +239,7 @@ export function withClassActions(context, handlers) {
   function onTeacherMoved(position) {
     updateClassroom({ teacherPosition: position, dismissed: Math.max(classroom().dismissed, position.dismissed ?? 0) });
     if (self !== null && position.by === self) return;
+    updateClassroom({ joining: position.joining ?? false });
     if (store.role() === 'presenter') {
       isLeading = false;
       lastBroadcast = '';
@@ -250,19 +258,50 @@ export function withClassActions(context, handlers) {
    */
   const hasAnswers = ({ counts = [] }) => counts.some((count) => count > 0);
 
-  /** Sends the current step's question to the class, if the step has one. @param {Model} model */
-  function askAtStep({ lesson, step, playing, answers }) {
-    const { taught, people = 0 } = classroom();
-    if (!taught || people === 0 || !isLeading || !lesson || playing || String(step) in answers || asked.has(step))
-      return;
-    const each = lesson.steps[step];
+  /** Returns the kind of a step's question if the class has yet to get it, or else null. @param {number} step */
+  function unaskedKind(step) {
+    const { taught, people = 0, question: latest } = classroom();
+    if (!taught || people === 0 || String(step) in uiState.answers || asked.has(step)) return null;
+    const each = store.lesson()?.steps[step];
     const kind = each?.ask ? 'ask' : each?.predict ? 'predict' : null;
-    const now = question();
-    if (!kind || (now?.step === step && now.kind === kind && (now.open || hasAnswers(now)))) return;
+    return latest?.step === step && latest.kind === kind && (latest.open || hasAnswers(latest)) ? null : kind;
+  }
+
+  /** Sends the current step's question to the class, if the step has one. @param {Model} model */
+  function askAtStep({ lesson, step, playing }) {
+    const kind = isLeading && !playing && !classroom().joining && unaskedKind(step);
+    if (!kind) return;
     asked.add(step);
-    const { question: text, choices, answer } = /** @type {any} */ (each[kind]);
+    opening = step;
+    const { question: text, choices, answer } = /** @type {any} */ (lesson?.steps[step][kind]);
     const right = choices.indexOf(answer);
-    room.ask('ask', { question: { text, choices, kind, step, ...(right >= 0 && { right }) } }).catch(showError);
+    room.ask('ask', { question: { text, choices, kind, step, ...(right >= 0 && { right }) } }).catch((error) => {
+      opening = null;
+      showError(error);
+    });
+  }
+
+  /** Does whatever comes next in the class, so that a clicker's one button can run all of it. */
+  function advance() {
+    const { challenge, question: latest } = classroom();
+    const activity = classActivity(classroom(), 'projector');
+    const step = lessonPlayer.step();
+    onNavigate();
+    if (activity === 'join') updateClassroom({ joining: false });
+    else if (activity === 'vote') classHandlers.closeQuestion({ type: 'closeQuestion' });
+    else if (activity === 'results') {
+      classHandlers.dismissQuestion({ type: 'dismissQuestion' });
+      if (latest?.step === step && !challenge) handlers.next({ type: 'next' });
+    } else if (challenge?.solved && !challenge.replay) {
+      room
+        .ask('solutions', { assignment: challenge.id })
+        .then(({ solutions }) => classHandlers.showSolution({ type: 'showSolution', number: solutions[0].number }))
+        .catch(showError);
+    } else if (challenge) classHandlers.setChallenge({ type: 'setChallenge', id: null });
+    else if (lessonPlayer.ended() && classroom().taught && !classroom().helper) context.showDialog('report');
+    else if (unaskedKind(step))
+      lessonPlayer.go(step); // Finishing the step opens its question.
+    else if (opening !== step) handlers.next({ type: 'next' });
   }
 
   /** @type {Pick<Handlers, ClassAction>} */
@@ -270,7 +309,7 @@ export function withClassActions(context, handlers) {
     teach() {
       const { taught } = classroom();
       if (taught) {
-        context.showTeaching();
+        context.showDialog('teach');
         return;
       }
       room
@@ -278,10 +317,45 @@ export function withClassActions(context, handlers) {
         .then(({ code }) => {
           updateClassroom({ taught: true, code });
           rememberTaught(String(uiState.room), store.session()?.title ?? '');
-          context.showTeaching();
+          isNewClass = true;
+          context.showDialog('teach');
         })
         .catch(showError);
     },
+    advance,
+    composeQuestion: () => context.showDialog('compose'),
+    chooseChallenge: () => context.showDialog('challenge'),
+    showReport: () => context.showDialog('report'),
+    project({ on, greet = false }) {
+      if (!classroom().taught) return;
+      onNavigate();
+      writeStored(`raftviz:projecting:${uiState.room}`, on ? 'on' : null, tabStorage);
+      updateClassroom({ projecting: on, joining: on && (classroom().joining || (greet && isNewClass)) });
+      isNewClass = false;
+      if (on) Object.assign(uiState, { selection: null, tool: 'select' });
+    },
+    showJoin({ on = !classroom().joining }) {
+      onNavigate();
+      updateClassroom({ joining: on });
+    },
+    askAgain() {
+      const latest = question();
+      if (latest) room.ask('again', { question: latest.id }).catch(showError);
+    },
+    setChallenge({ id }) {
+      const { challenge } = classroom();
+      if (id !== null) room.ask('assign', { challenge: id, language: language() }).catch(showError);
+      else if (challenge) room.ask('unassign', { assignment: challenge.id }).catch(showError);
+    },
+    showSolution({ number }) {
+      const assignment = classroom().challenge?.id;
+      if (assignment) room.ask('replay', { assignment, ...(number !== null && { solution: number }) }).catch(showError);
+    },
+    submitSolution({ solution }) {
+      const { challenge } = classroom();
+      if (challenge && store.role() === 'viewer') voteSender.submit(challenge.id, solution);
+    },
+    lookAround: () => onNavigate(),
     endClass() {
       room
         .ask('delete')
@@ -293,7 +367,7 @@ export function withClassActions(context, handlers) {
     },
     followClass() {
       onlyInspecting = false;
-      updateClassroom({ following: true });
+      updateClassroom({ following: true, selecting: false });
       follow().catch(showError);
     },
     tryHere() {
@@ -312,6 +386,7 @@ export function withClassActions(context, handlers) {
     closeQuestion() {
       const open = question();
       if (!open) return;
+      onNavigate(); // The other screens follow this page to the outcome.
       room
         .ask('close', { question: open.id })
         .then(() => {
@@ -326,6 +401,7 @@ export function withClassActions(context, handlers) {
       if (open?.open) voteSender.vote(open.id, choice);
     },
     dismissQuestion() {
+      if (store.role() === 'presenter') onNavigate();
       updateClassroom({ dismissed: question()?.id ?? 0 });
     },
     allowClass({ acts }) {
@@ -337,7 +413,8 @@ export function withClassActions(context, handlers) {
   };
 
   /**
-   * Handles a selection. While a question about nodes is open, a student's click on a node answers it.
+   * Handles a selection. While a question about nodes is open, a student's click on a node answers it. In a class,
+   * selecting never stops a student from following, because it is how they act.
    * @type {Handlers['select']}
    */
   function select(action) {
@@ -346,7 +423,8 @@ export function withClassActions(context, handlers) {
     if (store.role() === 'viewer' && open?.open && open.kind === 'nodes' && choice >= 0)
       classHandlers.replyClass({ type: 'replyClass', choice });
     else {
-      if (action.selection !== null) onNavigate(true);
+      if (store.role() === 'viewer' && classroom().taught) updateClassroom({ selecting: action.selection !== null });
+      else if (action.selection !== null) onNavigate(true);
       handlers.select(action);
       if (action.selection === null) resumeAfterInspecting();
     }
@@ -360,6 +438,7 @@ export function withClassActions(context, handlers) {
 
   /** Resumes following if the student had only selected something on the stage. */
   function resumeAfterInspecting() {
+    if (classroom().selecting) updateClassroom({ selecting: false });
     if (onlyInspecting) classHandlers.followClass({ type: 'followClass' });
   }
 
@@ -372,7 +451,19 @@ export function withClassActions(context, handlers) {
     else handlers.tryOut(action);
   }
 
-  const all = /** @type {Handlers} */ ({ ...handlers, ...classHandlers, select, escape, tryOut });
+  /**
+   * Wraps Next or Back so that it first leaves the join screen, and does not move the lesson behind a challenge.
+   * @param {'next'|'back'} type
+   */
+  const stepping = (type) => () => {
+    const { joining, challenge, projecting } = classroom();
+    if (store.role() === 'presenter' && joining) updateClassroom({ joining: false });
+    else if (!projecting || !challenge) handlers[type](/** @type {any} */ ({ type }));
+    else if (challenge.replay) classHandlers.showSolution({ type: 'showSolution', number: null });
+  };
+
+  const extended = { select, escape, tryOut, next: stepping('next'), back: stepping('back') };
+  const all = /** @type {Handlers} */ ({ ...handlers, ...classHandlers, ...extended });
   for (const type of NAVIGATION_ACTIONS) {
     const handler = /** @type {(action: any) => void} */ (all[type]);
     /** @type {any} */ (all)[type] = (/** @type {any} */ action) => {
@@ -413,6 +504,16 @@ export function withClassActions(context, handlers) {
     updateClassroom({ dismissed: open.id });
   }
 
+  /** Whether the student's tools were shown because the teacher let the class act. */
+  let mayAct = false;
+
+  /** Shows a student the tools while the class may act. A lesson would otherwise hide them behind "Try it". */
+  function offerTools() {
+    if (mayAct === (store.role() === 'viewer' && classroom().acts.length > 0)) return;
+    mayAct = !mayAct;
+    Object.assign(uiState, { trying: mayAct, tool: 'select' });
+  }
+
   return {
     handlers: all,
     part: {
@@ -440,9 +541,14 @@ export function withClassActions(context, handlers) {
         teacherPosition: answer.place ?? null,
         dismissed: Math.max(before.dismissed, answer.place?.dismissed ?? 0),
         helper: answer.helper ?? false,
+        remote: before.remote || (!isViewer && Boolean(context.wantsRemote)),
+        projecting: before.projecting || readStored(`raftviz:projecting:${answer.room}`, tabStorage) === 'on',
+        joining: rejoined && !isViewer && isLeading ? before.joining : (answer.place?.joining ?? false),
         following: isViewer && (rejoined ? before.following : !urlHasMoment),
         from,
       });
+      opening = null;
+      offerTools();
       voteSender.resend();
       lastBroadcast = '';
       if (isViewer && classroom().following) follow().catch(showError);
@@ -450,13 +556,22 @@ export function withClassActions(context, handlers) {
     },
     /** @param {ClassState} state */
     onClassChanged(state) {
-      const { people: before = 0, votes } = classroom();
+      const { people: before = 0, votes, question: previous, challenge } = classroom();
       const alone = before === 0;
       const { question: latest } = state;
       if (latest && !latest.open && latest.step !== undefined && latest.id in votes) {
         uiState.answers = { ...uiState.answers, [latest.step]: votes[latest.id] };
       }
       updateClassroom(state);
+      if (latest && latest.id !== previous?.id) {
+        opening = null;
+        updateClassroom({ joining: false });
+      }
+      if (state.challenge && state.challenge.id !== challenge?.id) {
+        updateClassroom({ joining: false, ...(latest?.open === false && { dismissed: latest.id }) });
+        if (store.role() === 'viewer') classHandlers.followClass({ type: 'followClass' });
+      }
+      offerTools();
       if (alone) lastBroadcast = ''; // Students who just joined do not have the teacher's position yet.
     },
     onTeacherMoved,

@@ -1,78 +1,66 @@
 /**
- * Shows the classroom UI: the class bar, the question card and the teacher's dialogs. Each part is loaded lazily.
+ * Selects the class screen that the page shows. The class code and styles are loaded only once there is a class.
  *
  * @module controllers/class_view
  */
 
 import { attr, hide } from '../lib/dom.js';
 import { errorReporter } from '../lib/error_text.js';
-import { fetchWhenIdle, lazyParts } from '../lib/idle.js';
-import { t } from '../lib/i18n.js';
-import { hasClass } from '../store/classroom.js';
-import { richText } from '../views/parts/rich_text.js';
+import { setProjectorMode } from '../lib/projector_mode.js';
+import { loadStylesheet } from '../lib/stylesheet.js';
+import { classScreen, hasClass } from '../store/classroom.js';
 
 /** @typedef {import('../types.js').Model} Model */
+/** @typedef {ReturnType<typeof import('./class_parts.js').createClassParts>} ClassParts */
 
 /**
- * Creates the view that lazily loads and updates the classroom bar, question card and teacher's dialogs.
+ * Creates the view that loads and updates the class screens and dialogs.
  * @param {{
  *   model: () => Model,
- *   ask: (name: 'invite'|'dismiss'|'results', request?: Record<string, any>) => Promise<any>,
+ *   ask: import('../net/room.js').Room['ask'],
  *   uiState: import('../store/model.js').UiState,
  *   changed: () => void,
  * }} source
  * @param {import('../types.js').Dispatch} dispatch
  */
 export function createClassView({ model, ask, uiState, changed }, dispatch) {
-  const root = document.getElementById('class');
-  const loadViews = fetchWhenIdle(() =>
-    Promise.all([import('../classroom/bar.js'), import('../classroom/question.js')]),
-  );
-  /** @type {Array<{update: (model: Model, previous: Model|null) => void}>} */
-  let parts = [];
-  let loading = false;
+  const bar = document.getElementById('class');
   const showError = errorReporter(uiState, changed);
-  const lazy = lazyParts(showError);
-  const loadPanels = () => import('../classroom/panel.js');
-  const panel = lazy(loadPanels, ({ createTeachPanel }) => createTeachPanel({ model, dispatch, ask, saveAnswers }));
-  const form = lazy(loadPanels, ({ createQuestionForm }) => createQuestionForm({ model, dispatch }));
+  /** @type {ClassParts|null} */
+  let parts = null;
+  let loading = false;
 
-  async function saveAnswers() {
-    const heads = ['number', 'question', 'choice', 'answers', 'right'].map((each) =>
-      t(/** @type {any} */ (`class.table.${each}`)),
-    );
-    const [{ table }, { download }] = await Promise.all([
-      ask('results', { heads }),
-      import('../export/session_file.js'),
+  async function load() {
+    const [{ createClassParts }] = await Promise.all([
+      import('./class_parts.js'),
+      loadStylesheet(String(document.body.dataset.classSheet)),
     ]);
-    download(new Blob([table], { type: 'text/csv;charset=utf-8' }), `${t('class.table.file')}.csv`);
+    parts ??= createClassParts({ model, dispatch, ask, changed, showError });
+    changed();
+    return parts;
   }
 
   return {
-    showTeaching: () => panel.use((part) => part.show()),
-    composeQuestion: () => form.use((part) => part.show()),
+    /** Opens one of the teacher's dialogs. @param {import('./class_parts.js').ClassDialog} name */
+    showDialog(name) {
+      load()
+        .then((loaded) => loaded.showDialog(name))
+        .catch(showError);
+    },
     /** @param {Model} now */
     update(now) {
-      if (!root) return;
+      if (!bar) return;
       const shown = hasClass(now.classroom, now.role) && now.room !== null;
-      hide(root, !shown);
-      const desk = document.querySelector('.desk');
-      const { question, dismissed } = now.classroom;
-      if (desk) attr(desk, 'data-asked', shown && question?.open && question.id > dismissed);
-      if (!shown) return;
-      if (parts.length === 0 && !loading) {
+      hide(bar, !shown);
+      if (parts) {
+        const screen = classScreen(now);
+        attr(document.documentElement, 'data-screen', screen);
+        setProjectorMode('class', screen === 'projector');
+        parts.update(now, screen);
+      } else if ((shown || classScreen(now)) && !loading) {
         loading = true;
-        loadViews()
-          .then(([{ createClassBar }, { createQuestionCard }]) => {
-            const card = createQuestionCard(dispatch, () => void saveAnswers().catch(showError), richText);
-            desk?.prepend(card.root); // Put the question first in the tab order.
-            parts = [createClassBar(root, dispatch), card];
-            changed();
-          })
-          .catch(() => (loading = false)); // Retry on the next frame.
+        load().catch(() => (loading = false)); // Retry on the next frame.
       }
-      for (const each of parts) each.update(now, null);
-      panel.get()?.update(now);
     },
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Delivers a student's votes. A vote is pending until the server acknowledges it, and is resent after a reconnect or a
- * reload. Resending is safe because the server keeps one vote per student and question.
+ * Delivers a student's votes and challenge solutions. Each is pending until the server acknowledges it, and is resent
+ * after a reconnect or a reload. Resending is safe because the server keeps one per student and question or challenge.
  *
  * @module controllers/class_votes
  */
@@ -8,43 +8,57 @@
 import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
 
 /** @typedef {import('../store/classroom.js').Classroom} Classroom */
-/** @typedef {Pick<Classroom, 'votes'|'pendingVote'>} Votes */
-
-/** Error codes that leave a vote pending: it may or may not have been recorded, or may succeed later. */
-const RETRY_CODES = new Set(['offline', 'unsent', 'timeout', 'busy', 'limit']);
-
-/** The delay before a pending vote is resent, ms. */
-const RETRY_DELAY = 2000;
 
 /**
- * Creates the sender for this page's votes.
- * @param {{
- *   room: Pick<import('../net/room.js').Room, 'ask'>,
- *   uiState: import('../store/model.js').UiState,
- *   update: (part: Partial<Classroom>) => void,
- *   showError: (error: unknown) => void,
- *   schedule: (call: () => void, ms: number) => void,
- * }} context
+ * @typedef {object} Context
+ * @property {Pick<import('../net/room.js').Room, 'ask'>} room
+ * @property {import('../store/model.js').UiState} uiState
+ * @property {(part: Partial<Classroom>) => void} update
+ * @property {(error: unknown) => void} showError
+ * @property {(call: () => void, ms: number) => void} schedule
  */
-export function createVoteSender({ room, uiState, update, showError, schedule }) {
+
+/** Error codes that leave a request pending: it may or may not have been recorded, or may succeed later. */
+const RETRY_CODES = new Set(['offline', 'unsent', 'timeout', 'busy', 'limit']);
+
+/** The delay before a pending request is resent, ms. */
+const RETRY_DELAY = 2000;
+
+/** The storage key prefix for each field of the classroom state that survives a reload. */
+const STORAGE_KEYS = Object.freeze({
+  votes: 'raftviz:votes',
+  pendingVote: 'raftviz:pending-vote',
+  solutions: 'raftviz:class-solutions',
+  pendingSolution: 'raftviz:pending-solution',
+});
+
+/**
+ * Creates a sender that repeats one kind of request until the server acknowledges or rejects it.
+ * @param {Context} context
+ * @param {'reply'|'submit'} name The request's name.
+ * @param {'pendingVote'|'pendingSolution'} pending The field that holds the unacknowledged request.
+ * @param {'votes'|'solutions'} done The field that holds the acknowledged results.
+ * @param {(request: any, response: any) => Record<number, number>} resultOf
+ */
+function createSender({ room, uiState, update, showError, schedule }, name, pending, done, resultOf) {
   let sending = false;
 
-  /** @param {Partial<Votes>} part */
+  /** @param {Partial<Classroom>} part */
   function save(part) {
     update(part);
-    writeStoredValue(`raftviz:votes:${uiState.room}`, uiState.classroom.votes, tabStorage);
-    writeStoredValue(`raftviz:pending-vote:${uiState.room}`, uiState.classroom.pendingVote, tabStorage);
+    for (const field of [done, pending]) {
+      writeStoredValue(`${STORAGE_KEYS[field]}:${uiState.room}`, uiState.classroom[field], tabStorage);
+    }
   }
 
-  /** Sends the pending vote. Only one request is in flight, so the last click wins. */
+  /** Sends the pending request. Only one is in flight, so the last click wins. */
   async function send() {
-    const vote = uiState.classroom.pendingVote;
-    if (sending || !vote) return;
+    const request = uiState.classroom[pending];
+    if (sending || !request) return;
     sending = true;
-    let { votes } = uiState.classroom;
+    let results = uiState.classroom[done];
     try {
-      await room.ask('reply', vote);
-      votes = { ...votes, [vote.question]: vote.choice };
+      results = { ...results, ...resultOf(request, await room.ask(name, request)) };
     } catch (error) {
       if (RETRY_CODES.has(/** @type {{code: string}} */ (error).code)) {
         schedule(() => void send(), RETRY_DELAY);
@@ -54,22 +68,44 @@ export function createVoteSender({ room, uiState, update, showError, schedule })
     } finally {
       sending = false;
     }
-    const { pendingVote } = uiState.classroom;
-    save({ votes, pendingVote: pendingVote === vote ? null : pendingVote });
+    const latest = uiState.classroom[pending];
+    save({ [done]: results, [pending]: latest === request ? null : latest });
     await send();
   }
 
   return {
-    /** @param {number} question @param {number} choice */
-    vote(question, choice) {
-      save({ pendingVote: { question, choice } });
+    /** @param {Classroom['pendingVote'|'pendingSolution']} request */
+    send(request) {
+      save({ [pending]: request });
       void send();
     },
     resend: () => void send(),
-    /** @param {string} id A room's id. @returns {Votes} This tab's votes in the room. */
+    /** @param {string} id A room's id. @returns {Partial<Classroom>} */
     stored: (id) => ({
-      votes: readStoredValue(`raftviz:votes:${id}`, tabStorage) ?? {},
-      pendingVote: readStoredValue(`raftviz:pending-vote:${id}`, tabStorage) ?? null,
+      [done]: readStoredValue(`${STORAGE_KEYS[done]}:${id}`, tabStorage) ?? {},
+      [pending]: readStoredValue(`${STORAGE_KEYS[pending]}:${id}`, tabStorage) ?? null,
     }),
+  };
+}
+
+/** Creates the sender for this page's votes and solutions. @param {Context} context */
+export function createVoteSender(context) {
+  const votes = createSender(context, 'reply', 'pendingVote', 'votes', ({ question, choice }) => ({
+    [question]: choice,
+  }));
+  const solutions = createSender(context, 'submit', 'pendingSolution', 'solutions', ({ assignment }, { moves }) => ({
+    [assignment]: moves,
+  }));
+  return {
+    /** @param {number} question @param {number} choice */
+    vote: (question, choice) => votes.send({ question, choice }),
+    /** @param {number} assignment @param {unknown} solution */
+    submit: (assignment, solution) => solutions.send({ assignment, solution }),
+    resend() {
+      votes.resend();
+      solutions.resend();
+    },
+    /** @param {string} id A room's id. @returns {Partial<Classroom>} This tab's votes and solutions in the room. */
+    stored: (id) => ({ ...votes.stored(id), ...solutions.stored(id) }),
   };
 }

@@ -8,6 +8,8 @@
 import { attr, createButton, html, text } from '../lib/dom.js';
 import { minutesAndSeconds, timeLeft } from '../lib/slideshow_time.js';
 import { language, t } from '../lib/i18n.js';
+import { setProjectorMode } from '../lib/projector_mode.js';
+import { blankScreen } from '../ui/blank_screen.js';
 import { richText } from '../views/parts/rich_text.js';
 
 /** @typedef {import('../types.js').Model} Model */
@@ -41,8 +43,6 @@ const SECOND = 1000;
  */
 export function createSlideshow({ dispatch, ask, now, failed }) {
   const root = document.documentElement;
-  const blank = html('div', { class: 'talk-blank', role: 'img', 'aria-label': t('talk.blank'), hidden: true });
-  document.body.append(blank);
   /** @type {Model|null} */
   let model = null;
   /** @type {Note[]} */
@@ -58,8 +58,9 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
   let open = null;
 
   const presenting = () => root.hasAttribute('data-slides');
-  /** Whether projector mode was on before the slideshow started. */
-  let wasProjectorMode = false;
+  const isProjectorView = () => root.dataset.screen === 'projector';
+  /** Whether the page showed a class's projector view before the slideshow started. */
+  let wasProjectorView = false;
 
   function begin() {
     startedAt ??= now();
@@ -69,8 +70,9 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
   function leave() {
     if (!presenting()) return;
     root.removeAttribute('data-slides');
-    root.toggleAttribute('data-projector', wasProjectorMode);
-    blank.hidden = true;
+    setProjectorMode('slides', false);
+    if (!wasProjectorView) dispatch({ type: 'project', on: false });
+    blankScreen(false);
     if (document.fullscreenElement) document.exitFullscreen().catch(() => {});
   }
 
@@ -80,8 +82,9 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
       return;
     }
     begin();
-    wasProjectorMode = root.hasAttribute('data-projector');
-    root.setAttribute('data-projector', '');
+    wasProjectorView = isProjectorView();
+    dispatch({ type: 'project', on: true }); // In a class, slides are the projector view in full screen.
+    setProjectorMode('slides', true);
     root.setAttribute('data-slides', '');
     root.requestFullscreen?.().catch(() => {}); // If full screen is denied, the slides fill the window.
   }
@@ -91,10 +94,10 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const action = KEYS[event.key];
     if (action) {
-      blank.hidden = true;
-      dispatch(action);
+      blankScreen(false);
+      dispatch(action.type === 'next' && isProjectorView() ? { type: 'advance' } : action);
     } else if (event.key === '.') {
-      blank.hidden = !blank.hidden;
+      blankScreen();
     } else if (event.key === 'Escape' && (here || presenting())) {
       leave();
     } else {
@@ -109,7 +112,9 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
     (event) => {
       const typing =
         event.target instanceof Element && event.target.matches('input:not([type=range]), textarea, select');
-      if (presenting() && !typing && !document.querySelector('dialog[open]')) onKeyDown(event, true);
+      // The projector view has its own shortcuts.
+      if (presenting() && !isProjectorView() && !typing && !document.querySelector('dialog[open]'))
+        onKeyDown(event, true);
     },
     { capture: true },
   );

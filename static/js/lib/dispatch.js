@@ -27,7 +27,8 @@
 /**
  * @typedef {(
  *   | 'teach' | 'endClass' | 'followClass' | 'tryHere' | 'composeQuestion' | 'askClass' | 'closeQuestion'
- *   | 'replyClass' | 'dismissQuestion' | 'allowClass' | 'dropBranch'
+ *   | 'replyClass' | 'dismissQuestion' | 'allowClass' | 'dropBranch' | 'advance' | 'askAgain' | 'chooseChallenge'
+ *   | 'setChallenge' | 'showSolution' | 'submitSolution' | 'showJoin' | 'showReport' | 'project' | 'lookAround'
  * )} ClassAction The classroom actions; see controllers/class_actions.js.
  */
 

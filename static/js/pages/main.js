@@ -333,9 +333,10 @@ const classroom = withClassActions(
     room,
     saveToken: (id, token) => memory.saveToken(id, token),
     compareWith: (what) => (what ? dialogs.compareWith(what) : dialogs.handlers.leaveCompare()),
-    showTeaching: classView.showTeaching,
+    showDialog: classView.showDialog,
+    wantsRemote: queryParam('screen') === 'remote',
   },
-  { ...lessonHandlers, ...autosave.handlers, composeQuestion: classView.composeQuestion },
+  { ...lessonHandlers, ...autosave.handlers },
 );
 const { handlers, part: challenge } = withChallenge({ ...context, room }, classroom.handlers, {
   dispatch: (action) => dispatch(action),

@@ -19,6 +19,22 @@
  * @property {number} [step] The lesson step that the question belongs to.
  * @property {number[]} [counts] The number of votes for each choice.
  * @property {number} [right]
+ * @property {string} [why] The explanation of a question that the teacher typed.
+ * @property {number} [answers] The number of votes in this round.
+ * @property {number} [round] The round, counted from 1. Each round has its own `id`.
+ * @property {number[][]} [earlier] The counts of the earlier rounds, oldest first.
+ */
+
+/**
+ * A challenge that the teacher has set for the class.
+ * @typedef {object} ClassChallenge
+ * @property {number} id The number of the assignment.
+ * @property {string} challenge The challenge's id.
+ * @property {string} title
+ * @property {number} solved The number of students who have solved it.
+ * @property {number} [revision] A number that changes whenever the list of solutions does.
+ * @property {number|null} best The fewest moves among their solutions.
+ * @property {{number: number, moves: number, solution: any}|null} [replay] The solution on the projector.
  */
 
 /**
@@ -39,6 +55,7 @@
  * @property {import('./lesson_screen.js').Override|null} [override]
  * @property {string|null} compare
  * @property {number} [dismissed] The id of the last question that the teacher dismissed.
+ * @property {boolean} [joining] Whether the projector shows the join screen.
  */
 
 /**
@@ -47,9 +64,12 @@
  * @property {boolean} away Whether the teacher is away.
  * @property {string[]} acts The commands that students may send.
  * @property {ClassQuestion|null} question
- * @property {string|null} [code] The join code. Like the next three fields, it is sent only to the teacher.
+ * @property {ClassChallenge|null} [challenge]
+ * @property {{branch: string, seq: number, command: Record<string, any>}|null} [acted] The latest student command.
+ * @property {string|null} [code] The join code. Like the remaining fields, it is sent only to the teacher.
  * @property {number} [people] The number of viewers.
  * @property {number} [helpers] The number of co-presenter links issued.
+ * @property {number} [remotes] The number of paired remotes.
  * @property {boolean} [answered] Whether any question, including earlier ones, has a vote.
  */
 
@@ -60,6 +80,12 @@
  *   helper: boolean,
  *   votes: Record<number, number>,
  *   pendingVote: {question: number, choice: number}|null,
+ *   solutions: Record<number, number>,
+ *   pendingSolution: {assignment: number, solution: unknown}|null,
+ *   remote: boolean,
+ *   projecting: boolean,
+ *   joining: boolean,
+ *   selecting: boolean,
  *   dismissed: number,
  *   from: string|null,
  *   over: boolean,
@@ -67,7 +93,9 @@
  *   The page's classroom state. `following` is true while the page follows the teacher. `votes` holds the user's
  *   acknowledged answers by question id, and `pendingVote` one that the server has not acknowledged yet. `dismissed` is
  *   the last dismissed question, and `from` is the class room that this room was copied from. `over` is true once the
- *   teacher has ended the class.
+ *   teacher has ended the class. `solutions` holds the user's fewest moves by assignment, and `pendingSolution` is the
+ *   counterpart of `pendingVote`. `remote` and `projecting` select the teacher's screen. `selecting` is true while the
+ *   selection on the stage is the student's own.
  */
 
 /** @returns {Classroom} */
@@ -81,6 +109,12 @@ export const emptyClassroom = () => ({
   helper: false,
   votes: {},
   pendingVote: null,
+  solutions: {},
+  pendingSolution: null,
+  remote: false,
+  projecting: false,
+  joining: false,
+  selecting: false,
   dismissed: 0,
   from: null,
   over: false,
@@ -92,6 +126,33 @@ export const emptyClassroom = () => ({
  * @returns {boolean} Whether the page shows the classroom UI.
  */
 export const hasClass = (classroom, role) => role === 'viewer' || classroom.taught || classroom.from !== null;
+
+/** @typedef {'projector'|'remote'|'student'} ClassScreen */
+
+/**
+ * Returns which of the three class screens a page shows; null for the ordinary room page.
+ * @param {{classroom: Classroom, role: 'presenter'|'viewer'}} model
+ * @returns {ClassScreen|null}
+ */
+export function classScreen({ classroom: { remote, taught, following, projecting }, role }) {
+  if (remote) return 'remote';
+  if (!taught) return null;
+  if (role === 'viewer') return following ? 'student' : null;
+  return projecting ? 'projector' : null;
+}
+
+/**
+ * Returns what the class is doing, as far as a screen shows it.
+ * @param {Classroom} classroom
+ * @param {ClassScreen|null} screen
+ * @returns {'join'|'vote'|'results'|'challenge'|'act'|'watch'}
+ */
+export function classActivity({ joining, question, dismissed, challenge, acts }, screen) {
+  if (joining && screen === 'projector') return 'join';
+  if (question && question.id > dismissed) return question.open ? 'vote' : 'results';
+  if (challenge && screen !== null) return 'challenge';
+  return acts.length > 0 ? 'act' : 'watch';
+}
 
 /**
  * @param {Classroom} classroom

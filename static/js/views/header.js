@@ -6,10 +6,11 @@
 
 import { attr, createButton, hide, html, text, toggle } from '../lib/dom.js';
 import { sandboxTitle } from '../lib/protocol.js';
+import { isProjectorMode, setProjectorMode } from '../lib/projector_mode.js';
 import { readStored, writeStored } from '../lib/storage.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
-import { attachDropdown } from './parts/dropdown.js';
+import { attachDropdown, dropdownGroup, dropdownItem } from './parts/dropdown.js';
 import { canTeach, clusterMenu, isRecorded, lessonMenu, overflowMenu } from './parts/header_menus.js';
 import { icon } from './parts/icons.js';
 
@@ -18,6 +19,9 @@ import { icon } from './parts/icons.js';
 /** Browser storage key for projector mode. */
 const PROJECTOR_STORAGE_KEY = 'raftviz:projector';
 
+/** Returns whether a student is following a class. The header then offers no way out of it. @param {Model} model */
+const isInClass = ({ role, classroom }) => role === 'viewer' && classroom.taught && classroom.following;
+
 /**
  * Creates the page header.
  * @param {HTMLElement} root
@@ -25,7 +29,6 @@ const PROJECTOR_STORAGE_KEY = 'raftviz:projector';
  * @returns {import('../types.js').ViewPart}
  */
 export function createHeader(root, dispatch) {
-  const page = document.documentElement;
   const recorded = isRecorded();
   const phone = matchMedia('(width <= 760px), (height <= 500px)');
 
@@ -73,10 +76,10 @@ export function createHeader(root, dispatch) {
   const number = html('p', { class: 'header-number wide-only hint' });
   const connection = html('span', { class: 'connection visually-hidden', text: t('connection.connecting') });
   const name = html('span', { text: 'raftviz' });
+  const plainBrand = html('span', { class: 'brand wide-only', text: 'raftviz', hidden: !recorded });
+  const brand = html('a', { class: 'brand', href: urlOf('/') }, [icon('left'), name]);
   root.append(
-    recorded
-      ? html('span', { class: 'brand wide-only' }, [name])
-      : html('a', { class: 'brand', href: urlOf('/') }, [icon('left'), name]),
+    ...(recorded ? [plainBrand] : [brand, plainBrand]),
     title,
     clusterButton,
     number,
@@ -84,9 +87,11 @@ export function createHeader(root, dispatch) {
   );
 
   function toggleProjector() {
-    writeStored(PROJECTOR_STORAGE_KEY, page.toggleAttribute('data-projector') ? 'on' : 'off');
+    const on = !isProjectorMode();
+    setProjectorMode('setting', on);
+    writeStored(PROJECTOR_STORAGE_KEY, on ? 'on' : 'off');
   }
-  page.toggleAttribute('data-projector', readStored(PROJECTOR_STORAGE_KEY) === 'on');
+  setProjectorMode('setting', readStored(PROJECTOR_STORAGE_KEY) === 'on');
 
   /** @type {Model|null} */
   let latest = null;
@@ -95,17 +100,27 @@ export function createHeader(root, dispatch) {
   );
   attachDropdown(clusterButton, t('header.new'), () => (latest ? clusterMenu(latest) : []));
   attachDropdown(more, t('header.more'), () => {
-    const isProjecting = page.hasAttribute('data-projector');
-    return latest ? overflowMenu(latest, dispatch, { isPhone: phone.matches, isProjecting, toggleProjector }) : [];
+    if (!latest) return [];
+    const page = { isPhone: phone.matches, isProjecting: isProjectorMode(), toggleProjector };
+    return [isInClass(latest) ? studentMenu() : null, ...overflowMenu(latest, dispatch, page)];
   });
 
+  /** Builds the menu items with which a student leaves the teacher's view. */
+  const studentMenu = () =>
+    dropdownGroup([
+      dropdownItem(t('class.look'), () => dispatch({ type: 'lookAround' })),
+      dropdownItem(t('class.try'), () => dispatch({ type: 'tryHere' })),
+    ]);
+
   /** @param {Model} model */
-  function drawTitle({ session, nodes, protocol }) {
+  function drawTitle(model) {
+    const { session, nodes, protocol } = model;
+    const inClass = isInClass(model);
     const { lesson } = session;
-    hide(plainTitle, Boolean(lesson));
-    hide(lessonButton, !lesson);
-    hide(clusterButton, Boolean(lesson));
-    text(plainTitle, t('home.sandbox'));
+    hide(plainTitle, Boolean(lesson) && !inClass);
+    hide(lessonButton, !lesson || inClass);
+    hide(clusterButton, Boolean(lesson) || inClass);
+    text(plainTitle, lesson ? session.title : t('home.sandbox'));
     text(lessonTitle, session.title);
     if (session.draft) document.title = `${session.title} · raftviz`; // The server rendered the page without the lesson.
     attr(title, 'aria-label', lesson ? null : sandboxTitle(session.nodes.length, protocol));
@@ -124,11 +139,16 @@ export function createHeader(root, dispatch) {
         toggle(connection, 'visually-hidden', state === 'open' || state === 'connecting');
         text(connection, t(`connection.${watching ? 'watching' : state}`));
       }
-      hide(share, !model.room || recorded);
-      hide(save, !model.room || Boolean(model.session.lesson));
+      const inClass = isInClass(model);
+      hide(brand, inClass);
+      hide(plainBrand, !recorded && !inClass);
+      hide(inspect, inClass);
+      hide(share, !model.room || recorded || inClass);
+      hide(save, !model.room || Boolean(model.session.lesson) || inClass);
       hide(teach, !canTeach(model));
       attr(inspect, 'aria-expanded', String(model.inspect));
-      const changed = previous?.session !== model.session || previous.nodes !== model.nodes;
+      const changed =
+        previous?.session !== model.session || previous.nodes !== model.nodes || isInClass(previous) !== inClass;
       if (changed && model.session.nodes.length > 0) drawTitle(model);
     },
   };

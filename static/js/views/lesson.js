@@ -209,8 +209,10 @@ export function createLesson(root, dispatch) {
   function drawFreePlay(model) {
     const from = model.origin.step;
     const fallback = recorded ? 'lesson.recorded' : model.role === 'viewer' ? 'lesson.watched' : 'lesson.own';
-    if (drawText(model, `free ${fallback} ${from?.index}`, from ?? { title: t(fallback), html: '', sources: [] })) {
-      progress.update(from ? t('lesson.left', { step: from.index + 1 }) : '');
+    const label = model.classroom.taught ? 'class.branched' : 'lesson.left';
+    const key = `free ${fallback} ${label} ${from?.index}`;
+    if (drawText(model, key, from ?? { title: t(fallback), html: '', sources: [] })) {
+      progress.update(from ? t(label, { step: from.index + 1 }) : '');
     }
     drawExtra('', () => {
       const experiments = from && model.session.lesson && createExperiments(model.session.lesson);

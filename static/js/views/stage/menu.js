@@ -231,7 +231,7 @@ export function createMenu(root, dispatch) {
   /** @param {Model} model @param {Layout} layout @param {Anchor|null} anchor */
   function update(model, layout, anchor) {
     // For a viewer who follows the teacher, highlight the selection without covering the stage with a menu.
-    const isFollowing = model.role === 'viewer' && model.classroom.following;
+    const isFollowing = model.role === 'viewer' && model.classroom.following && !model.classroom.selecting;
     const { selection } = model;
     const menu = anchor && !isFollowing ? menuFor(model, selection) : null;
     if (!menu || !anchor || !selection) {

@@ -1,0 +1,103 @@
+/**
+ * The projector view: the picture, the text and the join code, without tools. It adds the join screen, the poll and a
+ * status line to the room page, and css/projector.css hides the rest.
+ *
+ * @module classroom/projector
+ */
+
+import { attr, hide, html, text } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+import { allowedText, formatJoinCode } from './bar.js';
+import { createJoinCard, joinAddress } from './join_card.js';
+import { answerCount } from './poll.js';
+import { createProjectorControls } from './projector_controls.js';
+import { createProjectorPoll } from './projector_poll.js';
+
+/** @typedef {import('../types.js').Model} Model */
+
+/**
+ * Describes the latest student command, if it is part of the run on screen.
+ * @param {Pick<Model, 'classroom'|'branch'|'seq'|'nodes'>} model
+ * @returns {string}
+ */
+function studentAction({ classroom: { acted }, branch, seq, nodes }) {
+  if (!acted || acted.branch !== branch || acted.seq > seq) return '';
+  const [[name, value]] = Object.entries(acted.command);
+  const named = [value].flat().filter((each) => nodes.includes(each));
+  const [node, other] = named;
+  if (name === 'cut' && other) return t('class.did.cut', { node, other });
+  if (name === 'heal' || name === 'write' || name === 'drop') return t(`class.did.${name}`);
+  const isAboutNode = name === 'crash' || name === 'restart' || name === 'isolate' || name === 'timeout';
+  return isAboutNode && node ? t(`class.did.${name}`, { node }) : t('class.did.other');
+}
+
+/**
+ * Returns the projector's status line.
+ * @param {Pick<Model, 'classroom'|'branch'|'seq'|'nodes'>} model
+ * @param {string|undefined} activity See `classActivity`.
+ * @returns {{headline: string, detail: string}}
+ */
+export function projectorStatus(model, activity) {
+  const { question, challenge, acts, people = 0 } = model.classroom;
+  if (question && (activity === 'vote' || activity === 'results')) {
+    const count = answerCount(question);
+    return { headline: '', detail: t('class.counts', { count, people: Math.max(people, count) }) };
+  }
+  if (challenge && activity === 'challenge') {
+    const { solved: count, best, replay } = challenge;
+    const tally = t('class.projector.solved', { count, people: Math.max(people, count) });
+    if (replay) return { headline: t('class.projector.replay', { count: replay.moves }), detail: tally };
+    return { headline: tally, detail: best ? t('class.projector.best', { count: best }) : t('class.projector.solve') };
+  }
+  const invitation = acts.length > 0 ? t('class.acts', { acts: allowedText(acts) }) : '';
+  const action = studentAction(model);
+  return action ? { headline: action, detail: invitation } : { headline: invitation, detail: '' };
+}
+
+/**
+ * Creates the projector view.
+ * @param {import('../controllers/class_parts.js').ClassSource} source
+ * @param {HTMLElement} desk
+ * @returns {{update: (model: Model) => void}}
+ */
+export function createProjector({ dispatch, richText }, desk) {
+  const poll = createProjectorPoll(richText);
+  const controls = createProjectorControls(dispatch);
+  const joinCard = createJoinCard();
+  const title = html('h2', { id: 'projector-title' });
+  const join = html('section', { class: 'projector-join', 'aria-labelledby': title.id }, [
+    title,
+    joinCard.root,
+    html('p', { class: 'projector-start', text: t('class.projector.start') }),
+  ]);
+  const headline = html('strong');
+  const detail = html('span');
+  const address = html('span', { class: 'projector-address' });
+  const code = html('strong');
+  const foot = html('div', { class: 'projector-foot' }, [
+    html('p', { class: 'projector-status', role: 'status' }, [headline, ' ', detail]),
+    html('p', { class: 'projector-code' }, [address, ' ', t('class.projector.code'), ' ', code]),
+  ]);
+  desk.prepend(poll.root);
+  desk.append(foot, join, controls.root);
+
+  return {
+    update(model) {
+      const { screen, activity } = document.documentElement.dataset;
+      const shown = screen === 'projector';
+      controls.update(shown ? model : null);
+      poll.update(model, shown && (activity === 'vote' || activity === 'results'));
+      hide(join, !shown || activity !== 'join');
+      hide(foot, !shown || activity === 'join');
+      if (!shown) return;
+      if (activity === 'join') joinCard.update(model);
+      text(title, model.session.lesson ? model.session.title : t('teach.join'));
+      const status = projectorStatus(model, activity);
+      text(headline, status.headline);
+      text(detail, status.detail);
+      attr(foot, 'data-busy', Boolean(status.headline));
+      text(address, joinAddress());
+      text(code, formatJoinCode(model.classroom.code ?? ''));
+    },
+  };
+}

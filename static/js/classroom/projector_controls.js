@@ -1,0 +1,108 @@
+/**
+ * Runs a class from the projector without a remote: keyboard shortcuts, and a strip of the same commands that appears
+ * only while the pointer moves.
+ *
+ * @module classroom/projector_controls
+ */
+
+import { attr, createButton, hide, html } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+import { blankScreen } from '../ui/blank_screen.js';
+
+/** @typedef {import('../types.js').Action} Action */
+/** @typedef {import('../types.js').Model} Model */
+
+/**
+ * @typedef {object} Command
+ * @property {string} key As in KeyboardEvent.key, in lowercase.
+ * @property {string} shown The key's name on the button.
+ * @property {import('../lib/i18n.js').TranslationKey} label
+ * @property {Action} action
+ * @property {(model: Model) => boolean} [when] Returns whether the command is available.
+ */
+
+/** How long the strip stays after the pointer has stopped, ms. */
+const VISIBLE_TIME = 3000;
+
+/** @type {Command[]} */
+const COMMANDS = [
+  { key: 'pageup', shown: 'Pg↑', label: 'lesson.back', action: { type: 'back' } },
+  { key: 'pagedown', shown: 'Pg↓', label: 'class.projector.next', action: { type: 'advance' } },
+  {
+    key: 'a',
+    shown: 'A',
+    label: 'class.again',
+    action: { type: 'askAgain' },
+    when: ({ classroom }) => Boolean(classroom.question?.open),
+  },
+  { key: 'q', shown: 'Q', label: 'class.ask', action: { type: 'composeQuestion' } },
+  { key: 'g', shown: 'G', label: 'class.projector.challenge', action: { type: 'chooseChallenge' } },
+  { key: 'j', shown: 'J', label: 'class.projector.join', action: { type: 'showJoin' } },
+  { key: 'm', shown: 'M', label: 'class.projector.menu', action: { type: 'teach' } },
+  {
+    key: 'f',
+    shown: 'F',
+    label: 'class.projector.full',
+    action: { type: 'slides' },
+    when: ({ session }) => Boolean(session.lesson),
+  },
+  { key: 'escape', shown: 'Esc', label: 'class.projector.exit', action: { type: 'project', on: false } },
+];
+
+/**
+ * Creates the strip and installs the shortcuts, which work only in the projector view.
+ * @param {import('../types.js').Dispatch} dispatch
+ * @returns {{root: HTMLElement, update: (model: Model|null) => void}} Pass null outside the projector view.
+ */
+export function createProjectorControls(dispatch) {
+  const buttons = COMMANDS.map((command) =>
+    createButton(
+      [t(command.label), html('kbd', { 'aria-hidden': 'true', text: command.shown })],
+      () => run(command.action),
+      { class: 'plain' },
+    ),
+  );
+  const root = html('nav', { class: 'projector-controls overlay', 'aria-label': t('class.projector.menu') }, buttons);
+  /** @type {Model|null} */
+  let latest = null;
+  let timer = 0;
+
+  /** @param {Action} action */
+  function run(action) {
+    blankScreen(false);
+    if (action.type === 'project' && document.documentElement.hasAttribute('data-slides')) dispatch({ type: 'slides' });
+    dispatch(action);
+  }
+
+  function reveal() {
+    if (!latest) return;
+    attr(root, 'data-visible', true);
+    clearTimeout(timer);
+    timer = window.setTimeout(() => attr(root, 'data-visible', false), VISIBLE_TIME);
+  }
+  for (const name of ['pointermove', 'pointerdown']) document.addEventListener(name, reveal);
+
+  /** @param {KeyboardEvent} event */
+  function onKeyDown(event) {
+    if (!latest || event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (document.querySelector('dialog[open], .menu:not([hidden])')) return;
+    const key = event.key === 'ArrowRight' && event.shiftKey ? 'pagedown' : event.key.toLowerCase();
+    // Escape first dismisses whatever is on top of the picture.
+    if (key === 'escape' && (latest.error || latest.notice || latest.selection)) return;
+    const command = COMMANDS.find((each) => each.key === key);
+    if (key === '.') blankScreen();
+    else if (!command || command.when?.(latest) === false) return;
+    else if (!event.repeat) run(command.action); // A held key would reveal an answer.
+    event.preventDefault();
+  }
+  document.addEventListener('keydown', onKeyDown, { capture: true });
+
+  return {
+    root,
+    update(model) {
+      latest = model;
+      hide(root, !model);
+      if (model) COMMANDS.forEach(({ when }, i) => hide(buttons[i], when?.(model) === false));
+    },
+  };
+}

@@ -1,0 +1,62 @@
+/**
+ * A question on the projector: the choices while the class votes, and lettered bars after the reveal.
+ *
+ * @module classroom/projector_poll
+ */
+
+import { attr, hide, html, style, text } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+import { createBars } from './bars.js';
+import { lessonQuestion, pollRows, questionText } from './poll.js';
+
+/** The factors by which the text shrinks until all of it fits. */
+const TEXT_SCALES = [1, 0.92, 0.84, 0.76, 0.68, 0.6, 0.52, 0.44];
+
+/** The length from which a question is set in smaller type, in characters. */
+const LONG_QUESTION = 60;
+
+/**
+ * Creates the question's heading and its choices, which take separate areas of the desk.
+ * @param {(into: Element, markup: string) => void} richText
+ * @returns {{root: HTMLElement, update: (model: import('../types.js').Model, shown: boolean) => void}}
+ */
+export function createProjectorPoll(richText) {
+  const title = html('h2', { id: 'projector-question' });
+  const context = html('div', { class: 'projector-context' });
+  const bars = createBars();
+  const note = html('p', { class: 'projector-note', role: 'status' });
+  const body = html('div', { class: 'projector-choices' }, [context, bars.root, note]);
+  const root = html('section', { class: 'projector-poll', 'aria-labelledby': title.id, hidden: true }, [title, body]);
+  let shownKey = '';
+
+  function fit() {
+    for (const scale of TEXT_SCALES) {
+      style(body, '--fit', scale);
+      if (body.scrollHeight <= body.clientHeight) return;
+    }
+  }
+  new ResizeObserver(fit).observe(body);
+
+  return {
+    root,
+    update(model, shown) {
+      const { question } = model.classroom;
+      hide(root, !shown);
+      if (!shown || !question) return;
+      const rows = pollRows(model, question);
+      const key = JSON.stringify([question.id, question.open, rows]);
+      if (key === shownKey) return;
+      shownKey = key;
+      const heading = questionText(model, question);
+      text(title, heading);
+      attr(title, 'data-long', heading.length >= LONG_QUESTION);
+      // The poll replaces the step's text, and the question may refer to it.
+      const step = lessonQuestion(model, question) && model.session.lesson?.steps[question.step ?? -1];
+      richText(context, (question.open && step?.html) || '');
+      bars.update(rows);
+      const prompt = t((question.round ?? 1) > 1 ? 'class.discuss' : 'class.projector.answer');
+      text(note, question.open ? prompt : (rows.find(({ mark }) => mark === 'right')?.explanation ?? ''));
+      fit();
+    },
+  };
+}

@@ -1,0 +1,87 @@
+/**
+ * Mounts and updates the parts of a class: the bar, the question card, the three screens and the teacher's dialogs.
+ * Loaded on first use.
+ *
+ * @module controllers/class_parts
+ */
+
+import { createClassBar } from '../classroom/bar.js';
+import { createChallengeFrame } from '../classroom/challenge_frame.js';
+import { createChallengePicker } from '../classroom/challenge_picker.js';
+import { createQuestionForm } from '../classroom/compose.js';
+import { createTeachPanel } from '../classroom/panel.js';
+import { createProjector } from '../classroom/projector.js';
+import { createQuestionCard } from '../classroom/question.js';
+import { createRemote } from '../classroom/remote.js';
+import { createReport, downloadAnswers } from '../classroom/report.js';
+import { attr } from '../lib/dom.js';
+import { classActivity } from '../store/classroom.js';
+import { richText } from '../views/parts/rich_text.js';
+
+/** @typedef {import('../types.js').Model} Model */
+/** @typedef {'teach'|'compose'|'challenge'|'report'} ClassDialog */
+/** @typedef {{root?: HTMLElement, show?: () => void, update?: (model: Model) => void}} Part */
+
+/**
+ * @typedef {object} ClassSource The page state and callbacks that the parts of a class need.
+ * @property {() => Model} model
+ * @property {import('../types.js').Dispatch} dispatch
+ * @property {import('../net/room.js').Room['ask']} ask
+ * @property {() => void} changed Requests a redraw.
+ * @property {(error: unknown) => void} showError
+ * @property {(into: Element, markup: string) => void} richText Renders lesson markup into an element.
+ * @property {() => Promise<void>} saveAnswers Downloads all answers as a table.
+ */
+
+/**
+ * Creates the parts that every class page has. The others are created when they are first shown.
+ * @param {Omit<ClassSource, 'richText'|'saveAnswers'>} page
+ */
+export function createClassParts(page) {
+  /** @type {ClassSource} */
+  const source = { ...page, richText, saveAnswers: () => downloadAnswers(page.ask) };
+  const desk = /** @type {HTMLElement} */ (document.getElementById('desk'));
+  const card = createQuestionCard(source);
+  const frame = createChallengeFrame(source);
+  desk.prepend(card.root); // Put the question first in the tab order.
+  desk.append(frame.root);
+  const bar = createClassBar(/** @type {HTMLElement} */ (document.getElementById('class')), page.dispatch);
+
+  /** @type {Record<ClassDialog|'projector'|'remote', () => Part>} */
+  const factories = {
+    teach: () => createTeachPanel(source),
+    compose: () => createQuestionForm(source),
+    challenge: () => createChallengePicker(source),
+    report: () => createReport(source),
+    projector: () => createProjector(source, desk),
+    remote: () => createRemote(source),
+  };
+  /** @type {Map<string, Part>} */
+  const created = new Map();
+
+  /** Returns a part, creating it on first use. @param {keyof typeof factories} name */
+  function use(name) {
+    const part = created.get(name) ?? factories[name]();
+    created.set(name, part);
+    if (part.root && !part.root.isConnected) document.body.append(part.root);
+    return part;
+  }
+
+  return {
+    /** @param {ClassDialog} name */
+    showDialog: (name) => use(name).show?.(),
+    /** @param {Model} model @param {import('../store/classroom.js').ClassScreen|null} screen */
+    update(model, screen) {
+      const activity = classActivity(model.classroom, screen);
+      attr(document.documentElement, 'data-activity', activity);
+      attr(desk, 'data-asked', activity === 'vote');
+      if (screen === 'projector' || screen === 'remote') use(screen);
+      // The Teach dialog keeps the join address current, also while it is closed.
+      if (screen === 'projector') use('teach');
+      bar.update(model, screen);
+      card.update(model, screen);
+      frame.update(model, screen);
+      for (const part of created.values()) part.update?.(model);
+    },
+  };
+}
