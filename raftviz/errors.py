@@ -173,7 +173,19 @@ class SessionError(Error):
 
 
 class LessonError(Error):
-    """A lesson is malformed. `file` and `line` (1-based) give the location."""
+    """A lesson is malformed. `file` and `line` (1-based) give the location.
+
+    `others` are further errors in the same file. `has_more` means that checking stopped at the
+    limit on errors.
+    """
+
+    others: tuple[LessonError, ...] = ()
+    has_more = False
+
+    @property
+    def errors(self) -> list[LessonError]:
+        """This error and all others in the same file, sorted by line."""
+        return sorted((self, *self.others), key=lambda each: each.line or 0)
 
     def __init__(
         self,

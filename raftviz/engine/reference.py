@@ -48,7 +48,7 @@ def _section(name: str, spec: Spec) -> str:
     argument = "" if "required" in spec.argument else f"Argument: {_describe(spec.argument)}.\n"
     parts = [
         f"## {name}\n\n{spec.help[0].upper()}{spec.help[1:]}.\n",
-        f"    {name}: {_yaml(spec.example)}\n",
+        f"    {name}: {inline_yaml(spec.example)}\n",
         argument,
         "\n".join(lines) + "\n" if lines else "",
     ]
@@ -77,10 +77,10 @@ def _describe(schema: Schema) -> str:
     return f"`{expected}`" if "const" in schema or expected.startswith("{") else expected
 
 
-def _yaml(value: object) -> str:
+def inline_yaml(value: object) -> str:
     """Format a value as single-line YAML."""
     if isinstance(value, Mapping):
-        return f"{{{', '.join(f'{name}: {_yaml(item)}' for name, item in value.items())}}}"
+        return f"{{{', '.join(f'{name}: {inline_yaml(item)}' for name, item in value.items())}}}"
     if isinstance(value, list):
-        return f"[{', '.join(map(_yaml, value))}]"
+        return f"[{', '.join(map(inline_yaml, value))}]"
     return value if isinstance(value, str) else json.dumps(value)

@@ -442,7 +442,7 @@ class _Reader(Checker):
             line = self.tree.line((*path, *keys))
             if typo := typos.find_in_error(error.message):
                 raise typo.error(self.file, typo.find_line(self.tree.text, line)) from None
-            if params := command_errors.reworded(command, error):
+            if params := command_errors.reworded(command, error, self.description):
                 raise LessonError(file=self.file, line=line, **params) from None
             raise LessonError.of(error, error.where, file=self.file, line=line) from None
 

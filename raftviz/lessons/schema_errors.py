@@ -5,9 +5,11 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from raftviz.errors import LessonError, Part
+from raftviz.engine.core.commands import COMMANDS
+from raftviz.errors import LessonError, Part, format_user_value
 from raftviz.lessons import typos
 from raftviz.lessons.checker import description_of, known_nodes
+from raftviz.lessons.command_errors import example_of, likely_command
 from raftviz.lessons.document import RESERVED_KEYS, document_of
 from raftviz.lessons.schema_parts import CLUSTER
 from raftviz.lessons.yaml_tree import Tree
@@ -30,11 +32,23 @@ def schema_error(problem: Problem, schema: Schema, tree: Tree, file: str) -> Les
         return typo.error(file, typo.find_line(tree.text, line))
     if better := _vocabulary_error(problem, tree, params):
         return LessonError(file=file, line=line, **better)
+    if write := _intended_command(problem):
+        params["right"] = Part("lesson.command.like", write=write)
+        return LessonError(file=file, line=line, **params)
     if isinstance(problem.value, str) and _QUOTED_NUMBER.fullmatch(repr(problem.value)):
         hint = params.get("right")
         params["right"] = Part("file.unquoted", right=hint) if hint else Part("file.unquoted.only")
         return LessonError(file=file, line=line, **params)
     return found
+
+
+def _intended_command(problem: Problem) -> str | None:
+    """Return the proper form of a command that was written as text, such as `settle`, or None."""
+    is_command = getattr(problem.hint, "kind", None) == "lesson.command"
+    if not is_command or not isinstance(problem.value, str):
+        return None
+    name, _, argument = problem.value.partition(" ")
+    return example_of(name, argument) if name in COMMANDS else None
 
 
 def _vocabulary_error(
@@ -53,6 +67,8 @@ def _vocabulary_error(
             category, known = "role", problem.schema["enum"]
         case ("steps", _, "expect", _, *_) | ("given", _, _) if problem.kind == "unknown":
             category, known = "field", problem.params["known"]
+        case ("challenge", "allow", _) if likely := likely_command(word, protocol):
+            return {"kind": "lesson.command.near", "name": format_user_value(word), "write": likely}
         case _:
             return None
     if vocabulary.translate(protocol, category, word) not in known:

@@ -1,4 +1,4 @@
-"""The starter template for a new lesson."""
+"""The starter templates for a new lesson and a new challenge."""
 
 from __future__ import annotations
 
@@ -85,6 +85,64 @@ try: |
   - 建议学生接下来在沙盒里尝试什么。
 """
 
+_CHALLENGE = """\
+id: my-challenge
+title: My challenge
+summary: Replace the leader without crashing it.
+level: beginner
+cluster:
+  nodes: 3
+  timers: manual
+  timing: {latency: [10, 10]}
+challenge:
+  kind: make                       # make, break or node
+  say: node1 is the leader. Get **node2** elected instead.
+  setup:                           # runs before the student's first move
+    - timeout: node1
+    - settle: true
+  allow: [timeout, isolate, heal]  # the commands that the student may use
+  goals:                           # to be met in this order
+    - text: Start an election for term 2
+      expect: {any: {state: candidate, term: 2}}
+    - text: Make node2 the leader
+      expect: {node2: {state: leader}}
+  hints:
+    - A follower starts an election when it times out.
+  success: A candidate with a higher term and an up-to-date log replaces the leader.
+  solution:                        # proves that the challenge can be solved
+    - timeout: node2
+    - settle: true
+"""
+
+_CHALLENGE_ZH = """\
+id: my-challenge
+title: 我的挑战
+summary: 不让领导者崩溃，换掉它。
+level: beginner
+cluster:
+  nodes: 3
+  timers: manual
+  timing: {latency: [10, 10]}
+challenge:
+  kind: make                       # make、break 或 node
+  say: node1 是领导者。请让 **node2** 当选。
+  setup:                           # 在学生的第一步之前运行
+    - timeout: node1
+    - settle: true
+  allow: [timeout, isolate, heal]  # 学生可以使用的命令
+  goals:                           # 须按此顺序达成
+    - text: 发起任期 2 的选举
+      expect: {any: {state: candidate, term: 2}}
+    - text: 让 node2 成为领导者
+      expect: {node2: {state: leader}}
+  hints:
+    - 跟随者超时后会发起选举。
+  success: 任期更高且日志足够新的候选人会取代领导者。
+  solution:                        # 证明这个挑战有解
+    - timeout: node2
+    - settle: true
+"""
+
 #: The template and default title for each language.
 _TEXTS = {"en": (_TEXT, "My lesson"), "zh": (_TEXT_ZH, "我的课程")}
 
@@ -93,3 +151,8 @@ def starter_lesson(lesson_id: str = "my-lesson", title: str | None = None, lang:
     """Return the YAML of a working three-step starter lesson in `lang`, including one prediction."""
     text, untitled = _TEXTS[lang]
     return text.format(id=lesson_id, title=title or untitled)
+
+
+def starter_challenge(lang: str = "en") -> str:
+    """Return the YAML of a small, solvable challenge in `lang`."""
+    return {"en": _CHALLENGE, "zh": _CHALLENGE_ZH}[lang]

@@ -29,6 +29,7 @@ from raftviz.validation.validator import (
     Problem,
     check,
     find_problem,
+    find_problems,
     hint_with_suggestion,
     matching_alternative,
 )
@@ -45,6 +46,7 @@ __all__ = [
     "expected_text",
     "fields",
     "find_problem",
+    "find_problems",
     "flag",
     "hint_with_suggestion",
     "integer",

@@ -11,9 +11,10 @@ more helpful than paths (`Problem.in_file`).
 from __future__ import annotations
 
 import functools
+import itertools
 import math
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -179,7 +180,12 @@ def check(value: Any, schema: Schema, where: str, error: type[Error] = CommandEr
 
 
 def find_problem(value: object, schema: Schema, root: Schema | None = None) -> Problem | None:
-    """Return the first validation failure in `value`, or None. `root` holds the `$defs`.
+    """Return the first of `find_problems`, or None if `value` is valid."""
+    return next(find_problems(value, schema, root), None)
+
+
+def find_problems(value: object, schema: Schema, root: Schema | None = None) -> Iterator[Problem]:
+    """Find the validation failures in `value`, lazily. `root` holds the `$defs`.
 
     Raises UnsupportedSchemaError if a schema has a keyword that this module does not implement.
     Each schema object is inspected only on first use, so do not modify it afterward.
@@ -190,7 +196,7 @@ def find_problem(value: object, schema: Schema, root: Schema | None = None) -> P
         root = schema
     elif id(root) not in _supported_schemas:
         _register(root)
-    return _validate(value, schema, root, ())
+    return iter(_validate(value, schema, root, ()))
 
 
 def _register(schema: Schema) -> None:
@@ -200,28 +206,28 @@ def _register(schema: Schema) -> None:
     _supported_schemas[id(schema)] = schema
 
 
-def _validate(value: object, schema: Schema, root: Schema, path: Path) -> Problem | None:
+def _validate(value: object, schema: Schema, root: Schema, path: Path) -> Iterable[Problem]:
     if "$ref" in schema:
         schema = _resolve_ref(schema, root)
     if "anyOf" in schema:
         return _any_of(value, schema, root, path)
+    problem = None
     if "const" in schema and not _same(value, schema["const"]):
-        return Problem(
-            "constant", path, value, schema, {"constant": summarize_value(schema["const"])}
-        )
-    if "enum" in schema and not any(_same(value, one) for one in schema["enum"]):
-        return Problem("choice", path, value, schema)
-    if "type" in schema and not _has_type(value, schema["type"]):
-        return Problem("type", path, value, schema)
-    if isinstance(value, dict):
+        params = {"constant": summarize_value(schema["const"])}
+        problem = Problem("constant", path, value, schema, params)
+    elif "enum" in schema and not any(_same(value, one) for one in schema["enum"]):
+        problem = Problem("choice", path, value, schema)
+    elif "type" in schema and not _has_type(value, schema["type"]):
+        problem = Problem("type", path, value, schema)
+    elif isinstance(value, dict):
         return _object(value, schema, root, path)
-    if isinstance(value, list):
+    elif isinstance(value, list):
         return _array(value, schema, root, path)
-    if isinstance(value, str):
-        return _string(value, schema, path)
-    if isinstance(value, int | float) and not isinstance(value, bool):
-        return _number(value, schema, path)
-    return None
+    elif isinstance(value, str):
+        problem = _string(value, schema, path)
+    elif isinstance(value, int | float) and not isinstance(value, bool):
+        problem = _number(value, schema, path)
+    return (problem,) if problem else ()
 
 
 def matching_alternative(value: object, schema: Schema) -> Schema:
@@ -309,28 +315,32 @@ def _has_similar_type(value: object, schema: Schema) -> bool:
     return any(type(value) is type(each) for each in constants)
 
 
-def _any_of(value: object, schema: Schema, root: Schema, path: Path) -> Problem | None:
-    """Validate `value` against a schema's `anyOf`, and return the failure or None.
+def _any_of(value: object, schema: Schema, root: Schema, path: Path) -> Iterable[Problem]:
+    """Validate `value` against a schema's `anyOf`, and return the failures.
 
-    The failure from the alternative of the right type is preferred.
+    The failures from the alternative of the right type are preferred.
     """
     closest: Problem | None = None
+    rest: Iterable[Problem] = ()
     for branch in schema["anyOf"]:
-        problem = _validate(value, branch, root, path)
+        problems = iter(_validate(value, branch, root, path))
+        problem = next(problems, None)
         if problem is None:
-            return None
+            return ()
         if closest is None and (
             problem.path != path or _has_similar_type(value, _resolve_ref(branch, root))
         ):
-            closest = problem
-    if closest is None:
-        return Problem("none", path, value, schema)
-    if closest.path == path and not closest.hint and closest.kind not in ("unknown", "missing"):
-        return Problem("none", path, value, schema)
-    return closest
+            closest, rest = problem, problems
+    if closest is None or (
+        closest.path == path and not closest.hint and closest.kind not in ("unknown", "missing")
+    ):
+        return (Problem("none", path, value, schema),)
+    return itertools.chain((closest,), rest)
 
 
-def _object(value: dict[Any, object], schema: Schema, root: Schema, path: Path) -> Problem | None:
+def _object(
+    value: dict[Any, object], schema: Schema, root: Schema, path: Path
+) -> Iterator[Problem]:
     known: Schema = schema.get("properties", {})
     additional = schema.get("additionalProperties", True)
     what = schema.get("title") or Part("file.mapping.this")
@@ -340,43 +350,39 @@ def _object(value: dict[Any, object], schema: Schema, root: Schema, path: Path) 
             continue
         if additional is False:
             params = {"key": key, "known": list(known), "what": what}
-            return Problem("unknown", (*path, key), key, schema, params)
-        if not isinstance(key, str):
-            return Problem("type", path, value, schema)
-        if names and not _pattern(names).search(key):
-            return Problem(
-                "name", (*path, key), key, schema["propertyNames"], {"key": key, "what": what}
-            )
+            yield Problem("unknown", (*path, key), key, schema, params)
+        elif not isinstance(key, str):
+            yield Problem("type", path, value, schema)
+            return
+        elif names and not _pattern(names).search(key):
+            params = {"key": key, "what": what}
+            yield Problem("name", (*path, key), key, schema["propertyNames"], params)
     for key in schema.get("required", ()):
         if key not in value:
             params = {"key": key, "schema": known.get(key, {}), "what": what}
-            return Problem("missing", path, None, schema, params)
+            yield Problem("missing", path, None, schema, params)
     for key, item in value.items():
         yield_point()
         inner = known.get(key, additional)
-        if isinstance(inner, dict) and (problem := _validate(item, inner, root, (*path, key))):
-            return problem
+        if isinstance(inner, dict):
+            yield from _validate(item, inner, root, (*path, key))
     if len(value) < schema.get("minProperties", 0):
-        return Problem("empty", path, value, schema)
-    if len(value) > schema.get("maxProperties", len(value)):
-        return Problem(
-            "many", path, value, schema, {"count": len(value), "most": schema["maxProperties"]}
-        )
-    return None
+        yield Problem("empty", path, value, schema)
+    elif len(value) > schema.get("maxProperties", len(value)):
+        params = {"count": len(value), "most": schema["maxProperties"]}
+        yield Problem("many", path, value, schema, params)
 
 
-def _array(value: list[object], schema: Schema, root: Schema, path: Path) -> Problem | None:
+def _array(value: list[object], schema: Schema, root: Schema, path: Path) -> Iterator[Problem]:
     min_items, max_items = schema.get("minItems", 0), schema.get("maxItems", len(value))
     if not min_items <= len(value) <= max_items:
         kind = "few" if len(value) < min_items else "many"
-        return Problem(
-            kind, path, value, schema, {"count": len(value), "least": min_items, "most": max_items}
-        )
+        params = {"count": len(value), "least": min_items, "most": max_items}
+        yield Problem(kind, path, value, schema, params)
+        return
     for index, item in enumerate(value):
         yield_point()
-        if problem := _validate(item, schema.get("items", {}), root, (*path, index)):
-            return problem
-    return None
+        yield from _validate(item, schema.get("items", {}), root, (*path, index))
 
 
 def _string(value: str, schema: Schema, path: Path) -> Problem | None:

@@ -51,10 +51,10 @@ given configuration: [13, "  node2: {log: [{term: 1, configuration: {old: [node1
 # Commands
 added under a word of expect: [18, "      - add_node: messages", 18, "`messages` is a reserved word in `expect` and cannot be used as a node name", "choose another name"]
 configured under a word of expect: [18, "      - reconfigure: [node1, event]", 18, "`event` is a reserved word in `expect` and cannot be used as a node name", "choose another name"]
-unknown command: [18, "      - timeuot: node1", 18, "unknown command 'timeuot'", "did you mean 'timeout'?"]
+unknown command: [18, "      - timeuot: node1", 18, "unknown command 'timeuot'", "did you mean `timeout: node1`?"]
 two commands in one: [18, "      - {timeout: node1, settle: true}", 18, "{timeout: node1, settle: true} is not a valid command", "use a mapping with a single command"]
 command of the wrong kind: [18, "      - timeout: [node1]", 18, "[node1] is not valid", "use a node name"]
-command is text: [18, "      - settle", 18, "item 1 of `do` must be a mapping", "use a command, such as `timeout: node1`"]
+command is text: [18, "      - settle", 18, "item 1 of `do` must be a mapping", "use a command, such as `settle: true`"]
 
 # Expectations
 expected node unknown: [21, "      node9: {state: leader}", 21, "`node9` is neither a node in this cluster nor a valid key for `expect`", "? (valid choices: node1, node2, node3, leader"]
@@ -101,7 +101,7 @@ question without answer: [27, "  - ask: {question: Q, choices: [a, b]}", 27, "mi
 field of nothing: [28, "  - predict: {field: node2, after: {settle: true}}", 28, "`node2` does not refer to a field of node2", "valid choices:"]
 field with spaces: [28, "  - predict: {field: the term, after: {settle: true}}", 28, "`field` cannot be the string 'the term'", "node.field"]
 after nothing: [28, "  - predict: {field: node2.term, after: []}", 28, "`after` contains no commands", "add the command that determines the answer"]
-after a misspelt command: [28, "  - predict: {field: node2.term, after: {setle: true}}", 28, "unknown command 'setle'", "did you mean 'settle'?"]
+after a misspelt command: [28, "  - predict: {field: node2.term, after: {setle: true}}", 28, "unknown command 'setle'", "did you mean `settle: true`?"]
 
 # YAML
 given twice: [4, "title: Again", 4, "duplicate key `title` (first used on line 2)", "remove one of them"]

@@ -163,9 +163,9 @@ ERRORS = {
     "a tab among spaces": (6, "\tnodes: 3", "indent with spaces, not tabs"),
     "a number in quotes": (6, '  nodes: "3"', "a list of names, without quotes"),
     "a number for a text": (2, "title: 2024", "to use this value as text, put it in quotes"),
-    "a time in another unit": (16, "      - advance: 5min", "'5min' is not valid; use a duration"),
+    "a time in another unit": (16, "      - advance: 5min", "'5min' is not valid for `advance`; use a duration"),
     "a key twice, once in capitals": (2, "Title: B\ntitle: A", "unknown key `Title`"),
-    "a number with a comma": (16, "      - advance: 1,000", "'1,000' is not valid; use a duration"),
+    "a number with a comma": (16, "      - advance: 1,000", "'1,000' is not valid for `advance`; use a duration"),
     "a range with a dash": (7, "  timing: {latency: 10-20}", "such as [150, 300]"),
     "a node in capitals": (15, "      - timeout: NODE1", "did you mean 'node1'?"),
 }  # fmt: skip

@@ -7,16 +7,19 @@ same limits as commands received over the socket.
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Generator, Iterator, Iterator
+from collections.abc import Callable, Generator, Iterator
 from contextlib import contextmanager
 from itertools import islice
 from typing import Literal, TypedDict, TypeVar
 
-from raftviz import lessons
+from raftviz import challenges, lessons
 from raftviz.errors import Error, LessonError
 from raftviz.lessons import Lesson, Run
 from raftviz.lessons.error_list import MAX_ERRORS
 from raftviz.lessons.loader import with_other_errors
+from raftviz.lessons.yaml_tree import Path
+from raftviz.protocols.command_types import Command
+from raftviz.server.content.challenges import start_challenge
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import (
     ErrorCode,
@@ -76,6 +79,13 @@ class DraftErrorResponse(TypedDict):
     more: bool
 
 
+class DraftChallenge(TypedDict):
+    """Whether a draft challenge passes its checks, and the number of moves in its solution."""
+
+    ok: bool
+    moves: int
+
+
 class DraftResponse(Ok):
     """The result of running a draft. `lines` has each step's line number."""
 
@@ -84,6 +94,7 @@ class DraftResponse(Ok):
     lines: list[int]
     failures: list[DraftFailure]
     warnings: list[DraftWarning]
+    challenge: DraftChallenge | None
 
 
 def run_draft(text: str, limits: Limits) -> Generator[None, None, Run]:
@@ -120,15 +131,40 @@ def _check_limits(lesson: Lesson, limits: Limits) -> None:
 
 
 def _limit_errors(lesson: Lesson, limits: Limits) -> Iterator[LessonError]:
+    for commands, path in _scripts(lesson):
+        for command in commands:
+            try:
+                check_command_size(command, limits)
+                check_command_span(command, limits)
+            except RequestError as error:
+                yield lesson.error(error, path)
+
+
+def _scripts(lesson: Lesson) -> Iterator[tuple[tuple[Command, ...], Path]]:
+    """Yield each list of commands in a lesson, with its path."""
     for step in lesson.steps:
-        prediction_commands = step.predict.after if step.predict else ()
-        for commands, path in ((step.do, ("do",)), (prediction_commands, ("predict", "after"))):
-            for command in commands:
-                try:
-                    check_command_size(command, limits)
-                    check_command_span(command, limits)
-                except RequestError as error:
-                    yield lesson.error(error, (*step.path, *path))
+        yield step.do, (*step.path, "do")
+        if step.predict:
+            yield step.predict.after, (*step.path, "predict", "after")
+    if challenge := lesson.challenge:
+        yield challenge.setup, ("challenge", "setup")
+        yield challenge.solution, ("challenge", "solution")
+        for i, decision in enumerate(challenge.decisions):
+            yield decision.do, ("challenge", "decisions", i, "do")
+
+
+def _checking_challenge(
+    lesson: Lesson,
+) -> Generator[None, None, tuple[DraftChallenge, list[LessonError]]]:
+    """Play a challenge's solution, and return the verdict and the problems found."""
+    yield
+    problems = challenges.check(lesson)
+    moves = (
+        0
+        if problems
+        else challenges.verify(lesson, challenges.best_solution(lesson).commands).moves
+    )
+    return {"ok": not problems, "moves": moves}, problems
 
 
 def draft_error_response(error: Error) -> DraftErrorResponse:
@@ -178,15 +214,38 @@ class DraftRunner:
         self._running = 0
         self._queue: deque[object] = deque()
 
-    def start(self, text: str) -> RoomStart:
-        """Run the draft lesson in `text`, and return its room's initial state. Raises Error."""
-        return draft_room_start(self._run(text))
+    def start(self, text: str, solution: str | None = None) -> RoomStart:
+        """Run the draft lesson in `text`, and return its room's initial state. Raises Error.
+
+        A draft with a challenge opens as that challenge, after the `solution` link if there is one.
+        """
+        run = self._run(text)
+        if run.lesson.challenge is None:
+            return draft_room_start(run)
+        run.simulation.release()
+        start = self._call(lambda: start_challenge(run.lesson, self._limits, solution))
+        return RoomStart({**start.session, "draft": True}, start.branch)
+
+    def _call(self, function: Callable[[], Result]) -> Result:
+        """Call a function that has yield points, in a slot and within the time limit for drafts."""
+
+        def work() -> Generator[None, None, Result]:
+            yield
+            return function()
+
+        with self._slot():
+            return self._within_time_limit(work())
 
     def attempt(self, text: str, visitor: Visitor) -> DraftResponse | DraftErrorResponse:
         """Run the lesson YAML from the editor, and return its events or the error with its line."""
+        challenge: DraftChallenge | None = None
+        problems: list[LessonError] = []
         try:
             self._check_rate_limit(visitor)
-            run = self._run(text)
+            with self._slot():
+                run = self._within_time_limit(run_draft(text, self._limits))
+                if run.lesson.challenge:
+                    challenge, problems = self._within_time_limit(_checking_challenge(run.lesson))
         except (Error, Interrupted) as caught:
             return draft_error_response(caught.error if isinstance(caught, Interrupted) else caught)
         start = draft_room_start(run)
@@ -202,8 +261,9 @@ class DraftRunner:
             ],
             "warnings": [
                 {"line": each.line, **serialize_error(each, with_location=False)}
-                for each in run.lesson.warnings
+                for each in (*problems, *run.lesson.warnings)
             ],
+            "challenge": challenge,
         }
 
     def process(

@@ -10,6 +10,7 @@ import requests
 import yaml
 
 from raftviz import lessons
+from raftviz.lessons.starter import starter_challenge
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.core.limits import Limits
 from raftviz.server.http.visitors import Visitor
@@ -59,6 +60,18 @@ def test_draft_runs_like_a_lesson(server: Server) -> None:
     assert result["failures"] == []
 
 
+@pytest.mark.parametrize("lang", ["en", "zh"])
+def test_solution_of_a_draft_challenge_is_checked(server: Server, lang: str) -> None:
+    url = f"{server.url}/api/challenge-template.yaml?lang={lang}"
+    text = requests.get(url, timeout=DEADLINE).content.decode()
+    assert text == starter_challenge(lang)
+    result = post_draft(server, text).json()
+    assert (result["challenge"], result["warnings"]) == ({"ok": True, "moves": 1}, [])
+    result = post_draft(server, text.replace("- timeout: node2", "- timeout: node3")).json()
+    assert result["challenge"]["ok"] is False
+    assert [each["line"] for each in result["warnings"]] == [19]
+
+
 def test_failed_expectation_is_reported_with_its_line(server: Server) -> None:
     result = post_draft(server, LESSON.replace("leader: node1", "leader: node2")).json()
     (failure,) = result["failures"]
@@ -92,6 +105,23 @@ def test_invalid_draft_is_reported_with_its_line(
     assert result["error"]["line"] == line, result
     assert expected in result["error"]["message"]
     assert "Traceback" not in answer.text
+
+
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        ("{kill: node1}", "{wait: 5}"),
+        ("{timeout: node8}", "{crash: node9}"),
+        ("{advance: 10001}", "{step: 9999}"),
+        ("{advance: 10001}", "{crash: node9}"),
+    ],
+    ids=["load", "run", "limits", "mixed"],
+)
+def test_all_errors_of_a_draft_are_reported(server: Server, first: str, second: str) -> None:
+    text = LESSON.replace("{timeout: node1}", first).replace("{settle: true}", second)
+    result = post_draft(server, text).json()
+    assert [each["line"] for each in result["errors"]] == [8, 11]
+    assert (result["error"], result["more"]) == (result["errors"][0], False)
 
 
 @pytest.mark.parametrize(

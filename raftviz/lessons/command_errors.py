@@ -1,0 +1,69 @@
+"""Errors in a lesson's commands, worded for its author: each shows a command that would work."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from raftviz.engine.core.commands import COMMANDS, NODE
+from raftviz.engine.reference import inline_yaml
+from raftviz.errors import Error, UnknownCommandError, nearest
+from raftviz.lessons.yaml_tree import Path
+from raftviz.protocols import vocabulary
+from raftviz.protocols.command_types import Command
+from raftviz.protocols.description import Description
+from raftviz.utils.program_name import program_name
+from raftviz.validation import Schema, find_problem, matching_alternative
+
+
+def example_of(name: str, argument: object = None) -> str:
+    """Return the command `name` as YAML, with `argument` if that is valid and an example otherwise."""
+    spec = COMMANDS[name]
+    value = spec.example if find_problem(argument, spec.argument) else argument
+    return f"{name}: {inline_yaml(value)}"
+
+
+def likely_command(word: object, protocol: Description) -> str:
+    """Return the command that `word` probably means, by meaning and then by spelling, or ""."""
+    synonym = vocabulary.translate(protocol, "command", word)
+    return synonym.partition(":")[0] if synonym else nearest(word, COMMANDS)
+
+
+def reworded(command: Command, error: Error, protocol: Description) -> dict[str, Any] | None:
+    """Return the arguments of a more helpful error for an invalid `command`, or None."""
+    if len(command) != 1:
+        return None
+    ((name, argument),) = command.items()
+    params = error.params
+    if isinstance(error, UnknownCommandError):
+        likely = likely_command(name, protocol)
+        if not likely:
+            return {
+                "kind": "lesson.command.none",
+                "name": params["name"],
+                "program": program_name(),
+            }
+        write = example_of(likely, argument)
+        return {"kind": "lesson.command.near", "name": params["name"], "write": write}
+    if error.kind == "shape" and error.where == name and "wanted" in params:
+        kind = "lesson.argument.none" if argument is None else "lesson.argument"
+        return {**params, "kind": kind, "name": name, "write": example_of(name)}
+    return None
+
+
+def node_arguments(command: Command) -> Iterator[tuple[Path, str]]:
+    """Yield the path and value of each node name in the argument of a valid `command`."""
+    for name, argument in command.items():
+        yield from _node_names(argument, COMMANDS[name].argument, (name,))
+
+
+def _node_names(value: object, schema: Schema, path: Path) -> Iterator[tuple[Path, str]]:
+    schema = matching_alternative(value, schema)
+    if schema is NODE and isinstance(value, str):
+        yield path, value
+    elif isinstance(value, list):
+        for index, item in enumerate(value):
+            yield from _node_names(item, schema.get("items", {}), (*path, index))
+    elif isinstance(value, dict):
+        for key, item in value.items():
+            yield from _node_names(item, schema.get("properties", {}).get(key, {}), (*path, key))

@@ -1,0 +1,152 @@
+"""The loader reports all errors in a lesson at once, without errors that only follow from others."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from raftviz import lessons
+from raftviz.cli import main
+from raftviz.errors import LessonError
+from raftviz.lessons import recovery
+from raftviz.lessons.error_list import MAX_ERRORS
+from raftviz.lessons.starter import starter_challenge
+from tests.lessons.test_loader_errors import CASES, VALID_LESSON, Case, changed
+
+SEVEN_ERRORS = """\
+id: My First Lesson
+title: Failover: a first look
+cluster:
+  nodes: 3
+steps:
+  - title: Elect
+    do:
+      - timeout: node1
+      - settle
+  - title: Write
+    do:
+      - write: x=1
+      - settle: true
+  - title: Crash
+    do:
+      - kill: node2
+      - timeout: node 1
+    expect: {leader: none}
+"""
+HEAD = "id: a\ntitle: A\nsummary: A.\n"
+
+
+def load_error(text: str) -> LessonError:
+    with pytest.raises(LessonError) as caught:
+        lessons.loads(text, "a.yaml")
+    return caught.value
+
+
+def error_lines(text: str) -> list[int | None]:
+    return [each.line for each in load_error(text).errors]
+
+
+def test_seven_errors_take_one_round() -> None:
+    error = load_error(SEVEN_ERRORS)
+    expected = [
+        (1, "add `summary:`"),
+        (1, "use a-z"),
+        (2, "quote any value"),
+        (9, "`settle: true`"),
+        (12, "`write: {key: x, value: 1}`"),
+        (16, "did you mean `crash: node2`?"),
+        (17, "did you mean `node1`?"),
+    ]
+    for each, (line, hint) in zip(error.errors, expected, strict=True):
+        assert each.line == line
+        assert hint in (each.hint or "")
+        assert each.localize("zh") != str(each)
+    assert error in error.errors
+    assert not error.has_more
+
+
+@pytest.mark.parametrize(
+    ("command", "hint"),
+    [
+        ("kill: leader", "did you mean `crash: leader`?"),
+        ("put: {key: y, value: 2}", "did you mean `write: {key: y, value: 2}`?"),
+        ("set: x=1", "did you mean `write: {key: x, value: 1}`?"),
+        ("wait: 30", "did you mean `advance: 30`?"),
+        ("sleep: long", "did you mean `advance: 250`?"),
+        ("restrat: node3", "did you mean `restart: node3`?"),
+        ("crash node2", "such as `crash: node2`"),
+        ("crash:", "as in `crash: node1`"),
+        ("xyzzy: 1", "Lesson format"),
+    ],
+)
+def test_invalid_command_gets_one_suggestion(command: str, hint: str) -> None:
+    error = load_error(f"{HEAD}steps:\n  - do:\n      - {command}\n")
+    assert hint in (error.hint or "")
+    assert "force_new_cluster" not in str(error)
+
+
+@pytest.mark.parametrize(
+    ("text", "lines"),
+    [
+        (VALID_LESSON.replace("summary:", "sumary:"), [3]),
+        (HEAD + "clustr: {nodes: 5}\nsteps: [{do: {crash: node5}}]", [4]),
+        (HEAD + "cluster: {nodes: five}\nsteps:\n- do: {crash: node5}\n- do: {kill: a}", [4, 7]),
+        (HEAD + "cluster: {protocol: paxso}\nsteps: [{expect: {node1: {ballot: 1}}}]", [4]),
+        (HEAD + "steps:\n  - do: crash: node1\n", [5]),
+        (HEAD + "step: 1\nsteps:\n  - 7\n  - do: {kill: node1}\n", [4, 6, 7]),
+        ("id:a\ntitle: A: b\nsummary：A\nsteps:\n  - say: {node1.term} it is\n  - 7", [1, 2, 3, 5, 6]),
+        (HEAD + "steps: [\n  {title: 7}", [5]),
+        (HEAD + "level: x\ncluster: {options: {x: 1}}\nsteps: [{title: A}]", [4, 5]),
+        (HEAD + "level: x\nsteps:\n- do: [add_node: n4, crash: n4, crash: leader]", [4]),
+    ],
+)  # fmt: skip
+def test_only_independent_errors_are_reported(text: str, lines: list[int]) -> None:
+    assert error_lines(text) == lines
+
+
+@pytest.mark.parametrize("case", CASES.values(), ids=list(CASES))
+def test_any_error_leaves_the_rest_of_the_file_readable(case: Case) -> None:
+    error = load_error(changed(case[0], case[1]) + "  - do: {kill: node1}\n")
+    assert error.errors == sorted(error.errors, key=lambda each: each.line or 0)
+    assert all(each.line for each in error.errors)
+
+
+@pytest.mark.parametrize("step", ["7", "do: {kill: node1}", "title: a: b"])
+def test_checking_stops_at_the_limit(step: str) -> None:
+    error = load_error(HEAD + "steps:\n" + f"  - {step}\n" * 100)
+    assert (len(error.errors), error.has_more) == (MAX_ERRORS, True)
+
+
+def test_errors_in_a_challenge_are_reported_together() -> None:
+    text = starter_challenge()
+    for old, new in (
+        ("- timeout: node1", "- timeout node1"),
+        ("isolate, heal", "kill, heal"),
+        ("state: candidate", "state: boss"),
+        ("{node2: {state", "{node7: {state"),
+        ("success:", "sucess:"),
+        ("- timeout: node2", "- elect: node2"),
+    ):
+        text = text.replace(old, new)
+    errors = load_error(text).errors
+    assert [each.line for each in errors] == [13, 15, 18, 20, 23, 25]
+    assert errors[1].hint == "did you mean `crash`?"
+
+
+def test_reparsing_is_bounded(monkeypatch: pytest.MonkeyPatch) -> None:
+    text = HEAD + "steps:\n" + "  - title: a: b\n" * 10
+    monkeypatch.setattr(recovery, "MAX_REPARSED_CHARACTERS", len(text) + 1)
+    assert error_lines(text) == [5, 6]
+
+
+def test_check_reports_all_errors_in_all_files(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    (tmp_path / "a.yaml").write_text(SEVEN_ERRORS, "utf-8")
+    (tmp_path / "b.yaml").write_text(HEAD + "steps:\n- do: {crash: n8}\n- do: {crash: n9}", "utf-8")
+    (tmp_path / "c.yaml").write_text(VALID_LESSON, "utf-8")
+    assert main(["check", str(tmp_path)]) == 2
+    out, err = capsys.readouterr()
+    assert (err.count("a.yaml:"), err.count("b.yaml:")) == (7, 2)
+    assert "ok   sound" in out
