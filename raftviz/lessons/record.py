@@ -1,16 +1,14 @@
 """Recording of a run as a lesson: commands become steps, and outcomes become expectations.
 
-Each user action starts a step, titled with its narration. Time that passes afterward belongs to
-that step, except that a leader election or a safety violation gets a step of its own.
+Each user action starts a step, which also covers the time until the next action. The title names the
+action, and the text narrates its consequences.
 """
 
 from __future__ import annotations
 
 import re
-from bisect import bisect_right
 from collections.abc import Generator, Mapping, Sequence
 from dataclasses import dataclass, field
-from operator import itemgetter
 from typing import Any, cast
 
 from raftviz import narrate
@@ -21,6 +19,14 @@ from raftviz.lessons.document import Expect, LessonDocument, StepDocument, expec
 from raftviz.lessons.links import escape_links
 from raftviz.lessons.model import Lesson, Translation
 from raftviz.lessons.schema_parts import GAP
+from raftviz.lessons.waits import (
+    TIME_COMMANDS,
+    Wait,
+    WaitRewriter,
+    committed_index,
+    is_election_win,
+    is_time_command,
+)
 from raftviz.lessons.yaml_writer import dumping
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.command_types import Command
@@ -30,15 +36,15 @@ from raftviz.simulation import Simulation
 from raftviz.simulation.inputs import LessonConfig, initial_config
 from raftviz.utils.generators import batches, finish, yielding
 
-#: Commands that only advance time. They extend the current step instead of starting one.
-_TIME_COMMANDS = ("advance", "step", "run_until", "settle")
-_MAX_ADVANCE_US = 10_000_000
-_SLICE_US = 5_000
+#: Commands that run scheduled items in order, exactly as the passing of time does.
+_PLAYBACK_COMMANDS = ("advance", "step")
+_MAX_MERGED_STEPS = 1_000
+_MAX_COMMANDS = 100
+"""Maximum number of commands in one lesson step."""
 _EVENTS_PER_SLICE = 400
 _KEPT_EVENTS = 20_000
 """Number of recent events that the replay keeps in memory."""
 _MAX_SENTENCES = 4
-_NOTABLE = (ev.INVARIANT_VIOLATED, ev.ROLE_CHANGED, ev.CRASHED, ev.RESTARTED, ev.LOG_TRUNCATED)
 _MAX_TITLE_LENGTH = 120
 _START = -1
 _MAX_STEPS = 100
@@ -47,11 +53,17 @@ _MAX_STEPS = 100
 
 @dataclass(slots=True)
 class _Step:
-    """A step being recorded. `notable` holds the first few events that are worth narrating."""
+    """A step being recorded.
+
+    `is_action` means that the title names an action or an outcome, whose consequences belong here.
+    `notable` holds the first few events of
+    each rank that are worth narrating.
+    """
 
     title: str
+    is_action: bool = False
     do: list[Command] = field(default_factory=list)
-    notable: list[Event] = field(default_factory=list)
+    notable: dict[int, list[Event]] = field(default_factory=dict)
 
 
 def recorded(
@@ -76,8 +88,10 @@ def recording(
     """Return a run as lesson YAML in `lang`, yielding periodically while working.
 
     The result is a draft for an author: each step has a title, narration and expectations. Running
-    it reproduces the run, except that a command interrupted by a branch is executed in full. If the
-    run started from the lesson `script`, its summary is kept, and so are its steps and titles until
+    it produces the same events in the same order, except that a command interrupted by a branch is
+    executed in full. Times may be rounded (see `waits`).
+
+    If the run started from the lesson `script`, its summary is kept, and so are its steps and titles until
     the run diverges. Raise LessonError if the run has no commands or needs too many steps, or
     if it has more than `max_events` events. Anything that `simulation` does after the first yield is
     left out.
@@ -103,7 +117,9 @@ def recording(
     lesson: LessonDocument = {
         "id": lesson_id,
         "title": title or lesson_id,
-        "summary": translation.summary if translation else _narrate(events[0], events, lang),
+        "summary": translation.summary
+        if translation
+        else narrate.text(narrate.sentence("lesson.recorded"), lang),
         "level": "beginner",
         "cluster": cast("LessonConfig", cluster),
     }
@@ -112,14 +128,73 @@ def recording(
     if replay.start_error:
         lesson["cluster"]["allow_unreachable"] = True
     titles = _titles(script, lang, log) if script else {}
-    milestones: list[tuple[int, Event]] = []
-    if any("run_to" in item for item in log):
-        for part in batches(events, _EVENTS_PER_SLICE):
-            milestones += [(event.time, event) for event in part if _starts_step(event)]
-            yield
-    recorder = _Recorder(replay, events, milestones, lang, titles, max_events)
-    lesson["steps"] = yield from recorder.steps(log)
+    plan = yield from _planning(log, events, titles)
+    headlines = yield from _finding_headlines(events)
+    recorder = _Recorder(replay, events, headlines, lang, titles, max_events)
+    lesson["steps"] = yield from recorder.steps(plan)
     return (yield from dumping(lesson))
+
+
+def _planning(
+    log: Sequence[CommandLogItem], events: Sequence[Event], titles: Mapping[int, object]
+) -> Generator[None, None, list[Command | Wait]]:
+    """Convert a command log to commands and waits, merging adjacent items that only pass time.
+
+    The first items, which have `titles` from a lesson, stay as they are.
+    """
+    plan: list[Command | Wait] = []
+    fixed = sum(position != _START for position in titles)
+    for item in log:
+        yield
+        command: Any = item.get("command")
+        if len(plan) < fixed:
+            plan.append(command)
+        elif command is None or ("stop" in item and _passes_time(command)):
+            while len(plan) > fixed and _passes_time(plan[-1]):
+                plan.pop()
+            plan.append(Wait(events[item["stop"] - 1].time if "stop" in item else item["run_to"]))
+        elif len(plan) > fixed and (steps := _merged_steps(plan[-1], command)):
+            plan[-1] = {"step": steps}
+        else:
+            plan.append(command)
+    return plan
+
+
+def _passes_time(item: Command | Wait) -> bool:
+    return isinstance(item, Wait) or next(iter(item)) in _PLAYBACK_COMMANDS
+
+
+def _merged_steps(first: Command | Wait, second: Command) -> int:
+    """Return the total count of two `step` commands, or 0 if they cannot be merged."""
+    if isinstance(first, Wait) or "step" not in first or "step" not in second:
+        return 0
+    total = first["step"] + second["step"]
+    return total if total <= _MAX_MERGED_STEPS else 0
+
+
+def _finding_headlines(events: Sequence[Event]) -> Generator[None, None, dict[int, Event]]:
+    """Return the most important event after each number of user actions, if there is one."""
+    headlines: dict[int, Event] = {}
+    actions = 0
+    for batch in batches(events, _EVENTS_PER_SLICE):
+        for event in batch:
+            actions += event.kind == ev.COMMAND and event.seq > 1 and not is_time_command(event)
+            rank = _rank(event)
+            if rank and (actions not in headlines or rank > _rank(headlines[actions])):
+                headlines[actions] = event
+        yield
+    return headlines
+
+
+def _rank(event: Event) -> int:
+    """Return how much `event` deserves a sentence in a step's text, or 0 if it does not."""
+    if event.kind == ev.INVARIANT_VIOLATED:
+        return 4
+    if is_election_win(event) or event.kind == ev.CHECKED:
+        return 3
+    if event.kind in (ev.CLIENT_REPLY, ev.CLIENT_GAVE_UP, ev.LOG_TRUNCATED, ev.CHOSEN):
+        return 2
+    return int(event.kind in (ev.ROLE_CHANGED, ev.SNAPSHOT_INSTALLED) or committed_index(event) > 0)
 
 
 def _check_length(events: Sequence[Event], max_events: int | None) -> None:
@@ -134,16 +209,16 @@ def id_of(title: str) -> str:
 
 
 class _Recorder:
-    """Recorder that replays a command log and produces one lesson step per action.
+    """Recorder that replays a run and produces one lesson step per action.
 
-    `milestones` are the events of the `original` run that get a step of their own, with their times.
+    `headlines` are the events of the `original` run that may title a step that has no action.
     """
 
     def __init__(
         self,
         simulation: Simulation,
         original: Sequence[Event],
-        milestones: Sequence[tuple[int, Event]],
+        headlines: Mapping[int, Event],
         lang: str,
         titles: Mapping[int, str | None],
         max_events: int | None,
@@ -151,7 +226,11 @@ class _Recorder:
         self._simulation = simulation
         self._original = original
         self._max_events = max_events
-        self._milestones = milestones
+        self._headlines = headlines
+        self._action_count = 0
+        self._commit_index = 0
+        self._seen = 0
+        """Number of events so far, not counting time commands."""
         self._lang = lang
         self._titles = titles
         self._steps: list[StepDocument] = []
@@ -162,32 +241,43 @@ class _Recorder:
             for field in simulation.description.fields
             if field.line and field.type not in (Holds.LOG, Holds.VALUES)
         ]
-        self._step = _Step(titles.get(_START) or _narrate(original[0], original, lang))
+        self._step = _Step(titles.get(_START) or _as_title(_narrate(original[0], original, lang)))
         for event in simulation.event_log:
             self._observe(event)
         simulation.on_event = self._observe
 
     def _observe(self, event: Event) -> None:
-        if event.kind in _NOTABLE and len(self._step.notable) < _MAX_SENTENCES:
-            self._step.notable.append(event)
+        self._seen += not is_time_command(event)
+        index = committed_index(event)
+        if 0 < index <= self._commit_index:
+            return  # Another node only learns what has been narrated already.
+        self._commit_index = max(self._commit_index, index)
+        if rank := _rank(event):
+            events = self._step.notable.setdefault(rank, [])
+            if len(events) < _MAX_SENTENCES:
+                events.append(event)
 
-    def steps(self, log: Sequence[CommandLogItem]) -> Generator[None, None, list[StepDocument]]:
-        """Replay the command log, yielding periodically, and return the lesson steps."""
-        for position, item in enumerate(log):
+    def steps(self, plan: Sequence[Command | Wait]) -> Generator[None, None, list[StepDocument]]:
+        """Replay the commands and waits in `plan`, yielding periodically, and return the steps."""
+        rewriter = WaitRewriter(plan, self._original)
+        for position, item in enumerate(plan):
             yield
-            command = item.get("command")
+            is_action = not isinstance(item, Wait) and next(iter(item)) not in TIME_COMMANDS
+            self._action_count += is_action
             if position in self._titles:
-                title = self._titles[position]
-                if title is not None:
+                if (title := self._titles[position]) is not None:
                     self._start_step(title)
-                yield from self._execute(command or {})
-            elif command is None:
-                yield from self._run_until(item["run_to"])
-            elif next(iter(command)) in _TIME_COMMANDS:
-                yield from self._execute(command)
+            elif is_action and not isinstance(item, Wait):
+                self._start_step(title_of(item, self._lang), is_action=True)
+            elif not self._step.is_action:
+                self._start_headline_step()
+            if isinstance(item, Wait):
+                for command in (
+                    yield from rewriter.rewriting(self._simulation, position, self._seen)
+                ):
+                    yield from self._execute(command)
             else:
-                self._start_step(title_of(command, self._lang))
-                yield from self._execute(command)
+                yield from self._execute(item)
         self._start_step("")
         expected = self._steps[-1].setdefault("expect", {})
         expected |= self._expect_full_state()
@@ -197,48 +287,21 @@ class _Recorder:
         return self._steps
 
     def _execute(self, command: Command) -> Generator[None, None, None]:
-        yield from self._replay(self._simulation.redoing(command))
+        """Add `command` to the current step and run it, within the limits on events and memory."""
+        if len(self._step.do) == _MAX_COMMANDS:
+            self._start_step(narrate.text(narrate.sentence("lesson.later"), self._lang), True)
         self._step.do.append(command)
-
-    def _replay(self, work: Generator[int, None, object]) -> Generator[None, None, None]:
-        """Run a command or an advance of time, within the limits on events and memory."""
-        yield from yielding(None, work)
+        yield from yielding(None, self._simulation.redoing(command))
         _check_length(self._simulation.event_log, self._max_events)
         self._simulation.forget(_KEPT_EVENTS)
 
-    def _run_until(self, until: int) -> Generator[None, None, None]:
-        """Advance to the time `until`, starting a lesson step for each new leader or violation."""
-        first, end = (
-            bisect_right(self._milestones, time, key=itemgetter(0))
-            for time in (self._simulation.now_us, until)
-        )
-        for time, event in self._milestones[first:end]:
-            if time > self._simulation.now_us:
-                self._start_step(_narrate(event, self._original, self._lang))
-                yield from self._advance(time)
-                if time < until:
-                    self._start_step(self._later_title())
-        yield from self._advance(until)
+    def _start_headline_step(self) -> None:
+        """Start a step for what happens before the next action, unless nothing notable does."""
+        event = self._headlines.get(self._action_count)
+        if event and event.time > self._simulation.now_us:
+            self._start_step(_as_title(_narrate(event, self._original, self._lang)), is_action=True)
 
-    def _advance(self, until: int) -> Generator[None, None, None]:
-        """Advance the simulation to the time `until`, adding `advance` commands to the lesson step.
-
-        Yield after each small time slice.
-        """
-        simulation = self._simulation
-        while simulation.now_us < until:
-            start = simulation.now_us
-            stop = min(until, start + _MAX_ADVANCE_US)
-            while simulation.now_us < stop:
-                time = stop if simulation.nothing_pending else simulation.now_us + _SLICE_US
-                yield from self._replay(simulation.running_to(min(stop, time)))
-                yield
-            self._step.do.append({"advance": _ms(stop - start)})
-
-    def _later_title(self) -> str:
-        return narrate.text(narrate.sentence("lesson.later"), self._lang)
-
-    def _start_step(self, title: str) -> None:
+    def _start_step(self, title: str, is_action: bool = False) -> None:
         """Finish the lesson step being recorded, and start a new one with `title`."""
         if self._step.do or not self._steps:
             if len(self._steps) >= _MAX_STEPS:
@@ -247,13 +310,12 @@ class _Recorder:
                     most=str(_MAX_STEPS),
                 )
             self._steps.append(self._finish_step())
-        self._step = _Step(title[:_MAX_TITLE_LENGTH])
+        self._step = _Step(title[:_MAX_TITLE_LENGTH], is_action)
 
     def _finish_step(self) -> StepDocument:
         step, simulation = self._step, self._simulation
         written: StepDocument = {"title": step.title}
-        sentences = [_narrate(event, simulation.event_log, self._lang) for event in step.notable]
-        narration = " ".join(dict.fromkeys(sentences))
+        narration = self._narration(step)
         if narration and step.do:
             written["say"] = escape_links(narration)
         if step.do:
@@ -269,6 +331,16 @@ class _Recorder:
             written["expect"] = expected
         self._before = simulation.view()["nodes"]
         return written
+
+    def _narration(self, step: _Step) -> str:
+        """Narrate a step's most important events in order, without repeating its title."""
+        sentences: dict[str, int] = {}
+        for rank in sorted(step.notable, reverse=True):
+            for event in step.notable[rank]:
+                sentence = _narrate(event, self._simulation.event_log, self._lang)
+                if len(sentences) < _MAX_SENTENCES and _as_title(sentence) != step.title:
+                    sentences.setdefault(sentence, event.seq)
+        return " ".join(sorted(sentences, key=sentences.__getitem__))
 
     def _expect_changes(self) -> Expect:
         nodes = self._simulation.view()["nodes"]
@@ -315,7 +387,11 @@ class _Recorder:
 
 def title_of(command: Mapping[str, object], lang: str = "en") -> str:
     """Return a step title in `lang` that describes `command`."""
-    title = narrate.text(narrate.describe_command(command), lang)
+    return _as_title(narrate.text(narrate.describe_command(command), lang))
+
+
+def _as_title(title: str) -> str:
+    """Capitalize a sentence, remove its final period and shorten it to the length of a title."""
     first = title.partition(" ")[0]
     capitalized = title if re.search(r"\d", first) else title[:1].upper() + title[1:]
     return capitalized.removesuffix(".").removesuffix("。")[:_MAX_TITLE_LENGTH]
@@ -361,19 +437,7 @@ def _is_leader(node: Mapping[str, Any]) -> bool:
     return bool(node["state"] == LEADER and not node["crashed"])
 
 
-def _starts_step(event: Event) -> bool:
-    """Return whether `event` gets its own step: it is a safety violation or a node becoming leader."""
-    return event.kind == ev.INVARIANT_VIOLATED or (
-        event.kind == ev.ROLE_CHANGED and event.data_as(ev.ROLE_CHANGED)["to"] == LEADER
-    )
-
-
 def _narrate(event: Event, events: Sequence[Event], lang: str) -> str:
     sentence = narrate.describe_event(event, lambda seq: events[seq - 1])
     assert sentence is not None, event.kind
     return narrate.text(sentence, lang)
-
-
-def _ms(span_us: int) -> float | int:
-    """Convert microseconds to milliseconds, as an int if the result is whole."""
-    return span_us // 1000 if span_us % 1000 == 0 else span_us / 1000

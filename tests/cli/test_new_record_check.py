@@ -12,9 +12,10 @@ from queue import Queue
 import pytest
 import yaml
 
-from raftviz import Simulation, lessons, narrate
+from raftviz import Simulation, lessons
 from raftviz.cli import main
 from raftviz.errors import LessonError
+from raftviz.lessons.waits import TIME_COMMANDS
 from raftviz.session import Moment, SavedBranch, Session, dumps
 from tests.lessons.cached_runs import played as played_lesson
 
@@ -66,11 +67,12 @@ def test_recorded_commands_become_steps() -> None:
     assert run.failures == []
     assert run.simulation.view()["nodes"] == played().view()["nodes"]
     done = [next(iter(command)) for step in lesson.steps for command in step.do]
-    assert [name for name in done if name != "advance"] == ["write", "crash"]
+    assert [name for name in done if name not in TIME_COMMANDS] == ["write", "crash"]
     titles = [step.title for step in lesson.steps]
     assert "A client asks to set x = 1" in titles
-    assert sum("becomes the leader for term" in title for title in titles) == 2
-    assert titles.count(narrate.text(narrate.sentence("lesson.later"), "en")) == 2
+    assert len(titles) == 4, "the start, the first election and the two actions"
+    assert "becomes the leader for term 1" in titles[1]
+    assert "becomes the leader for term 2" in lesson.steps[3].say
     assert lesson.cluster["options"] == {"pre_vote": True}
     assert all(step.expect for step in lesson.steps[-1:])
 

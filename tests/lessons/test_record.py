@@ -1,0 +1,90 @@
+"""A recorded run has readable steps and waits, and reproduces the same events."""
+
+from __future__ import annotations
+
+import pytest
+
+from raftviz import Simulation, lessons
+from raftviz.lessons import waits
+
+ACTIONS = (
+    ({"write": {"key": "x", "value": 1}}, 117_932),
+    ({"crash": "leader"}, 641_277),
+    ({"isolate": "node5"}, 83_519),
+    ({"heal": True}, 201_733),
+)
+
+
+def played(protocol: str = "raft", seed: int = 1) -> Simulation:
+    simulation = Simulation(nodes=5, seed=seed, timers="auto", protocol=protocol)
+    simulation.do({"advance": 120})
+    simulation.run_to(731_417)
+    for command, wait_us in ACTIONS:
+        simulation.do(command)
+        simulation.run_to(simulation.now_us + wait_us)
+    return simulation
+
+
+def history(simulation: Simulation) -> list[tuple[object, ...]]:
+    return [
+        (event.kind, event.node, {key: each for key, each in event.data.items() if key != "due"})
+        for event in simulation.events
+        if not waits.is_time_command(event)
+    ]
+
+
+def record(simulation: Simulation) -> lessons.Lesson:
+    """Record a run, and assert that the lesson passes and has the same events."""
+    lesson = lessons.loads(lessons.recorded(simulation, "a"), "a.yaml")
+    run = lessons.run(lesson)
+    assert run.failures == []
+    assert history(run.simulation) == history(simulation)
+    return lesson
+
+
+def advances(lesson: lessons.Lesson) -> list[float]:
+    return [each["advance"] for step in lesson.steps for each in step.do if "advance" in each]
+
+
+@pytest.mark.parametrize("seed", [1, 2, 3])
+@pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
+def test_each_action_is_one_step_with_round_waits(protocol: str, seed: int) -> None:
+    lesson = record(played(protocol, seed))
+    assert [next(iter(step.do[0])) for step in lesson.steps[2:]] == [
+        next(iter(command)) for command, _ in ACTIONS
+    ]
+    assert lesson.steps[1].do[0] == {"run_until": {"elected": True}}
+    assert all(each == round(each, 1) for each in advances(lesson))
+    assert not any(step.title.lower() in step.say.lower() for step in lesson.steps)
+
+
+def test_manual_run_settles_and_omits_idle_time() -> None:
+    simulation = Simulation(timers="manual")
+    simulation.run_to(5_123)
+    simulation.do({"timeout": "node1"})
+    simulation.run_to(917_932)
+    start, election = record(simulation).steps
+    assert (start.do, election.do) == ((), ({"timeout": "node1"}, {"settle": True}))
+    assert "node1 has votes from a majority" in election.say
+
+
+def test_waits_stay_exact_beyond_the_budget(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(waits, "MAX_TRIAL_EVENTS", 1)
+    assert advances(record(played())) == [731.417, *(wait / 1000 for _, wait in ACTIONS)]
+
+
+def test_branch_from_the_middle_of_a_wait_ends_the_wait_there() -> None:
+    simulation = Simulation(seed=1, timers="auto")
+    simulation.run_to(900_000)
+    branch = simulation.fork(at=next(filter(waits.is_election_win, simulation.events)).seq)
+    branch.do({"crash": "leader"})
+    record(branch)
+
+
+def test_many_time_commands_fit_in_a_lesson() -> None:
+    simulation = Simulation(seed=1, timers="auto")
+    for _ in range(30):
+        simulation.do({"step": 1})
+    for _ in range(120):
+        simulation.do({"advance": 1})
+    assert record(simulation).steps[1].do[0] == {"step": 30}
