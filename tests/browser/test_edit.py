@@ -10,6 +10,7 @@ from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz import lessons
 from tests.browser.room import Room
+from tests.lessons.test_all_errors import SEVEN_ERRORS
 from tests.server.process import Server
 
 pytestmark = pytest.mark.usefixtures("context_pool")
@@ -40,8 +41,8 @@ def test_draft_is_edited_validated_saved_and_opened(
     page.keyboard.press("Escape")
 
     page.keyboard.type("stpes: 1")
-    expect(page.get_by_text("Fix the errors to run this lesson.")).to_be_visible()
-    wrong = page.get_by_role("button", name="line 39 unknown key `stpes`")
+    expect(page.get_by_text("Fix 1 error to run this lesson.")).to_be_visible()
+    wrong = page.get_by_role("button", name="line 39 unknown key stpes")
     expect(wrong).to_be_visible()
     expect(page.get_by_role("button", name="Present", exact=True)).to_be_disabled()
     expect(page.get_by_text("Showing the last working version")).to_be_visible()
@@ -86,6 +87,8 @@ def test_draft_is_edited_validated_saved_and_opened(
     page.keyboard.press("Escape")  # If the completion list has opened, Enter would accept it.
     page.keyboard.press("Enter")
     page.keyboard.type("settle: true")
+    as_challenge = page.get_by_role("link", name="Try it as a challenge")
+    expect(as_challenge).to_have_attribute("href", "/challenge/elect-node3")
     solved = page.get_by_role("link", name="Next exercise: A term without a leader")
     expect(solved).to_be_visible()
     page.goto(f"{server.url}/edit?exercise=elect-node3")
@@ -105,6 +108,31 @@ def test_sandbox_run_can_be_exported_as_a_lesson(
         dialog.get_by_role("button", name="Save Lesson").click()
     made = lessons.loads(Path(download.value.path()).read_text("utf-8"), "made.yaml")
     assert [command for step in made.steps for command in step.do] == [{"crash": "node2"}]
+    room.page.evaluate("text => localStorage.setItem('raftviz:draft', text)", SEVEN_ERRORS)
     with room.page.context.expect_page() as opened:
-        dialog.get_by_role("link", name="Open in editor").click()
-    expect(opened.value.get_by_text("All checks passed (2 steps).")).to_be_visible()
+        dialog.get_by_role("button", name="Open in editor").click()
+    editor = opened.value
+    expect(editor.get_by_text("All checks passed (2 steps).")).to_be_visible()
+    recording = text_of(editor)
+
+    editor.get_by_role("button", name="Restore previous draft").click()
+    expect(editor.get_by_text("Fix 7 errors to run this lesson.")).to_be_visible()
+    expect(editor.get_by_role("list", name="Problems")).not_to_contain_text("`")
+    editor.get_by_role("button", name="did you mean crash: node2?").click()
+    expect(editor.locator(".cm-activeLine")).to_contain_text("kill: node2")
+    editor.get_by_label("Start from…").select_option(index=2)
+    expect(editor.get_by_text("All checks passed (2 steps).")).to_be_visible()
+    assert text_of(editor) == recording
+
+    # The fixture fails the test if typing over a selection logs a console error.
+    editor.get_by_role("textbox", name="Lesson source (YAML)").click()
+    editor.keyboard.press("Control+A")
+    editor.keyboard.type("id: a")
+    expect(editor.get_by_text("Fix 3 errors to run this lesson.")).to_be_visible()
+    assert text_of(editor) == "id: a"
+
+    editor.get_by_label("Start from…").select_option(label="A new challenge")
+    expect(editor.get_by_text("The solution meets every goal in 1 move.")).to_be_visible()
+    with editor.context.expect_page() as opened:
+        editor.get_by_role("button", name="Try the challenge").click()
+    expect(opened.value.get_by_text("Make node2 the leader").first).to_be_visible()

@@ -10,8 +10,8 @@ import flask
 
 from raftviz.engine.core.settings import DEFAULT_TIMING
 from raftviz.lessons import Lesson
-from raftviz.server.content.catalog import beginner_path, build_catalog
 from raftviz.lessons.starter import starter_challenge, starter_lesson
+from raftviz.server.content.catalog import beginner_path, build_catalog
 from raftviz.server.content.format_reference import command_table, key_tables
 from raftviz.server.content.glossary import glossary_by_letter
 from raftviz.server.content.lectures import exercise_cards, find_exercise, translated_plans
@@ -69,6 +69,7 @@ def blueprint(
             "chapters": build_catalog(lessons, language),
             "path": beginner_path(lessons, language),
             "lesson_count": len(lessons),
+            "challenges": lesson_library.challenges.cards(language),
             "searching": any(map(flask.request.args.get, ("q", "level"))),
             "protocols": list(PROTOCOLS),
             "options": PROTOCOLS[DEFAULT_PROTOCOL].offered_options,
@@ -91,6 +92,11 @@ def blueprint(
             edition=lesson_library.edition(found.id),
         )
 
+    @pages.get("/challenge/<challenge_id>", strict_slashes=False)
+    def challenge(challenge_id: str) -> str:
+        found = lesson_library.challenges.find(challenge_id)
+        return room("challenge", lesson_title(found, locale.request_language()), challenge=found.id)
+
     @pages.get("/lesson/<lesson_id>/sheet", strict_slashes=False)
     def paper(lesson_id: str) -> str:
         found = build_worksheet(lesson_library.run(lesson_id), locale.request_language())
@@ -106,6 +112,7 @@ def blueprint(
             title=locale.translate("lectures.title"),
             plans=translated_plans(lesson_library, language),
             titles={card["id"]: card["title"] for card in lesson_library.cards(language)},
+            challenges=lesson_library.challenges.cards(language),
             exercises={card["id"]: card for card in exercise_cards(language)},
             answers=_wants_answers(),
         )

@@ -32,6 +32,7 @@ import { tags } from '@lezer/highlight';
 import { t } from '../lib/i18n.js';
 import { newCommandEdit, enterInList, hasDash } from './command_list.js';
 import { nodesOf, contextAt, suggestions, defaultValue } from './completion.js';
+import { renderMessage } from './problem_list.js';
 
 /**
  * @typedef {{line: number|null, message: string, severity: 'error'|'warning'}} Problem An error or warning. `line` is
@@ -75,9 +76,28 @@ const editorTheme = EditorView.theme({
   '.cm-tooltip-autocomplete > ul > li[aria-selected]': { color: 'var(--on-accent)', backgroundColor: 'var(--accent)' },
   '.cm-completionDetail': { fontFamily: 'var(--sans)', fontStyle: 'normal', opacity: '0.85' },
   '.cm-diagnostic': { fontFamily: 'var(--sans)' },
+  '.cm-diagnostic code': { fontFamily: 'var(--mono)' },
   '.cm-diagnostic-error': { borderLeftColor: 'var(--danger)' },
   '.cm-diagnostic-warning': { borderLeftColor: 'var(--ink-3)' },
 });
+
+/**
+ * Replaces the selection with typed text. When Chrome does this itself, it copies the selection's colors into a style
+ * attribute, which the Content Security Policy forbids.
+ * @param {InputEvent} event
+ * @param {EditorView} view
+ * @returns {boolean} Whether the event was handled.
+ */
+function typeOverSelection({ inputType, data }, view) {
+  const { from, to, empty } = view.state.selection.main;
+  if (empty || inputType !== 'insertText' || !data) return false;
+  const insert = () =>
+    view.state.update(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+  if (!view.state.facet(EditorView.inputHandler).some((handle) => handle(view, from, to, data, insert))) {
+    view.dispatch(insert());
+  }
+  return true;
+}
 
 /**
  * Creates the CodeMirror editor for a lesson's YAML source inside `host`.
@@ -189,6 +209,7 @@ export function createCodeEditor(host, { schema, changed, moved }) {
         editorTheme,
         autocompletion({ override: [complete], icons: false }),
         EditorView.lineWrapping,
+        EditorView.domEventHandlers({ beforeinput: typeOverSelection }),
         EditorView.inputHandler.of(
           (editor, from, _to, typed) => typed === '-' && hasDash(editor.state.doc.toString(), from),
         ),
@@ -230,7 +251,9 @@ export function createCodeEditor(host, { schema, changed, moved }) {
       }),
     mark(problems) {
       const marks = problems.flatMap(({ line: number, message, severity }) =>
-        number === null ? [] : [{ ...lineRange(number), message, severity }],
+        number === null
+          ? []
+          : [{ ...lineRange(number), message, severity, renderMessage: () => renderMessage(message) }],
       );
       view.dispatch(setDiagnostics(view.state, marks));
     },

@@ -204,6 +204,10 @@ export function suggestions(root, context, nodes = []) {
       if (schema.patternProperties || typeof schema.additionalProperties === 'object') {
         for (const label of nodes) add({ label, detail: '', isKey: true, required: false });
       }
+      // The start of a list item may be a key or a value.
+      if (context.path.at(-1) === 0) {
+        for (const value of schema.enum ?? []) add({ label: String(value), detail: '', isKey: false, required: false });
+      }
     } else {
       const values =
         schema.enum ?? ('const' in schema ? [schema.const] : schema.type === 'boolean' ? [true, false] : []);
@@ -221,7 +225,7 @@ export function suggestions(root, context, nodes = []) {
 }
 
 /** The keys whose values are command lists. */
-export const COMMAND_LIST_KEYS = ['do', 'after'];
+export const COMMAND_LIST_KEYS = ['do', 'after', 'setup', 'solution'];
 
 /**
  * @param {Schema} root

@@ -31,6 +31,15 @@ const RATE_LIMIT_KINDS = ['drafts.fast', 'drafts.busy', 'jobs.browser', 'jobs.ad
  */
 
 /**
+ * @param {import('../types.js').ErrorInfo & {line?: number|null}} error
+ * @param {Problem['severity']} severity
+ * @returns {Problem}
+ */
+function problemOf({ line = null, ...error }, severity) {
+  return { line, message: describeError({ ...error, where: null }), severity };
+}
+
+/**
  * Converts the server's validation response for a draft lesson into the editor's status, problem list and preview run.
  * @param {any} response The server's response.
  * @returns {Outcome}
@@ -39,12 +48,9 @@ export function outcomeOf(response) {
   if (!response.ok && RATE_LIMIT_KINDS.includes(response.error.kind))
     return { state: 'crowded', problems: [], run: null };
   if (!response.ok) {
-    const { line, ...error } = response.error;
-    return {
-      state: 'wrong',
-      problems: [{ line: line ?? null, message: describeError({ ...error, where: null }), severity: 'error' }],
-      run: null,
-    };
+    const errors = (response.errors ?? [response.error]).map((/** @type {any} */ each) => problemOf(each, 'error'));
+    if (response.more) errors.push({ line: null, message: t('edit.more'), severity: 'warning' });
+    return { state: 'wrong', problems: errors, run: null };
   }
   /** @type {Problem[]} */
   const problems = response.failures.map((/** @type {import('../types.js').Failure} */ failure) => ({
@@ -52,10 +58,8 @@ export function outcomeOf(response) {
     message: failureText(failure),
     severity: 'warning',
   }));
-  const state = problems.length > 0 ? 'failing' : 'good';
-  for (const { line, ...warning } of response.warnings) {
-    problems.push({ line, message: describeError({ ...warning, where: null }), severity: 'warning' });
-  }
+  const state = problems.length > 0 || response.challenge?.ok === false ? 'failing' : 'good';
+  for (const warning of response.warnings) problems.push(problemOf(warning, 'warning'));
   return { state, problems, run: response };
 }
 

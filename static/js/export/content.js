@@ -5,7 +5,6 @@
  * @module export/content
  */
 
-import { storeDraft } from '../lib/draft.js';
 import { speedText } from '../lib/format.js';
 import { language, t } from '../lib/i18n.js';
 import { DEFAULT_WINDOW, followCursor } from '../store/time_window.js';
@@ -148,7 +147,18 @@ export function createExportContent(source, model, typedRange) {
     }
   }
 
+  /**
+   * @param {AbortSignal} signal
+   * @param {RequestWatcher['progress']} progress
+   * @returns {Promise<string>} The displayed branch as the YAML source of a lesson.
+   */
+  async function recordLesson(signal, progress) {
+    const request = { branch: model.branch, title: model.session.title, lang: language() };
+    return (await source.ask('record', request, { signal, progress })).lesson;
+  }
+
   return {
+    recordLesson,
     range,
     hasStep: () => stepSpan(model, journal) !== null,
     /** @param {Range} range @returns {string} An error message if the video would be too long, otherwise empty. */
@@ -181,29 +191,24 @@ export function createExportContent(source, model, typedRange) {
     /**
      * @param {AbortSignal} signal
      * @param {RequestWatcher['progress']} progress Called with the completed fraction, from 0 to 1.
-     * @returns {Promise<{file: Blob, isDraft: boolean}>} The exported file. `isDraft` is true if a lesson was also
-     *   saved as this browser's editor draft.
+     * @returns {Promise<Blob>} The exported file.
      */
     async create(signal, progress) {
       if (chosen.as === 'session') {
         const moment = { branch: model.branch, seq: model.seq };
         const { session } = await source.ask('save', { moment }, { signal, progress });
-        return { file: sessionFile(session), isDraft: false };
+        return sessionFile(session);
       }
       if (chosen.as === 'lesson') {
-        const request = { branch: model.branch, title: model.session.title, lang: language() };
-        const { lesson } = await source.ask('record', request, { signal, progress });
-        return { file: new Blob([lesson], { type: 'application/yaml' }), isDraft: storeDraft(lesson) };
+        return new Blob([await recordLesson(signal, progress)], { type: 'application/yaml' });
       }
       const exportRange = range();
       if (typeof exportRange === 'string') throw new Error(exportRange);
-      if (isVideo()) return { file: await encodeVideo(exportRange, signal, progress), isDraft: false };
+      if (isVideo()) return encodeVideo(exportRange, signal, progress);
       const figure = figureOf(exportRange, currentMoment());
-      const file =
-        chosen.as === 'png'
-          ? await pngOf(figure, Number(chosen.png))
-          : new Blob([figure.svg], { type: 'image/svg+xml' });
-      return { file, isDraft: false };
+      return chosen.as === 'png'
+        ? await pngOf(figure, Number(chosen.png))
+        : new Blob([figure.svg], { type: 'image/svg+xml' });
     },
     /** Returns the file name suffix, for example "event-41". */
     nameEnd: () => (isFigure() ? `event-${model.seq}` : ''),

@@ -4,7 +4,8 @@
  * @module export/dialog
  */
 
-import { attr, html, text } from '../lib/dom.js';
+import { attr, createButton, html, text } from '../lib/dom.js';
+import { archiveDraft, storeDraft } from '../lib/draft.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { icon } from '../views/parts/icons.js';
@@ -45,19 +46,12 @@ export function createExportDialog(source) {
   const stop = html('button', { type: 'button', text: t('takeaway.cancel'), onclick: () => abortController?.abort() });
   const busy = html('div', { class: 'takeaway-busy', hidden: true }, [bar, percentLabel, stop]);
   const done = html('p', { class: 'takeaway-done', role: 'status' });
-  const editing = html('a', {
-    class: 'button quiet',
-    href: urlOf('/edit'),
-    target: '_blank',
-    rel: 'noopener',
-    hidden: true,
-    text: t('takeaway.lesson.edit'),
-  });
-  const saveButton = html('button', { type: 'button', class: 'primary', onclick: () => void save() });
+  const editButton = createButton(t('takeaway.lesson.edit'), () => void whileBusy(openInEditor), { class: 'quiet' });
+  const saveButton = html('button', { type: 'button', class: 'primary', onclick: () => void whileBusy(save) });
   const form = html(
     'form',
     { class: 'takeaway-form', method: 'dialog', onsubmit: (/** @type {Event} */ event) => event.preventDefault() },
-    [...options.fields, html('div', { class: 'takeaway-foot' }, [saveButton, busy, done, editing, errorMessage])],
+    [...options.fields, html('div', { class: 'takeaway-foot' }, [saveButton, busy, done, errorMessage])],
   );
   const print = html('button', {
     type: 'button',
@@ -76,6 +70,7 @@ export function createExportDialog(source) {
   const dialog = html('dialog', { class: 'takeaway', 'aria-labelledby': 'takeaway-title' }, [
     html('header', { class: 'takeaway-head' }, [
       html('h2', { id: 'takeaway-title', text: t('takeaway.title') }),
+      editButton,
       print,
       close,
     ]),
@@ -101,7 +96,6 @@ export function createExportDialog(source) {
     options.update(model, content.hasStep());
     text(saveButton, t('takeaway.save', { kind: formatName() }));
     text(done, '');
-    editing.hidden = true;
     previewCount += 1;
     const previewId = previewCount;
     preview.hidden = !isFigure();
@@ -150,19 +144,36 @@ export function createExportDialog(source) {
     text(percentLabel, fraction === null ? '' : `${Math.round(fraction * 100)} %`);
   }
 
-  async function save() {
+  /** @param {AbortSignal} signal */
+  async function save(signal) {
+    const file = await content.create(signal, progress);
+    signal.throwIfAborted();
+    const extension = { session: 'json', lesson: 'yaml' }[chosen.as] ?? chosen.as;
+    const name = fileName(model.session.title, content.nameEnd(), extension);
+    download(file, name);
+    text(done, t('takeaway.saved', { name, size: sizeText(file.size) }));
+  }
+
+  /** Records the run as the editor's new draft, and opens the editor. @param {AbortSignal} signal */
+  async function openInEditor(signal) {
+    const lesson = await content.recordLesson(signal, progress);
+    signal.throwIfAborted();
+    const previous = archiveDraft(lesson);
+    if (previous === 'failed' || !storeDraft(lesson)) throw new Error(t('takeaway.lesson.storage'));
+    const url = urlOf(`/edit?recorded=${previous === 'archived' ? 'replaced' : '1'}`);
+    // After a slow recording, the browser may block a new tab.
+    if (open(url, '_blank')) dialog.close();
+    else location.assign(url);
+  }
+
+  /** Runs an export with a progress bar, and shows any error. @param {(signal: AbortSignal) => Promise<void>} task */
+  async function whileBusy(task) {
     if (abortController) return;
     abortController = new AbortController();
     const { signal } = abortController;
     setBusy(true);
     try {
-      const { file, isDraft } = await content.create(signal, progress);
-      if (isDraft) editing.hidden = false;
-      signal.throwIfAborted();
-      const extension = { session: 'json', lesson: 'yaml' }[chosen.as] ?? chosen.as;
-      const name = fileName(model.session.title, content.nameEnd(), extension);
-      download(file, name);
-      text(done, t('takeaway.saved', { name, size: sizeText(file.size) }));
+      await task(signal);
       text(errorMessage, '');
     } catch (error) {
       if (!signal.aborted) {

@@ -8,14 +8,24 @@
 import { createCodeEditor } from '../editor/code_editor.js';
 import { createDraftCheck } from '../editor/draft_check.js';
 import { exerciseAfter, isSolved } from '../editor/exercise.js';
+import { problemItem } from '../editor/problem_list.js';
 import { html, text } from '../lib/dom.js';
-import { MAX_DRAFT_BYTES, readDraft, readExercise, storeDraft, storeExercise } from '../lib/draft.js';
-import { describeError } from '../lib/error_text.js';
+import {
+  MAX_DRAFT_BYTES,
+  archiveDraft,
+  readDraft,
+  readEarlierDrafts,
+  readExercise,
+  storeDraft,
+  storeExercise,
+} from '../lib/draft.js';
+import { describeError, messageOf } from '../lib/error_text.js';
 import { fetchOrExplain } from '../lib/fetch_or_explain.js';
 import { readText } from '../lib/text_file.js';
 import { urlOf } from '../lib/urls.js';
 import { fetchTranslations, language, setLanguage, t } from '../lib/i18n.js';
 import { download } from '../export/session_file.js';
+import { hasLesson, readLesson } from '../publish/lesson_link.js';
 import { createTheme } from '../ui/theme.js';
 
 const pageLanguage = document.documentElement.lang;
@@ -63,42 +73,38 @@ addEventListener('message', ({ origin, source, data }) => {
 // The preview may have sent its ready message before this page was listening.
 frame.contentWindow?.postMessage({ raftviz: 'ready?' }, location.origin);
 
+/**
+ * @param {import('../editor/draft_check.js').Outcome} outcome
+ * @returns {string} The status line for the result of a check.
+ */
+function statusOf({ state, problems, run }) {
+  if (state === 'wrong')
+    return t('edit.errors', { count: problems.filter((each) => each.severity === 'error').length });
+  if (run?.challenge?.ok === false) return t('edit.challenge.failing');
+  if (state !== 'good') return t(`edit.${state}`);
+  if (run.challenge) return t('edit.challenge.good', { count: run.challenge.moves });
+  return t('edit.good', { count: run.session.lesson.steps.length });
+}
+
 const draftCheck = createDraftCheck({
   onOutcome(outcome) {
     const { problems } = outcome;
     code.mark(problems);
     const solved = outcome.state === 'good' && exercise !== null && isSolved(exercise.text, code.text());
-    text(
-      byId('state'),
-      solved
-        ? t('edit.solved')
-        : outcome.state === 'good'
-          ? t('edit.good', { count: outcome.run.session.lesson.steps.length })
-          : t(`edit.${outcome.state}`),
-    );
+    text(byId('state'), solved ? t('edit.solved') : statusOf(outcome));
     byId('solved').hidden = !solved;
     byId('state').dataset.state = outcome.state;
     byId('preview-note').hidden = outcome.state === 'good' || outcome.state === 'failing' || !previewRun;
-    byId('problems').replaceChildren(
-      ...problems.map(({ line, message, severity }) =>
-        html('li', { 'data-severity': severity }, [
-          line === null
-            ? html('p', { text: message })
-            : html('button', { type: 'button', class: 'quiet multiline', onclick: () => code.go(line) }, [
-                html('span', { class: 'problem-line', text: t('edit.line', { line }) }),
-                html('span', { text: message }),
-              ]),
-        ]),
-      ),
-    );
+    byId('problems').replaceChildren(...problems.map((problem) => problemItem(problem, code.go)));
+    byId('try').hidden = !outcome.run?.challenge;
     if (outcome.run) {
       previewRun = outcome.run;
       lines = previewRun.lines;
       updatePreview();
     }
-    for (const id of ['present', 'download']) {
+    for (const id of ['present', 'publish', 'download']) {
       /** @type {HTMLButtonElement} */ (byId(id)).disabled =
-        outcome.state === 'empty' || (id === 'present' && !outcome.run);
+        outcome.state === 'empty' || (id !== 'download' && !outcome.run);
     }
   },
 });
@@ -106,10 +112,22 @@ const draftCheck = createDraftCheck({
 /** The open exercise and its original text. @type {{id: string, text: string}|null} */
 let exercise = null;
 
+/** The built-in text that was loaded last. Until it is edited, it is not worth restoring. */
+let builtinText = '';
+/** The draft as this tab last saw it. */
+let savedText = readDraft();
+
+/** Saves the draft, first archiving any that another tab has saved meanwhile. @param {string} value */
+function save(value) {
+  if (readDraft() !== savedText) archiveDraft(value);
+  if (!storeDraft(value, exercise !== null || value === builtinText)) text(byId('kept'), t('edit.forgets'));
+  savedText = readDraft();
+}
+
 const code = createCodeEditor(byId('code'), {
   schema: () => schema,
   changed(value) {
-    if (!storeDraft(value)) text(byId('kept'), t('edit.forgets'));
+    save(value);
     if (exercise && value !== exercise.text) storeExercise(exercise.id, value);
     draftCheck.take(value);
   },
@@ -120,16 +138,43 @@ const code = createCodeEditor(byId('code'), {
 });
 
 /**
- * Replaces the editor's text, leaves any open exercise, and shows a status message.
+ * Replaces the editor's text, keeping the previous draft restorable, and shows a status message.
  * @param {string} value
  * @param {string} message
+ * @param {typeof exercise} [opened] The exercise that the text belongs to.
  */
-function replace(value, message) {
-  exercise = null;
-  text(byId('heading'), t('edit.title'));
+function replace(value, message, opened = null) {
+  const isArchived = archiveDraft(value) === 'archived';
+  exercise = opened;
+  text(byId('heading'), t(opened ? 'lectures.exercise' : 'edit.title'));
+  byId('as-challenge').hidden = !opened;
+  showNotice(message, isArchived);
   code.set(value);
-  text(byId('kept'), message);
 }
+
+/** @param {string} message @param {boolean} offersRestore */
+function showNotice(message, offersRestore) {
+  text(byId('kept'), message);
+  byId('restore').hidden = !offersRestore;
+  listEarlierDrafts();
+}
+
+/** The drafts under "Start from…". @type {string[]} */
+let earlierDrafts = [];
+
+function listEarlierDrafts() {
+  earlierDrafts = readEarlierDrafts();
+  byId('earlier').hidden = earlierDrafts.length === 0;
+  byId('earlier').replaceChildren(
+    ...earlierDrafts.map((draft, index) => {
+      const title = /^title:[ "']*(.{1,60}?)["']?$/m.exec(draft)?.[1] ?? t('draft.title');
+      return html('option', { value: `earlier/${index}`, text: `${index + 1}. ${title}` });
+    }),
+  );
+}
+
+/** @param {number} index */
+const restore = (index) => replace(earlierDrafts[index], t('edit.restored'));
 
 /**
  * Fetches YAML source for the editor from the server's API, in the page's language. Rejects if it is unavailable.
@@ -142,19 +187,21 @@ async function fetchText(path) {
   return response.text();
 }
 
-/** @param {string} path @param {string} message */
-const load = async (path, message) => replace(await fetchText(path), message);
+/** @param {string} path @param {string} [message] */
+async function load(path, message = '') {
+  builtinText = await fetchText(path);
+  replace(builtinText, message);
+}
 
 /**
  * Loads an exercise into the editor, using the user's saved text if there is any.
  * @param {string} id
- * @param {string} [savedText] The user's saved work on the exercise.
+ * @param {string} [savedWork] The user's saved work on the exercise.
  */
-async function openExercise(id, savedText) {
+async function openExercise(id, savedWork) {
   const original = await fetchText(`exercises/${id}`);
-  replace(savedText || original, t(savedText ? 'edit.exercise.kept' : 'edit.exercise'));
-  exercise = { id, text: original };
-  text(byId('heading'), t('lectures.exercise'));
+  replace(savedWork || original, t(savedWork ? 'edit.exercise.kept' : 'edit.exercise'), { id, text: original });
+  /** @type {HTMLAnchorElement} */ (byId('as-challenge')).href = urlOf(`/challenge/${encodeURIComponent(id)}`);
   linkNextExercise(id);
 }
 
@@ -171,15 +218,16 @@ function linkNextExercise(id) {
   link.href = urlOf(`/edit?exercise=${encodeURIComponent(next.id)}`);
 }
 
-const showError = (/** @type {unknown} */ error) =>
-  text(byId('kept'), error instanceof Error ? error.message : String(error));
+const showError = (/** @type {unknown} */ error) => showNotice(messageOf(error), false);
 
-byId('new').addEventListener('click', () => void load('lesson-template', t('edit.replaced')).catch(showError));
+byId('new').addEventListener('click', () => void load('lesson-template').catch(showError));
+byId('restore').addEventListener('click', () => restore(0));
 const examples = /** @type {HTMLSelectElement} */ (byId('examples'));
 examples.addEventListener('change', () => {
   const [folder, id] = examples.value.split('/');
   if (folder === 'exercises') openExercise(id).catch(showError);
-  else if (folder) load(examples.value, t('edit.replaced')).catch(showError);
+  else if (folder === 'earlier') restore(Number(id));
+  else if (folder) load(examples.value).catch(showError);
   examples.value = '';
 });
 
@@ -206,7 +254,7 @@ async function openFile(chosen) {
     showError(t('edit.large', { size: Math.ceil(chosen.size / 1000), most: MAX_DRAFT_BYTES / 1000 }));
     return;
   }
-  await readText(chosen).then((value) => replace(value, t('edit.replaced')), showError);
+  await readText(chosen).then((value) => replace(value, ''), showError);
 }
 
 byId('command').addEventListener('click', () => code.addCommand());
@@ -214,13 +262,40 @@ byId('download').addEventListener('click', () => {
   const id = /^id:\s*["']?([a-z0-9-]+)/m.exec(code.text())?.[1] ?? 'lesson';
   download(new Blob([code.text()], { type: 'application/yaml' }), `${id}.yaml`);
 });
-byId('present').addEventListener('click', () => void open(urlOf('/draft'), '_blank', 'noopener'));
+for (const id of ['present', 'try']) {
+  byId(id).addEventListener('click', () => {
+    save(code.text()); // Another tab may have saved a different draft.
+    open(urlOf('/draft'), '_blank', 'noopener');
+  });
+}
+byId('publish').addEventListener('click', () => {
+  import('../publish/dialog.js').then(({ showPublishDialog }) => showPublishDialog(code.text())).catch(showError);
+});
 
-const params = new URLSearchParams(location.search);
-const [lesson, task, solution] = ['lesson', 'exercise', 'solution'].map((name) => params.get(name));
-if (lesson) load(`lessons/${encodeURIComponent(lesson)}`, t('edit.begun', { lesson })).catch(showError);
-else if (task) openExercise(task, readExercise(task)).catch(showError);
-else if (solution) load(`solutions/${solution}`, t('edit.solution')).catch(showError);
-else if (readDraft()) code.set(readDraft());
-else load('lesson-template', '').catch(showError);
+/** Loads the text that the URL asks for, or else the saved draft or the template. */
+async function start() {
+  const params = new URLSearchParams(location.search);
+  const [lesson, task, solution, recorded] = ['lesson', 'exercise', 'solution', 'recorded'].map((name) =>
+    params.get(name),
+  );
+  const { hash } = location;
+  // A reload must show the user's edits, not load the original again.
+  if (!task) {
+    for (const name of ['lesson', 'solution', 'recorded']) params.delete(name);
+    history.replaceState(null, '', `${location.pathname}?${params}`.replace(/\?$/, ''));
+  }
+  try {
+    if (hasLesson(hash)) return replace(await readLesson(hash), t('edit.published'));
+    if (lesson) return await load(`lessons/${encodeURIComponent(lesson)}`, t('edit.begun', { lesson }));
+    if (task) return await openExercise(task, readExercise(task));
+    if (solution) return await load(`solutions/${solution}`, t('edit.solution'));
+    if (!readDraft()) return await load('lesson-template');
+    showNotice(recorded ? t('edit.recorded') : '', recorded === 'replaced');
+  } catch (error) {
+    showError(error);
+  }
+  return code.set(readDraft());
+}
+
+void start();
 document.body.dataset.ready = '';

@@ -111,3 +111,18 @@ test("reads the node names from a lesson's text", () => {
   assert.deepEqual(nodesOf('cluster:\n  nodes: [A, "B"]'), ['A', 'B']);
   assert.deepEqual(nodesOf(''), ['node1', 'node2', 'node3']);
 });
+
+test('completes the allowed commands and the solution of a challenge', () => {
+  const commands = SCHEMA.properties.steps.items.properties.do;
+  const allow = { type: 'array', items: { enum: ['crash', 'heal'] } };
+  const root = { ...SCHEMA, properties: { challenge: { properties: { allow, solution: commands } } } };
+  const at = (/** @type {string} */ text) => /** @type {any} */ (contextAt(text, text.length));
+  assert.deepEqual(
+    suggestions(root, at('challenge:\n  allow: [crash, he')).map(({ label, isKey }) => [label, isKey]),
+    [
+      ['crash', false],
+      ['heal', false],
+    ],
+  );
+  assert.equal(defaultValue(root, at('challenge:\n  solution:\n    - he'), 'heal', []), 'true');
+});

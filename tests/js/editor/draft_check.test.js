@@ -37,6 +37,25 @@ test('lists failed expectations before warnings', () => {
   );
 });
 
+test('lists every error, and says when the list was cut off', () => {
+  setLanguage('zh', translations);
+  const errors = [
+    { line: 1, message: 'one' },
+    { line: 4, message: 'two' },
+  ];
+  const { state, problems } = outcomeOf({ ok: false, error: errors[1], errors, more: true });
+  assert.equal(state, 'wrong');
+  assert.deepEqual(
+    problems.map(({ line, severity }) => `${line} ${severity}`),
+    ['1 error', '4 error', 'null warning'],
+  );
+});
+
+test('a challenge whose solution fails its checks is failing', () => {
+  assert.equal(outcomeOf({ ...answer, challenge: { ok: false, moves: 1 } }).state, 'failing');
+  assert.equal(outcomeOf({ ...answer, challenge: { ok: true, moves: 1 } }).state, 'good');
+});
+
 test('retries automatically when the server is busy or rate-limits the check', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout'] });
   Object.assign(globalThis, { window: globalThis });

@@ -396,6 +396,11 @@ test('a run round-trips through a link', async () => {
   assert.ok((await pack({ log: Array(400).fill({ command: { step: 1 } }) })).length < 200);
 });
 
+test('a run link keeps the comparison', () => {
+  assert.equal(runLink('http://x', 'abc', 'multipaxos'), 'http://x/run?compare=multipaxos#s=abc');
+  assert.equal(runLink('http://x', 'abc', null), 'http://x/run#s=abc');
+});
+
 test('rejects a link that is corrupt or decompresses to an excessive size', async () => {
   const packed = await pack({ format: 'raftviz-session', a: 1 });
   await assert.rejects(unpack(packed.slice(0, -4)));
