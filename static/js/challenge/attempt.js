@@ -192,7 +192,7 @@ export function createAttempt({ store, player, uiState, room, now, changed }, ch
       await refresh();
       feedback = { decision, answer, right: response.right, why: response.why };
       // The next decision's messages wait until the student has read the explanation.
-      if (response.right) play(status?.goals[decision.index]?.seq);
+      if (response.right) play(endOfNextArrival(player.journal(), response.first));
     });
   }
 
@@ -258,7 +258,7 @@ export function createAttempt({ store, player, uiState, room, now, changed }, ch
       if (uiState.connection === 'open') void refresh();
       else asked = '';
       holdForMenu();
-      if (queued === 0) stopAtSuccess();
+      if (queued === 0 && !hasDecisions) stopAtSuccess();
     },
   };
 }

@@ -26,7 +26,13 @@ function model(nodes) {
     links: {},
     messages: {},
   };
-  return /** @type {any} */ ({ view, nodes: Object.keys(nodes), protocol: PROTOCOLS.raft, screen: { hidden: [] } });
+  return /** @type {any} */ ({
+    view,
+    nodes: Object.keys(nodes),
+    protocol: PROTOCOLS.raft,
+    screen: { hidden: [] },
+    session: {},
+  });
 }
 
 /** Returns the enabled items of a node's menu. @param {Model} of @param {string} id */

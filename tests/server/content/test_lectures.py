@@ -32,7 +32,8 @@ def test_page_links_to_every_planned_lesson_and_exercise(server: Server, languag
             assert stop["ask"] in page and stop["first_answer"] in page
     for name, exercise in exercises().items():
         localized = exercise.texts.get(language, exercise)
-        assert f'<a href="/edit?exercise={name}">{localized.title}</a>' in page
+        assert f'<a href="/challenge/{name}">{localized.title}</a>' in page
+        assert f'<a href="/edit?exercise={name}">' in page
         assert localized.summary in page
 
 

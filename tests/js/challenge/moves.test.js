@@ -1,0 +1,118 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import { messageFacts, nodeFacts } from '../../../static/js/challenge/decision.js';
+import { moveText, progressAt } from '../../../static/js/challenge/progress.js';
+import { scoreText } from '../../../static/js/challenge/success.js';
+import { separateCommand } from '../../../static/js/challenge/tools.js';
+import { readSolution } from '../../../static/js/export/solution_file.js';
+import { planCut } from '../../../static/js/geometry/cut_line.js';
+import { CHALLENGES_KEY, readResults, storeResult } from '../../../static/js/lib/challenge_progress.js';
+import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
+import { asFewestMoves } from '../../../static/js/views/stage/gestures.js';
+import { menuFor, quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
+
+const NODE = { state: 'follower', term: 2, votedFor: 3, log: [{ index: 1, term: 1, set: { x: 1 } }], commitIndex: 1 };
+
+/** Returns the model of a challenge with three followers. @param {string[]} allow @returns {any} */
+const model = (...allow) => ({
+  view: { nodes: { a: NODE, b: NODE, c: NODE }, links: {}, clients: {}, messages: { 7: { id: 7, term: 1 } } },
+  nodes: ['a', 'b', 'c'],
+  protocol: PROTOCOLS.raft,
+  screen: { hidden: [] },
+  role: 'presenter',
+  session: { challenge: { allow } },
+  may: (/** @type {string} */ name) => allow.includes(name),
+});
+
+test('popovers offer only the allowed commands, with Time out first', () => {
+  const challenge = model('heartbeat', 'write', 'timeout', 'drop');
+  const labels = (/** @type {Array<{label: string}>} */ items = []) => items.map(({ label }) => label);
+  assert.deepEqual(labels(quickItemsFor(challenge, 'a')), [
+    'Time out',
+    'Write here',
+    'Send heartbeats',
+    'Why this state?',
+  ]);
+  assert.deepEqual(labels(menuFor(challenge, { kind: 'message', id: '7' })?.items), ['Drop', 'Why?']);
+});
+
+test('a drawn line is one move if it partitions the network, and none if it is not allowed', () => {
+  const across = planCut(
+    /** @type {any} */ ([
+      ['a', 'b'],
+      ['a', 'c'],
+    ]),
+    {},
+  );
+  const short = planCut([['a', 'b']], {});
+  assert.deepEqual(asFewestMoves(across, model('cut', 'partition')).commands, [{ partition: [['a'], ['b', 'c']] }]);
+  assert.deepEqual(asFewestMoves(across, model('cut')).commands, across.commands);
+  assert.deepEqual(asFewestMoves(short, model('cut', 'partition')).commands, [{ cut: ['a', 'b'] }]);
+  assert.deepEqual(asFewestMoves(short, model('partition')).commands, []);
+});
+
+test('the partition form needs nodes on both sides', () => {
+  assert.deepEqual(separateCommand(model(), ['b']), { partition: [['b'], ['a', 'c']] });
+  for (const side of [[], ['a', 'b', 'c']]) assert.match(String(separateCommand(model(), side)), /would be empty/);
+});
+
+test('a move is described by its command and its target', () => {
+  const moves = [
+    { timeout: 'node2' },
+    { write: { key: 'x', value: 1, to: 'node1' } },
+    { partition: [['a'], ['b', 'c']] },
+    { heal: true },
+    { cut: { from: 'a', to: 'b' } },
+    { drop: { id: 3 } },
+    { link: null },
+  ];
+  const texts = ['time out node2', 'write x=1', 'partition a | b c', 'heal', 'cut a → b', 'drop a message', 'link'];
+  assert.deepEqual(moves.map(moveText), texts);
+});
+
+test("an abandoned branch's verdict does not solve the new one", () => {
+  const challenge = /** @type {any} */ ({ kind: 'make', count: 2, start: 10 });
+  const goals = [{ seq: 12 }, { seq: 30 }];
+  const status = /** @type {any} */ ({ branch: 'main', solved: true, moves: 2, moveEvents: [11, 21], goals });
+  const cursor = /** @type {any} */ ({ seq: 40, branch: 'b1', branches: [{ id: 'b1', at: 20 }] });
+  assert.deepEqual(progressAt(challenge, status, cursor), { goals: [goals[0]], moves: 1, solved: false });
+  assert.equal(progressAt(challenge, status, { ...cursor, branch: 'main' }).solved, true);
+});
+
+test('the score compares a solution with the best known one', () => {
+  const texts = [2, 3, 4].map((moves) => scoreText({ kind: 'make', best: 3 }, moves));
+  [/beats/, /matches/, /can be done in 3/].forEach((pattern, index) => assert.match(texts[index], pattern));
+  assert.equal(scoreText({ kind: 'node', best: 3 }, 4), '1 answer was wrong at first.');
+});
+
+test("a decision shows the message's fields and the state that they are compared with", () => {
+  const message = /** @type {any} */ ({ id: 1, type: 'AppendEntries', term: 2, lost: null, entries: NODE.log });
+  assert.deepEqual(Object.fromEntries(messageFacts(message, PROTOCOLS.raft)), {
+    term: '2',
+    entries: '[1: (set, x=1) term 1]',
+  });
+  assert.deepEqual(Object.fromEntries(nodeFacts(/** @type {any} */ (NODE), PROTOCOLS.raft)), {
+    term: '2',
+    votedFor: 'node3',
+    lastLogIndex: '1',
+    lastLogTerm: '1',
+    commitIndex: '1',
+  });
+});
+
+test('the shortest solution is kept, and damaged records are ignored', () => {
+  const items = new Map([[CHALLENGES_KEY, '{"old": {"moves": "many"}, "none": null}']]);
+  const storage = () => /** @type {any} */ ({ getItem: items.get.bind(items), setItem: items.set.bind(items) });
+  for (const moves of [5, 3, 4]) storeResult('two-leaders', moves, storage);
+  assert.deepEqual([...readResults(storage)], [['two-leaders', { moves: 3 }]]);
+});
+
+test('a file that is not a solution is rejected with a reason', async () => {
+  const solution = { raftviz_solution: 1, challenge: 'two-leaders', commands: [] };
+  assert.deepEqual(await readSolution(new Blob([JSON.stringify(solution)])), solution);
+  for (const content of ['', 'null', '{"raftviz_solution": 1, "challenge": "a"}']) {
+    await assert.rejects(readSolution(new Blob([content])), /not a solution/);
+  }
+  await assert.rejects(readSolution(new Blob([JSON.stringify(solution), ' '.repeat(300_000)])), /too large/);
+});
