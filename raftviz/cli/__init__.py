@@ -13,6 +13,7 @@ from raftviz.cli import (
     commands,
     explore,
     export,
+    grade,
     lessons,
     new,
     record,
@@ -30,7 +31,7 @@ from raftviz.utils.program_name import program_name
 from raftviz.utils.streams import configure_output
 
 COMMANDS = (
-    serve, lessons, commands, run, replay, new, record, check, export, why, explore, schema,
+    serve, lessons, commands, run, replay, new, record, check, export, grade, why, explore, schema,
 )  # fmt: skip
 """The subcommand modules, in the order of the help text."""
 

@@ -65,6 +65,7 @@ def test_page_examples_run_as_documented(
     for line in SETUP_COMMANDS:
         if line not in page.read_text("utf-8"):
             assert run(line)[0] == 0
+    Path("submissions", "ann").mkdir(parents=True)  # For `raftviz grade`.
     names: dict[str, object] = {}
     for example in examples(page):
         if example.language == "python":
