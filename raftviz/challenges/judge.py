@@ -58,8 +58,8 @@ class Judge:
         """Whether all goals have been met."""
         return len(self._met) == len(self._goals)
 
-    def follow(self, events: Sequence[Event]) -> None:
-        """Judge the new events of a run. `events` is the whole run, and must end with a full step."""
+    def follow(self, events: Sequence[Event], is_whole: bool = True) -> None:
+        """Judge what is new in `events`, a run from its start. Its last step may not be whole yet."""
         step: list[Event] = []
         if self.solved:
             return
@@ -70,7 +70,7 @@ class Judge:
                     return
                 step = []
             step.append(event)
-        if step and len(events) <= self._start + MAX_EVENTS:
+        if step and is_whole and len(events) <= self._start + MAX_EVENTS:
             self._judge(step)
 
     def progress(self, seq: int) -> Progress:

@@ -227,6 +227,11 @@ class Lesson:
             object.__setattr__(self, "picture", needs)
             object.__setattr__(self, "needs", None)
 
+    @property
+    def is_only_a_challenge(self) -> bool:
+        """Whether the file has no steps of its own, so that its one step is a challenge's setup."""
+        return self.challenge is not None and self.challenge.standalone
+
     def start(self) -> Simulation:
         """Return a new simulation in the lesson's initial state, or raise LessonError."""
         try:

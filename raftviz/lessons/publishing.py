@@ -23,12 +23,12 @@ def publishing(lesson: Lesson, max_bytes: int) -> Generator[None, None, str]:
         source = yield from dumping(document)
         if len(source.encode()) <= max_bytes:
             return source
-    raise LessonError(kind="publish.large", file=lesson.file, most=max_bytes // 1000)
+    raise LessonError(kind="publish.large", file=lesson.file, most=max_bytes)
 
 
 def _without_notes(lesson: Lesson) -> LessonDocument:
     document = document_of(lesson.tree).copy()
-    if lesson.challenge and lesson.challenge.standalone:
+    if lesson.is_only_a_challenge:
         del document["steps"]
     else:
         document["steps"] = [step.copy() for step in document["steps"]]

@@ -112,7 +112,7 @@ def running(
         if step.do or step.comments:
             comments = step.comments
         result = yield from _run_step(lesson, simulation, index, step, comments, max_events)
-        if index == len(lesson.steps) - 1:
+        if index == len(lesson.steps) - 1 and not lesson.is_only_a_challenge:
             result.failures.extend(
                 (yield from _check_linearizability(lesson, simulation, result.failures))
             )
@@ -153,7 +153,8 @@ def _run_step(
         messages=list(view["messages"].values()),
         events=events,
         violations=violated,
-        new_violations=violated[violations_before:],
+        # A challenge's setup may trigger the injected bug.
+        new_violations=() if lesson.is_only_a_challenge else violated[violations_before:],
         linearizable=verdict.ok if verdict is not None else None,
         verdict=verdict.message if verdict is not None else "",
         holds=node_schema_for(simulation.protocol).holds,

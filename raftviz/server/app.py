@@ -32,7 +32,17 @@ from raftviz.server.patches import (
     guard_websockets,
     queue_packets,
 )
-from raftviz.server.routes import api, errors, health, join, pages, publish, remote, teacher
+from raftviz.server.routes import (
+    api,
+    challenges,
+    errors,
+    health,
+    join,
+    pages,
+    publish,
+    remote,
+    teacher,
+)
 from raftviz.server.routes.jobs import SlicedFlask
 from raftviz.server.routes.network import NetworkSwitch
 from raftviz.server.routes.network import blueprint as network_blueprint
@@ -155,6 +165,7 @@ def create_http_app(
     app.register_blueprint(join.blueprint(rooms, limits))
     app.register_blueprint(remote.blueprint(rooms))
     app.register_blueprint(network_blueprint(network))
+    app.register_blueprint(challenges.blueprint(lesson_library.challenges))
     app.register_blueprint(teacher.blueprint())
     install_teacher_key(app, TeacherKey(teacher_key, limits))
     shared = deployment.shared if deployment else ""

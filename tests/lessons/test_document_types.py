@@ -12,6 +12,7 @@ from raftviz.validation import Schema
 
 LESSON = loader_schema()["properties"]
 STEP = LESSON["steps"]["items"]["properties"]
+CHALLENGE = LESSON["challenge"]["properties"]
 SESSION = session.SESSION_SCHEMA["properties"]
 
 CASES = {
@@ -20,6 +21,9 @@ CASES = {
     document.Expect: STEP["expect"]["properties"],
     document.DiffersDocument: STEP["differs"]["properties"],
     document.QuestionDocument: STEP["ask"]["properties"] | STEP["predict"]["properties"],
+    document.ChallengeDocument: CHALLENGE,
+    document.GoalDocument: CHALLENGE["goals"]["items"]["properties"],
+    document.DecisionDocument: CHALLENGE["decisions"]["items"]["properties"],
     session.SessionDocument: SESSION,
     session.SavedCluster: SESSION["cluster"]["properties"],
     session.BranchDocument: SESSION["branches"]["items"]["properties"],

@@ -18,6 +18,7 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
 from raftviz.server.wire.messages import MESSAGE_KINDS
+from tests.challenges import samples
 from tests.server.metered import CALLS_PER_SLICE, MeteredClient, MeteredServer
 
 MOST_CALLS = 10 * CALLS_PER_SLICE
@@ -119,10 +120,19 @@ MESSAGES: dict[str, list[object]] = {
         opening(sandbox={"nodes": 9}),
         opening(draft=LESSON),
         opening(draft=json.dumps(LONG_START)),
+        opening(challenge="two-leaders"),
         opening(lesson="long"),
     ],
     "notes": [{"language": "en"}],
     "answer": [{"step": 1, "choice": 0}],
+    "goals": [{"branch": "main", "seq": 15_000}],
+    "decide": [{"decision": 0, "answer": True}],
+}
+
+#: The rooms that some messages need, which are opened first.
+ROOMS = {
+    "goals": opening(draft=samples.BUSY, solution=samples.BUSY_SOLUTION.to_link()),
+    "decide": opening(draft=samples.VOTES),
 }
 
 #: A URL for each route. "long" is the lesson `LESSON`.
@@ -131,6 +141,11 @@ ROUTES = {
     "pages.home": "/",
     "pages.lesson": "/lesson/long",
     "pages.paper": "/lesson/long/sheet?answers=1",
+    "pages.challenge": "/challenge/two-leaders",
+    "challenges.cards": "/api/challenges.json",
+    "challenges.source": "/api/challenges/two-leaders.yaml",
+    "challenges.solution": "/api/challenges/two-leaders/solution.json",
+    "challenges.replay": "/challenge/two-leaders/solution",
     "pages.lectures": "/lectures?answers=1",
     "pages.lesson_format": "/format",
     "pages.glossary": "/glossary",
@@ -179,7 +194,11 @@ ROUTES = {
 BODIES = {
     "api.draft": {"data": LESSON, "content_type": "application/yaml"},
     "publish.source": {"data": LESSON, "content_type": "application/yaml"},
-    "publish.offline": {"data": LESSON, "content_type": "application/yaml"},
+    "publish.offline": {
+        # Fewer events, because explaining each one is slow. That work yields at every event.
+        "data": LESSON.replace("{write: {key: x, value: 1}}, {advance: 40}", "{advance: 5}"),
+        "content_type": "application/yaml",
+    },
     "publish.answer": {},
     "network.change": {"json": {"open": False}},
     "remote.link": {"data": {"code": "c" * 64}},
@@ -233,6 +252,8 @@ def test_messages_yield_regularly(metered: MeteredServer) -> None:
     code = {"hashed": token_hash(welcome["token"]), "expires": float("inf"), "teacher": True}
     metered.rooms.find(welcome["room"]).classroom.pairing.code = code  # for `redeem`
     for name, payloads in MESSAGES.items():
+        if name in ROOMS:
+            assert send("open", ROOMS[name])["ok"]
         for payload in payloads:
             response = send(name, payload)
             assert response["ok"], (name, response)

@@ -9,9 +9,11 @@ from raftviz import lessons
 from raftviz.errors import LessonError, format_user_value
 from raftviz.lessons import Lesson, Run, Translation
 from raftviz.lessons.translations import localize_sources
+from raftviz.server.content.challenges import ChallengeLibrary, start_challenge
 from raftviz.server.content.reload import LessonFiles, edition
 from raftviz.server.content.sandbox import sandbox_title
 from raftviz.server.core.errors import ErrorCode, RequestError, UnknownLessonError
+from raftviz.server.core.limits import Limits
 from raftviz.server.core.once import compute_once
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.start import RoomStart, describe_session
@@ -50,7 +52,9 @@ class LessonLibrary:
         self._translations: dict[tuple[str, str], LessonTexts] = {}
         self._loaded: dict[None, dict[str, Lesson]] = {}
         self._files = files
-        self._custom = {each.id: each for each in files.lessons.values()} if files else {}
+        self.challenges = ChallengeLibrary(files)
+        served = files.lessons.values() if files else ()
+        self._custom = {each.id: each for each in served if not each.is_only_a_challenge}
         self._editions = {name: edition(lesson) for name, lesson in self._custom.items()}
 
     @property
@@ -70,10 +74,14 @@ class LessonLibrary:
         changed_ids = []
         for old_id, run in self._files.changed() if self._files else ():
             lesson = run.lesson
+            if lesson.challenge:  # Other lessons may offer it.
+                self._starts, self._translations = {}, {}
+            if lesson.is_only_a_challenge:
+                continue
             self._loaded[None] = {
                 lesson.id if name == old_id else name: lesson if name == old_id else each
                 for name, each in self._lessons.items()
-            }
+            } | {lesson.id: lesson}
             self._runs[lesson.id] = run
             self._starts.pop(lesson.id, None)
             self._outcomes = {
@@ -143,6 +151,7 @@ class LessonLibrary:
             "nextTitle": card["nextTitle"],
             "leads": card["leads"],
             "builds": card["builds"],
+            "challenge": card["challenge"],
             "steps": [step_texts(step) for step in translated.steps],
         }
 
@@ -179,6 +188,8 @@ class LessonLibrary:
     def title(self, session: SessionInfo, language: str) -> str:
         """Return the title of a session in `language`."""
         lesson = session.get("lesson")
+        if challenge := session.get("challenge"):
+            return challenge["texts"].get(language, challenge["texts"]["en"])["title"]
         if session.get("draft"):
             return session["title"]
         if lesson:
@@ -197,6 +208,16 @@ class LessonLibrary:
             encoded=cached.branch.encoded,
         )
         return RoomStart(cached.session, branch)
+
+    def start_challenge(
+        self, challenge_id: str, limits: Limits, solution: str | None = None
+    ) -> RoomStart:
+        """Return the initial room state for a challenge, after the `solution` link if there is one.
+
+        Raises RequestError or LessonError.
+        """
+        found, following = self.challenges.find(challenge_id), self.challenges.after(challenge_id)
+        return start_challenge(found, limits, solution, self._lessons, following)
 
     def start_as_saved(self, lesson_id: str, saved: Simulation) -> RoomStart | None:
         """Return a lesson's initial room state if it reproduces the `saved` run, else None.
@@ -233,6 +254,7 @@ class LessonLibrary:
         number = ids.index(lesson.id) + 1
         translation = _texts(lesson, language)
         after = self._lessons[ids[number]] if number < len(ids) else None
+        is_served = self._library is None  # A draft or an exported page cannot link to a challenge.
         return {
             "id": lesson.id,
             "title": translation.title,
@@ -254,6 +276,7 @@ class LessonLibrary:
                 {"id": each.id, "title": lesson_title(each, language)}
                 for each in self._next_lessons(lesson, after)
             ],
+            "challenge": self.challenges.offered_after(lesson, language) if is_served else None,
         }
 
     def _next_lessons(self, lesson: Lesson, after: Lesson | None) -> list[Lesson]:

@@ -132,6 +132,8 @@ class RoomRegistry:
         )
         room.resumes = stored.playing.get("on", False)
         room.playback.rate = stored.playing.get("rate", room.playback.rate)
+        if room.attempt:
+            room.attempt.wrong = tuple(stored.playing.get("wrong", ()))
         room.members |= {
             client: role
             for client, (room_id, role) in self._memberships.items()

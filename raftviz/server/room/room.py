@@ -19,18 +19,22 @@ from raftviz.server.core.errors import ErrorCode, RequestError, internal_error
 from raftviz.server.core.jobs import Job, TaskLock, current_job, interruptible
 from raftviz.server.core.limits import Limits, ServerQuota, check_command_size, check_command_span
 from raftviz.server.core.logs import room_extra
+from raftviz.server.room.attempt import Attempt
 from raftviz.server.room.branches import Branch, Branches
 from raftviz.server.room.classroom import Classroom, apply_class_request
 from raftviz.server.room.outbox import Outbox, RoomMessage
 from raftviz.server.room.playback import Playback
 from raftviz.server.room.player import SECONDS_PER_SLICE, RoomPlayer
 from raftviz.server.room.quota import RoomQuota
+from raftviz.server.wire.challenges import DecideResponse, GoalsResponse
 from raftviz.server.wire.requests import (
     ClassRequest,
     ControlRequest,
+    Decide,
     Do,
     Drop,
     Fork,
+    Goals,
     HistoryPoint,
     Pause,
     Play,
@@ -47,6 +51,7 @@ from raftviz.server.wire.responses import (
     SaveResponse,
     SessionInfo,
     Welcome,
+    public_session,
 )
 from raftviz.session import Moment
 
@@ -94,6 +99,8 @@ class Room:
         self.resumes = False
         """Whether playback resumes as soon as a presenter or helper connects."""
         self.session = session
+        self.attempt = Attempt(session["challengeKey"]) if "challengeKey" in session else None
+        """The attempt at the room's challenge, if it has one."""
         self.members: dict[str, ClientRole] = {}
         self.playback = Playback()
         self.branches = Branches(first, limits, others, active, fork_count)
@@ -143,7 +150,7 @@ class Room:
             "remote": role is ClientRole.REMOTE,
             "class": self.classroom.to_json(role.can_control, self.viewers),
             "place": self.classroom.position,
-            "session": self.session,
+            "session": public_session(self.session),
             "branches": [branch.to_json() for branch in self.branches],
             "branch": self.active.id,
             "now": self.active.simulation.now_us,
@@ -179,6 +186,16 @@ class Room:
             "ok": True,
             "session": self.branches.to_saved_session(self.session, Moment(branch.id, seq)),
         }
+
+    def goals(self, request: Goals) -> GoalsResponse:
+        """Return the progress of the room's challenge. Raises RequestError if it has none."""
+        branch, seq = self.resolve_point(HistoryPoint(request.branch, request.seq))
+        return self._require_attempt().report(branch, seq, request.language)
+
+    def _require_attempt(self) -> Attempt:
+        if self.attempt is None:
+            raise RequestError(ErrorCode.BAD_REQUEST, kind="attempt.none")
+        return self.attempt
 
     # Writing
 
@@ -287,7 +304,11 @@ class Room:
     def _execute(self, request: ControlRequest, now: float) -> Response:
         if isinstance(request, Do):
             return self._evict_branches(self._do(request, now))
+        if isinstance(request, Decide):
+            return self._decide(request)
         if isinstance(request, Play):
+            if self.attempt and self.attempt.stops_time:
+                return self._player.pause()
             return self._player.start(request.rate, now, request.beside)
         if isinstance(request, Pause):
             return self._player.pause()
@@ -338,6 +359,8 @@ class Room:
         validate(request.command, self.active.simulation.description)
         check_command_span(request.command, self._limits)
         branch, at = self.resolve_point(request.at)
+        if self.attempt:
+            self.attempt.check_move(request.command, branch, at)
         self.quota.check_available()
         forks = branch.lesson or at < branch.last
         with interruptible(True):  # The simulation rolls back a command that is interrupted.
@@ -364,10 +387,21 @@ class Room:
             }
         return {"ok": True, "branch": branch.id, "first": events[0].seq, "last": events[-1].seq}
 
+    def _decide(self, request: Decide) -> DecideResponse:
+        self.quota.check_available()
+        response = self._require_attempt().decide(request, self.active)
+        self.quota.collect(self.active)
+        return response
+
     def _fork(self, at: HistoryPoint, now: float) -> BranchResponse:
         """Create and activate a branch that forks from the point `at`."""
+        parent, seq = self.resolve_point(at)
+        if self.attempt:
+            self.attempt.check_fork(seq)
         with interruptible(True):
-            branch = self.branches.fork(*self.resolve_point(at))
+            branch = self.branches.fork(parent, seq)
+        if self.attempt:
+            self.attempt.wrong = ()  # Where there are decisions, a fork can only be a reset.
         self.branches.add(branch)
         self._player.switch_to(branch, now)
         return {"ok": True, "branch": branch.id, "last": branch.last}

@@ -146,6 +146,8 @@ def _suggestions(error: UnknownLessonError) -> list[tuple[str, str]]:
     }
 
     def url_of(lesson: Lesson) -> str:
+        if error.what == "challenge":
+            return f"{flask.request.script_root}/challenge/{lesson.id}"
         if error.what == "exercise":
             return f"{flask.request.script_root}/edit?{urlencode({'exercise': lesson.id})}"
         query = f"{EMBED}?{urlencode({'lesson': lesson.id, **preserved})}"

@@ -21,7 +21,7 @@ from raftviz.server.wire.lessons import (
     without_answers,
 )
 from raftviz.server.wire.requests import Answer
-from raftviz.server.wire.responses import AnswerResponse, SessionInfo
+from raftviz.server.wire.responses import AnswerResponse, SessionInfo, public_session
 
 _latest_outcomes: weakref.WeakKeyDictionary[Room, tuple[int, Outcome]] = weakref.WeakKeyDictionary()
 """The step and outcome of the latest prediction in each draft's room. A class asks for the same one."""
@@ -29,7 +29,7 @@ _latest_outcomes: weakref.WeakKeyDictionary[Room, tuple[int, Outcome]] = weakref
 
 def visible_session(room: Room, role: ClientRole, client: ConnectedClient) -> SessionInfo:
     """Return the room's session description, without the answers that the client may not read."""
-    session = room.session
+    session = public_session(room.session)
     is_student = role is ClientRole.VIEWER and room.classroom.in_progress
     is_author = role.is_teacher and session.get("draft", False)
     may_read = is_author or has_teacher_access_in(room, client)

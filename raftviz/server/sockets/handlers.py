@@ -41,6 +41,7 @@ from raftviz.server.wire.requests import (
     Delete,
     Dismiss,
     Earlier,
+    Goals,
     Notes,
     Open,
     Record,
@@ -145,6 +146,8 @@ class Handlers:
             return self._variants.compare(room.branches.get(request.branch), request)
         if isinstance(request, Why):
             return self._waits.explain(room.branches.get(request.branch), request.seq)
+        if isinstance(request, Goals):
+            return room.goals(request)
         if isinstance(request, Answer):
             return answer_keys.feedback(room, client, request, self._rooms, self._lesson_library)
         if isinstance(request, Notes):
@@ -197,9 +200,12 @@ class Handlers:
         self._room_tasks.wake(room)
 
     def _start(self, request: Open) -> RoomStart:
-        """Build a new room's initial state from the lesson, saved session, draft or sandbox in the request."""
+        """Build a new room's initial state from the lesson, challenge, session, draft or sandbox requested."""
         if request.lesson is not None:
             return self._lesson_library.start(request.lesson)
+        if request.challenge is not None:
+            library = self._lesson_library
+            return library.start_challenge(request.challenge, self._limits, request.solution)
         session = request.session
         if request.deflated is not None:
             session = inflate_json(request.deflated, self._limits.session_bytes)
@@ -208,7 +214,7 @@ class Handlers:
         if session is not None:
             return self.start_saved(session)
         if request.draft is not None:
-            return self._drafts.start(request.draft)
+            return self._drafts.start(request.draft, request.solution)
         return start_sandbox(request.sandbox or {}, self._limits)
 
     def start_saved(self, session: Mapping[str, object]) -> RoomStart:

@@ -33,6 +33,8 @@ class SavedPlayback(TypedDict, total=False):
 
     on: bool
     rate: float
+    wrong: list[int]
+    """The decisions in the room's challenge that got a wrong answer."""
 
 
 class SavedQuestion(TypedDict):
@@ -68,6 +70,7 @@ class Changes:
             room.branches.fork_count,
             room.playback.on or room.resumes,
             room.playback.rate,
+            room.attempt.wrong if room.attempt else None,
             classroom.version,
         )
         self._branches = {
@@ -123,10 +126,13 @@ class Changes:
             for number, each in enumerate(done, position):
                 yield "done", room.id, name, number, json.dumps(each, separators=(",", ":"))
         if self._moved or self._saved.room != self._room_state:
-            active, fork_count, on, rate, _ = self._room_state
+            active, fork_count, on, rate, wrong, _ = self._room_state
             class_state = classroom.saved_state()
             code = class_state.pop("code")
-            playing = json.dumps(SavedPlayback(on=on, rate=rate))
+            playback = SavedPlayback(on=on, rate=rate)
+            if wrong is not None:
+                playback["wrong"] = list(wrong)
+            playing = json.dumps(playback)
             yield "room", code, active, fork_count, playing, json.dumps(class_state), room.id
         for question in classroom.questions:
             yield from self._question(question)

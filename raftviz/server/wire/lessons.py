@@ -15,7 +15,7 @@ from raftviz.simulation import Simulation
 
 
 class LessonLink(TypedDict):
-    """A reference to another lesson."""
+    """A reference to another lesson, or to a challenge."""
 
     id: str
     title: str
@@ -28,6 +28,7 @@ class _CardTexts(TypedDict):
     nextTitle: str | None
     leads: list[LessonLink]
     builds: list[LessonLink]
+    challenge: LessonLink | None
 
 
 class LessonCard(_CardTexts):

@@ -11,6 +11,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, Literal, TypedDict, Unpack
 
+from raftviz.challenges import MAX_SOLUTION_BYTES
 from raftviz.engine.core.commands import COMMANDS
 from raftviz.errors import Part, format_user_value, suggestion_params
 from raftviz.server.core.errors import ErrorCode, RequestError
@@ -25,12 +26,14 @@ from raftviz.server.wire.requests import (
     Close,
     Compare,
     Copy,
+    Decide,
     Delete,
     Dismiss,
     Do,
     Drop,
     Earlier,
     Fork,
+    Goals,
     HistoryPoint,
     Invite,
     Notes,
@@ -144,6 +147,8 @@ class OpenFields(TypedDict, total=False):
     session: dict[str, object]
     deflated: str
     draft: str
+    challenge: str
+    solution: str
 
 
 _OPEN = fields(
@@ -159,12 +164,14 @@ _OPEN = fields(
         "session": _anything(Part("message.session")),
         "deflated": long_text(Part("message.session"), Limits().message_bytes),
         "draft": long_text(Part("message.draft"), MAX_DRAFT_CHARACTERS),
+        "challenge": text(Part("message.challenge"), 60),
+        "solution": long_text(Part("message.solution"), MAX_SOLUTION_BYTES),
     },
 )
 
 
 def _open(**data: Unpack[OpenFields]) -> Open:
-    sources = ["lesson", "sandbox", "session", "deflated", "draft"]
+    sources = ["lesson", "challenge", "sandbox", "session", "deflated", "draft"]
     if "session" in data or "deflated" in data:
         sources.remove("draft")  # A saved session may come with the draft that it started from.
     if "room" not in data and sum(name in data for name in sources) != 1:
@@ -180,6 +187,8 @@ def _open(**data: Unpack[OpenFields]) -> Open:
         session=data.get("session"),
         deflated=data.get("deflated"),
         draft=data.get("draft"),
+        challenge=data.get("challenge"),
+        solution=data.get("solution"),
     )
 
 
@@ -223,6 +232,15 @@ MESSAGE_KINDS: dict[str, MessageKind] = {
     "notes": MessageKind(fields({"language": _LANGUAGE}), Notes, "teacher", 2.0),
     "answer": MessageKind(
         fields({"step": _NUMBER}, {"choice": _NUMBER, "language": _LANGUAGE}), Answer, "anyone", 2.0
+    ),
+    "goals": MessageKind(
+        fields({"branch": _BRANCH, "seq": _SEQ}, {"language": _LANGUAGE}), Goals, "anyone", 1.0
+    ),
+    "decide": MessageKind(
+        fields({"decision": _NUMBER, "answer": flag()}, {"language": _LANGUAGE}),
+        Decide,
+        "presenter",
+        1.0,
     ),
     "rename": MessageKind(
         fields({"branch": _BRANCH, "name": text(Part("message.name", most=60), 60)}),

@@ -55,6 +55,9 @@ class Open:
     deflated: str | None = None
     """A long saved session, as base64-encoded, zlib-compressed JSON."""
     draft: str | None = None
+    challenge: str | None = None
+    solution: str | None = None
+    """A solution to play in the new room's challenge, as a link carries it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,6 +178,24 @@ class Answer:
 
     step: int
     choice: int | None = None
+    language: str = "en"
+
+
+@dataclass(frozen=True, slots=True)
+class Goals:
+    """Request for the progress of the room's challenge after event `seq` of a branch."""
+
+    branch: str
+    seq: int
+    language: str = "en"
+
+
+@dataclass(frozen=True, slots=True)
+class Decide:
+    """An answer to the 0-based `decision` of the room's challenge."""
+
+    decision: int
+    answer: bool
     language: str = "en"
 
 
@@ -380,6 +401,8 @@ Request = (
     | Why
     | Notes
     | Answer
+    | Goals
+    | Decide
     | Drop
     | Copy
     | Teach
@@ -412,5 +435,5 @@ ClassRequest = (
     | PairingRequest
 )
 """Requests that change a room's classroom state."""
-ControlRequest = Do | Play | Pause | Fork | SwitchBranch | Rename | Drop | ClassRequest
+ControlRequest = Do | Decide | Play | Pause | Fork | SwitchBranch | Rename | Drop | ClassRequest
 """Requests that change a room and therefore go through its queue."""

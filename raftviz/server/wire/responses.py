@@ -15,6 +15,7 @@ from raftviz.server.wire.broadcasts import (
     Poll,
     PollResults,
 )
+from raftviz.server.wire.challenges import ChallengeInfo, ChallengeKey
 from raftviz.server.wire.lessons import LessonInfo, Outcome, StepNotes, StepQuestion
 from raftviz.server.wire.requests import PollDefinition, Position
 from raftviz.server.wire.serialize import Encoded, Json, Say, deflate, encode_long_lists
@@ -55,10 +56,22 @@ class SessionInfo(TypedDict):
     """The initial configuration, in the saved-session format."""
     properties: list[SafetyProperty]
     lesson: NotRequired[LessonInfo]
+    challenge: NotRequired[ChallengeInfo]
+    challengeKey: NotRequired[ChallengeKey]
+    """Stored with the room, and removed by `public_session` before a client sees it."""
     draft: NotRequired[bool]
     replayed: NotRequired[Replayed]
     warning: NotRequired[dict[str, str]]
     """Why the run's initial state is unreachable, in each language."""
+
+
+def public_session(session: SessionInfo) -> SessionInfo:
+    """Return a session description without the rules and answers of its challenge."""
+    if "challengeKey" not in session:
+        return session
+    public = session.copy()
+    del public["challengeKey"]
+    return public
 
 
 class Snapshot(TypedDict):

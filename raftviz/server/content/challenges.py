@@ -1,0 +1,181 @@
+"""The challenges that this server offers, and the initial state of a challenge room."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from raftviz import challenges, narrate
+from raftviz.challenges.catalog import challenge_after
+from raftviz.challenges.decisions import default_question
+from raftviz.challenges.replay import Replay
+from raftviz.challenges.rules import Rules, challenge_of, count_moves, prepare
+from raftviz.engine.changes import View
+from raftviz.errors import Error, format_user_value
+from raftviz.lessons import Lesson, template
+from raftviz.lessons.model import ChallengeTexts
+from raftviz.lessons.runner import read_field
+from raftviz.server.content.reload import LessonFiles
+from raftviz.server.core.errors import ErrorCode, RequestError, UnknownLessonError
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.once import compute_once
+from raftviz.server.room.branches import Branch
+from raftviz.server.room.start import RoomStart, describe_session
+from raftviz.server.wire.challenges import ChallengeCard, TaskTexts, TranslatedLink, WithheldTexts
+from raftviz.server.wire.lessons import LessonLink
+from raftviz.simulation import DEFAULT_PROTOCOL, Simulation
+
+
+class ChallengeLibrary:
+    """The built-in challenges, followed by those in the watched `files`, which may replace them."""
+
+    def __init__(self, files: LessonFiles | None = None) -> None:
+        self._files = files
+        self._builtin: dict[None, dict[str, Lesson]] = {}
+
+    def all(self) -> dict[str, Lesson]:
+        """Return all challenges by id, in order."""
+        return compute_once(self._builtin, None, challenges.builtin) | self._custom()
+
+    def _custom(self) -> dict[str, Lesson]:
+        served = self._files.lessons.values() if self._files else ()
+        return {lesson.id: lesson for lesson in served if lesson.challenge}
+
+    def find(self, challenge_id: str) -> Lesson:
+        """Return the challenge with the given id. Raises RequestError if there is none."""
+        known = self.all()
+        if challenge_id not in known:
+            raise UnknownLessonError(challenge_id, known, what="challenge")
+        return known[challenge_id]
+
+    def cards(self, language: str = "en") -> list[ChallengeCard]:
+        """Return a summary card for each challenge, translated into `language` where possible."""
+        custom = self._custom()
+        return [_card(each, language, each.id not in custom) for each in self.all().values()]
+
+    def offered_after(self, lesson: Lesson, language: str) -> LessonLink | None:
+        """Return a link to the challenge that follows a lesson, preferring the teacher's own."""
+        custom = self._custom()
+        if lesson.id in custom and lesson.challenge:
+            found: Lesson | None = lesson
+        else:
+            ranked = sorted(self.all().values(), key=lambda each: each.id not in custom)
+            found = challenge_after(lesson.id, ranked)
+        if found is None:
+            return None
+        return {"id": found.id, "title": found.texts.get(language, found).title}
+
+    def after(self, challenge_id: str) -> Lesson | None:
+        """Return the challenge that is listed after the given one, if any."""
+        listed = list(self.all().values())
+        return next((b for a, b in zip(listed, listed[1:]) if a.id == challenge_id), None)
+
+
+def _card(lesson: Lesson, language: str, is_builtin: bool) -> ChallengeCard:
+    challenge, texts = challenge_of(lesson), lesson.texts.get(language, lesson)
+    return {
+        "id": lesson.id,
+        "title": texts.title,
+        "summary": texts.summary,
+        "kind": challenge.kind,
+        "level": lesson.level,
+        "protocol": lesson.cluster.get("protocol", DEFAULT_PROTOCOL),
+        "best": len(challenge.decisions) or count_moves(challenge.solution),
+        "needs": list(lesson.needs or ()),
+        "builtin": is_builtin,
+    }
+
+
+def start_challenge(
+    lesson: Lesson,
+    limits: Limits,
+    solution: str | None = None,
+    lessons: Mapping[str, Lesson] | None = None,
+    following: Lesson | None = None,
+) -> RoomStart:
+    """Return the initial state of a room for a challenge, after the `solution` link if there is one.
+
+    The page links to the prerequisites that are among `lessons`, and to the challenge `following`.
+    Raises LessonError if the challenge cannot start, and RequestError if the solution is rejected.
+    """
+    challenge, known = challenge_of(lesson), lessons or {}
+    simulation, rules = prepare(lesson)
+    session = describe_session("sandbox", lesson.title, simulation)
+    languages = dict.fromkeys(("en", *lesson.texts))
+    view = simulation.view()
+    session["challenge"] = {
+        "id": lesson.id,
+        "kind": challenge.kind,
+        "level": lesson.level,
+        "start": rules["start"],
+        "best": rules["best"],
+        "allow": rules["allow"],
+        "node": challenge.node,
+        "count": len(challenge.decisions or challenge.goals),
+        "replay": solution is not None,
+        "needs": [_link(known[each]) for each in lesson.needs or () if each in known],
+        "next": _link(following) if following else None,
+        "texts": {each: _task_texts(lesson, each, view) for each in languages},
+    }
+    session["challengeKey"] = {
+        "rules": rules,
+        "texts": {each: _withheld_texts(lesson, each, rules) for each in languages},
+        "wrong": [] if solution is None else _replay(solution, simulation, rules),
+    }
+    simulation.max_events = limits.events_per_command
+    branch = Branch("main", "Main", simulation)
+    branch.collect()
+    return RoomStart(session, branch)
+
+
+def _replay(link: str, simulation: Simulation, rules: Rules) -> list[int]:
+    """Play a solution link on `simulation`, and return the decisions that it got wrong."""
+    try:
+        solution = challenges.parse_link(link)
+        if solution.challenge != rules["id"]:
+            raise Error(kind="solution.other", id=format_user_value(solution.challenge))
+        replay = Replay(simulation, rules)
+        if error := replay.run(solution.commands).error:
+            raise error
+    except Error as error:
+        simulation.release()
+        raise RequestError.of(error, code=ErrorCode.BAD_REQUEST) from None
+    return replay.wrong_answers
+
+
+def _link(lesson: Lesson) -> TranslatedLink:
+    titles = {language: texts.title for language, texts in lesson.texts.items()}
+    return {"id": lesson.id, "title": {"en": lesson.title, **titles}}
+
+
+def _texts_in(lesson: Lesson, language: str) -> ChallengeTexts:
+    translation = lesson.texts.get(language)
+    return (translation and translation.challenge) or challenge_of(lesson).texts
+
+
+def _task_texts(lesson: Lesson, language: str, view: View) -> TaskTexts:
+    header, texts = lesson.texts.get(language, lesson), _texts_in(lesson, language)
+    return {
+        "title": header.title,
+        "summary": header.summary,
+        "html": template.html(template.fill(texts.say, lambda field: read_field(view, field))),
+        "goals": list(texts.goals),
+        "hints": [template.html(hint) for hint in texts.hints],
+    }
+
+
+def _withheld_texts(lesson: Lesson, language: str, rules: Rules) -> WithheldTexts:
+    texts = _texts_in(lesson, language)
+    is_known = language != "en" and language in narrate.languages()
+    written_in = language if is_known else template.language_of(texts.say)
+    return {
+        "success": template.html(texts.success),
+        "decisions": [
+            {
+                "question": decision.question
+                or default_question(question["ask"], question["message"], written_in),
+                "html": template.html(decision.say),
+                "why": template.html(decision.why),
+            }
+            for decision, question in zip(texts.decisions, rules["questions"], strict=True)
+        ],
+    }

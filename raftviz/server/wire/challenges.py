@@ -1,0 +1,145 @@
+"""Challenges as the browser receives them. Texts are by language, with the original under "en"."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Literal, NotRequired, TypedDict
+
+from raftviz.challenges.rules import Rules
+from raftviz.challenges.solutions import SolutionDocument
+from raftviz.server.wire.serialize import Say
+
+
+class ChallengeCard(TypedDict):
+    """The summary of a challenge, in one language. `needs` holds lesson ids."""
+
+    id: str
+    title: str
+    summary: str
+    kind: str
+    level: str
+    protocol: str
+    best: int
+    needs: list[str]
+    builtin: bool
+
+
+class TranslatedLink(TypedDict):
+    """A reference to a lesson or a challenge, with its title in each language."""
+
+    id: str
+    title: dict[str, str]
+
+
+class TaskTexts(TypedDict):
+    """The texts that a student may read from the start. `html` and `hints` are HTML."""
+
+    title: str
+    summary: str
+    html: str
+    goals: list[str]
+    hints: list[str]
+
+
+class ChallengeInfo(TypedDict):
+    """The public description of a room's challenge, whose setup ends with event `start`.
+
+    `count` is the number of goals or decisions. `replay` means that the room opened with a solution.
+    """
+
+    id: str
+    kind: str
+    level: str
+    start: int
+    best: int
+    allow: list[str]
+    node: str | None
+    count: int
+    replay: bool
+    needs: list[TranslatedLink]
+    next: TranslatedLink | None
+    texts: dict[str, TaskTexts]
+
+
+class QuestionTexts(TypedDict):
+    """The texts of a decision. `html` and `why` are HTML."""
+
+    question: str
+    html: str
+    why: str
+
+
+class WithheldTexts(TypedDict):
+    """The texts that a student reads only as the attempt progresses."""
+
+    success: str
+    decisions: list[QuestionTexts]
+
+
+class ChallengeKey(TypedDict):
+    """The private part of a room's challenge, which is stored with the room but never sent.
+
+    `wrong` lists the decisions that the replayed solution got wrong.
+    """
+
+    rules: Rules
+    texts: dict[str, WithheldTexts]
+    wrong: list[int]
+
+
+class MetGoal(TypedDict):
+    """The event that met a goal, and the latest move by then, which is move 0 if there was none."""
+
+    seq: int
+    move: int
+    command: Mapping[str, object] | None
+    say: Say | None
+
+
+class OpenDecision(TypedDict):
+    """The decision that is waiting for an answer after event `seq`."""
+
+    index: int
+    ask: str
+    question: str
+    html: str
+    message: Mapping[str, object]
+    seq: int
+
+
+class MadeDecision(TypedDict):
+    """A decision that has been made, after `wrong` wrong answers."""
+
+    question: str
+    answer: bool
+    wrong: int
+    why: str
+
+
+class GoalsResponse(TypedDict):
+    """The response to `goals`. `exhausted` means that the attempt is too long to continue."""
+
+    ok: Literal[True]
+    branch: str
+    seq: int
+    solved: bool
+    moves: int
+    moveEvents: list[int]
+    exhausted: bool
+    goals: list[MetGoal | None]
+    solution: SolutionDocument
+    link: str
+    success: str | None
+    decision: OpenDecision | None
+    decided: list[MadeDecision]
+
+
+class DecideResponse(TypedDict):
+    """The response to `decide`. A right answer causes the events from `first` to `last`."""
+
+    ok: Literal[True]
+    right: bool
+    why: str
+    branch: str
+    first: NotRequired[int]
+    last: int
