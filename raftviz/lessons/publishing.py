@@ -20,7 +20,7 @@ def publishing(lesson: Lesson, max_bytes: int) -> Generator[None, None, str]:
     document = _without_notes(lesson)
     # Aliases are expanded, so a short file can stand for a text that is too long even to write.
     if sum(map(len, yield_between(_strings(document)))) <= max_bytes:
-        source = yield from dumping(document)
+        source = yield from dumping(document, prose=True)
         if len(source.encode()) <= max_bytes:
             return source
     raise LessonError(kind="publish.large", file=lesson.file, most=max_bytes)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import io
 import json
-from collections.abc import Generator, Iterator, Mapping
+from collections.abc import Generator, Iterable, Iterator, Mapping
 
 import yaml
 
@@ -15,17 +15,17 @@ _EVENTS_PER_SLICE = 200
 _MAX_FLOW_TEXT = 60
 
 
-def dumping(document: object) -> Generator[None, None, str]:
+def dumping(document: object, prose: bool = False) -> Generator[None, None, str]:
     """Return JSON-compatible data as YAML without anchors, yielding regularly.
 
-    Collections that hold only short scalars are written in flow style, and text with line breaks
-    as a literal block.
+    Collections that hold only scalars are written in flow style. With `prose`, those with long text
+    are not, and text with line breaks becomes a literal block.
     """
     output = io.StringIO()
     dumper = yaml.SafeDumper(output, allow_unicode=True, width=100)
     dumper.emit(yaml.StreamStartEvent())
     dumper.emit(yaml.DocumentStartEvent())
-    for batch in batches(_events(document, dumper), _EVENTS_PER_SLICE):
+    for batch in batches(_events(document, dumper, prose), _EVENTS_PER_SLICE):
         for event in batch:
             dumper.emit(event)
         yield
@@ -34,19 +34,17 @@ def dumping(document: object) -> Generator[None, None, str]:
     return output.getvalue()
 
 
-def _events(value: object, dumper: yaml.SafeDumper) -> Iterator[yaml.Event]:
+def _events(value: object, dumper: yaml.SafeDumper, prose: bool) -> Iterator[yaml.Event]:
     if isinstance(value, Mapping):
-        yield yaml.MappingStartEvent(
-            None, None, True, flow_style=all(map(_fits_flow, value.values()))
-        )
+        yield yaml.MappingStartEvent(None, None, True, flow_style=_fit_flow(value.values(), prose))
         for key, item in value.items():
-            yield from _events(str(key), dumper)
-            yield from _events(item, dumper)
+            yield from _events(str(key), dumper, prose)
+            yield from _events(item, dumper, prose)
         yield yaml.MappingEndEvent()
     elif isinstance(value, list | tuple):
-        yield yaml.SequenceStartEvent(None, None, True, flow_style=all(map(_fits_flow, value)))
+        yield yaml.SequenceStartEvent(None, None, True, flow_style=_fit_flow(value, prose))
         for item in value:
-            yield from _events(item, dumper)
+            yield from _events(item, dumper, prose)
         yield yaml.SequenceEndEvent()
     else:
         node = dumper.represent_data(json.loads(json.dumps(value)))  # Strip subclasses of str.
@@ -59,11 +57,14 @@ def _events(value: object, dumper: yaml.SafeDumper) -> Iterator[yaml.Event]:
             plain = plain and isinstance(
                 plain_scalar(value), str
             )  # YAML 1.2 reads 1e3 as a number.
-            block = "|" if "\n" in value else None
+            block = "|" if prose and "\n" in value else None
         yield yaml.ScalarEvent(None, node.tag, (plain, quoted), node.value, style=block)
 
 
-def _fits_flow(value: object) -> bool:
-    if isinstance(value, str):
-        return len(value) <= _MAX_FLOW_TEXT and "\n" not in value
-    return not isinstance(value, Mapping | list | tuple)
+def _fit_flow(items: Iterable[object], prose: bool) -> bool:
+    """Return whether a collection with these items is written in flow style."""
+    return not any(
+        isinstance(item, Mapping | list | tuple)
+        or (prose and isinstance(item, str) and (len(item) > _MAX_FLOW_TEXT or "\n" in item))
+        for item in items
+    )

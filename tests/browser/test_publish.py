@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import BrowserContext, FrameLocator, Locator, Page, expect
 
+from raftviz import challenges
 from tests.browser.room import Room
 from tests.conventions.files import ROOT
 from tests.server.process import Server
@@ -179,3 +180,21 @@ def test_stored_link_opens_and_a_truncated_one_is_explained(
     expect(page.get_by_role("alertdialog")).to_contain_text("This link is incomplete")
     page.goto(f"{server.url}/embed?published=1{FRAGMENT[:-20]}")
     expect(page.get_by_role("alert")).to_contain_text("This link is incomplete")
+
+
+@pytest.mark.slow
+def test_challenge_is_published_as_a_link_only(context: Contexts, server: Server) -> None:
+    challenge = challenges.builtin()["two-leaders"]
+    editor = context().new_page()
+    editor.goto(f"{server.url}/healthz")
+    editor.evaluate("text => localStorage.setItem('raftviz:draft', text)", challenge.tree.text)
+    editor.goto(f"{server.url}/edit")
+    editor.get_by_role("button", name="Publish").click()
+    dialog = editor.get_by_role("dialog", name="Publish")
+    link = link_in(dialog, "Permanent link")
+    expect(dialog).to_contain_text("only as a link")
+    expect(dialog.get_by_role("note")).to_contain_text("can read the solution")
+    expect(dialog.get_by_role("heading", level=3)).to_have_text(["Permanent link"])
+    student = open_link(context, link)
+    goal = challenge.tree.value["challenge"]["goals"][0]["text"]
+    expect(student.page.get_by_text(goal).first).to_be_visible()

@@ -65,5 +65,5 @@ def test_built_in_lesson_survives_publishing(name: str) -> None:
 def test_aliases_cannot_expand_beyond_the_limit(word: str) -> None:
     text = HEAD + f"steps:\n- say: &long {word * 100}\n" + "- say: *long\n" * 20
     assert publish(text, 8_000)
-    with pytest.raises(LessonError, match="would exceed the limit of 2 KB"):
+    with pytest.raises(LessonError, match=r"would exceed the limit of 2,[09]00 bytes"):
         publish(text, 2_000 if word == "a" else 2_900)

@@ -86,6 +86,7 @@ export function showPublishDialog(draft) {
   const status = createStatusLine();
   const retry = createButton(t('veil.retry'), load);
   const body = html('div', { class: 'publish-body' }, [status.root, retry]);
+  /** @type {HTMLDialogElement} */
   const dialog = html('dialog', { class: 'publish overlay', 'aria-labelledby': 'publish-title' }, [
     html('header', { class: 'row' }, [
       html('h2', { id: 'publish-title', text: t('publish.button') }),

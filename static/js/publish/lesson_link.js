@@ -2,8 +2,8 @@
  * Encodes a lesson's source in a URL fragment, and decodes it.
  *
  * The fragment is `lesson=<version>.<length>.<data>`. In version 1, the data is the UTF-8 YAML, compressed with zlib
- * and encoded as URL-safe base64. Its length tells a truncated link from a corrupted one. Links are permanent, so every
- * version must stay readable: tests/fixtures/links holds samples.
+ * and encoded as URL-safe base64. The length distinguishes a truncated link from a corrupted one. Links are permanent,
+ * so every version must stay readable: tests/fixtures/links holds samples.
  *
  * @module publish/lesson_link
  */

@@ -54,7 +54,7 @@ export async function createOfflineFile(draft) {
 /**
  * @param {string} base For example "https://raft.example".
  * @param {string} fragment
- * @param {Record<string, string|number|null|undefined>} [parameters] Query parameters. Those without a value are omitted.
+ * @param {Record<string, string|number|null|undefined>} [parameters] The query. Empty values are omitted.
  * @returns {string} The permanent link to a lesson.
  */
 export function publishedLink(base, fragment, parameters = {}) {

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from raftviz import lessons
+from raftviz import challenges, lessons
 from raftviz.server import export
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
@@ -159,3 +159,10 @@ def test_saved_run_keeps_the_text_of_its_draft(join: Join) -> None:
     other = reader.open(session=saved, draft=SAMPLE.replace("timeout: node1", "timeout: node2"))
     assert "lesson" not in other["session"], "the text describes another run"
     assert reader.error("open", {"protocol": 1, "lesson": "election", "draft": SAMPLE})
+
+
+def test_published_challenge_opens_as_a_challenge(join: Join) -> None:
+    published = post(browser(), "/api/publish", challenges.builtin()["two-leaders"].tree.text)
+    assert published["challenge"] is True
+    session = join().open(draft=published["source"])["session"]
+    assert session["challenge"]["id"] == "two-leaders"
