@@ -47,15 +47,14 @@ def answer_of(
     """Return a node's answer to `ask`, given the events of a delivery and its state around them."""
     if ask == "commit":
         is_chosen = any(event.kind in (ev.CHOSEN, ev.LEARNED) for event in events)
-        return is_chosen or after.get("commitIndex", 0) > before.get("commitIndex", 0)
+        return is_chosen or bool(after.get("commitIndex", 0) > before.get("commitIndex", 0))
     if ask in ("lead", "step_down"):
-        roles = (before["state"], after["state"])
-        if ask == "lead":
-            return roles[0] != LEADER and roles[1] == LEADER
-        return roles[0] != roles[1] and roles[1] != LEADER
+        return bool(
+            before["state"] != after["state"] and (after["state"] == LEADER) == (ask == "lead")
+        )
     request = next(data for event in events if (data := event.data_if(ev.MESSAGE_DELIVERED)))
     if request["type"] == "Notification":
-        votes = [data for event in events if (data := event.data_if(ev.VOTE_CHANGED))]
+        votes = [vote for event in events if (vote := event.data_if(ev.VOTE_CHANGED))]
         return bool(votes) and votes[-1]["to"] == request["vote"]["node"]
     replies = [
         event.data

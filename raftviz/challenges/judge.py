@@ -61,9 +61,8 @@ class Judge:
     def follow(self, events: Sequence[Event], is_whole: bool = True) -> None:
         """Judge what is new in `events`, a run from its start. Its last step may not be whole yet."""
         step: list[Event] = []
-        if self.solved:
-            return
-        for event in yield_between(events[self._seq : self._start + MAX_EVENTS]):
+        new = () if self.solved else events[self._seq : self._start + MAX_EVENTS]
+        for event in yield_between(new):
             if step and _begins_step(event, step[0]):
                 self._judge(step)
                 if self.solved:

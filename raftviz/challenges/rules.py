@@ -44,9 +44,9 @@ class Question(TypedDict):
 
 
 class Rules(TypedDict):
-    """What is needed to judge an attempt.
+    """The rules by which an attempt is judged.
 
-    The setup ends with event `start`, and takes up the first `setup` entries of the command log.
+    The setup ends with event `start`, and fills the first `setup` entries of the command log.
     `best` is the number of moves in the author's solution.
     """
 

@@ -186,6 +186,7 @@ def deliver(to: str) -> dict[str, Any]:
             "node2",
             [
                 ([{"timeout": "node1"}], "vote", True),
+                ([{"step": 7}], "epoch", True),
                 ([SETTLE, write(1, "node1")], "ack", True),
                 ([SETTLE, write(2, "node1"), {"timeout": "node2"}], "ack", False),
             ],

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 import requests
 
-from raftviz import lessons
+from raftviz import challenges, lessons
 from raftviz.cli import main
 from tests.lessons.cached_runs import played
 from tests.lessons.test_texts import LESSON, TEXTS
@@ -41,11 +41,13 @@ def test_translation_endpoint_matches_the_translated_run(
     translation = answer.json()
     original = played(lesson.id)
     run = lessons.translate_run(original, "zh")
-    ends = {"goal", "recap", "try", "leads", "builds"}
+    ends = {"goal", "recap", "try", "leads", "builds", "challenge"}
     assert set(translation) == {"title", "summary", "nextTitle", "steps"} | ends
     assert (translation["title"], translation["goal"]) == (run.lesson.title, run.lesson.goal)
     assert translation["recap"].count("<li>") == lesson.recap.count("\n- ") + 1
     assert translation["try"].count("<li>") == lesson.try_it.count("\n- ") + 1
+    offered = challenges.builtin()[translation["challenge"]["id"]]
+    assert translation["challenge"]["title"] == offered.texts["zh"].title
     titles = {each.id: each.texts["zh"].title for each in LIBRARY}
     assert translation["leads"] == [{"id": each, "title": titles[each]} for each in lesson.follow]
     assert [(step["title"], step["html"]) for step in translation["steps"]] == [

@@ -52,6 +52,7 @@ from raftviz.utils.generators import finish
 from raftviz.variants import replay_commands, rule_set
 from tests.server import room_helpers
 from tests.server.core import (
+    error_cases_challenges,
     error_cases_classes,
     error_cases_initial_state,
     error_cases_members,
@@ -410,6 +411,7 @@ CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
     "a latency backwards": cluster_case(timing={"latency": [9, 1]}),
     "a sandbox of one": sandbox_case(nodes=1),
     "a sandbox of many": sandbox_case(nodes=12),
+    **error_cases_challenges.CAUSES,
     **error_cases_classes.CAUSES,
     # Rooms.
     "an act in a room": request_case(Do({"heartbeat": "node1"}, None)),

@@ -166,6 +166,7 @@ def test_wrong_answer_is_explained_and_counted_once() -> None:
 def test_only_a_decision_delivers_the_message() -> None:
     harness = open_room(VOTES)
     last = harness.request(Decide(0, True))["last"]
+    assert harness.sent("frame")[-1]["last"] == last
     assert isinstance(harness.do_rejected(SETTLE), RequestError)
     assert harness.request(Fork(HistoryPoint("main", last - 1))).kind == "attempt.undo"
     assert not harness.request(Play(1.0))["playing"]["on"]
