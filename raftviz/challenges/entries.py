@@ -76,7 +76,7 @@ class EntryHistory:
         if self._is_paxos or self.committed.get(entry["index"]) != entry:
             return False
         snapshots = (node.get("snapshot") for node in nodes.values())
-        compacted = sum(each["index"] >= entry["index"] for each in snapshots if each)
+        compacted: int = sum(each["index"] >= entry["index"] for each in snapshots if each)
         return 2 * (self._count_replicas(entry, nodes) + compacted) <= len(nodes)
 
     def _count_replicas(self, entry: Entry, nodes: Nodes) -> int:
