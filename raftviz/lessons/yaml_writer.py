@@ -54,9 +54,8 @@ def _events(value: object, dumper: yaml.SafeDumper, prose: bool) -> Iterator[yam
         )
         block = None
         if isinstance(value, str):
-            plain = plain and isinstance(
-                plain_scalar(value), str
-            )  # YAML 1.2 reads 1e3 as a number.
+            # Unlike PyYAML, the lesson parser reads 1e3 and 09 as numbers.
+            plain = plain and isinstance(plain_scalar(value), str)
             block = "|" if prose and "\n" in value else None
         yield yaml.ScalarEvent(None, node.tag, (plain, quoted), node.value, style=block)
 

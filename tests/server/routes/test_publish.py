@@ -87,8 +87,9 @@ def test_offline_page_has_answers_and_outcomes_but_no_notes() -> None:
 
 def test_lesson_text_adds_no_markup_to_the_offline_page() -> None:
     hostile = '"></title></script></body><link rel="stylesheet" href="/static/../app.py"><b x='
-    text = SAMPLE
-    for part in ("The first vote", "Nobody else is running.", "Elected"):
+    write = "[{settle: true}, {write: {key: x, value: VALUE}}]"
+    text = SAMPLE.replace("after: {settle: true}", f"after: {write}")
+    for part in ("The first vote", "Nobody else is running.", "Elected", "VALUE"):
         text = text.replace(part, json.dumps(hostile))
     plain, page = (post(browser(), ROUTES[1], each)["page"] for each in (SAMPLE, text))
     assert tags(page) == tags(plain)
