@@ -34,19 +34,19 @@ challenge:
   hints:
     - Voters compare something else before they compare the lengths of two logs.
     - One entry from term 2 beats three from term 1. node1 must then step down without losing its entries, because a leader does not start elections.
-    - Time out node2 and send it a write. Heal the network, have node1 send a heartbeat so that it learns of term 2, and time it out.
+    - |
+      Time out node2 and send it a write. Heal the network, have node1 send a
+      heartbeat so that it learns of term 2, and time it out. To save a move,
+      heal first, then pause before the write and time out node1 right after it.
   success: |
     Voters compare the terms of the last entries first, and the longer log
     wins only if those terms are equal. node1's log ends in term 1, while the
     others hold an entry from a later term. If length alone decided, node1
     could have won and overwritten that entry even after it was committed.
   solution:
+    - heal: true
     - timeout: node2
     - settle: true
     - write: {key: x, value: 4, to: node2}
-    - settle: true
-    - heal: true
-    - heartbeat: node1
-    - settle: true
     - timeout: node1
     - settle: true

@@ -11,7 +11,8 @@ challenge:
   say: |
     node5 accepted [tea](@node5.accepted) in ballot 15, and node1 accepted
     [coffee](@node1.accepted) in ballot 21. Nothing is chosen yet. Get tea
-    chosen. A write makes any node a proposer.
+    chosen. A proposer retries when it times out, and a write makes any node a
+    proposer.
   setup:
     - write: {key: drink, value: tea, to: node5, client: ann}
     - deliver: {type: Prepare, reply: false}
@@ -32,16 +33,16 @@ challenge:
   hints:
     - A proposer adopts the value from the highest ballot in the promises that it receives. It needs only three promises.
     - The proposer's majority must include node5 but not node1.
-    - Crash node1 and time out node5. Then restart node1 and send it a write.
+    - |
+      Isolate node1 and time out node5. Then heal the network and time out
+      node1. To save a move, pause first and heal right after node5 times out.
   success: |
     A proposer considers only the promises from its own majority. Without
     node1, the highest ballot reported was tea's, and leaving node1 out was
     safe because coffee had never been chosen. Now a majority has accepted
     tea in a still higher ballot, so every later proposer will adopt it.
   solution:
-    - crash: node1
+    - isolate: node1
     - timeout: node5
-    - settle: true
-    - restart: node1
-    - write: {key: x, value: 3, to: node1}
+    - heal: true
     - settle: true

@@ -20,6 +20,10 @@ challenge:
   setup:
     - timeout: node1
     - settle: true
+    - write: {key: x, value: 1, client: ann}
+    - settle: true
+    - heartbeat: node1
+    - settle: true
     - add_node: node5
     - partition: [[node1, node5], [node2, node3, node4]]
     - settle: true
@@ -29,11 +33,11 @@ challenge:
     - cut: [node1, node2]
   allow: [remove_node, write, timeout, heartbeat, isolate, partition, heal]
   goals:
-    - text: Commit a write
-      expect: {committed: true}
-    - text: Elect a leader that does not have it
+    - text: Commit a new write
+      expect: {reply: {ok: true}}
+    - text: Elect a leader that lacks a committed entry
       expect: {violations: [Leader Completeness]}
-    - text: Commit another entry in its place
+    - text: Commit another entry in place of your write
       expect: {lost_write: true}
   hints:
     - node1 needs three of its five members. If node2 removes a member, it needs only two of three.
@@ -49,9 +53,9 @@ challenge:
     - partition: [[node1, node4, node5], [node2, node3]]
     - remove_node: node1
     - settle: true
-    - write: {key: x, value: 1, to: node2}
+    - write: {key: y, value: 2, to: node2}
     - settle: true
     - timeout: node1
     - settle: true
-    - write: {key: y, value: 2, to: node1}
+    - write: {key: z, value: 3, to: node1}
     - settle: true

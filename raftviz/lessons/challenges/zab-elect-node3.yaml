@@ -7,7 +7,6 @@ cluster: {protocol: zab, nodes: 3, timers: manual, timing: {latency: [12, 12]}}
 challenge:
   kind: make
   order: 180
-  after: [four-phases]
   say: |
     node1 is the ZAB leader. Make node3 the leader instead. In raftviz, the
     lowest id wins when histories are equal, and a follower joins an election
@@ -24,17 +23,19 @@ challenge:
   hints:
     - Nodes vote for the most recent history, regardless of which node started the election.
     - node3 needs a transaction that node2 lacks, and node1 must stay out of the election.
-    - Crash node2 and send a write. Then crash node1, restart node2 and time out node3.
+    - |
+      Crash node2 and send a write. Then crash node1, restart node2 and time
+      out node3. To save a move, pause, send the write, time out node2 and crash
+      node1. Then resume and time out node3.
   success: |
     node3 had the most recent history in its majority, so it won despite its
     id. Every majority includes a node that has all committed transactions,
     so this rule picks a leader that has them too. In Raft, node3 could have
     won with an equal log just by timing out first.
   solution:
-    - crash: node2
     - write: {key: x, value: 1}
-    - settle: true
+    - timeout: node2
     - crash: node1
-    - restart: node2
+    - settle: true
     - timeout: node3
     - settle: true

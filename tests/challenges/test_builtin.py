@@ -1,0 +1,229 @@
+"""The built-in challenges can be solved as their texts say, and not by accident."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from dataclasses import replace
+from typing import Any
+
+import pytest
+import yaml
+
+from raftviz import challenges, lessons
+from raftviz.challenges.catalog import challenge_after
+from raftviz.challenges.rules import challenge_of, count_moves, prepare
+from raftviz.lessons.exercises import exercises
+from raftviz.lessons.model import ChallengeTexts
+
+BUILTIN = challenges.builtin()
+SETTLE = {"settle": True}
+SLICE_US = 5_000
+
+Commands = list[dict[str, Any]]
+
+
+def of_kind(*kinds: str) -> list[str]:
+    return [name for name, lesson in BUILTIN.items() if challenge_of(lesson).kind in kinds]
+
+
+def solution(name: str) -> Commands:
+    return list(challenges.best_solution(BUILTIN[name]).commands)
+
+
+def clicks(moves: str) -> Commands:
+    """Return the commands for moves made without pausing. `write: NODE` writes a new value."""
+    commands: Commands = []
+    for value, move in enumerate(yaml.safe_load(f"[{moves}]"), 10):
+        if "write" in move:
+            move = {"write": {"key": "x", "value": value, "to": move["write"]}}
+        elif "read" in move:
+            move = {"read": {"key": "x", "to": move["read"]}}
+        commands += [move, SETTLE]
+    return commands
+
+
+def all_texts(texts: ChallengeTexts) -> list[str]:
+    decisions = [text for each in texts.decisions for text in (each.say, each.why)]
+    return [texts.say, *texts.goals, *decisions, *texts.hints, texts.success]
+
+
+@pytest.mark.parametrize("name", BUILTIN)
+def test_solution_solves_in_the_best_known_number_of_moves(name: str) -> None:
+    verdict = challenges.verify(BUILTIN[name], solution(name))
+    assert (verdict.status, verdict.moves) == ("solved", verdict.best)
+
+
+@pytest.mark.parametrize("name", of_kind("make", "break"))
+def test_solution_solves_when_time_passes_in_slices(name: str) -> None:
+    simulation, _ = prepare(BUILTIN[name])
+    sliced: Commands = []
+    for command in solution(name):
+        start = simulation.now_us
+        simulation.do(command)
+        if command == SETTLE:
+            times = [*range(start, simulation.now_us, SLICE_US), simulation.now_us]
+            sliced += [{"run_to": time} for time in times]
+        else:
+            sliced.append(command)
+    assert challenges.verify(BUILTIN[name], sliced).solved
+
+
+@pytest.mark.parametrize("name", of_kind("make", "break"))
+def test_doing_nothing_does_not_solve(name: str) -> None:
+    assert challenges.verify(BUILTIN[name], []).goals_met == 0
+    assert challenges.verify(BUILTIN[name], [SETTLE, {"advance": 5_000}]).status == "unsolved"
+
+
+@pytest.mark.parametrize("name", of_kind("make", "break"))
+def test_solution_needs_every_move(name: str) -> None:
+    commands = solution(name)
+    for i, command in enumerate(commands):
+        if count_moves([command]):
+            shorter = commands[:i] + commands[i + 1 :]
+            assert not challenges.verify(BUILTIN[name], shorter).solved, command
+
+
+@pytest.mark.parametrize("name", of_kind("break"))
+def test_solution_loses_a_write_only_with_the_bug(name: str) -> None:
+    lesson = BUILTIN[name]
+    assert challenge_of(lesson).goals[-1] == {"lost_write": True}
+    options = {**lesson.cluster["options"], "bugs": []}
+    correct = replace(lesson, cluster={**lesson.cluster, "options": options})
+    assert not challenges.verify(correct, solution(name)).solved
+
+
+@pytest.mark.parametrize("name", of_kind("make"))
+def test_make_challenge_has_no_bug_and_violates_nothing(name: str) -> None:
+    simulation, _ = prepare(BUILTIN[name])
+    for command in solution(name):
+        simulation.do(command)
+    assert not BUILTIN[name].cluster.get("options", {}).get("bugs")
+    assert not simulation.violations
+
+
+# The routes in the last hints, where the best solution needs Pause, and routes through other nodes.
+OTHER_SOLUTIONS = [
+    ("lost-write", "isolate: node1, write: node1, timeout: node2, heal: true, write: node2"),
+    ("longest-log", "timeout: node2, write: node2, heal: true, heartbeat: node1, timeout: node1"),
+    ("paxos-lower-ballot", "isolate: node1, timeout: node5, heal: true, timeout: node1"),
+    ("zab-elect-node3", "crash: node2, write: node1, crash: node1, restart: node2, timeout: node3"),
+    ("elect-node3", "timeout: node1, timeout: node3"),
+    (
+        "two-down",
+        "crash: node1, crash: node2, timeout: node3, write: node3, crash: node4, write: node3",
+    ),
+    (
+        "two-leaders",
+        "partition: [[node1, node2], [node3, node4, node5]], timeout: node5, write: node5",
+    ),
+    ("split-vote", "partition: [[node1, node4], [node2, node3]], timeout: node2, timeout: node1"),
+    ("skip-the-log-check", "crash: node1, restart: node3, timeout: node3, write: node3"),
+    ("disturber", "isolate: node3, timeout: node3, write: node1, heal: true, timeout: node3"),
+    ("old-read", "isolate: node2, write: node1, heartbeat: node1, read: node2"),
+    ("forgotten-vote", "crash: node2, restart: node2, timeout: node3, write: node3, write: node1"),
+    (
+        "paxos-lower-ballot",
+        "partition: [[node1, node2], [node3, node4, node5]], write: node4, heal: true, timeout: node1",
+    ),
+    (
+        "paxos-gap",
+        "isolate: node1, write: node1, heal: true, write: node1, isolate: node1, timeout: node3",
+    ),
+    (
+        "overwrite-majority",
+        "crash: node4, timeout: node2, crash: node2, restart: node5, timeout: node5, "
+        "restart: node4, timeout: node5",
+    ),
+    (
+        "two-majorities",
+        "partition: [[node1, node3, node5], [node2, node4]], remove_node: node3, write: node2, "
+        "timeout: node1, write: node1",
+    ),
+]
+
+
+@pytest.mark.parametrize(("name", "moves"), OTHER_SOLUTIONS)
+def test_goals_accept_other_solutions(name: str, moves: str) -> None:
+    verdict = challenges.verify(BUILTIN[name], clicks(moves))
+    assert verdict.solved
+    assert verdict.moves >= verdict.best
+
+
+NEAR_MISSES = [
+    ("two-down", "write: node1, crash: node3, crash: node4, crash: node5, write: node1"),
+    ("two-leaders", "isolate: node1, timeout: node2, write: node1"),
+    ("two-leaders", "isolate: node1, timeout: node2, heal: true, write: node2"),
+    ("split-vote", "isolate: node1, isolate: node2, timeout: node1, timeout: node2"),
+    ("disturber", "isolate: node3, timeout: node3, heal: true, timeout: node2"),
+    ("old-read", "write: node1, heartbeat: node1, read: node3"),
+    ("lost-write", "write: node1, timeout: node2, write: node2"),
+    ("longest-log", "heal: true, timeout: node2, write: node2, timeout: node1"),
+    ("paxos-lower-ballot", "timeout: node5"),
+    ("zab-elect-node3", "crash: node1, timeout: node3, timeout: node2"),
+    (
+        "overwrite-majority",
+        "timeout: node1, write: node1, restart: node5, timeout: node5, timeout: node5",
+    ),
+    ("overwrite-majority", "restart: node5, timeout: node5"),
+]
+
+
+@pytest.mark.parametrize(("name", "moves"), NEAR_MISSES)
+def test_goals_reject_near_misses(name: str, moves: str) -> None:
+    assert challenges.verify(BUILTIN[name], clicks(moves)).status == "unsolved"
+
+
+def test_nodes_decide_as_the_explanations_say() -> None:
+    answers = {
+        name: " ".join("yes" if each["decide"] else "no" for each in solution(name))
+        for name in of_kind("node")
+    }
+    assert answers == {
+        "grant-the-vote": "yes no no yes yes",
+        "accept-entries": "no no yes yes no",
+        "paxos-acceptor": "yes yes no yes no",
+        "zab-follower": "no yes no yes yes no",
+        "commit-or-wait": "no no yes no yes",
+    }
+
+
+@pytest.mark.parametrize("name", BUILTIN)
+def test_texts_are_complete_in_both_languages(name: str) -> None:
+    lesson = BUILTIN[name]
+    english, translation = challenge_of(lesson).texts, lesson.texts["zh"]
+    assert len(english.hints) == 3
+    assert translation.challenge is not None
+    originals = [lesson.title, lesson.summary, *all_texts(english)]
+    chinese = [translation.title, translation.summary, *all_texts(translation.challenge)]
+    for original, text in zip(originals, chinese, strict=True):
+        assert re.search("[\u4e00-\u9fff]", text), original
+        assert re.findall(r"\(@.*?\)", text) == re.findall(r"\(@.*?\)", original)
+
+
+def test_every_protocol_has_every_kind() -> None:
+    found = {
+        (lesson.start().protocol.removeprefix("multi"), challenge_of(lesson).kind)
+        for lesson in BUILTIN.values()
+    }
+    protocols, kinds = ("raft", "paxos", "zab"), ("make", "break", "node")
+    assert found == {(protocol, kind) for protocol in protocols for kind in kinds}
+
+
+def test_levels_rise_with_the_order() -> None:
+    levels = [lesson.level for lesson in BUILTIN.values()]
+    assert levels == sorted(levels, key=["beginner", "intermediate", "advanced"].index)
+
+
+def test_every_exercise_is_also_a_challenge() -> None:
+    assert exercises().keys() <= BUILTIN.keys()
+
+
+def test_every_lesson_leads_to_one_chosen_challenge() -> None:
+    named = Counter(name for lesson in BUILTIN.values() for name in challenge_of(lesson).after)
+    assert named == Counter(lessons.ORDER)
+    for lesson in BUILTIN.values():
+        assert set(lesson.needs or ()) <= set(lessons.ORDER)
+        for name in challenge_of(lesson).after:
+            offered = challenge_after(name, list(BUILTIN.values()))
+            assert offered is not None and offered.id == lesson.id
