@@ -18,6 +18,8 @@ from raftviz.challenges.solutions import (
 )
 from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import Error, SessionError
+from raftviz.session.schema import FORMAT
+from raftviz.session.validation import validating
 from raftviz.utils import files
 from raftviz.utils.generators import finish
 from raftviz.utils.program_name import program_name
@@ -106,7 +108,7 @@ def read_attempt(path: str) -> Attempt:
             # An exercise differs from its challenge in setup and goals, so a replay would mislead.
             raise Error(kind="grade.exercise", program=program_name()) from None
         return _read_link(text)
-    if isinstance(value, dict) and value.get("format") == session.FORMAT:
+    if isinstance(value, dict) and value.get("format") == FORMAT:
         return _read_session(value)
     if isinstance(value, dict) and "raftviz_solution" in value:
         return Attempt(read_solution(value))
@@ -123,8 +125,8 @@ def _read_link(text: str) -> Attempt:
 
 
 def _read_session(value: object) -> Attempt:
-    saved = finish(session.validating(value))
-    # Only a replay on the student's own cluster could tell which commands precede a fork.
+    saved = finish(validating(value))
+    # Only a replay on the student's own cluster could determine which commands precede a fork.
     if len(saved["branches"]) > 1:
         raise Error(kind="grade.branches")
     commands = [flatten(entry) for entry in saved["branches"][0]["log"]]

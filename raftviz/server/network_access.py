@@ -1,6 +1,6 @@
 """A second listener that opens a running server to the local network.
 
-It binds one specific address instead of a wildcard. The owner can then be told exactly what is open,
+It binds one specific address instead of a wildcard. The dialog can then say exactly what is open,
 and the loopback listener keeps its port, which a wildcard could not share on every platform.
 """
 
@@ -39,7 +39,7 @@ class StoppableListener:
         listener.settimeout(POLL_SECONDS)
         self._listener = listener
         self._clients: WeakSet[socket.socket] = WeakSet()
-        self._stopping = False
+        self._stopping = threading.Event()
         self._closed = threading.Event()
 
     def __getattr__(self, name: str) -> Any:
@@ -48,10 +48,10 @@ class StoppableListener:
 
     def accept(self) -> tuple[socket.socket, tuple[object, ...]]:
         """Return the next connection and its peer address."""
-        while not self._stopping:
+        while not self._stopping.is_set():
             with suppress(TimeoutError):
                 client, address = self._listener.accept()
-                if not self._stopping:
+                if not self._stopping.is_set():
                     self._clients.add(client)
                     return client, address
                 client.close()
@@ -73,7 +73,7 @@ class StoppableListener:
 
     def stop(self) -> None:
         """Disconnect all clients, and wait until the port is closed."""
-        self._stopping = True
+        self._stopping.set()
         for client in list(self._clients):
             with suppress(OSError):  # The connection's task sees EOF and closes the socket.
                 client.shutdown(socket.SHUT_RDWR)
