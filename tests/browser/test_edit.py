@@ -75,7 +75,7 @@ def test_draft_is_edited_validated_saved_and_opened(
         page.get_by_role("button", name="Present", exact=True).click()
     room = Room(opened.value)
     room.wait_until_open()
-    expect(room.page.get_by_text("My lesson").first).to_be_visible()
+    expect(room.page.get_by_role("heading", name="My lesson", level=1)).to_be_visible()
     room.expect_step(1)
 
     page.goto(f"{server.url}/edit?exercise=elect-node3")
