@@ -9,44 +9,22 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import BrowserContext, Page, expect
+from playwright.sync_api import BrowserContext, expect
 
+from tests.browser.classroom import PHONE, expect_class_bar, join, start_class, teach_dialog
 from tests.browser.room import Room
 from tests.server.process import Server
 
 pytestmark = pytest.mark.usefixtures("context_pool")
 
-PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
 Context = Callable[..., BrowserContext]
 
 
 def teach(context: Context, server: Server, path: str) -> tuple[Room, str]:
-    """Open a page, start a class, and return the room and its join code."""
-    teacher = Room(context().new_page())
-    teacher.page.goto(server.url + path)
-    teacher.wait_until_open()
-    teacher.press("Teach")
-    panel = teacher.page.get_by_role("dialog", name="Invite your class")
-    code = panel.locator(".teach-code").inner_text()
-    panel.get_by_role("button", name="Start class").click()
+    """Start a class without the projector view, and return the room and its join code."""
+    teacher, code = start_class(context(), server, path)
+    teacher.press("Stay on this screen")
     return teacher, code
-
-
-def join(page: Page, server: Server, code: str) -> Room:
-    """Join a class by entering its code on the home page."""
-    page.goto(server.url)
-    page.locator("#join-code").fill(code)  # By id, to work in any language.
-    page.keyboard.press("Enter")
-    page.wait_for_url("**/room/*")
-    expect(page.locator("[data-node-line]").first).to_be_attached()
-    room = Room(page)
-    room.wait_for("model.connection === 'open'")
-    return room
-
-
-def expect_class_bar(room: Room, pattern: str) -> None:
-    """Wait until the class bar matches the pattern `pattern`."""
-    expect(room.page.locator(".class-words")).to_have_text(re.compile(pattern))
 
 
 @pytest.mark.slow
@@ -62,14 +40,18 @@ def test_lecture_from_join_code_to_summary(
     students = (ann, ben, cleo)
     for student in students:
         student.expect_step(2) if student is not cleo else student.wait_for("model.step === 1")
-    expect(teacher.page.get_by_text("3 connected")).to_be_visible()
+    expect(teacher.page.locator(".class-bar").get_by_text("3 connected")).to_be_visible()
 
     asking = int(teacher.model("lesson.steps.findIndex(step => step.ask || step.predict)"))
     while int(teacher.model("step")) < asking:
         teacher.press("Next step")
     for index, student in enumerate(students):
         student.page.locator(".class-choice").nth(index % 2).click()
-    expect(teacher.page.get_by_text("3 of 3 have answered.")).to_be_visible()
+    expect(teacher.page.get_by_text("3 of 3 answered")).to_be_visible()
+    tally = teacher.page.locator(".class-count:visible")
+    expect(tally).to_have_count(0)
+    teacher.page.get_by_label("Show live results").check()
+    expect(tally).to_have_text(["2", "1", "0"])
 
     server.stop(signal.SIGKILL)
     for student in students:
@@ -78,7 +60,7 @@ def test_lecture_from_join_code_to_summary(
     for student in students:
         student.wait_for("model.connection === 'open'")
     teacher.wait_for("model.connection === 'open'")
-    teacher.press("Close and show answer")
+    teacher.press("Reveal answer")
     for student in students:
         student.wait_for(
             "model.classroom.question?.counts?.toSorted().reverse().join().startsWith('2,1')"
@@ -93,9 +75,8 @@ def test_lecture_from_join_code_to_summary(
     assert stage and stage["height"] > 400
     teacher.page.keyboard.press("Escape")
     teacher.page.locator(".class-code").click()
-    panel = teacher.page.get_by_role("dialog", name="Invite your class")
-    panel.get_by_role("checkbox", name="cut links").check()
-    panel.get_by_role("button", name="Start class").click()
+    teach_dialog(teacher).get_by_role("checkbox", name="cut links").check()
+    teacher.press("Stay on this screen")
     expect_class_bar(ann, "It's your turn. You can cut links")
     ann.page.evaluate(
         "raftviz.dispatch({type: 'command', command: {cut: raftviz.model().nodes.slice(0, 2)}})"
@@ -120,6 +101,7 @@ def test_student_and_teacher_can_leave_and_rejoin_the_class(
     teacher, code = teach(context, server, "/lesson/leader-crash")
     student = join(context(**PHONE).new_page(), server, code)
     expect_class_bar(student, "You are following the teacher")
+    student.overflow("Look around on your own")
     student.press("Next step")
     expect_class_bar(student, "You are exploring on your own")
     teacher.press("Next step")
@@ -130,7 +112,7 @@ def test_student_and_teacher_can_leave_and_rejoin_the_class(
     student.expect_step(3)
     expect_class_bar(student, "You are following the teacher")
 
-    student.press("Try it yourself")
+    student.overflow("Try it yourself")
     student.page.wait_for_url("**/room/*class=*")
     student.wait_until_open()
     assert student.model("seq") == teacher.model("seq")
@@ -151,7 +133,8 @@ def test_student_and_teacher_can_leave_and_rejoin_the_class(
     expect_class_bar(student, "You are following the teacher")
     expect(again.locator(".class-code")).to_have_text(code)
     again.locator(".class-code").click()
-    back.press("End the class and delete the room")
+    back.press("Report and end class…")
+    back.press("End class…")
     back.press("Delete room")
     again.wait_for_url(f"{server.url}/")
     expect(student.page.get_by_role("alertdialog")).to_contain_text("The class has ended")
@@ -200,7 +183,8 @@ def test_vote_is_confirmed_only_after_a_killed_server_returns(
     student.wait_for(f"model.lesson.steps[{step}].predict.why && model.aside")
     expect(student.page.locator(".class-choice[data-mark=right]")).to_be_visible()
     teacher.page.locator(".class-code").click()
-    teacher.press("End the class and delete the room")
+    teacher.press("Report and end class…")
+    expect(teacher.button("Download answers (CSV)").last).to_be_focused()
     with teacher.page.expect_download() as download:
         teacher.page.keyboard.press("Enter")
     assert ",1," in Path(download.value.path()).read_text("utf-8-sig")
@@ -237,8 +221,9 @@ def test_end_dialog_offers_answers_after_a_vote_and_saves_them_once(
     )
     teacher.wait_for("model.classroom.question !== null")
     teacher.page.locator(".class-code").click()
-    teacher.press("End the class and delete the room")
-    dialog = teacher.page.get_by_role("dialog", name="End the class?")
+    teacher.press("Report and end class…")
+    teacher.press("End class…")
+    dialog = teacher.page.get_by_role("dialog", name="Class report")
     expect(dialog).to_contain_text("This will delete the room and its history.")
     student.page.locator(".class-choice").first.click()
     expect(dialog).to_contain_text("download them first")

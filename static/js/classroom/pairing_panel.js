@@ -63,7 +63,7 @@ export function createPairingPanel({ model, ask, changed }) {
       ...(isLocalOnly() ? [] : [html('img', { src: qr, alt: t('teach.remote.qr') })]),
       html('div', { class: 'stack' }, [
         html('p', { text: t(isLocalOnly() ? 'teach.remote.local' : 'teach.remote.scan') }),
-        createButton(t('teach.remote.copy'), copyLink, { 'data-link': url }),
+        createButton(t('teach.remote.copy'), copyLink),
       ]),
     );
     expiry = window.setTimeout(() => {

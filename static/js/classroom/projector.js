@@ -78,7 +78,8 @@ export function createProjector({ dispatch, richText }, desk) {
     html('p', { class: 'projector-status', role: 'status' }, [headline, ' ', detail]),
     html('p', { class: 'projector-code' }, [address, ' ', t('class.projector.code'), ' ', code]),
   ]);
-  desk.prepend(poll.root);
+  const heading = html('h1', { class: 'visually-hidden', text: t('class.project') }); // Replaces the header's.
+  desk.prepend(heading, poll.root);
   desk.append(foot, join, controls.root);
 
   return {
@@ -89,6 +90,7 @@ export function createProjector({ dispatch, richText }, desk) {
       poll.update(model, shown && (activity === 'vote' || activity === 'results'));
       hide(join, !shown || activity !== 'join');
       hide(foot, !shown || activity === 'join');
+      hide(heading, !shown);
       if (!shown) return;
       if (activity === 'join') joinCard.update(model);
       text(title, model.session.lesson ? model.session.title : t('teach.join'));

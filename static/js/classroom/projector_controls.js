@@ -63,6 +63,8 @@ export function createProjectorControls(dispatch) {
     ),
   );
   const root = html('nav', { class: 'projector-controls overlay', 'aria-label': t('class.projector.menu') }, buttons);
+  // A clicked button would keep the focus, and with it the strip on screen, during the next key presses.
+  root.addEventListener('mousedown', (event) => event.preventDefault());
   /** @type {Model|null} */
   let latest = null;
   let timer = 0;

@@ -38,7 +38,7 @@ export function buttonsOf({ role, lesson, step }, question) {
  * @param {Pick<Model, 'connection'>} model
  * @param {ClassQuestion} question
  * @param {PollRow[]} rows
- * @returns {{state: 'choose'|'sending'|'unsent'|'received'|'closed', message: string, hint: string}}
+ * @returns {{state: 'choose'|'discuss'|'sending'|'unsent'|'received'|'closed', message: string, hint: string}}
  */
 export function voteStatus({ connection }, question, rows) {
   const own = rows.find(({ mine }) => mine);
@@ -54,9 +54,8 @@ export function voteStatus({ connection }, question, rows) {
     return { state, message: t(`class.${state}`), hint: '' };
   }
   if (own) return { state: 'received', message: t('class.received', { letter: own.letter }), hint: t('class.change') };
-  const prompt =
-    (question.round ?? 1) > 1 ? 'class.discuss' : question.kind === 'nodes' ? 'class.click' : 'class.choose';
-  return { state: 'choose', message: t(prompt), hint: '' };
+  if ((question.round ?? 1) > 1) return { state: 'discuss', message: t('class.discuss'), hint: '' };
+  return { state: 'choose', message: t(question.kind === 'nodes' ? 'class.click' : 'class.choose'), hint: '' };
 }
 
 /**

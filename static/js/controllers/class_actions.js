@@ -82,6 +82,8 @@ export function withClassActions(context, handlers) {
   const navigate = context.leave ?? ((address) => location.assign(address));
   /** Whether this page was the last presenter to navigate. Only that page broadcasts its position. */
   let isLeading = true;
+  /** How often the lead has passed between presenters. A page that was offline learns from it that it lost the lead. */
+  let handovers = 0;
   /** The id that the server assigned to this page, used to recognize its own broadcasts. @type {string|null} */
   let self = null;
   /** The last broadcast position, as JSON. */
@@ -130,6 +132,7 @@ export function withClassActions(context, handlers) {
       compare: uiState.compare,
       dismissed: classroom().dismissed,
       joining: classroom().joining,
+      handovers,
     };
   }
 
@@ -166,6 +169,7 @@ export function withClassActions(context, handlers) {
    */
   function onNavigate(inspecting = false) {
     if (store.role() === 'presenter') {
+      if (!isLeading) handovers += 1;
       isLeading = true;
       return;
     }
@@ -242,6 +246,7 @@ export function withClassActions(context, handlers) {
     updateClassroom({ joining: position.joining ?? false });
     if (store.role() === 'presenter') {
       isLeading = false;
+      handovers = Math.max(handovers, position.handovers ?? 0);
       lastBroadcast = '';
     } else if (!classroom().following) {
       return;
@@ -535,6 +540,10 @@ export function withClassActions(context, handlers) {
       self = answer.self ?? null;
       const before = rejoined ? classroom() : { ...emptyClassroom(), ...voteSender.stored(answer.room) };
       const isViewer = answer.role === 'viewer';
+      const known = answer.place?.handovers ?? 0;
+      // A remote leads only once it is used, so that opening or waking it never moves the class.
+      isLeading = rejoined ? isLeading && known <= handovers : !(context.wantsRemote && answer.place);
+      handovers = Math.max(handovers, known + Number(isLeading && !rejoined));
       updateClassroom({
         ...before,
         ...(answer.class ?? {}),
@@ -552,7 +561,7 @@ export function withClassActions(context, handlers) {
       voteSender.resend();
       lastBroadcast = '';
       if (isViewer && classroom().following) follow().catch(showError);
-      else if (!isViewer && answer.place && !rejoined) follow().catch(showError);
+      else if (!isViewer && answer.place && !(rejoined && isLeading)) follow().catch(showError);
     },
     /** @param {ClassState} state */
     onClassChanged(state) {

@@ -56,6 +56,7 @@
  * @property {string|null} compare
  * @property {number} [dismissed] The id of the last question that the teacher dismissed.
  * @property {boolean} [joining] Whether the projector shows the join screen.
+ * @property {number} [handovers] How often the lead has passed between presenters.
  */
 
 /**

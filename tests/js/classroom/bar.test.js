@@ -4,6 +4,7 @@ import { classStatus } from '../../../static/js/classroom/bar.js';
 import { emptyClassroom } from '../../../static/js/store/classroom.js';
 
 const POSITION = /** @type {any} */ ({});
+const SOLVING = { challenge: { id: 2 }, following: true };
 
 for (const { who, role = 'viewer', connection = 'open', expected, ...classroom } of [
   { who: 'a student who follows', expected: 'with' },
@@ -17,6 +18,16 @@ for (const { who, role = 'viewer', connection = 'open', expected, ...classroom }
     expected: 'ended',
   },
   { who: 'a student whose room is gone', connection: 'gone', teacherPosition: POSITION, expected: 'gone' },
+  { who: 'a student before the start', joining: true, expected: 'waiting' },
+  { who: 'a student who solved an earlier challenge', ...SOLVING, solutions: { 1: 3 }, expected: 'solve' },
+  { who: 'a student who solved this challenge', ...SOLVING, solutions: { 2: 3 }, expected: 'solved' },
+  {
+    who: 'a student who solved it offline',
+    ...SOLVING,
+    connection: 'reconnecting',
+    pendingSolution: { assignment: 2 },
+    expected: 'unsubmitted',
+  },
   { who: 'a teacher', role: 'presenter', taught: true, expected: 'teacher' },
   { who: 'a teacher whose room is gone', role: 'presenter', taught: true, connection: 'gone', expected: 'gone' },
   { who: 'a student in a cluster of their own', role: 'presenter', from: 'r', connection: 'gone', expected: 'own' },

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { buttonsOf, displayOrder, choiceFeedback } from '../../../static/js/classroom/question.js';
+import { choiceFeedback, pollRows } from '../../../static/js/classroom/poll.js';
+import { buttonsOf, voteStatus } from '../../../static/js/classroom/question.js';
 import '../english.js';
 
 const ASK = { question: '?', choices: ['a', 'b', 'c'], answer: 'c', why: 'c holds.', wrong: ['a fails.', 'b fails.'] };
@@ -49,19 +50,64 @@ for (const { who, question = LESSON_QUESTION, votes = {}, shown } of [
 
 const NUMBERS = { ...ASK, choices: ['1', '2', '3', '4'], answer: '3' };
 
-for (const { who, now = {}, votes = {}, expected } of [
-  { who: 'a student with an open question', now: { open: true }, expected: [0, 1, 2, 3] },
-  { who: 'a student who may still change the answer', now: { open: true }, votes: { 1: 3 }, expected: [0, 1, 2, 3] },
-  { who: 'a student whose answer was wrong', votes: { 1: 3 }, expected: [3, 2, 0, 1] },
-  { who: 'a student whose answer was right', votes: { 1: 2 }, expected: [2, 0, 1, 3] },
-  { who: 'a student without an answer, or the teacher,', expected: [0, 1, 2, 3] },
-  { who: 'a student, if no answer is correct,', now: { right: undefined }, votes: { 1: 3 }, expected: [0, 1, 2, 3] },
+for (const { who, now = {}, votes = {}, status } of [
+  { who: 'a student with an open question', now: { open: true }, status: 'Choose an answer.' },
+  {
+    who: 'a student in the second round',
+    now: { open: true, round: 2 },
+    status: 'Discuss with a neighbor, then answer again.',
+  },
+  {
+    who: 'a student who may still change the answer',
+    now: { open: true },
+    votes: { 1: 3 },
+    status: 'Answer D received',
+  },
+  { who: 'a student whose answer was wrong', votes: { 1: 3 }, status: 'You chose D. The answer is C.' },
+  { who: 'a student whose answer was right', votes: { 1: 2 }, status: 'Correct. The answer is C.' },
+  { who: 'a student without an answer, or the teacher,', status: 'The answer is C.' },
+  {
+    who: 'a student, if no answer is correct,',
+    now: { right: undefined, step: undefined, answers: 1 },
+    votes: { 1: 3 },
+    status: '1 person answered.',
+  },
 ]) {
-  test(`${who} sees the choices in the order ${expected.join()}`, () => {
+  test(`${who} sees the choices in the projector's order, and "${status}"`, () => {
+    /** @type {any} */
     const question = { ...LESSON_QUESTION, choices: NUMBERS.choices, ...now };
-    assert.deepEqual(displayOrder(classroomModel(votes, { ask: NUMBERS }), /** @type {any} */ (question)), expected);
+    const rows = pollRows(classroomModel(votes, { ask: NUMBERS }), question);
+    assert.deepEqual(
+      rows.map(({ letter, index }) => `${letter}${index}`),
+      ['A0', 'B1', 'C2', 'D3'],
+    );
+    assert.equal(voteStatus({ connection: 'open' }, question, rows).message, status);
   });
 }
+
+test('the letters are the same in a language whose choices do not look numeric', () => {
+  /** @type {any} */
+  const question = { ...LESSON_QUESTION, choices: ['1 ms', '2 ms', '3 ms', '4 ms'] };
+  const translated = { ...ASK, choices: ['1 毫秒', '2 毫秒', '3 毫秒', '4 毫秒'] };
+  assert.deepEqual(
+    pollRows(classroomModel({}, { ask: translated }), question).map(({ text }) => text),
+    translated.choices,
+  );
+});
+
+test('counts and the correct choice are hidden until the reveal, unless the tally is requested', () => {
+  const poll = { id: 2, text: '?', choices: ['a', 'b'], right: 1, counts: [1, 4], earlier: [[3, 2]] };
+  /** @param {boolean} open @param {boolean} tally */
+  const shown = (open, tally) =>
+    pollRows(classroomModel({}), { ...poll, open }, { tally }).map(({ before, count, mark }) => [before, count, mark]);
+  const all = [
+    [3, 1, null],
+    [2, 4, 'right'],
+  ];
+  assert.deepEqual(shown(true, false), Array(2).fill([undefined, undefined, null]));
+  assert.deepEqual(shown(true, true), all);
+  assert.deepEqual(shown(false, false), all);
+});
 
 for (const { who, question = LESSON_QUESTION, role = 'presenter', step = 3, buttons } of [
   { who: 'a teacher with an open question', question: { ...LESSON_QUESTION, open: true }, buttons: 'back close next' },

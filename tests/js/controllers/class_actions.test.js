@@ -51,13 +51,14 @@ function page(kind, role, more = {}) {
       room: /** @type {any} */ ({
         ask: async (/** @type {string} */ name, /** @type {any} */ request) => {
           asked.push([name, request]);
-          return { ok: true, room: 'own', token: 'secret', code: '1234567' };
+          return { ok: true, room: 'own', token: 'secret', code: '1234567', solutions: [{ number: 7, moves: 2 }] };
         },
         visit: async (/** @type {string} */ id) => store.activate(id),
       }),
       saveToken: (room, token) => void done.push(`token ${room} ${token}`),
       compareWith: (what) => void done.push(`compare ${what}`),
-      showTeaching: () => void done.push('panel'),
+      wantsRemote: more.remote,
+      showDialog: (name) => void done.push(`dialog ${name}`),
       leave: (address) => void done.push(address),
       later: (call) => void later.push(call),
     },
@@ -316,4 +317,116 @@ test("a student follows the teacher's drawer and arrangement, and accepts positi
   classroom.onTeacherMoved(/** @type {any} */ ({ ...POSITION, swapped: 'logs' }));
   await settle();
   assert.deepEqual([uiState.inspect, uiState.override], [true, null]);
+});
+
+const CLASS = { taught: true, away: false, acts: [], question: null, code: '1', people: 3 };
+const CHALLENGE = { id: 1, challenge: 'two-leaders', title: '', solved: 0, best: null };
+
+test('the join screen is shown once, reaches the students, and is left without moving the lesson', async () => {
+  const { classroom, dispatch, uiState, asked, done, model, settle } = page('lesson', 'presenter');
+  dispatch({ type: 'teach' });
+  await settle();
+  dispatch({ type: 'project', on: true, greet: true });
+  classroom.part.update(model());
+  const student = page('lesson', 'viewer', { place: asked.at(-1)?.[1].place });
+  assert.ok(student.uiState.classroom.joining);
+  dispatch({ type: 'next' });
+  assert.deepEqual([uiState.classroom.joining, done], [false, ['dialog teach']]);
+  dispatch({ type: 'project', on: true, greet: true });
+  assert.ok(!uiState.classroom.joining);
+});
+
+test('a clicker opens and reveals a question before it moves past it', async () => {
+  const { classroom, dispatch, asked, done, lessonPlayer, store, model, settle } = page('lesson', 'presenter');
+  const at = /** @type {any} */ (store.lesson()).steps.findIndex(
+    (/** @type {any} */ { ask, predict }) => ask || predict,
+  );
+  classroom.onClassChanged(CLASS);
+  lessonPlayer.go(at);
+  dispatch({ type: 'advance' }); // The question has not been sent yet.
+  classroom.part.update(model());
+  dispatch({ type: 'advance' }); // It has not opened yet.
+  assert.equal(lessonPlayer.step(), at);
+  const question = { id: 1, ...asked.find(([name]) => name === 'ask')?.[1].question };
+  classroom.onClassChanged({ ...CLASS, question: { ...question, open: true } });
+  dispatch({ type: 'advance' });
+  await settle();
+  assert.deepEqual(asked.at(-1), ['close', { question: 1 }]);
+  assert.ok(!done.includes('next'));
+  classroom.onClassChanged({ ...CLASS, question: { ...question, open: false } });
+  dispatch({ type: 'advance' });
+  assert.equal(lessonPlayer.step(), at + 1);
+});
+
+test('a clicker replays the shortest solution and then ends the challenge, without moving the lesson', async () => {
+  const { classroom, dispatch, asked, done, settle } = page('lesson', 'presenter');
+  const challenge = { ...CHALLENGE, solved: 2 };
+  classroom.onClassChanged({ ...CLASS, challenge });
+  dispatch({ type: 'project', on: true });
+  dispatch({ type: 'advance' });
+  await settle();
+  classroom.onClassChanged({ ...CLASS, challenge: { ...challenge, replay: { number: 7, moves: 2, solution: {} } } });
+  dispatch({ type: 'back' });
+  dispatch({ type: 'advance' });
+  assert.deepEqual(asked.slice(1), [
+    ['replay', { assignment: 1, solution: 7 }],
+    ['replay', { assignment: 1 }],
+    ['unassign', { assignment: 1 }],
+  ]);
+  assert.deepEqual(done, []);
+});
+
+test('the page that reveals an answer takes the lead, so that the others follow it to the outcome', async () => {
+  const { classroom, dispatch, asked, model, settle } = page('sandbox', 'presenter');
+  classroom.onClassChanged({ ...CLASS, question: { id: 1, open: true, text: '?', choices: ['a', 'b'] } });
+  classroom.onTeacherMoved(POSITION);
+  await settle();
+  dispatch({ type: 'closeQuestion' });
+  classroom.part.update(model());
+  assert.deepEqual(
+    asked.map(([name]) => name),
+    ['close', 'show'],
+  );
+});
+
+test('a student who is asked to act gets the tools, and keeps following and their selection', async () => {
+  const { classroom, dispatch, uiState, settle } = page('lesson', 'viewer');
+  const selection = /** @type {const} */ ({ kind: 'node', id: 'node2' });
+  classroom.onClassChanged({ ...CLASS, acts: ['crash'] });
+  dispatch({ type: 'select', selection });
+  classroom.onTeacherMoved({ ...POSITION, step: 0 });
+  await settle();
+  assert.deepEqual([uiState.trying, uiState.classroom.following, uiState.selection], [true, true, selection]);
+  classroom.onClassChanged(CLASS);
+  assert.ok(!uiState.trying);
+});
+
+test('a new challenge brings a student back to the class and replaces the last results', () => {
+  const { classroom, dispatch, uiState } = page('lesson', 'viewer');
+  const question = { id: 4, open: false, text: '?', choices: ['a', 'b'] };
+  classroom.onClassChanged({ ...CLASS, question });
+  dispatch({ type: 'lookAround' });
+  assert.ok(!uiState.classroom.following);
+  classroom.onClassChanged({ ...CLASS, question, challenge: CHALLENGE });
+  assert.deepEqual([uiState.classroom.following, uiState.classroom.dismissed], [true, 4]);
+});
+
+test('opening or waking a remote does not move the class, but it keeps the lead across a restart', async () => {
+  const { steps } = /** @type {any} */ (recorded('partition')).session.lesson;
+  /** @param {number} step @param {number} handovers */
+  const place = (step, handovers) => ({ ...POSITION, step, seq: steps[step].end, handovers });
+  const remote = page('lesson', 'presenter', { remote: true, class: CLASS, place: place(1, 1) });
+  /** Returns the remote's step and whether it broadcasts its position. @param {any} [stored] */
+  async function stateAfter(stored) {
+    if (stored)
+      remote.classroom.opened(/** @type {any} */ ({ room: 'r', role: 'presenter', place: stored }), true, false, null);
+    await remote.settle();
+    for (const call of remote.later.splice(0)) call();
+    remote.classroom.part.update(remote.model());
+    return [remote.lessonPlayer.step(), remote.asked.splice(0).some(([name]) => name === 'show')];
+  }
+  assert.deepEqual(await stateAfter(), [1, false]);
+  remote.dispatch({ type: 'next' });
+  assert.deepEqual(await stateAfter(place(1, 1)), [2, true], 'the server stored an older position');
+  assert.deepEqual(await stateAfter(place(3, 3)), [3, false], 'the teacher used the clicker meanwhile');
 });

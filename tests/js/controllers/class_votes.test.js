@@ -22,7 +22,7 @@ function student() {
     await new Promise(setImmediate);
     return [uiState.classroom.votes, uiState.classroom.pendingVote?.choice];
   };
-  return { sender, sent, timers, errors, state };
+  return { sender, sent, timers, errors, state, uiState };
 }
 
 test('a vote is confirmed only when the server acknowledges it, and is resent until then', async () => {
@@ -68,3 +68,18 @@ for (const trigger of ['the retry delay', 'a reconnect']) {
     assert.deepEqual(sent[1]?.vote, { question: 1, choice: 2 });
   });
 }
+
+test('a solution is resent like a vote, and does not hold up one', async () => {
+  const { sender, sent, timers, state, uiState } = student();
+  sender.submit(3, 'moves');
+  sender.vote(1, 2);
+  sent[0].reject({ code: 'busy' });
+  sent[1].resolve();
+  assert.deepEqual(await state(), [{ 1: 2 }, undefined]);
+  assert.deepEqual(uiState.classroom.solutions, {});
+  timers[0]();
+  assert.deepEqual(sent[2].vote, { assignment: 3, solution: 'moves' });
+  sent[2].resolve({ moves: 4 });
+  await state();
+  assert.deepEqual([uiState.classroom.solutions, uiState.classroom.pendingSolution], [{ 3: 4 }, null]);
+});

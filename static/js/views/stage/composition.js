@@ -72,7 +72,11 @@ export function composeStage(root, interaction) {
     for (const each of [picture, dials, air]) style(each, '--k', layout.scale);
     style(root, '--min-height', `${layout.minHeight}px`);
     attr(picture, 'data-arrangement', layout.arrangement);
-    const partition = sides(model, layout, interaction !== undefined && model.may('heal'));
+    const partition = sides(
+      model,
+      layout,
+      interaction !== undefined && model.may('heal') && !model.classroom?.projecting,
+    );
     links.update(model, layout, partition);
     nodes.update(model, layout);
     clients.update(model, layout);

@@ -1,0 +1,43 @@
+"""Helpers for starting and joining a class in the browser."""
+
+from __future__ import annotations
+
+import re
+
+from playwright.sync_api import BrowserContext, Locator, Page, expect
+
+from tests.browser.room import Room
+from tests.server.process import Server
+
+PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
+
+
+def teach_dialog(room: Room) -> Locator:
+    """Return the Teach dialog."""
+    return room.page.get_by_role("dialog", name="Invite your class")
+
+
+def start_class(context: BrowserContext, server: Server, path: str) -> tuple[Room, str]:
+    """Start a class, and return its room and join code. The Teach dialog stays open."""
+    teacher = Room(context.new_page())
+    teacher.page.goto(server.url + path)
+    teacher.wait_until_open()
+    teacher.press("Teach")
+    return teacher, teach_dialog(teacher).locator(".teach-code").inner_text()
+
+
+def join(page: Page, server: Server, code: str) -> Room:
+    """Join a class by entering its code on the home page."""
+    page.goto(server.url)
+    page.locator("#join-code").fill(code)  # By id, to work in any language.
+    page.keyboard.press("Enter")
+    page.wait_for_url("**/room/*")
+    expect(page.locator("[data-node-line]").first).to_be_attached()
+    room = Room(page)
+    room.wait_for("model.connection === 'open'")
+    return room
+
+
+def expect_class_bar(room: Room, pattern: str) -> None:
+    """Wait until the class bar matches `pattern`."""
+    expect(room.page.locator(".class-words")).to_have_text(re.compile(pattern))

@@ -1,0 +1,230 @@
+"""A class on its three screens: the projector, the teacher's remote and the students' phones."""
+
+from __future__ import annotations
+
+import re
+import signal
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import BrowserContext, Locator, expect
+
+from tests.browser.classroom import PHONE, expect_class_bar, join, start_class, teach_dialog
+from tests.browser.room import Room
+from tests.browser.test_accessibility import axe_violations
+from tests.server.process import Server
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("context_pool")]
+
+Context = Callable[..., BrowserContext]
+LESSON = "/lesson/leader-crash"
+FIRST_QUESTION = "lesson.steps.findIndex((step) => step.ask || step.predict)"
+CLIPBOARD = ["clipboard-read", "clipboard-write"]
+
+
+def choices(room: Room) -> Locator:
+    """Return the lettered choices on a screen."""
+    return room.page.locator(".class-choice:visible")
+
+
+def lettered(room: Room) -> list[str]:
+    """Return each choice's letter and text, in display order."""
+    expect(choices(room).first).to_be_visible()
+    return (
+        choices(room).locator(".class-letter, .class-choice-words > :first-child").all_inner_texts()
+    )
+
+
+def vote(student: Room, letter: str) -> None:
+    """Choose an answer, and wait for its acknowledgment."""
+    student.page.locator(f".class-choice[data-letter={letter}]").tap()
+    expect(student.page.get_by_text(f"Answer {letter} received")).to_be_visible()
+
+
+def status(projector: Room) -> Locator:
+    """Return the projector's status line."""
+    return projector.page.locator(".projector-status")
+
+
+def solve(student: Room) -> None:
+    """Solve the challenge "Make node3 the leader" in the student's frame."""
+    frame = student.page.frame_locator(".class-challenge iframe")
+    frame.get_by_role("button", name=re.compile("^node3 ")).tap()
+    frame.get_by_role("dialog", name="Actions").get_by_role(
+        "button", name=re.compile("^Time")
+    ).tap()
+    expect_class_bar(student, "Solution received. Your fewest moves: 1")
+
+
+def test_class_runs_on_three_screens_and_survives_a_killed_server(
+    context: Context, start_server: Callable[..., Server], tmp_path: Path
+) -> None:
+    server = start_server(port=5520, RAFTVIZ_DATA=str(tmp_path))
+    laptop = context(viewport={"width": 1280, "height": 720}, permissions=CLIPBOARD)
+    projector, code = start_class(laptop, server, LESSON)
+    projector.press("Pair a phone")
+    projector.press("Copy pairing link")
+    expect(teach_dialog(projector)).to_contain_text("Copied")
+    remote = Room(context(**PHONE).new_page())
+    remote.page.goto(projector.page.evaluate("navigator.clipboard.readText()"))
+    expect(teach_dialog(projector)).to_contain_text("Your remote is paired")
+    expect(projector.button("Copy pairing link")).to_have_count(0)
+    projector.press("Go to projector view")
+    expect(projector.page.locator(".projector-join")).to_contain_text(code)
+    ann, bob = students = [join(context(**PHONE).new_page(), server, code) for _ in range(2)]
+    everyone = (projector, remote, ann, bob)
+    expect(projector.page.locator(".projector-join")).to_contain_text("2 connected")
+
+    def restart_server(running: Server) -> Server:
+        running.stop(signal.SIGKILL)
+        for screen in everyone:
+            screen.wait_for("model.connection === 'reconnecting'")
+        restarted = start_server(port=running.port, RAFTVIZ_DATA=str(tmp_path))
+        for screen in everyone:
+            screen.wait_for("model.connection === 'open'")
+        return restarted
+
+    # The poll: only the remote shows the tally.
+    remote.press("Start")
+    for step in range(1, projector.model(FIRST_QUESTION) + 1):
+        remote.press("Next step")
+        projector.wait_for(f"model.step === {step}")
+    order = lettered(projector)
+    assert [lettered(screen) for screen in (remote, ann, bob)] == [order] * 3
+    right = str(remote.page.locator("[data-mark=right]").get_attribute("data-letter"))
+    wrong = "A" if right != "A" else "B"
+    vote(ann, right)
+    vote(bob, wrong)
+    expect(status(projector)).to_have_text("2 of 2 answered")
+    expect(remote.page.locator("[data-mark=right] .class-count:visible")).to_have_text("1")
+    revealing = ".class-count:visible, [data-mark]:visible"
+    expect(projector.page.locator(revealing)).to_have_count(0)
+    expect(projector.page.locator(".projector-foot")).to_contain_text(code)
+
+    # The second round.
+    remote.press("Discuss, ask again")
+    for screen in (projector, ann, bob):
+        expect(screen.page.get_by_text("Discuss with a neighbor")).to_be_visible()
+        expect(screen.page.locator(revealing)).to_have_count(0)
+    vote(ann, right)
+    server = restart_server(server)
+    vote(bob, right)
+    expect(status(projector)).to_have_text("2 of 2 answered")
+    remote.press("Reveal answer")
+    for screen in (projector, ann, bob):
+        counts = screen.page.locator(f"[data-mark=right][data-letter={right}] .class-count")
+        expect(counts).to_have_text(["50%", "100%"])
+        assert lettered(screen) == order
+    assert axe_violations(projector.page) == []
+    assert axe_violations(bob.page) == []
+
+    # The challenge.
+    remote.press("Next step")
+    remote.press("Challenge")
+    remote.page.get_by_role("button", name="Make node3 the leader").click()
+    expect(status(projector)).to_contain_text("0 of 2 solved")
+    solve(ann)
+    expect(status(projector)).to_contain_text("1 of 2 solved")
+    restart_server(server)
+    solve(bob)
+    expect(status(projector)).to_contain_text("2 of 2 solved")
+    remote.button("Replay on projector").first.click()
+    expect(status(projector)).to_contain_text("A student's solution")
+    replay = projector.page.frame_locator(".class-challenge iframe")
+    expect(replay.locator("g.node[data-node=node3]")).to_have_attribute(
+        "aria-label", re.compile("leader")
+    )
+    remote.press("End challenge")
+    for student in students:
+        expect_class_bar(student, "You are following the teacher")
+
+    # The report.
+    remote.press("More options")
+    remote.press("Report and end of class")
+    report = remote.page.get_by_role("dialog", name="Class report")
+    expect(report).to_contain_text("Round 1: 2 answers, 50% correct")
+    expect(report).to_contain_text("Round 2: 2 answers, 100% correct")
+    expect(report).to_contain_text("Solved by 2 students")
+    with remote.page.expect_download() as download:
+        remote.press("Download answers (CSV)")
+    assert "Make node3 the leader" in Path(download.value.path()).read_text("utf-8-sig")
+    remote.press("End class…")
+    remote.press("Delete room")
+    for screen in (projector, ann, bob):
+        expect(screen.page.get_by_role("alertdialog")).to_contain_text("The class has ended")
+
+
+def test_keyboard_runs_the_class_from_the_projector(context: Context, server: Server) -> None:
+    projector, code = start_class(context(), server, LESSON)
+    press = projector.page.keyboard.press
+    press("Enter")
+    student = join(context(**PHONE).new_page(), server, code)
+    expect_class_bar(student, "The class will start soon")
+    expect(projector.page.locator(".projector-join")).to_contain_text("1 connected")
+    press("PageDown")
+    expect_class_bar(student, "You are following the teacher")
+    projector.expect_step(1)
+    aids = ".glossary-term, [data-link], .skip, .sheet-handle, .projector-controls *"
+    tools = f":is(a, button):visible:not({aids})"
+    expect(projector.page.locator(tools)).to_have_count(0)
+    assert student.page.locator(tools).evaluate_all("all => all.map(e => e.id)") == ["more-button"]
+
+    question = projector.model(FIRST_QUESTION)
+    for _ in range(question):
+        press("PageDown")
+    expect(choices(student).first).to_be_visible()
+    student.page.keyboard.press("c")  # Outside a poll, this shortcut would leave the class.
+    expect(status(projector)).to_have_text("1 of 1 answered")
+    press("a")
+    expect(status(projector)).to_have_text("0 of 1 answered")
+    press("PageDown")
+    expect(projector.page.locator("[data-mark=right]:visible")).to_contain_text("Correct")
+    press("PageDown")
+    student.expect_step(question + 2)
+
+    press("m")
+    teach_dialog(projector).get_by_role("checkbox", name="crash nodes").check()
+    press("Escape")
+    expect_class_bar(student, "It's your turn")
+    student.do_to_node("node2", "Crash")
+    expect(status(projector)).to_contain_text("A student crashed node2.")
+    expect_class_bar(student, "It's your turn")
+
+    projector.page.reload()
+    expect(status(projector)).to_contain_text("A student crashed node2.")
+    strip = projector.page.locator(".projector-controls")
+    expect(strip).to_have_css("opacity", "0")
+    projector.page.mouse.move(200, 200)
+    strip.get_by_role("button", name="Exit").click()
+    projector.press("Projector view")
+    expect(projector.button("Projector view")).to_be_hidden()
+    press("Escape")
+    expect(projector.button("Projector view")).to_be_visible()
+
+
+def test_pairing_code_is_never_on_a_projected_screen(context: Context, server: Server) -> None:
+    teacher, code = start_class(context(), server, LESSON)
+    pairing = teacher.page.locator(".teach-pairing > *")
+    assert axe_violations(teacher.page) == []
+    teacher.press("Pair a phone")
+    expect(pairing.first).to_be_visible()
+    with teacher.page.expect_popup() as popup:
+        teacher.press("Open in a second window")
+    expect(popup.value.get_by_role("main", name="Teacher's remote")).to_be_visible()
+    teacher.press("Go to projector view")
+    expect(pairing).to_have_count(0)
+    popup.value.get_by_role("button", name="Start").click()
+    expect(teacher.page.locator(".projector-join")).to_be_hidden()
+
+    def expect_no_pairing() -> None:
+        expect(teach_dialog(teacher)).to_contain_text("never shown on a projected screen")
+        expect(teacher.button("Pair a phone")).to_be_hidden()
+        teacher.press("Stay on this screen")
+
+    teacher.page.keyboard.press("m")
+    expect_no_pairing()
+    teacher.page.keyboard.press("Escape")
+    teacher.overflow("Projector")
+    teacher.press(code)
+    expect_no_pairing()
