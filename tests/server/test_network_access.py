@@ -15,7 +15,7 @@ from raftviz.errors import Error
 from raftviz.server import launch, listener, network_access
 from raftviz.server.core.settings import Settings
 from raftviz.server.http.share_links import qr_code_svg
-from raftviz.server.network_access import NetworkAccess
+from raftviz.server.network_access import NetworkAccess, StoppableListener
 from tests.server.network_helpers import start_with_button, token_url
 from tests.server.process import DEADLINE, Client, Server
 
@@ -210,6 +210,16 @@ def test_computer_without_a_network_has_nothing_to_open(monkeypatch: pytest.Monk
     assert listener.network_addresses() == []
     with pytest.raises(Error, match="not connected to a network"):
         NetworkAccess(0, list, print).open(None)
+
+
+def test_listener_disconnects_its_clients_without_help_from_the_web_server() -> None:
+    stoppable = StoppableListener(listener.listen("127.0.0.1", 0))
+    with socket.create_connection(stoppable.getsockname(), DEADLINE) as client:
+        accepted, _ = stoppable.accept()
+        with accepted:
+            stoppable.close()
+            stoppable.stop()
+            assert client.recv(1) == b""
 
 
 def test_failure_to_listen_is_explained(monkeypatch: pytest.MonkeyPatch) -> None:
