@@ -5,7 +5,7 @@
  * @module classroom/remote
  */
 
-import { attr, createButton, firstClickOnly, hide, html, keyed, text } from '../lib/dom.js';
+import { attr, createButton, hide, html, keyed, text } from '../lib/dom.js';
 import { language, t } from '../lib/i18n.js';
 import { iconButton } from '../views/parts/icons.js';
 import { formatJoinCode } from './bar.js';
@@ -123,16 +123,25 @@ export function createRemote(source) {
 
   /** @type {Control[]} */
   let controls = [];
-  /** @param {number} index */
-  const press = (index) => controls[index].actions.forEach((action) => dispatch(action));
+  let pressedLabel = '';
+
+  /** @param {number} index @param {MouseEvent} event */
+  function press(index, { detail }) {
+    const { label, actions } = controls[index];
+    if (detail > 1 && label !== pressedLabel) return; // A double tap on Next must not reveal the next question.
+    pressedLabel = label;
+    for (const action of actions) dispatch(action);
+  }
+
   // Buttons are keyed by position, so that the main one keeps the focus when its meaning changes.
   const drawButtons = keyed(
     buttons,
     (/** @type {Control} */ control) => controls.indexOf(control),
     (control) => {
       const index = controls.indexOf(control);
-      const onclick = firstClickOnly(() => press(index)); // A second click could reveal the next question.
-      return createButton('', onclick, { class: index === 0 ? 'primary multiline' : 'multiline' });
+      return createButton('', (event) => press(index, event), {
+        class: index === 0 ? 'primary multiline' : 'multiline',
+      });
     },
     (button, { label, disabled = false }) => {
       text(button, t(label));

@@ -65,14 +65,19 @@ export function remoteControls(model) {
   switch (remoteMode(model)) {
     case 'question':
       return questionControls(model);
-    case 'challenge':
-      return [control('remote.challenge.end', { type: 'setChallenge', id: null }), extras[0]];
+    case 'challenge': {
+      // Ending discards the students' work, so it becomes the main button only after a replay.
+      const { solved, replay } = model.classroom.challenge ?? {};
+      const end = control('remote.challenge.end', { type: 'setChallenge', id: null });
+      const shortest = { ...control('remote.replay.shortest', { type: 'advance' }), disabled: !solved };
+      return [...(replay ? [] : [shortest]), end, extras[0]];
+    }
     case 'joining':
       return [control('remote.start', { type: 'showJoin', on: false })];
     case 'summary':
       return [control('remote.end', { type: 'showReport' }), back(model), ...extras];
     case 'step':
-      return [control(nextButton(model), { type: 'next' }), back(model), ...extras];
+      return [control(nextButton(model), { type: 'advance' }), back(model), ...extras];
     default: {
       const play = control(model.playing ? 'transport.pause.name' : 'transport.play.name', { type: 'toggle' });
       return [...(model.session.lesson ? [control('remote.resume', { type: 'next' })] : []), play, ...extras];

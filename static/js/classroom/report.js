@@ -98,7 +98,8 @@ export function createReport({ model, dispatch, ask, changed }) {
       const report = await ask('report');
       body.replaceChildren(...reportSections(model(), report));
     } catch (error) {
-      showStatus(messageOf(error), true);
+      // An outdated report is more useful than an error. It reloads once the page reconnects.
+      if (!body.hasChildNodes()) body.append(html('p', { class: 'complaint', text: messageOf(error) }));
     }
     isLoading = false;
     changed();
