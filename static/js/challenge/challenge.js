@@ -56,8 +56,10 @@ export async function startChallenge(context) {
 
   async function openSolution() {
     const solution = await chooseSolution();
-    const isThisDraft = kind === 'draft' && solution.challenge === challenge.id;
-    location.assign(await (isThisDraft ? solutionFragment(solution) : solutionPath(solution)));
+    const fragment = await solutionFragment(solution);
+    const isThis = solution.challenge === challenge.id;
+    if (isThis && kind === 'published') location.assign(`${location.hash.split('&')[0]}&${fragment.slice(1)}`);
+    else location.assign(isThis && kind === 'draft' ? fragment : await solutionPath(solution));
   }
 
   const pane = createPane(/** @type {HTMLElement} */ (document.getElementById('lesson')), challenge, {

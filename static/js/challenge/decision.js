@@ -16,7 +16,22 @@ import { richText } from '../views/parts/rich_text.js';
 /** @typedef {Array<[name: string, value: string]>} Facts */
 
 /** The fields of a message that belong to the simulator and not to the protocol. */
-const ENVELOPE = new Set(['id', 'type', 'reply', 'from', 'to', 'term', 'sent', 'arrives', 'lost', 'why']);
+const ENVELOPE = new Set([
+  'id',
+  'type',
+  'reply',
+  'from',
+  'to',
+  'term',
+  'sent',
+  'arrives',
+  'lost',
+  'why',
+  'requestTerm',
+]);
+
+/** @param {number} epoch @param {number} counter */
+const zxid = (epoch, counter) => `⟨${epoch}, ${counter}⟩`;
 
 /** Formats a field of a message or a node. @param {any} value @param {Protocol} protocol @returns {string} */
 function valueText(value, protocol) {
@@ -27,7 +42,7 @@ function valueText(value, protocol) {
   }
   return Object.entries(value)
     .map(([name, each]) => `${name}: ${valueText(each, protocol)}`)
-    .join(', ');
+    .join('\n');
 }
 
 /**
@@ -37,7 +52,17 @@ function valueText(value, protocol) {
  * @returns {Facts}
  */
 export function messageFacts(message, protocol) {
-  const fields = Object.entries(message).filter(([name, value]) => !ENVELOPE.has(name) && (value ?? null) !== null);
+  const { round, vote, ...rest } = message;
+  // A ZAB vote is listed like the node's own state. In Raft, `round` only confirms reads.
+  const election = vote && {
+    round,
+    vote: vote.node,
+    voteEpoch: vote.epoch,
+    lastZxid: zxid(vote.lastEpoch, vote.counter),
+  };
+  const fields = Object.entries({ ...rest, ...election }).filter(
+    ([name, value]) => !ENVELOPE.has(name) && (value ?? '') !== '',
+  );
   return [[fieldLabel(protocol, 'term'), message.term], ...fields].map(([name, value]) => [
     String(name),
     valueText(value, protocol),
@@ -55,7 +80,7 @@ export function nodeFacts(node, protocol) {
   const nodeName = (/** @type {any} */ vote) => (typeof vote === 'number' ? `node${vote}` : vote);
   const end = node.log.at(-1);
   /** @type {Record<string, any>} */
-  const fields = { [fieldLabel(protocol, 'term')]: node.term };
+  const fields = { [protocol.owned ? 'promised' : fieldLabel(protocol, 'term')]: node.term };
   if (has('votedFor')) {
     Object.assign(fields, {
       votedFor: nodeName(node.votedFor),
@@ -63,7 +88,7 @@ export function nodeFacts(node, protocol) {
       lastLogTerm: lastTerm(node),
     });
   } else if (has('vote')) {
-    const lastZxid = `⟨${lastTerm(node)}, ${end?.counter ?? 0}⟩`;
+    const lastZxid = zxid(lastTerm(node), end?.counter ?? 0);
     Object.assign(fields, {
       acceptedEpoch: node.acceptedEpoch,
       round: node.round,

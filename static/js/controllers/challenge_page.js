@@ -9,8 +9,11 @@ import { readStoredValue, tabStorage } from '../lib/storage.js';
 
 /** @typedef {import('../lib/dispatch.js').Handlers} Handlers */
 
+/** Matches a solution in a URL fragment. In a published challenge's link, it follows the lesson. */
+const SOLUTION = /[#&]solution=(.*)$/;
+
 /** Returns the encoded solution in the page's URL, if any. */
-export const linkedSolution = () => /^#solution=(.*)$/.exec(location.hash)?.[1];
+export const linkedSolution = () => SOLUTION.exec(location.hash)?.[1];
 
 /** Returns the key under which this tab stores its attempt in a room. @param {string|null} room */
 const attemptKey = (room) => `raftviz:attempt:${room}`;
@@ -25,10 +28,9 @@ export const solutionToOpen = (room) =>
 
 /** Reloads the page when its URL gains or loses a solution. The skip link's fragment must not replace the solution. */
 function followSolutionLinks() {
-  const own = location.href;
-  addEventListener('hashchange', () => {
+  addEventListener('hashchange', ({ oldURL }) => {
     if (location.hash === '' || linkedSolution() !== undefined) location.reload();
-    else history.replaceState(history.state, '', own);
+    else history.replaceState(history.state, '', oldURL);
   });
 }
 
@@ -36,15 +38,33 @@ function followSolutionLinks() {
  * Creates the part of the page that runs a challenge. It does nothing in other rooms.
  * @param {Omit<import('./actions.js').Context, 'copyState'>} context
  * @param {Handlers} handlers
- * @param {{dispatch: import('../types.js').Dispatch, newRoom: () => import('../net/room.js').JoinOptions['fresh']}} page
+ * @param {Pick<import('../challenge/challenge.js').Page, 'dispatch'|'newRoom'>} page
  * @returns {{handlers: Handlers, part: import('../types.js').ViewPart}}
  */
 export function withChallenge(context, handlers, page) {
-  const { store, uiState, changed } = context;
+  const { store, uiState, room, changed } = context;
   const all = { ...handlers };
   /** @type {import('../types.js').ViewPart|null} */
   let view = null;
   let isRequested = false;
+  /** Why the server did not accept the solution that the page opened with. @type {string|null} */
+  let rejection = null;
+  let hasRetried = false;
+
+  /** Opens the challenge from its start if its solution cannot be played, and says why. */
+  function recoverFromBadSolution() {
+    if (uiState.connection === 'open' && rejection) {
+      uiState.warning = rejection;
+      rejection = null;
+      changed();
+    }
+    const fresh = uiState.connection === 'error' && !hasRetried ? page.newRoom() : null;
+    if (!fresh || !('solution' in fresh) || fresh.solution === undefined) return;
+    hasRetried = true;
+    rejection = uiState.error;
+    history.replaceState(history.state, '', location.pathname + location.search + location.hash.replace(SOLUTION, ''));
+    room.resumeRun({ room: null, token: null, fresh: { ...fresh, solution: undefined } });
+  }
 
   async function load() {
     isRequested = true;
@@ -69,6 +89,7 @@ export function withChallenge(context, handlers, page) {
     handlers: all,
     part: {
       update(model, previous) {
+        recoverFromBadSolution();
         if (!isRequested && store.session()?.challenge) load().catch(errorReporter(uiState, changed));
         view?.update(model, previous);
       },

@@ -264,7 +264,9 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     step: lessonPlayer.step(),
     ended: lessonPlayer.ended(),
     aside: lessonPlayer.aside(),
-    origin: branchOrigin(store.branches(), store.active(), session.lesson ?? null, lessonPlayer.lastStep()),
+    origin: session.challenge
+      ? { seq: session.challenge.start, step: null }
+      : branchOrigin(store.branches(), store.active(), session.lesson ?? null, lessonPlayer.lastStep()),
     seen: lessonPlayer.seen(),
     guess: cachedShownRound(round, view, protocol),
     waiting: lessonPlayer.waiting(),

@@ -1,0 +1,253 @@
+"""Challenges: solved by clicks, by keyboard and on a phone, with their solutions and progress."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from raftviz import challenges
+from tests.browser.room import Room
+from tests.browser.test_accessibility import PHONE, axe_violations
+from tests.server.process import Server
+
+pytestmark = pytest.mark.usefixtures("context_pool")
+
+OpenRoom = Callable[..., Room]
+
+
+def pane(room: Room) -> Locator:
+    return room.page.get_by_role("region", name=re.compile("^(Challenge|挑战)$"))
+
+
+def wait_until_ready(room: Room) -> None:
+    """Wait until the last action has been played and judged."""
+    room.wait_until_drawn()
+    expect(room.page.locator(".challenge:not([data-busy])")).to_be_attached()
+
+
+def move(room: Room, node: str, verb: str) -> None:
+    room.do_to_node(node, verb)
+    wait_until_ready(room)
+
+
+def press(room: Room, name: str) -> None:
+    room.button(name).click()
+    wait_until_ready(room)
+
+
+def expect_progress(room: Room, goals: int, moves: int) -> None:
+    expect(pane(room).get_by_role("progressbar")).to_have_attribute("aria-valuenow", str(goals))
+    expect(pane(room).locator(".challenge-moves b")).to_have_text(str(moves))
+
+
+def expect_solved(room: Room, moves: int) -> None:
+    expect(pane(room).get_by_role("heading", name=f"Solved in {moves} moves")).to_be_visible()
+
+
+def best_link(challenge: str) -> str:
+    return challenges.best_solution(challenges.builtin()[challenge]).to_link()
+
+
+def test_make_it_happen_by_clicks_then_hand_in_the_solution(
+    open_room: OpenRoom, server: Server, tmp_path: Path
+) -> None:
+    room = open_room("/challenge/two-leaders")
+    page = room.page
+    press(room, "Show a hint")
+    room.node("node2").click()
+    expect(room.menu().locator(".menu-verb").first).to_have_text("Time out")
+    expect(room.menu().get_by_role("button", name="Crash")).to_have_count(0)
+    room.choose("Time out")
+    expect_progress(room, goals=1, moves=1)
+    press(room, "Undo")
+    expect_progress(room, goals=0, moves=0)
+
+    move(room, "node1", "Isolate")
+    move(room, "node2", "Time out")
+    page.reload()
+    expect_progress(room, goals=2, moves=2)
+    expect(pane(room).get_by_text("Move 2: time out node2")).to_have_count(2)
+    expect(pane(room).get_by_text("Hint 1 of 3")).to_be_visible()
+    assert axe_violations(page) == []
+    move(room, "node2", "Write here")
+    expect_solved(room, 3)
+    expect(room.nodes("leader")).to_have_count(2)
+    assert axe_violations(page, "#lesson") == []
+
+    with page.expect_download() as download:
+        room.press("Download solution")
+    download.value.save_as(file := tmp_path / "solution.json")
+    commands = json.loads(file.read_text("utf-8"))["commands"]
+    assert challenges.verify(challenges.builtin()["two-leaders"], commands).solved
+
+    page.goto(f"{server.url}/#challenges")
+    card = page.locator('[data-challenge="two-leaders"]')
+    expect(card).to_contain_text("Solved in 3 moves")
+    assert axe_violations(page, "#challenges") == []
+    page.get_by_role("heading", name="All lessons").click()
+    room.button("Reset my progress").click()
+    expect(card).not_to_contain_text("Solved")
+    with page.expect_file_chooser() as chooser:
+        room.button("Open a solution file…").click()
+    chooser.value.set_files(file)
+    expect_solved(room, 3)
+    expect(pane(room).get_by_text("Replay of a solution")).to_be_visible()
+    assert page.evaluate("localStorage['raftviz:challenges']") is None, "a replay is no progress"
+
+
+def test_break_it_by_clicks_with_a_pause_and_a_reset(open_room: OpenRoom) -> None:
+    room = open_room("/challenge/skip-the-log-check")
+    press(room, "Crash leader")
+    press(room, "Reset")
+    expect_progress(room, goals=0, moves=0)
+
+    move(room, "node3", "Restart")
+    press(room, "Pause")
+    move(room, "node3", "Time out")
+    expect(room.page.locator("#stage .message")).to_have_count(2)
+    press(room, "Step")
+    expect(room.node("node3", "candidate")).to_be_visible()
+    press(room, "Resume")
+    expect_progress(room, goals=1, moves=2)
+    move(room, "node3", "Write here")
+    expect_solved(room, 3)
+    room.press("Next challenge")
+    expect_progress(room, goals=0, moves=0)
+
+
+def test_be_the_node_by_clicks(open_room: OpenRoom) -> None:
+    solution = challenges.best_solution(challenges.builtin()["grant-the-vote"])
+    answers = ["Yes" if each["decide"] else "No" for each in solution.commands]
+    room = open_room("/challenge/grant-the-vote")
+    expect(pane(room).get_by_role("group", name="RequestVote")).to_contain_text("lastLogTerm")
+    expect(pane(room).get_by_role("group", name="You (node2)")).to_contain_text("votedFor")
+    press(room, "No" if answers[0] == "Yes" else "Yes")
+    expect(pane(room).get_by_text("Not quite")).to_be_visible()
+    expect_progress(room, goals=0, moves=1)
+    assert axe_violations(room.page, "#lesson") == []
+
+    for number, answer in enumerate(answers, 1):
+        expect(pane(room).get_by_text(f"Decision {number} of {len(answers)}")).to_be_visible()
+        press(room, answer)
+        expect(pane(room).get_by_text("Correct", exact=True)).to_be_visible()
+        if number == 2:
+            room.page.reload()
+        elif number < len(answers):
+            press(room, "Next message")
+    expect(pane(room).get_by_text("1 answer was wrong at first.")).to_be_visible()
+
+
+def tab_to(page: Page, target: Locator) -> None:
+    """Press Tab until `target` has the focus."""
+    expect(target).to_be_visible()
+    for _ in range(40):
+        if target.evaluate("each => each === document.activeElement"):
+            return
+        page.keyboard.press("Tab")
+    pytest.fail(f"Tab never reaches {target}")
+
+
+def test_keyboard_alone_solves_a_challenge(open_room: OpenRoom) -> None:
+    room = open_room("/challenge/two-leaders")
+    page = room.page
+
+    def use(target: Locator, key: str = "Enter") -> None:
+        tab_to(page, target)
+        page.keyboard.press(key)
+        wait_until_ready(room)
+
+    use(room.button("Partition"))
+    use(page.get_by_role("checkbox", name="node1"), "Space")
+    use(room.button("Separate them"))
+    use(room.button("Time out"))
+    use(room.button("node2"))
+    use(room.button("Write x=1"))
+    expect_solved(room, 3)
+    expect(page.get_by_role("region", name="Solved")).to_be_focused()
+
+
+def test_a_phone_solves_a_challenge_in_chinese(open_room: OpenRoom, server: Server) -> None:
+    room = open_room("/challenge/two-leaders", viewport=PHONE, has_touch=True, is_mobile=True)
+    page = room.page
+    page.goto(f"{server.url}/challenge/two-leaders?lang=zh")
+    for node, verb in [("node1", "隔离"), ("node2", "触发超时"), ("node2", "向它写入")]:
+        wait_until_ready(room)
+        page.locator(f'g.node[data-node="{node}"]').tap()
+        page.locator(".menu").get_by_role("button", name=verb, exact=True).tap()
+    expect(pane(room).get_by_role("heading", name="用 3 步完成")).to_be_in_viewport()
+    expect(room.button("下一个挑战")).to_be_in_viewport()
+    assert axe_violations(page, "#header, #lesson, #bar", dark=False) == []
+
+
+def test_an_attempt_outlives_its_room(open_room: OpenRoom) -> None:
+    room = open_room("/challenge/two-leaders")
+    move(room, "node1", "Isolate")
+    first = room.model("room")
+    # Make the next load look for a room that the server does not have.
+    room.page.add_init_script(
+        f"""for (const [key, value] of Object.entries(sessionStorage)) {{
+          const lose = (text) => text.replaceAll('{first}', '{first[::-1]}');
+          sessionStorage[lose(key)] = lose(value);
+        }}"""
+    )
+    room.page.reload()
+    expect_progress(room, goals=0, moves=1)
+    assert room.model("room") != first
+    move(room, "node2", "Time out")
+    expect_progress(room, goals=2, moves=2)
+
+
+def test_a_damaged_link_opens_the_challenge_and_a_drawn_line_is_one_move(
+    open_room: OpenRoom,
+) -> None:
+    room = open_room(f"/challenge/two-leaders#solution={best_link('two-leaders')[:40]}")
+    expect(room.page.get_by_role("alert").filter(has_text="damaged")).to_be_visible()
+    expect_progress(room, goals=0, moves=0)
+
+    room.arrange("Rows")
+    upper, lower = (room.node(name).bounding_box() for name in ("node1", "node2"))
+    assert upper and lower
+    between = (upper["y"] + upper["height"] + lower["y"]) / 2
+    room.page.mouse.move(upper["x"] - 8, between)
+    room.page.mouse.down()
+    room.page.mouse.move(upper["x"] + upper["width"] + 60, between, steps=4)
+    room.page.mouse.up()
+    expect(room.page.locator(".wall-mend")).to_be_visible()
+    wait_until_ready(room)
+    expect_progress(room, goals=0, moves=1)
+
+
+def test_a_lesson_offers_its_challenge_and_a_frame_reports_the_solution(
+    open_room: OpenRoom,
+) -> None:
+    room = open_room("/lesson/two-sides")
+    page = room.page
+    page.evaluate("raftviz.dispatch({type: 'toEnd'})")
+    room.press("Summary")
+    link = page.get_by_role("link", name="Challenge: Get two leaders at once")
+    expect(link).to_have_attribute("href", "/challenge/two-leaders")
+
+    frame_page = """src => {
+      addEventListener('message', ({ data }) => (window.posted = data));
+      const frame = Object.assign(document.createElement('iframe'), { src, width: 1300, height: 800 });
+      document.body.replaceChildren(frame);
+    }"""
+    page.evaluate(frame_page, "/challenge/two-leaders?framed=1")
+    frame = page.frame_locator("iframe")
+    for node, verb in [("node1", "Isolate"), ("node2", "Time out"), ("node2", "Write here")]:
+        expect(frame.locator(".challenge:not([data-busy])")).to_be_attached()
+        frame.locator(f'g.node[data-node="{node}"]').click()
+        frame.locator(".menu").get_by_role("button", name=verb, exact=True).click()
+    page.wait_for_function("() => window.posted?.type === 'raftviz:solved'")
+    assert page.evaluate("posted.solution.challenge") == "two-leaders"
+    expect(frame.get_by_role("banner")).to_be_hidden()
+
+    replay = f"/challenge/two-leaders?framed=1&projector=1#solution={best_link('two-leaders')}"
+    page.evaluate(frame_page, replay)
+    expect(frame.get_by_role("heading", name="Solved in 3 moves")).to_be_visible()
+    expect(frame.get_by_role("toolbar")).to_be_hidden()
