@@ -20,6 +20,9 @@ import { endOfNextArrival } from './progress.js';
 /** How long a cluster with automatic timers runs after a move, ms of virtual time. It never settles. */
 const WAIT_TIME = 1000;
 
+/** The commands that only let time pass. */
+const TIME_COMMANDS = ['settle', 'step', 'advance', 'run_until'];
+
 /** The maximum time for playing the consequences of one move, ms. */
 const MAX_PLAY_TIME = 8000;
 
@@ -108,7 +111,10 @@ export function createAttempt({ store, player, uiState, room, now, changed }, ch
   /** Runs a command at the cursor, and stops there. @param {Command} command @returns {Promise<Change>} */
   async function send(command) {
     player.halt();
-    const seq = Math.max(challenge.start, player.seq());
+    // A fork at the event that starts the clock would include the first arrival, which is not on screen yet.
+    const { kind, data } = player.journal().event(player.seq()) ?? {};
+    const startsClock = kind === 'command' && TIME_COMMANDS.some((name) => name in data?.command);
+    const seq = Math.max(challenge.start, player.seq() - (startsClock && player.seq() < last() ? 1 : 0));
     const at = seq < last() ? owningPosition(store.branches(), { branch: store.active(), seq }) : null;
     const change = await room.ask('do', at ? { command, at } : { command });
     await arrival(change);
@@ -135,7 +141,7 @@ export function createAttempt({ store, player, uiState, room, now, changed }, ch
     uiState.selection = null;
     feedback = null;
     shownSolution = '';
-    paused = !hasDecisions && hasMessages();
+    paused ||= !hasDecisions && hasMessages();
     await refresh();
   }
 
@@ -233,7 +239,10 @@ export function createAttempt({ store, player, uiState, room, now, changed }, ch
     undo,
     decide,
     toggle: () => (isPaused() ? resume() : pause()),
-    reset: () => enqueue(() => rewind(challenge.start)),
+    reset() {
+      paused = false;
+      enqueue(() => rewind(challenge.start));
+    },
     /** Shows the next decision. */
     proceed() {
       feedback = null;

@@ -121,6 +121,16 @@ test('a move during playback applies to the picture on screen', async () => {
   assert.deepEqual(sent.slice(1), [{ crash: 'node1', at: seq }, { settle: true }]);
 });
 
+test('a move before the first message arrives applies before time passes', async () => {
+  const { attempt, player, sent, run, challenge } = start();
+  attempt.resume();
+  while (player.seq() === challenge.start) await run();
+  assert.equal(player.seq(), challenge.start + 1);
+  attempt.move([{ drop: { id: 1 } }]);
+  await run();
+  assert.deepEqual(sent[1], { drop: { id: 1 }, at: challenge.start });
+});
+
 test("a message's popover holds playback until it closes", async () => {
   const { attempt, player, uiState, run } = start();
   attempt.resume();
