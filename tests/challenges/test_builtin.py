@@ -108,6 +108,7 @@ OTHER_SOLUTIONS = [
     ("longest-log", "timeout: node2, write: node2, heal: true, heartbeat: node1, timeout: node1"),
     ("paxos-lower-ballot", "isolate: node1, timeout: node5, heal: true, timeout: node1"),
     ("zab-elect-node3", "crash: node2, write: node1, crash: node1, restart: node2, timeout: node3"),
+    ("overwrite-majority", "timeout: node1, restart: node5, timeout: node5, timeout: node5"),
     ("elect-node3", "timeout: node1, timeout: node3"),
     (
         "two-down",
@@ -128,7 +129,7 @@ OTHER_SOLUTIONS = [
     ),
     (
         "paxos-gap",
-        "isolate: node1, write: node1, heal: true, write: node1, isolate: node1, timeout: node3",
+        "isolate: node1, write: node1, heal: true, write: node1, crash: node1, timeout: node3",
     ),
     (
         "overwrite-majority",

@@ -10,7 +10,7 @@ given:
     term: 3
     log: [{term: 1, set: {a: 1}}, {term: 1, set: {b: 2}}, {term: 3, set: {c: 3}}]
   node2: {term: 3, log: [{term: 1, set: {a: 1}}, {term: 1, set: {b: 2}}, {term: 3, set: {c: 3}}]}
-  node3: {term: 2, log: [{term: 1, set: {a: 1}}, {term: 2, set: {d: 4}}]}
+  node3: {term: 2, votedFor: node3, log: [{term: 1, set: {a: 1}}, {term: 2, set: {d: 4}}]}
 challenge:
   kind: node
   order: 90

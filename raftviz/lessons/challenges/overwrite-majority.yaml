@@ -33,17 +33,18 @@ challenge:
   hints:
     - A new leader replicates its old entries too. Keep node5 out of the way while that happens.
     - node5's last entry is from term 2, so it can win against logs that end in term 1. A new write would spoil that.
-    - Time out node1. Then restart node5 and time it out twice, because the others have already voted in term 3.
+    - |
+      Time out node1. Then restart node5 and time it out twice, because the
+      others have already voted in term 3. To save a move, restart node5 first,
+      and pause to time it out just as node1 sends x=1 to its followers.
   success: |
     x=1 was on a majority, but it was never committed. node5's last entry was
     from a later term, so node5 could still win an election and replace it.
     This is Figure 8 of the Raft paper, and it is why a leader counts replicas
     only for entries from its own term.
   solution:
-    - timeout: node1
-    - settle: true
     - restart: node5
-    - timeout: node5
-    - settle: true
+    - timeout: node1
+    - advance: 48
     - timeout: node5
     - settle: true

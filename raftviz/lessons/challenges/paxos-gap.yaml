@@ -24,7 +24,10 @@ challenge:
   hints:
     - Each slot is decided separately, so an acceptor can accept slot 2 without slot 1.
     - Let only node1 accept the first write. The next leader must not hear about that write, or it will propose it again.
-    - Isolate node1 and send a write. Heal the network and send another. Then crash node1 and time out node2.
+    - |
+      Isolate node1 and send a write. Heal the network and send another. Then
+      crash node1 and time out node3. To save a move, stay paused throughout,
+      and drop the first Accept to node2 instead of isolating and healing.
   success: |
     No node in the new leader's majority had accepted a value for the empty
     slot, so nothing could have been chosen there. The leader filled it with a
@@ -32,12 +35,9 @@ challenge:
     behind it. A Raft log never has gaps, because the consistency check
     rejects an entry whose predecessor is missing.
   solution:
-    - isolate: node1
     - write: {key: x, value: 1}
-    - settle: true
-    - heal: true
+    - drop: {to: node2}
     - write: {key: y, value: 2}
-    - settle: true
     - crash: node1
-    - timeout: node2
+    - timeout: node3
     - settle: true
