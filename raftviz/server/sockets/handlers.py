@@ -114,10 +114,13 @@ class Handlers:
         job.hold(room.lock)
         job.raise_if_canceled()  # A client that has left must not become a member.
         room = self._rooms.find(room.id)
+        previous = self._rooms.room_id_of(sid)
         role = self._rooms.enter(sid, room, token, self._clock(), client.hashed_token)
         client.room_token_hash = client.hashed_token or (token_hash(token) if token else "")
         client.join(self._io.server, room.id)
         self._room_tasks.wake(room)  # Broadcast the new viewer count.
+        if previous is not None and previous in self._rooms:
+            self._room_tasks.wake(self._rooms.find(previous))
         if role is ClientRole.PRESENTER:
             room.classroom.has_teacher_key = client.teacher_access
         session = answer_keys.visible_session(room, role, client)

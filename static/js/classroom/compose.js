@@ -59,6 +59,7 @@ export function createQuestionForm({ model, dispatch }) {
       html('button', { type: 'submit', class: 'primary', text: t('compose.go') }),
     ]),
   ]);
+  /** @type {HTMLDialogElement} */
   const root = html('dialog', { class: 'compose overlay', 'aria-labelledby': 'compose-title' }, [form]);
   document.body.append(root);
 

@@ -7,7 +7,8 @@
 import { nextButton } from '../lib/next_button.js';
 
 /** @typedef {import('../types.js').Action} Action */
-/** @typedef {Pick<import('../types.js').Model, 'classroom'|'session'|'lesson'|'step'|'seq'|'aside'|'ended'|'playing'>} State */
+/** @typedef {import('../types.js').Model} Model */
+/** @typedef {Pick<Model, 'classroom'|'session'|'lesson'|'step'|'seq'|'aside'|'ended'|'playing'>} State */
 /** @typedef {'question'|'challenge'|'joining'|'summary'|'step'|'sandbox'} RemoteMode */
 /** @typedef {{label: import('../lib/i18n.js').TranslationKey, actions: Action[], disabled?: boolean}} Control */
 

@@ -25,6 +25,7 @@ export function createRemoteMenu(dispatch) {
   const title = html('h2', { id: 'remote-menu-title', class: 'header-space' });
   const permissions = createPermissions(dispatch);
   const replay = createItem('remote.step.replay', { type: 'replay' });
+  /** @type {HTMLDialogElement} */
   const root = html('dialog', { class: 'remote-menu overlay', 'aria-labelledby': title.id }, [
     html('div', { class: 'row' }, [title, closeButton(() => root.close())]),
     createItem('remote.join', { type: 'showJoin', on: true }),

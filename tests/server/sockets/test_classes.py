@@ -122,6 +122,21 @@ def test_students_cannot_send_teacher_requests(
     assert student.error(name, payload)["code"] == "forbidden"
 
 
+def test_student_who_opens_another_room_is_no_longer_counted(
+    join: Join, lecture: tuple[Client, dict[str, Any]]
+) -> None:
+    teacher, room = lecture
+    student = join()
+
+    def people() -> list[int]:
+        return [each["people"] for each in teacher.received("class")[-1:]]
+
+    student.open(room=room["room"])
+    teacher.wait_for(lambda: people() == [1], "the student")
+    student.open(sandbox={})
+    teacher.wait_for(lambda: people() == [0], "an empty class")
+
+
 def test_poll_counts_one_vote_per_student(
     join: Join, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
