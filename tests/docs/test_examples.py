@@ -103,7 +103,8 @@ def run_console(example: Example) -> None:
 
 def run(line: str) -> tuple[int, str]:
     """Run a shell command line and return its exit code and output."""
-    argv = shlex.split(line, comments=True)
+    # Running the tests must not open a server to the network.
+    argv = shlex.split(line.replace("0.0.0.0", "127.0.0.1"), comments=True)
     target = argv[argv.index(">") + 1] if ">" in argv else None
     settings = dict(word.split("=", 1) for word in argv if re.match(r"[A-Z_]+=", word))
     argv = [word for word in argv if word not in (">", target)]
