@@ -302,7 +302,7 @@ def test_hovering_a_linked_word_outlines_its_object(open_room: Open) -> None:
 def test_projector_poll_shows_only_name_role_term_and_log_at_21_px(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=12", viewport={"width": 1280, "height": 720})
     room.press("Teach")
-    room.button("Start class").click()
+    room.button("Stay on this screen").click()
     room.press("Projector")
     room.page.evaluate(
         "raftviz.dispatch({ type: 'askClass', question: { text: 'Why?', choices: ['a', 'b'] } })"

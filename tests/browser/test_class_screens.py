@@ -132,9 +132,7 @@ def test_class_runs_on_three_screens_and_survives_a_killed_server(
     remote.button("Replay on projector").first.click()
     expect(status(projector)).to_contain_text("A student's solution")
     replay = projector.page.frame_locator(".class-challenge iframe")
-    expect(replay.locator("g.node[data-node=node3]")).to_have_attribute(
-        "aria-label", re.compile("leader")
-    )
+    expect(replay.locator("g.node[data-node=node3]")).to_have_attribute("data-role", "leader")
     remote.press("End challenge")
     for student in students:
         expect_class_bar(student, "You are following the teacher")

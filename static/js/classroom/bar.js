@@ -1,5 +1,5 @@
 /**
- * The class bar below the header. It shows the teacher the join code and the number of students. It tells a student
+ * The class bar below the header. It shows the teacher the join code and the number of students. It shows a student
  * what to do now, or how to resume following the teacher.
  *
  * @module classroom/bar

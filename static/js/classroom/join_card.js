@@ -1,5 +1,5 @@
 /**
- * Tells students how to join: the address, the code and a QR code. The Teach dialog and the projector both show it.
+ * Shows students how to join: the address, the code and a QR code. The Teach dialog and the projector both show it.
  *
  * @module classroom/join_card
  */

@@ -15,6 +15,9 @@ const TEXT_SCALES = [1, 0.92, 0.84, 0.76, 0.68, 0.6, 0.52, 0.44];
 /** The length from which a question is set in smaller type, in characters. */
 const LONG_QUESTION = 60;
 
+/** The length up to which choices leave half of the screen to the cluster, in characters. */
+const SHORT_CHOICE = 24;
+
 /**
  * Creates the question's heading and its choices, which take separate areas of the desk.
  * @param {(into: Element, markup: string) => void} richText
@@ -54,6 +57,11 @@ export function createProjectorPoll(richText) {
       const step = lessonQuestion(model, question) && model.session.lesson?.steps[question.step ?? -1];
       richText(context, (question.open && step?.html) || '');
       bars.update(rows);
+      attr(
+        root,
+        'data-short',
+        rows.every((row) => row.text.length <= SHORT_CHOICE),
+      );
       const prompt = t((question.round ?? 1) > 1 ? 'class.discuss' : 'class.projector.answer');
       text(note, question.open ? prompt : (rows.find(({ mark }) => mark === 'right')?.explanation ?? ''));
       fit();

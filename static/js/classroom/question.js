@@ -34,7 +34,7 @@ export function buttonsOf({ role, lesson, step }, question) {
 }
 
 /**
- * Returns what a student is told about their vote.
+ * Returns the status of a student's vote.
  * @param {Pick<Model, 'connection'>} model
  * @param {ClassQuestion} question
  * @param {PollRow[]} rows

@@ -122,7 +122,8 @@ export function createHeader(root, dispatch) {
     hide(clusterButton, Boolean(lesson) || inClass);
     text(plainTitle, lesson ? session.title : t('home.sandbox'));
     text(lessonTitle, session.title);
-    if (session.draft) document.title = `${session.title} · raftviz`; // The server rendered the page without the lesson.
+    // The server renders a draft's page without its lesson.
+    if (session.draft) document.title = `${session.title} · raftviz`;
     attr(title, 'aria-label', lesson ? null : sandboxTitle(session.nodes.length, protocol));
     text(cluster, t('header.cluster', { protocol: t(`protocol.${protocol.name}`), count: nodes.length }));
     text(number, lesson && !recorded && !session.draft ? t('header.number', { number: lesson.number }) : '');
