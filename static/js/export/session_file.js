@@ -9,6 +9,7 @@ import { readText } from '../lib/text_file.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { MAX_SESSION_BYTES, pack, runLink } from './links.js';
+import { isSolution, solutionPath } from './solution_file.js';
 
 /**
  * The maximum file size, in bytes. It exceeds the session limit, because a file may contain extra whitespace.
@@ -66,8 +67,8 @@ export function downloadSession(session, title) {
 
 /**
  * @param {Blob} file
- * @returns {Promise<any>} The session in the file. Rejects with a user-facing message; the server does the full
- *   validation.
+ * @returns {Promise<any>} The session or challenge solution in the file. Rejects with a user-facing message; the
+ *   server does the full validation.
  */
 export async function readSession(file) {
   const tooLargeError = (/** @type {number} */ bytes) =>
@@ -81,7 +82,7 @@ export async function readSession(file) {
   } catch {
     throw new Error(t(LESSON_PATTERN.test(text) ? 'takeaway.file.lesson' : 'takeaway.file.json'));
   }
-  if (session?.format !== 'raftviz-session') throw new Error(t('takeaway.file.format'));
+  if (!isSolution(session) && session?.format !== 'raftviz-session') throw new Error(t('takeaway.file.format'));
   const { size } = new Blob([JSON.stringify(session)]);
   if (size > MAX_SESSION_BYTES) throw tooLargeError(size);
   return session;
@@ -94,7 +95,7 @@ export async function readSession(file) {
  */
 async function openFile(file) {
   const session = await readSession(file);
-  location.assign(runLink(urlOf(''), await pack(session)));
+  location.assign(isSolution(session) ? await solutionPath(session) : runLink(urlOf(''), await pack(session)));
 }
 
 /**

@@ -74,10 +74,10 @@ export function createCaption(root, dispatch) {
   /** @param {Model} model */
   function drawEvent(model) {
     const isFree = model.lesson === null && model.nodes.length > 0;
-    // A violation has its own banner.
-    event = isFree
-      ? headlines(model).find(({ seq, kind }) => seq > model.origin.seq && kind !== 'invariant_violated')
-      : undefined;
+    // A violation has its own banner, and a challenge sends `settle` without the student asking for it.
+    const isQuiet = (/** @type {NonNullable<typeof event>} */ { kind, data }) =>
+      kind === 'invariant_violated' || (kind === 'command' && 'settle' in data.command && model.session.challenge);
+    event = isFree ? headlines(model).find((each) => each.seq > model.origin.seq && !isQuiet(each)) : undefined;
     const words = (event && model.explain(event)?.text) ?? '';
     hide(button, !words);
     hide(hint, !isFree || Boolean(words));

@@ -149,7 +149,11 @@ export function createStatus(root, dispatch) {
     const ended = terminal === 'gone' && model.classroom.over;
     text(
       title,
-      run ? t(kind === 'run' ? 'veil.run' : kind === 'draft' ? 'draft.title' : 'embed.error.title') : terminal ? t(`veil.${ended ? 'ended' : terminal}`) : '',
+      run
+        ? t(kind === 'run' ? 'veil.run' : kind === 'draft' ? 'draft.title' : 'embed.error.title')
+        : terminal
+          ? t(`veil.${ended ? 'ended' : terminal}`)
+          : '',
     );
     text(
       bodyText,

@@ -154,11 +154,14 @@ export function overflowMenu(model, dispatch, { isPhone, isProjecting, togglePro
       presents && item('talk.notes', { type: 'notes' }, 'V'),
     ]),
     dropdownGroup([
-      item('guess.toggle', { type: 'predict' }, 'P', model.guess !== null),
+      !model.session.challenge && item('guess.toggle', { type: 'predict' }, 'P', model.guess !== null),
       (gradual || hidden.length > 0 || (inLesson && model.everything)) &&
         item(model.everything ? 'screen.less' : 'screen.everything', { type: 'everything' }),
     ]),
     dropdownGroup([item('header.theme', { type: 'theme' }, 'T'), !isRecorded() && languageLinks()]),
-    dropdownGroup([item('header.keyboard', { type: 'help' }, '?'), item('keys.tour', { type: 'tour' })]),
+    dropdownGroup([
+      item('header.keyboard', { type: 'help' }, '?'),
+      !model.session.challenge && item('keys.tour', { type: 'tour' }),
+    ]),
   ];
 }

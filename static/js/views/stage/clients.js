@@ -140,7 +140,7 @@ export function createClients(lines, boxes, onSelect) {
       attr(group, 'data-outcome', client?.outcome ?? null);
       attr(group, 'data-ask', client ? whyTopic('client', id) : null);
       const says = client ? lastMessageText(client) : t('not.asked');
-      attr(group, 'aria-label', t('client.open', { client: id, says }));
+      attr(group, 'aria-label', t('client.open', { client: id === 'client' ? t('client.name') : id, says }));
     },
   );
 
