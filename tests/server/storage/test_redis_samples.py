@@ -1,7 +1,8 @@
 """Rooms that an earlier version wrote to Redis load with the same events and final state.
 
 `fixtures/rooms/redis.json` holds each room's keys, and digests of the branches as that version
-served them. Never regenerate it.
+served them. `redis-format-2.json` adds a class with a remote, two rounds and a challenge. Never
+regenerate either.
 """
 
 from __future__ import annotations
@@ -43,6 +44,16 @@ def decode(fields: dict[str, Any]) -> dict[str, str | bytes]:
     }
 
 
+def load(sample: dict[str, Any], redis_server: RedisServer) -> Any:
+    for key, fields in sample["hashes"].items():
+        redis_server.client.hset(key, mapping=decode(fields))
+    for key, entries in sample["streams"].items():
+        for fields in entries:
+            redis_server.client.xadd(key, decode(fields))
+    store = RedisRoomStore(RedisClient(redis_server.url, lease=60), Limits())
+    return finish(store.load(sample["id"], LessonLibrary([])))
+
+
 def events_digest(sim: Simulation) -> str:
     events = [[each.seq, each.time, each.kind, each.node, each.cause] for each in sim.events]
     return hashlib.sha256(json.dumps(events).encode()).hexdigest()[:32]
@@ -60,14 +71,7 @@ def test_room_loads_unchanged(
     name: str, legacy_bugs: list[str], warns: bool, redis_server: RedisServer
 ) -> None:
     sample = ROOMS[name]
-    for key, fields in sample["hashes"].items():
-        redis_server.client.hset(key, mapping=decode(fields))
-    for key, entries in sample["streams"].items():
-        for fields in entries:
-            redis_server.client.xadd(key, decode(fields))
-
-    store = RedisRoomStore(RedisClient(redis_server.url, lease=60), Limits())
-    start = finish(store.load(sample["id"], LessonLibrary([]))).start
+    start = load(sample, redis_server).start
 
     assert bool(start.session.get("warning")) == warns
     assert {
@@ -77,3 +81,12 @@ def test_room_loads_unchanged(
         }
         for branch in (start.branch, *start.others)
     } == sample["branches"]
+
+
+def test_class_loads_with_its_remote_rounds_and_challenge(redis_server: RedisServer) -> None:
+    sample = json.loads((FIXTURES / "rooms" / "redis-format-2.json").read_text("utf-8"))
+    classroom = load(sample, redis_server).classroom
+    state = classroom.to_json(True, 0)
+    assert classroom.pairing.remotes == {"remote key": True}
+    assert (state["question"]["earlier"], state["question"]["counts"]) == ([[0, 1]], [1, 0])
+    assert (state["challenge"]["solved"], state["challenge"]["replay"]["moves"]) == (1, 1)
