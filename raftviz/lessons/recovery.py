@@ -7,11 +7,12 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from raftviz.errors import LessonError, nearest
+from raftviz.errors import LessonError
 from raftviz.lessons.error_list import ErrorList
 from raftviz.lessons.schema_errors import schema_error
 from raftviz.lessons.yaml_tree import Path, Tree, parse
 from raftviz.validation import Problem, Schema, find_problems
+from raftviz.validation.synonyms import nearest_key
 
 MAX_REPARSED_CHARACTERS = 200_000
 """Total length of the repaired texts that are parsed for one file."""
@@ -82,7 +83,7 @@ def _intended_path(problem: Problem, tree: Tree) -> Path:
     if problem.kind == "missing":
         return (*problem.path, problem.params["key"])
     if problem.kind == "unknown":
-        near = nearest(problem.params["key"], problem.params["known"])
+        near = nearest_key(problem.params["key"], problem.params["known"])
         if near and (intended := (*problem.path[:-1], near)) not in tree.lines:
             return intended
     return problem.path

@@ -22,6 +22,7 @@ from raftviz.errors import CommandError, Error, Part, format_user_value, nearest
 from raftviz.utils.yielding import yield_point
 from raftviz.validation.builders import ONE_LINE, Schema, describe_types
 from raftviz.validation.keywords import require_supported
+from raftviz.validation.synonyms import nearest_key
 
 Path = tuple[str | int, ...]
 
@@ -120,10 +121,11 @@ class Problem:
                 hint = Part(
                     "file.may_have", what=params["what"], names=[str(each) for each in known]
                 )
+                near = nearest_key(params["key"], known)
                 return {
                     **params,
                     "kind": "file.unknown",
-                    "right": hint_with_suggestion(params["key"], known, hint),
+                    "right": Part("file.near", near=near, right=hint) if near else hint,
                 }
             case "missing":
                 needed = _resolve_ref(params["schema"], root).get("description")

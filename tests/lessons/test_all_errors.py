@@ -87,6 +87,21 @@ def test_invalid_command_gets_one_suggestion(command: str, hint: str) -> None:
 
 
 @pytest.mark.parametrize(
+    ("step", "keys"),
+    [
+        ("text: Hello", ["say"]),
+        ("question: Who leads?", ["ask"]),
+        ("commands: [settle: true]", ["do"]),
+        ("ask: {question: Who, options: [a, b], correct: a}", ["choices", "answer"]),
+    ],
+)
+def test_synonym_of_a_key_suggests_the_key(step: str, keys: list[str]) -> None:
+    errors = load_error(f"{HEAD}steps:\n  - title: A\n    {step}\n").errors
+    for error, key in zip(errors, keys, strict=True):
+        assert f"did you mean `{key}`?" in (error.hint or "")
+
+
+@pytest.mark.parametrize(
     ("text", "lines"),
     [
         (VALID_LESSON.replace("summary:", "sumary:"), [3]),
