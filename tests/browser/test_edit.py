@@ -110,7 +110,7 @@ def test_sandbox_run_can_be_exported_as_a_lesson(
     assert [command for step in made.steps for command in step.do] == [{"crash": "node2"}]
     room.page.evaluate("text => localStorage.setItem('raftviz:draft', text)", SEVEN_ERRORS)
     with room.page.context.expect_page() as opened:
-        dialog.get_by_role("button", name="Open in editor").click()
+        dialog.get_by_role("button", name="Edit as a lesson").click()
     editor = opened.value
     expect(editor.get_by_text("All checks passed (2 steps).")).to_be_visible()
     recording = text_of(editor)

@@ -71,7 +71,7 @@ def test_recorded_lesson_is_published_and_read_on_another_server(
     sandbox.do("timeout: 'node1'", "advance: 100")
     sandbox.press("Export")
     with sandbox.page.context.expect_page() as opened:
-        sandbox.press("Open in editor")
+        sandbox.press("Edit as a lesson")
     editor = opened.value
     expect(editor.get_by_text("All checks passed")).to_be_visible()
     head, _, rest = editor_text(editor).partition("\ntitle: ")
@@ -82,13 +82,14 @@ def test_recorded_lesson_is_published_and_read_on_another_server(
     editor.keyboard.insert_text(edited)
     preview = editor.frame_locator("#preview")
     expect(preview.get_by_role("heading", level=1)).to_have_text(f"Mine {MARKUP}")
-    editor.keyboard.press("ArrowUp")  # The preview follows the cursor.
-    answer_question(preview)
+    answer_question(preview)  # The preview follows the cursor into the new step.
     step = int(preview.locator(".embed-count").inner_text().split()[1])
 
-    editor.get_by_role("button", name="Publish").click()
+    # Both clicks arrive before the dialog's module has loaded.
+    editor.get_by_role("button", name="Publish").evaluate("it => { it.click(); it.click(); }")
     dialog = editor.get_by_role("dialog", name="Publish")
     expect(dialog.get_by_role("note")).to_contain_text("can read the answers")
+    expect(dialog).to_have_count(1)
     other = start_server()
     link, code = (
         link_in(dialog, name).replace(server.url, other.url)

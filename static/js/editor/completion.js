@@ -42,30 +42,34 @@ function parseLine(line) {
  * Finds the YAML path at a column from the indentation of the preceding lines.
  * @param {string[]} lines
  * @param {number} column
+ * @param {boolean} isItem Whether a list item's dash is at the column.
  * @returns {{path: Array<string|number>, taken: string[]}}
  */
-function blockPath(lines, column) {
+function blockPath(lines, column, isItem) {
   /** @type {Array<string|number>} */
   const path = [];
   const taken = [];
   let limit = column;
   let siblings = true;
+  let inList = isItem; // A list's dashes may be in the same column as its key.
   for (const line of [...lines].reverse()) {
     if (!line.trim() || line.trimStart().startsWith('#')) continue;
     const { items, key, at } = parseLine(line);
     if (key && at === limit && siblings) taken.push(key);
-    if (key && at < limit) {
+    if (key && (at < limit || (inList && at === limit))) {
       path.unshift(key);
       limit = at;
       siblings = false;
+      inList = false;
     }
     for (const dash of [...items].reverse()) {
       if (dash >= limit) continue;
       path.unshift(0);
       limit = dash;
       siblings = false;
+      inList = true;
     }
-    if (limit === 0 && !siblings) break;
+    if (limit === 0 && !siblings && !inList) break;
   }
   return { path, taken };
 }
@@ -122,7 +126,7 @@ export function contextAt(text, position) {
   const line = /** @type {string} */ (lines.pop());
   if (/(^|\s)#/.test(line)) return null;
   const { items, key, rest, at, indent } = parseLine(line);
-  const outer = blockPath(lines, items[0] ?? at);
+  const outer = blockPath(lines, items[0] ?? at, items.length > 0);
   const above = [...lines].reverse().find((each) => each.trim());
   if (above && /[|>][+-]?\s*$/.test(above) && indent > parseLine(above).at) return null;
   const path = [...outer.path, ...items.map(() => 0)];

@@ -51,6 +51,7 @@ fetch(urlOf('/api/lesson-schema.json'))
 
 /** The first line of each step in the previewed lesson. @type {number[]} */
 let lines = [];
+let cursorLine = 1;
 let previewReady = false;
 /** @type {any} */
 let previewRun = null;
@@ -62,6 +63,14 @@ function updatePreview() {
       location.origin,
     );
   }
+}
+
+/** Returns the index of the step at the cursor, or -1 above the first step. */
+const cursorStep = () => lines.filter((first) => first <= cursorLine).length - 1;
+
+function previewCursorStep() {
+  const step = cursorStep();
+  if (previewReady && step >= 0) frame.contentWindow?.postMessage({ step }, location.origin);
 }
 
 addEventListener('message', ({ origin, source, data }) => {
@@ -98,9 +107,11 @@ const draftCheck = createDraftCheck({
     byId('problems').replaceChildren(...problems.map((problem) => problemItem(problem, code.go)));
     byId('try').hidden = !outcome.run?.challenge;
     if (outcome.run) {
+      const previousStep = cursorStep();
       previewRun = outcome.run;
       lines = previewRun.lines;
       updatePreview();
+      if (cursorStep() !== previousStep) previewCursorStep();
     }
     for (const id of ['present', 'publish', 'download']) {
       /** @type {HTMLButtonElement} */ (byId(id)).disabled =
@@ -132,8 +143,8 @@ const code = createCodeEditor(byId('code'), {
     draftCheck.take(value);
   },
   moved(line) {
-    const step = lines.filter((first) => first <= line).length - 1;
-    if (previewReady && step >= 0) frame.contentWindow?.postMessage({ step }, location.origin);
+    cursorLine = line;
+    previewCursorStep();
   },
 });
 

@@ -83,6 +83,7 @@ function createFileRow(draft, name) {
  * @param {string} draft The lesson as YAML.
  */
 export function showPublishDialog(draft) {
+  if (document.querySelector('dialog.publish[open]')) return; // Clicks queue up while this module loads.
   const status = createStatusLine();
   const retry = createButton(t('veil.retry'), load);
   const body = html('div', { class: 'publish-body' }, [status.root, retry]);
