@@ -152,13 +152,13 @@ def _name_of(item: object) -> str:
     """Return the name of a solution's command. Raise Error if the command is malformed."""
     if not isinstance(item, dict) or not _is_count(item.get("stop", 0)):
         raise Error(kind="command.shape", value=format_user_value(item))
-    command = _without_stop(item)
-    if command.keys() == {"run_to"} and _is_count(command["run_to"]):
+    move = _without_stop(item)
+    if move.keys() == {"run_to"} and _is_count(move["run_to"]):
         return "run_to"
-    answer = command.get("decide")
-    if len(command) == 1 and isinstance(answer, bool | str) and answer in _ANSWERS:
+    answer = move.get("decide")
+    if len(move) == 1 and isinstance(answer, bool | str) and answer in _ANSWERS:
         return "decide"
-    return validate(command).name
+    return validate(move).name
 
 
 def _without_stop(item: dict[str, Any]) -> dict[str, Any]:
