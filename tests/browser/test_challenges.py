@@ -120,6 +120,15 @@ def test_break_it_by_clicks_with_a_pause_and_a_reset(open_room: OpenRoom) -> Non
     expect_progress(room, goals=0, moves=0)
 
 
+def test_a_toolbar_move_closes_the_open_popover(open_room: OpenRoom) -> None:
+    room = open_room("/challenge/two-leaders")
+    room.node("node3").click()
+    expect(room.menu()).to_be_visible()
+    room.page.get_by_role("toolbar").get_by_role("button", name="Write x=1").click()
+    expect_progress(room, goals=0, moves=1)
+    expect(room.menu()).to_be_hidden()
+
+
 def test_be_the_node_by_clicks(open_room: OpenRoom) -> None:
     solution = challenges.best_solution(challenges.builtin()["grant-the-vote"])
     answers = ["Yes" if each["decide"] else "No" for each in solution.commands]

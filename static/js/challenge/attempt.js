@@ -149,6 +149,7 @@ export function createAttempt({ store, player, uiState, room, now, changed }, ch
   function move(commands) {
     if (!canAct()) return;
     player.halt();
+    uiState.selection = null; // An open popover would cover the move's effect.
     isHeldByMenu = false;
     enqueue(async () => {
       for (const command of commands) player.seekSeq((await send(command)).last);

@@ -5,6 +5,7 @@
  */
 
 import { html } from '../lib/dom.js';
+import { entryLabel } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { lastIndex, lastTerm } from '../lib/log.js';
 import { fieldLabel } from '../lib/protocol.js';
@@ -60,7 +61,10 @@ export function messageFacts(message, protocol) {
     voteEpoch: vote.epoch,
     lastZxid: zxid(vote.lastEpoch, vote.counter),
   };
-  const fields = Object.entries({ ...rest, ...election }).filter(
+  // Single-decree Paxos has no log, so its only entry is shown as a value.
+  const entry = protocol.oneDecision && message.entries?.[0];
+  const proposal = entry && { entries: null, value: entryLabel(entry) };
+  const fields = Object.entries({ ...rest, ...election, ...proposal }).filter(
     ([name, value]) => !ENVELOPE.has(name) && (value ?? '') !== '',
   );
   return [[fieldLabel(protocol, 'term'), message.term], ...fields].map(([name, value]) => [
@@ -95,6 +99,8 @@ export function nodeFacts(node, protocol) {
       vote: nodeName(node.vote),
       lastZxid,
     });
+  } else if (protocol.oneDecision) {
+    fields.accepted = end ? `${entryLabel(end)}\n${fieldLabel(protocol, 'term')} ${end.term}` : t('card.nothing');
   } else {
     fields.accepted = node.log.filter(({ gap }) => !gap);
   }

@@ -101,6 +101,16 @@ test("a decision shows the message's fields and the state that they are compared
   });
 });
 
+test('a single-decree Paxos decision shows a value instead of a log', () => {
+  const log = [{ index: 1, term: 11, set: { drink: 'tea' } }];
+  const accept = /** @type {any} */ ({ id: 1, type: 'Accept', term: 11, entries: log });
+  assert.deepEqual(Object.fromEntries(messageFacts(accept, PROTOCOLS.paxos)), { ballot: '11', value: 'drink=tea' });
+  const acceptor = (/** @type {unknown[]} */ entries) =>
+    Object.fromEntries(nodeFacts(/** @type {any} */ ({ term: 13, log: entries }), PROTOCOLS.paxos));
+  assert.deepEqual(acceptor([]), { promised: '13', accepted: 'nothing yet' });
+  assert.deepEqual(acceptor(log), { promised: '13', accepted: 'drink=tea\nballot 11' });
+});
+
 test('the shortest solution is kept, and damaged records are ignored', () => {
   const items = new Map([[CHALLENGES_KEY, '{"old": {"moves": "many"}, "none": null}']]);
   const storage = () => /** @type {any} */ ({ getItem: items.get.bind(items), setItem: items.set.bind(items) });
