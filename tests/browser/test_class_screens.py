@@ -139,11 +139,12 @@ def test_class_runs_on_three_screens_and_survives_a_killed_server(
 
     # The report.
     remote.press("More options")
-    remote.press("Report and end of class")
+    remote.press("Report and end class…")
     report = remote.page.get_by_role("dialog", name="Class report")
     expect(report).to_contain_text("Round 1: 2 answers, 50% correct")
     expect(report).to_contain_text("Round 2: 2 answers, 100% correct")
     expect(report).to_contain_text("Solved by 2 students")
+    expect(report).to_contain_text(f"Answer {wrong}: ")
     with remote.page.expect_download() as download:
         remote.press("Download answers (CSV)")
     assert "Make node3 the leader" in Path(download.value.path()).read_text("utf-8-sig")
@@ -199,6 +200,40 @@ def test_keyboard_runs_the_class_from_the_projector(context: Context, server: Se
     expect(projector.button("Projector view")).to_be_hidden()
     press("Escape")
     expect(projector.button("Projector view")).to_be_visible()
+
+
+def test_teacher_lets_the_class_act_after_a_reveal(context: Context, server: Server) -> None:
+    projector, code = start_class(context(), server, "/lesson/election")
+    with projector.page.expect_popup() as popup:
+        projector.press("Open in a second window")
+    remote = Room(popup.value)
+    expect(remote.page.get_by_role("main", name="Teacher's remote")).to_be_visible()
+    projector.press("Go to projector view")
+    student = join(context(**PHONE).new_page(), server, code)
+    remote.press("Start")
+    question = projector.model(FIRST_QUESTION)
+    for step in range(1, question + 1):
+        remote.press("Next step")
+        projector.wait_for(f"model.step === {step}")
+    vote(student, "A")
+    remote.press("Reveal answer")
+    expect(student.page.locator("[data-mark=right]:visible")).to_be_visible()
+
+    remote.press("More options")
+    remote.page.get_by_role("checkbox", name="crash nodes").check()
+    remote.page.keyboard.press("Escape")
+    expect(status(projector)).to_contain_text("It's your turn")
+    expect(student.page.get_by_text("It's your turn")).to_be_visible()
+    student.do_to_node("node2", "Crash")
+    body = remote.page.locator(".remote-body")
+    expect(body).to_contain_text("A student crashed node2.")
+    expect(body).to_contain_text(f"experimenting from step {question + 1}")
+
+    # The list of challenges opens under the pointer, where a double-click's second half lands.
+    remote.press("Challenge")
+    challenge = remote.page.get_by_role("button", name="Make node3 the leader")
+    challenge.dispatch_event("click", {"detail": 2})
+    expect(challenge).to_be_visible()
 
 
 def test_pairing_code_is_never_on_a_projected_screen(context: Context, server: Server) -> None:

@@ -4,7 +4,7 @@
  * @module classroom/challenge_picker
  */
 
-import { createButton, hide, html, text } from '../lib/dom.js';
+import { createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
 import { messageOf } from '../lib/error_text.js';
 import { fetchOrExplain } from '../lib/fetch_or_explain.js';
 import { language, t } from '../lib/i18n.js';
@@ -41,7 +41,10 @@ export function createChallengePicker({ model, dispatch, ask }) {
   const hint = html('p', { class: 'hint' });
   const list = html('ul', { class: 'class-picks stack' });
   const problem = html('p', { class: 'complaint', role: 'alert' });
-  const end = createButton(t('class.challenge.end'), () => choose({ type: 'setChallenge', id: null }));
+  const end = createButton(
+    t('class.challenge.end'),
+    firstClickOnly(() => choose({ type: 'setChallenge', id: null })),
+  );
   /** @type {HTMLDialogElement} */
   const root = html('dialog', { class: 'compose class-picker overlay', 'aria-labelledby': title.id }, [
     title,
@@ -57,12 +60,19 @@ export function createChallengePicker({ model, dispatch, ask }) {
     dispatch(action);
   }
 
-  /** @param {string} label @param {string} detail @param {import('../types.js').Action} action */
+  /**
+   * Creates a list item. It ignores the second half of the double-click that opened the dialog.
+   * @param {string} label @param {string} detail @param {import('../types.js').Action} action
+   */
   const item = (label, detail, action) =>
     html('li', {}, [
-      createButton([html('strong', { text: label }), html('span', { text: detail })], () => choose(action), {
-        class: 'multiline',
-      }),
+      createButton(
+        [html('strong', { text: label }), html('span', { text: detail })],
+        firstClickOnly(() => choose(action)),
+        {
+          class: 'multiline',
+        },
+      ),
     ]);
 
   async function challengeItems() {

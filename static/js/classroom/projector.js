@@ -20,7 +20,7 @@ import { createProjectorPoll } from './projector_poll.js';
  * @param {Pick<Model, 'classroom'|'branch'|'seq'|'nodes'>} model
  * @returns {string}
  */
-function studentAction({ classroom: { acted }, branch, seq, nodes }) {
+export function studentAction({ classroom: { acted }, branch, seq, nodes }) {
   if (!acted || acted.branch !== branch || acted.seq > seq) return '';
   const [[name, value]] = Object.entries(acted.command);
   const named = [value].flat().filter((each) => nodes.includes(each));

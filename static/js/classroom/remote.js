@@ -11,6 +11,7 @@ import { iconButton } from '../views/parts/icons.js';
 import { formatJoinCode } from './bar.js';
 import { createBars } from './bars.js';
 import { answerCount, lessonQuestion, pollRows, questionText } from './poll.js';
+import { studentAction } from './projector.js';
 import { remoteControls, remoteMode } from './remote_controls.js';
 import { createRemoteMenu } from './remote_menu.js';
 import { createSolutionList } from './remote_solutions.js';
@@ -50,7 +51,12 @@ function headings(model, mode) {
     return { title: t('remote.code', { code: formatJoinCode(code ?? '') }), remark: t('remote.joining') };
   }
   if (mode === 'step') return { title: lesson?.steps[Math.max(0, step)]?.title ?? '' };
-  return { title: mode === 'summary' ? t('lesson.finish') : (session.lesson?.title ?? session.title) };
+  if (mode === 'summary') return { title: t('lesson.finish') };
+  const from = model.origin.step;
+  return {
+    title: from ? t('class.branched', { step: from.index + 1 }) : (session.lesson?.title ?? session.title),
+    remark: studentAction(model),
+  };
 }
 
 /**
@@ -202,7 +208,7 @@ export function createRemote(source) {
       if (!stepNotes && model.session.lesson && connection === 'open') void loadNotes();
       const steps = lesson && t('lesson.step', { step: Math.max(0, step) + 1, of: lesson.steps.length });
       text(position, steps || t('remote.title'));
-      text(joined, t('remote.joined', { count: classroom.people ?? 0 }));
+      text(joined, t('class.people', { count: classroom.people ?? 0 }));
       drawBody(model, remoteMode(model));
       hide(acting, classroom.acts.length === 0);
       controls = remoteControls(model);

@@ -26,6 +26,9 @@ import { lessonQuestion, letterOrder, questionText } from './poll.js';
  *   count with its number of solvers.
  */
 
+/** @param {number} position */
+const letterAt = (position) => String.fromCharCode(65 + position);
+
 /** @param {number[]} counts */
 const sum = (counts) => counts.reduce((total, each) => total + each, 0);
 
@@ -53,7 +56,7 @@ function questionItem(model, question) {
   bars.update(
     letterOrder(model, question).map((index, position) => ({
       index,
-      letter: String.fromCharCode(65 + position),
+      letter: letterAt(position),
       text: choicesOf(model, question)[index],
       count: rounds[rounds.length - 1][index],
       before: rounds.length > 1 ? rounds[0][index] : undefined,
@@ -70,7 +73,12 @@ function questionItem(model, question) {
 /** @param {Model} model @param {QuestionReport} question @param {Report['wrong'][number]} wrong */
 const wrongItem = (model, question, { choice, count }) =>
   html('li', {}, [
-    html('h4', { text: choicesOf(model, question)[choice] }),
+    html('h4', {
+      text: t('report.choice', {
+        letter: letterAt(letterOrder(model, question).indexOf(choice)),
+        choice: choicesOf(model, question)[choice],
+      }),
+    }),
     html('p', {
       class: 'hint',
       text: t('report.chosen', {

@@ -410,6 +410,9 @@ export function withClassActions(context, handlers) {
       updateClassroom({ dismissed: question()?.id ?? 0 });
     },
     allowClass({ acts }) {
+      // Revealed results would hide the invitation to act, on the projector and on the phones.
+      const isGranting = acts.some((act) => !classroom().acts.includes(act));
+      if (isGranting && question()?.open === false) classHandlers.dismissQuestion({ type: 'dismissQuestion' });
       room.ask('allow', { acts }).catch(showError);
     },
     dropBranch({ id }) {
