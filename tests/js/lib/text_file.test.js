@@ -34,3 +34,9 @@ test('rejects other encodings with a hint to save as UTF-8', async () => {
   await assert.rejects(readText(new Blob([new Uint8Array([0x63, 0xe9, 0x20])])), /not UTF-8 text\. Save it as UTF-8/);
   assert.equal(await readText(new Blob([])), '');
 });
+
+test('the session picker also accepts the solution of a challenge', async () => {
+  const solution = { raftviz_solution: 1, challenge: 'two-leaders', commands: [] };
+  assert.deepEqual(await readSession(new Blob([JSON.stringify(solution)])), solution);
+  await assert.rejects(readSession(new Blob(['{"challenge": "two-leaders"}'])));
+});
