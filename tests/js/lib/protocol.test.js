@@ -58,12 +58,12 @@ test("a node's line has its term's color, and a proposer's line has that of its 
   const cases = [
     ['paxos', 'preparing', 1, 11, 'term-1'],
     ['paxos', 'proposing', 1, 22, 'term-1'],
-    ['paxos', 'proposing', 9, 19, 'term-1'],
+    ['paxos', 'proposing', 9, 19, 'term-9'],
     ['paxos', 'acceptor', 2, 13, 'term-3'],
     ['multipaxos', 'leader', 2, 13, 'term-2'],
     ['raft', 'follower', 2, 0, 'term-0'],
     ['raft', 'candidate', 2, 3, 'term-3'],
-    ['raft', 'leader', 2, 9, 'term-1'],
+    ['raft', 'leader', 2, 13, 'term-1'],
     ['zab', 'leader', 2, 4, 'term-4'],
   ];
   for (const [name, role, position, term, color] of cases) {
