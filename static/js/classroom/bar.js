@@ -81,7 +81,8 @@ export function createClassBar(root, dispatch) {
         acts: allowedText(classroom.acts),
         count: classroom.solutions[classroom.challenge?.id ?? 0] ?? 0,
       };
-      const hint = status === 'acts' ? ` ${t('class.acts.hint')}` : '';
+      const target = classroom.acts.includes('cut') ? 'class.acts.hint' : 'class.acts.hint.node';
+      const hint = status === 'acts' ? ` ${t(target)}` : '';
       text(statusText, closed ? t(`veil.${status}`) : `${t(`class.${status}`, facts)}${hint}`);
       text(code, classroom.code ? formatJoinCode(classroom.code) : '');
       text(people, t('class.people', { count: classroom.people ?? 0 }));

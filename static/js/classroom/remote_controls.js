@@ -5,6 +5,7 @@
  */
 
 import { nextButton } from '../lib/next_button.js';
+import { STUDENT_COMMANDS } from './permissions.js';
 
 /** @typedef {import('../types.js').Action} Action */
 /** @typedef {import('../types.js').Model} Model */
@@ -62,6 +63,10 @@ export function remoteControls(model) {
   const extras = [
     control('remote.ask', { type: 'composeQuestion' }),
     control('remote.challenge', { type: 'chooseChallenge' }),
+    {
+      ...control('remote.act', { type: 'allowClass', acts: [...STUDENT_COMMANDS] }),
+      disabled: model.classroom.acts.length > 0,
+    },
   ];
   switch (remoteMode(model)) {
     case 'question':

@@ -81,3 +81,8 @@ test('the report gives the share of correct answers in each round', () => {
   ]);
   assert.deepEqual(roundSummaries({ rounds: [first] }), ['4 answers']);
 });
+
+test('one button lets the class act, until the teacher stops it', () => {
+  assert.ok(offered(state({})).includes('allowClass'));
+  assert.ok(!offered(state({ acts: ['crash'] })).includes('allowClass'));
+});
