@@ -23,7 +23,10 @@ const BANNER = `/* ${GENERATED} See LICENSES.txt. */`;
 
 /** The scripts in static/js/pages and the style sheets in static/css that templates load. */
 const PAGES = ['main', 'home', 'demo', 'edit', 'embed', 'pair'];
-const SHEETS = 'base challenge class edit embed error format glossary home lectures messages nodes page publish room sheet stage'.split(' ');
+const SHEETS =
+  'base challenge class edit embed error format glossary home lectures messages nodes page publish room sheet stage'.split(
+    ' ',
+  );
 
 /** Loads a chunk once. Retries use a new URL, because some browsers cache a failed module fetch. */
 const LOAD_CHUNK =
