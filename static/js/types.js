@@ -580,7 +580,7 @@
  *   | {type: 'allowClass', acts: string[]}
  *   | {type: 'dropBranch', id: string}
  *   | {type: 'advance'}
- *   | {type: 'askAgain'}
+ *   | {type: 'newRound'}
  *   | {type: 'chooseChallenge'}
  *   | {type: 'setChallenge', id: string|null}
  *   | {type: 'showSolution', number: number|null}

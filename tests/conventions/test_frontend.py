@@ -389,3 +389,11 @@ def test_no_css_class_is_unused() -> None:
             if name not in words and not name.startswith(prefixes)
         ]
     )
+
+
+def test_each_action_type_is_declared_once() -> None:
+    """Handlers are merged by name, so a second action with the same name would replace the first."""
+    text = (ROOT / "static" / "js" / "types.js").read_text("utf-8")
+    names = re.findall(r"\| \{type: '(\w+)'", text)
+    assert len(names) > 50
+    assert sorted({name for name in names if names.count(name) > 1}) == []

@@ -32,7 +32,7 @@ const COMMANDS = [
     key: 'a',
     shown: 'A',
     label: 'class.again',
-    action: { type: 'askAgain' },
+    action: { type: 'newRound' },
     when: ({ classroom }) => Boolean(classroom.question?.open),
   },
   { key: 'q', shown: 'Q', label: 'class.ask', action: { type: 'composeQuestion' } },

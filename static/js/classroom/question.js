@@ -76,7 +76,7 @@ export function createQuestionCard({ dispatch, richText, saveAnswers, showError,
   const peekLabel = html('label', { class: 'class-peek row' }, [peek, t('class.peek')]);
   const again = createButton(
     t('class.again'),
-    firstClickOnly(() => dispatch({ type: 'askAgain' })),
+    firstClickOnly(() => dispatch({ type: 'newRound' })),
   );
   const buttons = {
     back: createButton(t('lesson.back'), () => dispatch({ type: 'back' }), { class: 'class-onward' }),

@@ -47,7 +47,7 @@ function questionControls(model) {
   return [
     control(right === undefined && !isInLesson ? 'remote.results' : 'remote.reveal', { type: 'closeQuestion' }),
     ...before,
-    { ...control('remote.again', { type: 'askAgain' }), disabled: !answers },
+    { ...control('remote.again', { type: 'newRound' }), disabled: !answers },
     isInLesson
       ? control('remote.skip', { type: 'next' })
       : control('remote.skip', { type: 'dismissQuestion' }, { type: 'closeQuestion' }),

@@ -343,7 +343,7 @@ export function withClassActions(context, handlers) {
       onNavigate();
       updateClassroom({ joining: on });
     },
-    askAgain() {
+    newRound() {
       const latest = question();
       if (latest) room.ask('again', { question: latest.id }).catch(showError);
     },

@@ -27,7 +27,7 @@
 /**
  * @typedef {(
  *   | 'teach' | 'endClass' | 'followClass' | 'tryHere' | 'composeQuestion' | 'askClass' | 'closeQuestion'
- *   | 'replyClass' | 'dismissQuestion' | 'allowClass' | 'dropBranch' | 'advance' | 'askAgain' | 'chooseChallenge'
+ *   | 'replyClass' | 'dismissQuestion' | 'allowClass' | 'dropBranch' | 'advance' | 'newRound' | 'chooseChallenge'
  *   | 'setChallenge' | 'showSolution' | 'submitSolution' | 'showJoin' | 'showReport' | 'project' | 'lookAround'
  * )} ClassAction The classroom actions; see controllers/class_actions.js.
  */

@@ -36,13 +36,13 @@ test('an open question covers a challenge, which covers the results', () => {
 
 test('a lesson question can be revealed or skipped, and asked again once it has answers', () => {
   const question = { ...QUESTION, step: 1 };
-  assert.deepEqual(offered(state({ question })), ['closeQuestion', 'back', 'askAgain', 'next']);
+  assert.deepEqual(offered(state({ question })), ['closeQuestion', 'back', 'newRound', 'next']);
   assert.deepEqual(offered(state({ question: { ...question, answers: 0 } })), ['closeQuestion', 'back', 'next']);
   assert.deepEqual(offered(state({ question: { ...question, open: false } })), ['dismissQuestion next', 'back']);
 });
 
 test("the teacher's own question never moves the lesson", () => {
-  const expected = ['closeQuestion', 'askAgain', 'dismissQuestion closeQuestion'];
+  const expected = ['closeQuestion', 'newRound', 'dismissQuestion closeQuestion'];
   assert.deepEqual(offered(state({ question: QUESTION })), expected);
   assert.deepEqual(offered(state({ question: { ...QUESTION, open: false } })), ['dismissQuestion']);
 });
