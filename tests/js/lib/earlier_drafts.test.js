@@ -9,7 +9,7 @@ beforeEach(() => {
     setItem: items.set.bind(items),
     removeItem: items.delete.bind(items),
   };
-  Object.defineProperty(globalThis, 'localStorage', { value, configurable: true });
+  Object.assign(globalThis, { localStorage: value });
 });
 
 test('keeps the most recent replaced drafts, newest first', () => {
