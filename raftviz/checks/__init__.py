@@ -19,10 +19,16 @@ from raftviz.checks.monitor import Monitor
 from raftviz.checks.paxos.suite import PAXOS
 from raftviz.checks.progress import PROGRESS, uncounted_majority
 from raftviz.checks.raft.goals import GOALS
+from raftviz.checks.raft.program import PROGRAM
 from raftviz.checks.raft.suite import PROPERTIES, RAFT
 from raftviz.checks.zab.suite import ZAB
 
-CHECK_SUITES: Mapping[str, CheckSuite[Any]] = {"raft": RAFT, "paxos": PAXOS, "zab": ZAB}
+CHECK_SUITES: Mapping[str, CheckSuite[Any]] = {
+    "raft": RAFT,
+    "paxos": PAXOS,
+    "zab": ZAB,
+    "program": PROGRAM,
+}
 """Check suites, keyed by the `check_suite` name in a protocol's description."""
 
 # Backward-compatible aliases.

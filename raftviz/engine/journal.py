@@ -16,6 +16,7 @@ from raftviz.engine.core.cluster import NEVER, Cluster, StopReached
 from raftviz.engine.core.commands import ValidCommand
 from raftviz.engine.core.events import Event
 from raftviz.engine.core.loop import run_next, run_next_message
+from raftviz.errors import CommandError
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.command_types import Command
 from raftviz.utils.generators import finish
@@ -102,8 +103,8 @@ class Journal:
     """The command log, keyframes and past events of one branch.
 
     `verdicts` holds the events emitted by property checks, by event number, so that a replay can
-    repeat them. `client_events` holds the clients' requests and replies. They are never evicted, so
-    that checking linearizability needs no replay.
+    repeat them. `client_events` holds the clients' requests and replies, and a program's faults and
+    first reports. They are never evicted, so that checking linearizability needs no replay.
     """
 
     __slots__ = (
@@ -363,6 +364,8 @@ def _begin(cluster: Cluster, entry: CommandLogEntry) -> Iterable[None]:
     command = entry.command
     if command is None:
         return steps_until(cluster, entry.run_to_us)
+    if command.name in cluster.protocol.unsupported:
+        raise CommandError(kind="lab.unsupported", where=command.name)
     seq = cluster.emit(ev.COMMAND, None, None, {"command": command.to_json()})
     if command.name in STEPWISE:
         return STEPWISE[command.name](cluster, command.argument, seq)

@@ -142,7 +142,9 @@ class Counter:
 
     def _observe_message(self, message: ev.Message) -> None:
         """Count an election when the first request for votes in a term is sent."""
-        asks = self.protocol.messages[message["type"]] is Purpose.CAMPAIGN and not message["reply"]
+        asks = (
+            self.protocol.messages.get(message["type"]) is Purpose.CAMPAIGN and not message["reply"]
+        )
         if asks and not self.protocol.shared_rounds:
             self.elections.add(message["term"])
 

@@ -7,8 +7,10 @@ reaches the disk before the message leaves.
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any, ClassVar, Generic, Protocol
 
+from raftviz.errors import CommandError
 from raftviz.protocols import event_data as ev
 from raftviz.utils.immutable import immutable
 
@@ -101,6 +103,8 @@ class Persist:
     """Effect that atomically writes `durable` to disk before any later effect is performed."""
 
     durable: object
+    written: ev.LogWrite | None = None
+    """The change to the saved log, if it cannot be inferred from the log in memory."""
 
 
 @immutable
@@ -132,7 +136,33 @@ class Reply:
     """For a read, the last index applied to the state machine that served it."""
 
 
-Effect = Send | SetTimer | CancelTimer | Persist | Note[Any] | Reply
+@immutable
+class Remark(Generic[ev.D]):
+    """Effect that emits an event that changes nothing and causes nothing, such as log output."""
+
+    kind: ev.Kind[ev.D]
+    data: ev.Fields[ev.D]
+
+
+@immutable
+class Fail:
+    """Effect that crashes a node whose program is at fault, and discards its remaining effects.
+
+    With `unless_requested`, it does so only if that reply answers a request that no client sent.
+    """
+
+    describe: Callable[[], ev.ProgramFailed]
+    unless_requested: Reply | None = None
+
+
+Effect = Send | SetTimer | CancelTimer | Persist | Note[Any] | Reply | Remark[Any] | Fail
+
+
+class InputRefusedError(CommandError):
+    """A node cannot process an input at all, as when a recording has no answer to it.
+
+    Unlike other command errors, it is raised in the middle of a step.
+    """
 
 
 @immutable

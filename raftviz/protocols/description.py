@@ -147,6 +147,13 @@ class Description:
     """Catalog key prefix for this protocol's versions of the phrases common to all protocols."""
     offered_options: Sequence[str] = ()
     """Options offered as switches for a new cluster. Each has a label in the UI catalog."""
+    program: Mapping[str, Any] | None = None
+    """The settings of a run whose nodes are an external program, or None (see `raftviz.lab`).
+
+    `ordered` means that links neither duplicate nor reorder messages.
+    """
+    unsupported: Sequence[str] = ()
+    """Commands that are rejected because the program cannot take them."""
 
     def __call__(
         self,

@@ -78,6 +78,8 @@ class EntryCommand(TypedDict, total=False):
     cas: Cas
     noop: bool
     configuration: Configuration
+    read: str  # A program may serve reads through its log.
+    other: str  # The JSON text of a program's own command.
 
 
 class Position(TypedDict):
@@ -110,6 +112,17 @@ class Disk(TypedDict):
     acceptedEpoch: NotRequired[int]  # ZAB
     lastCounter: NotRequired[int]  # ZAB
     leftOut: NotRequired[str]
+
+
+class LogWrite(TypedDict, total=False):
+    """The entries with which a program replaced its saved log, from the index `logFrom` on."""
+
+    logFrom: int
+    entries: list[Entry]
+
+
+class Persisted(Disk, LogWrite):
+    pass
 
 
 class Operation(TypedDict):
@@ -192,6 +205,9 @@ class MessageFields(TypedDict, total=False):
     commitIndex: int
     prevEpoch: int
     prevCounter: int
+    # Programs
+    opaque: bool  # The body is not one of the paper's messages, whatever its type is called.
+    extra: dict[str, Any]
 
 
 class Link(TypedDict):
@@ -391,6 +407,7 @@ class IndexChanged(_FromNumber, _Explained):
 class Applied(EntryEvent):
     result: Value | None
     duplicate: NotRequired[bool]
+    skipped: NotRequired[int]  # The entries before this one that a program legally left out.
 
 
 class Owner(NodeEvent, total=False):
@@ -488,6 +505,38 @@ class LearnerChanged(_Explained):
     target: int
 
 
+# The data of events that only programs cause (see `raftviz.lab`).
+
+
+class ProgramOutput(TypedDict):
+    text: str
+
+
+class ProgramFailed(TypedDict):
+    """A program's fault. `key` and `params` refer to the error catalog, and `message` is in English."""
+
+    reason: str
+    message: str
+    key: str
+    params: dict[str, str | int]
+    field: str | None
+    input: str
+    answer: str | None
+    output: str
+
+
+class FirstReported(TypedDict):
+    """The optional parts of the wire protocol that a node uses for the first time since it started."""
+
+    what: list[str]
+
+
+class StateReported(TypedDict):
+    """The node fields that changed in a way that no other kind of event describes."""
+
+    changed: list[str]
+
+
 def _kind(name: str) -> Kind[Any]:
     return cast("Kind[Any]", name)
 
@@ -503,7 +552,7 @@ MESSAGE_DUPLICATED: Kind[MessageDuplicated] = _kind("message_duplicated")
 MESSAGE_DELAYED: Kind[MessageDelayed] = _kind("message_delayed")
 ROLE_CHANGED: Kind[RoleChanged] = _kind("role_changed")
 TERM_CHANGED: Kind[TermChanged] = _kind("term_changed")
-PERSISTED: Kind[Disk] = _kind("persisted")
+PERSISTED: Kind[Persisted] = _kind("persisted")
 VOTED: Kind[Voted] = _kind("voted")
 PRE_VOTED: Kind[Voted] = _kind("pre_voted")
 VOTE_COUNTED: Kind[VoteCounted] = _kind("vote_counted")
@@ -544,5 +593,9 @@ CLOCK_CHANGED: Kind[ClockChanged] = _kind("clock_changed")
 NODE_ADDED: Kind[NoData] = _kind("node_added")
 LINK_CHANGED: Kind[LinkChanged] = _kind("link_changed")
 OPTION_CHANGED: Kind[OptionChanged] = _kind("option_changed")
+PROGRAM_OUTPUT: Kind[ProgramOutput] = _kind("program_output")
+PROGRAM_FAILED: Kind[ProgramFailed] = _kind("program_failed")
+FIRST_REPORTED: Kind[FirstReported] = _kind("first_reported")
+STATE_REPORTED: Kind[StateReported] = _kind("state_reported")
 CHECKED: Kind[Verdict] = _kind("checked")
 INVARIANT_VIOLATED: Kind[Verdict] = _kind("invariant_violated")

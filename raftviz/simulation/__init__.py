@@ -34,7 +34,7 @@ from raftviz.errors import (
 )
 from raftviz.paxos import MULTIPAXOS, PAXOS
 from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import NodeId
+from raftviz.protocols.base import InputRefusedError, NodeId
 from raftviz.protocols.description import Description, Timing
 from raftviz.protocols.fields import Field
 from raftviz.protocols.rules import Rules
@@ -61,7 +61,7 @@ CORRECTED: Mapping[str, Sequence[str]] = {
 }
 """Each protocol's fixed bugs, which older saved sessions need in order to replay."""
 
-_CLIENT_EVENTS = frozenset({ev.CLIENT_REQUEST, ev.CLIENT_REPLY})
+_RETAINED = frozenset({ev.CLIENT_REQUEST, ev.CLIENT_REPLY, ev.PROGRAM_FAILED, ev.FIRST_REPORTED})
 
 
 def require_known_protocol(protocol: str, where: str) -> None:
@@ -97,7 +97,7 @@ class Simulation(SimulationQueries):
 
     - `nodes`: the number of nodes (1 to 9), or a list of node names.
     - `seed`: the seed for all randomness.
-    - `protocol`: "raft", "multipaxos", "paxos" or "zab".
+    - `protocol`: "raft", "multipaxos", "paxos" or "zab", or the `Description` of another one.
     - `options`: protocol options, such as `{"pre_vote": True}`.
     - `timers`: "manual" if only commands fire timers, or "auto" if they expire as time passes.
     - `timing`: `election_timeout`, `heartbeat` and `latency`, in milliseconds.
@@ -118,7 +118,7 @@ class Simulation(SimulationQueries):
         self,
         nodes: int | Sequence[str] = 3,
         seed: int = 1,
-        protocol: str = "raft",
+        protocol: str | Description = "raft",
         options: Mapping[str, object] | None = None,
         timers: str = "manual",
         timing: Mapping[str, object] | None = None,
@@ -131,42 +131,47 @@ class Simulation(SimulationQueries):
         node_ids = settings.node_ids(nodes)
         self._founders = node_ids
         self.seed = settings.seed(to_builtin(seed))
-        require_known_protocol(protocol, "protocol")
-        self.protocol = protocol
+        if not isinstance(protocol, Description):
+            require_known_protocol(protocol, "protocol")
+            protocol = PROTOCOLS[protocol]
+        self.protocol = protocol.name
         self.timers = settings.timers(timers)
         self.timing = settings.timing({} if timing is None else timing)
         self.max_events = max_events
         self.on_event: Callable[[Event], object] | None = None
         self._halt_on_violation = False
         self._journal = Journal()
-        rules = self._rules(node_ids, options or {})
+        rules = self._rules(protocol, node_ids, options or {})
         cluster = Cluster.create(
             node_ids,
-            PROTOCOLS[protocol],
+            protocol,
             rules,
             Network(
                 node_ids,
                 settings.range_us(self.timing["latency"]),
                 rng.stream(self.seed, "latency"),
                 rng.stream(self.seed, "chance"),
+                ordered=bool(protocol.program and protocol.program.get("ordered")),
             ),
             rng.stream(self.seed, "timeouts"),
             timers == "manual",
         )
         self._attach_cluster(cluster)
-        self._attach_monitor(Monitor(self._founders, CHECK_SUITES[PROTOCOLS[protocol].check_suite]))
+        self._attach_monitor(Monitor(self._founders, CHECK_SUITES[protocol.check_suite]))
         self.start_error: ClusterError | None = None
         self._start(given or {}, allow_unreachable)
         self._journal.save_keyframe(self._cluster, in_progress=False)
 
-    def _rules(self, node_ids: tuple[NodeId, ...], options: Mapping[str, object]) -> Rules:
+    def _rules(
+        self, protocol: Description, node_ids: tuple[NodeId, ...], options: Mapping[str, object]
+    ) -> Rules:
         if not isinstance(options, Mapping):
             raise ClusterError(
                 kind="options.shape", where="options", value=format_user_value(options)
             )
         low, high = settings.range_us(self.timing["election_timeout"])
         timing = Timing(low, high, from_ms(self.timing["heartbeat"]))
-        return PROTOCOLS[self.protocol].rules(node_ids, settings.ORDINALS, options, timing)
+        return protocol.rules(node_ids, settings.ORDINALS, options, timing)
 
     def _start(self, given: Mapping[str, Mapping[str, object]], allow_unreachable: bool) -> None:
         cluster = self._cluster
@@ -178,6 +183,7 @@ class Simulation(SimulationQueries):
             "timing": self.timing,
             "options": self.options,
         }
+        program = cluster.protocol.program
         if not isinstance(given, Mapping):
             raise ClusterError(kind="given.shape", where="given", value=format_user_value(given))
         for node_id in given:
@@ -188,15 +194,17 @@ class Simulation(SimulationQueries):
                     id=format_user_value(node_id),
                     **suggestion_params(node_id, self.node_ids),
                 )
-        if given and self.protocol == RAFT.name and not cluster.has_bugs:
+        if given and self.protocol == RAFT.name and program is None and not cluster.has_bugs:
             if allow_unreachable:
                 self.start_error = find_impossibility(cluster.rules, self.node_ids, given)
             else:
                 given, self.start_error = require_reachable(cluster.rules, self.node_ids, given)
             if self.start_error:
                 cluster.void("given")
-        start_cluster(cluster, start, given)
-        if self.violations and not self.options.get("bugs"):
+        start_cluster(
+            cluster, start if program is None else {**start, "program": dict(program)}, given
+        )
+        if given and self.violations and not self.options.get("bugs"):
             violation = self.violations[0]
             raise ClusterError(
                 kind="given.broken",
@@ -221,7 +229,7 @@ class Simulation(SimulationQueries):
         self._monitor = monitor
 
         def observe(event: Event) -> None:
-            if event.kind in _CLIENT_EVENTS:
+            if event.kind in _RETAINED:
                 journal.client_events.append(event)
             if lists:
                 for each in lists:
@@ -358,11 +366,14 @@ class Simulation(SimulationQueries):
                 new = self._events[before + len(events) :]  # The caller may evict them.
                 events += new
                 yield len(new)
-        except BaseException:
+        except BaseException as error:
             work.close()
             if continued is not None:
                 journal.entries.append(continued)
-            self._roll_back(before, stepped=cluster.steps != steps)
+            is_midway = cluster.protocol.program is not None and (
+                isinstance(error, InputRefusedError) or not isinstance(error, CommandError)
+            )
+            self._roll_back(before, stepped=is_midway or cluster.steps != steps)
             self._events.withheld = withheld
             self._event_lists.truncate(before - withheld)
             raise
@@ -450,9 +461,13 @@ class Simulation(SimulationQueries):
             keyframe.seq for keyframe in self._journal.keyframes if keyframe.regular == keyframe.seq
         ]
 
+    def _new(self) -> Simulation:
+        """Return an uninitialized object of the class that copies of this simulation have."""
+        return Simulation.__new__(Simulation)
+
     def _empty_copy(self) -> Simulation:
         """Return a simulation with the same configuration but no cluster or history."""
-        other = Simulation.__new__(Simulation)
+        other = self._new()
         for name in (
             "_founders",
             "seed",

@@ -114,10 +114,10 @@ def later_leaders_have_what_is_committed(
     if index <= history.last_committed:
         return None
     prefix = history.prefix(node, index)
-    for term in range(node.term + 1, history.latest_term + 1):
-        leader = history.elected.get(term)
-        if leader is None:
-            continue
+    if node.term >= history.latest_term:
+        return None
+    for term in sorted(later for later in history.elected if later > node.term):
+        leader = history.elected[term]
         if leader.last_index < index or history.prefixes.at(leader.prefix, index) != prefix:
             return violation_of(
                 LEADER_COMPLETENESS,

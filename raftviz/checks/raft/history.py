@@ -215,6 +215,7 @@ class HistorySnapshot(NamedTuple):
     last_committed: int
     injected: int
     reads: Mapping[str, ReadRequest]
+    reported: frozenset[str]
 
     def history(self) -> History:
         """Rebuild an independent history from the snapshot."""
@@ -228,6 +229,7 @@ class HistorySnapshot(NamedTuple):
         found.last_committed = self.last_committed
         found.injected = self.injected
         found.reads = dict(self.reads)
+        found.reported = self.reported
         return found
 
 
@@ -250,6 +252,7 @@ class History:
         "nodes",
         "prefixes",
         "reads",
+        "reported",
         "stored",
         "votes",
     )
@@ -289,6 +292,8 @@ class History:
         """Client → its latest read."""
         self.injected = 0
         """The event number of the latest `inject` command."""
+        self.reported: frozenset[str] = frozenset()
+        """The optional parts of the wire protocol that a program has used (see `program.NEEDS`)."""
 
     def start_with(self, node_ids: Iterable[str]) -> None:
         """Set the initial nodes, which are also the initial members."""
@@ -440,6 +445,7 @@ class History:
             self.last_committed,
             self.injected,
             self.reads.copy(),
+            self.reported,
         )
 
     def copy(self) -> History:

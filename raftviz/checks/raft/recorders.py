@@ -183,6 +183,13 @@ def _persisted(history: History, event: Event, data: ev.Disk) -> None:
         prefix, safe = history.snapshot_prefix(last, last_term), 0
     node.durable = Durable(event.seq, term, voted_for, last, prefix, data["snapshotIndex"])
     node.safe = safe
+    record_saved_vote(history, node_id)
+
+
+def record_saved_vote(history: History, node_id: str) -> None:
+    """Record that the term and vote on a node's disk can no longer be lost in a crash."""
+    node = history.node(node_id)
+    term, voted_for = node.durable.term, node.durable.voted_for
     node.shown_term = max(node.shown_term, term)
     if node.unsaved:
         node.unsaved = [

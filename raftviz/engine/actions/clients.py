@@ -76,6 +76,10 @@ def _route(cluster: Cluster, argument: RequestArgs, where: str) -> tuple[str, No
 
 def _send(cluster: Cluster, client_id: str, to: NodeId, operation: Operation, cause: int) -> None:
     """Send a new request with the client's next serial number."""
+    if cluster.protocol.program is not None:  # Many languages cannot tell 1.0 from 1.
+        for name in ("value", "expected"):
+            if isinstance(value := operation.get(name), float) and value.is_integer():
+                operation[name] = int(value)
     old = cluster.clients.get(client_id)
     request = ClientRequest(client_id, old.request.serial + 1 if old else 1, operation)
     requests.send_request(cluster, client_id, request, to, cause)

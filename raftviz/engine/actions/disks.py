@@ -5,6 +5,7 @@ from __future__ import annotations
 from raftviz.engine.actions import nodes
 from raftviz.engine.actions.guards import require_node
 from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.core.crashes import stop_node
 from raftviz.errors import CommandError
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
@@ -38,7 +39,7 @@ def restore(cluster: Cluster, node_id: NodeId, cause: int) -> None:
         )
     cluster.void("restore")
     if not cluster.crashed[node_id]:
-        nodes.stop_node(cluster, node_id, cause)
+        stop_node(cluster, node_id, cause)
     durable = cluster.backups[node_id]
     cluster.disks[node_id] = durable
     old_disk, disk = cluster.disk_views[node_id], cluster.rules.disk_view(durable)

@@ -62,6 +62,12 @@ def require_supported(cluster: Cluster, name: str, known: Sequence[str], where: 
     return name
 
 
+def require_unordered(cluster: Cluster, where: str) -> None:
+    """Raise CommandError if the network is ordered, and so cannot duplicate messages."""
+    if cluster.network.ordered:
+        raise CommandError(kind="lab.duplicate", where=where)
+
+
 def require_message_type(cluster: Cluster, name: str, where: str) -> None:
     """Raise CommandError unless the protocol has the message type `name`."""
     protocol = cluster.protocol

@@ -5,10 +5,15 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from raftviz.engine.actions.guards import require_message_type, require_node, require_running
+from raftviz.engine.actions.guards import (
+    require_message_type,
+    require_node,
+    require_running,
+    require_unordered,
+)
 from raftviz.engine.core import loop, messages
 from raftviz.engine.core.clock import from_ms
-from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.core.cluster import NEVER, Cluster
 from raftviz.engine.core.events import InFlightMessage
 from raftviz.errors import CommandError, LimitError, Part
 from raftviz.protocols import event_data as ev
@@ -75,6 +80,8 @@ def deliver(cluster: Cluster, selector: Selector, cause: int) -> None:
         if flight.lost is None and cluster.is_suspended(flight.target):
             require_running(cluster, flight.target, "deliver")
     for flight in found:
+        if cluster.network.ordered and flight.id not in cluster.scheduler:
+            continue  # It has arrived ahead of a later message.
         cluster.scheduler.cancel(flight.id)
         loop.arrive(cluster, flight)
         cluster.boundary()
@@ -92,6 +99,7 @@ def drop(cluster: Cluster, selector: Selector, cause: int) -> None:
 
 def duplicate(cluster: Cluster, selector: Selector, cause: int) -> None:
     """Send a second copy of each selected in-flight message."""
+    require_unordered(cluster, "duplicate")
     found = select_messages(cluster, selector, "duplicate")
     if len(cluster.flights) + len(found) > MAX_IN_FLIGHT:
         raise LimitError(
@@ -106,9 +114,21 @@ def duplicate(cluster: Cluster, selector: Selector, cause: int) -> None:
 
 
 def delay(cluster: Cluster, argument: DelayArgs, cause: int) -> None:
-    """Postpone the arrival of the selected in-flight messages."""
+    """Postpone the arrival of the selected in-flight messages.
+
+    On an ordered link, the messages that were sent after them are postponed too.
+    """
     by_us = from_ms(argument["by"])
-    for flight in select_messages(cluster, argument["messages"], "delay"):
+    found = select_messages(cluster, argument["messages"], "delay")
+    if cluster.network.ordered:
+        first = {
+            (each.source, each.target): each.id for each in sorted(found, key=lambda each: -each.id)
+        }
+        flights = cluster.flights.values()
+        found = [
+            each for each in flights if each.id >= first.get((each.source, each.target), NEVER)
+        ]
+    for flight in found:
         change = messages.reschedule(
             cluster, flight, replace(flight, arrives_us=flight.arrives_us + by_us)
         )

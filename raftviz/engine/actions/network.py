@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Unpack
 
-from raftviz.engine.actions.guards import require_node
+from raftviz.engine.actions.guards import require_node, require_unordered
 from raftviz.engine.actions.leader import split_groups
 from raftviz.engine.core import messages
 from raftviz.engine.core.clock import from_ms
@@ -116,18 +116,20 @@ def heal(cluster: Cluster, argument: Links, cause: int) -> None:
 def link(cluster: Cluster, argument: LinkArgs, cause: int) -> None:
     """Set the latency, loss rate or duplication rate of a link in one direction."""
     (key,) = links_of(cluster, argument, "link")
-    change_link(cluster, key, cause, **_link_settings(argument, "link"))
+    change_link(cluster, key, cause, **_link_settings(cluster, argument, "link"))
 
 
 def network(cluster: Cluster, argument: NetworkArgs, cause: int) -> None:
     """Set the latency, loss rate or duplication rate of all links."""
-    settings = _link_settings(argument, "network")
+    settings = _link_settings(cluster, argument, "network")
     for key in cluster.network.pairs():
         change_link(cluster, key, cause, **settings)
 
 
-def _link_settings(argument: LinkArgs | NetworkArgs, where: str) -> LinkSettings:
+def _link_settings(cluster: Cluster, argument: LinkArgs | NetworkArgs, where: str) -> LinkSettings:
     """Convert a command's latency, loss and duplication settings to `Link` fields."""
+    if argument.get("duplicate"):
+        require_unordered(cluster, f"{where}.duplicate")
     settings: LinkSettings = {}
     for name in ("loss", "duplicate"):
         if name in argument:

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from raftviz.engine.actions import clients
 from raftviz.engine.actions.guards import require_admin_command, require_node, require_running
-from raftviz.engine.core import messages, replies, settings
+from raftviz.engine.core import settings
 from raftviz.engine.core import view as visible
 from raftviz.engine.core.clients import is_request
 from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.core.crashes import stop_node
 from raftviz.engine.core.effects import perform, unblock
 from raftviz.engine.core.scheduler import Key
 from raftviz.errors import CommandError, LimitError, format_user_value
@@ -33,40 +34,6 @@ def wipe(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     cluster.boundary()
 
 
-def stop_node(cluster: Cluster, node_id: NodeId, cause: int, wiped: bool = False) -> None:
-    """Stop a node and discard its volatile state. If `wiped` is set, erase its disk too."""
-    changes: list[Change] = []
-    if wiped:
-        cluster.disks.pop(node_id, None)
-        empty = cluster.rules.disk_view(None)
-        changes.append((("nodes", node_id, "disk"), cluster.disk_views[node_id], empty))
-        cluster.disk_views[node_id] = empty
-    cluster.blocked.pop(node_id, None)
-    old, timers = cluster.shown[node_id], visible.node_view(cluster, node_id)["timers"]
-    node = cluster.nodes[node_id] = cluster.rules_of(node_id).node(
-        node_id, cluster.disks.get(node_id)
-    )
-    cluster.shown[node_id] = node.state
-    forgotten = cluster.rules.changes(node_id, old, node.state)
-    lost = list(dict.fromkeys(str(path[2]) for path, _, _ in forgotten))
-    changes.extend(forgotten)
-    for name, view in timers.items():
-        cluster.timers.pop((node_id, name))
-        cluster.scheduler.cancel((node_id, name))
-        changes.append((("nodes", node_id, "timers", name), view, None))
-    for field, table in (("crashed", cluster.crashed), ("paused", cluster.paused)):
-        before, table[node_id] = table[node_id], field == "crashed"
-        if before != table[node_id]:
-            changes.append((("nodes", node_id, field), before, table[node_id]))
-    held, cluster.held[node_id] = cluster.held[node_id], ()
-    data: ev.Crashed = {"lost": lost, "wiped": True} if wiped else {"lost": lost}
-    seq = cluster.emit(ev.CRASHED, node_id, cause, data, tuple(changes))
-    for key in held:
-        if isinstance(key, int):
-            messages.drop(cluster, cluster.flights[key], "crash", seq)
-    replies.disconnect_clients(cluster, node_id, seq)
-
-
 def restart(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     """Restart a crashed node from the state on its disk."""
     require_node(cluster, node_id, "restart")
@@ -83,8 +50,10 @@ def restart(cluster: Cluster, node_id: NodeId, cause: int) -> None:
 def start(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     """Mark a crashed node as running and execute its startup effects."""
     cluster.crashed[node_id] = False
-    change = (("nodes", node_id, "crashed"), True, False)
-    seq = cluster.emit(ev.RESTARTED, node_id, cause, {}, (change,))
+    changes: list[Change] = [(("nodes", node_id, "crashed"), True, False)]
+    if node_id in cluster.faults:
+        changes.append((("nodes", node_id, "fault"), cluster.faults.pop(node_id), None))
+    seq = cluster.emit(ev.RESTARTED, node_id, cause, {}, tuple(changes))
     perform(cluster, node_id, cluster.nodes[node_id].start(), seq)
 
 

@@ -91,6 +91,8 @@ class Cluster:
     clients: dict[str, Client] = field(default_factory=dict)
     actors: dict[str, Actor] = field(default_factory=dict)
     cut_by: dict[LinkKey, int] = field(default_factory=dict)
+    faults: dict[NodeId, str] = field(default_factory=dict)
+    """The reason for each node that is down because its program is at fault."""
 
     events: list[Event] = field(init=False, default_factory=list)
     """The events since the last keyframe. Earlier ones are in the journal."""
@@ -195,7 +197,9 @@ class Cluster:
     def is_passive(self, key: Key) -> bool:
         """Return whether `key` is a passive timer, one that only marks the passage of time."""
         timer = self.timers.get(key)
-        return timer is not None and timer.name not in self.protocol.timers
+        if timer is None or timer.name in self.protocol.timers:
+            return False
+        return self.protocol.program is None  # Any timer of a program may trigger an action.
 
     def is_suspended(self, node_id: NodeId) -> bool:
         """Return whether a node cannot process input because it is paused or blocked on its disk."""

@@ -4,12 +4,24 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import partial
+from typing import Any
 
-from raftviz.engine.core import messages, timers
+from raftviz.engine.core import crashes, messages, timers
 from raftviz.engine.core.cluster import Blocked, Cluster
 from raftviz.engine.core.replies import deliver_reply
 from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import Effect, NodeId, Note, Persist, Reply, Send, SetTimer
+from raftviz.protocols.base import (
+    CancelTimer,
+    Effect,
+    Fail,
+    NodeId,
+    Note,
+    Persist,
+    Remark,
+    Reply,
+    Send,
+    SetTimer,
+)
 from raftviz.utils.yielding import yield_point
 
 LONG_STEP = 100
@@ -62,16 +74,21 @@ def _run_effects(
                 rest = tuple(effects[position:])
                 cluster.blocked[node_id] = Blocked(rest, cause, noted, committed)
                 return
-            _persist(cluster, node_id, effect.durable, noted)
+            _persist(cluster, node_id, effect, noted)
         elif isinstance(effect, Reply):
             deliver_reply(cluster, node_id, effect, noted)
-        else:
-            assert not isinstance(effect, (Send, SetTimer))
+        elif isinstance(effect, CancelTimer):
             timers.disarm(cluster, node_id, effect.name, noted)
+        elif isinstance(effect, Remark):
+            cluster.emit(effect.kind, node_id, cause, effect.data)
+        elif isinstance(effect, Fail) and crashes.fail(cluster, node_id, effect, cause):
+            return
 
 
-def _persist(cluster: Cluster, node_id: NodeId, durable: object, cause: int) -> None:
+def _persist(cluster: Cluster, node_id: NodeId, effect: Persist, cause: int) -> None:
+    durable = effect.durable
     old, new = cluster.disk_views[node_id], cluster.rules.disk_view(durable)
     cluster.disks[node_id] = durable
     cluster.disk_views[node_id] = new
-    cluster.emit(ev.PERSISTED, node_id, cause, new, ((("nodes", node_id, "disk"), old, new),))
+    data: Any = new if effect.written is None else {**new, **effect.written}
+    cluster.emit(ev.PERSISTED, node_id, cause, data, ((("nodes", node_id, "disk"), old, new),))

@@ -9,7 +9,7 @@ from raftviz.engine.core.clients import is_client_timeout
 from raftviz.engine.core.cluster import NEVER, Cluster
 from raftviz.engine.core.effects import perform
 from raftviz.engine.core.events import InFlightMessage
-from raftviz.engine.core.messages import drop
+from raftviz.engine.core.messages import drop, on_link
 from raftviz.engine.core.requests import run_client_item
 from raftviz.engine.core.scheduler import Key
 from raftviz.protocols import event_data as ev
@@ -83,8 +83,16 @@ def _dispatch(cluster: Cluster, key: Key) -> None:
 
 
 def arrive(cluster: Cluster, flight: InFlightMessage) -> None:
-    """Deliver a message, queue it at a paused node, or drop it if it is lost or its target is down."""
+    """Deliver a message, queue it at a paused node, or drop it if it is lost or its target is down.
+
+    On an ordered link, the messages that were sent before it arrive first.
+    """
     target = flight.target
+    if cluster.network.ordered and flight.lost is None:
+        for earlier in on_link(cluster, flight.source, target):
+            if earlier.id < flight.id and earlier.id in cluster.scheduler:
+                cluster.scheduler.cancel(earlier.id)
+                arrive(cluster, earlier)
     if flight.lost is not None:
         cut = cluster.cut_by.get((flight.source, target)) if flight.lost == "cut" else None
         drop(cluster, flight, flight.lost, cut or flight.cause)

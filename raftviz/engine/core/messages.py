@@ -14,6 +14,9 @@ def send(cluster: Cluster, source: NodeId, target: NodeId, message: Message, cau
     """Send a message. Its latency, loss and duplication are decided immediately."""
     now = cluster.now_us
     latency, lost, twice = cluster.network.draw_outcome((source, target))
+    if cluster.network.ordered:
+        ahead = on_link(cluster, source, target)
+        latency = max([latency, *(each.arrives_us - now for each in ahead)])
     number = cluster.next_message
     cluster.next_message = number + 1
     seq = cluster.last_seq + 1
@@ -23,6 +26,12 @@ def send(cluster: Cluster, source: NodeId, target: NodeId, message: Message, cau
     cluster.emit(ev.MESSAGE_SENT, source, cause, flight)
     if twice:
         duplicate(cluster, flight, seq)
+
+
+def on_link(cluster: Cluster, source: NodeId, target: NodeId) -> list[InFlightMessage]:
+    """Return the messages in flight on a link, in the order in which they were sent."""
+    flights = cluster.flights.values()
+    return [each for each in flights if each.source == source and each.target == target]
 
 
 def drop(cluster: Cluster, flight: InFlightMessage, why: DropReason, cause: int) -> None:

@@ -56,9 +56,12 @@ def link_name(key: LinkKey) -> str:
 
 
 class Network:
-    """The non-default links, and the RNG streams for latency, loss and duplication."""
+    """The non-default links, and the RNG streams for latency, loss and duplication.
 
-    __slots__ = ("_fault_rng", "_latency_rng", "_latency_us", "links", "node_ids")
+    If the network is `ordered`, a link can lose messages but cannot duplicate or reorder them.
+    """
+
+    __slots__ = ("_fault_rng", "_latency_rng", "_latency_us", "links", "node_ids", "ordered")
 
     def __init__(
         self,
@@ -66,7 +69,9 @@ class Network:
         latency_us: tuple[int, int],
         latency_rng: Stream,
         fault_rng: Stream,
+        ordered: bool = False,
     ) -> None:
+        self.ordered = ordered
         self.node_ids = node_ids
         self._latency_us = latency_us
         self._latency_rng = latency_rng
@@ -121,7 +126,11 @@ class Network:
     def copy(self) -> Network:
         """Return an independent copy of the network, with the same links and RNG state."""
         other = Network(
-            self.node_ids, self._latency_us, self._latency_rng.copy(), self._fault_rng.copy()
+            self.node_ids,
+            self._latency_us,
+            self._latency_rng.copy(),
+            self._fault_rng.copy(),
+            self.ordered,
         )
         other.links = self.links.copy()
         return other

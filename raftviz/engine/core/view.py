@@ -18,7 +18,10 @@ def options(cluster: Cluster) -> dict[str, object]:
 
 def node_view(cluster: Cluster, node_id: NodeId) -> dict[str, Any]:
     """Serialize the visible state of one node."""
-    return {**cluster.rules.view(cluster.shown[node_id]), **node_fields.read(cluster, node_id)}
+    fields = {**cluster.rules.view(cluster.shown[node_id]), **node_fields.read(cluster, node_id)}
+    if cluster.protocol.program is not None:
+        fields["fault"] = cluster.faults.get(node_id)
+    return fields
 
 
 def view(cluster: Cluster) -> dict[str, Any]:

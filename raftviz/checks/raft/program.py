@@ -1,0 +1,201 @@
+"""The check suite for a program that reports its own state (see `raftviz.lab`).
+
+It has Raft's rules, but runs each one only after the program has reported what the rule reads. A
+few rules are relaxed where the built-in Raft is only one of several correct implementations.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Any, Protocol
+
+from raftviz.checks.common.base import Violation
+from raftviz.checks.common.rule import (
+    COMMIT_INDEX,
+    MATCH_INDEX,
+    RecorderTable,
+    Rule,
+    RuleTable,
+    rules_for,
+    violation_of,
+)
+from raftviz.checks.common.suite import CheckSuite
+from raftviz.checks.linearizability import LINEARIZABILITY
+from raftviz.checks.raft import durability, figure3, node_invariants
+from raftviz.checks.raft.history import Durable, History
+from raftviz.checks.raft.recorders import RECORDERS, message_sent, record_saved_vote
+from raftviz.checks.raft.suite import PROPERTIES
+from raftviz.engine.core.events import Event, InFlightMessage, on
+from raftviz.protocols import event_data as ev
+
+NEEDS: Mapping[str, tuple[str, ...]] = {
+    figure3.ELECTION_SAFETY.name: (),
+    node_invariants.TERMS_NEVER_DECREASE.name: (),
+    node_invariants.ONE_VOTE_PER_TERM.name: (),
+    node_invariants.ROLE_TRANSITIONS.name: (),
+    figure3.LEADER_APPEND_ONLY.name: ("log",),
+    figure3.LOG_MATCHING.name: ("log",),
+    figure3.LEADER_COMPLETENESS.name: ("log", "commitIndex"),
+    figure3.COMMITTED_ENTRIES_STAY.name: ("log", "commitIndex"),
+    node_invariants.COMMIT_WITHIN_LOG.name: ("log", "commitIndex"),
+    figure3.STATE_MACHINE_SAFETY.name: ("apply",),
+    durability.PERSISTED_BEFORE_ANSWERED.name: ("save", "message"),
+    durability.COMMIT_BY_QUORUM.name: ("log", "commitIndex", "save"),
+    durability.LEADER_KNOWS.name: ("log", "matchIndex"),
+    LINEARIZABILITY.name: ("reply",),
+}
+"""What a program must report for each property to be checked. Other properties never are."""
+
+
+def not_checked(reported: Collection[str]) -> tuple[str, ...]:
+    """Return the names of the properties that cannot be checked from what a program has reported."""
+    return tuple(
+        prop.name
+        for prop in (*PROPERTIES, LINEARIZABILITY)
+        if prop.name not in NEEDS or not all(each in reported for each in NEEDS[prop.name])
+    )
+
+
+def _if_checked(rule: Rule[History, Any]) -> Rule[History, Any]:
+    """Wrap a rule so that it reports nothing while its property is not checked."""
+
+    def checked(history: History, event: Event, data: Any) -> Violation | None:
+        found = rule(history, event, data)
+        return found if found and history.reported.issuperset(NEEDS[found.property]) else None
+
+    return checked
+
+
+class ProgramMessage(durability.RaftMessage, Protocol):
+    """A program's message. If it is `opaque`, nothing is known about its meaning."""
+
+    opaque: bool
+
+
+def _sent(history: History, event: Event, flight: InFlightMessage) -> Violation | None:
+    message: ProgramMessage = flight.message  # type: ignore[assignment]
+    node = history.node(flight.source)
+    if message.opaque or message.TYPE == "PreVote" or message.term < node.durable.term:
+        return None
+    message_sent(node, message)
+    if "save" not in history.reported or durability.is_plainly_durable(node, message):
+        return None
+    is_term_saved = message.term == node.durable.term
+    if is_term_saved and message.TYPE == "AppendEntries" and "log" not in history.reported:
+        return None
+    return durability.persists_before_sending(history, event, flight, message)
+
+
+def roles_follow_figure_4(history: History, event: Event, data: ev.RoleChanged) -> Violation | None:
+    """Check a role change, including that of a leader that enters another term as the leader."""
+    if data["from"] == data["to"] == "leader":
+        since = history.node(str(event.node)).role_seq
+        prop = node_invariants.ROLE_TRANSITIONS
+        return violation_of(prop, event, since, "broken.role.kept", term=data["term"])
+    return node_invariants.roles_follow_figure_4(history, event, data)
+
+
+def terms_survive_crashes(
+    history: History, event: Event, data: ev.Crashed | ev.NoData
+) -> Violation | None:
+    """Check that a crash loses no term, unless the program does not save at all."""
+    if "save" not in history.reported:
+        return None
+    return node_invariants.terms_survive_crashes(history, event, data)
+
+
+def applied_in_order(history: History, event: Event, data: ev.Applied) -> Violation | None:
+    """Check the order of applied entries, allowing for those that a node may skip."""
+    if "skipped" in data and data["index"] <= history.node(str(event.node)).commit_index:
+        return None
+    return node_invariants.applied_in_order(history, event, data)
+
+
+def leader_commits_what_a_quorum_has(
+    history: History, event: Event, data: ev.IndexChanged
+) -> Violation | None:
+    """Check a leader's commit, unless the entry was committed before or every node has it (§5.4.2)."""
+    leader, index = history.node(str(event.node)), data["to"]
+    if not leader.is_leader or not history.last_committed < index <= leader.last_index:
+        return None
+    prefix = history.prefix(leader, index)
+    if all(history.is_durable(node, index, prefix) for node in history.nodes.values()):
+        return None
+    return durability.leader_commits_what_a_quorum_has(history, event, {**data, "why": "majority"})
+
+
+def follower_has_what_leader_believes(
+    history: History, event: Event, data: ev.IndexChanged
+) -> Violation | None:
+    """Check a matchIndex against the follower's disk, or its memory if the program does not save."""
+    leader, peer = history.node(str(event.node)), history.node(str(data["peer"]))
+    index = data["to"]
+    if (
+        "save" not in history.reported
+        and index <= min(leader.last_index, peer.last_index)
+        and history.prefix(leader, index) == history.prefix(peer, index)
+    ):
+        return None
+    return durability.follower_has_what_leader_believes(history, event, data)
+
+
+def _first_reported(history: History, event: Event, data: ev.FirstReported) -> None:
+    history.reported = history.reported.union(data["what"])
+
+
+def _persisted(history: History, event: Event, data: ev.Persisted) -> None:
+    """Record a save. A program's disk can differ from its memory anywhere, so it has its own log."""
+    node_id = str(event.node)
+    node, prefixes = history.node(node_id), history.prefixes
+    prefix = node.durable.prefix
+    if "logFrom" in data:
+        prefix = prefixes.at(prefix, data["logFrom"] - 1)
+        for entry in data["entries"]:
+            prefix = prefixes.extend(prefix, history.key_of(entry), entry, event.seq)
+    node.durable = Durable(event.seq, data["term"], data["votedFor"], data["lastIndex"], prefix)
+    safe = min(data["lastIndex"], node.last_index)
+    prefix = prefixes.at(prefix, safe)
+    while prefix != history.prefix(node, safe):
+        prefix, safe = prefixes.parent(prefix), safe - 1
+    node.safe = safe
+    record_saved_vote(history, node_id)
+
+
+_RULES: RuleTable[History] = {
+    **{
+        subject: (*figure3.RULES.get(subject, ()), *node_invariants.RULES.get(subject, ()))
+        for subject in (ev.TERM_CHANGED, ev.VOTED, ev.LOG_APPENDED, ev.LOG_TRUNCATED, ev.PERSISTED)
+    },
+    **dict(
+        [
+            rules_for(ev.ROLE_CHANGED, *figure3.RULES[ev.ROLE_CHANGED], roles_follow_figure_4),
+            rules_for(
+                COMMIT_INDEX,
+                figure3.later_leaders_have_what_is_committed,
+                node_invariants.commit_index_grows_within_log,
+                leader_commits_what_a_quorum_has,
+            ),
+            rules_for(MATCH_INDEX, follower_has_what_leader_believes),
+            rules_for(ev.APPLIED, figure3.state_machines_agree, applied_in_order),
+            rules_for(ev.CRASHED, terms_survive_crashes),
+            rules_for(ev.RESTARTED, terms_survive_crashes),
+        ]
+    ),
+}
+
+_RECORDERS: RecorderTable[History] = {
+    **RECORDERS,
+    **dict([on(ev.FIRST_REPORTED, _first_reported), on(ev.PERSISTED, _persisted)]),
+}
+
+PROGRAM = CheckSuite(
+    promises=PROPERTIES,
+    goals=(),
+    steps={
+        subject: (tuple(map(_if_checked, _RULES.get(subject, ()))), _RECORDERS.get(subject))
+        for subject in {**_RULES, **_RECORDERS}
+    },
+    pursued={},
+    sent=_sent,
+    history=History,
+)

@@ -1,0 +1,56 @@
+"""Stopping a node, by command or because its program is at fault."""
+
+from __future__ import annotations
+
+from raftviz.engine.core import messages, replies
+from raftviz.engine.core import view as visible
+from raftviz.engine.core.cluster import Cluster
+from raftviz.protocols import event_data as ev
+from raftviz.protocols.base import Change, Fail, NodeId
+
+
+def stop_node(cluster: Cluster, node_id: NodeId, cause: int, wiped: bool = False) -> None:
+    """Stop a node and discard its volatile state. If `wiped` is set, erase its disk too."""
+    changes: list[Change] = []
+    if wiped:
+        cluster.disks.pop(node_id, None)
+        empty = cluster.rules.disk_view(None)
+        changes.append((("nodes", node_id, "disk"), cluster.disk_views[node_id], empty))
+        cluster.disk_views[node_id] = empty
+    cluster.blocked.pop(node_id, None)
+    old, timers = cluster.shown[node_id], visible.node_view(cluster, node_id)["timers"]
+    node = cluster.nodes[node_id] = cluster.rules_of(node_id).node(
+        node_id, cluster.disks.get(node_id)
+    )
+    cluster.shown[node_id] = node.state
+    forgotten = cluster.rules.changes(node_id, old, node.state)
+    lost = list(dict.fromkeys(str(path[2]) for path, _, _ in forgotten))
+    changes.extend(forgotten)
+    for name, view in timers.items():
+        cluster.timers.pop((node_id, name))
+        cluster.scheduler.cancel((node_id, name))
+        changes.append((("nodes", node_id, "timers", name), view, None))
+    for field, table in (("crashed", cluster.crashed), ("paused", cluster.paused)):
+        before, table[node_id] = table[node_id], field == "crashed"
+        if before != table[node_id]:
+            changes.append((("nodes", node_id, field), before, table[node_id]))
+    held, cluster.held[node_id] = cluster.held[node_id], ()
+    data: ev.Crashed = {"lost": lost, "wiped": True} if wiped else {"lost": lost}
+    seq = cluster.emit(ev.CRASHED, node_id, cause, data, tuple(changes))
+    for key in held:
+        if isinstance(key, int):
+            messages.drop(cluster, cluster.flights[key], "crash", seq)
+    replies.disconnect_clients(cluster, node_id, seq)
+
+
+def fail(cluster: Cluster, node_id: NodeId, effect: Fail, cause: int) -> bool:
+    """Report a program's fault and stop its node. Return False if the effect does not apply."""
+    reply = effect.unless_requested
+    client = cluster.clients.get(reply.client) if reply else None
+    if reply and client and reply.serial <= client.request.serial:
+        return False
+    data = effect.describe()
+    cluster.faults[node_id] = data["reason"]
+    change = (("nodes", node_id, "fault"), None, data["reason"])
+    stop_node(cluster, node_id, cluster.emit(ev.PROGRAM_FAILED, node_id, cause, data, (change,)))
+    return True

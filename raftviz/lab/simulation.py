@@ -1,0 +1,120 @@
+"""A `Simulation` whose nodes are a program or its recording."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any, cast
+
+from raftviz.checks.raft.program import not_checked
+from raftviz.engine.core import settings
+from raftviz.engine.core.cluster import NEVER
+from raftviz.engine.core.events import Event, TimerSet
+from raftviz.engine.journal import CommandLogEntry
+from raftviz.lab.program import Program
+from raftviz.lab.rules import ProgramRules, describe
+from raftviz.lab.tree import Tree
+from raftviz.protocols import event_data as ev
+from raftviz.simulation import Simulation
+from raftviz.simulation.inputs import initial_config
+from raftviz.utils.coerce import to_builtin
+from raftviz.utils.generators import finish
+
+
+class ProgramSimulation(Simulation):
+    """A simulation of a program. Create one with `simulate`."""
+
+    @property
+    def tree(self) -> Tree:
+        """The program's inputs and answers, which all forks share."""
+        tree = cast("ProgramRules", self._cluster.rules).tree
+        assert tree is not None
+        return tree
+
+    @property
+    def faults(self) -> list[Event]:
+        """The `program_failed` events so far. They are not among the `violations`."""
+        return list(self._retained(ev.PROGRAM_FAILED))
+
+    @property
+    def reported(self) -> frozenset[str]:
+        """The optional parts of the protocol that any node has used so far, such as "save"."""
+        events = self._retained(ev.FIRST_REPORTED)
+        return frozenset(
+            what for each in events for what in each.data_as(ev.FIRST_REPORTED)["what"]
+        )
+
+    @property
+    def not_checked(self) -> tuple[str, ...]:
+        """The names of the properties that cannot be checked from what has been reported so far."""
+        return not_checked(self.reported)
+
+    def longest_waits(self) -> dict[str, float]:
+        """Return the longest wait, in milliseconds, that each timer has been set to so far."""
+        waits: dict[str, float] = {}
+        for event in self._events:
+            if isinstance(event.payload, TimerSet):
+                timer = event.payload.new
+                waits[timer.name] = max(waits.get(timer.name, 0), timer.high_us / 1000)
+        return waits
+
+    def _retained(self, kind: str) -> Iterator[Event]:
+        last = len(self._events)
+        return (
+            each for each in self._journal.client_events if each.kind == kind and each.seq <= last
+        )
+
+    def _new(self) -> Simulation:
+        return object.__new__(type(self))
+
+    def __reduce__(self) -> tuple[Callable[..., Simulation], tuple[object, ...]]:
+        """Pickle the simulation with its recording in place of the program."""
+        start, recording = initial_config(self._events), self.tree.to_json()
+        entries, last = self._journal.entries, len(self._events)
+        return ProgramSimulation._unpickle, (recording, start, self.max_events, entries, last)
+
+    @staticmethod
+    def _unpickle(
+        recording: object,
+        start: Mapping[str, Any],
+        max_events: int,
+        entries: Sequence[CommandLogEntry],
+        last: int,
+    ) -> ProgramSimulation:
+        self = from_config(Tree.from_json(recording), start, max_events)
+        for entry in entries:
+            finish(self._executing(entry, NEVER))
+        self._events.withheld = self._cluster.last_seq - last
+        return self
+
+
+def simulate(
+    source: Program | Tree,
+    nodes: int | Sequence[str] = 3,
+    seed: int = 1,
+    ordered: bool = False,
+    timers: str = "manual",
+    timing: Mapping[str, object] | None = None,
+    max_events: int = 1_000_000,
+) -> ProgramSimulation:
+    """Start a cluster that runs a program, or that continues with the answers in a tree.
+
+    With `ordered`, links neither duplicate nor reorder messages. The other arguments are those of
+    `Simulation`. A broken program does not raise an exception: see `ProgramSimulation.faults`.
+    """
+    tree = source if isinstance(source, Tree) else Tree(source)
+    node_ids, seed = settings.node_ids(to_builtin(nodes)), settings.seed(to_builtin(seed))
+    description = describe(ProgramRules(node_ids, tree, seed), {"ordered": bool(ordered)})
+    return ProgramSimulation(
+        node_ids, seed, description, timers=timers, timing=timing, max_events=max_events
+    )
+
+
+def from_config(
+    source: Program | Tree, config: Mapping[str, Any], max_events: int = 1_000_000
+) -> ProgramSimulation:
+    """Start a cluster with the configuration that an earlier run's first event recorded."""
+    shared = {
+        name: config[name] for name in ("nodes", "seed", "timers", "timing") if name in config
+    }
+    ordered = config.get("program", {}).get("ordered", False)
+    return simulate(source, ordered=ordered, max_events=max_events, **shared)

@@ -1,0 +1,312 @@
+"""Translation of a node's report and actions into effects.
+
+The differences from the previous report become events in a fixed order: term, role, vote,
+truncation, appends, and then the actions. The commit follows the last save, because a leader counts
+its own disk toward the majority.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from raftviz.checks.raft.node_invariants import ALLOWED_TRANSITIONS
+from raftviz.lab import messages, wire
+from raftviz.lab.messages import ProgramMessage
+from raftviz.lab.state import Disk, NodeState, entry_view
+from raftviz.lab.wire import Action, ApplyAction, Report, SaveAction, SendAction, WireError
+from raftviz.protocols import event_data as ev
+from raftviz.protocols.base import (
+    CancelTimer,
+    Effect,
+    NodeId,
+    Note,
+    Persist,
+    Remark,
+    Reply,
+    Send,
+    SetTimer,
+    Value,
+)
+from raftviz.protocols.machine import Cas, Delete, Set, execute
+from raftviz.utils.yielding import yield_between
+
+WHY = "reported"
+"""The reason in every event. A report does not say which rule the program followed."""
+
+
+def translate(
+    node: NodeId,
+    nodes: Sequence[NodeId],
+    state: NodeState,
+    report: Report | None,
+    actions: Sequence[Action] = (),
+    received: ProgramMessage | None = None,
+    sparse: bool = False,
+) -> tuple[NodeState, list[Effect]]:
+    """Return a node's state after an answer, and the effects that lead there from `state`.
+
+    `received` is the message that the node is answering. `sparse` means that the node may have
+    taken several steps since its last report, as in a trace. Raise WireError for a gap in a log or
+    too many timers.
+    """
+    translation = _Translation(node, state, received)
+    if report is not None:
+        translation.update(report, sparse, is_alone=len(nodes) == 1)
+    translation.act(actions, None if report is None else report.commit_index)
+    if report is not None and report.show is not None and report.show != state.show:
+        translation.note(ev.STATE_REPORTED, {"changed": ["show"]}, show=report.show)
+    return translation.finish()
+
+
+def _receiver(action: Action) -> NodeId | None:
+    return action.target if type(action) is SendAction else None
+
+
+class _Translation:
+    """The state and effects of one answer, as they are built."""
+
+    __slots__ = ("_effects", "_node", "_received", "_reported", "_state")
+
+    def __init__(self, node: NodeId, state: NodeState, received: ProgramMessage | None) -> None:
+        self._node = node
+        self._state = state
+        self._received = received
+        self._effects: list[Effect] = []
+        self._reported: set[str] = set()
+
+    def note(self, kind: ev.Kind[ev.D], data: ev.Fields[ev.D], **fields: Any) -> None:
+        """Change some fields of the state, with an event that describes the change."""
+        self._state = self._state._replace(**fields)
+        self._effects.append(Note(kind, data, self._state))
+
+    def finish(self) -> tuple[NodeState, list[Effect]]:
+        """Return the result, announcing first what the node had not reported before."""
+        state = self._state
+        if self._reported <= state.reported:
+            return state, self._effects
+        first = Remark(ev.FIRST_REPORTED, {"what": sorted(self._reported - state.reported)})
+        return state._replace(reported=state.reported | self._reported), [first, *self._effects]
+
+    # The report.
+
+    def update(self, report: Report, sparse: bool, is_alone: bool) -> None:
+        """Translate the differences between the state and a report, except for the commit."""
+        old = self._state
+        is_new_term = report.term != old.term
+        if is_new_term:
+            change: ev.TermChanged = {"from": old.term, "to": report.term, "by": None, "why": WHY}
+            self.note(ev.TERM_CHANGED, change, term=report.term, voted_for=None)
+        if report.role != old.role or (is_new_term and old.role == "leader"):
+            skipped = list(_skipped_roles(old.role, report.role, sparse, is_alone))
+            for role in skipped:
+                self._change_role(role, report)
+            if report.role == "leader" and (skipped or sparse):  # Both precede the victory.
+                self._change_vote(report)
+                if sparse:
+                    self._change_log(report)
+            self._change_role(report.role, report)
+        self._change_vote(report)
+        self._change_log(report)
+        if report.leader != old.leader:
+            self.note(ev.LEADER_KNOWN, {"leader": report.leader, "why": WHY}, leader=report.leader)
+        if report.role == "leader":
+            self._change_indexes("nextIndex", "next_index", report.next_index)
+            self._change_indexes("matchIndex", "match_index", report.match_index)
+            if report.match_index is not None:
+                self._reported.add("matchIndex")
+
+    def _change_role(self, role: str, report: Report) -> None:
+        state = self._state
+        is_leader = role == "leader"
+        self.note(
+            ev.ROLE_CHANGED,
+            {"from": state.role, "to": role, "term": state.term, "why": WHY},
+            role=role,
+            next_index=self._of_peers(report.next_index) if is_leader else {},
+            match_index=dict.fromkeys(self._of_peers(report.match_index), 0) if is_leader else {},
+        )
+
+    def _change_vote(self, report: Report) -> None:
+        vote = report.voted_for
+        if vote == self._state.voted_for:
+            return
+        if vote is None:
+            self.note(ev.STATE_REPORTED, {"changed": ["votedFor"]}, voted_for=None)
+        else:
+            data: ev.Voted = {"for": vote, "granted": True, "term": report.term, "why": WHY}
+            self.note(ev.VOTED, data, voted_for=vote)
+
+    def _change_log(self, report: Report) -> None:
+        if report.log is None:
+            return
+        self._reported.add("log")
+        last = self._state.last_index
+        if not report.log and report.log_from == last + 1:
+            return
+        log, kept = self._state.log.replace_from(report.log_from, report.log, "state")
+        if kept < last:
+            self.note(ev.LOG_TRUNCATED, {"from": kept + 1, "to": last, "why": WHY}, last_index=kept)
+        self._state = self._state._replace(log=log)
+        for entry in yield_between(log.entries[kept:]):
+            index = entry["index"]
+            data: ev.LogAppended = {
+                "index": index,
+                "term": entry["term"],
+                "entry": entry,
+                "why": WHY,
+            }
+            self.note(ev.LOG_APPENDED, data, last_index=index)
+
+    def _of_peers(self, indexes: Mapping[NodeId, int] | None) -> dict[NodeId, int]:
+        return {peer: index for peer, index in (indexes or {}).items() if peer != self._node}
+
+    def _change_indexes(self, what: str, field: str, indexes: Mapping[NodeId, int] | None) -> None:
+        current: Mapping[NodeId, int] = getattr(self._state, field)
+        if indexes is None or indexes == current:
+            return
+        reported = self._of_peers(indexes)
+        for peer, index in reported.items():
+            if index != current.get(peer):
+                data = _index_change(what, peer, current.get(peer, 0), index)
+                current = {**current, peer: index}
+                self.note(ev.INDEX_CHANGED, data, **{field: current})
+        if reported != current:
+            self.note(ev.STATE_REPORTED, {"changed": [what]}, **{field: reported})
+
+    # The actions.
+
+    def act(self, actions: Sequence[Action], commit_index: int | None) -> None:
+        """Translate the actions, with the commit after the last save.
+
+        An entry that the node applies before that save waits for the commit, because nobody can
+        observe it. A reply can be observed, so it makes the waiting entries commit at once.
+        """
+        if commit_index is not None:
+            self._reported.add("commitIndex")
+        saves = sum(type(action) is SaveAction for action in actions)
+        waiting: list[ApplyAction] = []
+        if not saves:
+            self._commit(commit_index, waiting)
+        for action in wire.sort_sends(actions, _receiver) if len(actions) > 1 else actions:
+            if isinstance(action, SendAction):
+                self._send(action)
+            elif isinstance(action, SetTimer | CancelTimer):
+                self._change_timer(action)
+            elif isinstance(action, SaveAction):
+                self._save(action)
+                saves -= 1
+                if not saves:
+                    self._commit(commit_index, waiting)
+            elif isinstance(action, Reply):
+                if waiting:
+                    self._commit(self._index_to_commit(commit_index, waiting), waiting)
+                self._reported.add("reply")
+                self._effects.append(action)
+            elif waiting or (
+                saves and self._state.commit_index < action.log_index <= (commit_index or 0)
+            ):
+                waiting.append(action)
+            else:
+                self._apply(action)
+
+    def _index_to_commit(self, commit_index: int | None, waiting: list[ApplyAction]) -> int | None:
+        """Return the lowest index that covers the waiting entries and that a leader could commit."""
+        state = self._state
+        for entry in state.log.entries[waiting[-1].log_index - 1 : commit_index]:
+            if entry["term"] == state.term:
+                return entry["index"]
+        return commit_index
+
+    def _commit(self, index: int | None, waiting: list[ApplyAction]) -> None:
+        """Change the commit index, and apply the entries that were waiting for that."""
+        old = self._state.commit_index
+        if index is not None and index != old:
+            self.note(
+                ev.INDEX_CHANGED, _index_change("commitIndex", None, old, index), commit_index=index
+            )
+        for action in waiting:
+            self._apply(action)
+        waiting.clear()
+
+    def _send(self, action: SendAction) -> None:
+        received = self._received
+        request = received if received and received.sender == action.target else None
+        message = messages.from_body(action.body, self._node, self._state, request)
+        if not message.opaque:
+            self._reported.add("message")
+        self._effects.append(Send(action.target, message))  # type: ignore[arg-type]
+
+    def _change_timer(self, action: SetTimer | CancelTimer) -> None:
+        timers = self._state.timers
+        if isinstance(action, SetTimer) != (action.name in timers):
+            timers ^= {action.name}
+            if len(timers) > wire.MAX_TIMERS:
+                raise WireError(kind="lab.timers", where="do", most=wire.MAX_TIMERS)
+            self._state = self._state._replace(timers=timers)
+        self._effects.append(action)
+
+    def _save(self, action: SaveAction) -> None:
+        disk, written = (self._state.disk or Disk()).merge(action)
+        self._reported.add("save")
+        self._state = self._state._replace(disk=disk)
+        self._effects.append(Persist(disk, written))
+
+    def _apply(self, action: ApplyAction) -> None:
+        index, state = action.log_index, self._state
+        machine, skipped = state.machine, self._skippable(index)
+        for each in state.log.entries[state.last_applied : state.last_applied + skipped]:
+            machine, _ = _execute(each, machine)
+        entry = entry_view(index, action.entry)
+        machine, result = _execute(entry, machine)
+        data: ev.Applied = {"index": index, "entry": entry, "result": result}
+        if skipped:
+            data["skipped"] = skipped
+        self._reported.add("apply")
+        self.note(ev.APPLIED, data, last_applied=index, machine=machine)
+
+    def _skippable(self, index: int) -> int:
+        """Return how many entries the node skips by applying `index`, or 0 if it must not.
+
+        It may leave out entries that write nothing, and may resume anywhere in its saved log after
+        a restart.
+        """
+        state = self._state
+        first = state.last_applied or state.recovered
+        if any(map(_write_of, state.log.entries[first : index - 1])):
+            return 0
+        return max(0, index - 1 - state.last_applied)
+
+
+def _skipped_roles(old: str, new: str, sparse: bool, is_alone: bool) -> Iterator[str]:
+    """Yield the roles that a node must have passed through between two reports."""
+    if new in ALLOWED_TRANSITIONS[old]:
+        return
+    if sparse and old == "leader":
+        old = "follower"
+        yield old
+    if new == "leader" and old != "leader" and (sparse or is_alone):
+        yield "candidate"
+
+
+def _index_change(what: str, peer: NodeId | None, old: int, new: int) -> ev.IndexChanged:
+    return {"what": what, "peer": peer, "from": old, "to": new, "why": WHY}
+
+
+def _write_of(entry: ev.Entry) -> Set | Delete | Cas | None:
+    if "set" in entry:
+        ((key, value),) = entry["set"].items()
+        return Set(key, value)
+    if "delete" in entry:
+        return Delete(entry["delete"])
+    return Cas(**entry["cas"]) if "cas" in entry else None
+
+
+def _execute(
+    entry: ev.Entry, machine: Mapping[str, Value]
+) -> tuple[Mapping[str, Value], Value | None]:
+    """Apply an entry to the displayed state machine, and return the new one with the result."""
+    if "read" in entry:
+        return machine, machine.get(entry["read"])
+    machine, _, result = execute(_write_of(entry), machine)
+    return machine, result
