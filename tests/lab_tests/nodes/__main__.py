@@ -1,0 +1,16 @@
+"""Run a test node as a program: `python tests/lab_tests/nodes [NAME]`."""
+
+from __future__ import annotations
+
+import json
+import sys
+from pathlib import Path
+
+if __name__ == "__main__":
+    sys.path[0] = str(Path(__file__).resolve().parents[3])
+    from tests.lab_tests.nodes import make
+
+    node = make(*sys.argv[1:])
+    for line in sys.stdin.buffer:
+        sys.stdout.write(json.dumps(node.handle(json.loads(line))) + "\n")
+        sys.stdout.flush()
