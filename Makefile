@@ -48,9 +48,15 @@ test-slow: test-tools firefox ## Run only the slow tests: campaigns, fault serie
 test-all: test-tools firefox ## Run all tests, including the slow ones
 	@$(call run_tests,,)
 
-proof: ## Run the checks that need special tools or much time: tests/**/prove_*.py (ARGS="-k name")
+proof: build/proof ## Run the checks that need special tools or much time: tests/**/prove_*.py (ARGS="-k name")
 	@scripts/environment.sh test
+	@$(BIN)/python scripts/find_go.py --install || true
 	@$(BIN)/python -m pytest -o 'python_files=prove_*.py' $(ARGS)
+
+build/proof: requirements-proof.txt
+	@scripts/environment.sh test
+	@rm -rf $@
+	@$(BIN)/python -m pip install -qq --no-input --disable-pip-version-check --target $@ -r $<
 
 test-tools:
 	@scripts/environment.sh test
@@ -88,5 +94,5 @@ vendor: ## Regenerate the font subsets in static/vendor, then build
 	node scripts/build.mjs
 
 clean: ## Remove .venv, node_modules, caches and test output
-	rm -rf .venv node_modules .mypy_cache .pytest_cache .ruff_cache .hypothesis test-output
+	rm -rf .venv node_modules build/proof .mypy_cache .pytest_cache .ruff_cache .hypothesis test-output
 	find . -name __pycache__ -type d -prune -exec rm -rf {} +

@@ -1,0 +1,69 @@
+"""Find Go and the source of etcd's Raft library, or install Debian's packages when run as root.
+
+`python scripts/find_go.py` prints the path of `go`. If Go or the library is missing, it prints an
+error and exits with 1. With `--install`, it first tries to install them. The `GO` and `ETCD_GOPATH`
+environment variables override the search.
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+from pathlib import Path
+
+from find_browser import Kind, NoBrowserError, find_browser, install_browser
+
+GO = Kind(
+    names="Go",
+    variable="GO",
+    packages=("golang-go",),
+    commands=("go",),
+    paths=("/usr/local/go/bin/go", "/opt/homebrew/bin/go"),
+)
+
+ETCD_SOURCE = Kind(
+    names="etcd 3.4 source",
+    variable="ETCD_GOPATH",
+    packages=("golang-etcd-server-dev",),
+    commands=(),
+    paths=("/usr/share/gocode",),
+)
+
+
+def find_go() -> str:
+    """Return the path of the `go` command, or raise NoBrowserError if there is none."""
+    return find_browser(GO)
+
+
+def find_etcd_gopath() -> str:
+    """Return a GOPATH that holds etcd's Raft library, or raise NoBrowserError if there is none."""
+    gopath = os.environ.get(ETCD_SOURCE.variable) or ETCD_SOURCE.paths[0]
+    if not Path(gopath, "src/go.etcd.io/etcd/raft").is_dir():
+        raise NoBrowserError(
+            f"{gopath} has no go.etcd.io/etcd/raft: install {ETCD_SOURCE.packages[0]}, "
+            f"or set {ETCD_SOURCE.variable} to a GOPATH with etcd 3.4 and its dependencies"
+        )
+    return gopath
+
+
+def main(arguments: list[str]) -> int:
+    """Print the path of `go`, or install what is missing with `--install`. Return the exit code."""
+    install = "--install" in arguments
+    for kind, find in ((GO, find_go), (ETCD_SOURCE, find_etcd_gopath)):
+        if install and not os.environ.get(kind.variable):
+            try:
+                find()
+            except NoBrowserError:
+                install_browser(kind)
+        try:
+            find()
+        except NoBrowserError as error:
+            print(error, file=sys.stderr)
+            return 1
+    if not install:
+        print(find_go())
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))
