@@ -14,6 +14,7 @@ from raftviz.cli import (
     explore,
     export,
     grade,
+    import_trace,
     lessons,
     new,
     record,
@@ -32,6 +33,7 @@ from raftviz.utils.streams import configure_output
 
 COMMANDS = (
     serve, lessons, commands, run, replay, new, record, check, export, grade, why, explore, schema,
+    import_trace,
 )  # fmt: skip
 """The subcommand modules, in the order of the help text."""
 

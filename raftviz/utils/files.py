@@ -57,11 +57,14 @@ def read(name: str, max_bytes: int) -> str:
     return decode(raw)
 
 
-def decode(raw: bytes) -> str:
-    """Decode a file's bytes and normalize its newlines. Raise FileError if decoding fails."""
+def decode(raw: bytes, errors: str = "strict") -> str:
+    """Decode a file's bytes and normalize its newlines. Raise FileError if decoding fails.
+
+    `errors` is as for `bytes.decode`.
+    """
     encoding = _encoding(raw)
     try:
-        return _normalize(raw.decode(encoding))
+        return _normalize(raw.decode(encoding, errors))
     except UnicodeDecodeError as error:
         before = _normalize(raw[: error.start].decode(encoding, "replace"))
         last = " ".join(before.rpartition("\n")[2].split())[-20:]

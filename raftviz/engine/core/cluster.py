@@ -91,6 +91,8 @@ class Cluster:
     clients: dict[str, Client] = field(default_factory=dict)
     actors: dict[str, Actor] = field(default_factory=dict)
     cut_by: dict[LinkKey, int] = field(default_factory=dict)
+    script: Callable[[Cluster], None] | None = None
+    """Plays the next step of an imported trace. It is replaced at each step, never modified."""
     faults: dict[NodeId, str] = field(default_factory=dict)
     """The reason for each node that is down because its program is at fault."""
 

@@ -18,7 +18,7 @@ KINDS = tuple(kind for name, kind in vars(ev).items() if name.isupper() and isin
 
 LossReason = Literal["cut", "loss"]
 """The reason a message is lost in transit."""
-DropReason = Literal["cut", "loss", "crash", "user"]
+DropReason = Literal["cut", "loss", "crash", "user", "unseen"]
 
 
 @immutable

@@ -11,7 +11,7 @@ from raftviz.engine.core.effects import perform
 from raftviz.engine.core.events import InFlightMessage
 from raftviz.engine.core.messages import drop, on_link
 from raftviz.engine.core.requests import run_client_item
-from raftviz.engine.core.scheduler import Key
+from raftviz.engine.core.scheduler import SCRIPT, Key
 from raftviz.protocols import event_data as ev
 from raftviz.utils.yielding import yield_point
 
@@ -78,6 +78,8 @@ def _dispatch(cluster: Cluster, key: Key) -> None:
         arrive(cluster, cluster.flights[key])
     elif key in cluster.timers:
         fire(cluster, key, None)
+    elif key == SCRIPT and cluster.script is not None:
+        cluster.script(cluster)
     else:
         run_client_item(cluster, key)
 

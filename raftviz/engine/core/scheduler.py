@@ -11,6 +11,9 @@ from heapq import heapify, heappop, heappush
 
 Key = tuple[str, str] | int
 
+SCRIPT: Key = ("", "script")
+"""The key under which `Cluster.script` is scheduled."""
+
 
 class Scheduler:
     """A priority queue of scheduled items that supports cancellation."""

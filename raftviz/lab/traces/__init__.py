@@ -1,0 +1,11 @@
+"""Traces: the logs of a finished run of another Raft implementation, as a read-only run.
+
+A reader (`json_lines` or `etcd`) turns lines into records, and `ordering` merges them into the steps
+of a `Trace`. `TraceSimulation` plays and checks the steps, and `evidence` decides what they prove.
+"""
+
+from raftviz.lab.traces.importer import Finding, ImportedTrace, import_trace
+from raftviz.lab.traces.simulation import TraceSimulation
+from raftviz.lab.traces.trace import Trace, TraceError
+
+__all__ = ["Finding", "ImportedTrace", "Trace", "TraceError", "TraceSimulation", "import_trace"]

@@ -1,0 +1,59 @@
+"""Timestamps as programs and log collectors write them, converted to microseconds."""
+
+from __future__ import annotations
+
+import re
+from datetime import UTC, datetime, timedelta
+from typing import NamedTuple
+
+UNITS = {"s": 1e6, "ms": 1e3, "us": 1.0, "ns": 1e-3}
+"""The number of microseconds in each unit of a numeric time."""
+
+_MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
+_LEAP_YEAR = 2000
+_TIMESTAMP = re.compile(
+    rf"""
+    (?: (?P<year>\d{{4}})[-/](?P<month>\d\d)[-/](?P<day>\d\d)[T\ ]
+      | (?P<month_name>{"|".join(_MONTHS)})\ {{1,2}}(?P<syslog_day>\d\d?)\ )?
+    (?P<hour>\d\d):(?P<minute>\d\d):(?P<second>\d\d)(?:[.,](?P<fraction>\d{{1,9}}))?
+    (?:Z|\ ?(?P<sign>[-+])(?P<zone_hours>\d\d):?(?P<zone_minutes>\d\d))?
+    """,
+    re.VERBOSE | re.ASCII,
+)
+
+
+class Timestamp(NamedTuple):
+    """A time, with its text. `is_precise` means that it has a fraction of a second."""
+
+    us: float
+    text: str
+    is_precise: bool
+
+
+def guess_unit(time: float) -> str:
+    """Return the unit in which `time` is a plausible Unix time, or "ms" if it is too small for one."""
+    for unit, least in (("ns", 1e18), ("us", 1e15), ("ms", 1e12), ("s", 1e9)):
+        if time >= least:
+            return unit
+    return "ms"
+
+
+def last_timestamp(text: str) -> Timestamp | None:
+    """Return the last ISO 8601, Go or syslog timestamp in `text`. Without a zone, it is in UTC."""
+    matches = list(_TIMESTAMP.finditer(text))
+    if not matches:
+        return None
+    found = matches[-1]
+    month = _MONTHS.index(found["month_name"]) + 1 if found["month_name"] else found["month"] or 1
+    date = (found["year"] or _LEAP_YEAR, month, found["day"] or found["syslog_day"] or 1)
+    try:
+        year, month, day, hour, minute, second = map(
+            int, (*date, *found.group("hour", "minute", "second"))
+        )
+        time = datetime(year, month, day, hour, minute, second, tzinfo=UTC)
+    except ValueError:
+        return None
+    zone = timedelta(hours=int(found["zone_hours"] or 0), minutes=int(found["zone_minutes"] or 0))
+    seconds = time.timestamp() - zone.total_seconds() * (-1 if found["sign"] == "-" else 1)
+    fraction = float(f"0.{found['fraction'] or 0}")
+    return Timestamp(seconds * 1e6 + fraction * 1e6, found[0], found["fraction"] is not None)

@@ -1,0 +1,52 @@
+"""Import of a live etcd cluster's logs, and of many partial traces of correct and faulty nodes."""
+
+from __future__ import annotations
+
+import shutil
+
+import pytest
+
+from raftviz.lab.traces import import_trace
+from tests.lab_tests import etcd_cluster
+from tests.lab_tests.trace_lines import rows, text
+from tests.lab_tests.traced_cluster import TracedCluster, partial_trace
+
+
+@pytest.mark.parametrize("flags", [(), ("--logger=zap", "--pre-vote")], ids=["default", "json"])
+def test_logs_of_a_live_etcd_show_the_failover(tmp_path, flags):
+    assert shutil.which("etcd"), "install etcd (Debian: etcd-server), and put it on PATH"
+    with etcd_cluster.running(tmp_path, flags) as cluster:
+        first = cluster.wait_for_leader()
+        cluster.kill(first[0])
+        second = cluster.wait_for_leader()
+        logs = {path.name: path.read_text("utf-8") for path in tmp_path.glob("*.log")}
+    imported = import_trace(logs)
+    changes = rows(imported, "role_changed", "node", "term", "to")
+    leaders = [(node, term) for node, term, role in changes if role == "leader"]
+    assert first in leaders
+    assert leaders[-1] == second
+    assert rows(imported, "crashed", "node") == [(first[0],)]
+    assert imported.simulation.trace.checks == ("Election Safety", "One vote a term")
+    assert not imported.violations
+
+
+@pytest.mark.parametrize("variant", ["correct", "no-op", "pre-vote", "one-entry"])
+def test_partial_traces_of_correct_nodes_raise_no_alarm(variant):
+    for seed in range(150):
+        imported = import_trace({"run": partial_trace(variant, seed, 600)})
+        assert not imported.simulation.violations, seed
+
+
+@pytest.mark.parametrize(
+    ("variant", "name"),
+    [
+        ("vote-twice", "One vote a term"),
+        ("forget-vote", "One vote a term"),
+        ("small-quorum", "Election Safety"),
+        ("no-log-check", "Leader Completeness"),
+        ("commit-without-majority", "State Machine Safety"),
+    ],
+)
+def test_whole_traces_of_faulty_nodes_show_the_violation(variant, name):
+    traces = (text(*TracedCluster(variant, seed).run(600)) for seed in range(200))
+    assert any(name in import_trace({"run": each}).violations for each in traces)
