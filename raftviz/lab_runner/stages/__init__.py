@@ -1,0 +1,121 @@
+"""The written scenes of the lab's stages 0 to 4, and the checks that grade them.
+
+A verdict depends only on the stage, the cluster settings and the commands. `judge` therefore works
+on any list of commands, such as a shrunk or a randomly generated one.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from typing import Any
+
+from raftviz import lab
+from raftviz.i18n.console import console_text
+from raftviz.lab_runner.stages import clients, elections, persistence, replication, wire
+from raftviz.lab_runner.stages.failure import Failure, finding
+from raftviz.lab_runner.stages.recovery import recover
+from raftviz.lab_runner.stages.run import FAULT, PROPERTIES, Result, Run
+from raftviz.lab_runner.stages.scale import Scale, measure
+from raftviz.lab_runner.stages.scene import Director, Scene, SceneOver
+from raftviz.protocols.command_types import Command
+
+__all__ = [
+    "FAULT",
+    "PROPERTIES",
+    "SCENES",
+    "Failure",
+    "Result",
+    "Run",
+    "Scale",
+    "Scene",
+    "judge",
+    "measure",
+    "play_scene",
+    "recover",
+    "rejudge",
+    "run_scene",
+    "scene_title",
+]
+
+SCENES: tuple[Scene, ...] = tuple(
+    scene
+    for module in (wire, elections, replication, persistence, clients)
+    for scene in module.SCENES
+)
+"""All scenes, in the order in which they run."""
+
+_BY_NAME = {scene.name: scene for scene in SCENES}
+
+
+def scene_title(name: str, lang: str) -> str:
+    """Return the title of a written scene, or the name itself for any other."""
+    return console_text(f"scene.{name.replace('-', '_')}", lang) if name in _BY_NAME else name
+
+
+def play_scene(program: lab.Program, scene: Scene, seed: int = 1, ordered: bool = False) -> Result:
+    """Play a scene on a program until it ends or a check fails."""
+    timing = {"latency": measure(program, seed).latency}
+    cluster = {"nodes": scene.nodes, "seed": seed, "ordered": ordered, "timers": "auto"}
+    if scene.repeat:
+        program.reset()
+    run = Run(program, scene.stage, scene.name, {**cluster, "timing": timing})
+    with suppress(SceneOver):
+        scene.play(Director(run))
+    if scene.repeat:
+        _compare_with_repeat(run, scene.repeat)
+    return run.result()
+
+
+def run_scene(
+    program: lab.Program, scene: Scene, seed: int = 1, ordered: bool = False
+) -> Failure | None:
+    """Play a scene on a program, and return its failure, or None if it passes."""
+    return play_scene(program, scene, seed, ordered).failure
+
+
+def judge(
+    source: lab.Program | lab.Tree,
+    stage: int,
+    scene: str,
+    cluster: Mapping[str, Any],
+    commands: Iterable[Command],
+    partial: bool = False,
+) -> Result:
+    """Run commands under a stage's checks until one fails. Refused commands are skipped."""
+    program = source.program if isinstance(source, lab.Tree) else source
+    repeat = _BY_NAME[scene].repeat if scene in _BY_NAME else None
+    if repeat and program:
+        program.reset()
+        source = program
+    run = Run(source, stage, scene, cluster, partial)
+    run.play(commands)
+    if repeat:
+        _compare_with_repeat(run, repeat)
+    return Result(run.failure, run.simulation)
+
+
+def rejudge(
+    source: lab.Program | lab.Tree,
+    failure: Failure,
+    commands: Iterable[Command] | None = None,
+    cluster: Mapping[str, Any] | None = None,
+) -> Result:
+    """Judge a failure's reproduction again, optionally with other commands or cluster settings."""
+    commands = failure.commands if commands is None else commands
+    cluster = cluster or failure.cluster
+    return judge(source, failure.stage, failure.scene, cluster, commands, failure.partial)
+
+
+def _compare_with_repeat(run: Run, processes: str) -> None:
+    """Repeat a run in "fresh" or "reused" processes, and record a finding if an answer differs."""
+    tree = run.simulation.tree
+    if run.finding or tree.program is None:
+        return
+    if processes == "fresh":
+        tree.program.reset()
+    repeat = Run(tree.program, run.stage, run.scene, run.cluster)
+    repeat.play(run.commands)
+    if difference := tree.difference(repeat.simulation.tree):
+        seq = len(run.simulation.event_log)
+        run.finding = finding(f"stage.repeat.{processes}", seq, detail=difference.params["detail"])

@@ -1,0 +1,158 @@
+"""Stage 1: leader election (Raft §5.2). These scenes need no log, no disk and no clients."""
+
+from __future__ import annotations
+
+from raftviz.lab_runner.stages.scene import Director, Scene
+
+
+def first_leader(d: Director) -> None:
+    """Leave a new cluster alone. It must elect a leader and keep it."""
+    d.leader()
+    d.idle(4)
+
+
+def lost_leader(d: Director) -> None:
+    """Cut off the leader and bring it back, twice."""
+    for _ in range(2):
+        d.do(isolate=d.leader())
+        d.leader()
+        d.do(heal=True)
+    d.leader()
+    d.idle(2)
+
+
+def deposed_leader(d: Director) -> None:
+    """Let an old leader reach a follower of its successor, but not the successor itself."""
+    old = d.leader()
+    d.do(isolate=old)
+    (follower,) = d.others(old, d.leader())
+    d.do(heal=[old, follower])
+    d.idle(1)
+    d.do(heal=True)
+    d.leader()
+
+
+def minority(d: Director) -> None:
+    """Give a candidate one vote in each of two terms, in a cluster that needs three."""
+    a, b, c, *rest = d.nodes
+    d.campaign(a)
+    d.do(partition=[[a, b], [c, *rest]])
+    d.do(settle=True)
+    d.do(heal=True)
+    d.campaign(a)
+    d.do(partition=[[a, c], [b, *rest]])
+    d.leader()
+    d.idle(2)
+    d.do(heal=True)
+    d.leader()
+
+
+def split_vote(d: Director) -> None:
+    """Make the only two connected nodes candidates in the same term."""
+    a, b, c = d.nodes
+    d.do(isolate=c)
+    d.do(timeout=a)
+    d.do(timeout=b)
+    d.leader()
+
+
+def start_rivals(d: Director, late: str, winner: str) -> None:
+    """Make two nodes candidates in the same term, and hold back the requests of the first."""
+    d.campaign(late)
+    d.do(delay={"messages": {"from": late}, "by": round(d.scale.shortest / 2, 3)})
+    d.campaign(winner)
+
+
+def rival_candidates(d: Director) -> None:
+    """Ask a node for its vote after it has voted for a rival and heard that the rival won."""
+    a, _, c = d.nodes
+    start_rivals(d, a, c)
+    d.do(settle=True)
+    d.leader()
+    d.idle(2)
+
+
+def denied_votes(d: Director) -> None:
+    """Deny the requests of a candidate that never hears from the winner."""
+    a, _, c = d.nodes
+    d.do(cut=[a, c])
+    start_rivals(d, a, c)
+    d.do(settle=True)
+    d.do(heal=True)
+    d.leader()
+
+
+def late_requests(d: Director) -> None:
+    """Deliver a vote request from an earlier term to a node that has not voted in its own."""
+    a, b, *_, voter = d.nodes
+    d.campaign(a)
+    d.do(delay={"messages": {"from": a}, "by": d.forever})
+    for selector in ({"from": b}, {"from": b, "to": voter}):
+        d.campaign(b)
+        d.do(drop=selector)
+    d.do(settle=True)
+    d.leader()
+
+
+def _hold_votes(d: Director, candidate: str) -> None:
+    d.campaign(candidate)
+    d.do(deliver={"from": candidate})
+    d.do(delay={"messages": {"to": candidate}, "by": round(d.scale.shortest / 2, 3)})
+
+
+def late_votes(d: Director) -> None:
+    """Deliver the votes of one election during the candidate's next election."""
+    a = d.nodes[0]
+    _hold_votes(d, a)
+    d.campaign(a)
+    d.do(drop={"from": a})
+    d.do(settle=True)
+    d.leader()
+
+
+def votes_after_defeat(d: Director) -> None:
+    """Deliver the votes for a candidate after it has become the follower of another."""
+    a, b, _ = d.nodes
+    _hold_votes(d, a)
+    d.campaign(b)
+    d.do(settle=True)
+    d.leader()
+
+
+def duplicated_votes(d: Director) -> None:
+    """Deliver a single vote several times to a candidate that needs two."""
+    a, b, *rest = d.nodes
+    d.campaign(a)
+    d.do(partition=[[a, b], rest])
+    d.do(duplicate={"from": a, "to": b})
+    d.do(deliver={"to": b})
+    d.do(duplicate={"from": b})
+    d.do(settle=True)
+    d.do(heal=True)
+    d.leader()
+
+
+def timer_resets(d: Director) -> None:
+    """Send a follower the heartbeats of a deposed leader that cannot hear the rejections."""
+    old = d.leader()
+    new, follower = d.others(old)
+    d.do(isolate=old)
+    d.require(d.elect(new, [follower]))
+    d.do(heal={"from": old, "to": follower})
+    d.idle(1)
+
+
+SCENES = (
+    Scene(1, "first-leader", 3, first_leader),
+    Scene(1, "lost-leader", 3, lost_leader),
+    Scene(1, "deposed-leader", 3, deposed_leader),
+    Scene(1, "minority", 5, minority),
+    Scene(1, "split-vote", 3, split_vote),
+    Scene(1, "rival-candidates", 3, rival_candidates),
+    Scene(1, "denied-votes", 3, denied_votes),
+    Scene(1, "late-requests", 5, late_requests),
+    Scene(1, "late-votes", 3, late_votes),
+    Scene(1, "votes-after-defeat", 3, votes_after_defeat),
+    Scene(1, "duplicated-votes", 5, duplicated_votes),
+    Scene(1, "timer-resets", 3, timer_resets),
+)

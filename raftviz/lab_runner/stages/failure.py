@@ -1,0 +1,66 @@
+"""The values that describe a failed check and how to reproduce it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from raftviz.errors import Error
+from raftviz.i18n import narration
+from raftviz.i18n.catalogs import DEFAULT_LANGUAGE
+from raftviz.i18n.console import console_text
+from raftviz.protocols.command_types import Command
+
+
+@dataclass(frozen=True, slots=True)
+class Message:
+    """An untranslated message from the console catalog."""
+
+    key: str
+    params: Mapping[str, object]
+
+
+Description = Message | narration.Sentence | Error
+"""What went wrong, according to a stage's rule, a safety check or the wire protocol."""
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    """A failed check, and the number of the event at which it failed."""
+
+    check: str
+    sentence: Description
+    seq: int
+
+
+def finding(key: str, seq: int, **params: object) -> Finding:
+    """Return a finding for the catalog key `stage.RULE` or `stage.RULE.case`."""
+    return Finding(f"lab.{key.split('.')[1]}", Message(key, params), seq)
+
+
+@dataclass(frozen=True, slots=True)
+class Failure:
+    """A failed check with its reproduction.
+
+    `check` is a property name, "fault", or "lab." and the name of a rule. `cluster` holds the
+    keyword arguments of `lab.simulate`. Running `commands` there fails at event `seq`.
+    """
+
+    stage: int
+    scene: str
+    check: str
+    sentence: Description
+    cluster: Mapping[str, Any]
+    commands: tuple[Command, ...]
+    seq: int
+    partial: bool = False
+    """Whether the program was allowed to omit what the stage needs."""
+
+    def text(self, lang: str = DEFAULT_LANGUAGE) -> str:
+        """Return the sentence that says what happened, without a capital or a final period."""
+        if isinstance(self.sentence, Message):
+            return console_text(self.sentence.key, lang, **self.sentence.params)
+        if isinstance(self.sentence, Error):
+            return self.sentence.localize(lang)
+        return narration.text(self.sentence, lang)

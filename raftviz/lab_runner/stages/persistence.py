@@ -1,0 +1,101 @@
+"""Stage 3: persistence and crashes (Raft Fig. 2, State; §5.4.2)."""
+
+from __future__ import annotations
+
+from raftviz.lab_runner.stages.elections import start_rivals
+from raftviz.lab_runner.stages.replication import diverge
+from raftviz.lab_runner.stages.scene import Director, Scene
+
+
+def reboot(d: Director, *nodes: str) -> None:
+    """Crash the nodes, then restart them."""
+    for node in nodes:
+        d.do(crash=node)
+    for node in nodes:
+        d.do(restart=node)
+
+
+def crash_after_voting(d: Director) -> None:
+    """Restart a node between the requests of two candidates in the same term."""
+    a, voter, c = d.nodes
+    d.do(cut=[a, c])
+    start_rivals(d, a, c)
+    d.step_until(lambda: d.is_leader(c))
+    reboot(d, voter)
+    d.do(deliver={"from": a, "to": voter})
+    d.do(settle=True)
+    d.do(heal=True)
+    d.replicate()
+
+
+def stalled_vote(d: Director) -> None:
+    """Ask for the deciding vote of a node whose disk is stalled, then restart that node."""
+    candidate, voter, absent = d.nodes
+    d.do(isolate=absent)
+    d.do(pause={"disk": voter})
+    d.campaign(candidate)
+    d.idle(0.25)
+    reboot(d, voter)
+    d.do(resume={"disk": voter})
+    d.replicate()
+
+
+def stalled_entry(d: Director) -> None:
+    """Send an entry to the deciding follower while its disk is stalled, then restart it."""
+    leader = d.leader()
+    follower, absent = d.others(leader)
+    d.do(isolate=absent)
+    d.do(pause={"disk": follower})
+    d.write(leader)
+    d.idle(0.5)
+    reboot(d, follower)
+    d.do(resume={"disk": follower})
+    d.do(partition=[[follower, absent]])
+    d.replicate()
+
+
+def everybody_restarts(d: Director) -> None:
+    """Restart the whole cluster after a write, twice."""
+    for _ in range(2):
+        d.replicate()
+        reboot(d, *d.nodes)
+    d.replicate()
+
+
+def repaired_log(d: Director) -> None:
+    """Restart a node whose conflicting entries were replaced, and which learned its term late."""
+    old, follower = diverge(d, 2)
+    d.do(partition=[[old, *d.others(old, follower)]])
+    d.replicate()
+    reboot(d, old)
+    d.replicate()
+
+
+def figure_8(d: Director) -> None:
+    """Let a leader replicate an entry from its earlier term while a rival has a later one there."""
+    first = d.leader()
+    d.do(isolate=first)
+    d.write(first)
+    d.do(crash=first)
+    rival, voter = d.others(first)
+    d.require(d.elect(rival, [voter]))
+    d.do(partition=[[first, voter]])
+    d.write(rival, client="bob")
+    d.do(restart=first)
+    d.require(d.elect(first, [voter]))
+    index = len(d.state(voter).log) + 1
+    d.wait(lambda: d.state(first).match.get(voter, 0) >= index, d.scale.longest, closely=True)
+    d.do(partition=[[rival, voter]])
+    d.replicate()
+    d.do(heal=True)
+    d.replicate()
+
+
+SCENES = (
+    Scene(3, "crash-after-voting", 3, crash_after_voting),
+    Scene(3, "stalled-vote", 3, stalled_vote),
+    Scene(3, "stalled-entry", 3, stalled_entry),
+    Scene(3, "everybody-restarts", 3, everybody_restarts),
+    Scene(3, "repaired-log", 3, repaired_log),
+    Scene(3, "figure-8", 3, figure_8),
+)

@@ -1,0 +1,234 @@
+"""Progress checks: what an undisturbed majority must achieve before a deadline.
+
+The checks only watch. They hold for any list of commands, so a shrinker can remove commands without
+causing a false alarm.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from itertools import permutations
+
+from raftviz.engine.core.clock import from_ms
+from raftviz.engine.core.network import link_name
+from raftviz.lab_runner.stages.failure import Finding, finding
+from raftviz.lab_runner.stages.scale import ELECTION, Scale
+from raftviz.lab_runner.stages.steps import FOLLOWER, LEADER, Observer, Step
+from raftviz.protocols import event_data as ev
+
+HARMLESS_COMMANDS = ("advance", "step", "run_until", "write", "delete", "cas", "read", "check")
+"""Commands that do not disturb a cluster. `settle` does, because it holds back timers."""
+
+SETTLING_WAITS = 2
+"""The number of longest election timeouts for which a leader may still feel a past disturbance."""
+
+MAX_BACKOFF = 8
+"""The factor by which deadlines grow at most when a program lengthens its timeouts."""
+
+REPLICATION, CLIENTS = 2, 4
+
+
+@dataclass(frozen=True, slots=True)
+class Request:
+    """A request that the leader of an undisturbed majority must serve."""
+
+    client: str
+    serial: int
+    op: str
+    leader: str
+    term: int
+    log_length: int
+    time_us: int
+    may_be_rejected: bool
+
+
+class Progress:
+    """The progress checks of one stage and the stages before it, applied to one run."""
+
+    def __init__(self, stage: int, observer: Observer, scale: Scale, latency_ms: float) -> None:
+        self.scale = scale
+        self._stage = stage
+        self._observer = observer
+        self._max_wait = MAX_BACKOFF * scale.longest
+        self._latency_us = from_ms(latency_ms)
+        self._calm_since: int | None = 0
+        self._elected_at: dict[str, int] = {}
+        self._requests: dict[str, Request] = {}
+
+    def disturb(self, until_us: int | None) -> None:
+        """Restart all deadlines at `until_us`, or suspend them if it is None."""
+        self._calm_since = until_us
+        self._requests.clear()
+
+    def majority(self) -> list[str]:
+        """Return the majority of running nodes that reach each other, and no others, reliably.
+
+        The list is empty if there is no such majority.
+        """
+        observer = self._observer
+        links = observer.view["links"]
+        running = [node for node in observer.nodes if not observer.state(node).crashed]
+
+        def is_cut(a: str, b: str) -> bool:
+            return all(links.get(link_name(key), {}).get("cut") for key in ((a, b), (b, a)))
+
+        for first in running:
+            group = [node for node in running if node == first or not is_cut(first, node)]
+            if (
+                2 * len(group) > len(observer.nodes)
+                and all(link_name((a, b)) not in links for a, b in permutations(group, 2))
+                and all(is_cut(a, b) for a in group for b in running if b not in group)
+                and all(self._runs_normally(node) for node in group)
+            ):
+                return group
+        return []
+
+    def _runs_normally(self, node: str) -> bool:
+        clock = self._observer.view["nodes"][node]["clock"]
+        return clock == 1 and not self._observer.state(node).suspended
+
+    def _latest_leader(self, group: list[str]) -> str | None:
+        state = self._observer.state
+        leaders = [node for node in group if state(node).role == LEADER]
+        return max(leaders, key=lambda node: state(node).term, default=None)
+
+    def _dissenters(self, group: list[str], leader: str) -> list[str]:
+        state = self._observer.state
+        following = (FOLLOWER, state(leader).term)
+        return [n for n in group if n != leader and (state(n).role, state(n).term) != following]
+
+    def leader(self) -> str | None:
+        """Return the leader that the whole connected majority follows, or None."""
+        group = self.majority()
+        leader = self._latest_leader(group)
+        return None if leader is None or self._dissenters(group, leader) else leader
+
+    # Checks after each step.
+
+    def check_step(self, step: Step) -> Iterator[Finding]:
+        """Check and record the next step of the run."""
+        now = step.input.time
+        timer = step.after.timers.get(ELECTION)
+        if timer and timer["high"] / 1000 > self.scale.longest:
+            self.scale = Scale(self.scale.shortest, min(timer["high"] / 1000, self._max_wait))
+        if step.wins_election:
+            self._elected_at[step.node] = now
+        if self._calm_since is None:
+            return
+        if step.origin and now - step.origin.input.time > self._latency_us:
+            self.disturb(now)  # A delayed message may depose a leader.
+        elif request := step.input.data_if(ev.CLIENT_REQUEST):
+            self._record_request(step, request, self._calm_since)
+        elif step.before.role == LEADER and step.after.role != LEADER:
+            yield from self._check_resignation(step, self._calm_since)
+        elif step.starts_election:
+            yield from self._check_election(step, self._calm_since)
+
+    def _record_request(self, step: Step, request: ev.ClientRequest, calm_since: int) -> None:
+        client, now, state = request["client"], step.input.time, step.before
+        self._requests.pop(client, None)
+        op = self._observer.view["clients"][client]["request"]["op"]
+        # A read may wait until the leader has committed an entry from its own term (Raft §8).
+        can_read = state.log[: state.commit][-1:] == (state.term,)
+        if step.node != self.leader() or (op == "read" and not can_read):
+            return
+        since = max(calm_since, self._elected_at[step.node])
+        early = now - since < from_ms(SETTLING_WAITS * self.scale.longest)
+        self._requests[client] = Request(
+            client, request["serial"], op, step.node, state.term, len(state.log), now, early
+        )
+
+    def _check_resignation(self, step: Step, calm_since: int) -> Iterator[Finding]:
+        """Check that a leader that reaches a majority stays the leader until it sees a later term."""
+        settled = step.input.time - calm_since >= from_ms(SETTLING_WAITS * self.scale.longest)
+        term, group = step.before.term, self.majority()
+        others = [self._observer.state(node).term for node in group if node != step.node]
+        if (settled or calm_since == 0) and step.node in group and set(others) == {term}:
+            yield finding("stage.stable.leader", step.seq, node=step.node, term=term)
+
+    def _check_election(self, step: Step, calm_since: int) -> Iterator[Finding]:
+        """Check that a node does not start an election once its leader has had time to reach it."""
+        group = self.majority()
+        leader = self._latest_leader(group)
+        if leader is None or step.node not in group:
+            return
+        term = self._observer.state(leader).term
+        elapsed = step.input.time - max(calm_since, self._elected_at[leader])
+        wait = step.after.timers.get(ELECTION, {}).get("low", 0)
+        if term == step.before.term and elapsed >= max(wait, from_ms(self.scale.shortest)):
+            facts = {"node": step.node, "other": leader, "term": term, "ms": elapsed // 1000}
+            yield finding("stage.stable.follower", step.seq, **facts)
+
+    # Checks after each command.
+
+    def check_deadlines(self, now_us: int, seq: int) -> Iterator[Finding]:
+        """Check that a majority that was left alone for long enough has made progress."""
+        deadline = from_ms(self.scale.deadline)
+        if self._calm_since is None or now_us - self._calm_since < deadline:
+            return
+        group = self.majority()
+        if not group:
+            return
+        facts: dict[str, object] = {"group": group, "ms": deadline // 1000}
+        leader = self._latest_leader(group)
+        if leader is None:
+            term = max(self._observer.state(node).term for node in group)
+            key = "stage.leader.none" if term else "stage.leader.no_election"
+            yield finding(key, seq, term=term, **facts)
+            return
+        facts |= {"node": leader, "term": self._observer.state(leader).term}
+        for node in self._dissenters(group, leader):
+            state = self._observer.state(node)
+            key = "stage.leader.second" if state.role == LEADER else "stage.leader.ignored"
+            yield finding(key, seq, other=node, own=state.term, **facts)
+        for request in self._requests.values():
+            overdue = now_us - request.time_us >= deadline and self._is_due(request)
+            if overdue and (unmet := self._unmet(request)):
+                key, node = unmet
+                yield finding(key, seq, other=node, client=request.client, **facts)
+
+    def is_served(self, client: str) -> bool:
+        """Return whether the client's last request has had every effect that the stage requires."""
+        return client in self._requests and self._unmet(self._requests[client]) is None
+
+    def is_waiting(self, client: str) -> bool:
+        """Return whether the client's last request is unserved and subject to a deadline."""
+        request = self._requests.get(client)
+        return request is not None and self._is_due(request) and not self.is_served(client)
+
+    def _is_due(self, request: Request) -> bool:
+        state = self._observer.state(request.leader)
+        excused = request.may_be_rejected and self._is_rejected(request)
+        return (state.role, state.term) == (LEADER, request.term) and not excused
+
+    def _is_rejected(self, request: Request) -> bool:
+        client = self._observer.view["clients"][request.client]
+        return client["outcome"] in ("failed", "unknown") and client["why"] != "cas_mismatch"
+
+    def _unmet(self, request: Request) -> tuple[str, str] | None:
+        """Return the catalog key for the first thing that a request lacks, and the node at fault."""
+        if self._stage >= REPLICATION and request.op == "set" and (gap := self._gap(request)):
+            return ("stage.request.rejected", request.leader) if self._is_rejected(request) else gap
+        if self._stage >= CLIENTS and self._is_rejected(request):
+            return "stage.request.rejected", request.leader
+        outcome = self._observer.view["clients"][request.client]["outcome"]
+        if self._stage >= CLIENTS and outcome == "waiting":
+            return "stage.request.unanswered", request.leader
+        return None
+
+    def _gap(self, request: Request) -> tuple[str, str] | None:
+        """Return the first point at which a write is stuck on its way to every state machine."""
+        index, leader = request.log_length + 1, self._observer.state(request.leader)
+        states = {node: self._observer.state(node) for node in self.majority()}
+        if len(leader.log) < index:
+            return "stage.write.append", request.leader
+        for node, state in states.items():
+            if state.log[:index] != leader.log[:index]:
+                return "stage.write.replicate", node
+        if leader.commit < index:
+            return "stage.write.commit", request.leader
+        for node, state in states.items():
+            if state.applied < index:
+                return "stage.write.follow" if state.commit < index else "stage.write.apply", node
+        return None

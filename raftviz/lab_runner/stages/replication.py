@@ -1,0 +1,164 @@
+"""Stage 2: log replication (Raft §5.3, §5.4.1). These scenes need no disk and no client replies."""
+
+from __future__ import annotations
+
+from raftviz.lab_runner.stages.scene import Director, Scene
+
+
+def agreement(d: Director) -> None:
+    """Write one value, then several at once."""
+    leader = d.replicate()
+    for client in ("ann", "bob", "cat"):
+        d.write(leader, client=client)
+    d.await_requests("ann", "bob", "cat")
+    d.replicate()
+
+
+def no_majority(d: Director) -> None:
+    """Write to a leader that reaches one of four followers, whose replies are duplicated."""
+    leader = d.leader()
+    follower, *rest = d.others(leader)
+    d.do(partition=[[leader, follower], rest])
+    send_entry(d, leader, follower)
+    d.do(duplicate={"from": follower, "to": leader})
+    d.idle(1)
+    d.replicate()
+    d.do(heal=True)
+    d.replicate()
+
+
+def send_entry(d: Director, leader: str, follower: str) -> None:
+    """Write a value, and stop when the follower has appended it and its reply is in flight."""
+    length = len(d.state(leader).log)
+    d.write(leader)
+    d.require(d.step_until(lambda: len(d.state(follower).log) > length))
+
+
+def rejoining(d: Director) -> None:
+    """Bring back a follower that missed entries, under a leader that does not know how many."""
+    leader = d.leader()
+    follower, absent = d.others(leader)
+    d.do(isolate=absent)
+    d.write(leader, client="bob")
+    d.replicate()
+    d.do(partition=[[follower, absent]])
+    d.replicate()
+    d.do(heal=True)
+    d.replicate()
+
+
+def outdated_candidate(d: Director) -> None:
+    """Let a node that missed a committed entry be the first to time out."""
+    leader = d.leader()
+    follower, absent = d.others(leader)
+    d.do(isolate=absent)
+    d.replicate()
+    d.do(partition=[[follower, absent]])
+    d.elect(absent, [follower])
+    d.replicate()
+
+
+def diverge(d: Director, entries: int) -> tuple[str, str]:
+    """Cut off a leader with uncommitted entries, and commit another entry without it.
+
+    Return the old leader and the follower of the new one.
+    """
+    old = d.leader()
+    d.do(isolate=old)
+    for _ in range(entries):
+        d.write(old, client="bob")
+    (follower,) = d.others(old, d.replicate())
+    return old, follower
+
+
+def conflicting_logs(d: Director) -> None:
+    """Leave the repair of an old leader's log to a third leader, which must search for a match."""
+    old, follower = diverge(d, 2)
+    d.do(partition=[[old, follower]])
+    d.replicate()
+    d.do(heal=True)
+    d.replicate()
+
+
+def longer_log(d: Director) -> None:
+    """Let a node with a longer log from an earlier term be the first to time out."""
+    old, follower = diverge(d, 3)
+    d.do(partition=[[old, follower]])
+    d.wait(lambda: not d.is_leader(old), d.scale.longest, closely=True)
+    d.elect(old, [follower])
+    d.replicate()
+
+
+def checked_heartbeats(d: Director) -> None:
+    """Send heartbeats with a high commit index to a node whose entries there are wrong."""
+    diverge(d, 2)
+    d.replicate()
+    d.do(heal=True)
+    d.idle(1)
+    d.replicate()
+
+
+def late_append_entries(d: Director) -> None:
+    """Deliver an old AppendEntries after a newer one, twice."""
+    leader = d.leader()
+    follower = d.others(leader)[0]
+    link = {"from": leader, "to": follower}
+    d.write(leader, client="bob")
+    d.require(d.step_until(lambda: d.in_flight(leader, follower)))
+    d.do(delay={"messages": link, "by": d.forever})
+    d.replicate()
+    d.do(duplicate=link)
+    d.do(settle=True)
+    d.replicate()
+
+
+def late_replies(d: Director) -> None:
+    """Deliver the acknowledgment of one entry after the leader has appended another."""
+    leader = d.leader()
+    follower, absent = d.others(leader)
+    d.do(isolate=absent)
+    send_entry(d, leader, follower)
+    d.do(cut={"from": leader, "to": follower})
+    d.write(leader)
+    d.do(settle=True)
+    d.do(heal=True)
+    d.replicate()
+
+
+def earlier_term_replies(d: Director) -> None:
+    """Deliver acknowledgments from a leader's earlier term, for entries that it has since lost."""
+    first = d.leader()
+    slow, *rest = d.others(first)
+    d.do(partition=[[first, slow], rest])
+    d.do(link={"from": slow, "to": first, "latency": [d.forever, d.forever]})
+    d.write(first)
+    d.write(first)
+    second = d.leader()
+    d.do(pause=slow)
+    d.do(heal=True)
+    if not d.state(second).log[len(d.state(slow).log) - 2 :]:
+        d.write(second)  # Without a no-op entry, nothing else would replace the lost entries.
+    term = d.state(second).term
+    d.require(d.wait(lambda: term in d.state(first).log, 4 * d.scale.longest))
+    voters = d.others(first, slow, second)
+    d.require(d.elect(first, voters))
+    d.do(partition=[[first, slow, voters[0]]])
+    if d.state(first).log[-1] != d.state(first).term:
+        d.write(first)
+    if not d.in_flight(first, voters[0]):
+        d.idle(0.5)
+    d.do(settle=True)
+
+
+SCENES = (
+    Scene(2, "agreement", 3, agreement),
+    Scene(2, "no-majority", 5, no_majority),
+    Scene(2, "rejoining", 3, rejoining),
+    Scene(2, "outdated-candidate", 3, outdated_candidate),
+    Scene(2, "conflicting-logs", 3, conflicting_logs),
+    Scene(2, "longer-log", 3, longer_log),
+    Scene(2, "checked-heartbeats", 3, checked_heartbeats),
+    Scene(2, "late-append-entries", 3, late_append_entries),
+    Scene(2, "late-replies", 3, late_replies),
+    Scene(2, "earlier-term-replies", 5, earlier_term_replies),
+)

@@ -1,0 +1,189 @@
+"""The rules of Raft's Figure 2 that the stages check in addition to the safety properties.
+
+They read only reported state, so they work with any message format. They catch a bug at the step
+where it happens, which keeps reproductions short.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+
+from raftviz.lab_runner.stages.failure import Finding, finding
+from raftviz.lab_runner.stages.scale import ELECTION
+from raftviz.lab_runner.stages.steps import FOLLOWER, LEADER, Observer, Step
+from raftviz.protocols import event_data as ev
+
+Rule = Callable[[Step], Finding | None]
+
+
+class Rules:
+    """The rules of one stage and the stages before it, applied to one run."""
+
+    def __init__(self, stage: int, observer: Observer) -> None:
+        self._observer = observer
+        self._voters: dict[tuple[int, str], set[str]] = {}
+        """The nodes that voted for a candidate, itself included, by term and candidate."""
+        self._sent_in_term: dict[str, int] = {}
+        by_stage: list[list[Rule]] = [
+            [self._vote, self._majority, self._step_down, self._timer_reset, self._timer_running],
+            [self._commit, self._match],
+            [self._saved_votes, self._restored],
+        ]
+        self._rules = [rule for rules in by_stage[:stage] for rule in rules]
+
+    def check(self, step: Step) -> Iterator[Finding]:
+        """Check and record the next step of the run."""
+        node, after = step.node, step.after
+        if after.role != FOLLOWER:
+            self._voters.setdefault((after.term, node), set()).add(node)
+        yield from filter(None, (rule(step) for rule in self._rules))
+        if after.vote is not None:
+            self._voters.setdefault((after.term, after.vote), set()).add(node)
+        if step.sent:
+            self._sent_in_term[node] = after.term
+
+    @property
+    def _quorum(self) -> int:
+        return len(self._observer.nodes) // 2 + 1
+
+    # Elections.
+
+    def _vote(self, step: Step) -> Finding | None:
+        """Check that a vote goes to a node that is a candidate in the voter's term."""
+        term, vote = step.after.term, step.after.vote
+        if vote in (None, step.node) or (term, vote) in self._voters:
+            return None
+        kept = vote == step.before.vote
+        key = "stage.vote.kept" if kept else "stage.vote.stale"
+        return finding(key, step.seq, node=step.node, term=term, other=vote)
+
+    def _majority(self, step: Step) -> Finding | None:
+        """Check that a majority voted for a new leader in its term."""
+        if not step.wins_election:
+            return None
+        voters = sorted(self._voters[step.after.term, step.node])
+        if len(voters) >= self._quorum:
+            return None
+        return finding(
+            "stage.majority",
+            step.seq,
+            node=step.node,
+            term=step.after.term,
+            voters=voters,
+            needed=self._quorum,
+            nodes=len(self._observer.nodes),
+        )
+
+    def _step_down(self, step: Step) -> Finding | None:
+        """Check that a leader steps down when a node in a later term replies to it.
+
+        A request from a later term does not count, because leader stickiness may ignore it.
+        """
+        reply, term = step.origin, step.before.term
+        request = reply and reply.origin
+        if not (reply and request and request.node == step.node):
+            return None
+        states = (request.after, step.before, step.after)
+        if reply.before.term <= term or any((s.role, s.term) != (LEADER, term) for s in states):
+            return None
+        return finding(
+            "stage.step_down",
+            step.seq,
+            node=step.node,
+            term=term,
+            other=reply.node,
+            later=reply.after.term,
+        )
+
+    def _timer_reset(self, step: Step) -> Finding | None:
+        """Check that a denied candidate or a deposed leader does not postpone a follower's timeout.
+
+        Resetting the timer on entering a later term is allowed, as etcd does it.
+        """
+        sender, before, after = step.origin, step.before, step.after
+        if not sender or ELECTION not in step.timers_set:
+            return None
+        if before.role != FOLLOWER or after.role != FOLLOWER or after.term != before.term:
+            return None
+        if sender.starts_election and after.vote != sender.node:
+            key = "stage.timer_reset.denied"
+        elif sender.after.role == LEADER and sender.after.term < after.term:
+            key = "stage.timer_reset.stale"
+        else:
+            return None
+        terms = {"term": after.term, "sent": sender.after.term}
+        return finding(key, step.seq, node=step.node, other=sender.node, **terms)
+
+    def _timer_running(self, step: Step) -> Finding | None:
+        """Check that a node that is not the leader can still time out."""
+        state = step.after
+        if state.role == LEADER or state.timers or state.crashed or state.suspended:
+            return None
+        key = "stage.no_timer.follower" if state.role == FOLLOWER else "stage.no_timer.candidate"
+        return finding(key, step.seq, node=step.node, term=state.term)
+
+    # Replication. Unlike the durability properties, these rules do not depend on `save`.
+
+    def _has_prefix(self, node: str, log: tuple[int, ...], index: int) -> bool:
+        return index <= len(log) and self._observer.state(node).log[:index] == log[:index]
+
+    def _commit(self, step: Step) -> Finding | None:
+        """Check that a majority has the entries that a node marks committed."""
+        index, log = step.after.commit, step.after.log
+        if not step.before.commit < index <= len(log):
+            return None
+        nodes = self._observer.nodes
+        holders = [node for node in nodes if self._has_prefix(node, log, index)]
+        if len(holders) >= self._quorum:
+            return None
+        counts = {"needed": self._quorum, "nodes": len(nodes)}
+        return finding(
+            "stage.commit", step.seq, node=step.node, index=index, holders=holders, **counts
+        )
+
+    def _match(self, step: Step) -> Finding | None:
+        """Check that a follower has the leader's entries up to its new matchIndex."""
+        leader = step.after
+        if leader.role != LEADER or not leader.log:
+            return None
+        for peer, index in leader.match.items():
+            raised = index > step.before.match.get(peer, 0)
+            # A peer in a later term may have overwritten entries that it had acknowledged.
+            moved_on = self._observer.state(peer).term > leader.term
+            if raised and not moved_on and not self._has_prefix(peer, leader.log, index):
+                return finding("stage.match", step.seq, node=step.node, other=peer, index=index)
+        return None
+
+    # Persistence.
+
+    def _saved_votes(self, step: Step) -> Finding | None:
+        """Check that a majority saved its votes before a leader counted them."""
+        if not step.wins_election:
+            return None
+        term = step.after.term
+        voters = self._voters[term, step.node]
+        disks = {voter: self._observer.state(voter).disk for voter in sorted(voters)}
+        unsaved = [
+            voter
+            for voter, disk in disks.items()
+            if disk["term"] <= term and (disk["term"], disk["votedFor"]) != (term, step.node)
+        ]
+        if not unsaved or len(voters) - len(unsaved) >= self._quorum:
+            return None
+        return finding("stage.saved.vote", step.seq, node=step.node, term=term, other=unsaved[0])
+
+    def _restored(self, step: Step) -> Finding | None:
+        """Check that a restarted node has its saved state, and the last term that it sent in."""
+        if step.input.kind != ev.RESTARTED or step.after.crashed:
+            return None
+        node, state, disk = step.node, step.after, step.before.disk
+        term = max(disk["term"], self._sent_in_term.get(node, 0))
+        if state.term < term:
+            return finding("stage.restored.term", step.seq, node=node, term=term, now=state.term)
+        if state.term == disk["term"] and disk["votedFor"] not in (None, state.vote):
+            vote = disk["votedFor"]
+            return finding("stage.restored.vote", step.seq, node=node, term=term, other=vote)
+        if len(state.log) < disk["lastIndex"]:
+            ends = {"index": len(state.log), "last": disk["lastIndex"]}
+            return finding("stage.restored.log", step.seq, node=node, **ends)
+        return None

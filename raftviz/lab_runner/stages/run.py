@@ -1,0 +1,232 @@
+"""A run of a program in which every command is followed by the checks of a stage."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any, NamedTuple
+
+from raftviz import lab
+from raftviz.checks import LINEARIZABILITY
+from raftviz.checks.raft import clients, durability, figure3, node_invariants
+from raftviz.engine.core.commands import HOUR_MS
+from raftviz.engine.core.events import CheckResult, Event
+from raftviz.errors import Error
+from raftviz.i18n.narration import Sentence
+from raftviz.lab_runner.stages.failure import Failure, Finding, Message, finding
+from raftviz.lab_runner.stages.progress import CLIENTS, HARMLESS_COMMANDS, Progress
+from raftviz.lab_runner.stages.rules import Rules
+from raftviz.lab_runner.stages.scale import ELECTION, Scale
+from raftviz.lab_runner.stages.steps import Observer
+from raftviz.protocols import event_data as ev
+from raftviz.protocols.command_types import Command
+
+_ADDED_PROPERTIES = (
+    (),
+    (
+        figure3.ELECTION_SAFETY,
+        node_invariants.TERMS_NEVER_DECREASE,
+        node_invariants.ONE_VOTE_PER_TERM,
+        node_invariants.ROLE_TRANSITIONS,
+    ),
+    (*figure3.PROPERTIES, *node_invariants.PROPERTIES),
+    durability.PROPERTIES,
+    (*clients.PROPERTIES, LINEARIZABILITY),
+    (),
+)
+PROPERTIES = tuple(
+    frozenset(each.name for added in _ADDED_PROPERTIES[: stage + 1] for each in added)
+    for stage in range(len(_ADDED_PROPERTIES))
+)
+"""The names of the safety properties that count in each stage."""
+
+FAULT = "fault"
+"""The check that a program fails by breaking the wire protocol."""
+
+NEEDS = {
+    "stage.write.append": "log",
+    "stage.write.commit": "commitIndex",
+    "stage.write.apply": "apply",
+    "stage.saved.vote": "save",
+    "stage.request.unanswered": "reply",
+}
+"""The part of the wire protocol whose absence explains each of these findings."""
+
+MAX_BURST = 2000
+"""The number of messages that nodes may send in response to nothing but each other's messages."""
+
+MESSAGES_PER_INPUT = 30
+"""The number of messages that each timer or client request adds to that budget."""
+
+BURST_EVENTS_SHOWN = 300
+
+MAX_LATENCY_SHARE = 0.2
+"""The latency, relative to the shortest election timeout, above which progress is not required."""
+
+
+class _BurstError(Exception):
+    """The nodes keep responding to each other without end."""
+
+
+class Result(NamedTuple):
+    """The first failure of a list of commands, if any, and the simulation that ran them."""
+
+    failure: Failure | None
+    simulation: lab.ProgramSimulation
+
+
+class Run:
+    """A simulation of a program that records its commands and stops at the first failed check.
+
+    With `partial`, the program may omit what the stage needs, such as `log` or `save`.
+    """
+
+    def __init__(
+        self,
+        source: lab.Program | lab.Tree,
+        stage: int,
+        scene: str,
+        cluster: Mapping[str, Any],
+        partial: bool = False,
+    ) -> None:
+        self.stage, self.scene, self.cluster, self.partial = stage, scene, cluster, partial
+        self.simulation = sim = lab.simulate(source, **cluster)
+        self.commands: list[Command] = []
+        self.observer = Observer()
+        self._budget = MAX_BURST
+        self._rules = Rules(stage, self.observer)
+        scale, latency = Scale.of(sim.view()), sim.timing["latency"][1]
+        self.progress = Progress(stage, self.observer, scale, latency)
+        timely = sim.timers == "auto" and latency <= MAX_LATENCY_SHARE * scale.shortest
+        self._needs_progress = stage > 0 and timely
+        self.finding = self._check(list(sim.event_log)) or self._check_start()
+
+    @property
+    def failure(self) -> Failure | None:
+        """The failed check with its reproduction, or None."""
+        found = self.finding
+        if found is None:
+            return None
+        reproduction = (self.cluster, tuple(self.commands), found.seq, self.partial)
+        return Failure(self.stage, self.scene, found.check, found.sentence, *reproduction)
+
+    def do(self, command: Command) -> list[Event]:
+        """Run and check a command, and return its events.
+
+        Return no events if the cluster refuses the command, or if a check has already failed.
+        """
+        sim = self.simulation
+        events, endless = ([], False) if self.finding else self._execute(command)
+        if not events:
+            return []
+        self.commands.append(command)
+        disturbs = endless or next(iter(command)) not in HARMLESS_COMMANDS
+        if disturbs:
+            self.progress.disturb(None)
+        self.finding = self._check(events)
+        if disturbs:
+            self.progress.disturb(sim.now_us)
+        if self.finding is None and endless:
+            self.finding = finding("stage.burst", events[-1].seq, count=MAX_BURST)
+        if self.finding is None and self._needs_progress:
+            self.finding = self._first(self.progress.check_deadlines(sim.now_us, events[-1].seq))
+        replied = any(event.kind == ev.CLIENT_REPLY for event in events)
+        if self.stage >= CLIENTS and replied and sim.linearizability().violation:
+            return events + self.do({"check": "linearizability"})
+        return events
+
+    def play(self, commands: Iterable[Command]) -> None:
+        """Run commands until a check fails."""
+        for command in commands:
+            self.do(command)
+
+    def result(self) -> Result:
+        """Return the outcome. A failure is replayed from the tree with each wait as one command."""
+        commands = _merge_waits(self.commands)
+        if self.finding is None or len(commands) == len(self.commands):
+            return Result(self.failure, self.simulation)
+        replay = Run(self.simulation.tree, self.stage, self.scene, self.cluster, self.partial)
+        replay.play(commands)
+        # A difference between two runs cannot show in a replay.
+        replay.finding = replay.finding or replace(
+            self.finding, seq=len(replay.simulation.event_log)
+        )
+        return Result(replay.failure, replay.simulation)
+
+    def _execute(self, command: Command) -> tuple[list[Event], bool]:
+        """Return a command's events, and whether it was cut short because it would never end."""
+        sim, budget = self.simulation, self._budget
+        sim.on_event = self._count_messages
+        try:
+            return sim.do(command), False
+        except Error:
+            endless = False
+        except _BurstError:
+            # Duplication can multiply the messages of a correct program.
+            endless = not any(link["duplicate"] for link in self.observer.view["links"].values())
+        finally:
+            sim.on_event = None
+        self._budget = budget
+        stop = len(sim.event_log) + BURST_EVENTS_SHOWN
+        return sim.do(command, stop) if endless else [], endless
+
+    def _first(self, findings: Iterable[Finding]) -> Finding | None:
+        """Return the earliest finding, reworded if it is due to something the program omits."""
+        for found in sorted(findings, key=lambda each: each.seq):
+            needed = NEEDS.get(found.sentence.key) if isinstance(found.sentence, Message) else None
+            if needed is None or needed in self.simulation.reported:
+                return found
+            if not self.partial:
+                return finding(f"stage.missing.{needed}", found.seq)
+        return None
+
+    def _check(self, events: Sequence[Event]) -> Finding | None:
+        """Return the earliest finding among the events of one command."""
+        return self._first([*self._check_events(events), *self._check_steps(events)])
+
+    def _check_events(self, events: Sequence[Event]) -> Iterator[Finding]:
+        for event in events:
+            if fault := event.data_if(ev.PROGRAM_FAILED):
+                yield Finding(FAULT, lab.fault_error(fault), event.seq)
+            elif event.kind == ev.INVARIANT_VIOLATED and isinstance(event.payload, CheckResult):
+                name, message = event.payload.fields["property"], event.payload.fields["message"]
+                if name in PROPERTIES[self.stage] and isinstance(message, Sentence):
+                    yield Finding(name, message, event.seq)
+
+    def _check_steps(self, events: Sequence[Event]) -> Iterator[Finding]:
+        for step in self.observer.steps(events):
+            yield from self._rules.check(step)
+            found = list(self.progress.check_step(step))
+            if self._needs_progress:
+                yield from found
+
+    def _check_start(self) -> Finding | None:
+        """Check that every node has set the timer through which the scenes start elections."""
+        if self.stage == 0 or self.partial:
+            return None
+        for node in self.observer.nodes:
+            if ELECTION not in self.observer.state(node).timers:
+                return finding("stage.missing.election", len(self.simulation.event_log), node=node)
+        return None
+
+    def _count_messages(self, event: Event) -> None:
+        if event.kind in (ev.TIMER_FIRED, ev.CLIENT_REQUEST):
+            self._budget = min(MAX_BURST, self._budget + MESSAGES_PER_INPUT)
+        elif event.kind == ev.MESSAGE_SENT:
+            self._budget -= 1
+            if self._budget < 0:
+                raise _BurstError
+
+
+def _merge_waits(commands: Sequence[Command]) -> tuple[Command, ...]:
+    """Replace each series of `advance` commands, and of `step` commands, with a single one."""
+    merged: list[Any] = []
+    for command in commands:
+        ((name, amount),) = command.items()
+        if name in ("advance", "step") and merged and name in merged[-1]:
+            total = round(merged[-1][name] + amount, 3)
+            if total <= HOUR_MS:
+                merged[-1] = {name: int(total) if total == int(total) else total}
+                continue
+        merged.append(command)
+    return tuple(merged)

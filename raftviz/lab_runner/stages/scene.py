@@ -1,0 +1,182 @@
+"""Scenes, and the director through which they drive a cluster.
+
+A scene only sets up a situation. `Run` decides whether the program handled it correctly, so a scene
+that unfolds differently with some legal Raft cannot cause a false alarm.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Any, Literal, cast
+
+from raftviz.engine.core.clock import from_ms
+from raftviz.engine.core.commands import HOUR_MS
+from raftviz.lab_runner.stages.progress import SETTLING_WAITS
+from raftviz.lab_runner.stages.run import Run
+from raftviz.lab_runner.stages.scale import Scale
+from raftviz.lab_runner.stages.steps import LEADER, NodeState
+from raftviz.protocols.command_types import Command
+
+Condition = Callable[[], object]
+
+MAX_STEPS = 500
+REQUEST_ATTEMPTS = 3
+ELECTION_ATTEMPTS = 3
+
+
+@dataclass(frozen=True, slots=True)
+class Scene:
+    """A scripted situation in one stage.
+
+    With `repeat`, the run is repeated in "fresh" or "reused" processes, which must answer alike.
+    """
+
+    stage: int
+    name: str
+    nodes: int
+    play: Callable[[Director], None]
+    repeat: Literal["fresh", "reused"] | None = None
+
+
+class SceneOver(Exception):
+    """A check has failed, or the program does not get into the situation that the scene needs."""
+
+
+class Director:
+    """The commands and waits from which scenes are written. They work with any legal Raft."""
+
+    def __init__(self, run: Run) -> None:
+        self._run = run
+        self._writes = len(run.commands)  # Values that earlier writes are unlikely to have used.
+        self.nodes = run.observer.nodes
+
+    @property
+    def scale(self) -> Scale:
+        """The program's election timeouts, as seen so far."""
+        return self._run.progress.scale
+
+    @property
+    def forever(self) -> float:
+        """A delay that outlasts a scene, in milliseconds."""
+        return min(self.scale.deadline, HOUR_MS)
+
+    def state(self, node: str) -> NodeState:
+        """Return the state that a node has reported."""
+        return self._run.observer.state(node)
+
+    def is_leader(self, node: str) -> bool:
+        """Return whether a node reports that it is the leader."""
+        return self.state(node).role == LEADER
+
+    def outcome(self, client: str) -> str:
+        """Return the outcome of a client's last request, or "waiting"."""
+        return str(self._run.observer.view["clients"][client]["outcome"])
+
+    def in_flight(self, source: str, target: str) -> bool:
+        """Return whether a message is on its way from `source` to `target`."""
+        messages = self._run.simulation.view()["messages"].values()
+        return any((m["from"], m["to"], m["lost"]) == (source, target, None) for m in messages)
+
+    def others(self, *nodes: str) -> list[str]:
+        """Return all nodes but the given ones."""
+        return [node for node in self.nodes if node not in nodes]
+
+    def require(self, condition: object) -> None:
+        """End the scene, without a failure, unless `condition` is true."""
+        if not condition:
+            raise SceneOver
+
+    def do(self, **command: Any) -> bool:
+        """Run one command, and return False if the cluster refuses it. End the scene on a failure."""
+        done = bool(self._run.do(cast("Command", command)))
+        self.require(self._run.finding is None)
+        return done
+
+    # Waiting.
+
+    def wait(self, until: Condition, ms: float | None = None, *, closely: bool = False) -> bool:
+        """Let time pass until a condition holds, for at most `ms` (default: a deadline).
+
+        With `closely`, stop before a message sent at that moment can arrive.
+        """
+        sim, ms = self._run.simulation, ms or self.scale.deadline
+        end = sim.now_us + from_ms(ms)
+        interval = (
+            max(self.scale.latency[0], ms / MAX_STEPS) if closely else self.scale.longest / 12
+        )
+        while not until() and sim.now_us < end:
+            self.require(self.do(advance=round(min(interval, HOUR_MS), 3)))
+        return bool(until())
+
+    def idle(self, timeouts: float) -> None:
+        """Let a multiple of the longest election timeout pass."""
+        self.wait(lambda: False, timeouts * self.scale.longest)
+
+    def step_until(self, until: Condition) -> bool:
+        """Run one delivery or timer at a time until a condition holds, for at most one timeout."""
+        sim = self._run.simulation
+        end = sim.now_us + from_ms(self.scale.longest)
+        for _ in range(MAX_STEPS):
+            if until() or sim.now_us > end or not self.do(step=1):
+                break
+        return bool(until())
+
+    # Elections.
+
+    def leader(self) -> str:
+        """Wait until the connected majority follows one leader, and return it."""
+        progress = self._run.progress
+        self.require(self.wait(progress.leader, 2 * self.scale.deadline))
+        return str(progress.leader())
+
+    def campaign(self, node: str) -> None:
+        """Make a node a candidate for a new term, and stop with its vote requests in flight."""
+        term = self.state(node).term
+        self.do(timeout=node)
+        self.require(self.step_until(lambda: self.state(node).term > term))
+
+    def elect(self, node: str, voters: Sequence[str] = ()) -> bool:
+        """Make a node time out until it wins an election, and return whether it did.
+
+        If it fails, `voters` time out too, unheard, which ends their loyalty to an earlier leader.
+        """
+        for attempt in range(ELECTION_ATTEMPTS):
+            term = self.state(node).term
+            self.do(timeout=node)
+            if self.wait(lambda: self.is_leader(node), self.scale.shortest / 5, closely=True):
+                return True
+            if attempt > 0 or self.state(node).term == term:
+                for voter in voters:
+                    if self.do(timeout=voter):
+                        self.do(drop={"from": voter})
+                voters = ()
+        return False
+
+    # Client requests.
+
+    def write(self, to: str, key: str = "x", client: str = "ann") -> int:
+        """Send a write of a new value to a node, and return the value."""
+        self._writes += 1
+        self.do(write={"key": key, "value": self._writes, "to": to, "client": client})
+        return self._writes
+
+    def read(self, to: str, key: str = "x", client: str = "bob") -> None:
+        """Send a read to a node."""
+        self.do(read={"key": key, "to": to, "client": client})
+
+    def await_requests(self, *clients: str) -> bool:
+        """Wait for the clients' requests, if the leader owes a result. Return whether it served all."""
+        progress = self._run.progress
+        self.wait(lambda: not any(map(progress.is_waiting, clients)), 2 * self.scale.deadline)
+        return all(map(progress.is_served, clients))
+
+    def replicate(self, key: str = "x", client: str = "ann") -> str:
+        """Write a new value, wait until the connected majority has applied it, and return the leader."""
+        for _ in range(REQUEST_ATTEMPTS):
+            leader = self.leader()
+            self.write(leader, key, client)
+            if self.await_requests(client):
+                return leader
+            self.idle(SETTLING_WAITS)
+        raise SceneOver

@@ -1,0 +1,149 @@
+"""Grouping of events into steps: one input to one node, with its state before and after.
+
+Rules that read steps need no message types. They know a message by the step that sent it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from raftviz.engine.changes import copy_view, empty_view, put
+from raftviz.engine.core.events import Event, InFlightMessage
+from raftviz.protocols import event_data as ev
+
+LEADER, CANDIDATE, FOLLOWER = "leader", "candidate", "follower"
+
+_INPUTS = (ev.MESSAGE_DELIVERED, ev.TIMER_FIRED, ev.CLIENT_REQUEST, ev.RESTARTED, ev.RESUMED)
+_TRAFFIC = (ev.MESSAGE_SENT, ev.MESSAGE_DELIVERED, ev.MESSAGE_DROPPED)
+
+
+@dataclass(frozen=True, slots=True)
+class NodeState:
+    """The state that a node has reported. `log` holds the term of each entry."""
+
+    role: str
+    term: int
+    vote: str | None
+    log: tuple[int, ...]
+    commit: int
+    applied: int
+    match: Mapping[str, int]
+    disk: ev.Disk
+    timers: Mapping[str, Mapping[str, int]]
+    crashed: bool
+    suspended: bool
+    """Whether the node is paused, or may be waiting for a stalled disk."""
+
+    @classmethod
+    def of(cls, view: Mapping[str, Any]) -> NodeState:
+        """Return the state in a node's view."""
+        vote = view["votedFor"]
+        return cls(
+            view["state"],
+            view["term"],
+            f"node{vote}" if isinstance(vote, int) else vote,
+            tuple(entry["term"] for entry in view["log"]),
+            view["commitIndex"],
+            view["lastApplied"],
+            dict(view["matchIndex"] or {}),
+            view["disk"].copy(),
+            dict(view["timers"]),
+            view["crashed"],
+            view["paused"] or view["stalled"],
+        )
+
+
+@dataclass(slots=True)
+class Step:
+    """A node's response to one input.
+
+    `origin` is the step that sent the message, if the input is one. `seq` is the last event.
+    """
+
+    node: str
+    input: Event
+    origin: Step | None
+    before: NodeState
+    after: NodeState
+    seq: int
+    timers_set: list[str] = field(default_factory=list)
+    sent: bool = False
+
+    @property
+    def starts_election(self) -> bool:
+        """Whether the node became a candidate for a new term, which PreVote does not do."""
+        return self.after.role == CANDIDATE and self.after.term > self.before.term
+
+    @property
+    def wins_election(self) -> bool:
+        """Whether the node became the leader for a term."""
+        was = (self.before.role, self.before.term)
+        return self.after.role == LEADER and was != (LEADER, self.after.term)
+
+
+class Observer:
+    """A reader of a run's events that tracks the reported state and finds the steps."""
+
+    def __init__(self) -> None:
+        self.view = empty_view()
+        """The cluster view, without messages."""
+        self._states: dict[str, NodeState] = {}
+        self._origins: dict[int, Step | None] = {}
+
+    @property
+    def nodes(self) -> list[str]:
+        """The names of all nodes."""
+        return list(self.view["nodes"])
+
+    def state(self, node: str) -> NodeState:
+        """Return a node's state after the last event that was read."""
+        if node not in self._states:
+            self._states[node] = NodeState.of(self.view["nodes"][node])
+        return self._states[node]
+
+    def steps(self, events: Iterable[Event]) -> Iterator[Step]:
+        """Read the events of one command, and yield each step before reading the next."""
+        step: Step | None = None
+        for event in events:
+            if step and (event.kind in _INPUTS or event.kind == ev.CRASHED):
+                yield self._finish(step)
+                step = None
+            self._apply(event)
+            if event.kind in _INPUTS:
+                step = self._begin(event)
+            elif copied := event.data_if(ev.MESSAGE_DUPLICATED):
+                self._origins[copied["copy"]] = self._origins.get(copied["message"])
+            elif step and event.node == step.node:
+                self._extend(step, event)
+        if step:
+            yield self._finish(step)
+
+    def _apply(self, event: Event) -> None:
+        if event.kind in _TRAFFIC:
+            return
+        for path, _, new in event.changes:
+            if path[0] != "messages":
+                put(self.view, path, copy_view(new))
+            if path[0] == "nodes" and len(path) > 1:
+                self._states.pop(str(path[1]), None)
+
+    def _begin(self, event: Event) -> Step:
+        node, flight = str(event.node), event.payload
+        origin = self._origins.pop(flight.id, None) if isinstance(flight, InFlightMessage) else None
+        state = self.state(node)
+        return Step(node, event, origin, state, state, event.seq)
+
+    def _extend(self, step: Step, event: Event) -> None:
+        if event.kind != ev.MESSAGE_DROPPED:
+            step.seq = event.seq
+        if event.kind == ev.MESSAGE_SENT and isinstance(event.payload, InFlightMessage):
+            self._origins[event.payload.id] = step
+            step.sent = True
+        elif timer := event.data_if(ev.TIMER_SET):
+            step.timers_set.append(timer["name"])
+
+    def _finish(self, step: Step) -> Step:
+        step.after = self.state(step.node)
+        return step
