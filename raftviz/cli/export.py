@@ -65,11 +65,17 @@ def page(source: str, lang: str, step: int | None = None) -> tuple[str, str]:
 def _export(arguments: argparse.Namespace) -> int:
     html, name = page(arguments.what, output_language(arguments), arguments.step)
     path = arguments.output or f"{name}.html"
-    html = files.add_checksum(html, "export", "<!-- {} -->")
-    files.write(path, html, arguments.force, own=_is_exported)
-    message = console_text("export.made", system_language(), path=path, bytes=len(html.encode()))
+    size = write_page(path, html, arguments.force)
+    message = console_text("export.made", system_language(), path=path, bytes=size)
     print(message, file=files.status_stream(path))
     return OK
+
+
+def write_page(path: str, html: str, force: bool = False) -> int:
+    """Write an offline page and return its size in bytes. Only `force` replaces another file."""
+    html = files.add_checksum(html, "export", "<!-- {} -->")
+    files.write(path, html, force, own=_is_exported)
+    return len(html.encode())
 
 
 def _is_exported(text: str) -> bool:

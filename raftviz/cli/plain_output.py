@@ -11,6 +11,8 @@ from raftviz import narrate
 from raftviz.cli.side_by_side import ProtocolRun, protocol_name, runs_by_protocol
 from raftviz.engine.diagnosis import WaitAnswer
 from raftviz.lessons import Ask, Prediction, Run, StepResult, template
+from raftviz.narrate.formatting import clip
+from raftviz.protocols import event_data as ev
 from raftviz.simulation import Simulation
 from raftviz.variants import Skipped
 
@@ -71,8 +73,20 @@ def print_narration(
     simulation: Simulation, lang: str, start: int = 0, end: int | None = None
 ) -> None:
     """Print the narration of the events from `start` to `end`, with virtual times in milliseconds."""
+    faults = (
+        each for event in simulation.events[start:end] if (each := event.data_if(ev.PROGRAM_FAILED))
+    )
     for time, sentence in narrated_events(simulation, start, end):
-        print(_fill(time + narrate.text(sentence, lang), WIDTH + 12, "", " " * len(time)))
+        indent = " " * len(time)
+        print(_fill(time + narrate.text(sentence, lang), WIDTH + 12, "", indent))
+        if sentence.key.startswith("lab.failed."):
+            from raftviz.lab import fault_error  # `raftviz --help` must not import the lab.
+
+            print(
+                _fill(
+                    clip(fault_error(next(faults)).localize(lang), 4000), WIDTH + 12, indent, indent
+                )
+            )
 
 
 def narrated_events(

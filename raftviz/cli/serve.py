@@ -19,7 +19,9 @@ def register(commands: Subparsers) -> None:
     """Register the `serve` subcommand."""
     serve = add_subcommand(commands, "serve", "start the web server")
     serve.add_argument("--host", default=None, help="address to listen on (default: 127.0.0.1)")
-    serve.add_argument("--port", type=_port, default=None, help="port to listen on (default: 5000)")
+    serve.add_argument(
+        "--port", type=parse_port, default=None, help="port to listen on (default: 5000)"
+    )
     serve.add_argument(
         "--lesson", action="append", default=[], metavar="FILE",
         help="also serve this lesson (can be repeated)",
@@ -27,7 +29,8 @@ def register(commands: Subparsers) -> None:
     serve.set_defaults(run=_serve)
 
 
-def _port(text: str) -> int:
+def parse_port(text: str) -> int:
+    """Parse the value of a `--port` option."""
     if not text.isdigit() or not 0 <= int(text) <= 65535:
         raise argparse.ArgumentTypeError(str(Error(kind="port", text=repr(text))))
     return int(text)

@@ -90,9 +90,14 @@ def _event_data(
     return {**data, "message": str(fault_error(data))}
 
 
+def fault_problem(data: ev.ProgramFailed) -> Error:
+    """Return the translatable message of a `program_failed` event, without its input and answer."""
+    return Error(kind=data["key"], where=data["field"], **data["params"])  # type: ignore[arg-type]
+
+
 def fault_error(data: ev.ProgramFailed) -> Error:
     """Return the translatable message of a `program_failed` event, with its input and answer."""
-    problem = Error(kind=data["key"], where=data["field"], **data["params"])  # type: ignore[arg-type]
+    problem = fault_problem(data)
     if data["answer"] is None:
         return Error(kind="lab.failed", problem=problem, input=data["input"])
     return Error(

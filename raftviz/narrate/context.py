@@ -358,11 +358,17 @@ def protocol(lookup: Lookup) -> str:
     return _start(lookup).get("protocol", "raft")
 
 
+def is_program(lookup: Lookup) -> bool:
+    """Return whether the run's nodes are the user's program or come from a trace."""
+    return "program" in _start(lookup)
+
+
 class Start(TypedDict, total=False):
     """The arguments of the `start` command that narration reads."""
 
     nodes: int | list[str]
     protocol: str
+    program: dict[str, object]
     timing: dict[str, list[float]]
     options: dict[str, list[str]]
 

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, catalog, first_known_key, sentence
-from raftviz.narrate import clients, context, logs, messages, paxos, verdicts, votes, zab
+from raftviz.narrate import clients, context, lab, logs, messages, paxos, verdicts, votes, zab
 from raftviz.narrate.commands import describe_command
 from raftviz.narrate.context import Lookup, Narrators, narrator_for
 from raftviz.narrate.formatting import clip, format_option, latency, percent, settings
@@ -25,6 +25,8 @@ def describe_event(event: Event, lookup: Lookup) -> Sentence | None:
     narrator = NARRATORS.get(event.kind)
     if narrator is None:
         return sentence("other", kind=clip(event.kind), node=clip(event.node))
+    if context.is_program(lookup):
+        return lab.OVERRIDES.get(event.kind, narrator)(event, event.data, lookup)
     prefix, overrides = PROTOCOL_OVERRIDES.get(context.protocol(lookup), ("", {}))
     phrase = overrides.get(event.kind, narrator)(event, event.data, lookup)
     if phrase is None:
@@ -166,6 +168,8 @@ NARRATORS: Narrators = dict(
         narrator_for(ev.LINK_CHANGED, _link_changed),
         narrator_for(ev.OPTION_CHANGED, _option_changed),
         narrator_for(ev.INVARIANT_VIOLATED, verdicts.violated),
+        narrator_for(ev.FIRST_REPORTED, _no_narration),
+        *lab.EVENTS.items(),
     ]
 )
 

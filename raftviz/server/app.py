@@ -10,6 +10,7 @@ from flask_socketio import SocketIO
 
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.library import LessonLibrary
+from raftviz.server.content.program import LocalProgram
 from raftviz.server.content.reload import LessonFiles
 from raftviz.server.core import logs
 from raftviz.server.core.jobs import Scheduler
@@ -71,6 +72,7 @@ def create_app(
     manager: SharedFrames | None = None,
     teacher_key: str = "",
     network: NetworkSwitch | None = None,
+    program: LocalProgram | None = None,
 ) -> flask.Flask:
     """Create the Flask application with its routes and Socket.IO handlers, without starting it.
 
@@ -79,7 +81,7 @@ def create_app(
     live only in memory. `metrics_readers` are the networks allowed to read /metrics. `manager`
     relays messages when several processes share the rooms. If `teacher_key` is set, presenter
     notes, answer keys and solutions require it. Without `network`, the Teach dialog cannot open the
-    server to other devices.
+    server to other devices. With `program`, a sandbox that names no protocol runs that program.
 
     The Socket.IO server is at `app.extensions["socketio"]`. Raises LessonError if a lesson cannot
     be loaded.
@@ -126,7 +128,11 @@ def create_app(
         app.extensions["frame_packer"],
         metrics,
         scheduler,
+        program,
     )
+    if program:
+        app.before_request(pages.redirect_home_to_sandbox)
+        app.extensions["program_rooms"] = sockets.program_rooms
     if lesson_files:
         app.before_request(sockets.cleanup.refresh)
     app.wsgi_app = SecurityMiddleware(  # type: ignore[method-assign]

@@ -12,6 +12,7 @@ import json
 import re
 import time
 from collections.abc import Callable, Generator
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, cast
 
@@ -30,6 +31,7 @@ from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.http import assets, catalogs, locale
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.diagnosis import PrecomputedWaits, precompute_waits
+from raftviz.server.room.programs import problems
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
 from raftviz.server.wire.lessons import LessonInfo, LessonTexts
@@ -111,8 +113,24 @@ def session_page(text: str, language: str, library: list[Lesson]) -> str:
     `library` holds the lessons that the session may refer to. Raises SessionError if `text` is
     invalid, or another raftviz.Error if replaying the session fails.
     """
-    served = LessonLibrary(library)
-    value = session.parse(text)
+    return _session_page(session.parse(text), language, LessonLibrary(library))
+
+
+def run_page(run: session.Session, language: str, event: int | None = None) -> str:
+    """Return a session as one HTML page that opens after `event` of its current branch.
+
+    By default, the page opens where the session was saved, or else at the first safety violation or
+    program fault. The page of a program's run contains its recording, and needs no program.
+    """
+    line = run.line()
+    if event is None and run.moment is None:
+        event = min((each.seq for each in problems(line.simulation)), default=1)
+    if event is not None:
+        run = replace(run, moment=session.Moment(line.id, event))
+    return _session_page(session.save(run), language, LessonLibrary([]))
+
+
+def _session_page(value: object, language: str, served: LessonLibrary) -> str:
     start = _replay(value, served)
     lesson = start.session.get("lesson")
     texts = None

@@ -11,7 +11,7 @@ import subprocess
 import sys
 import time
 import webbrowser
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from ipaddress import ip_address
 from typing import NoReturn
@@ -21,6 +21,7 @@ from raftviz.errors import Error
 from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
 from raftviz.server.app import create_app
+from raftviz.server.content.program import LocalProgram
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import NullLogger, configure_logging, one_line
 from raftviz.server.core.paths import WEB
@@ -75,7 +76,12 @@ def serve(
         environment["RAFTVIZ_LESSONS"] = json.dumps([*map(os.path.abspath, lesson_files)])
     if not network_button:
         environment["RAFTVIZ_NETWORK_BUTTON"] = "no"
-    command = [sys.executable, str(WEB / "app.py")]
+    exec_python([str(WEB / "app.py")], environment)
+
+
+def exec_python(arguments: Sequence[str], environment: Mapping[str, str]) -> NoReturn:
+    """Replace this process with a fresh interpreter or, on Windows, run one and exit with its code."""
+    command = [sys.executable, *arguments]
     if os.name == "posix":
         sys.stdout.flush()
         os.execve(command[0], command, environment)
@@ -89,12 +95,13 @@ def run(
     server: Callable[..., object],
     run_blocking: Callable[..., object] = operator.call,
     find_addresses: Callable[[], list[str]] | None = network_addresses,
+    program: LocalProgram | None = None,
 ) -> None:
     """Serve with eventlet's `wsgi.server` until interrupted. See `Settings` for configuration.
 
     `run_blocking` calls a function in a native thread, as eventlet's `tpool.execute` does.
     `find_addresses` returns the addresses that the Teach dialog may open to the network. If it is
-    None, the dialog cannot open any.
+    None, the dialog cannot open any. `program` is the user's own Raft, for `raftviz lab open`.
     """
 
     def serve_on(bounded: BoundedListener) -> None:
@@ -116,7 +123,7 @@ def run(
     # First, so that invalid settings are logged too.
     configure_logging(os.environ.get("RAFTVIZ_LOG") == "json")
     try:
-        settings = Settings.from_environment(os.environ)
+        settings = (Settings.for_program if program else Settings.from_environment)(os.environ)
         deployment = settings.deployment
         listener = listen(settings.host, settings.port)
         port = int(listener.getsockname()[1])
@@ -143,6 +150,7 @@ def run(
             manager=manager,
             teacher_key=settings.teacher_key,
             network=network,
+            program=program,
         )
     except Error as error:
         sys.exit(f"raftviz: {error.localize(system_language())}")
@@ -156,6 +164,8 @@ def run(
         _announce, reachable, port, settings, network.owner if network else None
     )
     socketio.start_background_task(readiness.mark_started)
+    if program and program.watched:
+        socketio.start_background_task(app.extensions["program_rooms"].watch)
     # A full garbage collection would block the server while it scans every event of every room.
     # Freeze the existing objects, and collect the rest only after rooms close (manager/cleanup.py).
     gc.reduce_gc_frequency()

@@ -31,6 +31,8 @@
  * @property {string} [delete] The key to delete.
  * @property {{key: string, expected: any, value: any}} [cas]
  * @property {boolean} [noop]
+ * @property {string} [read] The key of a read that a program put in its log.
+ * @property {string} [other] A program's own kind of command, as JSON.
  * @property {boolean} [gap] Whether the slot is empty although a later slot is filled.
  * @property {Configuration} [configuration]
  * @property {boolean} [unknown] Whether an observer knows only that the entry exists, and its term if that is not 0.
@@ -91,6 +93,8 @@
  * @property {number} [clock] The speed of the node's clock; 1 means no drift.
  * @property {boolean} [lease] Whether the node is a leader with a lease.
  * @property {Disk} [disk]
+ * @property {string|null} [fault] The reason why the node's program failed, until the node restarts.
+ * @property {Record<string, any>|null} [show] Extra values that a program displays.
  * @property {Record<string, any>} [options] The options that differ from the cluster's.
  * @property {Disk} [backup] A backup of the node's disk, if there is one.
  * @property {Record<string, number>} [sessions] The latest serial number of each client.
@@ -197,7 +201,22 @@
  */
 
 /**
+ * The source of a run that does not use a built-in protocol: a running program, a recording of one, or a trace.
+ * @typedef {object} Program
+ * @property {string} name Empty unless the program is running.
+ * @property {'live'|'recording'|'trace'} source
+ * @property {string[]} unsupported The commands that the run refuses.
+ * @property {string[]} needSaves The commands that it refuses until the program has saved.
+ */
+
+/**
+ * The properties that a program's reports do not support so far, and whether it has saved.
+ * @typedef {{notChecked: string[], saves: boolean}} Coverage
+ */
+
+/**
  * @typedef {object} Session
+ * @property {Program} [program]
  * @property {'lesson'|'sandbox'} kind
  * @property {string} title
  * @property {NodeId[]} nodes The initial nodes, in ring order. Model.nodes has the current ones.
@@ -218,6 +237,7 @@
 
 /**
  * @typedef {object} Branch
+ * @property {Coverage} [coverage]
  * @property {string} id
  * @property {string} name
  * @property {string|null} parent
@@ -281,6 +301,7 @@
 
 /**
  * @typedef {object} Frame
+ * @property {Coverage} [coverage]
  * @property {string} branch
  * @property {number} first
  * @property {number} last
@@ -400,6 +421,7 @@
  * Everything on screen at one moment. The page builds a new model after every change.
  * @typedef {object} Model
  * @property {import('./lib/protocol.js').Protocol} protocol The protocol of the displayed run.
+ * @property {Coverage} [coverage] Present for the run of a program or a trace.
  * @property {View} view The state at the cursor.
  * @property {View|null} previous The baseline for highlighting changes: the state before the lesson step, or else
  *   before the event at the cursor.

@@ -190,7 +190,7 @@ class LessonLibrary:
         lesson = session.get("lesson")
         if challenge := session.get("challenge"):
             return challenge["texts"].get(language, challenge["texts"]["en"])["title"]
-        if session.get("draft"):
+        if session.get("draft") or "program" in session:
             return session["title"]
         if lesson:
             return lesson_title(self.find(lesson["id"]), language)

@@ -54,11 +54,10 @@ def sandbox_title(nodes: int, protocol: str, language: str) -> str:
     return translate("sandbox.title.protocol", language, protocol=name, count=nodes)
 
 
-def start_sandbox(value: Mapping[str, object], limits: Limits) -> RoomStart:
-    """Validate a sandbox configuration and return the initial room state.
+def parse_sandbox(value: Mapping[str, object]) -> SandboxConfig:
+    """Validate a sandbox configuration, whose keys are all optional.
 
-    `nodes`, `seed`, `protocol`, `options` and `timing` are all optional. Raises RequestError for a
-    node count that the page cannot display, and raftviz.Error for unknown options or timing.
+    Raises RequestError if it is malformed, or has a node count that the page cannot display.
     """
     config = cast("SandboxConfig", validate_fields("sandbox", value, _SANDBOX))
     nodes = config.get("nodes", DEFAULT_NODES)
@@ -72,6 +71,16 @@ def start_sandbox(value: Mapping[str, object], limits: Limits) -> RoomStart:
             of=str(nodes),
             **NODE_BOUNDS,
         )
+    return config
+
+
+def start_sandbox(value: Mapping[str, object], limits: Limits) -> RoomStart:
+    """Validate a sandbox configuration and return the initial room state.
+
+    Raises RequestError as `parse_sandbox` does, and raftviz.Error for unknown options or timing.
+    """
+    config = parse_sandbox(value)
+    nodes = config.get("nodes", DEFAULT_NODES)
     protocol = config.get("protocol", DEFAULT_PROTOCOL)
     require_known_protocol(protocol, "protocol")
     simulation = Simulation(

@@ -31,12 +31,14 @@ class Deployment:
 
     `prefix` is its URL path prefix, such as "/raft", which X-Forwarded-Prefix overrides. `proxies`
     are the networks whose X-Forwarded-For is trusted. `shared` is this machine's URL on the local
-    network, used for share links on pages opened through localhost.
+    network, used for share links on pages opened through localhost. A `local_only` server rejects
+    requests for any other host name, such as those of a website that resolves to this machine.
     """
 
     prefix: str = ""
     proxies: tuple[IpNetwork, ...] = ()
     shared: str = ""
+    local_only: bool = False
 
     def apply(self, environ: WSGIEnvironment) -> None:
         """Set the URL prefix and the real client address in a request's WSGI environment."""

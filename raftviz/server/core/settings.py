@@ -8,7 +8,7 @@ import re
 import sys
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from platformdirs import user_data_path
@@ -99,6 +99,17 @@ class Settings:
             _yes_or_no(environment, "RAFTVIZ_NETWORK_BUTTON"),
             log == "json",
         )
+
+    @classmethod
+    def for_program(cls, environment: Mapping[str, str]) -> Settings:
+        """Return the settings for a server that runs the user's program. Raises Error.
+
+        It listens on loopback, cannot be opened to the network, and stores nothing, whatever
+        `environment` says.
+        """
+        kept = {name: environment.get(name, "") for name in ("RAFTVIZ_PORT", "RAFTVIZ_OPEN")}
+        fixed = {"RAFTVIZ_DATA": "none", "RAFTVIZ_NETWORK_BUTTON": "no"}
+        return replace(cls.from_environment(kept | fixed), deployment=Deployment(local_only=True))
 
 
 def _yes_or_no(environment: Mapping[str, str], name: str) -> bool:

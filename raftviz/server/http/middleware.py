@@ -10,7 +10,7 @@ from typing import Any
 from wsgiref.types import StartResponse, WSGIEnvironment
 
 from raftviz.server.core.errors import ErrorCode, RequestError, internal_error
-from raftviz.server.core.proxy import Deployment
+from raftviz.server.core.proxy import Deployment, is_local
 
 _HOST = re.compile(r"[A-Za-z0-9.-]{1,253}(:\d{1,5})?|\[[0-9A-Fa-f:.]{2,45}\](:\d{1,5})?")
 
@@ -80,6 +80,9 @@ class SecurityMiddleware:
             ours = [(name, value) for name, value in ours if name.lower() not in present]
             return start_response(status, headers + ours, *more)
 
+        if self._deployment.local_only and not is_local(environ.get("HTTP_HOST", "")):
+            start("403 Forbidden", [("Content-Type", "application/json")])
+            return [_error_body(RequestError(ErrorCode.FORBIDDEN, kind="lab.page.local"))]
         size = environ.get("CONTENT_LENGTH") or "0"
         if size.isdigit() and int(size) > self._body_bytes:
             _log.warning("rejected a request body of %s bytes", size[:20])

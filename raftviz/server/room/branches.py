@@ -18,6 +18,7 @@ from raftviz.engine.journal import CommandLogItem
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.event_store import IN_MEMORY, EventStore
+from raftviz.server.room.programs import coverage
 from raftviz.server.wire.broadcasts import BranchInfo, LogUpdate
 from raftviz.server.wire.responses import CatchUp, EventPage, SessionInfo, Snapshot
 from raftviz.server.wire.serialize import ITEMS_PER_BATCH, Encoded, Say, WireEvent, encode_event
@@ -226,7 +227,7 @@ class Branch:
 
     def to_json(self) -> BranchInfo:
         """Describe the branch for the browser."""
-        return {
+        info: BranchInfo = {
             "id": self.id,
             "name": self.name,
             "parent": self.parent,
@@ -238,6 +239,8 @@ class Branch:
             "did": self.first_command,
             "log": list(self.log) if len(self.log) <= MAX_SENT_LOG_ENTRIES else None,
         }
+        found = coverage(self.simulation)
+        return info if found is None else {**info, "coverage": found}
 
 
 class Branches:
@@ -259,6 +262,11 @@ class Branches:
 
     def __iter__(self) -> Iterator[Branch]:
         return iter(self._all.values())
+
+    @property
+    def next_id(self) -> str:
+        """The id of the next branch to be added."""
+        return f"b{self.fork_count + 1}"
 
     def get(self, branch_id: str) -> Branch:
         """Return the branch with the given id. Raises RequestError if there is none."""
@@ -292,7 +300,7 @@ class Branches:
         simulation = parent.simulation.fork(at=at)
         simulation.max_events = self._limits.events_per_command
         return Branch(
-            id=f"b{self.fork_count + 1}",
+            id=self.next_id,
             name=f"What if {self._next_number()}",
             simulation=simulation,
             parent=parent.id,
@@ -325,6 +333,12 @@ class Branches:
         """Register a branch created by `fork`."""
         self.fork_count += 1
         self._all[branch.id] = branch
+
+    def replace(self, root: Branch) -> list[Branch]:
+        """Make `root` the only branch, and return the removed ones. Its id must be `next_id`."""
+        removed, self._all, self.active = list(self), {}, root
+        self.add(root)
+        return removed
 
     def activate(self, branch: Branch) -> Branch | None:
         """Make `branch` active.

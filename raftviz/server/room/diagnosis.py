@@ -10,7 +10,7 @@ from collections.abc import Callable, Generator
 from typing import TypedDict
 
 from raftviz.engine.diagnosis import WaitAnswer
-from raftviz.narrate import describe_resolution, describe_wait, wait_sources, wire
+from raftviz.narrate import describe_resolution, describe_wait, sentence, wait_sources, wire
 from raftviz.server.core.errors import internal_error
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.room.branches import Branch
@@ -57,6 +57,8 @@ def serialize_wait(answer: WaitAnswer) -> Wait:
 
 def explain_idle(simulation: Simulation) -> Say:
     """Return the serialized sentence that explains why the cluster is idle."""
+    if not simulation.description.explains_waits:
+        return wire(sentence("lab.idle"))
     (cluster,) = (each for each in simulation.waiting() if each.about == ("cluster",))
     return wire(describe_wait(cluster.reason.said))
 
@@ -80,6 +82,8 @@ class DiagnosisCache:
         Raises Error if `branch` has no such event.
         """
         simulation = branch.simulation
+        if not simulation.description.explains_waits:
+            return {"ok": True, "branch": branch.id, "seq": seq, "waits": []}
         at_head = seq == len(simulation.event_log)
         key = (weakref.ref(simulation), seq, simulation.now_us if at_head else 0)
         found = self._cache.get(key)
@@ -107,6 +111,8 @@ class PrecomputedWaits(TypedDict):
 
 def precompute_waits(branch: Branch) -> PrecomputedWaits:
     """Precompute, for an offline page, what is blocked and why after each event of a branch."""
+    if not branch.simulation.description.explains_waits:
+        return {"last": branch.last, "waits": Encoded([]), "changes": []}
     last = min(len(branch.simulation.event_log), MAX_PRECOMPUTED_EVENTS)
     indexes: dict[str, int] = {}
     changes = []

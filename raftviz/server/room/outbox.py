@@ -8,6 +8,7 @@ from raftviz.errors import Error
 from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.room.branches import Branch, Branches
 from raftviz.server.room.playback import Playback
+from raftviz.server.room.programs import coverage
 from raftviz.server.wire.broadcasts import (
     BranchUpdate,
     Broadcast,
@@ -126,6 +127,8 @@ class Outbox:
             "playing": self._playback.to_json(),
             "log": branch.take_log_update(),
         }
+        if found := coverage(simulation):
+            payload["coverage"] = found
         branch.sent = last
         self.time_passed = False
         self._pending.append(FrameMessage("frame", payload))

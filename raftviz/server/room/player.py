@@ -12,6 +12,7 @@ from raftviz.server.room.branches import Branch, Branches
 from raftviz.server.room.diagnosis import explain_idle
 from raftviz.server.room.outbox import Outbox
 from raftviz.server.room.playback import Playback
+from raftviz.server.room.programs import faults
 from raftviz.server.room.quota import RoomQuota
 from raftviz.server.wire.broadcasts import StopReason
 from raftviz.server.wire.responses import PlaybackResponse
@@ -135,11 +136,13 @@ class RoomPlayer:
             if self._quota.remaining <= 0:
                 why = "limit"
                 break
-            violations_before = len(simulation.violations)
+            violations_before, faults_before = len(simulation.violations), len(faults(simulation))
             simulation.run_to(min(target, simulation.now_us + SLICE_US), EVENTS_PER_SLICE)
             self._quota.collect(branch)
             if len(simulation.violations) > violations_before:
                 why = "violation"
+            elif len(faults(simulation)) > faults_before:
+                why = "fault"
             elif self._is_idle(branch):
                 why = "quiet"
             if (

@@ -25,7 +25,9 @@ from raftviz.server.room.classroom import Classroom, apply_class_request
 from raftviz.server.room.outbox import Outbox, RoomMessage
 from raftviz.server.room.playback import Playback
 from raftviz.server.room.player import SECONDS_PER_SLICE, RoomPlayer
+from raftviz.server.room.programs import problems, require_offered, require_writable
 from raftviz.server.room.quota import RoomQuota
+from raftviz.server.room.reload import Reload
 from raftviz.server.wire.challenges import DecideResponse, GoalsResponse
 from raftviz.server.wire.requests import (
     ClassRequest,
@@ -56,6 +58,9 @@ from raftviz.server.wire.responses import (
 from raftviz.session import Moment
 
 _log = logging.getLogger("raftviz.room")
+
+Change = ControlRequest | Reload
+"""A request that goes through a room's queue."""
 
 RequestResult = Response | Error
 """The outcome of a request: its response, or the error that rejected it."""
@@ -109,9 +114,7 @@ class Room:
         self._stopwatch = stopwatch
         self.lock = TaskLock()
         """Held while the room is read or updated, so that nobody sees half of a command."""
-        self._queue: deque[tuple[ControlRequest, Callable[[RequestResult], None], Job | None]] = (
-            deque()
-        )
+        self._queue: deque[tuple[Change, Callable[[RequestResult], None], Job | None]] = deque()
         self._unanswered = 0
         """Number of requests that the running `update` has taken from the queue."""
         self.quota = RoomQuota(server_quota, self.branches)
@@ -199,7 +202,7 @@ class Room:
 
     # Writing
 
-    def submit(self, request: ControlRequest, callback: Callable[[RequestResult], None]) -> None:
+    def submit(self, request: Change, callback: Callable[[RequestResult], None]) -> None:
         """Queue a request. A later `update` calls `callback` once with the result.
 
         The request runs as part of the current job. Raises RequestError if the queue is full.
@@ -301,7 +304,11 @@ class Room:
                 break
         return results
 
-    def _execute(self, request: ControlRequest, now: float) -> Response:
+    def _execute(self, request: Change, now: float) -> Response:
+        if isinstance(request, Do | Play | Fork):
+            require_writable(self.active.simulation)
+        if isinstance(request, Reload):
+            return self._reload(request, now)
         if isinstance(request, Do):
             return self._evict_branches(self._do(request, now))
         if isinstance(request, Decide):
@@ -328,6 +335,24 @@ class Room:
                 request, self.classroom, self._outbox, self._limits, self.active.id
             )
         raise TypeError(request)
+
+    def _reload(self, request: Reload, now: float) -> BranchResponse:
+        """Replace all branches with a replay of the active one on the reloaded program."""
+        branch, message = request.replay(self.branches)
+        self._outbox.flush()
+        removed = self.branches.replace(branch)
+        for each in removed:
+            self.quota.release_branch(each)
+        branch.sent = branch.last
+        branch.take_log_update()
+        for each in reversed(removed):  # Children first, so that the page never has an orphan.
+            self._outbox.queue_branch(branch, each)
+            each.release()
+        if problems(branch.simulation):
+            self._player.pause()
+        self._player.after_command(branch, False, now)
+        self._outbox.queue_notice("info", message)
+        return {"ok": True, "branch": branch.id}
 
     def _drop(self, branch_id: str, now: float) -> BranchResponse:
         """Remove a branch, first switching to its parent if it is active."""
@@ -361,6 +386,7 @@ class Room:
         branch, at = self.resolve_point(request.at)
         if self.attempt:
             self.attempt.check_move(request.command, branch, at)
+        require_offered(branch.simulation, request.command)
         self.quota.check_available()
         forks = branch.lesson or at < branch.last
         with interruptible(True):  # The simulation rolls back a command that is interrupted.

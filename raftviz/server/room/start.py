@@ -10,6 +10,7 @@ from raftviz.engine.core.clock import from_ms
 from raftviz.server.core.errors import serialize_error
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.branches import Branch
+from raftviz.server.room.programs import program_info, require_writable
 from raftviz.server.wire.responses import SessionInfo
 from raftviz.session import cluster
 from raftviz.simulation import Simulation
@@ -42,6 +43,7 @@ def library_lesson_id(session: SessionInfo) -> str | None:
 
 def copy_of(session: SessionInfo, branch: Branch, seq: int, limits: Limits) -> RoomStart:
     """Return the initial state for a new room that continues from event `seq` of another room's branch."""
+    require_writable(branch.simulation)
     simulation = branch.simulation.fork(at=seq)
     simulation.max_events = limits.events_per_command
     own = Branch("main", "Main", simulation, encoded=branch.encoded.until(seq))
@@ -53,7 +55,8 @@ def describe_session(
 ) -> SessionInfo:
     """Return the session description for the browser."""
     properties = CHECK_SUITES[simulation.description.check_suite].promises
-    return {
+    program = program_info(simulation)
+    description: SessionInfo = {
         "kind": kind,
         "title": title,
         "nodes": list(simulation.node_ids),
@@ -66,6 +69,7 @@ def describe_session(
             {"name": each.name, "text": each.text, "source": each.source} for each in properties
         ],
     }
+    return description if program is None else {**description, "program": program}
 
 
 def _microseconds(milliseconds: float | list[float]) -> int | list[int]:

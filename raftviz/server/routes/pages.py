@@ -7,6 +7,7 @@ import re
 from collections.abc import Mapping
 
 import flask
+from werkzeug.wrappers import Response
 
 from raftviz.engine.core.settings import DEFAULT_TIMING
 from raftviz.lessons import Lesson
@@ -199,6 +200,14 @@ def blueprint(
         return flask.render_template("embed.html", kind=kind, lesson=found, title=title, **context)
 
     return pages
+
+
+def redirect_home_to_sandbox() -> Response | None:
+    """Redirect the home page to the sandbox, on a server that exists to show one program."""
+    if flask.request.endpoint != "pages.home":
+        return None
+    query = flask.request.query_string.decode("ascii", "ignore")
+    return flask.redirect(flask.url_for("pages.sandbox") + (f"?{query}" if query else ""))
 
 
 def parse_sandbox_query(query: Mapping[str, str]) -> SandboxConfig:

@@ -15,6 +15,7 @@ import flask_socketio
 
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
+from raftviz.server.content.program import LocalProgram
 from raftviz.server.core import errors
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.errors import ErrorCode, ErrorResponse, RemoteRoomError, RequestError
@@ -27,6 +28,7 @@ from raftviz.server.http.visitors import visitor
 from raftviz.server.manager.cleanup import Cleanup
 from raftviz.server.manager.loader import RoomLoader
 from raftviz.server.manager.metrics import Metrics
+from raftviz.server.manager.program_rooms import ProgramRooms
 from raftviz.server.manager.registry import RoomRegistry, room_gone_error
 from raftviz.server.patches import OVERSIZE, connection_of, unread_packets
 from raftviz.server.room.room import Room
@@ -61,6 +63,7 @@ class Dispatcher:
         frame_packer: FramePacker,
         metrics: Metrics,
         scheduler: Scheduler,
+        program: LocalProgram | None = None,
     ) -> None:
         self._io = socketio
         self._rooms = rooms
@@ -85,6 +88,9 @@ class Dispatcher:
             clock,
             self._reload_room,
         )
+        self.program_rooms = program and ProgramRooms(
+            program, socketio, rooms, limits, self._room_tasks.wake
+        )
         self._handlers = Handlers(
             socketio,
             rooms,
@@ -94,6 +100,7 @@ class Dispatcher:
             self._room_tasks,
             self._loader,
             self.cleanup,
+            self.program_rooms,
         )
         self._peers = self._create_relay(frame_packer) if rooms.shared else None
         socketio.on_event("connect", self._connect)

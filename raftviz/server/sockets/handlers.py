@@ -19,9 +19,11 @@ from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.http.teacher_key import key_required_error
 from raftviz.server.manager.cleanup import Cleanup
 from raftviz.server.manager.loader import RoomLoader
+from raftviz.server.manager.program_rooms import ProgramRooms
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.branches import sanitize_name
 from raftviz.server.room.diagnosis import DiagnosisCache
+from raftviz.server.room.programs import require_built_in
 from raftviz.server.room.report import class_csv, class_report
 from raftviz.server.room.room import RequestResult, Room
 from raftviz.server.room.start import RoomStart, copy_of, library_lesson_id
@@ -83,7 +85,9 @@ class Handlers:
         room_tasks: RoomTasks,
         loader: RoomLoader,
         cleanup: Cleanup,
+        program_rooms: ProgramRooms | None = None,
     ) -> None:
+        self._program_rooms = program_rooms
         self._io = socketio
         self._rooms = rooms
         self._lesson_library = lesson_library
@@ -146,7 +150,9 @@ class Handlers:
         if isinstance(request, Record):
             return self._record(room, request)
         if isinstance(request, Compare):
-            return self._variants.compare(room.branches.get(request.branch), request)
+            branch = room.branches.get(request.branch)
+            require_built_in(branch.simulation, "lab.page.variant")
+            return self._variants.compare(branch, request)
         if isinstance(request, Why):
             return self._waits.explain(room.branches.get(request.branch), request.seq)
         if isinstance(request, Goals):
@@ -218,7 +224,10 @@ class Handlers:
             return self.start_saved(session)
         if request.draft is not None:
             return self._drafts.start(request.draft, request.solution)
-        return start_sandbox(request.sandbox or {}, self._limits)
+        config = request.sandbox or {}
+        if self._program_rooms and "protocol" not in config:
+            return self._program_rooms.start(config)
+        return start_sandbox(config, self._limits)
 
     def start_saved(self, session: Mapping[str, object]) -> RoomStart:
         """Replay a saved session in time slices, and return the initial room state."""
@@ -238,6 +247,7 @@ class Handlers:
     def _record(self, room: Room, request: Record) -> RecordResponse:
         """Convert a branch to lesson source text in time slices, and return it in a response."""
         branch = room.branches.get(request.branch)
+        require_built_in(branch.simulation, "lab.page.record")
         title = sanitize_name(request.title, self._limits) or room.session["title"]
         name = lessons.id_of(title)
         lang = narrate.require_language(request.lang)

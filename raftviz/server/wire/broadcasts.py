@@ -16,7 +16,7 @@ from raftviz.server.core.errors import SerializedError, serialize_error
 from raftviz.server.wire.requests import PollDefinition, Position
 from raftviz.server.wire.serialize import Encoded, Say, WireEvent
 
-StopReason = Literal["quiet", "violation", "limit"]
+StopReason = Literal["quiet", "violation", "fault", "limit"]
 NoticeLevel = Literal["info", "warn", "error"]
 
 
@@ -38,6 +38,13 @@ class LogUpdate(TypedDict):
     done: list[CommandLogItem]
 
 
+class Coverage(TypedDict):
+    """The properties that a program's reports do not support so far, and whether it has saved."""
+
+    notChecked: list[str]
+    saves: bool
+
+
 class Frame(TypedDict):
     """The events of a branch from `first` to `last`. There are none if only time has passed."""
 
@@ -48,6 +55,7 @@ class Frame(TypedDict):
     now: int
     playing: PlaybackState
     log: LogUpdate
+    coverage: NotRequired[Coverage]
 
 
 class BranchInfo(TypedDict):
@@ -57,6 +65,7 @@ class BranchInfo(TypedDict):
     name: str
     parent: str | None
     at: int | None
+    coverage: NotRequired[Coverage]
     last: int
     """The last event that has been broadcast."""
     now: int

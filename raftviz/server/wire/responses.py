@@ -42,6 +42,19 @@ class Replayed(TypedDict):
     differs: list[str]
 
 
+class ProgramInfo(TypedDict):
+    """The source of a run that does not use a built-in protocol.
+
+    Only a live program has a `name`. `unsupported` lists the commands that the run refuses, and
+    `needSaves` those that it refuses until the program has saved.
+    """
+
+    name: str
+    source: Literal["live", "recording", "trace"]
+    unsupported: list[str]
+    needSaves: list[str]
+
+
 class SessionInfo(TypedDict):
     """The description of a room's session: everything but the events."""
 
@@ -60,6 +73,7 @@ class SessionInfo(TypedDict):
     challengeKey: NotRequired[ChallengeKey]
     """Stored with the room, and removed by `public_session` before a client sees it."""
     draft: NotRequired[bool]
+    program: NotRequired[ProgramInfo]
     replayed: NotRequired[Replayed]
     warning: NotRequired[dict[str, str]]
     """Why the run's initial state is unreachable, in each language."""

@@ -13,7 +13,9 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NoReturn, NotRequired, TypedDict
 
 from raftviz.engine.core.events import Event
-from raftviz.narrate import describe_event, wire
+from raftviz.lab.faults import fault_problem
+from raftviz.narrate import describe_event, languages, wire
+from raftviz.protocols import event_data as ev
 from raftviz.utils.yielding import batches, yield_between, yield_point
 
 _PLACEHOLDER = secrets.token_hex(16)
@@ -87,6 +89,9 @@ def wire_event(event: Event, lookup: Callable[[int], Event]) -> WireEvent:
     sentence = describe_event(event, lookup)
     if sentence is not None:
         payload["say"] = wire(sentence)
+    if fault := event.data_if(ev.PROGRAM_FAILED):
+        error = fault_problem(fault)
+        payload["data"] = {**fault, "said": {lang: error.localize(lang) for lang in languages()}}
     return payload
 
 

@@ -98,7 +98,8 @@ export function createChooser(choose, leave) {
       }
       anchor = from;
       const branches = model.branches.filter(({ id }) => id !== model.branch);
-      const rules = recorded
+      const onlyBranches = recorded || model.session.program;
+      const rules = onlyBranches
         ? []
         : ruleSetsOf(model.protocol).map((name) =>
             choice(name, t(`compare.rules.${name}`), t(`compare.rules.${name}.hint`), chosen === name),
@@ -113,7 +114,7 @@ export function createChooser(choose, leave) {
       root.replaceChildren(
         html('h2', { id: 'compare-title', text: t('compare.title') }),
         html('p', { class: 'compare-hint', text: t('compare.lead') }),
-        ...(recorded ? [] : [protocols(model, chosen)]),
+        ...(onlyBranches ? [] : [protocols(model, chosen)]),
         ...(others.length ? [group('compare-branches', t('compare.branches'), others)] : []),
         ...(rules.length ? [group('compare-rules', t('compare.rules'), rules)] : []),
         ...(chosen ? [closingButton(t('compare.leave'), leave, { class: 'quiet' })] : []),

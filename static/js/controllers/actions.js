@@ -185,17 +185,18 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
   }
 
   /**
-   * Shows a notice if this page is a viewer, because only a presenter may advance time.
-   * @returns {boolean} Whether this page is a viewer.
+   * Shows a notice if this page cannot advance time, because it is a viewer or the run is a trace.
+   * @returns {boolean} Whether the run is read-only for this page.
    */
-  function rejectIfViewer() {
-    if (store.role() === 'presenter') return false;
-    showNotice(t('note.watching'));
+  function rejectIfReadOnly() {
+    const isTrace = store.session()?.program?.source === 'trace';
+    if (store.role() === 'presenter' && !isTrace) return false;
+    showNotice(t(isTrace ? 'lab.trace.end' : 'note.watching'));
     return true;
   }
 
   function requestPlay() {
-    if (rejectIfViewer()) return;
+    if (rejectIfReadOnly()) return;
     const comparison = uiState.parallelRun?.pending ? { beside: true } : {};
     room.ask('play', { rate: player.rate(), ...comparison }).catch(showError);
   }
@@ -226,7 +227,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     const done = await sendCommand({ advance: Math.floor((minTimeout / 1000) * IDLE_SKIP_FRACTION) });
     if (done) undoHistory.begun(done.last);
     player.seekSeq(player.journal().last());
-    play();
+    if (!player.journal().events.some(({ kind }) => kind === 'program_failed')) play();
   }
 
   function pause() {
@@ -244,7 +245,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     stopPlayback();
     const target = adjacentEvent(player.journal(), player.seq(), direction);
     if (target === null) {
-      if (direction > 0 && !store.lesson() && !rejectIfViewer())
+      if (direction > 0 && !store.lesson() && !rejectIfReadOnly())
         void sendCommand({ step: 1 }, uiState.parallelRun?.pending ? () => t('note.step.beside') : undefined);
       return;
     }
@@ -280,6 +281,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
       showNotice(explainNoMoment(kind, player.journal().head(), protocol));
     } else if (mark) jump(() => player.seek(mark.p));
     else if (store.lesson()) showNotice(t(`note.${kind}.none`));
+    else if (store.session()?.program?.source === 'trace') showNotice(t('lab.trace.end'));
     else if (timers === 'manual') showNotice(t(`note.${kind}.manual`));
     else if (store.role() === 'presenter') runUntilNext(kind);
     else showNotice(t(`note.${kind}.yet`));
@@ -335,7 +337,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
       else lessonPlayer.next(now());
       return;
     }
-    if (rejectIfViewer()) return;
+    if (rejectIfReadOnly()) return;
     stopPlayback();
     try {
       const any = await undoHistory[which]();

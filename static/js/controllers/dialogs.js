@@ -88,7 +88,7 @@ export function createDialogs(source, dispatch, store) {
 
   /** @param {(compare: import('../compare/compare.js').Compare) => void} callback */
   function withComparison(callback) {
-    const nothingElse = recorded && store.branches().length < 2;
+    const nothingElse = (recorded || store.session()?.program) && store.branches().length < 2;
     if (uiState.room && !nothingElse) comparison.use(callback);
   }
 

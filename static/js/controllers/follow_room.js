@@ -166,6 +166,17 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     page.welcome(response);
   }
 
+  /**
+   * Returns to the virtual time that was on screen before the program was reloaded, or to a later fault.
+   * @param {number|null} time Null if the cursor was at the end.
+   */
+  function resumeAfterReload(time) {
+    uiState.question = uiState.selection = null; // They refer to events of the old run.
+    const { events } = player.journal();
+    if (time === null || events.some(({ kind }) => kind === 'program_failed')) return;
+    player.seekSeq(events.findLast((event) => event.time <= time)?.seq ?? player.journal().first);
+  }
+
   function onEvents() {
     page.onRunChanged();
     autosave.scheduleSave();
@@ -205,7 +216,11 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
       onEvents();
     },
     switched() {
+      const old = player.journal();
+      const time = player.atHead() ? null : old.timeAt(player.p());
+      const isReload = store.session()?.program?.source === 'live' && !cursors.isOnKnown();
       if (!fetchingEarlier || !cursors.isOnActive()) cursors.take(store.journal());
+      if (isReload && store.branches().length === 1) resumeAfterReload(time);
       if (store.playing().on && !store.lesson() && player.atHead()) player.live(now());
       onEvents();
     },

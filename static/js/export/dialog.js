@@ -189,6 +189,7 @@ export function createExportDialog(source) {
     show() {
       if (dialog.open) return;
       model = source.model();
+      editButton.hidden = Boolean(model.session.program);
       content = createExportContent(source, model, options.typedRange);
       options.suggestRange(Math.floor(model.time / 1000));
       void refresh();

@@ -155,6 +155,8 @@ export function createOptions(changed) {
       if (!hasStep && chosen.span === 'step') chosen.span = 'screen';
       for (const radio of radios()) {
         radio.disabled = radio.value === 'step' && !hasStep;
+        if (radio.value === 'lesson' && radio.parentElement)
+          radio.parentElement.hidden = Boolean(model.session.program);
         radio.checked = chosen[choiceOf(radio)] === radio.value;
       }
       withLegend.checked = chosen.legend;

@@ -145,7 +145,7 @@ export function createShare({ model, ask, draft, openExport, teach }) {
         return;
       }
       const now = model();
-      teachButton.hidden = now.role === 'viewer';
+      teachButton.hidden = now.role === 'viewer' || now.session.program?.source === 'live';
       const target = {
         origin: sharedBaseUrl(),
         room: now.room,

@@ -95,6 +95,23 @@ export function rowRoute(from, to, lane, { obstacles, center }) {
   return { start, control: { x: x + 2 * reach, y: (start.y + end.y) / 2 }, end };
 }
 
+/**
+ * Returns the path of a message that a node sends to itself: a small loop on the side that faces the other nodes.
+ * @param {Box} card
+ * @param {Box} _to The same card.
+ * @param {number} lane The offset from the loop's center line, px.
+ * @param {{center: Point}} space
+ * @returns {Route}
+ */
+export function loopRoute(card, _to, lane, { center }) {
+  const middle = centerOf(card);
+  const edge = exitPoint(card, middle, center);
+  const length = distance(middle, edge);
+  const [dx, dy] = [(edge.x - middle.x) / length, (edge.y - middle.y) / length];
+  const beside = (/** @type {number} */ offset) => ({ x: edge.x - dy * offset, y: edge.y + dx * offset });
+  return { start: beside(2 * lane), control: lerp(middle, edge, 1 + (10 * lane) / length), end: beside(-2 * lane) };
+}
+
 /** @param {string[]} ids @returns {Array<[string, string]>} Every pair of nodes, once. */
 export const pairsOf = (ids) =>
   ids.flatMap((a, i) => ids.slice(i + 1).map((b) => /** @type {[string, string]} */ ([a, b])));

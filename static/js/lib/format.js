@@ -132,6 +132,8 @@ export function entryLabel(entry, { keyLength, ranges: runs } = NO_ABBREVIATION)
   }
   if (entry.delete !== undefined) return `del ${shortenKey(entry.delete)}`;
   if (entry.cas) return `cas ${shortenKey(entry.cas.key)}: ${value(entry.cas.expected)}→${value(entry.cas.value)}`;
+  if (entry.read !== undefined) return `read ${shortenKey(entry.read)}`;
+  if (entry.other !== undefined) return entry.other;
   if (entry.configuration) {
     const { members: now, old } = entry.configuration;
     return [old, now]
@@ -180,11 +182,12 @@ export function messageLabel(message) {
  * @returns {string} A summary of the key fields, for example "term 2" or "+1 entry · prev 0/0".
  */
 export function messageDetail(message, withIndexes = true) {
+  if (message.opaque) return t('fact.term', { term: message.term });
   const parts = [];
   if (message.type === 'AppendEntries' && !message.reply) {
     const entries = Array.isArray(message.entries) ? message.entries.length : 0;
     parts.push(entries ? t('message.entries', { count: entries }) : t('message.heartbeat'));
-    if (withIndexes) parts.push(`prev ${message.prevLogIndex}/${message.prevLogTerm}`);
+    if (withIndexes && 'prevLogIndex' in message) parts.push(`prev ${message.prevLogIndex}/${message.prevLogTerm}`);
   } else if (withIndexes && message.type === 'AppendEntries' && message.success && message.matchIndex !== undefined) {
     parts.push(`match ${message.matchIndex}`);
   } else if (message.type === 'InstallSnapshot' && !message.reply) {

@@ -46,6 +46,8 @@ import { t } from './i18n.js';
  * @property {string[]} disk
  * @property {string[]} options The names of all the protocol's options.
  * @property {Record<string, string>} mistakes The injectable bugs, each with the property that it violates.
+ * @property {import('../types.js').Program} [program] Present if the nodes are not built in.
+ * @property {string[]} [refused] The commands that the program does not accept at present.
  */
 
 /** The default protocol. */
@@ -58,6 +60,40 @@ const DEFAULT_PROTOCOL = 'raft';
 export function protocolNamed(name) {
   return PROTOCOLS[name ?? DEFAULT_PROTOCOL] ?? PROTOCOLS[DEFAULT_PROTOCOL];
 }
+
+/** Each program's protocol before and after its first save. @type {WeakMap<object, Protocol[]>} */
+const programProtocols = new WeakMap();
+
+/**
+ * @param {import('../types.js').Session} session
+ * @param {boolean} [saves] Whether the session's program has saved.
+ * @returns {Protocol} The session's protocol. A program runs Raft without options, bugs or admin commands.
+ */
+export function protocolOf({ cluster, program }, saves = false) {
+  const named = protocolNamed(cluster?.protocol);
+  if (!program) return named;
+  const { unsupported, needSaves } = program;
+  const stages =
+    programProtocols.get(program) ??
+    [[...unsupported, ...needSaves], unsupported].map((refused) => ({
+      ...named,
+      orders: [],
+      options: [],
+      mistakes: {},
+      program,
+      refused,
+    }));
+  programProtocols.set(program, stages);
+  return stages[Number(saves)];
+}
+
+/**
+ * @param {Protocol} protocol
+ * @param {string} command A command name.
+ * @returns {boolean} Whether the run's program refuses the command. A trace refuses all of them.
+ */
+export const isRefused = ({ program, refused = [] }, command) =>
+  program?.source === 'trace' || refused.includes(command);
 
 /** @param {Protocol} protocol @returns {string|null} The protocol's display name; null for the default protocol. */
 export const nonDefaultName = ({ name }) => (name === DEFAULT_PROTOCOL ? null : t(`protocol.${name}`));
@@ -139,21 +175,22 @@ export const ROLE_NAMES = /** @type {import('../types.js').Role[]} */ (
   ['leading', 'asking', 'listening'].flatMap((kind) => Object.keys(ROLES).filter((role) => ROLES[role].kind === kind))
 );
 
-/** The protocol of each message type. No two protocols share a type. @type {Record<string, Protocol>} */
-const PROTOCOL_BY_MESSAGE = Object.fromEntries(
+/** The protocol of each message type. No two protocols share a type. @type {Map<string, Protocol>} */
+const PROTOCOL_BY_MESSAGE = new Map(
   Object.values(PROTOCOLS).flatMap((protocol) => Object.keys(protocol.messages).map((type) => [type, protocol])),
 );
 
 /** @param {string} type A message type. @returns {Purpose} */
-export const purposeOf = (type) => PROTOCOL_BY_MESSAGE[type]?.messages[type] ?? 'tells';
+export const purposeOf = (type) => PROTOCOL_BY_MESSAGE.get(type)?.messages[type] ?? 'tells';
 
 const HEARTBEATS = new Set(Object.values(PROTOCOLS).map(({ heartbeat }) => heartbeat));
 
 /** @param {import('../types.js').Message} message @returns {boolean} Whether the message is a heartbeat. */
-export const isHeartbeat = ({ type, reply, entries }) => !reply && HEARTBEATS.has(type) && !entries?.length;
+export const isHeartbeat = ({ type, reply, entries, opaque }) =>
+  !reply && !opaque && HEARTBEATS.has(type) && !entries?.length;
 
 /** @param {string} type A message type. @returns {Protocol} */
-export const protocolOfMessage = (type) => PROTOCOL_BY_MESSAGE[type] ?? PROTOCOLS[DEFAULT_PROTOCOL];
+export const protocolOfMessage = (type) => PROTOCOL_BY_MESSAGE.get(type) ?? PROTOCOLS[DEFAULT_PROTOCOL];
 
 /**
  * @param {Protocol} protocol
@@ -194,4 +231,5 @@ const PROTOCOL_COMMANDS = new Set(Object.values(PROTOCOLS).flatMap(({ orders }) 
  * @param {string} command A command name.
  * @returns {boolean} Whether the protocol supports the command. Most commands work with every protocol.
  */
-export const supportsCommand = ({ orders }, command) => !PROTOCOL_COMMANDS.has(command) || orders.includes(command);
+export const supportsCommand = (protocol, command) =>
+  !isRefused(protocol, command) && (!PROTOCOL_COMMANDS.has(command) || protocol.orders.includes(command));

@@ -74,7 +74,15 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
  * The kinds of notice that begin or end a lasting problem but have no `lasts` field.
  * @type {Record<string, boolean|undefined>}
  */
-const LASTS = { 'room.unsaved': true, 'room.saved': false };
+const LASTS = {
+  'room.unsaved': true,
+  'room.saved': false,
+  'lab.page.reload_failed': true,
+  'lab.page.reloaded.skipped': true,
+  'lab.page.reloaded': false,
+  'lab.page.reloaded.branches': false,
+  'lab.page.reloaded.fault': false,
+};
 
 /** How long a request waits for the room to be joined before it fails as offline, ms. */
 const JOIN_TIMEOUT = 10_000;

@@ -61,7 +61,8 @@ function applyMessage(known, event) {
     before.term !== null && message.term > before.term
       ? { ...UNKNOWN_PEER, term: before.term, commitIndex: before.commitIndex }
       : before;
-  const update = (message.reply ? REPLIES : REQUESTS)[message.type]?.(message, base) ?? {};
+  const read = message.opaque ? undefined : (message.reply ? REPLIES : REQUESTS)[message.type];
+  const update = read?.(message, base) ?? {};
   return { ...known, [message.from]: { ...base, term: message.term, ...update, at: event.time, seq: event.seq } };
 }
 

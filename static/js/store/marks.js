@@ -61,6 +61,12 @@ function commandMark(command) {
   return { kind: 'command', label: hasTranslation(key) ? t(key) : name };
 }
 
+/** @param {number} term @returns {Pick<Mark, 'kind'|'label'>} */
+const electionMark = (term) => ({ kind: 'election', label: term > 1 ? t('fact.term', { term }) : t('mark.election') });
+
+/** @param {WireEvent} event @returns {string} A key for a program's commit. Only the first node's gets a mark. */
+const commitKey = ({ data }) => `commit ${data.to}`;
+
 /** @type {Record<string, (event: WireEvent, known: Set<string>) => Pick<Mark, 'kind'|'label'|'ballot'>|null>} */
 const RULES = {
   role_changed({ data }) {
@@ -71,10 +77,7 @@ const RULES = {
     if (data.why === 'higher_term') return { kind: 'term', label: t('fact.term', { term: data.term }) };
     return null;
   },
-  term_changed({ data }) {
-    if (data.why !== 'election') return null;
-    return { kind: 'election', label: data.to > 1 ? t('fact.term', { term: data.to }) : t('mark.election') };
-  },
+  term_changed: ({ data }) => (data.why === 'election' ? electionMark(data.to) : null),
   vote_changed: ({ data }) => (data.why === 'own' ? { kind: 'election', label: t('mark.election') } : null),
   link_changed({ data }, known) {
     if (Boolean(data.cut) === known.has(`${data.from}>${data.to}`)) return null;
@@ -84,7 +87,9 @@ const RULES = {
     const writes = data.request && data.request.op !== 'read' && data.request.op !== 'get';
     return writes ? { kind: 'write', label: t('mark.write') } : null;
   },
-  index_changed({ data }) {
+  index_changed(event, known) {
+    const { data } = event;
+    if (data.why === 'reported' && known.has(commitKey(event))) return null;
     return isDecided(data) && data.to > data.from ? { kind: 'commit', label: t('mark.commit') } : null;
   },
   configuration_changed(event, known) {
@@ -98,7 +103,11 @@ const RULES = {
   snapshot_installed: () => ({ kind: 'snapshot', label: t('mark.installed') }),
   crashed: () => ({ kind: 'crash', label: t('mark.crash') }),
   restarted: () => ({ kind: 'restart', label: t('mark.restart') }),
-  voted: ({ data, node }) => (data.granted && data.for !== node ? { kind: 'vote', label: t('mark.vote') } : null),
+  voted({ data, node }) {
+    if (data.for !== node) return data.granted ? { kind: 'vote', label: t('mark.vote') } : null;
+    // A program does not say why its term changed, so its vote for itself marks the election.
+    return data.why === 'reported' ? electionMark(data.term) : null;
+  },
   command: ({ data }) => commandMark(data.command),
   invariant_violated: ({ data }) => ({ kind: 'violation', label: propertyName(String(data.property)) }),
 };
@@ -135,6 +144,7 @@ export function addMark(marks, event, p, known) {
     else known.delete(key);
   }
   if (!mark) return;
+  if (mark.kind === 'commit' && event.data.why === 'reported') known.add(commitKey(event));
   const last = marks[marks.length - 1];
   const isSimilar = last && last.kind === mark.kind && last.node === mark.node && last.label === mark.label;
   if (isSimilar && p - last.p <= COMMAND_GAP) return;

@@ -6,7 +6,7 @@
  */
 
 import { ALL_MOMENTS } from '../lib/moment_kinds.js';
-import { protocolNamed } from '../lib/protocol.js';
+import { isRefused, protocolOf } from '../lib/protocol.js';
 import { readStored } from '../lib/storage.js';
 import { positionAt } from './bisect.js';
 import { branchOrigin } from './branch_origin.js';
@@ -222,7 +222,8 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
   const p = player.p();
   const view = journal.viewAt(player.seq());
   const session = store.session() ?? NO_SESSION;
-  const protocol = protocolNamed(session.cluster?.protocol);
+  const coverage = session.program && store.branches().find(({ id }) => id === store.active())?.coverage;
+  const protocol = protocolOf(session, coverage?.saves);
   const isViewer = store.role() === 'viewer';
   const follows = !store.lesson() && (store.playing().on || isViewer) && !(isViewer && uiState.classroom.following);
   const { timeWindows, round, phone, override, ...chosen } = uiState;
@@ -243,6 +244,7 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     ...shown,
     partial: shown.timeWindow !== shown.whole || journal.first > 1,
     protocol,
+    coverage,
     view,
     previous: previousView(store, player, lessonPlayer),
     time: journal.timeAt(p),
@@ -276,7 +278,9 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     live: player.following() && store.playing().on,
     role: store.role(),
     may: (command) =>
-      maySendCommand(uiState.classroom, store.role(), command) && (session.challenge?.allow.includes(command) ?? true),
+      !isRefused(protocol, command) &&
+      maySendCommand(uiState.classroom, store.role(), command) &&
+      (session.challenge?.allow.includes(command) ?? true),
     behind: follows && !player.atHead() && !lessonPlayer.playing() ? store.journal().last() - player.seq() : 0,
     branches: store.branches(),
     branch: store.active(),

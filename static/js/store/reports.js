@@ -102,7 +102,7 @@ export const REPLIES = {
   // A granted pre-vote echoes the request's term.
   PreVote: ({ voteGranted }, known) => (voteGranted ? { term: known.term } : {}),
   AppendEntries({ success, matchIndex, reason }, known) {
-    if (success) return { role: 'follower', ...withMatchIndex(known, matchIndex) };
+    if (success) return { role: 'follower', ...withMatchIndex(known, matchIndex ?? 0) };
     return reason === 'prev_missing' || reason === 'prev_conflict' ? { role: 'follower' } : { role: null };
   },
   InstallSnapshot: ({ term, requestTerm, lastIncludedIndex }, known) =>

@@ -17,7 +17,7 @@
 /**
  * @typedef {object} SavedRun
  * @property {'raftviz-session'} format
- * @property {1|2} version A run in browser storage may still have version 1.
+ * @property {1|2|3} version Version 3 has a recording or a trace. A run in browser storage may still have version 1.
  * @property {string} [title]
  * @property {string} [lesson]
  * @property {Record<string, any>} cluster
@@ -43,10 +43,12 @@ function savedBranch({ id, name, parent, at, log, last }) {
  */
 export function savedRun(session, branches, moment) {
   if (!session?.cluster || !branches.length || !branches.every(({ log }) => log)) return null;
+  // Only the server has the answers that a running program has given since the room opened.
+  if (session.program?.source === 'live') return null;
   const { title, lesson, cluster } = session;
   return {
     format: 'raftviz-session',
-    version: 2,
+    version: session.program ? 3 : 2,
     ...(title && { title }),
     ...(lesson && { lesson: lesson.id }),
     cluster,

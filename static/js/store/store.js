@@ -126,14 +126,14 @@ export function createStore(texts = null) {
   }
 
   /** @type {Store['frame']} */
-  function frame({ branch, events, now, last: reached, playing: state, log }) {
+  function frame({ branch, events, now, last: reached, playing: state, log, coverage }) {
     let journal = journals.get(branch);
     if (!journal) {
       journal = createJournal();
       journals.set(branch, journal);
     }
     journal.append(events, now);
-    updateBranch(branch, { last: events.length ? reached : journal.last(), now });
+    updateBranch(branch, { last: events.length ? reached : journal.last(), now, ...(coverage && { coverage }) });
     mergeLog(branch, log);
     if (branch === active && state) playing = state;
   }

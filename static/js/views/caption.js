@@ -6,6 +6,7 @@
  */
 
 import { attr, hide, html, text } from '../lib/dom.js';
+import { inputOf, outputOf } from '../lib/program.js';
 import { hasLeaders } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
 import { createHeadlines } from './parts/narration.js';
@@ -18,7 +19,8 @@ import { currentConfiguration } from './parts/roles.js';
  * @returns {import('../lib/i18n.js').TranslationKey} The hint to show until there is an event to narrate.
  */
 function openingHint({ role, session, protocol }) {
-  if ('recorded' in document.body.dataset) return 'caption.recorded';
+  if ('recorded' in document.body.dataset || (session.program && session.program.source !== 'live'))
+    return 'caption.recorded';
   if (role === 'viewer') return 'caption.watch';
   if (!hasLeaders(protocol)) return 'caption.propose';
   return session.timers === 'manual' ? 'caption.manual' : 'caption.free';
@@ -50,6 +52,7 @@ export function createCaption(root, dispatch) {
   ]);
   const hint = html('p', { class: 'caption-hint', hidden: true });
   const sentence = html('span', { class: 'caption-text' });
+  const output = html('samp', { class: 'caption-output', hidden: true });
   const button = html(
     'button',
     {
@@ -58,7 +61,10 @@ export function createCaption(root, dispatch) {
       hidden: true,
       onclick: () => event && dispatch({ type: 'why', question: { kind: 'event', seq: event.seq } }),
     },
-    [sentence, html('span', { class: 'caption-why', text: t('tab.why') })],
+    [
+      html('span', { class: 'caption-lines' }, [sentence, output]),
+      html('span', { class: 'caption-why', text: t('tab.why') }),
+    ],
   );
   root.append(joint, hint, button);
 
@@ -78,6 +84,13 @@ export function createCaption(root, dispatch) {
     const isQuiet = (/** @type {NonNullable<typeof event>} */ { kind, data }) =>
       kind === 'invariant_violated' || (kind === 'command' && 'settle' in data.command && model.session.challenge);
     event = isFree ? headlines(model).find((each) => each.seq > model.origin.seq && !isQuiet(each)) : undefined;
+    const input = event && model.session.program && inputOf(model, event);
+    const printed = event?.kind === 'program_output' ? event : input && outputOf(model, input, event?.node ?? null);
+    // Output is shown with the input that produced it, unless it is a line of a trace that has no input.
+    if (event === printed && input?.kind !== 'command') event = input;
+    const quoted = printed && printed !== event && printed.seq <= model.seq ? printed.data.text.trim() : '';
+    hide(output, !quoted);
+    text(output, quoted.replaceAll('\n', ' ⏎ '));
     const words = (event && model.explain(event)?.text) ?? '';
     hide(button, !words);
     hide(hint, !isFree || Boolean(words));

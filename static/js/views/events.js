@@ -82,6 +82,7 @@ const FILTERS = [
       'link_changed',
       'option_changed',
       'checked',
+      'program_failed',
       'invariant_violated',
     ],
   ],

@@ -116,16 +116,17 @@ export function createHeader(root, dispatch) {
   function drawTitle(model) {
     const { session, nodes, protocol } = model;
     const inClass = isInClass(model);
-    const { lesson } = session;
+    const { lesson, program } = session;
     hide(plainTitle, Boolean(lesson) && !inClass);
     hide(lessonButton, !lesson || inClass);
     hide(clusterButton, Boolean(lesson) || inClass);
-    text(plainTitle, lesson ? session.title : t('home.sandbox'));
+    text(plainTitle, program?.name || (lesson || program ? session.title : t('home.sandbox')));
     text(lessonTitle, session.title);
-    // The server renders a draft's page without its lesson.
-    if (session.draft) document.title = `${session.title} · raftviz`;
-    attr(title, 'aria-label', lesson ? null : sandboxTitle(session.nodes.length, protocol));
-    text(cluster, t('header.cluster', { protocol: t(`protocol.${protocol.name}`), count: nodes.length }));
+    // The server renders a draft's page without its lesson, and a sandbox's without its program.
+    if (session.draft || program) document.title = `${program?.name || session.title} · raftviz`;
+    attr(title, 'aria-label', lesson || program ? null : sandboxTitle(session.nodes.length, protocol));
+    const source = program ? t(`lab.source.${program.source}`) : t(`protocol.${protocol.name}`);
+    text(cluster, t('header.cluster', { protocol: source, count: nodes.length }));
     text(number, lesson && !recorded && !session.draft ? t('header.number', { number: lesson.number }) : '');
   }
 
@@ -141,8 +142,9 @@ export function createHeader(root, dispatch) {
         text(connection, t(`connection.${watching ? 'watching' : state}`));
       }
       const inClass = isInClass(model);
-      hide(brand, inClass);
-      hide(plainBrand, !recorded && !inClass);
+      const hasNoHome = inClass || model.session.program?.source === 'live';
+      hide(brand, hasNoHome);
+      hide(plainBrand, !recorded && !hasNoHome);
       hide(inspect, inClass);
       hide(share, !model.room || recorded || inClass);
       hide(save, !model.room || Boolean(model.session.lesson) || inClass);

@@ -9,6 +9,7 @@ import { createWhenIdle } from '../lib/idle.js';
 import { createBackToNow } from './back_to_now.js';
 import { createDesk } from './desk.js';
 import { createCaption } from './caption.js';
+import { createFault } from './fault.js';
 import { createHeader } from './header.js';
 import { createLegend } from './legend.js';
 import { createLesson } from './lesson.js';
@@ -70,6 +71,7 @@ const VIEWS = Object.freeze([
   ['stage-notes', createBugNotice],
   ['stage-observer', createObserverBanner],
   ['violation', createViolation],
+  ['fault', createFault],
   ['caption', createCaption],
   ['lesson', createLesson],
   ['tabs', createTabs],

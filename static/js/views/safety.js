@@ -8,6 +8,7 @@
 import { attr, createButton, html, text, toggle } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { propertyName, propertyText } from '../lib/property_names.js';
+import { isRefused } from '../lib/protocol.js';
 import { displayedRunKey } from '../lib/shown_run.js';
 import { t } from '../lib/i18n.js';
 import { icon } from './parts/icons.js';
@@ -45,13 +46,15 @@ export function createSafety(root, dispatch) {
   );
   const verdict = html('p', { class: 'lamp-verdict', role: 'status' });
   const checkSection = html('div', { class: 'lamp-judge wrap-row' }, [check, verdict]);
+  const uncheckedNote = html('p', { class: 'hint', text: t('lab.not_checked.why') });
   root.append(
     html('div', { class: 'panel-scroll', tabindex: 0, role: 'group', 'aria-label': t('safety.title') }, [
       checkSection,
       list,
+      uncheckedNote,
     ]),
   );
-  /** @type {Map<string, {item: HTMLElement, why: HTMLElement, go: HTMLButtonElement, ask: HTMLButtonElement}>} */
+  /** @type {Map<string, Record<'item'|'why'|'go'|'ask'|'unchecked', HTMLElement>>} */
   const rows = new Map();
   /** The first violation of each property. @type {Map<string, WireEvent>} */
   const violations = new Map();
@@ -76,11 +79,13 @@ export function createSafety(root, dispatch) {
       const event = violations.get(name);
       if (event) dispatch({ type: 'why', question: { kind: 'event', seq: event.seq } });
     });
+    const unchecked = html('span', { class: 'lamp-unchecked hint', text: t('lab.not_checked'), hidden: true });
     const item = html('li', { class: 'lamp-row' }, [
       html('details', {}, [
         html('summary', { class: 'row' }, [
           html('span', { class: 'lamp', 'aria-hidden': 'true' }, [icon('check'), icon('close')]),
           html('span', { class: 'lamp-name', text: propertyName(name) }),
+          unchecked,
         ]),
         html('p', { class: 'lamp-text' }, [
           propertyText(property),
@@ -91,7 +96,7 @@ export function createSafety(root, dispatch) {
       html('div', { class: 'lamp-ways' }, [go, ask]),
     ]);
     list.append(item);
-    rows.set(name, { item, why, go, ask });
+    rows.set(name, { item, why, go, ask, unchecked });
   }
 
   /** @param {Model} model */
@@ -126,18 +131,22 @@ export function createSafety(root, dispatch) {
     scan(model);
     const pastVerdicts = verdicts.filter((event) => event.seq <= model.seq);
     const latest = pastVerdicts[pastVerdicts.length - 1];
-    for (const [name, { item, why, go, ask }] of rows) {
+    const notChecked = model.coverage?.notChecked ?? [];
+    uncheckedNote.hidden = notChecked.length === 0;
+    for (const [name, { item, why, go, ask, unchecked }] of rows) {
       const event = violations.get(name);
       const isViolated = Boolean(event && event.seq <= model.seq);
+      const isUnknown = notChecked.includes(name) || (name === ON_REQUEST && !latest);
       /** @type {PropertyStatus} */
-      const status = isViolated ? 'broken' : name === ON_REQUEST && !latest ? 'unknown' : 'holds';
+      const status = isViolated ? 'broken' : isUnknown ? 'unknown' : 'holds';
+      unchecked.hidden = status !== 'unknown' || !model.coverage;
       toggle(item, 'broken', isViolated);
       attr(item, 'data-light', status);
       attr(item, 'aria-label', t(`safety.${status}`, { name: propertyName(name) }));
       text(why, isViolated && event ? verdictText(model, event) : '');
       go.hidden = ask.hidden = !isViolated;
     }
-    check.hidden = model.role === 'viewer';
+    check.hidden = model.role === 'viewer' || isRefused(model.protocol, 'check') || notChecked.includes(ON_REQUEST);
     checkSection.hidden = check.hidden && !latest;
     text(
       verdict,

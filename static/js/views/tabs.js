@@ -67,7 +67,9 @@ export function createTabs(root, dispatch) {
   });
 
   /** Returns whether a tab has nothing to offer yet. @param {string} id @param {Model} model */
-  function isAbsent(id, { screen, branches }) {
+  function isAbsent(id, { screen, branches, session: { program } }) {
+    if (id === 'panel-compare' && program) return branches.length < 2;
+    if (id === 'branches' && program?.source === 'trace') return true;
     if (id !== 'branches' && id !== 'panel-compare') return screen.absent.includes(id);
     return branches.length < 2 && (recorded || screen.hidden.includes('tools'));
   }
@@ -118,7 +120,15 @@ export function createTabs(root, dispatch) {
     const fits =
       !short.matches && !(small.matches && inspect) && !(narrow.matches && model.nodes.length > MAX_PINNED_ON_PHONE);
     const pinned = screen.pinned && fits && !model.compare && !(inspect && tab === 'state');
-    const key = [inspect, tab, pinned, screen.hidden, branches.length, violation !== null].join();
+    const key = [
+      inspect,
+      tab,
+      pinned,
+      screen.hidden,
+      branches.length,
+      violation !== null,
+      model.session.program?.source,
+    ].join();
     if (key === drawnKey) return;
     drawnKey = key;
     text(tabOf('branches').badge, branches.length > 1 ? ` ${branches.length}` : '');

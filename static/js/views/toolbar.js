@@ -58,6 +58,9 @@ function partitionFault(model) {
 function crashFault(model) {
   const target = crashTarget(model);
   const node = target?.named ? target.crash : null;
+  if (model.session.program?.source === 'live' && !model.coverage?.saves) {
+    return { shown: model.role === 'presenter', label: t('trouble.crash'), hint: t('lab.no_saves'), commands: [] };
+  }
   return {
     shown: target !== null && model.may('crash'),
     label: node ? t('trouble.crash.node', { node }) : t('trouble.crash'),
@@ -230,7 +233,7 @@ export function createToolbar(root, dispatch) {
     toggle(write, 'primary', !challenge);
     hide(bugs, !model.may('option'));
     hide(more, Boolean(challenge) || !CLASS_COMMANDS.some(model.may));
-    hide(undo, model.role !== 'presenter' || challenge?.kind === 'node');
+    hide(undo, model.role !== 'presenter' || challenge?.kind === 'node' || model.session.program?.source === 'trace');
     attr(more, 'data-active', model.tool !== 'select');
     hide(scope, !model.compare);
     text(scope, t(model.parallelRun ? 'trouble.both' : 'trouble.left'));

@@ -11,6 +11,7 @@ import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { causesOf, questionText, sourceEvent } from './parts/causes.js';
 import { comparisonTable, sourceCitations } from './parts/comparison_table.js';
+import { programOutput } from './parts/program_output.js';
 import { explainRejection } from './parts/rejections.js';
 import { waitingSection } from './parts/waiting.js';
 import { whenVisible } from './parts/when_visible.js';
@@ -81,7 +82,9 @@ export function createWhy(root, dispatch) {
     const causes = origin ? causesOf(model, origin) : [];
     const chain = causes.filter((event) => model.explain(event));
     const isTruncated = (causes.at(-1)?.cause ?? model.first) < model.first;
-    const rejection = explainRejection(model, causes);
+    // Only a built-in protocol's reasons are known.
+    const { program } = model.session;
+    const rejection = program ? null : explainRejection(model, causes);
     const { found, problem } = model.waits?.branch === model.branch ? model.waits : { found: [], problem: null };
     const at = 'at' in question ? question.at : 0;
     const { scrollTop } = body;
@@ -97,9 +100,11 @@ export function createWhy(root, dispatch) {
             html(
               'ol',
               { class: 'why-chain' },
-              chain.map((event, index) =>
-                chainItem(model, event, index === 0, index === chain.length - 1 && !isTruncated),
-              ),
+              chain.map((event, index) => {
+                const item = chainItem(model, event, index === 0, index === chain.length - 1 && !isTruncated);
+                item.append((program && programOutput(model, event, chain[index - 1])) ?? '');
+                return item;
+              }),
             ),
             ...(isTruncated ? [html('p', { class: 'empty', text: t('why.before') })] : []),
           ]
@@ -145,6 +150,7 @@ export function createWhy(root, dispatch) {
     const { question } = model;
     const isLoaded = model.explain !== undefined && model.events.length > 0;
     const { waits } = model;
+    askAllButton.hidden = Boolean(model.session.program);
     seq = model.seq;
     const at = question && 'at' in question ? question.at : seq;
     const now = at === seq ? 'here' : at > seq && model.playing ? 'ahead' : 'elsewhere';

@@ -287,7 +287,7 @@ const COMMAND_NAMES = { add: 'add_node', remove: 'remove_node', force: 'force_ne
 export function isSupported(protocol, act) {
   if (act === 'bugs') return Object.keys(protocol.mistakes).length > 0;
   if (act === 'rules') return hasRules(protocol);
-  if (act === 'protocol') return !('recorded' in document.body.dataset);
+  if (act === 'protocol') return !protocol.program && !('recorded' in document.body.dataset);
   return supportsCommand(protocol, COMMAND_NAMES[act] ?? act);
 }
 

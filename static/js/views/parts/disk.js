@@ -51,6 +51,8 @@ export function unwrittenFields(node) {
 export function diskState(node) {
   if (!node.disk) return null;
   if (node.stalled) return 'stalled';
+  // Nothing is known about the disk in a trace, or of a program that does not save.
+  if (node.fault !== undefined && node.disk.term === 0 && node.disk.lastIndex === 0) return null;
   return unwrittenFields(node).length > 0 ? 'unwritten' : 'written';
 }
 

@@ -21,11 +21,12 @@ const NODE_COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 export const isRecorded = () => 'recorded' in document.body.dataset;
 
 /** Returns whether the page can start a class. @param {Model} model */
-export const canTeach = ({ room, role, classroom }) =>
-  Boolean(room) && !isRecorded() && role !== 'viewer' && !classroom.taught;
+export const canTeach = ({ room, role, classroom, session }) =>
+  Boolean(room) && !isRecorded() && session.program?.source !== 'live' && role !== 'viewer' && !classroom.taught;
 
 /** Creates a line with the protocol options in effect; null if there is nothing to report. @param {Model} model */
 function optionsLine({ protocol, view }) {
+  if (protocol.program) return null;
   const overrides = describeNodeOverrides(view);
   const summary = describeRules(protocol, view.options, overrides);
   const title = [t('transport.options'), ...activeRules(view.options), ...overrides].join('\n');
@@ -96,7 +97,8 @@ export function clusterMenu(model) {
     optionsLine(model),
   ]);
   if (isRecorded()) return [facts];
-  const form = html('form', { class: 'dropdown-group dropdown-form', action: urlOf('/sandbox') }, [
+  const isLive = model.session.program?.source === 'live';
+  const protocols = [
     html('p', { class: 'dropdown-title hint', text: t('header.new.protocol') }),
     choices(
       t('header.new.protocol'),
@@ -104,6 +106,9 @@ export function clusterMenu(model) {
       Object.values(PROTOCOLS).map(({ name }) => [name, t(`protocol.${name}`)]),
       model.protocol.name,
     ),
+  ];
+  const form = html('form', { class: 'dropdown-group dropdown-form', action: urlOf('/sandbox') }, [
+    ...(isLive ? [] : protocols),
     html('p', { class: 'dropdown-title hint', text: t('header.new.nodes') }),
     choices(
       t('header.new.nodes'),
@@ -113,6 +118,7 @@ export function clusterMenu(model) {
     ),
     html('button', { class: 'primary', type: 'submit', text: t('header.new') }),
   ]);
+  if (isLive) return [form, facts];
   const options = dropdownGroup([dropdownItem(t('header.new.options'), urlOf('/#sandbox'))]);
   return [form, options, siteLinks(), facts];
 }
@@ -154,7 +160,9 @@ export function overflowMenu(model, dispatch, { isPhone, isProjecting, togglePro
       presents && item('talk.notes', { type: 'notes' }, 'V'),
     ]),
     dropdownGroup([
-      !model.session.challenge && item('guess.toggle', { type: 'predict' }, 'P', model.guess !== null),
+      !model.session.challenge &&
+        !model.session.program &&
+        item('guess.toggle', { type: 'predict' }, 'P', model.guess !== null),
       (gradual || hidden.length > 0 || (inLesson && model.everything)) &&
         item(model.everything ? 'screen.less' : 'screen.everything', { type: 'everything' }),
     ]),

@@ -23,6 +23,7 @@ const MAX_ROWS = 300;
 function outcomeText(model, arrow, revealedSeq) {
   const end = arrow.endSeq !== null && arrow.endSeq <= revealedSeq ? model.event(arrow.endSeq) : null;
   if (!end) return t('diagram.list.flies');
+  if (arrow.why === 'unseen') return t('lost.unseen');
   return t(arrow.end === 'dropped' ? 'diagram.list.lost' : 'diagram.list.arrives', { time: milliseconds(end.time) });
 }
 

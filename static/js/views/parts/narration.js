@@ -39,6 +39,7 @@ const HEADLINE_KINDS = new Set([
   'disk_restored',
   'client_gave_up',
   'checked',
+  'program_output',
 ]);
 
 /** Reasons for a commit index advance that involve counting a majority. */
@@ -77,7 +78,8 @@ export function isHeadline(event, at = () => undefined) {
   if (kind === 'configuration_changed') {
     return data.why === 'truncated' || (data.why === 'appended' && !isFromLeaderAppend(event, at));
   }
-  if (kind === 'index_changed') return data.what === 'commitIndex' && QUORUM_REASONS.has(data.why);
+  if (kind === 'index_changed')
+    return data.what === 'commitIndex' && (QUORUM_REASONS.has(data.why) || data.why === 'reported');
   if (kind === 'term_changed') return data.why === 'election';
   // Starting an election is less important than the reason for it.
   if (kind === 'restarted') return at(event.seq - 1)?.kind !== 'disk_restored';

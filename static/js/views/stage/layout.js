@@ -5,7 +5,7 @@
  */
 
 import { placeRing } from '../../geometry/ring.js';
-import { ringRoute, rowRoute } from '../../geometry/routes.js';
+import { loopRoute, ringRoute, rowRoute } from '../../geometry/routes.js';
 import { minRowsHeight, placeRows, rowsFit } from '../../geometry/rows.js';
 import { connectedGroups, ringOrder } from '../../geometry/sides.js';
 import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
@@ -31,7 +31,7 @@ import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
  * @property {'ring'|'rows'} arrangement The arrangement in use. It may differ from a request that cannot fit.
  * @property {Record<string, Box>} boxes The card of each node.
  * @property {import('../../geometry/ring.js').Card} card The shape and size of all cards, before scaling.
- * @property {(from: string, to: string) => Route} route Returns the path of a message between two different nodes.
+ * @property {(from: string, to: string) => Route} route Returns the path of a message between two nodes.
  * @property {(a: string, b: string) => Route} link Returns the center line between the two lanes of a link.
  * @property {import('../../geometry/message_path.js').Point} center The middle of the space in which messages travel.
  * @property {Box} clientArea The space reserved for clients.
@@ -102,7 +102,10 @@ export function computeLayout(ids, size, options = {}) {
     /** @type {Record<string, Record<string, Route>>} */
     const routes = Object.fromEntries(ids.map((id) => [id, Object.create(null)]));
     return (from, to) =>
-      (routes[from][to] ??= (ring ? ringRoute : rowRoute)(boxes[from], boxes[to], lane, { ...space, sides }));
+      (routes[from][to] ??= (from === to ? loopRoute : ring ? ringRoute : rowRoute)(boxes[from], boxes[to], lane, {
+        ...space,
+        sides,
+      }));
   };
   return {
     ...space,

@@ -4,8 +4,9 @@
  * @module views/stage/menu_items
  */
 
-import { clockRate } from '../../lib/format.js';
+import { clockRate, value as printed } from '../../lib/format.js';
 import { lastIndex } from '../../lib/log.js';
+import { faultLabel } from '../../lib/program.js';
 import { hasRules, supportsCommand, termText } from '../../lib/protocol.js';
 import { topicOfSelection } from '../../lib/why_topic.js';
 import { t } from '../../lib/i18n.js';
@@ -53,7 +54,7 @@ import { challengeNodeItems, nodeMenuItems, quickNodeItems } from './node_menu_i
 function nodeMenu(model, id) {
   const node = model.view.nodes[id];
   if (!node) return null;
-  const role = t(`role.${node.crashed ? 'crashed' : node.state}`);
+  const role = node.fault ? faultLabel(node.fault) : t(`role.${node.crashed ? 'crashed' : node.state}`);
   const summary = [
     !node.crashed && node.paused ? t('menu.paused', { role }) : role,
     termText(model.protocol, node.term),
@@ -79,7 +80,7 @@ function nodeDetails(model, id) {
   if (own) details.push(t('menu.own', { rules: own }));
   if (node.backup)
     details.push(t('menu.backup', { term: termText(model.protocol, node.backup.term), last: node.backup.lastIndex }));
-  return details.filter(Boolean);
+  return [...details.filter(Boolean), ...ownFields(node.show)];
 }
 
 /**
@@ -113,10 +114,13 @@ function messageMenu(model, id) {
       from: message.from,
       to: message.to,
     }),
-    summary: [termText(model.protocol, message.term), ...fields].join(' · '),
+    summary: [termText(model.protocol, message.term), ...fields, ...ownFields(message.extra)].join(' · '),
     items: messageMenuItems(message.id),
   };
 }
+
+/** @param {Record<string, any>|null} [fields] @returns {string[]} The fields that a program added, as text. */
+const ownFields = (fields) => Object.entries(fields ?? {}).map(([name, value]) => `${name} ${printed(value)}`);
 
 /**
  * Formats a message field for the context menu. Lists and state machines are shown by their size.
@@ -187,7 +191,8 @@ function isOffered(model, { action, commands = [], form }) {
   const names = form ? [FORM_COMMANDS[form]] : commands.flatMap((command) => Object.keys(command));
   if (!names.every((name) => supportsCommand(model.protocol, name))) return false;
   if (form === 'rules' && !hasRules(model.protocol)) return false;
-  const isRestricted = model.role === 'viewer' || Boolean(model.session.challenge);
+  const { challenge, program } = model.session;
+  const isRestricted = model.role === 'viewer' || Boolean(challenge) || program?.source === 'trace';
   return !isRestricted || (names.length > 0 && names.every(model.may));
 }
 

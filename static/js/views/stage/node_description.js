@@ -6,6 +6,7 @@
 
 import { milliseconds } from '../../lib/format.js';
 import { lastIndex } from '../../lib/log.js';
+import { faultLabel } from '../../lib/program.js';
 import { supportersOf, roleStyle, isAsking, termText, voteOf } from '../../lib/protocol.js';
 import { t } from '../../lib/i18n.js';
 import { describeHeard, heardCommit, heardTerm } from '../parts/heard_text.js';
@@ -42,7 +43,7 @@ export function describeNode(id, model) {
     phaseLabel(node),
     termText(model.protocol, node.term),
     vote ? t('node.voted', { whom: vote.whom ?? t('node.nobody') }) : '',
-    voteCountText(status, node),
+    model.protocol.program ? '' : voteCountText(status, node),
     node.snapshot
       ? t('node.log.snapshot', { last: lastIndex(node), index: node.snapshot.index })
       : t('node.log', { last: lastIndex(node) }),
@@ -67,7 +68,7 @@ export function accessibleName({ id, node, status, replaced, member, scene }) {
   const whom = vote?.whom ?? '–';
   const fields = [
     id,
-    roleLabels(replaced ? 'replaced' : status, member, node)[0],
+    node.fault ? faultLabel(node.fault) : roleLabels(replaced ? 'replaced' : status, member, node)[0],
     termText(scene.protocol, heardTerm(node)),
     vote && (vote.name === 'vote' ? t('node.vote', { whom }) : `${vote.name} ${whom}`),
     t('node.commit', { index: heardCommit(node) }),
@@ -77,7 +78,7 @@ export function accessibleName({ id, node, status, replaced, member, scene }) {
   return joinClauses(
     fields.filter(Boolean).join(' '),
     lastContactText(node),
-    voteCountText(status, node),
+    scene.protocol.program ? '' : voteCountText(status, node),
     ...iconDescriptions(node),
     isAtStake ? t('card.alarm', { index: scene.violation?.entry?.index ?? 0 }) : '',
   );

@@ -51,8 +51,9 @@ const nameOf = ({ protocol }, index) => t(protocol.owned ? 'card.slot' : 'card.i
 /** @param {Line} line @param {number} width @returns {Line} The end of a line. */
 const endOf = (line, width) => ({ ...line, x: line.x + line.width - width, width });
 
-/** @param {Card} card @returns {boolean} Whether the card shows the votes it has collected. */
-const showsVotes = ({ node, status, scene }) => isAsking(status) && node.heard === undefined && !scene.isPoll;
+/** @param {Card} card @returns {boolean} Whether the card shows the votes it has collected. A program reports none. */
+const showsVotes = ({ node, status, scene }) =>
+  isAsking(status) && node.heard === undefined && !scene.isPoll && !scene.protocol.program;
 
 /** @param {Card} card @returns {boolean} Whether the node's election timer is running. */
 export const hasTimer = ({ node, scene }) =>

@@ -5,6 +5,7 @@
  */
 
 import { t } from '../../../lib/i18n.js';
+import { faultLabel } from '../../../lib/program.js';
 import { isAsking, roleStyle, termColor, termText } from '../../../lib/protocol.js';
 import { whyTopic } from '../../../lib/why_topic.js';
 import { heardTerm } from '../../parts/heard_text.js';
@@ -62,7 +63,9 @@ export function fitName(id, max, size) {
 /** @param {Card} card @returns {string[]} Labels for the role, longest first. */
 function roleTexts({ node, status, replaced, member, scene: { protocol } }) {
   // The phase and the pause have their own marks.
-  const labels = roleLabels(replaced ? 'replaced' : status, member, { ...node, phase: undefined, paused: false });
+  const labels = node.fault
+    ? [faultLabel(node.fault), t('lab.fault.short')]
+    : roleLabels(replaced ? 'replaced' : status, member, { ...node, phase: undefined, paused: false });
   if (protocol.name === 'zab' && !replaced && (status === 'leader' || status === 'follower')) {
     labels.unshift(t(`card.zab.${status}`));
   }

@@ -9,6 +9,7 @@ import { t } from '../../../lib/i18n.js';
 import { entryAt, lastIndex, snapshotIndex } from '../../../lib/log.js';
 import { termColor, termText } from '../../../lib/protocol.js';
 import { whyTopic } from '../../../lib/why_topic.js';
+import { diskState } from '../../parts/disk.js';
 import { heardCommit } from '../../parts/heard_text.js';
 import { MIN_FONT_SIZE, centered, field, firstFit, group, grow, label, measure, path, rect } from './marks.js';
 import { round, title, truncate } from './marks.js';
@@ -152,7 +153,7 @@ export function drawCell(card, index, box) {
     violation?.entry?.index === index &&
     !isSameEntry(entry, violation.entry, protocol) &&
     (committed || violation.nodes.includes(id));
-  const unwritten = !node.crashed && index > (node.disk?.lastIndex ?? Infinity);
+  const unwritten = !node.crashed && index > (node.disk?.lastIndex ?? Infinity) && diskState(node) !== null;
   const command = entryLabel(entry);
   const attributes = {
     class: box.width < 20 ? 'card-cell card-sliver' : 'card-cell',

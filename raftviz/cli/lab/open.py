@@ -1,0 +1,69 @@
+"""The `lab open` command, which opens the sandbox on the user's program."""
+
+from __future__ import annotations
+
+import argparse
+import json
+import os
+from collections.abc import Callable
+
+from raftviz.cli.lab.arguments import add_program, program_from
+from raftviz.cli.options import Subparsers, add_subcommand
+from raftviz.cli.serve import parse_port
+from raftviz.errors import Error, format_user_value
+
+_BOOTSTRAP = (
+    "import sys; sys.path.insert(0, sys.argv[1]); import app; "
+    "from raftviz.cli.lab.open import serve_program; serve_program(app.wsgi.server, sys.argv[2])"
+)
+"""Code for the server's interpreter. It imports app.py first, so that eventlet can monkey-patch."""
+
+
+def register(commands: Subparsers) -> None:
+    """Register the `open` subcommand."""
+    command = add_subcommand(commands, "open", "open the sandbox on your node in the browser")
+    add_program(command)
+    command.add_argument(
+        "--watch", action="append", default=[], metavar="FILE",
+        help="reload your node and replay the commands whenever this file changes (can be repeated)",
+    )  # fmt: skip
+    command.add_argument("--nodes", type=int, default=3, help="number of nodes (default: 3)")
+    command.add_argument("--seed", type=int, default=1, help="seed for all randomness (default: 1)")
+    command.add_argument("--port", type=parse_port, help="port to listen on (default: 5000)")
+    command.set_defaults(run=_open)
+
+
+def _open(arguments: argparse.Namespace) -> int:
+    from raftviz.server.content.sandbox import parse_sandbox
+    from raftviz.server.core.paths import WEB
+    from raftviz.server.launch import exec_python
+
+    parse_sandbox({"nodes": arguments.nodes, "seed": arguments.seed})
+    for path in arguments.watch:
+        if not os.path.isfile(path):
+            raise Error(kind="lab.page.watch", where="--watch", path=format_user_value(path))
+    with program_from(arguments) as program:
+        settings = {
+            "program": program.to_json(),
+            "nodes": arguments.nodes,
+            "seed": arguments.seed,
+            "ordered": arguments.ordered,
+            "watched": [os.path.abspath(path) for path in arguments.watch],
+        }
+    environment = dict(os.environ)
+    if arguments.port is not None:
+        environment["RAFTVIZ_PORT"] = str(arguments.port)
+    # -P keeps the user's own modules, such as a json.py next to the node, out of the server.
+    exec_python(["-P", "-c", _BOOTSTRAP, str(WEB), json.dumps(settings)], environment)
+
+
+def serve_program(server: Callable[..., object], text: str) -> None:
+    """Serve the program that the JSON `text` describes, with eventlet's `wsgi.server`."""
+    from raftviz.lab_runner.process import ProcessProgram
+    from raftviz.server import run
+    from raftviz.server.content.program import LocalProgram
+
+    settings = json.loads(text)
+    program = ProcessProgram.from_json(settings.pop("program"))
+    watched = tuple(settings.pop("watched"))
+    run(server, find_addresses=None, program=LocalProgram(program, watched=watched, **settings))

@@ -1,0 +1,78 @@
+"""What a room may do with a run of the user's program, a recording of one, or a trace."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from raftviz.engine.core.events import Event
+from raftviz.errors import CommandError
+from raftviz.lab import Program, ProgramSimulation
+from raftviz.server.wire.broadcasts import Coverage
+from raftviz.server.wire.responses import ProgramInfo
+from raftviz.simulation import Simulation
+
+NEED_SAVES = ("crash", "wipe", "backup", "restore")
+"""Commands that make sense only for a program that saves its state."""
+
+
+def program_info(simulation: Simulation) -> ProgramInfo | None:
+    """Describe a run's program for the browser. Return None for a built-in protocol."""
+    program = simulation.description.program
+    if program is None:
+        return None
+    running = live_program(simulation)
+    return {
+        "name": running.name if running else "",
+        "source": "trace" if is_trace(simulation) else "live" if running else "recording",
+        "unsupported": [
+            *sorted(simulation.description.unsupported),
+            *(["duplicate"] if program.get("ordered") else []),
+        ],
+        "needSaves": list(NEED_SAVES),
+    }
+
+
+def coverage(simulation: Simulation) -> Coverage | None:
+    """Return what a program's reports so far allow. Return None for a built-in protocol."""
+    if not isinstance(simulation, ProgramSimulation):
+        return None
+    return {"notChecked": list(simulation.not_checked), "saves": "save" in simulation.reported}
+
+
+def is_trace(simulation: Simulation) -> bool:
+    """Return whether a run was imported from a trace."""
+    return bool((simulation.description.program or {}).get("trace"))
+
+
+def live_program(simulation: Simulation) -> Program | None:
+    """Return the running program that answers a run's inputs, if there is one."""
+    return simulation.tree.program if isinstance(simulation, ProgramSimulation) else None
+
+
+def faults(simulation: Simulation) -> list[Event]:
+    """Return the events at which a run's program failed."""
+    return list(simulation.faults) if isinstance(simulation, ProgramSimulation) else []
+
+
+def problems(simulation: Simulation) -> list[Event]:
+    """Return a run's safety violations and program faults."""
+    return [*simulation.violations, *faults(simulation)]
+
+
+def require_writable(simulation: Simulation) -> None:
+    """Raise CommandError for a trace, which can be neither continued nor forked."""
+    if is_trace(simulation):
+        raise CommandError(kind="trace.readonly")
+
+
+def require_built_in(simulation: Simulation, kind: str) -> None:
+    """Raise a CommandError of the given `kind` unless the run uses a built-in protocol."""
+    if simulation.description.program is not None:
+        raise CommandError(kind=kind)
+
+
+def require_offered(simulation: Simulation, command: Mapping[str, object]) -> None:
+    """Raise CommandError if `command` tests the persistence of a program that has never saved."""
+    found = coverage(simulation)
+    if found is not None and not found["saves"] and any(name in command for name in NEED_SAVES):
+        raise CommandError(kind="lab.page.no_saves")

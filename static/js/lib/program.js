@@ -1,0 +1,47 @@
+/**
+ * Finds and labels the log output and the faults of the user's own program.
+ *
+ * @module lib/program
+ */
+
+import { hasTranslation, t } from './i18n.js';
+
+/** @typedef {import('../types.js').Model} Model */
+/** @typedef {import('../types.js').WireEvent} WireEvent */
+
+/** The kinds of event that give a node an input. */
+const INPUTS = new Set(['message_delivered', 'timer_fired', 'client_request', 'restarted', 'command']);
+
+/** How far after its input a step's output can be. The `start` command is the input of every node. */
+const MAX_OUTPUT_DISTANCE = 200;
+
+/**
+ * @param {Pick<Model, 'event'>} model
+ * @param {WireEvent} event
+ * @returns {WireEvent} The input that led to the event, which may be the event itself.
+ */
+export function inputOf(model, event) {
+  const cause = INPUTS.has(event.kind) || event.cause === null ? undefined : model.event(event.cause);
+  return cause ? inputOf(model, cause) : event;
+}
+
+/**
+ * @param {Pick<Model, 'event'>} model
+ * @param {WireEvent} input
+ * @param {string|null} node The node that handled the input; null for any.
+ * @returns {WireEvent|null} The log output that the input produced, if any.
+ */
+export function outputOf(model, input, node) {
+  if (!INPUTS.has(input.kind)) return null;
+  for (let seq = input.seq + 1; seq <= input.seq + MAX_OUTPUT_DISTANCE; seq += 1) {
+    const each = model.event(seq);
+    if (each?.kind === 'program_output' && each.cause === input.seq && (!node || each.node === node)) return each;
+  }
+  return null;
+}
+
+/** @param {string} reason @returns {string} A word or two for the reason of a fault, such as "exited". */
+export function faultLabel(reason) {
+  const key = `lab.fault.${reason}`;
+  return t(hasTranslation(key) ? key : 'lab.fault.other');
+}

@@ -1,0 +1,46 @@
+/**
+ * The banner that says why the user's program failed.
+ *
+ * @module views/fault
+ */
+
+import { createButton, hide, html, text } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+import { sourceEvent } from './parts/causes.js';
+import { faultMessage } from './parts/program_output.js';
+
+/**
+ * Creates the banner that is shown from a program fault until its node restarts.
+ * @param {HTMLElement} root
+ * @param {import('../types.js').Dispatch} dispatch
+ * @returns {import('../types.js').ViewPart}
+ */
+export function createFault(root, dispatch) {
+  /** @type {import('../types.js').WireEvent|null} */
+  let shown = null;
+  /** @type {import('../types.js').NodeView|null} */
+  let failed = null;
+  const sentence = html('span');
+  const lastLine = html('samp');
+  const showDetails = () => shown && dispatch({ type: 'why', question: { kind: 'event', seq: shown.seq } });
+  const banner = html('div', { class: 'violation-banner fault-banner' }, [
+    html('p', { role: 'alert' }, [html('strong', { text: t('lab.fault') }), ' ', sentence, lastLine]),
+    createButton(t('lab.fault.details'), showDetails),
+  ]);
+
+  return {
+    update(model) {
+      const id = model.nodes.find((each) => model.view.nodes[each]?.fault);
+      const node = id ? model.view.nodes[id] : null;
+      if (node === failed) return;
+      failed = node;
+      shown = id ? sourceEvent(model, { kind: 'field', node: id, field: 'fault', at: model.seq }) : null;
+      hide(root, !shown);
+      root.replaceChildren(...(shown ? [banner] : []));
+      if (!shown) return;
+      text(sentence, t('lab.fault.at', { node: String(shown.node), message: faultMessage(shown) }));
+      // A Python traceback ends with its error, and so do most other programs' last words.
+      text(lastLine, shown.data.answer ?? shown.data.output?.trim().split('\n').at(-1) ?? '');
+    },
+  };
+}
