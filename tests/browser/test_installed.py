@@ -14,6 +14,7 @@ import pytest
 from playwright.sync_api import BrowserContext, expect
 
 from raftviz import lessons
+from raftviz.cli.lab.new import SKELETONS
 from tests.browser.room import Room
 from tests.server.process import ROOT, Server
 
@@ -55,6 +56,8 @@ def test_wheel_and_sdist_install_the_same_files(built: Path, home: Path) -> None
     }
     assert {"raftviz/py.typed", "raftviz/web/app.py"} <= installed.keys()
     assert "raftviz/web/static/dist/LICENSES.txt" in installed
+    for skeleton in SKELETONS.values():
+        assert f"raftviz/cli/lab/skeletons/{skeleton.file}.tmpl" in installed
 
 
 @pytest.mark.slow

@@ -1,0 +1,40 @@
+"""The Go skeleton builds and behaves like the other skeletons."""
+
+from __future__ import annotations
+
+import subprocess
+from pathlib import Path
+
+import pytest
+from find_go import find_go
+
+from raftviz.cli import main
+from tests.lab_tests.skeletons import (
+    assert_helpers_work,
+    assert_passes_only_stage_0,
+    fill_in_request_handler,
+)
+
+
+@pytest.fixture(autouse=True)
+def _skeleton(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    assert main(["lab", "new", "go"]) == 0
+
+
+def test_skeleton_passes_stage_0_and_fails_stage_1(capsys: pytest.CaptureFixture[str]) -> None:
+    assert_passes_only_stage_0(["--", str(find_go()), "run", "my_raft.go"], capsys)
+
+
+def test_skeleton_performs_every_action() -> None:
+    code = """
+        n.log = append(n.log, Entry{n.currentTerm, request.Command})
+        fmt.Println(request)
+        n.save()
+        n.send("node2", RequestVoteReply{Term: n.currentTerm})
+        n.cancelTimer("election")
+        n.reply(request, n.apply(len(n.log)))
+    """
+    fill_in_request_handler("my_raft.go", code)
+    subprocess.run([find_go(), "build", "-o", "node.exe", "my_raft.go"], check=True)
+    assert_helpers_work([str(Path("node.exe").resolve())])
