@@ -50,6 +50,9 @@ class Program(ABC):
             self.positions.pop(node, None)
             return self.exchange(node, line)
 
+    def interrupt(self) -> None:  # noqa: B027 (optional)
+        """Make an exchange that another task is waiting for end with a fault. Call `reset` next."""
+
     def reset(self) -> None:
         """End all processes, so that simulations continue in new ones."""
         with self.lock:

@@ -1,0 +1,58 @@
+"""The arguments that name the user's program, shared by the `lab` subcommands."""
+
+from __future__ import annotations
+
+import argparse
+from typing import TYPE_CHECKING
+
+from raftviz.cli.language import add_lang
+from raftviz.errors import Error, format_user_value
+
+if TYPE_CHECKING:
+    from raftviz.lab_runner.process import ProcessProgram
+
+DEFAULT_TIMEOUT = 5.0
+STARTUP_FACTOR = 6
+"""How much longer than `--timeout` a new process may take for its first answer."""
+MAX_TIMEOUT = 86_400
+
+
+def add_program(command: argparse.ArgumentParser) -> None:
+    """Add the program's command and the `--timeout`, `--ordered` and `--lang` options."""
+    command.add_argument(
+        "command", nargs="*", metavar="COMMAND",
+        help="your node: my_raft.py, my_raft.py:ClassName, or -- followed by any command",
+    )  # fmt: skip
+    command.add_argument(
+        "--timeout", type=_timeout, default=DEFAULT_TIMEOUT, metavar="SECONDS",
+        help=f"time limit for one answer, or off for use with a debugger (default: "
+        f"{DEFAULT_TIMEOUT:g}); a new process gets {STARTUP_FACTOR} times as long",
+    )  # fmt: skip
+    command.add_argument(
+        "--ordered", action="store_true",
+        help="never duplicate or reorder messages on a link, for nodes that rely on TCP",
+    )  # fmt: skip
+    add_lang(command)
+
+
+def _timeout(text: str) -> float | None:
+    if text == "off":
+        return None
+    try:
+        seconds = float(text)
+    except ValueError:
+        seconds = 0
+    if not 0 < seconds <= MAX_TIMEOUT:
+        error = Error(kind="program.timeout", text=format_user_value(text), most=MAX_TIMEOUT)
+        raise argparse.ArgumentTypeError(str(error))
+    return seconds
+
+
+def program_from(arguments: argparse.Namespace) -> ProcessProgram:
+    """Return the program that the command line names. Raise Error if it cannot be started."""
+    from raftviz.lab_runner.process import ProcessProgram
+
+    timeout = arguments.timeout
+    program = ProcessProgram(arguments.command, timeout, timeout and STARTUP_FACTOR * timeout)
+    program.require_startable()
+    return program

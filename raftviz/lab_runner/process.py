@@ -1,0 +1,91 @@
+"""A program that runs as child processes, one for each node."""
+
+from __future__ import annotations
+
+import functools
+import json
+import os
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from raftviz.errors import Error
+from raftviz.lab import Program, ProgramFault, Response
+from raftviz.lab_runner.child import Child
+from raftviz.lab_runner.command import resolve_command
+
+
+class ProcessProgram(Program):
+    """The program that `command` starts. Raises Error if there is no such executable.
+
+    `timeout` is the time limit for an answer in seconds, or None for no limit. `first_timeout`
+    applies to the first answer of a process instead. A pickled copy starts its own processes.
+    """
+
+    def __init__(
+        self, command: Sequence[str], timeout: float | None = 5, first_timeout: float | None = 30
+    ) -> None:
+        self.command = resolve_command(command)
+        super().__init__(" ".join(map(os.path.basename, command)))
+        self.timeout, self.first_timeout = timeout, first_timeout
+        self._given = tuple(command)
+        self._children: dict[str, Child] = {}
+        self._spare: Child | None = None
+        self._identity = os.urandom(8).hex()
+
+    def require_startable(self) -> None:
+        """Start a process for the first node, and raise Error if the system cannot execute it."""
+        try:
+            self._spare = Child(self.command)
+        except OSError as error:
+            raise Error(kind="program.start", where=self._given[0], why=error.strerror) from None
+
+    def exchange(self, node: str, line: str) -> Response:
+        """Send an input to a node's process, and return its response. Raise ProgramFault."""
+        child = self._children.get(node)
+        if child is not None and not child.closed:
+            try:
+                return child.exchange(line, self.timeout)
+            except ProgramFault as fault:
+                # A line left over from an earlier run is not the fault of the run that starts here.
+                if fault.reason != "unasked" or json.loads(line)["in"] != "start":
+                    raise
+        child, self._spare = self._spare, None
+        try:
+            child = self._children[node] = child or Child(self.command)
+        except OSError as error:
+            raise ProgramFault("unstartable", error.strerror or "") from None
+        return child.exchange(line, self.first_timeout)
+
+    def interrupt(self) -> None:
+        """Kill all processes without the lock, so that another task's exchange ends as an exit."""
+        for child in list(self._children.values()):
+            child.interrupt()
+
+    def close(self) -> None:
+        """Kill all processes. A later input starts a new one."""
+        children = [self._spare, *self._children.values()]
+        self._spare, self._children = None, {}
+        for child in filter(None, children):
+            child.close()
+
+    def to_json(self) -> dict[str, Any]:
+        """Return what another interpreter in the same directory needs to create this program."""
+        return {
+            "command": list(self._given),
+            "timeout": self.timeout,
+            "first_timeout": self.first_timeout,
+        }
+
+    @classmethod
+    def from_json(cls, value: dict[str, Any]) -> ProcessProgram:
+        """Create a program from the result of `to_json`, which must come from a trusted source."""
+        return cls(**value)
+
+    def __reduce__(self) -> tuple[Callable[[str, str], ProcessProgram], tuple[str, str]]:
+        return _unpickle, (self._identity, json.dumps(self.to_json()))
+
+
+@functools.lru_cache(maxsize=1)
+def _unpickle(_identity: str, arguments: str) -> ProcessProgram:
+    """Return a worker's copy of a program. All its tasks share the copy, and so its processes."""
+    return ProcessProgram.from_json(json.loads(arguments))

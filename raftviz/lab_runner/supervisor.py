@@ -1,0 +1,122 @@
+"""Run one program on POSIX, and kill it with all its descendants when raftviz is done with it.
+
+    python supervisor.py LIFELINE STATUS PROGRAM [ARGUMENT...]
+
+LIFELINE and STATUS are pipe descriptors. Only raftviz holds the other end of LIFELINE, so it closes
+however raftviz ends, even by SIGKILL. Two lines go to STATUS: the errno of starting the program (0
+on success), and later its exit code. The program inherits the standard streams, so no message
+passes through this process.
+
+This script runs once per node without site packages, so it imports as little as possible.
+"""
+
+import os
+import select
+import signal
+import sys
+
+PR_SET_PDEATHSIG = 1
+PR_SET_CHILD_SUBREAPER = 36
+
+
+def main() -> None:
+    """Start the program, wait until it exits or the lifeline closes, and kill what is left."""
+    lifeline, status = int(sys.argv[1]), int(sys.argv[2])
+    os.set_inheritable(lifeline, False)
+    os.set_inheritable(status, False)
+    # Adopt orphans, so that even a descendant that leaves the process group can be found.
+    _prctl(PR_SET_CHILD_SUBREAPER, 1)
+    signals = _signal_pipe()
+    try:
+        pid, errno = _start(sys.argv[3:])
+        try:
+            os.close(0)
+            os.write(status, b"%d\n" % errno)
+            os.write(status, b"%d\n" % _wait(pid, lifeline, signals))
+        finally:
+            _kill_children()
+    finally:
+        os.killpg(os.getpid(), signal.SIGKILL)
+
+
+def _prctl(option: int, value: int) -> None:
+    """Set a process option on Linux. Other systems rely on the process group alone."""
+    if sys.platform == "linux":
+        try:
+            import ctypes
+        except ImportError:
+            return
+        ctypes.CDLL(None).prctl(option, *map(ctypes.c_ulong, (value, 0, 0, 0)))
+
+
+def _signal_pipe() -> int:
+    """Return a descriptor that receives the number of each signal that this process handles."""
+    reader, writer = os.pipe()
+    os.set_blocking(writer, False)
+    signal.set_wakeup_fd(writer, warn_on_full_buffer=False)
+    for number in (signal.SIGCHLD, signal.SIGTERM, signal.SIGINT, signal.SIGHUP):
+        signal.signal(number, lambda *_: None)
+    return reader
+
+
+def _start(command: list[str]) -> tuple[int, int]:
+    """Start the program, and return its pid and the errno of `exec`, which is 0 on success."""
+    reader, writer = os.pipe()
+    pid = os.fork()
+    if pid == 0:
+        try:
+            _prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
+            for number in (signal.SIGPIPE, signal.SIGXFSZ):  # Python ignores these.
+                signal.signal(number, signal.SIG_DFL)
+            os.execv(command[0], command)
+        except OSError as error:
+            os.write(writer, b"%d" % (error.errno or 1))
+        finally:
+            os.kill(os.getpid(), signal.SIGKILL)
+    os.close(writer)
+    return pid, int(os.read(reader, 16) or 0)
+
+
+def _wait(pid: int, lifeline: int, signals: int) -> int:
+    """Return the program's exit code. Kill it first if the lifeline closes or a signal says to."""
+    while lifeline not in select.select([lifeline, signals], [], [])[0]:
+        if set(os.read(signals, 4096)) != {signal.SIGCHLD}:
+            break
+        while (ended := os.waitpid(-1, os.WNOHANG))[0]:
+            if ended[0] == pid:
+                return os.waitstatus_to_exitcode(ended[1])
+    os.kill(pid, signal.SIGKILL)
+    return os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1])
+
+
+def _kill_children() -> None:
+    """Kill and reap this process's children, then the orphans that they leave, and so on."""
+    try:
+        while True:
+            os.waitpid(-1, os.WNOHANG)
+            children = _children()
+            if not children:
+                return
+            for pid in children:
+                os.kill(pid, signal.SIGKILL)
+            for pid in children:
+                os.waitpid(pid, 0)
+    except OSError:  # No child is left, or the system has no /proc.
+        return
+
+
+def _children() -> list[int]:
+    found = []
+    for name in filter(str.isdigit, os.listdir("/proc")):
+        try:
+            with open(f"/proc/{name}/stat", "rb") as file:
+                parent = file.read().rpartition(b")")[2].split()[1]
+        except (OSError, IndexError):  # The process has just ended.
+            continue
+        if int(parent) == os.getpid():
+            found.append(int(name))
+    return found
+
+
+if __name__ == "__main__":
+    main()
