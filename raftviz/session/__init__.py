@@ -3,6 +3,7 @@
 A session file is JSON that records inputs rather than results: the cluster configuration and, for
 each branch, its fork point and command log. Loading replays the logs, then compares a digest of
 each branch's final state with the saved one. A file can run cluster commands, but never code.
+The run of a user's program includes the program's recorded answers, so it replays without it.
 """
 
 from __future__ import annotations
@@ -27,8 +28,10 @@ from raftviz.session.migrations import (
     fork_point,
     unfixed_bugs,
 )
+from raftviz.session.recordings import recorded_part, start_recorded
 from raftviz.session.schema import (
     FORMAT,
+    PLAIN_VERSION,
     VERSION,
     BranchDocument,
     SavedCluster,
@@ -158,12 +161,14 @@ def _json_pieces(value: object, depth: int) -> Iterator[str]:
 
 def save(session: Session) -> SessionDocument:
     """Serialize a session to a JSON-compatible dict."""
-    saved: SessionDocument = {"format": FORMAT, "version": VERSION}
+    first = session.lines[0].simulation
+    version = PLAIN_VERSION if first.description.program is None else VERSION
+    saved: SessionDocument = {"format": FORMAT, "version": version}
     if session.title:
         saved["title"] = session.title
     if session.lesson is not None:
         saved["lesson"] = session.lesson
-    saved["cluster"] = cluster(session.lines[0].simulation)
+    saved["cluster"] = cluster(first)
     saved["branches"] = [_serialize_branch(line) for line in session.lines]
     if session.moment is not None:
         saved["moment"] = {"branch": session.moment.branch, "event": session.moment.event}
@@ -171,9 +176,10 @@ def save(session: Session) -> SessionDocument:
 
 
 def cluster(simulation: Simulation) -> SavedCluster:
-    """Serialize a simulation's initial configuration and the list of rule fixes it includes."""
+    """Serialize a simulation's initial configuration, its rule fixes, and any recording or trace."""
     saved: SavedCluster = json.loads(json.dumps(initial_config(simulation.event_log)))
-    return {**saved, "corrected": list(CORRECTED[simulation.protocol])}
+    corrected = () if "program" in saved else CORRECTED[simulation.protocol]
+    return {**saved, "corrected": list(corrected), **recorded_part(simulation)}
 
 
 def _serialize_branch(line: SavedBranch) -> BranchDocument:
@@ -319,7 +325,9 @@ def _start_branch(
             where=where,
         )
     try:
-        if parent is None:
+        if parent is None and "program" in cluster:
+            simulation = start_recorded(cluster, max_events)
+        elif parent is None:
             settings = cluster.copy()
             settings.pop("corrected", None)
             config: ClusterConfig = settings

@@ -4,6 +4,9 @@ Loading a session replays it, and its commands refer to messages by id, so a pro
 fixed after the save would produce a different run. Format 2 therefore lists the fixes it includes
 in `cluster.corrected`; format 1 includes none. For each missing fix, the old behavior is restored
 through the `bugs` option.
+
+Format 3 adds recordings and traces (see `raftviz.session.recordings`) and changes nothing else, so
+format 2 needs no conversion.
 """
 
 from __future__ import annotations
@@ -17,6 +20,8 @@ from raftviz.simulation import CORRECTED, Simulation
 
 def unfixed_bugs(cluster: SavedCluster) -> tuple[str, ...]:
     """Return the bugs that were not yet fixed in the version that saved this cluster."""
+    if "program" in cluster:  # None of the built-in rules take part in its run.
+        return ()
     known = cluster.get("corrected", ())
     return tuple(name for name in CORRECTED[cluster["protocol"]] if name not in known)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import copy
-from typing import TypedDict
+from typing import Any, TypedDict
 
 from raftviz.engine.core.commands import json_schema
 from raftviz.engine.journal import CommandLogItem
@@ -17,14 +17,17 @@ from raftviz.validation import (
     either,
     exactly,
     fields,
+    flag,
     integer,
     list_of,
     number,
     text,
 )
 
-FORMAT, VERSION = "raftviz-session", 2
-READABLE = (1, 2)
+FORMAT, VERSION = "raftviz-session", 3
+PLAIN_VERSION = 2
+"""The format of a run without a recording or a trace, so that earlier releases can open it."""
+READABLE = (1, 2, 3)
 """Format versions that can be loaded (see `raftviz.session.migrations`)."""
 
 MAX_BRANCHES = 64
@@ -36,9 +39,14 @@ MAX_TIME_US = 10**12
 
 
 class SavedCluster(ClusterConfig, total=False):
-    """The initial configuration, and the rule fixes that the run includes (since format 2)."""
+    """The initial configuration, and the rule fixes that the run includes (since format 2).
+
+    Since format 3, the run of a program has either a `recording` or a `trace`.
+    """
 
     corrected: list[str]
+    recording: dict[str, Any]
+    trace: dict[str, Any]
 
 
 class BranchDocument(TypedDict, total=False):
@@ -70,6 +78,8 @@ class SessionDocument(TypedDict, total=False):
     cluster: SavedCluster
     branches: list[BranchDocument]
     moment: MomentDocument
+    failure: dict[str, Any]
+    """The scene or schedule that a failure file comes from. Only `lab test --again` reads it."""
 
 
 _EVENT = integer(0, 2**53)
@@ -94,6 +104,9 @@ _CLUSTER = fields(
     {
         "given": _ANYTHING,
         "corrected": list_of(text(Part("shape.name"), 60), 0, 100),
+        "program": fields({"ordered": flag()}, {"trace": text(Part("shape.name"), 20)}),
+        "recording": _ANYTHING,  # The lab validates these two as it loads them.
+        "trace": _ANYTHING,
     },
 )
 _BRANCH = fields(
@@ -120,6 +133,7 @@ SESSION_SCHEMA = fields(
         "title": text(Part("shape.title"), 200),
         "lesson": text(Part("shape.lesson"), 100),
         "moment": fields({"branch": _NAME, "event": _EVENT}),
+        "failure": _ANYTHING,
     },
 )
 """The schema used to validate a session file."""

@@ -11,6 +11,7 @@ from raftviz.session.schema import (
     MAX_BRANCHES,
     MAX_COMMANDS,
     MAX_DEPTH,
+    PLAIN_VERSION,
     READABLE,
     SESSION_SCHEMA,
     VERSION,
@@ -45,6 +46,7 @@ def validating(value: object) -> Generator[int, None, SessionDocument]:
         outline["branches"] = [_without_log(branch, at) for at, branch in enumerate(branches)]
     saved: SessionDocument = check(outline, SESSION_SCHEMA, "session", SessionError)
     yield from measuring(saved["cluster"], "session.cluster")
+    _check_recorded(saved)
     for position, branch in enumerate(saved["branches"]):
         branch["log"] = value["branches"][position]["log"]
         for batch in batches(enumerate(branch["log"]), ENTRIES_AT_ONCE):
@@ -53,6 +55,23 @@ def validating(value: object) -> Generator[int, None, SessionDocument]:
                 check(entry, LOG_ENTRY_SCHEMA, where, SessionError)
             yield 0
     return saved
+
+
+def _check_recorded(saved: SessionDocument) -> None:
+    """Raise SessionError unless the fields for the run of a program are absent or consistent."""
+    cluster = saved["cluster"]
+    present = [name for name in ("program", "recording", "trace") if name in cluster]
+    if not present:
+        return
+    where = f"session.cluster.{present[-1]}"
+    if saved["version"] <= PLAIN_VERSION:
+        raise SessionError(kind="session.recorded.version", where=where, version=str(VERSION))
+    if present not in (["program", "recording"], ["program", "trace"]):
+        raise SessionError(kind="session.recorded.missing", where=where)
+    if cluster["protocol"] != "raft" or cluster["options"] or "given" in cluster:
+        raise SessionError(kind="session.recorded.options", where="session.cluster")
+    if "trace" in cluster and len(saved["branches"]) > 1:
+        raise SessionError(kind="trace.readonly", where="session.branches[1]")
 
 
 def _without_log(branch: object, position: int) -> object:

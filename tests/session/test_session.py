@@ -137,8 +137,8 @@ def at(file: dict[str, Any], *path: Any, value: Any) -> None:
 
 INVALID_FIELDS: list[tuple[tuple[Any, ...], Any, str, str]] = [
     (("format",), "x", "session.format", "raftviz-session"),
-    (("version",), 3, "session.version", "format version 1 to 2"),
-    (("version",), True, "session.version", "format version 1 to 2"),
+    (("version",), 4, "session.version", "format version 1 to 3"),
+    (("version",), True, "session.version", "format version 1 to 3"),
     (("zork",), 1, "session", "valid choices: format"),
     (("title",), 7, "session.title", "use a title"),
     (("title",), "a\u0000b", "session.title", "plain text"),

@@ -248,7 +248,7 @@ def test_viewer_can_save_a_session_and_open_it_in_a_new_room(join: Join) -> None
     ("file", "where", "hint"),
     [
         ({}, "session.format", "raftviz-session"),
-        ({"format": "raftviz-session", "version": 9}, "session.version", "version 1 to 2"),
+        ({"format": "raftviz-session", "version": 9}, "session.version", "version 1 to 3"),
         ({"format": "raftviz-session", "version": 1}, "session", "give"),
     ],
 )

@@ -1,0 +1,37 @@
+"""The part of a saved session that stands in for a program: its recorded answers, or a trace.
+
+Both are data, which is replayed under the same checks as a running program's answers. The lab is
+imported only for a session that needs it.
+"""
+
+from __future__ import annotations
+
+from typing import cast
+
+from raftviz.session.schema import SavedCluster
+from raftviz.simulation import Simulation
+
+
+def recorded_part(simulation: Simulation) -> SavedCluster:
+    """Return the fields of a saved cluster that hold the run's recording or trace, if it has one."""
+    program = simulation.description.program
+    if program is None:
+        return {}
+    from raftviz.lab import ProgramSimulation
+    from raftviz.lab.traces import TraceSimulation
+
+    if isinstance(simulation, TraceSimulation):
+        return {"trace": simulation.trace.to_json()}
+    return {"recording": cast("ProgramSimulation", simulation).tree.to_json()}
+
+
+def start_recorded(cluster: SavedCluster, max_events: int) -> Simulation:
+    """Start the run of a saved cluster that has a recording or a trace. Raise Error if it is invalid."""
+    from raftviz import lab
+    from raftviz.lab.traces import Trace, TraceSimulation
+
+    if "trace" in cluster:
+        trace = Trace.from_json(cluster["trace"], cluster["nodes"], "session.cluster.trace")
+        return TraceSimulation(trace, max_events=max_events)
+    tree = lab.Tree.from_json(cluster["recording"], "session.cluster.recording")
+    return lab.from_config(tree, cluster, max_events)
