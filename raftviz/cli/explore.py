@@ -6,14 +6,14 @@ import argparse
 import os
 import textwrap
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 
 import yaml
 
 from raftviz import explore, narrate
 from raftviz.checks import property_label
-from raftviz.cli.options import Subparsers
+from raftviz.cli.options import MAX_WORKERS, Subparsers, int_in_range
 from raftviz.cli.progress import ProgressLine
 from raftviz.errors import Error, OptionError, format_user_value, suggestion_params
 from raftviz.explore import Report, SearchConfig
@@ -27,7 +27,6 @@ FOUND, NOTHING = 1, 0
 DEFAULT_BUDGET = 6_000_000
 """Default event budget: about a minute on two cores, and enough to find each injected bug."""
 MAX_BUDGET = 1_000_000_000
-MAX_WORKERS = 64
 
 
 def register(commands: Subparsers) -> None:
@@ -57,23 +56,23 @@ def register(commands: Subparsers) -> None:
         help=f"also inject faults that no protocol tolerates: {', '.join(explore.FAULTS)}",
     )  # fmt: skip
     parser.add_argument(
-        "--budget", type=_int_in_range(1, MAX_BUDGET), default=DEFAULT_BUDGET, metavar="N",
+        "--budget", type=int_in_range(1, MAX_BUDGET), default=DEFAULT_BUDGET, metavar="N",
         help=f"stop after this many events (default: {DEFAULT_BUDGET:,})",
     )  # fmt: skip
     parser.add_argument(
         "--seed",
-        type=_int_in_range(0, 2**53),
+        type=int_in_range(0, 2**53),
         default=1,
         metavar="N",
         help="random seed (default: 1)",
     )
     parser.add_argument(
-        "--workers", type=_int_in_range(1, MAX_WORKERS), default=None, metavar="N",
+        "--workers", type=int_in_range(1, MAX_WORKERS), default=None, metavar="N",
         help="number of worker processes (default: one per core)",
     )  # fmt: skip
     parser.add_argument(
         "--nodes",
-        type=_int_in_range(2, 7),
+        type=int_in_range(2, 7),
         default=None,
         metavar="N",
         help="number of nodes (default: 3 to 5, at random)",
@@ -189,16 +188,6 @@ def _options(text: str) -> dict[str, object]:
             )
         options[name.strip()] = yaml.safe_load(value)
     return options
-
-
-def _int_in_range(low: int, high: int) -> Callable[[str], int]:
-    def parse(text: str) -> int:
-        if not text.isascii() or not text.isdigit() or not low <= int(text) <= high:
-            error = Error(kind="whole", text=repr(text), least=str(low), most=high)
-            raise argparse.ArgumentTypeError(str(error))
-        return int(text)
-
-    return parse
 
 
 def _progress_text(report: Report, budget: int, seconds: float, lang: str) -> str:

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import argparse
+from collections.abc import Callable
 from typing import TypeAlias
+
+from raftviz.errors import Error
 
 Subparsers: TypeAlias = "argparse._SubParsersAction[argparse.ArgumentParser]"
 """The object that subcommands register their parsers with."""
@@ -13,6 +16,20 @@ FORMAT_ALIASES = {"told": "narration", "document": "state-lines"}
 
 DEFAULT_MAX_EVENTS = 1_000_000
 """Default limit on the events in a replayed session, which `--max-events` overrides."""
+
+MAX_WORKERS = 64
+
+
+def int_in_range(low: int, high: int) -> Callable[[str], int]:
+    """Return an argument type that accepts an integer from `low` to `high`."""
+
+    def parse(text: str) -> int:
+        if not text.isascii() or not text.isdigit() or not low <= int(text) <= high:
+            error = Error(kind="whole", text=repr(text), least=str(low), most=high)
+            raise argparse.ArgumentTypeError(str(error))
+        return int(text)
+
+    return parse
 
 
 def add_subcommand(commands: Subparsers, name: str, summary: str) -> argparse.ArgumentParser:

@@ -21,9 +21,12 @@ class ProgressLine:
         self._next = clock() + self._interval
         self._width = 0
 
-    def update(self, get_text: Callable[[], str]) -> None:
-        """Call `get_text` and print its result as the progress text, but only if an update is due."""
-        if self._clock() < self._next:
+    def update(self, get_text: Callable[[], str], now: bool = False) -> None:
+        """Call `get_text` and print its result as the progress text, but only if an update is due.
+
+        With `now`, a terminal is updated even if it was updated a moment ago.
+        """
+        if self._clock() < self._next and not (now and self._terminal):
             return
         text = get_text()
         if self._terminal:

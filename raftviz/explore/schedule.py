@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 
 from raftviz.checks import LINEARIZABILITY
 from raftviz.engine.core import rng
@@ -127,7 +128,9 @@ def _run_tree_search(number: int, config: SearchConfig, stream: Stream) -> Trial
     }  # fmt: skip
     if config.protocol != DEFAULT_PROTOCOL:
         cluster["protocol"] = config.protocol
-    result = tree.grow(cluster, config.properties, number // TREE_INTERVAL - 1, stream)
+    root = Simulation(**cluster, max_events=tree.MAX_EVENTS)
+    is_failure = partial(tree.violates, config.properties)
+    result = tree.grow(root, is_failure, number // TREE_INTERVAL - 1, stream)
     schedule = Schedule(cluster, result.done)
     if result.found:
         return replace(play(schedule, config.properties), events=result.events)

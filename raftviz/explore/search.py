@@ -6,12 +6,17 @@ failing schedule, shrunk in the main process.
 
 from __future__ import annotations
 
+import itertools
 import multiprocessing
 import signal
+import sys
 import threading
+from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import partial
+from typing import Generic, Protocol, TypeVar
 
 from raftviz.checks import CHECK_SUITES
 from raftviz.explore.recovery import Stall
@@ -21,6 +26,39 @@ from raftviz.simulation import PROTOCOLS
 
 BATCH_SIZE = 20
 """Number of schedules that a worker runs before it reports back."""
+
+_T_co = TypeVar("_T_co", bound=Trial, covariant=True)
+
+
+class Target(Protocol[_T_co]):
+    """The system under test. Each worker process gets a pickled copy."""
+
+    @property
+    def seed(self) -> int:
+        """The seed of all schedules."""
+
+    def explore(self, number: int) -> _T_co:
+        """Generate and run schedule `number`."""
+
+    def reset(self) -> None:
+        """Discard whatever earlier schedules left behind. Called before each batch."""
+
+
+@dataclass(frozen=True, slots=True)
+class _BuiltIn:
+    """A built-in protocol as a search target."""
+
+    aim: SearchConfig
+
+    @property
+    def seed(self) -> int:
+        return self.aim.seed
+
+    def explore(self, number: int) -> Trial:
+        return explore(number, self.aim)
+
+    def reset(self) -> None:
+        pass
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,13 +90,12 @@ class Report:
 
 
 @dataclass(frozen=True, slots=True)
-class _Batch:
-    """A worker's results for consecutive schedules, starting at number `first`."""
+class _Batch(Generic[_T_co]):
+    """A worker's results for consecutive schedules. Only the last one may have failed."""
 
-    first: int
     trials: tuple[tuple[int, tuple[str, ...]], ...]
     """The event count and the reached goals of each schedule."""
-    trial: Trial | None
+    failed: _T_co | None
 
 
 def search(
@@ -74,20 +111,40 @@ def search(
     """
     goals = CHECK_SUITES[PROTOCOLS[aim.protocol].check_suite].goals
     report = Report(reached={goal.name: 0 for goal in goals})
-    with _batches(aim, workers, events) as batches:
-        for batch in batches:
-            within_budget = _add(report, batch, events)
-            progress(report)
-            if not within_budget:
-                break
-            if batch.trial is not None:
-                number = batch.first + len(batch.trials) - 1
-                report.finding = _shrink_to_finding(batch.trial, number, aim)
-                break
+    trial = first_failure(_BuiltIn(aim), report, workers, progress, max_events=events)
+    if trial is not None:
+        report.finding = _shrink_to_finding(trial, report.schedules, aim)
     return report
 
 
-def _add(report: Report, batch: _Batch, max_events: int) -> bool:
+def first_failure(
+    target: Target[_T_co],
+    report: Report,
+    workers: int,
+    progress: Callable[[Report], None],
+    max_events: int = sys.maxsize,
+    max_schedules: int = sys.maxsize - 1,
+) -> _T_co | None:
+    """Run schedules 1, 2, 3, … on `target`, and return the first that fails within the limits.
+
+    The schedules are counted in `report`, so `report.schedules` ends as the failing one's number.
+    """
+    numbers = range(1, max_schedules + 1)
+    starts = range(0, max_schedules, BATCH_SIZE)
+    tasks = (numbers[start : start + BATCH_SIZE] for start in starts)
+    run = partial(_run_batch, target, max_events)
+    with _batches(run, tasks, min(workers, len(starts))) as batches:
+        for batch in batches:
+            within_budget = _add(report, batch, max_events)
+            progress(report)
+            if not within_budget:
+                break
+            if batch.failed is not None:
+                return batch.failed
+    return None
+
+
+def _add(report: Report, batch: _Batch[Trial], max_events: int) -> bool:
     """Add the event and coverage counts of a batch of test runs to the search's `report`.
 
     Stop and return False if the total would exceed `max_events` events. Otherwise return True.
@@ -131,18 +188,19 @@ def _required_bugs(schedule: Schedule, property: str) -> tuple[str, ...]:
 
 
 @contextmanager
-def _batches(aim: SearchConfig, workers: int, max_events: int) -> Iterator[Iterator[_Batch]]:
-    """Provide an endless iterator of batch results in order, using a process pool if `workers` > 1."""
-    tasks = ((aim, first, max_events) for first in _batch_starts())
+def _batches(
+    run: Callable[[range], _Batch[_T_co]], tasks: Iterator[range], workers: int
+) -> Iterator[Iterator[_Batch[_T_co]]]:
+    """Provide an iterator of batch results in order, using a process pool if `workers` > 1."""
     if workers <= 1:
-        yield map(_run_batch, tasks)
+        yield map(run, tasks)
         return
     # Spawn fresh interpreters, so that workers inherit no monkey patches or open resources.
     context = multiprocessing.get_context("spawn")
     with _sigint_ignored():
         pool = context.Pool(workers, _ignore_sigint)
     with pool:
-        yield _in_order(pool.apply_async, tasks, ahead=3 * workers)
+        yield _in_order((pool.apply_async(run, (task,)) for task in tasks), ahead=3 * workers)
 
 
 @contextmanager
@@ -168,41 +226,32 @@ def _ignore_sigint() -> None:
 
 
 def _in_order(
-    start: Callable[..., multiprocessing.pool.AsyncResult[_Batch]],
-    tasks: Iterator[tuple[SearchConfig, int, int]],
-    ahead: int,
-) -> Iterator[_Batch]:
+    submitted: Iterator[multiprocessing.pool.AsyncResult[_Batch[_T_co]]], ahead: int
+) -> Iterator[_Batch[_T_co]]:
     """Yield batch results in submission order, keeping at most `ahead` batches pending."""
-    running = [start(_run_batch, (next(tasks),)) for _ in range(ahead)]
-    while True:
-        batch = running.pop(0).get()
-        running.append(start(_run_batch, (next(tasks),)))
+    running = deque(itertools.islice(submitted, ahead))
+    while running:
+        batch = running.popleft().get()
+        running.extend(itertools.islice(submitted, 1))
         yield batch
 
 
-def _batch_starts() -> Iterator[int]:
-    first = 1
-    while True:
-        yield first
-        first += BATCH_SIZE
-
-
-def _run_batch(task: tuple[SearchConfig, int, int]) -> _Batch:
+def _run_batch(target: Target[_T_co], max_events: int, numbers: range) -> _Batch[_T_co]:
     """Simulate a batch of random fault schedules, and return their results.
 
     Stop early if a property that the search targets is violated, or if the event budget is used up.
     """
-    aim, first, max_events = task
+    target.reset()
     trials: list[tuple[int, tuple[str, ...]]] = []
-    for number in range(first, first + BATCH_SIZE):
+    for number in numbers:
         try:
-            trial = explore(number, aim)
+            trial = target.explore(number)
         except Exception as error:
-            error.add_note(f"This is schedule {number} from seed {aim.seed}.")
+            error.add_note(f"This is schedule {number} from seed {target.seed}.")
             raise
         trials.append((trial.events, tuple(trial.reached)))
         if trial.found is not None:
-            return _Batch(first, tuple(trials), trial)
+            return _Batch(tuple(trials), trial)
         if sum(events for events, _ in trials) > max_events:
             break
-    return _Batch(first, tuple(trials), None)
+    return _Batch(tuple(trials), None)

@@ -8,7 +8,8 @@ is smaller and stays within the fault model (see `fairness`).
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
+from typing import Generic, TypeVar
 
 from raftviz.errors import Error
 from raftviz.explore import simplify
@@ -22,6 +23,11 @@ MAX_TRIES = 4000
 MAX_COMMANDS_FOR_PAIRS = 40
 """Maximum schedule length at which the shrinker tries removing pairs of commands."""
 
+Simplifier = Callable[[Schedule], Iterator[Schedule]]
+"""A function that yields simpler variants of a schedule."""
+
+_T = TypeVar("_T", bound=Trial)
+
 
 def shrink(
     trial: Trial, property: str, keep: tuple[str, ...] = (), faults: tuple[str, ...] = ()
@@ -31,8 +37,24 @@ def shrink(
     Options in `keep` are left unchanged. `faults` names the commands outside the fault model that
     are allowed.
     """
-    shrinker = _Shrinker(trial, property, faults)
-    while shrinker.run_pass(keep):
+    simplifiers = (lambda each: simplify.cluster_variants(each, keep), simplify.command_variants)
+    return minimize(
+        trial, lambda each: play(each, (property,)), lambda each: is_fair(each, faults), simplifiers
+    )
+
+
+def minimize(
+    trial: _T,
+    run: Callable[[Schedule], _T],
+    allowed: Callable[[Schedule], bool],
+    simplifiers: Sequence[Simplifier],
+) -> _T:
+    """Remove commands from `trial` and apply `simplifiers` for as long as it still fails.
+
+    `run` is called with each `allowed` candidate, and sets `found` if it fails in the same way.
+    """
+    shrinker = _Shrinker(trial, run, allowed)
+    while shrinker.run_pass(simplifiers):
         pass
     return shrinker.best
 
@@ -44,22 +66,24 @@ def size(schedule: Schedule) -> tuple[int, int, int]:
     return len(schedule.commands), nodes, len(text)
 
 
-class _Shrinker:
+class _Shrinker(Generic[_T]):
     """Shrinking state: the smallest failing trial so far and the candidates already tried."""
 
-    def __init__(self, trial: Trial, property: str, faults: tuple[str, ...]) -> None:
+    def __init__(
+        self, trial: _T, run: Callable[[Schedule], _T], allowed: Callable[[Schedule], bool]
+    ) -> None:
         self.best = trial
-        self._faults = faults
-        self._property = property
+        self._run = run
+        self._allowed = allowed
         self._tries = 0
         self._seen: dict[str, None] = {}
 
-    def run_pass(self, keep: tuple[str, ...]) -> bool:
+    def run_pass(self, simplifiers: Sequence[Simplifier]) -> bool:
         """Try each way to shrink the failing schedule, and return whether to run another pass."""
         before = size(self.best.schedule)
         self._remove_chunks()
-        self._try_variants(lambda schedule: simplify.cluster_variants(schedule, keep))
-        self._try_variants(simplify.command_variants)
+        for simplifier in simplifiers:
+            self._try_variants(simplifier)
         if len(self.best.schedule.commands) <= MAX_COMMANDS_FOR_PAIRS:
             self._try_variants(_without_pairs)
         return size(self.best.schedule) < before and self._tries < MAX_TRIES
@@ -75,11 +99,11 @@ class _Shrinker:
         if text in self._seen:
             return False
         self._seen[text] = None
-        if not is_fair(schedule, self._faults):
+        if not self._allowed(schedule):
             return False
         self._tries += 1
         try:
-            trial = play(schedule, (self._property,))
+            trial = self._run(schedule)
         except Error:
             return False  # The cluster settings are invalid.
         if trial.found is None:
@@ -105,7 +129,7 @@ class _Shrinker:
                 return
             width //= 2
 
-    def _try_variants(self, variants: Callable[[Schedule], Iterator[Schedule]]) -> None:
+    def _try_variants(self, variants: Simplifier) -> None:
         """Shrink the smallest failing schedule so far by trying each candidate from `variants`.
 
         Start over whenever a candidate is smaller and still fails.

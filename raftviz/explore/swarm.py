@@ -163,20 +163,27 @@ def draw(
     faults: Sequence[str] = (),
     protocol: str = DEFAULT_PROTOCOL,
 ) -> Swarm:
-    """Choose random settings for one test run, given its `nodes`, `fixed` options and `faults`.
-
-    Most runs get few nodes and few kinds of faults, because that exposes most bugs and anything
-    more gets in the way. The others vary widely, for bugs that need more.
-    """
-    small = fixed.get("read_mode") != "lease" and rng.chance(0.6)
-    make = _draw_small if small else _draw_wide
-    config = make(rng, nodes, fixed, PROTOCOLS[protocol])
+    """Choose random settings for one test run, given its `nodes`, `fixed` options and `faults`."""
+    config = draw_for(PROTOCOLS[protocol], rng, nodes, fixed)
     config.cluster["seed"] = seed
     if protocol != DEFAULT_PROTOCOL:
         config.cluster["protocol"] = protocol
     return replace(
         config, moves=(*config.moves, *(move for name in faults for move in FAULTS[name]))
     )
+
+
+def draw_for(
+    protocol: Description, rng: Stream, nodes: int | None, fixed: Mapping[str, object]
+) -> Swarm:
+    """Choose a cluster and moves at random from those that `protocol` supports.
+
+    Most runs get few nodes and few kinds of faults, because that exposes most bugs and anything
+    more gets in the way. The others vary widely, for bugs that need more.
+    """
+    small = fixed.get("read_mode") != "lease" and rng.chance(0.6)
+    make = _draw_small if small else _draw_wide
+    return make(rng, nodes, fixed, protocol)
 
 
 def _draw_small(

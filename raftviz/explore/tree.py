@@ -14,7 +14,7 @@ implementations using communication closure").
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -22,7 +22,6 @@ from raftviz.engine.core.events import Event, InFlightMessage
 from raftviz.engine.core.rng import Stream
 from raftviz.errors import Error
 from raftviz.explore.sampling import one_of
-from raftviz.explore.swarm import ScheduleCluster
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.command_types import Command, MessageFilter
 from raftviz.protocols.description import LEADER
@@ -124,12 +123,10 @@ def tree_config(number: int, nodes: Sequence[str]) -> TreeConfig:
     return TreeConfig(nodes[index], late, writes=late or rounds % 4 == 3)
 
 
-def grow(cluster: ScheduleCluster, properties: Sequence[str], number: int, rng: Stream) -> Tree:
-    """Run tree search number `number` until it finds a violation or uses up its event budget.
-
-    Only violations of `properties` count, unless `properties` is empty.
-    """
-    simulation = Simulation(**cluster, max_events=MAX_EVENTS)
+def grow(
+    simulation: Simulation, is_failure: Callable[[Event], bool], number: int, rng: Stream
+) -> Tree:
+    """Run tree search `number` from `simulation` until an event is a failure or the budget is spent."""
     config = tree_config(number, simulation.node_ids)
     tree = Tree(events=len(simulation.event_log))
     frontier = [SearchState(simulation, (), _available_actions(simulation, config))]
@@ -145,7 +142,7 @@ def grow(cluster: ScheduleCluster, properties: Sequence[str], number: int, rng: 
         tree.done = (*state.done, *done)
         tree.events += len(events)
         tree.reached |= dict.fromkeys(fork.reached)
-        if any(_is_target_violation(event, properties) for event in events):
+        if any(map(is_failure, events)):
             tree.found = True
             break
         if (
@@ -169,7 +166,8 @@ def grow(cluster: ScheduleCluster, properties: Sequence[str], number: int, rng: 
     return tree
 
 
-def _is_target_violation(event: Event, properties: Sequence[str]) -> bool:
+def violates(properties: Sequence[str], event: Event) -> bool:
+    """Return whether `event` violates one of `properties`, or any property if there are none."""
     violation = event.data_if(ev.INVARIANT_VIOLATED)
     return violation is not None and (not properties or violation["property"] in properties)
 

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from types import ModuleType
 
-from raftviz.cli.lab import new, open
+from raftviz.cli.lab import explore, new, open, test
 from raftviz.cli.options import Subparsers, add_subcommand
 
 SUBCOMMANDS: tuple[ModuleType, ...] = (
     new,
     open,
+    test,
+    explore,
 )
 """The subcommand modules, in the order of the help text."""
 

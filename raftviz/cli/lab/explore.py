@@ -1,0 +1,43 @@
+"""The `lab explore` command, which runs a long random search on a program."""
+
+from __future__ import annotations
+
+import argparse
+
+from raftviz.cli.lab.arguments import add_program, program_from
+from raftviz.cli.lab.search_options import add_search_options, worker_count
+from raftviz.cli.options import Subparsers, add_subcommand, int_in_range
+
+SCHEDULES = 3000
+
+
+def register(commands: Subparsers) -> None:
+    """Register the `lab explore` subcommand."""
+    command = add_subcommand(commands, "explore", "search for rare bugs in your node, on all cores")
+    command.epilog = (
+        "Your node may be unfinished: it is not crashed unless it saves, and properties that it "
+        "reports too little for are listed as not checked. Exit status: 0 if nothing failed, 1 for "
+        "a failure, 2 for a usage error."
+    )
+    command.add_argument(
+        "--stage", type=int_in_range(1, 5), default=5, metavar="N",
+        help="use only the faults and checks of stages 1 to N (default: all)",
+    )  # fmt: skip
+    add_search_options(
+        command,
+        schedules=f"number of random schedules (default: {SCHEDULES:,})",
+        workers="one per core",
+    )
+    add_program(command)
+    command.set_defaults(run=_run)
+
+
+def _run(arguments: argparse.Namespace) -> int:
+    from raftviz.cli.lab.reporter import Reporter
+    from raftviz.lab_runner.grading import explore_program
+
+    reporter = Reporter(arguments)
+    settings = reporter.settings(worker_count(arguments), SCHEDULES)
+    with reporter, program_from(arguments) as program:
+        reporter.add_search(explore_program(program, arguments.stage, settings), settings)
+    return reporter.finish(settings)

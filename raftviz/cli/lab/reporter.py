@@ -1,0 +1,219 @@
+"""The output of `lab test` and `lab explore`: progress, results, and each failure's files."""
+
+from __future__ import annotations
+
+import argparse
+import json
+import os
+import re
+import shlex
+import subprocess
+import sys
+import textwrap
+from pathlib import Path
+from typing import Any, Self
+
+from raftviz.checks import property_label
+from raftviz.cli.exit_codes import FAILED, OK
+from raftviz.cli.export import write_page
+from raftviz.cli.lab.arguments import DEFAULT_TIMEOUT
+from raftviz.cli.language import diagnostic_language, output_language
+from raftviz.cli.progress import ProgressLine
+from raftviz.errors import Error, format_user_value
+from raftviz.i18n.console import console_text
+from raftviz.lab_runner import failure_file, reports, stages
+from raftviz.lab_runner.failure_file import SavedFailure
+from raftviz.lab_runner.grading import SHRINKING, Settings, StageResult
+from raftviz.lab_runner.reproduce import Reproduction
+from raftviz.lab_runner.retry import Retry
+from raftviz.lab_runner.schedules import SEARCH
+from raftviz.utils import files
+from raftviz.utils.program_name import program_name
+
+MAX_TITLE = 200
+
+
+class Reporter:
+    """Reports results as the command line asks. Raises Error at once for an unusable path.
+
+    Use it as a context manager while tests run, so that it clears its progress line.
+    """
+
+    def __init__(self, arguments: argparse.Namespace) -> None:
+        self._arguments = arguments
+        self._machine_readable = arguments.json or arguments.junit == files.STDIO
+        self._lang = output_language(arguments, human_readable=not self._machine_readable)
+        self._diagnostic_lang = diagnostic_language(arguments)
+        self._progress = ProgressLine()
+        self._activity = ""
+        self._results: list[StageResult] = []
+        self._stages: list[dict[str, Any]] = []
+        self._verdict: str | None = None
+        _check_paths(arguments)
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
+        self._progress.end()
+        if kind is KeyboardInterrupt and self._activity:
+            self._warn(console_text("lab.interrupted", self._diagnostic_lang, at=self._activity))
+
+    def settings(self, workers: int, default_schedules: int) -> Settings:
+        """Return the settings that the command line gives, with this reporter's progress display."""
+        arguments = self._arguments
+        seed = 1 if arguments.seed is None else arguments.seed
+        schedules = arguments.schedules or default_schedules
+        return Settings(seed, arguments.ordered, workers, schedules, self._show_progress)
+
+    def add_stage(self, result: StageResult, settings: Settings) -> None:
+        """Report the result of a stage."""
+        lang, scenes = self._lang, len(result.scenes.keys() - {SEARCH})
+        done = [console_text("lab.count.scenes", lang, count=scenes)] if scenes else []
+        if result.schedules:
+            done.append(console_text("lab.count.schedules", lang, count=result.schedules))
+        name = reports.stage_name(result.stage, lang)
+        facts = {"stage": result.stage, "name": name, "done": done, "where": self._where(result)}
+        self._say(f"lab.result.{result.status}", **facts)
+        self._add(result, settings)
+
+    def add_search(self, result: StageResult, settings: Settings) -> None:
+        """Report the result of a search."""
+        self._say(f"lab.search.{result.status}", count=result.schedules, where=self._where(result))
+        self._add(result, settings)
+
+    def add_retry(self, retry: Retry, saved: SavedFailure, settings: Settings) -> None:
+        """Report the result of retrying a saved failure."""
+        self._verdict = retry.verdict
+        counts = {"refused": retry.refused, "total": len(saved.commands)}
+        self._say(f"lab.again.{retry.verdict}", stage=saved.stage, **counts)
+        self._add(retry.result, settings)
+
+    def finish(self, settings: Settings, success_key: str | None = None) -> int:
+        """Write the summary and the machine-readable reports, and return the exit code."""
+        passed = all(result.status == "passed" for result in self._results)
+        missing = list(dict.fromkeys(name for each in self._results for name in each.not_checked))
+        if missing:
+            self._say("lab.not_checked", names=[property_label(n, self._lang) for n in missing])
+        if passed and success_key:
+            self._say(success_key, program=program_name())
+        if self._arguments.json:
+            summary = {
+                "passed": passed,
+                "seed": settings.seed,
+                "ordered": settings.ordered,
+                "again": self._verdict,
+                "not_checked": missing,
+                "stages": self._stages,
+            }
+            print(json.dumps(summary, indent=2))
+        if self._arguments.junit:
+            xml = reports.junit_xml(self._results, self._lang)
+            files.write(self._arguments.junit, xml, own=_is_junit)
+        return OK if passed else FAILED
+
+    def _show_progress(self, stage: int, activity: str, done: int, total: int) -> None:
+        lang = self._diagnostic_lang
+        kind = activity if activity in (SEARCH, SHRINKING) else "scene"
+        title, name = stages.scene_title(activity, lang), reports.stage_name(stage, lang)
+        facts = {"stage": stage, "name": name, "scene": title, "done": done, "total": total}
+        self._activity = console_text(f"lab.progress.{kind}", lang, **facts)
+        # A search or a shrink may be silent for a while, so show its start at once.
+        self._progress.update(lambda: self._activity, now=done == 0)
+
+    def _where(self, result: StageResult) -> str:
+        """Return the scene or schedule in which a stage failed."""
+        scene = result.finding.failure.scene if result.finding else SEARCH
+        if scene != SEARCH:
+            title = stages.scene_title(scene, self._lang)
+            return console_text("lab.where.scene", self._lang, scene=title)
+        key = "lab.where.schedule" if result.schedules else "lab.where.quiet"
+        return console_text(key, self._lang, number=result.schedules)
+
+    def _add(self, result: StageResult, settings: Settings) -> None:
+        paths: dict[str, str] = {}
+        if found := result.finding:
+            lines = reports.reproduction_lines(found, self._lang)
+            self._print(f"\n{self._sentence(found.failure)}\n", indent=True)
+            self._print("\n".join(lines) + "\n", indent=True)
+            try:
+                self._write_files(found, settings.seed, result.schedules, paths)
+            except Error as error:  # The failure matters more than its files.
+                self._warn(error.localize(self._diagnostic_lang))
+            self._print_next_steps(paths)
+        self._results.append(result)
+        self._stages.append(reports.stage_json(result, paths, self._lang))
+
+    def _sentence(self, failure: stages.Failure) -> str:
+        text = failure.text(self._lang)
+        if failure.check in stages.PROPERTIES[-1]:
+            label = property_label(failure.check, self._lang)
+            return console_text("lab.violation", self._lang, property=label, text=text)
+        return text
+
+    def _write_files(
+        self, found: Reproduction, seed: int, schedule: int, paths: dict[str, str]
+    ) -> None:
+        """Write a failure's saved run and offline page, and add each to `paths` once it exists."""
+        from raftviz.server.export import run_page
+
+        failure, folder = found.failure, Path(self._arguments.output)
+        try:
+            folder.mkdir(parents=True, exist_ok=True)
+        except OSError as error:
+            raise Error(kind="file.unwritten", where=str(folder), why=error.strerror) from None
+        check = re.sub(r"\W+|_", "-", failure.check.removeprefix("lab.").lower())
+        run, page = (
+            str(folder / f"stage{failure.stage}-{check}.{end}") for end in ("json", "html")
+        )
+        name = reports.stage_name(failure.stage, self._lang)
+        where = {"stage": failure.stage, "name": name, "text": self._sentence(failure)}
+        title = reports.printable(" ".join(console_text("lab.title", self._lang, **where).split()))
+        title = title if len(title) <= MAX_TITLE else f"{title[: MAX_TITLE - 1]}…"
+        content = failure_file.dumps(found, title, seed, schedule)
+        files.write(run, content, own=failure_file.is_failure_file)
+        paths["run"] = run
+        write_page(page, run_page(failure_file.to_session(found, title), self._lang), force=False)
+        paths["page"] = page
+
+    def _print_next_steps(self, paths: dict[str, str]) -> None:
+        arguments = self._arguments
+        if "page" in paths:
+            self._print(console_text("lab.page", self._lang, path=paths["page"]), indent=True)
+        if "run" in paths:
+            words = ["lab", "test", "--again", paths["run"]]
+            if arguments.timeout != DEFAULT_TIMEOUT:
+                words += ["--timeout", f"{arguments.timeout:g}" if arguments.timeout else "off"]
+            join = subprocess.list2cmdline if os.name == "nt" else shlex.join
+            command = f"{program_name()} {join([*words, '--', *arguments.command])}"
+            self._print(console_text("lab.retry", self._lang, command=command) + "\n", indent=True)
+
+    def _say(self, key: str, **params: object) -> None:
+        self._print(console_text(key, self._lang, **params))
+
+    def _print(self, text: str, indent: bool = False) -> None:
+        self._progress.end()
+        if not self._machine_readable:
+            print(textwrap.indent(reports.printable(text), "  " * indent), flush=True)
+
+    def _warn(self, text: str) -> None:
+        print(f"raftviz: {text}", file=sys.stderr)
+
+
+def _check_paths(arguments: argparse.Namespace) -> None:
+    """Raise Error if a report could not be written, before any time is spent on tests."""
+    if Path(arguments.output).exists() and not Path(arguments.output).is_dir():
+        raise Error(kind="lab.output", where="--output", name=format_user_value(arguments.output))
+    if arguments.junit == files.STDIO and arguments.json:
+        raise Error(kind="lab.junit.stdout", where="--junit")
+    if arguments.junit is not None:
+        path = Path(arguments.junit)
+        if not path.parent.is_dir():
+            raise Error(kind="folder", where="--junit", name=format_user_value(str(path.parent)))
+        if path.is_dir() or (path.is_file() and not _is_junit(path.read_text("utf-8", "replace"))):
+            raise Error(kind="lab.junit.taken", where="--junit", name=format_user_value(str(path)))
+
+
+def _is_junit(text: str) -> bool:
+    """Return whether a file is empty or an earlier test report, and so may be overwritten."""
+    return not text.strip() or bool(re.match(r"\s*(<\?xml[^>]*>\s*)?<testsuite", text))

@@ -1,0 +1,44 @@
+"""The options that `lab test` and `lab explore` share."""
+
+from __future__ import annotations
+
+import argparse
+import os
+
+from raftviz.cli.options import MAX_WORKERS, int_in_range
+
+MAX_SEED = 2**53 - 1
+MAX_SCHEDULES = 10_000_000
+FAILURES_FOLDER = "lab-failures"
+
+
+def add_search_options(command: argparse.ArgumentParser, schedules: str, workers: str) -> None:
+    """Add the options for the search and its reports. The texts describe their defaults."""
+    command.add_argument(
+        "--seed", type=int_in_range(0, MAX_SEED), default=None, metavar="N",
+        help="seed for all timeouts, latencies and schedules (default: 1)",
+    )  # fmt: skip
+    command.add_argument(
+        "--schedules", type=int_in_range(1, MAX_SCHEDULES), default=None, metavar="N",
+        help=schedules,
+    )  # fmt: skip
+    command.add_argument(
+        "--workers", type=int_in_range(1, MAX_WORKERS), default=None, metavar="N",
+        help=f"number of worker processes, which does not affect the result (default: {workers})",
+    )  # fmt: skip
+    command.add_argument("--json", action="store_true", help="print the results as JSON")
+    command.add_argument(
+        "--junit", default=None, metavar="FILE", help="also write the results as JUnit XML"
+    )
+    command.add_argument(
+        "-o", "--output", default=FAILURES_FOLDER, metavar="FOLDER",
+        help=f"folder for each failure's saved run and page (default: {FAILURES_FOLDER})",
+    )  # fmt: skip
+
+
+def worker_count(arguments: argparse.Namespace, limit: int = MAX_WORKERS) -> int:
+    """Return the number of workers: as requested, one under a debugger, or else one per core."""
+    if arguments.workers or arguments.timeout is None:
+        return int(arguments.workers or 1)
+    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
+    return min(cores or 1, limit)

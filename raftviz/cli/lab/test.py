@@ -1,0 +1,74 @@
+"""The `lab test` command, which runs the graded stages on a program."""
+
+from __future__ import annotations
+
+import argparse
+from dataclasses import replace
+
+from raftviz.cli.lab.arguments import add_program, program_from
+from raftviz.cli.lab.search_options import add_search_options, worker_count
+from raftviz.cli.options import Subparsers, add_subcommand, int_in_range
+from raftviz.cli.saved_session import errors_in_file, read_session
+from raftviz.errors import Error
+
+SCHEDULES = 300
+MAX_DEFAULT_WORKERS = 4
+"""More workers save little time on 300 schedules, and each runs up to five nodes."""
+
+
+def register(commands: Subparsers) -> None:
+    """Register the `lab test` subcommand."""
+    command = add_subcommand(commands, "test", "test your node in six stages")
+    command.epilog = (
+        "Stages: 0 Wire, 1 Elections, 2 Replication, 3 Persistence, 4 Clients, 5 Search. "
+        "Exit status: 0 for a pass, 1 for a failure, 2 for a usage error."
+    )
+    command.add_argument(
+        "--stage", type=int_in_range(0, 5), action="append", metavar="N",
+        help="run only this stage; may be repeated (default: all stages, until one fails)",
+    )  # fmt: skip
+    command.add_argument(
+        "--again", default=None, metavar="FILE", help="retry a saved failure instead"
+    )
+    add_search_options(
+        command,
+        schedules=f"number of random schedules in stage 5 (default: {SCHEDULES})",
+        workers=f"one per core, at most {MAX_DEFAULT_WORKERS}",
+    )
+    add_program(command)
+    command.set_defaults(run=_run)
+
+
+def _run(arguments: argparse.Namespace) -> int:
+    from raftviz.cli.lab.reporter import Reporter
+    from raftviz.lab_runner.grading import run_stages
+
+    if arguments.again is not None:
+        return _run_again(arguments)
+    reporter = Reporter(arguments)
+    settings = reporter.settings(worker_count(arguments, MAX_DEFAULT_WORKERS), SCHEDULES)
+    numbers = arguments.stage and sorted(set(arguments.stage))
+    with reporter, program_from(arguments) as program:
+        for result in run_stages(program, numbers, settings):
+            reporter.add_stage(result, settings)
+    return reporter.finish(settings, "lab.passed" if numbers is None else None)
+
+
+def _run_again(arguments: argparse.Namespace) -> int:
+    from raftviz.cli.lab.reporter import Reporter
+    from raftviz.lab_runner import failure_file
+    from raftviz.lab_runner.retry import retry
+
+    for name in ("stage", "seed", "schedules"):
+        if getattr(arguments, name) is not None:
+            raise Error(kind="lab.again.option", where=f"--{name}")
+    reporter = Reporter(arguments)
+    content = read_session(arguments.again)
+    with errors_in_file(arguments.again):
+        saved = failure_file.loads(content)
+    ordered = arguments.ordered or saved.cluster["ordered"]
+    saved = replace(saved, cluster={**saved.cluster, "ordered": ordered})
+    settings = replace(reporter.settings(1, SCHEDULES), seed=saved.seed, ordered=ordered)
+    with reporter, program_from(arguments) as program:
+        reporter.add_retry(retry(program, saved, settings), saved, settings)
+    return reporter.finish(settings)

@@ -1,0 +1,97 @@
+"""Failure files: saved runs that also record which check failed, so that they can be retried."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from typing import Any
+
+from raftviz import session
+from raftviz.errors import SessionError
+from raftviz.lab_runner.grading import STAGES
+from raftviz.lab_runner.reproduce import Reproduction
+from raftviz.protocols.command_types import Command
+from raftviz.validation import check, fields, flag, integer, text
+
+MAX_SEED = 2**53 - 1
+
+_SCHEMA = fields(
+    {
+        "stage": integer(STAGES[0], STAGES[-1]),
+        "scene": text("scene", 100),
+        "check": text("check", 100),
+        "seed": integer(0, MAX_SEED),
+        "schedule": integer(0, MAX_SEED),
+        "exploring": flag(),
+    }
+)
+
+
+@dataclass(frozen=True, slots=True)
+class SavedFailure:
+    """A failure as read from its file.
+
+    `seed` and `schedule` identify the scene or schedule that the commands were shrunk from.
+    """
+
+    stage: int
+    scene: str
+    check: str
+    seed: int
+    schedule: int
+    exploring: bool
+    cluster: Mapping[str, Any]
+    commands: tuple[Command, ...]
+
+
+def to_session(found: Reproduction, title: str) -> session.Session:
+    """Return a failure's run as a session that opens at the failing event."""
+    saved = session.Session.of(found.simulation, title)
+    event = min(found.failure.seq, len(found.simulation.event_log))
+    return replace(saved, moment=session.Moment(saved.lines[0].id, event))
+
+
+def dumps(found: Reproduction, title: str, seed: int, schedule: int) -> str:
+    """Return the text of a failure file."""
+    failure = found.failure
+    origin = {
+        "stage": failure.stage,
+        "scene": failure.scene,
+        "check": failure.check,
+        "seed": seed,
+        "schedule": schedule,
+        "exploring": failure.partial,
+    }
+    document = {**session.save(to_session(found, title)), "failure": origin}
+    return json.dumps(document, ensure_ascii=False, indent=1) + "\n"
+
+
+def is_failure_file(content: str) -> bool:
+    """Return whether `content` looks like the text of a failure file."""
+    try:
+        value = session.parse(content)
+    except SessionError:
+        return False
+    return isinstance(value, dict) and {"failure", "branches"} <= value.keys()
+
+
+def loads(content: str) -> SavedFailure:
+    """Parse a failure file. Raise SessionError if it is invalid, or any other kind of file."""
+    value = session.parse(content)
+    if not isinstance(value, dict) or "failure" not in value:
+        raise SessionError(kind="lab.again.file")
+    origin = check(value["failure"], _SCHEMA, "failure", SessionError)
+    simulation = session.load(value).lines[0].simulation
+    program = simulation.description.program
+    if program is None:
+        raise SessionError(kind="lab.again.file")
+    cluster = {
+        "nodes": len(simulation.node_ids),
+        "seed": simulation.seed,
+        "ordered": bool(program.get("ordered")),
+        "timers": simulation.timers,
+        "timing": {"latency": simulation.timing["latency"]},
+    }
+    commands = tuple(each["command"] for each in simulation.command_log if "command" in each)
+    return SavedFailure(**origin, cluster=cluster, commands=commands)

@@ -1,0 +1,159 @@
+"""Running the stages on a program: each stage's written scenes, and then its random schedules."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+from typing import Literal
+
+from raftviz import lab
+from raftviz.checks.raft.program import NEEDS
+from raftviz.explore.search import Report, first_failure
+from raftviz.lab_runner import stages
+from raftviz.lab_runner.reproduce import Reproduction, shorten
+from raftviz.lab_runner.schedules import SEARCH, ProgramTarget
+
+STAGES = range(6)
+SEARCH_STAGE = STAGES[-1]
+
+SHORT_SEARCH = 20
+"""The number of schedules in each of stages 1 to 4."""
+
+SHRINKING = "shrinking"
+"""The activity that a progress callback is given while a failure is being shrunk."""
+
+Status = Literal["passed", "failed", "skipped"]
+
+Progress = Callable[[int, str, int, int], None]
+"""A callback for the stage, the current scene or activity, and how many of how many are done."""
+
+
+@dataclass(frozen=True, slots=True)
+class Settings:
+    """The options of a test. `schedules` is the length of stage 5."""
+
+    seed: int = 1
+    ordered: bool = False
+    workers: int = 1
+    schedules: int = 300
+    progress: Progress = lambda stage, activity, done, total: None
+
+
+@dataclass(slots=True)
+class StageResult:
+    """The outcome of one stage. `scenes` includes its search, and `schedules` counts those run."""
+
+    stage: int
+    scenes: dict[str, Status]
+    schedules: int = 0
+    finding: Reproduction | None = None
+    not_checked: tuple[str, ...] = ()
+    """The stage's properties for which the program reports too little."""
+
+    @classmethod
+    def skipped(cls, stage: int) -> StageResult:
+        """Return the result of a stage that has not run."""
+        names = [scene.name for scene in _scenes(stage)] + [SEARCH] * (stage > 0)
+        return cls(stage, dict.fromkeys(names, "skipped"))
+
+    @property
+    def status(self) -> Status:
+        """Whether the stage failed, passed in full, or neither."""
+        if self.finding:
+            return "failed"
+        return "skipped" if "skipped" in self.scenes.values() else "passed"
+
+
+def run_stages(
+    program: lab.Program, numbers: Iterable[int] | None = None, settings: Settings | None = None
+) -> Iterator[StageResult]:
+    """Run the stages in `numbers`, and yield the result of each as soon as it is known.
+
+    By default, run all stages, but skip those after the first one that fails.
+    """
+    skip = False
+    for stage in STAGES if numbers is None else numbers:
+        result = StageResult.skipped(stage)
+        if not skip:
+            _run_stage(program, result, settings or Settings())
+            skip = numbers is None and result.status == "failed"
+        yield result
+
+
+def explore_program(program: lab.Program, stage: int, settings: Settings) -> StageResult:
+    """Search a program that may be unfinished, with the faults of `stage` that it supports."""
+    result = StageResult(stage, {SEARCH: "skipped"})
+    probe = probe_program(program, stage, settings)
+    if finding := Reproduction.of(probe):
+        _record(program, result, SEARCH, finding, settings)
+        return result
+    saves = "save" in probe.simulation.reported
+    target = ProgramTarget(program, stage, settings.seed, settings.ordered, True, saves)
+    _search(target, settings.schedules, result, settings)
+    result.not_checked = not_checked(probe.simulation, stage)
+    return result
+
+
+def probe_program(
+    program: lab.Program, stage: int, settings: Settings, partial: bool = True
+) -> stages.Result:
+    """Run a cluster without faults, to learn which parts of the wire protocol a program uses."""
+    timing = {"latency": stages.measure(program, settings.seed).latency}
+    cluster = {"nodes": 3, "seed": settings.seed, "ordered": settings.ordered, "timers": "auto"}
+    run = stages.Run(program, stage, SEARCH, {**cluster, "timing": timing}, partial)
+    stages.recover(run)
+    return run.result()
+
+
+def not_checked(simulation: lab.ProgramSimulation, stage: int) -> tuple[str, ...]:
+    """Return the properties of `stage` that the program could have had checked, but did not."""
+    names = stages.PROPERTIES[stage] & NEEDS.keys()
+    return tuple(name for name in simulation.not_checked if name in names)
+
+
+def _scenes(stage: int) -> list[stages.Scene]:
+    return [scene for scene in stages.SCENES if scene.stage == stage]
+
+
+def _run_stage(program: lab.Program, result: StageResult, settings: Settings) -> None:
+    """Run a stage until its first failure, and fill in `result`."""
+    stage, scenes = result.stage, _scenes(result.stage)
+    program.reset()  # A stage must give the same result whether or not others ran before it.
+    for done, scene in enumerate(scenes):
+        settings.progress(stage, scene.name, done, len(scenes))
+        played = stages.play_scene(program, scene, settings.seed, settings.ordered)
+        _record(program, result, scene.name, Reproduction.of(played), settings)
+        if result.finding:
+            return
+    if SEARCH in result.scenes:
+        target = ProgramTarget(program, stage, settings.seed, settings.ordered)
+        count = settings.schedules if stage == SEARCH_STAGE else SHORT_SEARCH
+        _search(target, count, result, settings)
+    if result.finding is None and stage > 0:
+        result.not_checked = not_checked(probe_program(program, stage, settings).simulation, stage)
+
+
+def _search(target: ProgramTarget, count: int, result: StageResult, settings: Settings) -> None:
+    def on_progress(report: Report) -> None:
+        settings.progress(target.stage, SEARCH, report.schedules, count)
+
+    report = Report()
+    on_progress(report)
+    target.reset()  # The workers start their own processes.
+    trial = first_failure(target, report, settings.workers, on_progress, max_schedules=count)
+    result.schedules = report.schedules
+    _record(target.program, result, SEARCH, Reproduction.of(trial and trial.result), settings)
+
+
+def _record(
+    program: lab.Program,
+    result: StageResult,
+    scene: str,
+    found: Reproduction | None,
+    settings: Settings,
+) -> None:
+    """Record the outcome of a scene, and shrink it if it is a failure."""
+    result.scenes[scene] = "failed" if found else "passed"
+    if found:
+        settings.progress(result.stage, SHRINKING, 0, len(found.failure.commands))
+        result.finding = shorten(program, found)

@@ -1,0 +1,157 @@
+"""Turning a failure into a short reproduction that is known to fail in fresh processes."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from raftviz import lab
+from raftviz.errors import Error
+from raftviz.explore import simplify
+from raftviz.explore.schedule import Schedule
+from raftviz.explore.shrink import minimize
+from raftviz.lab_runner import stages
+from raftviz.lab_runner.schedules import ProgramTrial
+from raftviz.lab_runner.stages.failure import Message
+from raftviz.protocols import event_data as ev
+
+NONDETERMINISM = "lab.repeat"
+"""The check that a program fails by answering the same inputs differently."""
+
+MAX_EVENTS = 400_000
+"""The budget for shrinking. It counts events, not seconds, so every machine gets the same result."""
+
+MAX_TIMEOUTS = 3
+"""The number of candidates on which the shrinker waits for a hanging program."""
+
+SHORT_ENOUGH = 15
+"""The number of commands up to which a hang is not worth the wait of shrinking."""
+
+MIN_NODES = 3
+
+
+@dataclass(frozen=True, slots=True)
+class Reproduction:
+    """A failure, and the simulation in which its commands fail."""
+
+    failure: stages.Failure
+    simulation: lab.ProgramSimulation
+
+    @classmethod
+    def of(cls, result: stages.Result | None) -> Reproduction | None:
+        """Return the reproduction in a result, or None if nothing failed."""
+        return cls(result.failure, result.simulation) if result and result.failure else None
+
+    @property
+    def fault(self) -> str | None:
+        """The reason for the program's fault, such as "exit", or None for any other failure."""
+        return self._fault_data["reason"] if self._fault_data else None
+
+    @property
+    def output(self) -> str:
+        """What the program last logged before its fault, such as a traceback."""
+        return self._fault_data["output"] if self._fault_data else ""
+
+    @property
+    def _fault_data(self) -> ev.ProgramFailed | None:
+        faults = self.simulation.faults
+        is_fault = self.failure.check in (stages.FAULT, NONDETERMINISM)
+        return faults[0].data_as(ev.PROGRAM_FAILED) if faults and is_fault else None
+
+    def fails_like(self, other: Reproduction) -> bool:
+        """Return whether both fail the same check, and for a fault, for the same reason."""
+        return (self.failure.check, self.fault) == (other.failure.check, other.fault)
+
+
+def shorten(program: lab.Program, found: Reproduction) -> Reproduction:
+    """Repeat a failure in fresh processes and shrink it.
+
+    A failure that does not repeat is reported as nondeterminism, with the run that failed.
+    """
+    if found.failure.check == NONDETERMINISM:
+        return found
+    if found.fault == "timeout":  # The tree has already retried it in a fresh process.
+        return found if len(found.failure.commands) <= SHORT_ENOUGH else _shrink(program, found)
+    repeat = _repeat(program, found)
+    if not _confirms(repeat, found):
+        return _as_nondeterminism(found, found.simulation.tree.difference(repeat.simulation.tree))
+    shortest = _shrink(program, found)
+    confirmed = shortest.failure == found.failure or _confirms(_repeat(program, shortest), found)
+    return shortest if confirmed else found
+
+
+def _repeat(program: lab.Program, found: Reproduction) -> stages.Result:
+    program.reset()
+    return stages.rejudge(program, found.failure)
+
+
+def _confirms(result: stages.Result, found: Reproduction) -> bool:
+    repeat = Reproduction.of(result)
+    return repeat is not None and repeat.fails_like(found)
+
+
+def _as_nondeterminism(found: Reproduction, difference: Error | None) -> Reproduction:
+    params = {"failure": _Sentence(found.failure), "difference": difference}
+    message = Message("lab.unrepeatable.answer" if difference else "lab.unrepeatable", params)
+    return replace(found, failure=replace(found.failure, check=NONDETERMINISM, sentence=message))
+
+
+@dataclass(frozen=True, slots=True)
+class _Sentence:
+    """A failure's sentence as a placeholder value in another message."""
+
+    failure: stages.Failure
+
+    def localize(self, lang: str) -> str:
+        return self.failure.text(lang)
+
+
+def _shrink(program: lab.Program, found: Reproduction) -> Reproduction:
+    """Return the shortest reproduction of the same failure that the budget allows."""
+    events = timeouts = 0
+
+    def run(schedule: Schedule) -> ProgramTrial:
+        nonlocal events, timeouts
+        result = stages.rejudge(program, found.failure, schedule.commands, schedule.cluster)
+        events += len(result.simulation.event_log)
+        candidate = Reproduction.of(result)
+        timeouts += candidate is not None and candidate.fault == "timeout"
+        return ProgramTrial.of(
+            result if _confirms(result, found) else result._replace(failure=None)
+        )
+
+    def within_budget(_schedule: Schedule) -> bool:
+        return events < MAX_EVENTS and timeouts < MAX_TIMEOUTS
+
+    trial = ProgramTrial.of(stages.Result(found.failure, found.simulation))
+    simplifiers = (_merged_waits, _fewer_nodes, simplify.command_variants, _rounded_waits)
+    return Reproduction.of(minimize(trial, run, within_budget, simplifiers).result) or found
+
+
+def _fewer_nodes(schedule: Schedule) -> Iterator[Schedule]:
+    """Yield copies of a schedule without one node, but never with fewer than any stage uses."""
+    nodes = schedule.cluster["nodes"]
+    if nodes > MIN_NODES:
+        yield from (simplify.without_node(schedule, number) for number in range(nodes, 0, -1))
+
+
+def _merged_waits(schedule: Schedule) -> Iterator[Schedule]:
+    """Yield copies of a schedule in which two consecutive waits are one."""
+    commands = schedule.commands
+    for index in range(len(commands) - 1):
+        first, second = commands[index : index + 2]
+        if "advance" in first and "advance" in second:
+            total = round(first["advance"] + second["advance"], 3)
+            merged = (*commands[:index], {"advance": total}, *commands[index + 2 :])
+            yield Schedule(schedule.cluster, merged)
+
+
+def _rounded_waits(schedule: Schedule) -> Iterator[Schedule]:
+    """Yield copies of a schedule in which one wait is rounded up to whole milliseconds."""
+    commands = schedule.commands
+    for index, command in enumerate(commands):
+        if "advance" in command:
+            wait = math.ceil(command["advance"])
+            rounded = (*commands[:index], {"advance": wait}, *commands[index + 1 :])
+            yield Schedule(schedule.cluster, rounded)

@@ -1,0 +1,66 @@
+"""Retrying a saved failure on a program that has changed since."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Literal
+
+from raftviz import lab
+from raftviz.lab_runner import stages
+from raftviz.lab_runner.failure_file import SavedFailure
+from raftviz.lab_runner.grading import SHRINKING, Settings, StageResult, not_checked, probe_program
+from raftviz.lab_runner.reproduce import Reproduction, shorten
+from raftviz.lab_runner.schedules import ProgramTarget
+
+Verdict = Literal["fixed", "still_fails", "fails_differently", "no_longer_applies", "not_checked"]
+
+
+@dataclass(frozen=True, slots=True)
+class Retry:
+    """The outcome of a retry. `refused` counts the saved commands that could not be run."""
+
+    verdict: Verdict
+    result: StageResult
+    refused: int
+
+
+def retry(program: lab.Program, saved: SavedFailure, settings: Settings) -> Retry:
+    """Run a failure's commands, and then the whole scene or schedule that they were shrunk from.
+
+    The commands alone prove little: the changed program may elect another leader, or do nothing.
+    """
+    played = stages.judge(
+        program, saved.stage, saved.scene, saved.cluster, saved.commands, saved.exploring
+    )
+    refused = max(0, len(saved.commands) - len(played.simulation.command_log))
+    found = Reproduction.of(played)
+    missing: tuple[str, ...] = ()
+    if found is None:
+        probe = probe_program(program, saved.stage, settings, saved.exploring)
+        missing = not_checked(probe.simulation, saved.stage)
+        saves = not saved.exploring or "save" in probe.simulation.reported
+        found = _play_origin(program, saved, settings, saves) or Reproduction.of(probe)
+    result = StageResult(saved.stage, {saved.scene: "failed" if found else "passed"})
+    result.schedules, result.not_checked = saved.schedule, missing
+    if found:
+        settings.progress(saved.stage, SHRINKING, 0, len(found.failure.commands))
+        result.finding = shorten(program, found)
+        same = result.finding.failure.check == saved.check
+        return Retry("still_fails" if same else "fails_differently", result, refused)
+    if saved.check in missing:
+        result.scenes[saved.scene] = "skipped"
+        return Retry("not_checked", result, refused)
+    return Retry("no_longer_applies" if refused else "fixed", result, refused)
+
+
+def _play_origin(
+    program: lab.Program, saved: SavedFailure, settings: Settings, saves: bool
+) -> Reproduction | None:
+    """Run the scene or schedule in which a failure was found, and return any failure."""
+    for scene in stages.SCENES:
+        if scene.name == saved.scene:
+            return Reproduction.of(stages.play_scene(program, scene, saved.seed, settings.ordered))
+    target = ProgramTarget(
+        program, saved.stage, saved.seed, settings.ordered, saved.exploring, saves
+    )
+    return Reproduction.of(target.explore(saved.schedule).result) if saved.schedule else None
