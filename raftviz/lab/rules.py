@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from functools import partial
+from functools import lru_cache, partial
 from typing import Any, NoReturn
 
 from raftviz.engine.core import rng
@@ -32,6 +32,10 @@ from raftviz.simulation import PROTOCOLS
 
 UNSUPPORTED = ("retry", "client", "inject", "option", "duel")
 """Commands that a program cannot take. In particular, requests are never resent."""
+
+MAX_CACHED_CHARACTERS = 1000
+_parse_cached = lru_cache(maxsize=2048)(wire.parse_answer)
+"""Parse a short answer. Most answers are repeats, such as heartbeats and their replies."""
 
 
 class ProgramNode:
@@ -82,7 +86,8 @@ class ProgramNode:
         if isinstance(step.answer, Fault):
             return [*effects, Fail(partial(faults.failure, *step.answer, line, step.output))]
         try:
-            report, actions = wire.parse_answer(step.answer, nodes)
+            is_short = len(step.answer) <= MAX_CACHED_CHARACTERS
+            report, actions = (_parse_cached if is_short else wire.parse_answer)(step.answer, nodes)
             state = self.state._replace(step=number)
             self.state, done = translate(self.id, nodes, state, report, actions, received)
         except wire.WireError as error:

@@ -23,11 +23,11 @@ def entry_view(index: int, entry: Json) -> ev.Entry:
     return {"index": index, "term": entry["term"], **_command_view(entry.get("command"))}
 
 
-def _command_view(command: object) -> ev.EntryBody:
-    if command is None:
+def _command_view(operation: object) -> ev.EntryBody:
+    if operation is None:
         return {"noop": True}
-    if type(command) is dict and type(key := command.get("key")) is str:
-        op, value, expected = command.get("op"), command.get("value"), command.get("expected")
+    if type(operation) is dict and type(key := operation.get("key")) is str:
+        op, value, expected = operation.get("op"), operation.get("value"), operation.get("expected")
         if op == "read":
             return {"read": key}
         if op == "delete":
@@ -37,7 +37,7 @@ def _command_view(command: object) -> ev.EntryBody:
                 return {"set": {key: value}}
             if op == "cas" and (expected is None or isinstance(expected, _SCALARS)):
                 return {"cas": {"key": key, "expected": expected, "value": value}}
-    text = json.dumps(command, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
+    text = json.dumps(operation, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
     if len(text) > MAX_COMMAND_CHARACTERS:  # The hash lets the checks tell long commands apart.
         text = f"{text[:MAX_COMMAND_CHARACTERS]}… {hashlib.sha256(text.encode()).hexdigest()[:16]}"
     return {"other": text}

@@ -83,7 +83,7 @@ Action = SendAction | SaveAction | ApplyAction | SetTimer | CancelTimer | Reply
 
 
 class Answer(NamedTuple):
-    """A validated answer, with its actions in the program's order."""
+    """A validated answer, with its actions in the program's order. It may be shared: never modify it."""
 
     report: Report
     actions: list[Action]

@@ -13,6 +13,7 @@ import pytest
 
 from tests.campaigns import campaign
 from tests.engine.runs import dump, rollback, storm, upheaval
+from tests.lab_tests.scripted import every_kind_of_event
 from tests.narrate import stories
 
 PROGRAM = """
@@ -55,7 +56,7 @@ def test_shared_runs_cover_every_event_kind():
 
     ballots = stories.run("multipaxos: the old leader takes part in a later ballot")
     epochs = stories.run("zab: a leader, a write, and reads of both kinds")
-    runs = (storm(), rollback(), upheaval(), ballots, epochs)
+    runs = (storm(), rollback(), upheaval(), ballots, epochs, every_kind_of_event())
     seen = {event.kind for sim in runs for event in sim.events}
     never = {"invariant_violated"}
     assert set(KINDS) - seen - never == set()

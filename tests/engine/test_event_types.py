@@ -18,6 +18,7 @@ from raftviz.narrate.context import Start
 from raftviz.protocols import command_types
 from raftviz.protocols import event_data as ev
 from tests.engine import runs
+from tests.lab_tests.scripted import every_kind_of_event
 from tests.narrate import stories
 from tests.typed_data import conforms, field_types
 
@@ -56,7 +57,7 @@ def test_missing_mistyped_and_undeclared_fields_are_detected(data):
 def test_every_kind_of_event_has_its_declared_type():
     seen = set()
     scripted = (runs.storm(), runs.rollback(), runs.upheaval(), runs.two_leaders_of_one_term())
-    for simulation in (*scripted, *map(stories.run, stories.STORIES)):
+    for simulation in (*scripted, every_kind_of_event(), *map(stories.run, stories.STORIES)):
         assert mismatches(simulation) == []
         seen |= {event.kind for event in simulation.events}
     assert seen == set(KINDS)

@@ -56,12 +56,16 @@ def not_checked(reported: Collection[str]) -> tuple[str, ...]:
     )
 
 
+def _has_reported(history: History, *parts: str) -> bool:
+    return history.reported.issuperset(parts)
+
+
 def _if_checked(rule: Rule[History, Any]) -> Rule[History, Any]:
     """Wrap a rule so that it reports nothing while its property is not checked."""
 
     def checked(history: History, event: Event, data: Any) -> Violation | None:
         found = rule(history, event, data)
-        return found if found and history.reported.issuperset(NEEDS[found.property]) else None
+        return found if found and _has_reported(history, *NEEDS[found.property]) else None
 
     return checked
 
@@ -78,10 +82,10 @@ def _sent(history: History, event: Event, flight: InFlightMessage) -> Violation 
     if message.opaque or message.TYPE == "PreVote" or message.term < node.durable.term:
         return None
     message_sent(node, message)
-    if "save" not in history.reported or durability.is_plainly_durable(node, message):
+    if not _has_reported(history, "save") or durability.is_plainly_durable(node, message):
         return None
     is_term_saved = message.term == node.durable.term
-    if is_term_saved and message.TYPE == "AppendEntries" and "log" not in history.reported:
+    if is_term_saved and message.TYPE == "AppendEntries" and not _has_reported(history, "log"):
         return None
     return durability.persists_before_sending(history, event, flight, message)
 
@@ -99,7 +103,7 @@ def terms_survive_crashes(
     history: History, event: Event, data: ev.Crashed | ev.NoData
 ) -> Violation | None:
     """Check that a crash loses no term, unless the program does not save at all."""
-    if "save" not in history.reported:
+    if not _has_reported(history, "save"):
         return None
     return node_invariants.terms_survive_crashes(history, event, data)
 
@@ -131,7 +135,7 @@ def follower_has_what_leader_believes(
     leader, peer = history.node(str(event.node)), history.node(str(data["peer"]))
     index = data["to"]
     if (
-        "save" not in history.reported
+        not _has_reported(history, "save")
         and index <= min(leader.last_index, peer.last_index)
         and history.prefix(leader, index) == history.prefix(peer, index)
     ):
