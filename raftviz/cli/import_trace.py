@@ -128,10 +128,10 @@ def _read_bytes(name: str, max_bytes: int) -> bytes | None:
     """Return the contents of a file, or None if it is larger than `max_bytes`."""
     if name == files.STDIO:
         raw = sys.stdin.buffer.read(max_bytes + 1)
-    elif Path(name).stat().st_size > max_bytes:
-        return None
     else:
         with open(name, "rb") as stream:
+            if os.fstat(stream.fileno()).st_size > max_bytes:
+                return None
             raw = stream.read(max_bytes + 1)
     return raw if len(raw) <= max_bytes else None
 

@@ -104,7 +104,7 @@ def test_run_and_its_forks_are_read_only():
 
 
 def test_long_run_is_the_same_after_looking_back_and_reloading():
-    lines = TracedCluster("correct", 1).run(500)
+    lines = TracedCluster("correct", 1).run(900)
     simulation = load(*lines).simulation
     events = list(simulation.events)
     assert len(simulation.keyframes_at) > 1

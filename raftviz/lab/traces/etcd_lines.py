@@ -29,10 +29,12 @@ _SENTENCES = {
         "replied": rf"{_LOG} (?P<verdict>cast|rejected) {_VOTE} (?:for|from) {_PEER} \[[^]]*\] at term {_TERM}",
         "ignored": rf"{_LOG} ignored {_VOTE} from {_PEER}",
         "counted": rf"received {_VOTE}(?P<reply>Resp) (?:rejection )?from {_PEER} at term {_TERM}",
-        "compared": rf"\[term: \d+\] (?:received|ignored) a {_VOTE}(?P<reply>Resp)? message with \w+ term from {_PEER} \[term: {_TERM}",
+        "compared": rf"\[term: \d+\] (?:received|ignored) a {_VOTE}(?P<reply>Resp)? message "
+                    rf"with \w+ term from {_PEER} \[term: {_TERM}",
         "followed": rf"(?:elected leader|changed leader from {_ID} to) {_PEER} at term {_TERM}",
         "deserted": rf"lost leader {_ID} at term {_TERM}",
-        "remarked": r"is starting a new election|stepped down to follower|(?:\[quorum:\d+\] )?has received \d+ Msg|\[term:? \d+\] (?:received|starts to transfer)",
+        "remarked": r"is starting a new election|stepped down to follower|(?:\[quorum:\d+\] )?has received \d+ Msg|"
+                    r"\[term:? \d+\] (?:received|starts to transfer)",
     }.items()
 }  # fmt: skip
 """What may follow a member's id, by the kind of record that it becomes."""

@@ -198,8 +198,8 @@ class _Reader:
                 state[name] = None if value in _NOBODY else self._name(value, f"state.{name}")
         for name in ("nextIndex", "matchIndex"):
             indexes = fields.get(name)
-            if type(indexes) in (dict, list):
-                pairs = indexes.items() if type(indexes) is dict else enumerate(indexes)
+            if isinstance(indexes, dict | list):
+                pairs = indexes.items() if isinstance(indexes, dict) else enumerate(indexes)
                 state[name] = {self._name(peer, f"state.{name}"): at for peer, at in pairs}
         report = wire.parse_report(
             {**state, "votedFor": None, "leader": None, "nextIndex": None, "matchIndex": None}, ()
