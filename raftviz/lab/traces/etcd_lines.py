@@ -40,7 +40,9 @@ _SENTENCES = {
 """What may follow a member's id, by the kind of record that it becomes."""
 
 _CANDIDATE = re.compile(r" term|Msg|stepped down|member|peer|published|failed to ")
-_SUBJECT = re.compile(rf"({_ID}) (?=\[|became|received|elected|changed|lost|is |stepped|has )")
+_SUBJECT = re.compile(
+    rf"(?:newRaft )?({_ID}) (?=\[|became|received|elected|changed|lost|is |stepped|has )"
+)
 _DISCONNECTED = re.compile(
     rf"(?:failed to (?:read|dial) |lost TCP.{{0,200}}remote-peer-id\W+)({_ID})"
     r".{0,200}(?:EOF|connection refused|connection reset)"
