@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 
 from raftviz import narrate
+from raftviz.errors import CommandError
 from raftviz.simulation import Simulation, require_raft
 from raftviz.trace import trace
 
@@ -21,6 +22,8 @@ def print_events(simulation: Simulation, lang: str) -> None:
 def print_trace(simulation: Simulation, _lang: str) -> None:
     """Print one JSON line per atomic step, for checking against raft.tla (see `raftviz.trace`)."""
     require_raft(simulation.protocol, "trace")
+    if simulation.description.program is not None:
+        raise CommandError(kind="lab.unsupported", where="trace")
     for line in trace(simulation.events):
         print(json.dumps(line, ensure_ascii=False))
 

@@ -32,6 +32,10 @@ def entry_text(entry: Mapping[str, Any]) -> str:
         return f"(set, {key}={value_text(value)})"
     if "delete" in entry:
         return f"(delete, {entry['delete']})"
+    if "read" in entry:
+        return f"(read, {entry['read']})"
+    if "other" in entry:
+        return f"({entry['other']})"
     if "cas" in entry:
         cas = entry["cas"]
         return f"(cas, {cas['key']}={value_text(cas['expected'])}→{value_text(cas['value'])})"

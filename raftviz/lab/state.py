@@ -107,7 +107,7 @@ class Disk(NamedTuple):
 
 
 class NodeState(NamedTuple):
-    """What a node has reported since it started. No part of it is ever modified in place."""
+    """The state that a node has reported since it started. No part of it is ever modified in place."""
 
     role: str = "follower"
     term: int = 0

@@ -11,6 +11,7 @@ from raftviz.protocols.fields import Field, Holds
 from raftviz.raft.given import GIVEN_SCHEMA
 from raftviz.simulation import VISIBLE
 from tests.conventions.files import ROOT, assert_no_violations
+from tests.lab_tests.scripted import Puppets
 
 FIELDS = VISIBLE["raft"]
 
@@ -68,5 +69,5 @@ def test_browser_types_cover_every_node_field(on_the_page: dict[str, str]) -> No
     fields = [field for each in VISIBLE.values() for field in each]
     missing = [f for f in fields if on_the_page.get(f.name) != JSDOC_TYPES[f.type]]
     assert_no_violations([f"static/js/types.js: NodeView lacks {line(field)}" for field in missing])
-    known = {field.name for field in fields}
+    known = {field.name for field in fields} | Puppets().sim.state("node1").keys()
     assert [name for name in on_the_page if name not in known] == BROWSER_ONLY_FIELDS

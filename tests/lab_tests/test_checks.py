@@ -201,3 +201,20 @@ def test_huge_term_does_not_slow_down_the_checks():
     puppets.elect("node1", 2**53)
     puppets.play("node2", answer(term=1, log=[entry(1)], commitIndex=1))
     assert puppets.violated == ["Leader Completeness"]
+
+
+def test_acknowledgment_is_not_checked_against_a_log_that_is_never_reported():
+    puppets = Puppets()
+    puppets.play("node1", answer(term=1, do=[save(term=1, log=[entry(1)])]))
+    puppets.sim.do({"crash": "node1"})
+    puppets.sim.do({"restart": "node1"})
+    ack = to("node2", {"type": "AppendEntriesReply", "term": 2, "success": True, "matchIndex": 1})
+    puppets.play("node1", answer(term=2, do=[save(term=2, log=[entry(2)]), ack]))
+    assert puppets.violated == []
+
+
+def test_vote_may_be_sent_after_a_later_term_is_saved():
+    puppets = Puppets()
+    puppets.play("node1", answer(term=1, vote="node2", do=[save(term=1, votedFor="node2")]))
+    puppets.play("node1", answer(term=2, do=[save(term=2, votedFor=None), to("node2", GRANT)]))
+    assert puppets.violated == []

@@ -72,6 +72,7 @@ def test_reads_and_unknown_commands_are_not_shown_as_no_ops():
     assert (noop["noop"], read["read"], other["other"]) == (True, "x", '{"by":1,"op":"add"}')
     assert long["other"] != longer["other"]
     assert len(long["other"]) < 250
+    assert puppets.sim.state_lines()[0].count("no-op") == 1
 
 
 def test_restart_gets_all_saves_merged():

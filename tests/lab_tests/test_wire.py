@@ -7,6 +7,7 @@ import json
 import pytest
 
 from raftviz import lab
+from raftviz.cli.data_output import print_trace
 from raftviz.errors import CommandError
 from raftviz.lab import wire
 from raftviz.lab.faults import REASONS
@@ -221,3 +222,8 @@ def test_unsupported_commands_are_rejected(command):
     with pytest.raises(CommandError, match="not available"):
         sim.do(command)
     assert sim.events == before
+
+
+def test_program_has_no_tla_trace():
+    with pytest.raises(CommandError, match="not available"):
+        print_trace(Puppets().sim, "en")

@@ -44,7 +44,7 @@ NEEDS: Mapping[str, tuple[str, ...]] = {
     durability.LEADER_KNOWS.name: ("log", "matchIndex"),
     LINEARIZABILITY.name: ("reply",),
 }
-"""What a program must report for each property to be checked. Other properties never are."""
+"""The parts that a program must report for a property to be checked. Unlisted ones never are."""
 
 
 def not_checked(reported: Collection[str]) -> tuple[str, ...]:

@@ -1,4 +1,4 @@
-"""Stopping a node, by command or because its program is at fault."""
+"""Stopping a node after a crash command or a fault in its program."""
 
 from __future__ import annotations
 
