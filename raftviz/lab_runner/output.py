@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import codecs
 import os
+import re
+from contextlib import suppress
 
 from raftviz.lab.wire import MAX_OUTPUT_BYTES
 
@@ -23,7 +25,7 @@ class Log:
     def add(self, data: bytes) -> None:
         """Append output."""
         self.size += len(data)
-        if len(self._head) <= MAX_OUTPUT_BYTES:  # The excess tells the reader that it was clipped.
+        if len(self._head) <= MAX_OUTPUT_BYTES:  # Keep extra, so that the caller marks the cut.
             self._head += data[: 2 * MAX_OUTPUT_BYTES]
         self._tail = (self._tail + data[-MAX_OUTPUT_BYTES:])[-MAX_OUTPUT_BYTES // 2 :]
 
@@ -39,12 +41,14 @@ class Log:
 def _decode(data: bytes) -> str:
     """Decode log output, and make paths in it relative so that saved runs do not reveal them."""
     text = data.decode("utf-8-sig", "replace").replace("\r\n", "\n").rstrip()
-    folder = os.getcwd()
-    return text if folder.endswith(os.sep) else text.replace(folder + os.sep, "")
+    with suppress(OSError):  # The folder may have been deleted.
+        if (folder := os.getcwd() + os.sep) in text:
+            return re.sub(rf"(?<![\w.:/-]){re.escape(folder)}", "", text)
+    return text
 
 
 class StepOutput:
-    """What a program has written in one step. A line of standard output that begins with `{` is an answer."""
+    """The output of one step. A line of standard output that begins with `{` is an answer."""
 
     __slots__ = ("_in_log_line", "answers", "partial", "stderr", "stdout")
 

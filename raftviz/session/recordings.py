@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import cast
 
+from raftviz.engine.core.settings import node_ids
 from raftviz.session.schema import SavedCluster
 from raftviz.simulation import Simulation
 
@@ -31,7 +32,9 @@ def start_recorded(cluster: SavedCluster, max_events: int) -> Simulation:
     from raftviz.lab.traces import Trace, TraceSimulation
 
     if "trace" in cluster:
-        trace = Trace.from_json(cluster["trace"], cluster["nodes"], "session.cluster.trace")
+        trace = Trace.from_json(
+            cluster["trace"], node_ids(cluster["nodes"]), "session.cluster.trace"
+        )
         return TraceSimulation(trace, max_events=max_events)
     tree = lab.Tree.from_json(cluster["recording"], "session.cluster.recording")
     return lab.from_config(tree, cluster, max_events)

@@ -116,6 +116,15 @@ def test_exit_shows_the_code_and_the_last_error_lines(shell: Shell) -> None:
     assert fault_of(shell("kill -TERM $$")).detail == "SIGTERM"
 
 
+def test_only_paths_within_the_working_directory_are_shortened(tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    log = Log()
+    log.add(f'"{tmp_path}/a.py" /copy{tmp_path}/b.py'.encode())
+    assert log.first_lines() == f'"a.py" /copy{tmp_path}/b.py'
+    tmp_path.rmdir()
+    assert "a.py" in log.first_lines()
+
+
 def test_answer_must_be_utf8(shell: Shell) -> None:
     assert fault_of(shell(r"read l; printf '{\377}\n'; read l")).reason == "encoding"
 
