@@ -31,12 +31,14 @@ from tests.server.process import Server
 TESTED_SEPARATELY = {
     "pip install": "tests/browser/test_installed.py",
     "make": "Makefile",
+    "raftviz lab test": "tests/lab_tests/test_manual.py",
+    "raftviz lab explore": "tests/lab_tests/test_manual.py",
     "redis-server": "tests/server/sockets/test_shared_rooms.py",
     "RAFTVIZ_REDIS_URL": "tests/server/sockets/test_shared_rooms.py",
 }
 """Slow or system-changing commands, mapped to the file that covers them. `make` gets a dry run."""
 
-EXIT_CODES = {"explore": 1}
+EXIT_CODES = {"raftviz explore": 1}
 """Commands that are expected to exit with a nonzero code: `explore` exits 1 on a finding."""
 
 BROKEN = {"wrong.yaml": "the page shows the error that `check` reports"}
@@ -48,7 +50,7 @@ SETUP_COMMANDS = ("raftviz new my-lesson", "raftviz run partition --format sessi
 HEAD = {"id": "example", "title": "An example", "summary": "A part of a lesson, made whole."}
 
 
-LONG_PAGES = {"command-line.md", "lessons.md", "operations.md", "teaching.md"}
+LONG_PAGES = {"command-line.md", "lab.md", "lessons.md", "operations.md", "teaching.md"}
 """Pages whose examples run searches or start servers."""
 
 
@@ -87,7 +89,7 @@ def run_shell(example: Example) -> None:
     for line in example.text.splitlines():
         if shlex.split(line, comments=True):
             code, captured = run(line)
-            wanted = next((code for name, code in EXIT_CODES.items() if f" {name} " in line), 0)
+            wanted = next((code for name, code in EXIT_CODES.items() if line.startswith(name)), 0)
             assert code == wanted, f"{example}: {line}\n{captured}"
             assert_files_exist(re.findall(r"writes (\S+\.\w+)", line))
 
@@ -208,6 +210,15 @@ def run_yaml(example: Example) -> None:
     assert run.ok, run.failures
 
 
+# Input files.
+
+
+def write_file(example: Example) -> None:
+    """Write a file for later examples to read. A first line `# NAME` gives the file name."""
+    name, _, text = example.text.removeprefix("# ").partition("\n")
+    Path(name).write_text(text, "utf-8")
+
+
 # Python.
 
 
@@ -299,6 +310,7 @@ RUNNERS: dict[str, Callable[[Example], None]] = {
     "sh": run_shell,
     "console": run_console,
     "yaml": run_yaml,
+    "text": write_file,
     "html": run_html,
     "nginx": run_nginx,
 }

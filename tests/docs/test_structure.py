@@ -82,9 +82,21 @@ def test_every_cli_command_is_in_the_index() -> None:
     assert re.findall(r"^\| \[.*\|$", index, re.MULTILINE) == wanted
 
 
-@pytest.mark.parametrize("name", COMMANDS.choices)
+def runnable_commands(parser: argparse.ArgumentParser) -> dict[str, argparse.ArgumentParser]:
+    """Return the parser of each command by its name, such as "run" or "lab test"."""
+    found = {
+        f"{name} {subcommand}".strip(): leaf
+        for action in parser._actions
+        if isinstance(action, argparse._SubParsersAction)
+        for name, child in action.choices.items()
+        for subcommand, leaf in runnable_commands(child).items()
+    }
+    return found or {"": parser}
+
+
+@pytest.mark.parametrize("name", runnable_commands(PARSER))
 def test_every_cli_argument_is_in_its_table(name: str) -> None:
-    actions = COMMANDS.choices[name]._actions
+    actions = runnable_commands(PARSER)[name]._actions
     wanted = [row_of(each) for each in actions if not isinstance(each, argparse._HelpAction)]
     written = section(DOCS / "command-line.md", f"raftviz {name}")
     assert re.findall(r"^\| `.*\|$", written, re.MULTILINE) == wanted

@@ -33,7 +33,7 @@ def assert_passes_only_stage_0(arguments: list[str], capsys: pytest.CaptureFixtu
     assert main(["lab", "test", "--json", "--workers", "1", *arguments]) == 1
     wire, elections, *_ = json.loads(capsys.readouterr().out)["stages"]
     assert (wire["status"], elections["status"]) == ("passed", "failed")
-    assert "leader" in elections["failure"]["message"]
+    assert elections["failure"]["message"].startswith("no leader was elected")
 
 
 def fill_in_request_handler(file: str, code: str) -> None:

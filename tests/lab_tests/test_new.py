@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 import sys
 from pathlib import Path
 
@@ -42,19 +41,12 @@ def test_existing_file_is_not_overwritten(capsys: pytest.CaptureFixture[str]) ->
     assert "my_raft.py: this file already exists; rename it" in capsys.readouterr().err
 
 
-@pytest.mark.integration
-@pytest.mark.parametrize(
-    ("language", "arguments"),
-    [
-        pytest.param("python", "my_raft.py"),
-        pytest.param("javascript", "-- node my_raft.mjs", marks=pytest.mark.slow),
-    ],
-)
-def test_skeleton_passes_stage_0_and_fails_stage_1(
-    language: str, arguments: str, capsys: pytest.CaptureFixture[str]
+@pytest.mark.slow
+def test_python_skeleton_passes_stage_0_and_fails_stage_1(
+    capsys: pytest.CaptureFixture[str],
 ) -> None:
-    assert main(["lab", "new", language]) == 0
-    assert_passes_only_stage_0(shlex.split(arguments), capsys)
+    assert main(["lab", "new", "python"]) == 0
+    assert_passes_only_stage_0(["my_raft.py"], capsys)
 
 
 @pytest.mark.integration

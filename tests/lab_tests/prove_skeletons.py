@@ -1,4 +1,4 @@
-"""The Go skeleton builds and behaves like the other skeletons."""
+"""The checks of the skeletons that need Go or start many Node.js processes."""
 
 from __future__ import annotations
 
@@ -17,16 +17,24 @@ from tests.lab_tests.skeletons import (
 
 
 @pytest.fixture(autouse=True)
-def _skeleton(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def _empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
+
+
+def test_javascript_skeleton_passes_stage_0_and_fails_stage_1(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    assert main(["lab", "new", "javascript"]) == 0
+    assert_passes_only_stage_0(["--", "node", "my_raft.mjs"], capsys)
+
+
+def test_go_skeleton_passes_stage_0_and_fails_stage_1(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["lab", "new", "go"]) == 0
-
-
-def test_skeleton_passes_stage_0_and_fails_stage_1(capsys: pytest.CaptureFixture[str]) -> None:
     assert_passes_only_stage_0(["--", str(find_go()), "run", "my_raft.go"], capsys)
 
 
-def test_skeleton_performs_every_action() -> None:
+def test_go_skeleton_performs_every_action() -> None:
+    assert main(["lab", "new", "go"]) == 0
     code = """
         n.log = append(n.log, Entry{n.currentTerm, request.Command})
         fmt.Println(request)

@@ -1,0 +1,96 @@
+"""The examples in docs/lab.md that need a student's node, which tests/docs cannot run."""
+
+from __future__ import annotations
+
+import json
+import re
+import runpy
+import shlex
+import textwrap
+from pathlib import Path
+
+import pytest
+
+from raftviz import lab
+from raftviz.cli import main
+from tests.conventions.files import ROOT
+from tests.lab_tests import nodes
+
+TEXT = (ROOT / "docs" / "lab.md").read_text("utf-8")
+
+
+@pytest.fixture(autouse=True)
+def _empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def indented_block(start: str) -> str:
+    """Return the indented block whose first line begins with `start`."""
+    (block,) = re.findall(rf"^    {re.escape(start)}.*\n(?:\n?    .*\n)*", TEXT, re.MULTILINE)
+    return block
+
+
+def run_example(start: str, node: str, *options: str) -> int:
+    """Run the example command that begins with `start` on a test node, with extra options."""
+    (line,) = re.findall(rf"^raftviz ({re.escape(start)}.*)my_raft\.py$", TEXT, re.MULTILINE)
+    return main([*shlex.split(line), "--workers", "1", *options, "--", *nodes.command(node)])
+
+
+def test_tutorial_code_makes_the_skeleton_start_an_election() -> None:
+    assert main(["lab", "new", "python"]) == 0
+    file = Path("my_raft.py")
+    handler = r"    def on_election_timeout.*\n(?:        .*\n)+"
+    code = indented_block("def on_election_timeout")
+    file.write_text(re.sub(handler, code, file.read_text("utf-8")), "utf-8")
+    node = runpy.run_path(str(file))["Node"]
+
+    simulation = lab.simulate(lab.InProcessProgram(lambda: node().handle))
+    events = simulation.do({"timeout": "node1"}) + simulation.do({"settle": True})
+    assert not simulation.faults
+    assert not simulation.violations
+    assert simulation.state("node1")["state"] == "candidate"
+    assert sum(event.kind == "message_delivered" for event in events) == 2
+
+
+def test_wire_example_elects_a_leader() -> None:
+    lines = re.split(r"^[<>] ", textwrap.dedent(indented_block('> {"in":"start"')), flags=re.M)
+    start, first, timer, second, vote, third = map(json.loads, lines[1:])
+    received = []
+
+    def handle(event: dict[str, object]) -> object:
+        if event.get("node") == "node2":
+            return first
+        if event.get("from") == "node1":
+            state = {"role": "follower", "term": 1, "votedFor": "node1"}
+            save = {"save": {"term": 1, "votedFor": "node1"}}
+            return {"do": [save, {"send": "node1", "body": vote["body"]}], "state": state}
+        received.append(event)
+        return (first, second, third)[len(received) - 1]
+
+    simulation = lab.simulate(lab.InProcessProgram(lambda: handle), nodes=2)
+    simulation.do({"timeout": "node1"})
+    simulation.do({"settle": True})
+    assert received == [{**start, "seed": received[0]["seed"]}, timer, vote]
+    assert simulation.state("node1")["state"] == "leader"
+    assert not simulation.violations
+
+
+@pytest.mark.slow
+def test_failure_is_reported_and_retried_as_shown(capsys: pytest.CaptureFixture[str]) -> None:
+    assert run_example("lab test --stage 1", "vote-twice") == 1
+    assert textwrap.dedent(indented_block("Stage 1 Elections")) in capsys.readouterr().out
+    assert run_example("lab test --again", "correct") == 0
+
+
+@pytest.mark.slow
+def test_autograder_example_runs_every_named_stage(capsys: pytest.CaptureFixture[str]) -> None:
+    assert run_example("lab test --stage 0", "send-to-index") == 1
+    report = json.loads(capsys.readouterr().out)
+    assert [stage["status"] for stage in report["stages"]] == ["failed", "failed"]
+    assert Path(report["stages"][0]["failure"]["page"]).is_file()
+    assert Path("results.xml").is_file()
+
+
+@pytest.mark.slow
+def test_explore_example_passes_a_correct_node() -> None:
+    assert run_example("lab explore", "correct", "--schedules", "1") == 0
