@@ -55,7 +55,8 @@ def scene_title(name: str, lang: str) -> str:
 
 def play_scene(program: lab.Program, scene: Scene, seed: int = 1, ordered: bool = False) -> Result:
     """Play a scene on a program until it ends or a check fails."""
-    timing = {"latency": measure(program, seed).latency}
+    low, high = measure(program, seed).latency
+    timing = {"latency": [low if scene.jitter else high, high]}
     cluster = {"nodes": scene.nodes, "seed": seed, "ordered": ordered, "timers": "auto"}
     if scene.repeat:
         program.reset()

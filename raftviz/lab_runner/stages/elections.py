@@ -147,7 +147,7 @@ SCENES = (
     Scene(1, "lost-leader", 3, lost_leader),
     Scene(1, "deposed-leader", 3, deposed_leader),
     Scene(1, "minority", 5, minority),
-    Scene(1, "split-vote", 3, split_vote),
+    Scene(1, "split-vote", 3, split_vote, jitter=False),
     Scene(1, "rival-candidates", 3, rival_candidates),
     Scene(1, "denied-votes", 3, denied_votes),
     Scene(1, "late-requests", 5, late_requests),

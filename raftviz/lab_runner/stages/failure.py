@@ -32,6 +32,8 @@ class Finding:
     check: str
     sentence: Description
     seq: int
+    explains_from: int | None = None
+    """An earlier event, if this finding is the cause of any violation from there on."""
 
 
 def finding(key: str, seq: int, **params: object) -> Finding:
@@ -60,7 +62,16 @@ class Failure:
     def text(self, lang: str = DEFAULT_LANGUAGE) -> str:
         """Return the sentence that says what happened, without a capital or a final period."""
         if isinstance(self.sentence, Message):
-            return console_text(self.sentence.key, lang, **self.sentence.params)
+            params = {name: _join(value, lang) for name, value in self.sentence.params.items()}
+            return console_text(self.sentence.key, lang, **params)
         if isinstance(self.sentence, Error):
             return self.sentence.localize(lang)
         return narration.text(self.sentence, lang)
+
+
+def _join(value: object, lang: str) -> object:
+    """Format a list of names as "a, b and c", and leave other values unchanged."""
+    if not isinstance(value, list) or len(value) < 2:
+        return value
+    head = narration.chained("listed.more", value[:-1])
+    return narration.text(narration.sentence("listed.last", a=head, b=value[-1]), lang)

@@ -114,7 +114,7 @@ class Progress:
             self.scale = Scale(self.scale.shortest, min(timer["high"] / 1000, self._max_wait))
         if step.wins_election:
             self._elected_at[step.node] = now
-        if self._calm_since is None:
+        if self._calm_since is None or now < self._calm_since:
             return
         if step.origin and now - step.origin.input.time > self._latency_us:
             self.disturb(now)  # A delayed message may depose a leader.
@@ -175,6 +175,8 @@ class Progress:
         if leader is None:
             term = max(self._observer.state(node).term for node in group)
             key = "stage.leader.none" if term else "stage.leader.no_election"
+            if term and self.scale.shortest == self.scale.longest:
+                key = "stage.leader.lockstep"
             yield finding(key, seq, term=term, **facts)
             return
         facts |= {"node": leader, "term": self._observer.state(leader).term}

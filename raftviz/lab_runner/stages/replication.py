@@ -125,28 +125,41 @@ def late_replies(d: Director) -> None:
     d.replicate()
 
 
+def _hold_acknowledgments(d: Director, leader: str, follower: str) -> None:
+    """Give a follower two entries, and keep its acknowledgment of the last one in flight."""
+    link = {"from": follower, "to": leader}
+    d.do(link={**link, "latency": [d.forever, d.forever]})
+    d.write(leader)
+    d.write(leader)
+    for _ in d.state(leader).log:
+        if d.wait(lambda: d.state(follower).log == d.state(leader).log, d.scale.longest / 4):
+            break
+        d.do(deliver=link)  # This leader waits for one acknowledgment before it sends more.
+
+
 def earlier_term_replies(d: Director) -> None:
     """Deliver acknowledgments from a leader's earlier term, for entries that it has since lost."""
     first = d.leader()
     slow, *rest = d.others(first)
     d.do(partition=[[first, slow], rest])
-    d.do(link={"from": slow, "to": first, "latency": [d.forever, d.forever]})
-    d.write(first)
-    d.write(first)
+    _hold_acknowledgments(d, first, slow)
     second = d.leader()
+    voters = d.others(first, slow, second)
     d.do(pause=slow)
     d.do(heal=True)
-    if not d.state(second).log[len(d.state(slow).log) - 2 :]:
-        d.write(second)  # Without a no-op entry, nothing else would replace the lost entries.
     term = d.state(second).term
+    if term not in d.state(second).log:
+        d.write(second)  # Without a no-op entry, nothing else would replace the lost entries.
     d.require(d.wait(lambda: term in d.state(first).log, 4 * d.scale.longest))
-    voters = d.others(first, slow, second)
-    d.require(d.elect(first, voters))
+    if not d.elect(first):
+        d.do(isolate=second)
+        d.require(d.elect(first, voters))
     d.do(partition=[[first, slow, voters[0]]])
-    if d.state(first).log[-1] != d.state(first).term:
+    if d.state(first).term not in d.state(first).log:
+        sent = d.in_flight(first, voters[0])
         d.write(first)
-    if not d.in_flight(first, voters[0]):
-        d.idle(0.5)
+        if d.in_flight(first, voters[0]) == sent:
+            d.idle(0.5)  # This leader sends entries only with heartbeats.
     d.do(settle=True)
 
 

@@ -7,6 +7,7 @@ where it happens, which keeps reproductions short.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 
 from raftviz.lab_runner.stages.failure import Finding, finding
 from raftviz.lab_runner.stages.scale import ELECTION
@@ -64,8 +65,8 @@ class Rules:
         voters = sorted(self._voters[step.after.term, step.node])
         if len(voters) >= self._quorum:
             return None
-        return finding(
-            "stage.majority",
+        found = finding(
+            "stage.majority.stayed" if step.before.role == LEADER else "stage.majority",
             step.seq,
             node=step.node,
             term=step.after.term,
@@ -73,6 +74,7 @@ class Rules:
             needed=self._quorum,
             nodes=len(self._observer.nodes),
         )
+        return replace(found, explains_from=step.input.seq)
 
     def _step_down(self, step: Step) -> Finding | None:
         """Check that a leader steps down when a node in a later term replies to it.

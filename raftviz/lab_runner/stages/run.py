@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 from raftviz import lab
 from raftviz.checks import LINEARIZABILITY
 from raftviz.checks.raft import clients, durability, figure3, node_invariants
+from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.commands import HOUR_MS
 from raftviz.engine.core.events import CheckResult, Event
 from raftviz.errors import Error
@@ -125,7 +126,7 @@ class Run:
             self.progress.disturb(None)
         self.finding = self._check(events)
         if disturbs:
-            self.progress.disturb(sim.now_us)
+            self.progress.disturb(self._links_clear_at())
         if self.finding is None and endless:
             self.finding = finding("stage.burst", events[-1].seq, count=MAX_BURST)
         if self.finding is None and self._needs_progress:
@@ -170,9 +171,17 @@ class Run:
         stop = len(sim.event_log) + BURST_EVENTS_SHOWN
         return sim.do(command, stop) if endless else [], endless
 
+    def _links_clear_at(self) -> int:
+        """Return the time from which no delayed message holds up an ordered link."""
+        sim = self.simulation
+        messages = sim.view()["messages"].values() if self.cluster.get("ordered") else ()
+        on_time = sim.now_us + from_ms(sim.timing["latency"][1])
+        late = [m["arrives"] for m in messages if m["arrives"] > on_time and not m["lost"]]
+        return max(late, default=sim.now_us)
+
     def _first(self, findings: Iterable[Finding]) -> Finding | None:
         """Return the earliest finding, reworded if it is due to something the program omits."""
-        for found in sorted(findings, key=lambda each: each.seq):
+        for found in sorted(findings, key=lambda each: each.explains_from or each.seq):
             needed = NEEDS.get(found.sentence.key) if isinstance(found.sentence, Message) else None
             if needed is None or needed in self.simulation.reported:
                 return found

@@ -30,6 +30,7 @@ class Scene:
     """A scripted situation in one stage.
 
     With `repeat`, the run is repeated in "fresh" or "reused" processes, which must answer alike.
+    Without `jitter`, all messages take equally long, so only the program can break a tie.
     """
 
     stage: int
@@ -37,6 +38,7 @@ class Scene:
     nodes: int
     play: Callable[[Director], None]
     repeat: Literal["fresh", "reused"] | None = None
+    jitter: bool = True
 
 
 class SceneOver(Exception):
@@ -73,10 +75,10 @@ class Director:
         """Return the outcome of a client's last request, or "waiting"."""
         return str(self._run.observer.view["clients"][client]["outcome"])
 
-    def in_flight(self, source: str, target: str) -> bool:
-        """Return whether a message is on its way from `source` to `target`."""
+    def in_flight(self, source: str, target: str) -> int:
+        """Return the number of messages on their way from `source` to `target`."""
         messages = self._run.simulation.view()["messages"].values()
-        return any((m["from"], m["to"], m["lost"]) == (source, target, None) for m in messages)
+        return sum((m["from"], m["to"], m["lost"]) == (source, target, None) for m in messages)
 
     def others(self, *nodes: str) -> list[str]:
         """Return all nodes but the given ones."""
