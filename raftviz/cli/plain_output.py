@@ -79,7 +79,7 @@ def print_narration(
     for time, sentence in narrated_events(simulation, start, end):
         indent = " " * len(time)
         print(_fill(time + narrate.text(sentence, lang), WIDTH + 12, "", indent))
-        if sentence.key.startswith("lab.failed."):
+        if sentence.key.startswith(ev.PROGRAM_FAILED):
             from raftviz.lab import fault_error  # `raftviz --help` must not import the lab.
 
             print(

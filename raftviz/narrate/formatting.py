@@ -74,7 +74,9 @@ def format_entry(value: ev.EntryCommand) -> str:
         members, old = value["configuration"]["members"], value["configuration"]["old"]
         before = f"{' '.join(old)} → " if old else ""
         return clip(f"(members, {before}{' '.join(members)})")
-    return "(no-op)"
+    if "read" in value:
+        return clip(f"(read, {value['read']})")
+    return clip(value["other"]) if "other" in value else "(no-op)"
 
 
 def format_names(names: Sequence[object]) -> list[str]:

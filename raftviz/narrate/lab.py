@@ -10,7 +10,6 @@ from typing import Any
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, first_known_key, sentence
-from raftviz.narrate import messages
 from raftviz.narrate.context import Lookup, Narrators, narrator_for
 from raftviz.narrate.formatting import clip, format_entry, format_stored_value, format_value
 from raftviz.protocols import event_data as ev
@@ -50,13 +49,6 @@ def _message(event: Event, data: Mapping[str, Any], lookup: Lookup) -> Sentence:
         fields=clip(listed, MAX_FIELDS_LENGTH),
         **{"from": clip(data["from"]), "to": clip(data["to"])},
     )
-
-
-def _dropped(event: Event, data: ev.MessageDropped, lookup: Lookup) -> Sentence:
-    if data["why"] != "unseen":
-        return messages.dropped(event, data, lookup)
-    ends = {"from": clip(data["from"]), "to": clip(data["to"])}
-    return sentence("lab.unseen", message=_message_name(data), **ends)
 
 
 def _timer_fired(event: Event, data: ev.Timer, lookup: Lookup) -> Sentence:
@@ -144,17 +136,17 @@ def _restarted(event: Event, data: ev.NoData, lookup: Lookup) -> Sentence:
 
 def _output(event: Event, data: ev.ProgramOutput, lookup: Lookup) -> Sentence:
     text = clip(" ⏎ ".join(data["text"].strip().splitlines()), MAX_OUTPUT_LENGTH)
-    return sentence("lab.output", node=clip(event.node), text=text)
+    return sentence("program_output", node=clip(event.node), text=text)
 
 
 def _failed(event: Event, data: ev.ProgramFailed, lookup: Lookup) -> Sentence:
-    return sentence(first_known_key("lab.failed", data["reason"]), node=clip(event.node))
+    return sentence(first_known_key("program_failed", data["reason"]), node=clip(event.node))
 
 
 def _state_reported(event: Event, data: ev.StateReported, lookup: Lookup) -> Sentence:
     changes = [f"{path[-1]}={format_value(new)}" for path, _, new in event.changes]
     fields = clip(", ".join(changes or data["changed"]), MAX_FIELDS_LENGTH)
-    return sentence("lab.reported", node=clip(event.node), fields=fields)
+    return sentence("state_reported", node=clip(event.node), fields=fields)
 
 
 EVENTS: Narrators = dict(
@@ -171,7 +163,6 @@ OVERRIDES: Narrators = dict(
         narrator_for(ev.TIMER_FIRED, _timer_fired),
         narrator_for(ev.MESSAGE_SENT, _message),
         narrator_for(ev.MESSAGE_DELIVERED, _message),
-        narrator_for(ev.MESSAGE_DROPPED, _dropped),
         narrator_for(ev.ROLE_CHANGED, _role_changed),
         narrator_for(ev.TERM_CHANGED, _term_changed),
         narrator_for(ev.VOTED, _voted),

@@ -11,6 +11,7 @@ from raftviz.i18n.catalogs import PLACEHOLDER
 from raftviz.i18n.narration import TONES, placeholders, sentence, wire
 from raftviz.narrate import Sentence, catalog, languages, require_language, sources, text
 from raftviz.server.http import locale
+from tests.narrate.program_runs import PROGRAM_PREFIXES
 
 #: Prefixes of sentence fragments and lesson labels, which state no rule and need no source.
 PARTS = (
@@ -33,7 +34,7 @@ def test_every_phrase_is_complete() -> None:
 def test_phrases_about_rules_cite_sources() -> None:
     ours = (
         "command.", "message_sent.injected", "timer_fired.other", "link_changed", "option_changed",
-        "other", "paused", "resumed", "lab.", *PARTS,
+        "other", "paused", "resumed", *PARTS, *PROGRAM_PREFIXES,
     )  # fmt: skip
     silent = [
         key

@@ -51,7 +51,7 @@ def test_every_command_has_phrase(name: str) -> None:
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_event_kind_has_phrase(kind: str) -> None:
     assert kind in NARRATORS, f"narrate/dispatch.py has no narrator for {kind}"
-    assert kind in ("timer_set", "timer_cancelled") or has_phrase(kind), kind
+    assert kind in ("timer_set", "timer_cancelled", "first_reported") or has_phrase(kind), kind
 
 
 def test_every_role_timer_and_message_has_phrase() -> None:

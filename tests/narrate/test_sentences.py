@@ -15,6 +15,7 @@ from raftviz.i18n.catalogs import PLACEHOLDER
 from raftviz.narrate import Sentence, catalog, describe_event, text
 from tests.lessons.cached_runs import played
 from tests.narrate.buggy_runs import all_buggy_runs
+from tests.narrate.program_runs import PROGRAM_PREFIXES, narrated_program_events
 from tests.narrate.stories import STORIES, narrated_events, run, texts
 
 LIBRARY = {lesson.id: lesson for lesson in lessons.library()}
@@ -220,15 +221,15 @@ def test_rare_events_have_fallback_phrases(key: str) -> None:
 def test_every_phrase_is_used_by_story_or_lesson() -> None:
     keys = {key for _, phrase in all_narrated_events() for key in keys_of(phrase)}
     keys |= RARE.keys() | set(OUT_OF_REACH.values()) | set(COVERED_SEPARATELY)
-    others = (*FROM_CHECKS, *DIAGNOSIS_PREFIXES)
+    others = (*FROM_CHECKS, *DIAGNOSIS_PREFIXES, *PROGRAM_PREFIXES)  # See test_lab.py for the last.
     missing = [key for key in catalog() if key not in keys and not key.startswith(others)]
     assert missing == []
 
 
 @pytest.mark.integration
 def test_every_visible_event_kind_is_narrated() -> None:
-    silent = {"timer_set", "timer_cancelled"}
-    kinds = {event.kind for event, _ in all_narrated_events()}
+    silent = {"timer_set", "timer_cancelled", "first_reported"}
+    kinds = {event.kind for event, _ in (*all_narrated_events(), *narrated_program_events())}
     assert set(KINDS) - kinds == silent
 
 

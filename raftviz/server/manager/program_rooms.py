@@ -78,6 +78,7 @@ class ProgramRooms:
         if self._seen == previous != self._loaded:
             self._loaded = self._seen
             self._edition += 1
+            self._local.program.interrupt()  # `reset` would wait for a node that hangs.
             self._local.program.reset()
             self._stale = self._rooms.loaded_ids()
         self._stale &= self._rooms.loaded_ids()

@@ -117,6 +117,7 @@ export function createHeader(root, dispatch) {
     const { session, nodes, protocol } = model;
     const inClass = isInClass(model);
     const { lesson, program } = session;
+    attr(root, 'data-program', program?.source ?? null);
     hide(plainTitle, Boolean(lesson) && !inClass);
     hide(lessonButton, !lesson || inClass);
     hide(clusterButton, Boolean(lesson) || inClass);

@@ -102,7 +102,7 @@ export function createWhy(root, dispatch) {
               { class: 'why-chain' },
               chain.map((event, index) => {
                 const item = chainItem(model, event, index === 0, index === chain.length - 1 && !isTruncated);
-                item.append((program && programOutput(model, event, chain[index - 1])) ?? '');
+                item.append((program && programOutput(model, event, chain.slice(0, index))) ?? '');
                 return item;
               }),
             ),

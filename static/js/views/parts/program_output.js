@@ -22,10 +22,10 @@ const block = (title, text) =>
  * Shows what a program wrote for an event in a chain of causes: the log output of an input, or a fault's details.
  * @param {Model} model
  * @param {WireEvent} event
- * @param {WireEvent|undefined} effect The previous event in the chain, which `event` led to.
+ * @param {WireEvent[]} effects The events before it in the chain, which it led to.
  * @returns {HTMLElement|null}
  */
-export function programOutput(model, event, effect) {
+export function programOutput(model, event, effects) {
   const { kind, data } = event;
   let parts;
   if (kind === 'program_failed') {
@@ -36,8 +36,11 @@ export function programOutput(model, event, effect) {
       ...block(t('lab.output'), data.output),
     ];
   } else {
-    const output = kind === 'program_output' ? event : outputOf(model, event, effect?.node ?? event.node);
-    parts = output === effect ? [] : block(t('lab.output'), output?.data.text);
+    const output = kind === 'program_output' ? event : outputOf(model, event, effects.at(-1)?.node ?? event.node);
+    const isShown = effects.some(
+      (each) => each === output || (each.kind === 'program_failed' && each.cause === event.seq),
+    );
+    parts = isShown ? [] : block(t('lab.output'), output?.data.text);
   }
   return parts.length > 0 ? html('div', { class: 'program-output' }, parts) : null;
 }

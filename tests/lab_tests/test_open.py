@@ -1,0 +1,114 @@
+"""`raftviz lab open`, as a real server with real child processes."""
+
+from __future__ import annotations
+
+import http.client
+import json
+import socket
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from raftviz.cli import main
+from raftviz.server.core.settings import Settings
+from tests.server.process import DEADLINE, ROOT, Client, Server
+
+NODE = f"""\
+import json, sys
+sys.path.insert(0, {str(ROOT / "tests" / "lab_tests" / "nodes")!r})
+from raft import Node
+node = Node()
+for line in sys.stdin:
+    event = json.loads(line)
+    if event.get("name") == "election":
+        print("<b>timed out</b>", file=sys.stderr)
+    print(json.dumps(node.handle(event)), flush=True)
+"""
+HANGS = "import socket, time; socket.create_connection({address}); time.sleep(600)"
+"""A node that tells the test that it has started, and then never answers."""
+
+
+def open_lab(folder: Path, *options: str, **environment: str) -> Server:
+    """Write a correct node to my_raft.py in `folder`, and start a server that watches it."""
+    (folder / "my_raft.py").write_text(NODE)
+    command = ["-m", "raftviz", "lab", "open", *options, "--watch", "my_raft.py", "my_raft.py"]
+    return Server(command, folder=folder, PYTHONPATH=str(ROOT), **environment)
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return tmp_path_factory.mktemp("lab")
+
+
+@pytest.fixture(scope="module")
+def server(folder: Path) -> Iterator[Server]:
+    # A second loopback address stands in for the network, which no test may open.
+    server = open_lab(
+        folder, "--timeout", "off", RAFTVIZ_HOST="127.0.0.2", RAFTVIZ_DATA=str(folder / "data")
+    )
+    yield server
+    server.stop()
+
+
+def get(server: Server, path: str, **headers: str) -> http.client.HTTPResponse:
+    connection = http.client.HTTPConnection("127.0.0.1", server.port)
+    connection.request("GET", path, headers={"Connection": "close", **headers})
+    with connection.getresponse() as response:
+        return response
+
+
+def test_settings_cannot_expose_the_program() -> None:
+    settings = Settings.for_program(
+        {
+            "RAFTVIZ_HOST": "0.0.0.0",
+            "RAFTVIZ_NETWORK_BUTTON": "yes",
+            "RAFTVIZ_REDIS_URL": "redis://localhost",
+            "RAFTVIZ_PORT": "5001",
+        }
+    )
+    assert (settings.host, settings.port) == ("127.0.0.1", 5001)
+    assert (settings.data, settings.redis, settings.offers_network_access) == (None, "", False)
+
+
+@pytest.mark.parametrize(
+    ("option", "message"),
+    [(["--watch", "missing.py"], "is not a file"), (["--nodes", "12"], "12")],
+)
+def test_usage_error(option: list[str], message: str, capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["lab", "open", *option, "--", "no-such-program"]) == 2
+    assert message in capsys.readouterr().err
+
+
+@pytest.mark.integration
+def test_server_is_local_and_stores_nothing(server: Server, folder: Path) -> None:
+    assert server.url.startswith("http://127.0.0.1:")
+    assert get(server, "/?seed=2").getheader("Location") == "/sandbox?seed=2"
+    assert get(server, "/sandbox", Host="raftviz.example").status == 403
+    assert not (folder / "data").exists()
+
+
+@pytest.mark.integration
+def test_sandbox_runs_the_program_and_survives_one_that_hangs(server: Server, folder: Path) -> None:
+    client = Client(server)
+    assert client.error("open", {"protocol": 1, "sandbox": {"program": "other.py"}})
+    assert "program" not in client.open(sandbox={"protocol": "raft"})["session"]
+    assert client.open(sandbox={})["session"]["program"]["name"] == "my_raft.py"
+    client.request_ok("do", {"command": {"timeout": "node1"}})
+    assert client.request_ok("why", {"branch": "main", "seq": 1})["waits"] == []
+    assert client.error("record", {"branch": "main"})["kind"] == "lab.page.record"
+    variant = {"branch": "main", "rules": "protocol:zab"}
+    assert client.error("variant", variant)["kind"] == "lab.page.variant"
+
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        listener.settimeout(DEADLINE)
+        (folder / "my_raft.py").write_text(HANGS.format(address=listener.getsockname()))
+        listener.accept()[0].close()
+    assert get(server, "/healthz").status == 200
+
+    (folder / "my_raft.py").write_text(NODE.replace("timed out", "edited"))
+    client.wait_for(
+        lambda: "lab.page.reloaded" in [each["kind"] for each in client.received("notice")]
+    )
+    assert "edited" in json.dumps(client.request_ok("save", {})["session"])
+    client.close()

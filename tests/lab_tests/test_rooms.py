@@ -1,0 +1,178 @@
+"""Rooms of a program, a recording and a trace, and their offline pages."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from raftviz import lab, session
+from raftviz.errors import Error
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.content.program import LocalProgram
+from raftviz.server.content.saved_session import start_saved
+from raftviz.server.core.limits import Limits
+from raftviz.server.export import run_page
+from raftviz.server.room.reload import Reload
+from raftviz.server.room.start import copy_of
+from raftviz.server.wire.requests import Fork, HistoryPoint, Play
+from raftviz.utils.generators import finish
+from tests.lab_tests.nodes import make
+from tests.lab_tests.scripted import ELECTION, Puppets, answer
+from tests.narrate.program_runs import unanswered_trace
+from tests.server.room_helpers import RoomHarness, make_harness
+
+LIMITS = Limits()
+SCRIPT = [
+    {"timeout": "node1"},
+    {"advance": 100},
+    {"write": {"key": "x", "value": 1}},
+    {"advance": 100},
+    {"crash": "node2"},
+]
+
+
+class Workbench:
+    """A room whose program can be edited. `source` names a test node, or is a node itself."""
+
+    def __init__(self, source: Any = "correct") -> None:
+        self.source = source
+        self.local = LocalProgram(lab.InProcessProgram(self._make, "my_raft.py"))
+        start = self.local.start({}, LIMITS)
+        self.harness = make_harness(start.branch, start.session, LIMITS)
+        self.room = self.harness.room
+        self._reload = Reload(self.local.restart)
+
+    def _make(self) -> Any:
+        return make(self.source).handle if isinstance(self.source, str) else self.source
+
+    def run_script(self) -> Workbench:
+        for command in SCRIPT:
+            self.harness.do(command)
+        return self
+
+    def edit(self, source: Any) -> dict[str, Any]:
+        """Reload with another node, and return the notice."""
+        self.source = source
+        self.local.program.reset()
+        assert isinstance(self.harness.request(self._reload), dict)
+        return self.harness.sent("notice")[-1]
+
+    @property
+    def log(self) -> list[Any]:
+        return [each.get("command", each) for each in self.room.active.simulation.command_log]
+
+
+def opened(saved: object) -> RoomHarness:
+    start = finish(start_saved(saved, LessonLibrary([]), LIMITS, LIMITS.total_events))
+    return make_harness(start.branch, start.session, LIMITS)
+
+
+def exits_on_timer(event: dict[str, Any]) -> dict[str, Any]:
+    assert event["in"] == "start", "no timers, please"
+    return answer(do=[ELECTION])
+
+
+def test_crashes_and_durability_wait_for_the_first_save() -> None:
+    harness = Workbench().harness
+    before = harness.room.active.to_json()["coverage"]
+    assert not before["saves"]
+    assert "Commit by quorum" in before["notChecked"]
+    assert harness.do_rejected({"crash": "node2"}).kind == "lab.page.no_saves"
+    for command in SCRIPT:
+        harness.do(command)
+    after = harness.sent("frame")[-1]["coverage"]
+    assert after["saves"]
+    assert "Commit by quorum" not in after["notChecked"]
+
+
+def test_playback_stops_at_a_fault_which_is_sent_in_every_language() -> None:
+    harness = Workbench(exits_on_timer).harness
+    harness.request(Play(1.0))
+    harness.play_until(lambda: not harness.room.playback.on)
+    assert harness.sent("playing")[-1]["why"] == "fault"
+    events = [each for frame in harness.sent("frame") for each in frame["events"].decode()]
+    (fault,) = (each["data"] for each in events if each["kind"] == "program_failed")
+    assert fault["said"]["en"] != fault["said"]["zh"]
+    assert "no timers, please" in fault["output"]
+
+
+def test_playback_explains_a_program_that_does_nothing() -> None:
+    harness = Workbench(lambda _: answer()).harness
+    harness.request(Play(1.0))
+    assert harness.sent("playing")[-1]["say"] == ["lab.idle", {}]
+
+
+def test_a_program_has_no_options() -> None:
+    with pytest.raises(Error, match="no options or injectable bugs"):
+        Workbench().local.start({"options": {"pre_vote": True}}, LIMITS)
+
+
+def test_reload_replays_the_commands_on_the_new_program() -> None:
+    bench = Workbench().run_script()
+    assert bench.edit("no-op")["kind"] == "lab.page.reloaded"
+    assert bench.log == SCRIPT
+    assert "noop" in bench.room.active.simulation.state("node1")["log"][0]
+    update = bench.harness.sent("branch")[-1]
+    assert (update["gone"], update["active"]) == ("main", bench.room.active.id)
+    assert bench.room.quota.events == bench.room.active.last
+
+
+def test_skipped_commands_return_once_the_program_is_fixed() -> None:
+    bench = Workbench().run_script()
+    notice = bench.edit("never-saves")
+    assert notice["kind"] == "lab.page.reloaded.skipped"
+    assert "crash" in notice["message"]
+    assert bench.log == SCRIPT[:-1]
+    bench.harness.do({"isolate": "node3"})
+    assert bench.edit(lambda _: 1 / 0)["kind"] == "lab.page.reloaded.fault"
+    bench.edit("correct")
+    assert bench.log == [*SCRIPT, {"isolate": "node3"}]
+
+
+def test_reload_keeps_playback_and_the_fork_on_screen() -> None:
+    bench = Workbench().run_script()
+    bench.harness.request(Play(1.0))
+    bench.harness.play_until(lambda: bench.room.active.simulation.now_us > 400_000)
+    now = bench.room.active.simulation.now_us
+    bench.edit("no-op")
+    assert bench.room.active.simulation.now_us >= now
+    events = bench.room.active.simulation.events
+    elected = next(each for each in events if each.kind == "log_appended")
+    bench.room.playback.stop()
+    bench.harness.do({"isolate": "node1"}, bench.room.active.id, elected.seq)
+    assert bench.edit("correct")["kind"] == "lab.page.reloaded.branches"
+    assert bench.log == [SCRIPT[0], {"run_to": elected.time}, {"isolate": "node1"}]
+    assert [each.parent for each in bench.room.branches] == [None]
+
+
+def test_saved_room_plays_without_the_program_and_refuses_new_steps() -> None:
+    bench = Workbench().run_script()
+    bench.edit("no-op")
+    saved = bench.room.save(None)["session"]
+    assert "my_raft.py" not in str(saved)
+    harness = opened(saved)
+    assert harness.room.session["replayed"] == {"differs": []}
+    assert harness.room.session["program"]["source"] == "recording"
+    assert harness.do_rejected({"timeout": "node3"}).kind == "lab.unrecorded"
+
+
+def test_trace_is_read_only() -> None:
+    harness = opened(session.save(session.Session.of(unanswered_trace())))
+    room = harness.room
+    for request in (Play(1.0), Fork(HistoryPoint("main", 2))):
+        assert harness.request(request).kind == "trace.readonly"
+    assert harness.do_rejected({"heal": True}, "main", 2).kind == "trace.readonly"
+    with pytest.raises(Error, match="trace"):
+        copy_of(room.session, room.active, 2, LIMITS)
+    assert len(list(room.branches)) == 1
+
+
+def test_offline_page_opens_at_the_first_violation_unless_told_otherwise() -> None:
+    puppets = Puppets()
+    puppets.elect("node1", 1)
+    puppets.elect("node2", 1)
+    puppets.elect("node3", 1)
+    run = session.Session.of(puppets.sim)
+    assert f'data-event="{puppets.sim.violations[0].seq}"' in run_page(run, "en")
+    assert 'data-event="5"' in run_page(run, "zh", 5)
