@@ -145,13 +145,12 @@ def earlier_term_replies(d: Director) -> None:
     _hold_acknowledgments(d, first, slow)
     second = d.leader()
     voters = d.others(first, slow, second)
-    d.do(pause=slow)
-    d.do(heal=True)
+    d.do(partition=[[first, *rest]])
     term = d.state(second).term
     if term not in d.state(second).log:
         d.write(second)  # Without a no-op entry, nothing else would replace the lost entries.
     d.require(d.wait(lambda: term in d.state(first).log, 4 * d.scale.longest))
-    if not d.elect(first):
+    if not d.time_out(first):
         d.do(isolate=second)
         d.require(d.elect(first, voters))
     d.do(partition=[[first, slow, voters[0]]])
@@ -159,7 +158,8 @@ def earlier_term_replies(d: Director) -> None:
         sent = d.in_flight(first, voters[0])
         d.write(first)
         if d.in_flight(first, voters[0]) == sent:
-            d.idle(0.5)  # This leader sends entries only with heartbeats.
+            # This leader sends entries only with heartbeats.
+            d.wait(lambda: d.state(voters[0]).log == d.state(first).log, d.scale.longest)
     d.do(settle=True)
 
 

@@ -153,7 +153,15 @@ class Rules:
             # A peer in a later term may have overwritten entries that it had acknowledged.
             moved_on = self._observer.state(peer).term > leader.term
             if raised and not moved_on and not self._has_prefix(peer, leader.log, index):
-                return finding("stage.match", step.seq, node=step.node, other=peer, index=index)
+                reply = step.origin
+                acknowledged = (
+                    reply is not None
+                    and (reply.node, reply.after.term) == (peer, leader.term)
+                    and len(reply.after.log) >= index
+                    and reply.after.log[:index] == leader.log[:index]
+                )
+                key = "stage.match.deleted" if acknowledged else "stage.match"
+                return finding(key, step.seq, node=step.node, other=peer, index=index)
         return None
 
     # Persistence.

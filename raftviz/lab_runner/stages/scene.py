@@ -138,15 +138,19 @@ class Director:
         self.do(timeout=node)
         self.require(self.step_until(lambda: self.state(node).term > term))
 
-    def elect(self, node: str, voters: Sequence[str] = ()) -> bool:
+    def time_out(self, node: str) -> bool:
+        """Fire a node's election timer, and return whether it wins within a few round trips."""
+        self.do(timeout=node)
+        return self.wait(lambda: self.is_leader(node), self.scale.shortest / 5, closely=True)
+
+    def elect(self, node: str, voters: Sequence[str]) -> bool:
         """Make a node time out until it wins an election, and return whether it did.
 
         If it fails, `voters` time out too, unheard, which ends their loyalty to an earlier leader.
         """
         for attempt in range(ELECTION_ATTEMPTS):
             term = self.state(node).term
-            self.do(timeout=node)
-            if self.wait(lambda: self.is_leader(node), self.scale.shortest / 5, closely=True):
+            if self.time_out(node):
                 return True
             if attempt > 0 or self.state(node).term == term:
                 for voter in voters:
