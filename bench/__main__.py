@@ -6,7 +6,7 @@ import os
 import sys
 from collections.abc import Callable, Iterator
 
-from bench import browser, bugs, classroom, engine, growth, sharing, sizing, stalls, storms
+from bench import browser, bugs, classroom, engine, growth, lab, sharing, sizing, stalls, storms
 from bench.report import Growth, Measurement, growth_table, table
 
 PARTS: dict[str, Callable[[], Iterator[Measurement | Growth]]] = {
@@ -18,6 +18,7 @@ PARTS: dict[str, Callable[[], Iterator[Measurement | Growth]]] = {
     "stalls": stalls.measure,
     "mistakes": bugs.measure,
     "storms": storms.measure,
+    "lab": lab.measure,
     "browser": browser.measure,
 }
 
