@@ -96,6 +96,8 @@ def recording(
     if it has more than `max_events` events. Anything that `simulation` does after the first yield is
     left out.
     """
+    if simulation.description.program is not None:
+        raise LessonError(kind="lab.page.record")
     simulation = simulation.fork()
     events = simulation.event_log
     _check_length(events, max_events)

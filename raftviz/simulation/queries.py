@@ -237,6 +237,8 @@ class SimulationQueries:
 
     def _require_diagnosis(self) -> None:
         protocol = self._cluster.protocol
+        if protocol.program is not None:
+            raise CommandError(kind="lab.page.waits", where="waiting")
         if not protocol.explains_waits:
             known_as = translatable_name("protocol", protocol.name)
             raise CommandError(kind="protocol.waits", where="waiting", protocol=known_as)

@@ -210,8 +210,8 @@
  */
 
 /**
- * The properties that a program's reports do not support so far, and whether it has saved.
- * @typedef {{notChecked: string[], saves: boolean}} Coverage
+ * The properties that a program's reports do not support so far, and whether it saves and reports logs.
+ * @typedef {{notChecked: string[], saves: boolean, logs: boolean}} Coverage
  */
 
 /**

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import json
+from pathlib import Path
 from typing import Any
 
 import pytest
 
 from raftviz import lab, session
+from raftviz.cli import main
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.program import LocalProgram
@@ -176,3 +179,15 @@ def test_offline_page_opens_at_the_first_violation_unless_told_otherwise() -> No
     run = session.Session.of(puppets.sim)
     assert f'data-event="{puppets.sim.violations[0].seq}"' in run_page(run, "en")
     assert 'data-event="5"' in run_page(run, "zh", 5)
+
+
+@pytest.mark.parametrize(
+    ("command", "message"), [("record", "cannot become a lesson"), ("why", "does not say why")]
+)
+def test_command_that_needs_the_rules_refuses_a_recording(
+    command: str, message: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    file = tmp_path / "run.json"
+    file.write_text(json.dumps(Workbench().run_script().room.save(None)["session"]))
+    assert main([command, str(file)]) == 2
+    assert message in capsys.readouterr().err

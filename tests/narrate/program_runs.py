@@ -19,8 +19,8 @@ PROGRAM_PREFIXES = ("lab.", "program_", "state_reported", "message_dropped.unsee
 VOTE_REQUEST = {"type": "RequestVote", "term": 1, "lastLogIndex": 0, "lastLogTerm": 0}
 
 
-def _cluster(name: str) -> Simulation:
-    simulation = lab.simulate(lab.InProcessProgram(lambda: make(name).handle))
+def _cluster() -> Simulation:
+    simulation = lab.simulate(lab.InProcessProgram(lambda: make().handle))
     for command in (
         {"timeout": "node1"},
         {"settle": True},
@@ -63,17 +63,20 @@ def _puppets() -> Simulation:
         write = {"write": {"key": "x", "value": 1, "to": "node1"}}
         puppets.play("node1", answer(term=1, do=[action]), write)
     puppets.play("node2", lab.Response(json.dumps(answer()), "first\n\x1b[31msecond\n"))
-    for failure in ("{oops", *map(lab.ProgramFault, ("exit", "flood", "nondeterministic"))):
-        puppets.play("node3", failure)
-        puppets.sim.do({"restart": "node3"})
+    puppets.play("node3", answer("precandidate", do=[{"send": "node2", "body": VOTE_REQUEST}]))
+    votes = [{"type": "RequestVoteReply", "term": 1, "voteGranted": each} for each in (True, False)]
+    sends = [{"send": "node3", "body": body} for body in votes]
+    puppets.play("node2", answer(do=sends), {"deliver": {"from": "node3", "to": "node2"}})
     return puppets.sim
 
 
-def _hung() -> Simulation:
-    def hang(_: object) -> str:
-        raise lab.ProgramFault("timeout", "5")
+def _failing(reason: str) -> Simulation:
+    def fail(_: object) -> str:
+        if reason == "invalid":
+            return "{oops"
+        raise lab.ProgramFault(reason, "5")
 
-    return lab.simulate(lab.InProcessProgram(lambda: hang))
+    return lab.simulate(lab.InProcessProgram(lambda: fail), nodes=1)
 
 
 def unanswered_trace() -> Simulation:
@@ -92,13 +95,8 @@ def unanswered_trace() -> Simulation:
 def narrated_program_events() -> list[tuple[Event, Sentence]]:
     """Return every narrated event of the sample runs, with its sentence."""
     found = []
-    for simulation in (
-        _cluster("correct"),
-        _cluster("pre-vote"),
-        _puppets(),
-        _hung(),
-        unanswered_trace(),
-    ):
+    faults = map(_failing, ("invalid", "timeout", "exit", "flood", "nondeterministic"))
+    for simulation in (_cluster(), _puppets(), unanswered_trace(), *faults):
         events = simulation.events
         described = [(each, describe_event(each, [None, *events].__getitem__)) for each in events]
         found += [(event, phrase) for event, phrase in described if phrase is not None]

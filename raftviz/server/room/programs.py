@@ -36,7 +36,12 @@ def coverage(simulation: Simulation) -> Coverage | None:
     """Return what a program's reports so far allow. Return None for a built-in protocol."""
     if not isinstance(simulation, ProgramSimulation):
         return None
-    return {"notChecked": list(simulation.not_checked), "saves": "save" in simulation.reported}
+    reported = simulation.reported
+    return {
+        "notChecked": list(simulation.not_checked),
+        "saves": "save" in reported,
+        "logs": "log" in reported,
+    }
 
 
 def is_trace(simulation: Simulation) -> bool:
@@ -63,12 +68,6 @@ def require_writable(simulation: Simulation) -> None:
     """Raise CommandError for a trace, which can be neither continued nor forked."""
     if is_trace(simulation):
         raise CommandError(kind="trace.readonly")
-
-
-def require_built_in(simulation: Simulation, kind: str) -> None:
-    """Raise a CommandError of the given `kind` unless the run uses a built-in protocol."""
-    if simulation.description.program is not None:
-        raise CommandError(kind=kind)
 
 
 def require_offered(simulation: Simulation, command: Mapping[str, object]) -> None:

@@ -88,8 +88,10 @@ class Dispatcher:
             clock,
             self._reload_room,
         )
-        self.program_rooms = program and ProgramRooms(
-            program, socketio, rooms, limits, self._room_tasks.wake
+        self.program_rooms = (
+            ProgramRooms(program, socketio, rooms, limits, self._room_tasks.wake)
+            if program
+            else None
         )
         self._handlers = Handlers(
             socketio,

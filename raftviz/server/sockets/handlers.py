@@ -23,7 +23,6 @@ from raftviz.server.manager.program_rooms import ProgramRooms
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.branches import sanitize_name
 from raftviz.server.room.diagnosis import DiagnosisCache
-from raftviz.server.room.programs import require_built_in
 from raftviz.server.room.report import class_csv, class_report
 from raftviz.server.room.room import RequestResult, Room
 from raftviz.server.room.start import RoomStart, copy_of, library_lesson_id
@@ -151,7 +150,8 @@ class Handlers:
             return self._record(room, request)
         if isinstance(request, Compare):
             branch = room.branches.get(request.branch)
-            require_built_in(branch.simulation, "lab.page.variant")
+            if branch.simulation.description.program is not None:
+                raise RequestError(ErrorCode.COMMAND, kind="lab.page.variant")
             return self._variants.compare(branch, request)
         if isinstance(request, Why):
             return self._waits.explain(room.branches.get(request.branch), request.seq)
@@ -247,7 +247,6 @@ class Handlers:
     def _record(self, room: Room, request: Record) -> RecordResponse:
         """Convert a branch to lesson source text in time slices, and return it in a response."""
         branch = room.branches.get(request.branch)
-        require_built_in(branch.simulation, "lab.page.record")
         title = sanitize_name(request.title, self._limits) or room.session["title"]
         name = lessons.id_of(title)
         lang = narrate.require_language(request.lang)

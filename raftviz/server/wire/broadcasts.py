@@ -39,10 +39,11 @@ class LogUpdate(TypedDict):
 
 
 class Coverage(TypedDict):
-    """The properties that a program's reports do not support so far, and whether it has saved."""
+    """The properties that a program's reports do not support, and whether it saves and reports logs."""
 
     notChecked: list[str]
     saves: bool
+    logs: bool
 
 
 class Frame(TypedDict):

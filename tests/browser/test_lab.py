@@ -1,0 +1,71 @@
+"""The page for the user's own program, its recording, and a trace."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+
+from playwright.sync_api import BrowserContext, expect
+
+from raftviz.server.export import run_page
+from raftviz.session import Session
+from tests.browser.room import Room
+from tests.lab_tests.scripted import Puppets, answer
+from tests.lab_tests.test_open import NODE, open_lab
+from tests.narrate.program_runs import unanswered_trace
+
+
+def test_program_shows_its_output_and_recovers_from_a_bad_edit(
+    open_room: Callable[..., Room], tmp_path: Path
+) -> None:
+    server = open_lab(tmp_path)
+    try:
+        room = open_room("/?play=no", url=server.url)
+        page = room.page
+        expect(room.button("Inject bug")).to_be_hidden()
+        expect(room.button("Crash leader")).to_have_attribute(
+            "title", "Crashes are available once your program has saved its state"
+        )
+        room.do("timeout: 'node1'")
+        expect(page.locator("#caption samp")).to_have_text("<b>timed out</b>")
+        page.locator("#caption button").click()
+        expect(page.locator("#panel-why pre")).to_have_text("<b>timed out</b>")
+        room.do("advance: 100", "crash: 'node3'")
+
+        (tmp_path / "my_raft.py").write_text("def (")
+        expect(page.locator("#fault")).to_contain_text("SyntaxError")
+        expect(room.node("node1")).to_contain_text("Exited")
+        (tmp_path / "my_raft.py").write_text(NODE)
+        expect(room.node("node1")).to_contain_text("Leader")
+        expect(room.node("node3")).to_contain_text("Crashed")
+        expect(page.locator("#fault")).to_be_hidden()
+        page.close()
+    finally:
+        server.stop()
+
+
+def test_offline_page_opens_at_the_violation_and_passes_nothing_unchecked(
+    context: Callable[..., BrowserContext], tmp_path: Path
+) -> None:
+    puppets = Puppets()
+    puppets.elect("node1", 1)
+    sends = [{"send": to, "body": {"type": "constructor"}} for to in ("node1", "node3")]
+    puppets.play("node1", answer("leader", 1, "node1", sends))
+    puppets.sim.do({"advance": 5})
+    puppets.elect("node2", 1)
+    puppets.sim.do({"advance": 100})
+    file = tmp_path / "failure.html"
+    file.write_text(run_page(Session.of(puppets.sim), "en"), encoding="utf-8")
+    room = Room(context(offline=True).new_page())
+    room.page.goto(file.as_uri())
+    expect(room.page.locator("#violation")).to_contain_text("node2")
+    assert room.model("seq") == puppets.sim.violations[0].seq
+    expect(room.page.locator(".message[data-to=node3]")).to_contain_text("constructor")
+    safety = room.inspect("Safety")
+    expect(safety.get_by_label("Log Matching: not checked")).to_contain_text("not checked")
+    expect(safety.get_by_label("Terms never decrease: holds")).to_be_visible()
+
+    file.write_text(run_page(Session.of(unanswered_trace()), "en"), encoding="utf-8")
+    room.page.reload()
+    expect(room.inspect("Events")).to_contain_text("not seen to arrive")
+    expect(room.page.get_by_role("tab", name="Branches")).to_be_hidden()
