@@ -234,6 +234,15 @@ def test_progress_is_not_required_during_a_fault(fault: Any) -> None:
     assert stages.judge(program("correct"), 4, "search", CLUSTER, commands).failure is None
 
 
+def test_leader_may_step_down_on_a_message_from_a_crashed_node() -> None:
+    run = stages.Run(program("correct"), 3, "search", CLUSTER)
+    run.play([{"timeout": "node1"}, {"deliver": {"to": "node2"}}, {"deliver": {"from": "node2"}}])
+    run.play([{"timeout": "node3"}, {"timeout": "node3"}, {"crash": "node3"}])
+    run.play([{"drop": {"from": "node3", "to": "node2"}}, {"advance": 6}])
+    assert run.simulation.state("node1")["term"] == 2
+    assert run.failure is None
+
+
 def test_progress_is_not_required_with_manual_timers() -> None:
     cluster = {**CLUSTER, "timers": "manual"}
     result = stages.judge(program("correct"), 1, "search", cluster, [{"advance": 7000}])

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from raftviz.lab_runner.stages.persistence import reboot
 from raftviz.lab_runner.stages.replication import send_entry
 from raftviz.lab_runner.stages.scene import Director, Scene
 
 
-def _request(d: Director, name: str, client: str = "ann", **fields: object) -> None:
+def _request(d: Director, name: str, client: str = "ann", **fields: Any) -> None:
     d.do(**{name: {"key": "x", **fields, "to": d.leader(), "client": client}})
 
 

@@ -22,7 +22,7 @@ class Message:
 
 
 Description = Message | narration.Sentence | Error
-"""What went wrong, according to a stage's rule, a safety check or the wire protocol."""
+"""The sentence for a violation of a stage's rule, a safety property or the wire protocol."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,9 +36,9 @@ class Finding:
     """An earlier event, if this finding is the cause of any violation from there on."""
 
 
-def finding(key: str, seq: int, **params: object) -> Finding:
+def finding(key: str, seq: int, explains_from: int | None = None, /, **params: object) -> Finding:
     """Return a finding for the catalog key `stage.RULE` or `stage.RULE.case`."""
-    return Finding(f"lab.{key.split('.')[1]}", Message(key, params), seq)
+    return Finding(f"lab.{key.split('.')[1]}", Message(key, params), seq, explains_from)
 
 
 @dataclass(frozen=True, slots=True)

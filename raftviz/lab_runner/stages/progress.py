@@ -120,7 +120,7 @@ class Progress:
             self.disturb(now)  # A delayed message may depose a leader.
         elif request := step.input.data_if(ev.CLIENT_REQUEST):
             self._record_request(step, request, self._calm_since)
-        elif step.before.role == LEADER and step.after.role != LEADER:
+        elif step.resigns:
             yield from self._check_resignation(step, self._calm_since)
         elif step.starts_election:
             yield from self._check_election(step, self._calm_since)
@@ -140,7 +140,7 @@ class Progress:
         )
 
     def _check_resignation(self, step: Step, calm_since: int) -> Iterator[Finding]:
-        """Check that a leader that reaches a majority stays the leader until it sees a later term."""
+        """Check that a leader that reaches a majority does not step down within its term."""
         settled = step.input.time - calm_since >= from_ms(SETTLING_WAITS * self.scale.longest)
         term, group = step.before.term, self.majority()
         others = [self._observer.state(node).term for node in group if node != step.node]
@@ -185,9 +185,12 @@ class Progress:
             key = "stage.leader.second" if state.role == LEADER else "stage.leader.ignored"
             yield finding(key, seq, other=node, own=state.term, **facts)
         for request in self._requests.values():
-            overdue = now_us - request.time_us >= deadline and self._is_due(request)
+            # A leader may back off, and then catch up, by only one entry per heartbeat.
+            allowed = deadline + 2 * request.log_length * from_ms(self.scale.shortest)
+            overdue = now_us - request.time_us >= allowed and self._is_due(request)
             if overdue and (unmet := self._unmet(request)):
                 key, node = unmet
+                facts["ms"] = allowed // 1000
                 yield finding(key, seq, other=node, client=request.client, **facts)
 
     def is_served(self, client: str) -> bool:

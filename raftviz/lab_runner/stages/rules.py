@@ -7,7 +7,6 @@ where it happens, which keeps reproductions short.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import replace
 
 from raftviz.lab_runner.stages.failure import Finding, finding
 from raftviz.lab_runner.stages.scale import ELECTION
@@ -65,16 +64,16 @@ class Rules:
         voters = sorted(self._voters[step.after.term, step.node])
         if len(voters) >= self._quorum:
             return None
-        found = finding(
+        return finding(
             "stage.majority.stayed" if step.before.role == LEADER else "stage.majority",
             step.seq,
+            step.input.seq,
             node=step.node,
             term=step.after.term,
             voters=voters,
             needed=self._quorum,
             nodes=len(self._observer.nodes),
         )
-        return replace(found, explains_from=step.input.seq)
 
     def _step_down(self, step: Step) -> Finding | None:
         """Check that a leader steps down when a node in a later term replies to it.
@@ -187,13 +186,14 @@ class Rules:
         if step.input.kind != ev.RESTARTED or step.after.crashed:
             return None
         node, state, disk = step.node, step.after, step.before.disk
+        events = (step.seq, step.input.seq)
         term = max(disk["term"], self._sent_in_term.get(node, 0))
         if state.term < term:
-            return finding("stage.restored.term", step.seq, node=node, term=term, now=state.term)
+            return finding("stage.restored.term", *events, node=node, term=term, now=state.term)
         if state.term == disk["term"] and disk["votedFor"] not in (None, state.vote):
             vote = disk["votedFor"]
-            return finding("stage.restored.vote", step.seq, node=node, term=term, other=vote)
+            return finding("stage.restored.vote", *events, node=node, term=term, other=vote)
         if len(state.log) < disk["lastIndex"]:
             ends = {"index": len(state.log), "last": disk["lastIndex"]}
-            return finding("stage.restored.log", step.seq, node=node, **ends)
+            return finding("stage.restored.log", *events, node=node, **ends)
         return None

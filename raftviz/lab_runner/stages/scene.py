@@ -174,7 +174,8 @@ class Director:
     def await_requests(self, *clients: str) -> bool:
         """Wait for the clients' requests, if the leader owes a result. Return whether it served all."""
         progress = self._run.progress
-        self.wait(lambda: not any(map(progress.is_waiting, clients)), 2 * self.scale.deadline)
+        # An overdue request ends the scene long before this limit.
+        self.wait(lambda: not any(map(progress.is_waiting, clients)), 10 * self.scale.deadline)
         return all(map(progress.is_served, clients))
 
     def replicate(self, key: str = "x", client: str = "ann") -> str:

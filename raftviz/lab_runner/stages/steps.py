@@ -77,6 +77,11 @@ class Step:
         return self.after.role == CANDIDATE and self.after.term > self.before.term
 
     @property
+    def resigns(self) -> bool:
+        """Whether the node stopped being the leader without seeing a later term."""
+        return self.before.role == LEADER != self.after.role and self.after.term == self.before.term
+
+    @property
     def wins_election(self) -> bool:
         """Whether the node became the leader for a term."""
         was = (self.before.role, self.before.term)
