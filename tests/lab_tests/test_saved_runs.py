@@ -119,10 +119,25 @@ def test_recorded_answer_is_validated_like_a_live_one() -> None:
 
 
 @each_sample
-@pytest.mark.parametrize("output", ["narration", "events", "state-lines", "trace"])
+@pytest.mark.parametrize("output", ["narration", "events", "state-lines"])
 def test_replay_command_prints_the_run(path: Path, output: str, capsys) -> None:
     assert main(["replay", str(path), "--format", output]) == 0
     assert "node1" in capsys.readouterr().out
+
+
+@each_sample
+@pytest.mark.parametrize(
+    ("command", "reason"),
+    [
+        (["replay", "--format", "trace"], "not available for a program"),
+        (["record", "-o", "-"], "cannot become a lesson"),
+    ],
+)
+def test_commands_for_built_in_protocols_refuse_the_run(
+    path: Path, command: list[str], reason: str, capsys
+) -> None:
+    assert main([*command, str(path)]) == 2
+    assert reason in capsys.readouterr().err
 
 
 @each_sample

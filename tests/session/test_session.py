@@ -233,10 +233,11 @@ def test_commands_are_checked_before_replay() -> None:
 
 def test_schema_covers_every_field_and_command() -> None:
     schema = session_schema()
-    assert set(saved()) | {"lesson"} == set(schema["properties"])
+    assert set(saved()) | {"lesson", "failure"} == set(schema["properties"])
     branch = schema["properties"]["branches"]["items"]
     assert set(saved()["branches"][1]) == set(branch["properties"])
-    assert set(saved()["cluster"]) | {"given"} == set(schema["properties"]["cluster"]["properties"])
+    optional = {"given", "program", "recording", "trace"}
+    assert set(saved()["cluster"]) | optional == set(schema["properties"]["cluster"]["properties"])
     named = [next(iter(one["properties"])) for one in schema["$defs"]["command"]["oneOf"]]
     assert named == list(COMMANDS)
 

@@ -25,7 +25,7 @@ def add_program(command: argparse.ArgumentParser) -> None:
     )  # fmt: skip
     command.add_argument(
         "--timeout", type=_timeout, default=DEFAULT_TIMEOUT, metavar="SECONDS",
-        help=f"time limit for one answer, or off for use with a debugger (default: "
+        help=f"time limit for one answer, or off while debugging (default: "
         f"{DEFAULT_TIMEOUT:g}); a new process gets {STARTUP_FACTOR} times as long",
     )  # fmt: skip
     command.add_argument(
