@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import os
 import sys
+import zlib
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -72,9 +73,11 @@ def _import(arguments: argparse.Namespace) -> int:
     if imported.violations:
         first = min(each.event.seq for each in imported.violations.values())
         run = replace(run, moment=session.Moment(run.lines[0].id, first))
-    files.write(path, session.dumps(run), arguments.force, _is_imported)
+    saved = session.dumps(run)
+    files.write(path, saved, arguments.force, _is_imported)
     if path != files.STDIO:
-        print(console_text("import.saved", lang, path=path, program=program_name()), file=stream)
+        key = "import.saved" if _fits_upload(saved) else "import.large"
+        print(console_text(key, lang, path=path, program=program_name()), file=stream)
     if page:
         from raftviz.server.export import run_page
 
@@ -101,6 +104,16 @@ def _check_outputs(inputs: Sequence[str], outputs: Sequence[str]) -> None:
 def _is_imported(text: str) -> bool:
     """Return whether `text` is a run that this command saved, which a rerun may replace."""
     return text.startswith('{\n "format": "raftviz-session"') and '\n  "trace": {\n' in text
+
+
+def _fits_upload(saved: str) -> bool:
+    """Return whether the server accepts a saved run, which the browser sends deflated in Base64."""
+    from raftviz.server.core.limits import Limits
+
+    raw, limits = saved.encode(), Limits()
+    return (
+        len(raw) <= limits.session_bytes and len(zlib.compress(raw)) * 4 / 3 < limits.message_bytes
+    )
 
 
 def _read(names: Sequence[str]) -> dict[str, str]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import gzip
 import json
 import pickle
+import random
 from pathlib import Path
 
 import pytest
@@ -73,6 +74,14 @@ def test_only_an_earlier_import_is_overwritten(capsys):
     Path("run-run.json").write_text("mine")
     assert run("run.json") == 2
     assert "already exists" in capsys.readouterr().err
+
+
+def test_run_that_is_too_large_for_the_server_gets_other_advice(capsys):
+    noise = random.Random(1)
+    lines = ({"node": "a", "say": noise.randbytes(2000).hex()} for _ in range(200))
+    Path("run").write_text(text(*lines))
+    assert run("run") == 0
+    assert "too large to open from the home page" in capsys.readouterr().out
 
 
 def test_run_can_go_to_standard_output(capsys):

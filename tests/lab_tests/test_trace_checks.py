@@ -1,4 +1,4 @@
-"""What is checked in a trace: violations are found, and gaps in the reports raise no alarm."""
+"""The checks of a trace: violations are found, and gaps in the reports raise no alarm."""
 
 from __future__ import annotations
 

@@ -31,6 +31,7 @@ B = state("b", "follower", 1)
         f'[{{worker 3}}] {{"pid": 7}} {{"broken {LINE}',
         json.dumps({"log": f"INFO {LINE}\n", "stream": "stderr"}),
         f"[{LINE}, {LINE}]",
+        LINE.replace("1", "1.0"),
         json.dumps({**LEADER, "sent": None, "apply": 0, "say": "", "crashed": False}),
     ],
 )

@@ -23,8 +23,6 @@ _Link = tuple[str, str, bool, bool]
 def read(files: Mapping[str, str]) -> Histories:
     """Return the records in `files`, which maps names to texts. Raise TraceError for a bad one."""
     log = etcd_lines.scan(files)
-    if not any(record.kind == "became" for record in log.sentences):
-        return {}
     sentences = group_by_node(log.sentences)
     for record in log.sentences:
         if record.value.get("peer"):

@@ -37,9 +37,14 @@ _SENTENCES = {
                     r"\[term:? \d+\] (?:received|starts to transfer)",
     }.items()
 }  # fmt: skip
-"""What may follow a member's id, by the kind of record that it becomes."""
+"""The sentences that follow a member's id, by the kind of record that they become."""
 
-_CANDIDATE = re.compile(r" term|Msg|stepped down|member|peer|published|failed to ")
+_ROLE_CHANGE = re.compile(r" became [a-z-]+ at term \d")
+_CANDIDATE = re.compile(
+    r"became |new election| leader|starting (?:local )?member|stepped down|newRaft | Msg"
+    r"| TCP |failed to (?:read|dial)|published"
+)
+"""Matches the lines that are worth a closer look."""
 _SUBJECT = re.compile(
     rf"(?:newRaft )?({_ID}) (?=\[|became|received|elected|changed|lost|is |stepped|has )"
 )
@@ -73,6 +78,8 @@ class EtcdLog:
 def scan(files: Mapping[str, str]) -> EtcdLog:
     """Collect the relevant lines of `files`. Raise TraceError if they are not from one cluster."""
     log = EtcdLog()
+    if not any(map(_ROLE_CHANGE.search, files.values())):
+        return log
     members: dict[str, None] = {}
     clusters: dict[str, Origin] = {}
     for file, text in files.items():

@@ -1,4 +1,4 @@
-"""What a trace can prove.
+"""The limits of a trace as evidence.
 
 A trace shows only some moments of a run, and nothing of the disks. This module decides which
 properties it supports at all, and which apparent violations a correct Raft could also produce.
@@ -38,7 +38,7 @@ _NEEDS = {
     ONE_VOTE_PER_TERM.name: ({"votedFor"}, 1),
     COMMIT_WITHIN_LOG.name: ({"log", "commitIndex"}, 1),
 }
-"""What must be reported for each property, and by how many nodes."""
+"""The reports that each property needs, and the number of nodes that must give them."""
 _ETCD = (ELECTION_SAFETY.name, ONE_VOTE_PER_TERM.name)
 
 
@@ -66,7 +66,7 @@ def supported(source: str, steps: Sequence[Step]) -> tuple[str, ...]:
 
 @dataclass(slots=True)
 class _Node:
-    """What one node's steps have shown so far."""
+    """The facts that one node's steps have shown so far."""
 
     report: Report = field(default_factory=lambda: Report("follower", 0, None))
     commit_index: int = 0

@@ -35,7 +35,14 @@ _NOBODY = (None, "", -1, "-1", "none", "None", "null", "nil")
 _MAX_ATTEMPTS = 20
 """The number of braces that are tried in a log prefix."""
 
-_scan = json.JSONDecoder().raw_decode
+
+def _parse_number(text: str) -> float:
+    """Parse a non-integer literal. As in an answer, 1.0 becomes 1."""
+    number = float(text)
+    return int(number) if number.is_integer() and abs(number) <= wire.MAX_INTEGER else number
+
+
+_scan = json.JSONDecoder(parse_float=_parse_number).raw_decode
 
 
 def read(files: Mapping[str, str], time_unit: str | None, warnings: Warnings) -> Histories:
