@@ -202,6 +202,8 @@ class Rerun:
         protocol: str | None = None,
         hold: bool = False,
     ) -> None:
+        if original.description.program is not None:
+            raise OptionError(kind="lab.page.variant")
         config = initial_config(original.event_log)
         inherited = config["options"]
         if not isinstance(options, Mapping):

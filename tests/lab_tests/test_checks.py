@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from raftviz import variants
 from raftviz.checks import PROPERTIES
 from raftviz.checks.raft.program import not_checked
+from raftviz.errors import OptionError
 from tests.lab_tests.scripted import Puppets, answer, entry
 
 DURABLE = "Persisted before answered"
@@ -218,3 +220,8 @@ def test_vote_may_be_sent_after_a_later_term_is_saved():
     puppets.play("node1", answer(term=1, vote="node2", do=[save(term=1, votedFor="node2")]))
     puppets.play("node1", answer(term=2, do=[save(term=2, votedFor=None), to("node2", GRANT)]))
     assert puppets.violated == []
+
+
+def test_program_run_cannot_be_replayed_under_other_rules():
+    with pytest.raises(OptionError, match="cannot be replayed under other rules"):
+        variants.under(Puppets().sim, {"pre_vote": True})
