@@ -52,6 +52,17 @@ def test_tutorial_code_makes_the_skeleton_start_an_election() -> None:
     assert sum(event.kind == "message_delivered" for event in events) == 2
 
 
+@pytest.mark.parametrize("handler", ["on_message", "on_request_vote"])
+def test_stage_1_instructions_ask_for_a_save(handler: str) -> None:
+    # The tutorial's code saves, which turns on the page's durability checks.
+    assert main(["lab", "new", "python"]) == 0
+    skeleton = Path("my_raft.py").read_text("utf-8")
+    (comment,) = re.findall(rf"def {handler}\(.*\n.*?\n?.*TODO stage 1(.*\n.*)", skeleton)
+    (row,) = re.findall(rf"^\| `{handler}` \|.*", TEXT, re.MULTILINE)
+    assert "save" in comment.lower()
+    assert "`save`" in row
+
+
 def test_wire_example_elects_a_leader() -> None:
     lines = re.split(r"^[<>] ", textwrap.dedent(indented_block('> {"in":"start"')), flags=re.M)
     start, first, timer, second, vote, third = map(json.loads, lines[1:])

@@ -156,6 +156,7 @@ def test_hanging_program_times_out_and_is_replaced(shell: Shell) -> None:
     program.exchange("node1", START)
     fault = fault_of(program, TIMER)
     assert (fault.reason, fault.detail) == ("timeout", "0.02")
+    assert "endless loop" in str(fault)
     assert program.exchange("node1", START).line == ANSWER
 
 
