@@ -52,7 +52,7 @@ def _with_restarts(history: Sequence[Record], warnings: Warnings) -> Iterator[Re
     for position, record in enumerate(history):
         if record.kind == "restarted":
             if not is_down:
-                yield record._replace(kind="crashed")
+                yield Record(record.origin, record.time_us, record.node, "crashed")
             is_down = False
         elif is_down and record.kind != "say":
             if record.kind == "crashed":
@@ -60,7 +60,7 @@ def _with_restarts(history: Sequence[Record], warnings: Warnings) -> Iterator[Re
             if position < last_restart:  # Test harnesses let a killed node's threads run on.
                 warnings.add("trace.down", record.origin)
                 continue
-            yield record._replace(kind="restarted", value=None)
+            yield Record(record.origin, record.time_us, record.node, "restarted")
             is_down = False
         is_down = is_down or record.kind == "crashed"
         yield record

@@ -118,7 +118,7 @@ class _StepParser:
     def add(self, line: str) -> None:
         """Append a step, or raise Error if it is invalid."""
         fields = wire.decode(line)
-        _require(type(fields) is list and len(fields) == len(Step._fields))
+        _require(type(fields) is list and len(fields) == 4)
         time_us, node, kind, value = fields
         earlier = self.steps[-1].time_us if self.steps else 0
         _require(type(time_us) is int and earlier < time_us <= MAX_TIME_US)
