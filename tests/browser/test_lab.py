@@ -39,6 +39,16 @@ def test_program_shows_its_output_and_recovers_from_a_bad_edit(
         expect(room.node("node1")).to_contain_text("Leader")
         expect(room.node("node3")).to_contain_text("Crashed")
         expect(page.locator("#fault")).to_be_hidden()
+
+        page.evaluate(
+            "raftviz.seekSeq(raftviz.model().marks.find((each) => each.kind === 'leader').seq)"
+        )
+        time, branch = room.model("time"), room.model("branch")
+        (tmp_path / "my_raft.py").write_text(f"{NODE}# edited")
+        room.wait_for(
+            f"model.branch !== '{branch}' && model.marks === raftviz.store.journal().marks"
+        )
+        assert room.model("time") == time
         page.close()
     finally:
         server.stop()

@@ -166,15 +166,26 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     page.welcome(response);
   }
 
+  /** The id of the room's first branch. It changes only when the user's program is reloaded. */
+  let root = '';
+
   /**
-   * Returns to the virtual time that was on screen before the program was reloaded, or to a later fault.
-   * @param {number|null} time Null if the cursor was at the end.
+   * Displays the run of a reloaded program at the virtual time that was on screen, or at its end if the program failed.
+   * @returns {boolean} Whether the program was reloaded since the last call.
    */
-  function resumeAfterReload(time) {
+  function followReload() {
+    if (!store.session()?.program) return false;
+    const [{ id }] = store.branches();
+    if (id === root) return false;
+    root = id;
+    const time = player.atHead() ? null : player.journal().timeAt(player.p());
     uiState.question = uiState.selection = null; // They refer to events of the old run.
-    const { events } = player.journal();
-    if (time === null || events.some(({ kind }) => kind === 'program_failed')) return;
-    player.seekSeq(events.findLast((event) => event.time <= time)?.seq ?? player.journal().first);
+    catchUp(true);
+    const { events, first } = player.journal();
+    if (time !== null && !events.some(({ kind }) => kind === 'program_failed')) {
+      player.seekSeq(events.findLast((event) => event.time <= time)?.seq ?? first);
+    }
+    return true;
   }
 
   function onEvents() {
@@ -186,7 +197,8 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
   return {
     opened(response, rejoined) {
       uiState.room = response.room;
-      if (rejoined && !store.lesson()) catchUp(isInSync(lastBeforeDisconnect));
+      if (!rejoined) root = response.branches[0].id;
+      if (rejoined && !store.lesson() && !followReload()) catchUp(isInSync(lastBeforeDisconnect));
       if (rejoined) onPlaybackChange(response.playing);
       else onFirstOpen(response);
       changed();
@@ -207,7 +219,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
       changed();
     },
     grew(oldLast) {
-      if (!store.lesson()) {
+      if (!store.lesson() && !followReload()) {
         if (player.journal() === store.journal()) player.onGrowth(oldLast, now(), page.maxDuration());
         else catchUp(isInSync(oldLast));
         store.journal().evictOldest(player.seq());
@@ -216,11 +228,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
       onEvents();
     },
     switched() {
-      const old = player.journal();
-      const time = player.atHead() ? null : old.timeAt(player.p());
-      const isReload = store.session()?.program?.source === 'live' && !cursors.isOnKnown();
       if (!fetchingEarlier || !cursors.isOnActive()) cursors.take(store.journal());
-      if (isReload && store.branches().length === 1) resumeAfterReload(time);
       if (store.playing().on && !store.lesson() && player.atHead()) player.live(now());
       onEvents();
     },

@@ -26,9 +26,8 @@ function forkPoint(branches, branch, from) {
  * @param {Player} player
  * @param {LessonPlayer} lessonPlayer
  * @param {Pick<import('./store.js').Store, 'active'|'branches'|'lesson'>} store
- * @returns {{take: (journal: Journal) => void, isOnActive: () => boolean, isOnKnown: () => boolean}} `take` displays
- *   the active branch's journal. `isOnActive` returns whether the cursor is on the active branch, possibly in an older
- *   journal. `isOnKnown` returns whether the cursor's branch still exists.
+ * @returns {{take: (journal: Journal) => void, isOnActive: () => boolean}} `take` displays the active branch's journal.
+ *   `isOnActive` returns whether the cursor is on the active branch, possibly in an older journal.
  */
 export function createCursors(player, lessonPlayer, store) {
   /** @type {WeakMap<Journal, {seq: number, step: number}>} */
@@ -36,7 +35,6 @@ export function createCursors(player, lessonPlayer, store) {
   let shown = '';
   return {
     isOnActive: () => shown === store.active(),
-    isOnKnown: () => store.branches().some(({ id }) => id === shown),
     take(journal) {
       lessonPlayer.rejoin();
       const old = player.journal();
