@@ -34,8 +34,7 @@ from raftviz.utils.streams import configure_output
 
 COMMANDS = (
     serve, lessons, commands, run, replay, new, record, check, export, grade, why, explore, schema,
-    lab,
-    import_trace,
+    lab, import_trace,
 )  # fmt: skip
 """The subcommand modules, in the order of the help text."""
 

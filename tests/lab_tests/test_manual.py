@@ -57,7 +57,7 @@ def test_stage_1_instructions_ask_for_a_save(handler: str) -> None:
     # The tutorial's code saves, which turns on the page's durability checks.
     assert main(["lab", "new", "python"]) == 0
     skeleton = Path("my_raft.py").read_text("utf-8")
-    (comment,) = re.findall(rf"def {handler}\(.*\n.*?\n?.*TODO stage 1(.*\n.*)", skeleton)
+    (comment,) = re.findall(rf"def {handler}\(.*\n.*?\n?.* stage 1(.*\n.*)", skeleton)
     (row,) = re.findall(rf"^\| `{handler}` \|.*", TEXT, re.MULTILINE)
     assert "save" in comment.lower()
     assert "`save`" in row
