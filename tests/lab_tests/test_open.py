@@ -26,7 +26,7 @@ for line in sys.stdin:
     print(json.dumps(node.handle(event)), flush=True)
 """
 HANGS = "import socket, time; socket.create_connection({address}); time.sleep(600)"
-"""A node that tells the test that it has started, and then never answers."""
+"""A node that connects to the test when it starts, and then never answers."""
 
 
 def open_lab(folder: Path, *options: str, **environment: str) -> Server:

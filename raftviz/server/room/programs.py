@@ -1,4 +1,4 @@
-"""What a room may do with a run of the user's program, a recording of one, or a trace."""
+"""Queries and guards for the run of a program, a recording of one, or a trace."""
 
 from __future__ import annotations
 
