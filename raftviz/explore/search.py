@@ -12,13 +12,14 @@ import signal
 import sys
 import threading
 from collections import deque
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Generic, Protocol, TypeVar
 
 from raftviz.checks import CHECK_SUITES
+from raftviz.errors import Error
 from raftviz.explore.recovery import Stall
 from raftviz.explore.schedule import Schedule, ScheduleViolation, SearchConfig, Trial, explore, play
 from raftviz.explore.shrink import shrink
@@ -197,10 +198,12 @@ def _batches(
         return
     # Spawn fresh interpreters, so that workers inherit no monkey patches or open resources.
     context = multiprocessing.get_context("spawn")
+    others = context.active_children()
     with _sigint_ignored():
         pool = context.Pool(workers, _ignore_sigint)
     with pool:
-        yield _in_order((pool.apply_async(run, (task,)) for task in tasks), ahead=3 * workers)
+        processes = [each for each in context.active_children() if each not in others]
+        yield _in_order((pool.apply_async(run, (task,)) for task in tasks), processes)
 
 
 @contextmanager
@@ -226,11 +229,19 @@ def _ignore_sigint() -> None:
 
 
 def _in_order(
-    submitted: Iterator[multiprocessing.pool.AsyncResult[_Batch[_T_co]]], ahead: int
+    submitted: Iterator[multiprocessing.pool.AsyncResult[_Batch[_T_co]]],
+    workers: Collection[multiprocessing.process.BaseProcess],
 ) -> Iterator[_Batch[_T_co]]:
-    """Yield batch results in submission order, keeping at most `ahead` batches pending."""
-    running = deque(itertools.islice(submitted, ahead))
+    """Yield batch results in submission order, keeping three batches per worker pending.
+
+    Raise Error if a worker dies, because the pool would wait for its batch forever.
+    """
+    running = deque(itertools.islice(submitted, 3 * len(workers)))
     while running:
+        while not running[0].ready():
+            if not all(worker.is_alive() for worker in workers):
+                raise Error(kind="search.worker")
+            running[0].wait(0.5)
         batch = running.popleft().get()
         running.extend(itertools.islice(submitted, 1))
         yield batch

@@ -19,8 +19,8 @@ SEARCH_STAGE = STAGES[-1]
 SHORT_SEARCH = 20
 """The number of schedules in each of stages 1 to 4."""
 
-SHRINKING = "shrinking"
-"""The activity that a progress callback is given while a failure is being shrunk."""
+STARTING, SHRINKING = "starting", "shrinking"
+"""The activities, other than scenes and the search, that a progress callback is given."""
 
 Status = Literal["passed", "failed", "skipped"]
 
@@ -83,6 +83,8 @@ def run_stages(
 def explore_program(program: lab.Program, stage: int, settings: Settings) -> StageResult:
     """Search a program that may be unfinished, with the faults of `stage` that it supports."""
     result = StageResult(stage, {SEARCH: "skipped"})
+    if _hangs_at_start(program, result, settings):
+        return result
     probe = probe_program(program, stage, settings)
     if finding := Reproduction.of(probe):
         _record(program, result, SEARCH, finding, settings)
@@ -118,7 +120,8 @@ def _scenes(stage: int) -> list[stages.Scene]:
 def _run_stage(program: lab.Program, result: StageResult, settings: Settings) -> None:
     """Run a stage until its first failure, and fill in `result`."""
     stage, scenes = result.stage, _scenes(result.stage)
-    program.reset()  # A stage must give the same result whether or not others ran before it.
+    if _hangs_at_start(program, result, settings):
+        return
     for done, scene in enumerate(scenes):
         settings.progress(stage, scene.name, done, len(scenes))
         played = stages.play_scene(program, scene, settings.seed, settings.ordered)
@@ -133,6 +136,22 @@ def _run_stage(program: lab.Program, result: StageResult, settings: Settings) ->
         result.not_checked = not_checked(probe_program(program, stage, settings).simulation, stage)
 
 
+def _hangs_at_start(program: lab.Program, result: StageResult, settings: Settings) -> bool:
+    """Record a failure if a lone node does not answer `start`, and return whether it did not.
+
+    A whole cluster would wait for each node in turn, which takes minutes. This also ends all
+    processes, so that a stage gives the same result whether or not others ran before it.
+    """
+    scene = next(iter(result.scenes))
+    settings.progress(result.stage, STARTING, 0, 1)
+    cluster = {"nodes": 1, "seed": settings.seed, "ordered": settings.ordered, "timers": "auto"}
+    found = Reproduction.of(stages.judge(program, result.stage, scene, cluster, ()))
+    program.reset()
+    if found and found.fault == "timeout":
+        _record(program, result, scene, found, settings)
+    return result.finding is not None
+
+
 def _search(target: ProgramTarget, count: int, result: StageResult, settings: Settings) -> None:
     def on_progress(report: Report) -> None:
         settings.progress(target.stage, SEARCH, report.schedules, count)
@@ -142,7 +161,8 @@ def _search(target: ProgramTarget, count: int, result: StageResult, settings: Se
     target.reset()  # The workers start their own processes.
     trial = first_failure(target, report, settings.workers, on_progress, max_schedules=count)
     result.schedules = report.schedules
-    _record(target.program, result, SEARCH, Reproduction.of(trial and trial.result), settings)
+    found = Reproduction.of(trial.result) if trial else None
+    _record(target.program, result, SEARCH, found, settings)
 
 
 def _record(

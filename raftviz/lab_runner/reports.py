@@ -79,6 +79,10 @@ def junit_xml(results: Sequence[StageResult], lang: str) -> str:
     for result in results:
         name = f"{result.stage} {stage_name(result.stage, lang)}"
         suite = ElementTree.SubElement(root, "testsuite", _counts([result]), name=name)
+        if result.not_checked:
+            value = ", ".join(result.not_checked)
+            properties = ElementTree.SubElement(suite, "properties")
+            ElementTree.SubElement(properties, "property", name="not_checked", value=value)
         for scene, status in result.scenes.items():
             case = ElementTree.SubElement(
                 suite, "testcase", classname=f"stage{result.stage}", name=scene
@@ -93,7 +97,7 @@ def junit_xml(results: Sequence[StageResult], lang: str) -> str:
                 )
                 element.text = printable("\n".join(reproduction_lines(result.finding, lang)))
     ElementTree.indent(root)
-    return ElementTree.tostring(root, "utf-8", xml_declaration=True).decode() + "\n"
+    return f'<?xml version="1.0" encoding="utf-8"?>\n{ElementTree.tostring(root, "unicode")}\n'
 
 
 def _counts(results: Sequence[StageResult]) -> dict[str, str]:

@@ -15,6 +15,7 @@ from raftviz.lab_runner import stages
 from raftviz.lab_runner.schedules import ProgramTrial
 from raftviz.lab_runner.stages.failure import Message
 from raftviz.protocols import event_data as ev
+from raftviz.protocols.command_types import Command
 
 NONDETERMINISM = "lab.repeat"
 """The check that a program fails by answering the same inputs differently."""
@@ -142,9 +143,8 @@ def _merged_waits(schedule: Schedule) -> Iterator[Schedule]:
     for index in range(len(commands) - 1):
         first, second = commands[index : index + 2]
         if "advance" in first and "advance" in second:
-            total = round(first["advance"] + second["advance"], 3)
-            merged = (*commands[:index], {"advance": total}, *commands[index + 2 :])
-            yield Schedule(schedule.cluster, merged)
+            wait: Command = {"advance": round(first["advance"] + second["advance"], 3)}
+            yield Schedule(schedule.cluster, (*commands[:index], wait, *commands[index + 2 :]))
 
 
 def _rounded_waits(schedule: Schedule) -> Iterator[Schedule]:
@@ -152,6 +152,5 @@ def _rounded_waits(schedule: Schedule) -> Iterator[Schedule]:
     commands = schedule.commands
     for index, command in enumerate(commands):
         if "advance" in command:
-            wait = math.ceil(command["advance"])
-            rounded = (*commands[:index], {"advance": wait}, *commands[index + 1 :])
-            yield Schedule(schedule.cluster, rounded)
+            wait: Command = {"advance": math.ceil(command["advance"])}
+            yield Schedule(schedule.cluster, (*commands[:index], wait, *commands[index + 1 :]))

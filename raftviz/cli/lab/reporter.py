@@ -17,13 +17,14 @@ from raftviz.checks import property_label
 from raftviz.cli.exit_codes import FAILED, OK
 from raftviz.cli.export import write_page
 from raftviz.cli.lab.arguments import DEFAULT_TIMEOUT
+from raftviz.cli.lab.search_options import FAILURES_FOLDER
 from raftviz.cli.language import diagnostic_language, output_language
 from raftviz.cli.progress import ProgressLine
 from raftviz.errors import Error, format_user_value
 from raftviz.i18n.console import console_text
 from raftviz.lab_runner import failure_file, reports, stages
 from raftviz.lab_runner.failure_file import SavedFailure
-from raftviz.lab_runner.grading import SHRINKING, Settings, StageResult
+from raftviz.lab_runner.grading import SHRINKING, STARTING, Settings, StageResult
 from raftviz.lab_runner.reproduce import Reproduction
 from raftviz.lab_runner.retry import Retry
 from raftviz.lab_runner.schedules import SEARCH
@@ -114,7 +115,7 @@ class Reporter:
 
     def _show_progress(self, stage: int, activity: str, done: int, total: int) -> None:
         lang = self._diagnostic_lang
-        kind = activity if activity in (SEARCH, SHRINKING) else "scene"
+        kind = activity if activity in (STARTING, SEARCH, SHRINKING) else "scene"
         title, name = stages.scene_title(activity, lang), reports.stage_name(stage, lang)
         facts = {"stage": stage, "name": name, "scene": title, "done": done, "total": total}
         self._activity = console_text(f"lab.progress.{kind}", lang, **facts)
@@ -182,6 +183,8 @@ class Reporter:
             self._print(console_text("lab.page", self._lang, path=paths["page"]), indent=True)
         if "run" in paths:
             words = ["lab", "test", "--again", paths["run"]]
+            if arguments.output != FAILURES_FOLDER:
+                words += ["-o", arguments.output]
             if arguments.timeout != DEFAULT_TIMEOUT:
                 words += ["--timeout", f"{arguments.timeout:g}" if arguments.timeout else "off"]
             join = subprocess.list2cmdline if os.name == "nt" else shlex.join

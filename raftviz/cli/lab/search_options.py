@@ -37,7 +37,7 @@ def add_search_options(command: argparse.ArgumentParser, schedules: str, workers
 
 
 def worker_count(arguments: argparse.Namespace, limit: int = MAX_WORKERS) -> int:
-    """Return the number of workers: as requested, one under a debugger, or else one per core."""
+    """Return the number of workers: as requested, one with `--timeout off`, or else one per core."""
     if arguments.workers or arguments.timeout is None:
         return int(arguments.workers or 1)
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()

@@ -1,0 +1,191 @@
+"""The `lab test` and `lab explore` commands: exit codes, reports, failure files and `--again`."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+from xml.etree import ElementTree
+
+import pytest
+
+from raftviz import Simulation, lab, session
+from raftviz.cli import main
+from raftviz.cli.lab import explore, test
+from raftviz.server import export
+from tests.lab_tests import nodes
+from tests.lab_tests.nodes.raft import Node
+
+pytestmark = pytest.mark.integration
+
+FAILURE = Path("lab-failures", "stage1-one-vote-a-term.json")
+
+
+class Idle(Node):
+    def on_election_timeout(self) -> None:
+        self.reset_election_timer()
+
+
+class Noisy(Node):
+    def on_election_timeout(self) -> None:
+        raise lab.ProgramFault("exit", "1", "\x1b[2J<broken>\x00")
+
+
+class Interrupted(Node):
+    def on_election_timeout(self) -> None:
+        raise KeyboardInterrupt
+
+
+OWN = {each.__name__: each for each in (Idle, Noisy, Interrupted)}
+
+
+@pytest.fixture
+def run(monkeypatch, tmp_path, capsys) -> Callable[..., tuple[int, str, str]]:
+    """Return a function that runs a `lab` command on a node in this process, with a stub page."""
+
+    def program_from(arguments) -> lab.Program:
+        (name,) = arguments.command
+        return lab.InProcessProgram(
+            lambda: (OWN[name]() if name in OWN else nodes.make(name)).handle
+        )
+
+    def call(line: str) -> tuple[int, str, str]:
+        command, *rest = line.split()
+        return main(["lab", command, "--workers", "1", *rest]), *capsys.readouterr()
+
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(export, "run_page", lambda *_: "<html></html>")
+    for module in (test, explore):
+        monkeypatch.setattr(module, "program_from", program_from)
+    return call
+
+
+@pytest.fixture
+def saved(run) -> Path:
+    assert run("explore --stage 1 vote-twice")[0] == 1
+    return FAILURE
+
+
+def test_process_fails_with_a_sentence_commands_a_saved_run_and_a_page(
+    tmp_path, monkeypatch, capsys
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    assert main(["lab", "explore", "--workers", "1", "--", *nodes.command("small-quorum")]) == 1
+    output = capsys.readouterr().out
+    run, page = (Path("lab-failures", f"stage5-majority.{end}") for end in ("json", "html"))
+    assert f"open {page} in a browser" in output and f"lab test --again {run} -- " in output
+    assert "     1. " in output
+    loaded = session.loads(run.read_text("utf-8"))
+    assert not loaded.differs and loaded.moment
+    assert loaded.line().simulation.fork(at=loaded.moment.event).leader
+    assert 'data-baked="recording"' in page.read_text("utf-8")
+
+
+def test_pass_exits_with_0_and_writes_no_files(run) -> None:
+    assert run("test --stage 0 correct")[:2] == (0, "Stage 0 Wire: passed (3 scenes)\n")
+    assert not list(Path().iterdir())
+
+
+def test_json_and_junit_report_every_stage(run) -> None:
+    code, output, _ = run("test --json --junit report.xml small-quorum")
+    report = json.loads(output)
+    assert (code, report["passed"]) == (1, False)
+    assert [each["status"] for each in report["stages"]] == ["passed", "failed", *["skipped"] * 4]
+    failure = report["stages"][1]["failure"]
+    assert failure["check"] == "lab.majority"
+    assert Path(failure["run"]).is_file() and Path(failure["page"]).is_file()
+    suites = ElementTree.parse("report.xml").getroot()
+    assert suites.get("failures") == "1"
+    assert suites.get("tests") == str(sum(len(each["scenes"]) for each in report["stages"]))
+    assert [each.get("message") for each in suites.iter("failure")] == [failure["message"]]
+    assert run("test --json --junit report.xml small-quorum")[:2] == (1, output)
+
+
+def test_seed_changes_the_schedules(run) -> None:
+    reports = [
+        json.loads(run(f"explore --json --stage 1 --seed {n} vote-twice")[1]) for n in (0, 2)
+    ]
+    assert [each["seed"] for each in reports] == [0, 2]
+    assert len({each["stages"][0]["failure"]["cluster"]["seed"] for each in reports}) == 2
+
+
+def test_control_characters_in_a_programs_output_are_escaped(run) -> None:
+    code, output, _ = run("test --junit report.xml Noisy")
+    assert code == 1 and r"| \x1b[2J<broken>\x00" in output
+    (failure,) = ElementTree.parse("report.xml").iter("failure")
+    assert r"\x1b[2J<broken>\x00" in failure.text
+
+
+def test_properties_that_were_not_checked_are_named(run) -> None:
+    code, output, _ = run("explore --schedules 1 --junit report.xml never-saves")
+    assert code == 0 and "Not checked, because" in output
+    assert "Commit by quorum" in Path("report.xml").read_text("utf-8")
+
+
+@pytest.mark.parametrize(
+    ("name", "verdict", "code"),
+    [
+        ("vote-twice", "still_fails", 1),
+        ("correct", "fixed", 0),
+        ("Idle", "fails_differently", 1),
+    ],
+)
+def test_again_gives_a_verdict(run, saved, name: str, verdict: str, code: int) -> None:
+    returned, output, _ = run(f"test --json --again {saved} {name}")
+    assert (returned, json.loads(output)["again"]) == (code, verdict)
+
+
+def test_again_does_not_claim_a_fix_if_commands_no_longer_apply(run, saved) -> None:
+    document = json.loads(saved.read_text("utf-8"))
+    program = lab.InProcessProgram(lambda: nodes.make("small-quorum").handle)
+    simulation = lab.simulate(program)
+    for command in ({"timeout": "node1"}, {"heartbeat": "node1"}):
+        simulation.do(command)
+    early_leader = {**session.save(session.Session.of(simulation)), "failure": document["failure"]}
+    Path("early.json").write_text(json.dumps(early_leader), "utf-8")
+    code, output, _ = run("test --again early.json correct")
+    assert code == 0
+    assert "No longer applies" in output and "1 of the 2 saved commands" in output
+
+
+def test_again_does_not_pass_a_property_that_is_no_longer_checked(run) -> None:
+    failure = json.loads(run("explore --json forget-vote")[1])["stages"][0]["failure"]
+    code, output, _ = run(f"test --json --again {failure['run']} never-saves")
+    assert (code, json.loads(output)["again"]) == (1, "not_checked")
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        ("--again missing.json", "missing.json"),
+        ("--again plain.json", "plain.json: this is not a failure file"),
+        ("--again stage9.json", "stage9.json: failure.stage"),
+        ("--again plain.json --stage 1", "--stage: --again takes this setting from its file"),
+        ("--junit plain.json", "is not a test report"),
+        ("--junit missing/report.xml", "--junit"),
+        ("--junit - --json", "--json already uses standard output"),
+        ("-o plain.json", "is not a folder"),
+    ],
+)
+def test_usage_errors_exit_with_2(run, arguments: str, message: str) -> None:
+    plain = session.save(session.Session.of(Simulation()))
+    origin = {"stage": 9, "scene": "a", "check": "b", "seed": 1, "schedule": 0, "exploring": False}
+    Path("plain.json").write_text(json.dumps(plain), "utf-8")
+    Path("stage9.json").write_text(json.dumps({**plain, "failure": origin}), "utf-8")
+    code, output, errors = run(f"test {arguments} correct")
+    assert (code, output) == (2, "")
+    assert message in errors
+
+
+def test_failure_is_reported_without_overwriting_another_file(run) -> None:
+    FAILURE.parent.mkdir()
+    FAILURE.write_text("my notes", "utf-8")
+    code, output, errors = run("explore --stage 1 vote-twice")
+    assert code == 1 and "To reproduce it" in output and str(FAILURE) in errors
+    assert FAILURE.read_text("utf-8") == "my notes"
+
+
+def test_interrupt_exits_with_130_and_no_result(run) -> None:
+    code, output, errors = run("test --json Interrupted")
+    assert (code, output) == (130, "")
+    assert "interrupted, so there is no result (stage 0 Wire" in errors
