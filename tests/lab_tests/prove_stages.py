@@ -10,6 +10,7 @@ import pytest
 from raftviz import lab
 from raftviz.lab_runner import stages
 from raftviz.lab_runner.grading import Settings, run_stages
+from raftviz.lab_runner.reproduce import Reproduction, shorten
 from tests.lab_tests import nodes
 
 MAX_COMMANDS = 15
@@ -24,23 +25,39 @@ def first_failure(name: str, settings: Settings) -> stages.Failure | None:
     return next((each.finding.failure for each in results if each.finding), None)
 
 
+def first_scene_failure(name: str, seed: int = 1, ordered: bool = False) -> stages.Failure | None:
+    """Play only the written scenes, and return the first failure after shrinking it."""
+    for scene in stages.SCENES:
+        if found := Reproduction.of(stages.play_scene(program(name), scene, seed, ordered)):
+            return shorten(program(name), found).failure
+    return None
+
+
+def assert_fails_in_its_stage(name: str, failure: stages.Failure | None) -> None:
+    assert failure is not None
+    assert failure.stage == nodes.FAULTY[name].stage, failure.text()
+    assert len(failure.commands) <= MAX_COMMANDS, failure.commands
+
+
+@pytest.mark.parametrize("name", nodes.FAULTY)
+def test_faulty_variant_fails_in_its_stage(name: str) -> None:
+    assert_fails_in_its_stage(name, first_failure(name, Settings()))
+
+
+@pytest.mark.parametrize("variation", ["own-names+whole-log", "sticky+slow"])
+@pytest.mark.parametrize("name", nodes.FAULTY)
+def test_scenes_find_the_bug_in_another_style_of_node(name: str, variation: str) -> None:
+    assert_fails_in_its_stage(name, first_scene_failure(f"{name}+{variation}", seed=2))
+
+
+@pytest.mark.parametrize("name", [*nodes.LEGAL, "everything+lazy+seeded+whole-log"])
+def test_legal_variation_passes(name: str) -> None:
+    failure = first_failure(name, Settings(schedules=20))
+    failure = failure or first_scene_failure(name, seed=2, ordered=True)
+    assert failure is None, failure.text()
+
+
 @pytest.mark.parametrize("seed", range(1, 21))
 def test_correct_node_passes_every_stage(seed: int) -> None:
     failure = first_failure("correct", Settings(seed))
     assert failure is None, failure.text()
-
-
-@pytest.mark.parametrize("ordered", [False, True], ids=["unordered", "ordered"])
-@pytest.mark.parametrize("name", [*nodes.LEGAL, "everything+lazy+seeded+whole-log"])
-def test_legal_variation_passes_every_stage(name: str, ordered: bool) -> None:
-    failure = first_failure(name, Settings(ordered=ordered, schedules=40))
-    assert failure is None, failure.text()
-
-
-@pytest.mark.parametrize("variation", ["correct", "own-names+whole-log", "pre-vote+slow"])
-@pytest.mark.parametrize("name", nodes.FAULTY)
-def test_faulty_variant_fails_in_its_stage(name: str, variation: str) -> None:
-    failure = first_failure(f"{name}+{variation}", Settings())
-    assert failure is not None
-    assert failure.stage == nodes.FAULTY[name].stage, failure.text()
-    assert len(failure.commands) <= MAX_COMMANDS

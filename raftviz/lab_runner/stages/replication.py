@@ -150,9 +150,14 @@ def earlier_term_replies(d: Director) -> None:
     if term not in d.state(second).log:
         d.write(second)  # Without a no-op entry, nothing else would replace the lost entries.
     d.require(d.wait(lambda: term in d.state(first).log, 4 * d.scale.longest))
-    if not d.time_out(first):
-        d.do(isolate=second)
-        d.require(d.elect(first, voters))
+    if d.would_win(first):
+        d.time_out(first)
+    else:
+        # The voters are loyal to their leader. Wait it out where only one node can win.
+        d.do(partition=[[first, *voters]])
+        d.do(cut=voters)
+        d.wait(lambda: d.is_leader(first), 4 * d.scale.longest, closely=True)
+    d.require(d.is_leader(first))
     d.do(partition=[[first, slow, voters[0]]])
     if d.state(first).term not in d.state(first).log:
         sent = d.in_flight(first, voters[0])

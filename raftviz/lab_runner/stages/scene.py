@@ -7,11 +7,13 @@ that unfolds differently with some legal Raft cannot cause a false alarm.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Literal, cast
 
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.commands import HOUR_MS
+from raftviz.errors import Error
 from raftviz.lab_runner.stages.progress import SETTLING_WAITS
 from raftviz.lab_runner.stages.run import Run
 from raftviz.lab_runner.stages.scale import Scale
@@ -141,7 +143,20 @@ class Director:
     def time_out(self, node: str) -> bool:
         """Fire a node's election timer, and return whether it wins within a few round trips."""
         self.do(timeout=node)
-        return self.wait(lambda: self.is_leader(node), self.scale.shortest / 5, closely=True)
+        return self.wait(lambda: self.is_leader(node), self._election_ms, closely=True)
+
+    def would_win(self, node: str) -> bool:
+        """Return what `time_out` would, without adding commands to the reproduction."""
+        fork = self._run.simulation.fork()
+        with suppress(Error):
+            fork.do({"timeout": node})
+            fork.do({"advance": self._election_ms})
+        return bool(fork.state(node)["state"] == LEADER)
+
+    @property
+    def _election_ms(self) -> float:
+        """The time for two round trips, as an election with PreVote needs, and a margin."""
+        return 5 * self.scale.latency[1]
 
     def elect(self, node: str, voters: Sequence[str]) -> bool:
         """Make a node time out until it wins an election, and return whether it did.
