@@ -90,7 +90,7 @@ def _index_changed(event: Event, data: ev.IndexChanged, lookup: Lookup) -> Sente
     key = "index_changed.other.peer" if data["peer"] else "index_changed.other"
     if data["what"] == "commitIndex" and data["to"] > data["from"]:
         key = "lab.committed"
-    indexes = {"from": format_value(data["from"]), "to": data["to"]}
+    indexes: dict[str, Value] = {"from": format_value(data["from"]), "to": data["to"]}
     return sentence(
         key, node=clip(event.node), what=clip(data["what"]), peer=clip(data["peer"]), **indexes
     )
