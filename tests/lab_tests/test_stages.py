@@ -202,7 +202,7 @@ def test_scene_explains_and_reproduces_bug(
 
 @pytest.mark.parametrize(
     ("name", "scene"),
-    [("no-backoff", "lost-leader"), ("forget-log", "agreement"), ("stale-reads", "figure-8")],
+    [("never-saves", "lost-leader"), ("forget-log", "agreement"), ("stale-reads", "figure-8")],
 )
 def test_bug_does_not_count_in_an_earlier_stage(name: str, scene: str) -> None:
     assert stages.run_scene(program(name), SCENES[scene]) is None
