@@ -30,7 +30,7 @@ def operations(d: Director) -> None:
 def compare_and_set(d: Director) -> None:
     """Compare with an absent value, a wrong one and the right one."""
     for value, expected in ((1, {}), (2, {}), (3, {"expected": 2}), (4, {"expected": 1})):
-        _request(d, "cas", value=value, **expected)
+        _request(d, "cas", "ann", value=value, **expected)
         d.await_requests("ann")
     _request(d, "read")
     d.await_requests("ann")
