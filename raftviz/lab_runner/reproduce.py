@@ -51,7 +51,7 @@ class Reproduction:
 
     @property
     def output(self) -> str:
-        """What the program last logged before its fault, such as a traceback."""
+        """The last log output before the fault, such as a traceback."""
         return self._fault_data["output"] if self._fault_data else ""
 
     @property
