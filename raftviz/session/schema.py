@@ -45,6 +45,7 @@ class SavedCluster(ClusterConfig, total=False):
     """
 
     corrected: list[str]
+    program: dict[str, Any]
     recording: dict[str, Any]
     trace: dict[str, Any]
 
