@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import variants
+from raftviz import lab, variants
 from raftviz.checks import PROPERTIES
 from raftviz.checks.raft.program import not_checked
 from raftviz.errors import OptionError
+from tests.lab_tests import nodes
 from tests.lab_tests.scripted import Puppets, answer, entry
 
 DURABLE = "Persisted before answered"
@@ -225,3 +226,19 @@ def test_vote_may_be_sent_after_a_later_term_is_saved():
 def test_program_run_cannot_be_replayed_under_other_rules():
     with pytest.raises(OptionError, match="cannot be replayed under other rules"):
         variants.under(Puppets().sim, {"pre_vote": True})
+
+
+def test_queued_request_waits_for_the_save_of_the_request_before_it():
+    sim = lab.simulate(lab.InProcessProgram(lambda: nodes.make("correct").handle))
+    for command in (
+        {"timeout": "node1"}, {"settle": True}, {"pause": "node1"}, {"pause": {"disk": "node1"}},
+        {"write": {"key": "x", "value": 1, "client": "ann", "to": "node1"}},
+        {"write": {"key": "x", "value": 2, "client": "ben", "to": "node1"}},
+        {"resume": "node1"}, {"settle": True},
+    ):  # fmt: skip
+        sim.do(command)
+    assert len(sim.state("node1")["log"]) == 1
+    sim.do({"resume": {"disk": "node1"}})
+    sim.do({"settle": True})
+    assert sim.state("node1")["commitIndex"] == 2
+    assert not sim.violations

@@ -79,6 +79,10 @@ def run_client_item(cluster: Cluster, key: Key) -> None:
         if client.next_to is not None:
             send_request(cluster, client.id, client.request, client.next_to, client.seq)
     elif key == client.arrival_key:
+        # Built-in nodes take the request anyway, and their saved runs must replay unchanged.
+        if cluster.protocol.program is not None and cluster.is_suspended(client.to):
+            cluster.held[client.to] += (key,)
+            return
         request = client.request
         effects = cluster.nodes[client.to].request(request)
         perform(cluster, client.to, effects, client.seq)
