@@ -159,7 +159,7 @@ def _persisted(history: History, event: Event, data: ev.Persisted) -> None:
     node.durable = Durable(event.seq, data["term"], data["votedFor"], data["lastIndex"], prefix)
     safe = min(data["lastIndex"], node.last_index)
     prefix = prefixes.at(prefix, safe)
-    while prefix != history.prefix(node, safe):
+    while safe > 0 and prefix != history.prefix(node, safe):
         prefix, safe = prefixes.parent(prefix), safe - 1
     node.safe = safe
     record_saved_vote(history, node_id)
