@@ -36,6 +36,9 @@ export function createLessonUrlSync(params, onChange) {
     onChange();
   }
 
+  // A reload has already requested the old URL, so the position must be saved under that one.
+  addEventListener('beforeunload', () => clearTimeout(timer));
+
   return {
     update({ lesson, step }) {
       if (!lesson || step < 0 || step + 1 === currentStep) return;

@@ -35,7 +35,7 @@ for (const [name, { opened, read, then, written }] of Object.entries(CASES)) {
         location.href = to.href;
       },
     };
-    Object.assign(globalThis, { location, history });
+    Object.assign(globalThis, { location, history, addEventListener() {} });
     let moved = 0;
     const address = createLessonUrlSync(asked, () => (moved += 1));
     const show = (/** @type {number|null} */ step) =>
@@ -59,3 +59,18 @@ for (const [name, { opened, read, then, written }] of Object.entries(CASES)) {
     Reflect.deleteProperty(globalThis, 'history');
   });
 }
+
+test('the lesson URL stays as it is once a reload has begun', (context) => {
+  context.mock.timers.enable({ apis: ['setTimeout'] });
+  const page = new EventTarget();
+  Object.assign(globalThis, {
+    location: { href: 'http://localhost/lesson/x?step=4' },
+    history: { replaceState() {} },
+    addEventListener: page.addEventListener.bind(page),
+  });
+  const params = { step: '4' };
+  createLessonUrlSync(params, () => {}).update({ lesson: {}, step: 4 });
+  page.dispatchEvent(new Event('beforeunload'));
+  context.mock.timers.runAll();
+  assert.equal(params.step, '4');
+});
