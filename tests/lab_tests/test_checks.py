@@ -242,3 +242,14 @@ def test_queued_request_waits_for_the_save_of_the_request_before_it():
     sim.do({"settle": True})
     assert sim.state("node1")["commitIndex"] == 2
     assert not sim.violations
+
+
+def test_request_that_replaces_a_queued_one_arrives_once():
+    sim = lab.simulate(lab.InProcessProgram(lambda: nodes.make("correct").handle))
+    for command in (
+        {"timeout": "node1"}, {"settle": True}, {"pause": "node1"},
+        {"write": {"key": "x", "value": 1, "to": "node1"}}, {"resume": "node1"},
+        {"write": {"key": "x", "value": 2, "to": "node1"}}, {"settle": True},
+    ):  # fmt: skip
+        sim.do(command)
+    assert [each["set"] for each in sim.state("node1")["log"]] == [{"x": 2}]

@@ -55,6 +55,9 @@ def send_request(
     change = (("clients", client_id), old.view() if old else None, new.view())
     effects, data = None, request_data(new)
     if not cluster.crashed[to] and not cluster.is_suspended(to):
+        if cluster.protocol.program is not None:
+            # The arrival of the client's previous request would deliver this one a second time.
+            cluster.scheduler.cancel(new.arrival_key)
         effects = cluster.nodes[to].request(request)
         waits = cluster.rules.held_back(cluster.nodes[to].state, request)
         data = {**data, "waits": waits} if waits else data
