@@ -32,6 +32,7 @@ def test_remote_is_paired_once_asks_a_question_and_is_revoked(
 
     remote, other = Room(context(**PHONE).new_page()), context(**PHONE).new_page()
     remote.page.goto(link)
+    expect(remote.page.get_by_role("main", name="Teacher's remote")).to_be_visible()
     remote.press("Ask")
     other.goto(link)
     expect(other.get_by_role("status")).to_contain_text("has expired or has already been used")
