@@ -2,10 +2,13 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { Window } from 'happy-dom';
 
+import { svg } from '../../../static/js/lib/dom.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
+import { computeLayout } from '../../../static/js/views/stage/layout.js';
+import { createNodes } from '../../../static/js/views/stage/nodes.js';
 import { createStage } from '../../../static/js/views/stage/stage.js';
 import { recorded } from '../recorded.js';
 
@@ -87,4 +90,18 @@ test('the timers are not redrawn in the frame after the cards', () => {
     checked += 1;
   });
   assert.ok(checked > 0);
+});
+
+test('cards that keep their size are rearranged when a poll opens', () => {
+  const model = playLive().at(-1);
+  const rows = computeLayout(model.nodes, { width: 400, height: 700 }, { arrangement: 'rows' });
+  const poll = { ...rows, isPoll: true };
+  /** @param {object[]} layouts */
+  function cellAfter(layouts) {
+    const nodes = createNodes(svg('g'), svg('g'), never);
+    for (const layout of layouts) nodes.update(model, layout);
+    return nodes.cellAt(model.nodes[0], 1);
+  }
+  assert.notDeepEqual(cellAfter([poll]), cellAfter([rows]));
+  assert.deepEqual(cellAfter([rows, poll]), cellAfter([poll]));
 });
