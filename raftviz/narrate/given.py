@@ -11,8 +11,20 @@ from raftviz.protocols import event_data as ev
 
 def is_given(event: Event) -> bool:
     """Return whether an event sets up part of a node's initial state."""
-    # Events of many kinds have this field, so no single data type applies.
-    return event.cause == 1 and ("why", "given") in event.data.items()
+    if event.cause != 1:
+        return False
+    data = (
+        event.data_if(ev.PROMISED, ev.BALLOT_SEEN)
+        or event.data_if(ev.ACCEPTED, ev.PROPOSED)
+        or event.data_if(ev.CHOSEN)
+        or event.data_if(ev.EPOCH_ACCEPTED)
+        or event.data_if(ev.TERM_CHANGED)
+        or event.data_if(ev.LOG_APPENDED)
+        or event.data_if(ev.INDEX_CHANGED)
+        or event.data_if(ev.ROLE_CHANGED)
+        or event.data_if(ev.LEADER_KNOWN)
+    )
+    return data is not None and data.get("why") == "given"
 
 
 def is_injected_reply(event: Event) -> bool:

@@ -112,7 +112,7 @@ def test_optional_keys_are_spelled_correctly():
 
 
 def test_consumers_do_not_read_fields_from_untyped_data():
-    untyped = (".data[", ".data.get(", ".payload[", ".payload.get(")
+    untyped = (".data[", ".data.get(", ".data.items(", ".payload[", ".payload.get(")
     sources = {path: path.read_text(encoding="utf-8") for path in CONSUMERS}
     assert [path for path, text in sources.items() if any(use in text for use in untyped)] == []
 
