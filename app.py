@@ -3,6 +3,7 @@
 Configure it with RAFTVIZ_HOST, RAFTVIZ_PORT and RAFTVIZ_OPEN.
 """
 
+import gc
 import os
 import sys
 import warnings
@@ -12,6 +13,8 @@ os.environ.setdefault("EVENTLET_NO_GREENDNS", "yes")
 
 # Users cannot act on eventlet's deprecation warning. See "Why eventlet" in ARCHITECTURE.md.
 warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")
+
+gc.disable()  # Imports leave little garbage. `fast_imports` enables it again.
 
 import eventlet
 

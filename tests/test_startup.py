@@ -67,7 +67,7 @@ client = create_app().test_client()
 for path in ("/", "/?lang=zh", "/api/lessons.json"):
     assert client.get(path, follow_redirects=True).status_code == 200
 assert load_builtin.cache_info().currsize == 0
-assert "markdown_it" not in sys.modules
+assert {"markdown_it", "segno", "raftviz.server.content.worksheets"}.isdisjoint(sys.modules)
 assert client.get("/lesson/partition").status_code == 200
 assert load_builtin.cache_info().currsize == 1
 """)

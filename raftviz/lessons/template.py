@@ -25,7 +25,8 @@ _LINE_END = re.compile(r"\s*[\r\n]\s*")
 _MARKERS = re.compile(r"[\s\d.)>*+-]*")
 _ITEM = re.compile(r"^(\d*)([-+=.)])")
 _WIDE = r"[\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef]"
-_WIDE_BREAK = re.compile(rf"(?<={_WIDE})[^\S\n]*\n\s*(?={_WIDE})")
+# Wide character ranges compile slowly, so `re` compiles this pattern on first use.
+_WIDE_BREAK = rf"(?<={_WIDE})[^\S\n]*\n\s*(?={_WIDE})"
 
 
 def _join_wide(state: StateCore) -> None:
@@ -113,7 +114,7 @@ def fill_title(text: str, value_of: Callable[[str], str]) -> str:
 
 def unwrap(text: str) -> str:
     """Join wrapped text into a single line, adding no space between CJK characters."""
-    return " ".join(_WIDE_BREAK.sub("", text).split())
+    return " ".join(re.sub(_WIDE_BREAK, "", text).split())
 
 
 def html(text: str) -> str:

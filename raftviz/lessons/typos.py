@@ -63,7 +63,7 @@ _ENDS = re.compile(rf"""{_BEGIN}(?:(')(?:''|[^'])*'|(")(?:\\.|[^"\\])*")\s*([^\s
 #: punctuation between two Chinese characters is ordinary text.
 _WIDE = "\u3400-\u9fff"
 _FULL = "：，、【】［］〔〕｛｝０-９Ａ-Ｚａ-ｚ"
-_STRAY = re.compile(
+_STRAY = (  # Wide character ranges compile slowly, so `re` compiles this pattern on first use.
     rf"(?<=['`])[“‘„«]|(?<=['`])[－–—•·●▪◦](?=\s)|(?<=['`])（|[”’»](?=['`])"
     rf"|(?<![{_WIDE}])[{_FULL}]|[{_FULL}](?![{_WIDE}])"
 )
@@ -142,7 +142,7 @@ def find_in_error(message: str) -> Typo | None:
         return _no_space(glued[1])
     if glued := _GLUED_KEY.search(message):
         return _no_space_before(glued[1])
-    char = _STRAY.search(message)
+    char = re.search(_STRAY, message)
     return _lookalike_typo(char[0]) if char else None
 
 

@@ -1,7 +1,7 @@
 """A fast alternative to frozen dataclasses for states, messages and events.
 
-Only the type checker enforces immutability. Frozen dataclasses are three times as slow to create,
-and a busy run creates 100,000 instances per second.
+Only the type checker enforces immutability. A frozen dataclass takes three times as long to
+instantiate, which slows every run, and to define, which slows startup.
 """
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ import dataclasses
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from functools import cache
+from operator import attrgetter
 from typing import TYPE_CHECKING, Any, Generic, TypeVar, TypeVarTuple, dataclass_transform
 
 __all__ = ["allocate", "copy_json", "copy_with", "immutable", "replace"]
@@ -27,11 +28,34 @@ This is twice as fast as a constructor, which matters for events, effects, messa
 @dataclass_transform(frozen_default=True, field_specifiers=(field,))
 def immutable(of: type[Class]) -> type[Class]:
     """Turn a class into a hashable, slotted dataclass that type checkers treat as frozen."""
-    cls = dataclass(slots=True, unsafe_hash=True)(of)
+    cls = dataclass(slots=True, eq=False, repr=False)(of)
+    for name, method in _value_methods(dataclasses.fields(cls)).items():  # type: ignore[arg-type]
+        if vars(of).get(name) is None:
+            setattr(cls, name, method)
     for name, value in vars(of).items():
         if type(value) is copy_with:
             setattr(cls, name, _compile_copier(cls, value.names))
     return cls
+
+
+def _value_methods(fields: Sequence[dataclasses.Field[Any]]) -> dict[str, Callable[..., Any]]:
+    """Return a dataclass's `__eq__`, `__hash__` and `__repr__`, without compiling any code."""
+    compared = [each.name for each in fields if each.compare]
+    shown = [each.name for each in fields if each.repr]
+    values: Callable[[object], object] = (
+        attrgetter(*compared)
+        if len(compared) > 1
+        else lambda self: tuple([getattr(self, name) for name in compared])
+    )
+
+    def equals(self: object, other: object) -> Any:
+        return values(self) == values(other) if type(other) is type(self) else NotImplemented
+
+    def describe(self: object) -> str:
+        arguments = ", ".join(f"{name}={getattr(self, name)!r}" for name in shown)
+        return f"{type(self).__qualname__}({arguments})"
+
+    return {"__eq__": equals, "__hash__": lambda self: hash(values(self)), "__repr__": describe}
 
 
 class copy_with(Generic[*Values]):

@@ -62,3 +62,28 @@ def test_json_copy_shares_no_container():
     new["a"][0]["b"].clear()
     new["c"].clear()
     assert old == {"a": [{"b": [1]}], "c": {"d": True}}
+
+
+@pytest.mark.parametrize("names", ["", "a", "ab"])
+def test_values_compare_hash_and_print_like_frozen_dataclasses(names):
+    def define(decorate):
+        body = dict.fromkeys(names, 0) | {"note": field(default="", compare=False, repr=False)}
+        return decorate(type("Value", (), {**body, "__annotations__": dict.fromkeys(body, int)}))
+
+    ours, frozen = define(immutable), define(dataclass(frozen=True))
+    values = [1, 2][: len(names)]
+    assert ours(*values, note="x") == ours(*values) != frozen(*values)
+    assert (ours(*values) == ours()) == (not names)
+    assert hash(ours(*values, note="x")) == hash(frozen(*values))
+    assert repr(ours(*values, note="x")) == repr(frozen(*values))
+
+
+def test_a_class_keeps_its_own_methods():
+    @immutable
+    class Name:
+        text: str
+
+        def __repr__(self):
+            return self.text
+
+    assert repr(Name("node1")) == "node1"

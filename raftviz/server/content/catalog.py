@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from raftviz.lessons.glossary import glossary
 from raftviz.lessons.loader import CHAPTERS
-from raftviz.server.content.outlines import Outline
+from raftviz.server.content.outlines import Outline, glossary_terms
 from raftviz.server.http.locale import translate, ui_catalogs
 from raftviz.utils.yielding import yield_between
 
@@ -82,12 +81,7 @@ def _search_text(lesson: Outline) -> str:
     ]
     levels = [translate(f"level.{lesson.level}", language) for language in ui_catalogs()]
     sources = [*lesson.sources, *lesson.step_sources]
-    terms = [
-        term["name"]
-        for language in ui_catalogs()
-        for term in glossary(language)
-        if term["lesson"] == lesson.id
-    ]
+    terms = glossary_terms(lesson.id)
     prose = [part for translation in texts for part in translation]
     parts = [lesson.id, *prose, *levels, *sources, *terms]
     return " ".join(dict.fromkeys(part for part in parts if part))

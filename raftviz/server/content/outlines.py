@@ -1,7 +1,7 @@
 """Lesson outlines: what a list of lessons, or a link to one, needs to know about it.
 
-Parsing and validating all built-in lessons takes about a second, so their outlines are stored in
-outlines.json. `python scripts/write_outlines.py` regenerates it, and a test fails if it is stale.
+Parsing and validating all built-in lessons takes about a second, so their outlines and glossary
+terms are stored in outlines.json. `python scripts/write_outlines.py` regenerates it, and a test fails if it is stale.
 """
 
 from __future__ import annotations
@@ -9,19 +9,22 @@ from __future__ import annotations
 import functools
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict
 from pathlib import Path
 from typing import Any, Self
 
 from raftviz import challenges, lessons
 from raftviz.challenges.rules import count_moves
 from raftviz.lessons import Lesson
+from raftviz.lessons.glossary import glossary
+from raftviz.server.http.locale import ui_catalogs
 from raftviz.simulation import DEFAULT_PROTOCOL
+from raftviz.utils.immutable import immutable
 
 FILE = Path(__file__).with_name("outlines.json")
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Heading:
     """The translated text of an outline."""
 
@@ -30,7 +33,7 @@ class Heading:
     goal: str
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class ChallengeOutline:
     """The outline of a challenge's task. `best` is the length of its best known solution."""
 
@@ -40,7 +43,7 @@ class ChallengeOutline:
     after: Sequence[str]
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Outline:
     """A `Lesson` without its content. `steps` and `questions` are counts."""
 
@@ -92,9 +95,20 @@ class Outline:
 
 
 @functools.cache
+def _stored() -> Any:
+    return json.loads(FILE.read_bytes())
+
+
+def glossary_terms(lesson_id: str) -> Sequence[str]:
+    """Return the names, in every language, of the glossary terms that a lesson teaches."""
+    names: Sequence[str] = _stored()["terms"].get(lesson_id, ())
+    return names
+
+
+@functools.cache
 def builtin_outlines(kind: str) -> Mapping[str, Outline]:
     """Return the outlines of the built-in "lessons" or "challenges" by id, in order."""
-    return {each["id"]: _from_json(each) for each in json.loads(FILE.read_bytes())[kind]}
+    return {each["id"]: _from_json(dict(each)) for each in _stored()[kind]}
 
 
 def _from_json(fields: dict[str, Any]) -> Outline:
@@ -108,4 +122,8 @@ def outlines_json() -> str:
     """Load every built-in lesson and challenge, and return the text of outlines.json."""
     loaded = {"lessons": lessons.library(), "challenges": challenges.builtin().values()}
     data = {kind: [asdict(Outline.of(each)) for each in found] for kind, found in loaded.items()}
-    return json.dumps(data, ensure_ascii=False, indent=1) + "\n"
+    terms: dict[str, list[str]] = {}
+    for language in ui_catalogs():
+        for term in glossary(language):
+            terms.setdefault(term["lesson"], []).append(term["name"])
+    return json.dumps({**data, "terms": terms}, ensure_ascii=False, indent=1) + "\n"

@@ -7,7 +7,6 @@ that moment and a table of the nodes and their logs.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass
 from typing import Any
 
 from raftviz.drawing import Frame, card
@@ -29,6 +28,7 @@ from raftviz.protocols.description import Description
 from raftviz.protocols.fields import Field, Holds
 from raftviz.protocols.quorums import SIZE_OPTIONS
 from raftviz.server.http.locale import translate
+from raftviz.utils.immutable import immutable
 from raftviz.variants import under
 
 MAX_COLUMNS = 14
@@ -37,7 +37,7 @@ MAX_LABELED_COLUMNS = 8
 """With more columns than this, no-op entries show only their term."""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Cell:
     """A log cell spanning one or more columns.
 
@@ -51,7 +51,7 @@ class Cell:
     span: int = 1
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Row:
     """One node's table row: its role and term, one value per heading of the scene, and its log.
 
@@ -67,7 +67,7 @@ class Row:
     cells: tuple[Cell, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Scene:
     """The printable state of a cluster at one moment.
 
@@ -231,7 +231,7 @@ def _in_flight(view: Mapping[str, Any], language: str) -> Iterator[str]:
             yield f"{kind}: {one} → {several}"
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Choice:
     """One choice of a question, with whether it is correct and the lesson's explanation, if any."""
 
@@ -240,7 +240,7 @@ class Choice:
     reason: str
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Item:
     """One worksheet question.
 
@@ -259,7 +259,7 @@ class Item:
     other: Scene | None
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Worksheet:
     """The content of a worksheet.
 

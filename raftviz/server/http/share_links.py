@@ -6,7 +6,6 @@ import io
 from collections.abc import Callable
 
 import flask
-import segno
 
 from raftviz.server.core.proxy import is_local
 
@@ -33,6 +32,8 @@ def share_url(path: str) -> str:
 
 def qr_code_svg(url: str) -> bytes:
     """Return the QR code for `url` as an SVG image."""
+    import segno
+
     out = io.BytesIO()
     segno.make(url, micro=False, error="m").save(
         out, "svg", border=QUIET_MODULES, light="#fff", xmldecl=False, omitsize=True

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import re
 import secrets
-from dataclasses import dataclass
 from ipaddress import IPv6Address, ip_address, ip_network
 
 import flask
@@ -16,6 +15,7 @@ import flask
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.http.middleware import EMBED
+from raftviz.utils.immutable import immutable
 
 COOKIE = "visitor"
 MAX_BUCKETS = 10_000
@@ -26,7 +26,7 @@ _IPV6_SITE = 64
 """Prefix length that an IPv6 provider assigns. The customer controls the remaining bits."""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Visitor:
     """The origin of a request: its IP address or subnet, and its browser id if it sent one."""
 
@@ -71,7 +71,7 @@ def install(app: flask.Flask) -> None:
         return response
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Rate:
     """A rate limit: sustained requests per second, and burst size."""
 

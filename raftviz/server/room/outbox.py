@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from raftviz.errors import Error
 from raftviz.server.core.rate_limit import TokenBucket
@@ -20,6 +20,7 @@ from raftviz.server.wire.broadcasts import (
 )
 from raftviz.server.wire.requests import Position
 from raftviz.server.wire.serialize import Encoded, Say
+from raftviz.utils.immutable import immutable
 
 FRAMES_PER_SECOND = 12.0
 """Maximum frame rate.
@@ -31,7 +32,7 @@ MAX_FRAME_CHARACTERS = 2_000_000
 """Maximum size of a frame's events, because writing a frame to a socket cannot yield."""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class RoomMessage:
     """A message to broadcast to a room's clients."""
 
@@ -41,7 +42,7 @@ class RoomMessage:
     """The audience: True for presenters and helpers, False for viewers, None for everyone."""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class FrameMessage(RoomMessage):
     """A frame to broadcast. `since` is the time of its first event."""
 

@@ -18,7 +18,6 @@ from raftviz.server.content.library import LessonLibrary, lesson_title
 from raftviz.server.content.reload import edition
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.content.sandbox_query import BOOLEANS, parse_int, parse_sandbox_query
-from raftviz.server.content.worksheets import build_worksheet
 from raftviz.server.core.errors import invalid_parameter
 from raftviz.server.core.limits import Limits
 from raftviz.server.http import locale
@@ -107,6 +106,8 @@ def blueprint(
 
     @pages.get("/lesson/<lesson_id>/sheet", strict_slashes=False)
     def paper(lesson_id: str) -> str:
+        from raftviz.server.content.worksheets import build_worksheet
+
         found = build_worksheet(lesson_library.run(lesson_id), locale.request_language())
         return flask.render_template(
             "sheet.html", title=found.lesson.title, sheet=found, answers=_wants_answers()

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Literal, NotRequired, TypedDict
 
 from raftviz.protocols.command_types import Command
+from raftviz.utils.immutable import immutable
 
 
 class Position(TypedDict, total=False):
@@ -32,7 +32,7 @@ class PollDefinition(TypedDict):
     kind: NotRequired[Literal["ask", "predict", "nodes"]]
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class HistoryPoint:
     """A position in a room's history: event `seq` of `branch`, where 0 precedes the first event."""
 
@@ -40,7 +40,7 @@ class HistoryPoint:
     seq: int
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Open:
     """Request to join a room, or to create one from a lesson, sandbox, saved session or draft."""
 
@@ -60,7 +60,7 @@ class Open:
     """A solution to play in the new room's challenge, as a link carries it."""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Do:
     """Request to run a command, at the end of the active branch or at an earlier point.
 
@@ -72,7 +72,7 @@ class Do:
     by_student: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Play:
     """Request to play at `rate`, or at the previous rate if it is None.
 
@@ -84,19 +84,19 @@ class Play:
     beside: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Pause:
     """Request to pause playback."""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Fork:
     """Request to fork a new branch from a point in history and activate it."""
 
     at: HistoryPoint
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class SwitchBranch:
     """Request to activate another branch.
 
@@ -107,7 +107,7 @@ class SwitchBranch:
     have: int = 0
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Resync:
     """Request for a branch's events after event `have`."""
 
@@ -115,7 +115,7 @@ class Resync:
     have: int
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Earlier:
     """Request for one page of a branch's events before event `before`."""
 
@@ -123,7 +123,7 @@ class Earlier:
     before: int
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Save:
     """Request for the whole session in the saved-file format.
 
@@ -133,7 +133,7 @@ class Save:
     moment: HistoryPoint | None
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Record:
     """Request to export a branch as a lesson in the given language."""
 
@@ -142,7 +142,7 @@ class Record:
     lang: str = "en"
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Rename:
     """Request to rename a branch."""
 
@@ -150,7 +150,7 @@ class Rename:
     name: str
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Compare:
     """Request for a branch's run under another rule set or protocol.
 
@@ -164,7 +164,7 @@ class Compare:
     upto: int = 0
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Why:
     """Request for a diagnosis of everything that is blocked on a branch after event `seq`."""
 
@@ -172,7 +172,7 @@ class Why:
     seq: int
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Answer:
     """An answer to the question in a 0-based lesson step, which requests the correct answer."""
 
@@ -181,7 +181,7 @@ class Answer:
     language: str = "en"
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Goals:
     """Request for the progress of the room's challenge after event `seq` of a branch."""
 
@@ -190,7 +190,7 @@ class Goals:
     language: str = "en"
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Decide:
     """An answer to the 0-based `decision` of the room's challenge."""
 
@@ -199,28 +199,28 @@ class Decide:
     language: str = "en"
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Notes:
     """Request for the presenter notes of the room's lesson, translated where possible."""
 
     language: str
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Drop:
     """Request to remove a branch."""
 
     branch: str
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Copy:
     """Request to create a new room for the client, continuing from a point in this room's history."""
 
     at: HistoryPoint
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Teach:
     """Request to enable or disable the room's join code. The server fills in `code`."""
 
@@ -228,28 +228,28 @@ class Teach:
     code: str | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Show:
     """Request to broadcast the teacher's position."""
 
     place: Position
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Allow:
     """Request to set the commands that students may run. An empty tuple revokes them all."""
 
     commands: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Ask:
     """Request to open a poll question."""
 
     question: PollDefinition
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Reply:
     """A vote in a poll. The server fills in `voter`, so that each voter has one vote."""
 
@@ -258,21 +258,21 @@ class Reply:
     voter: str = ""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Close:
     """Request to close a poll question and reveal its results."""
 
     question: int
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class AskAgain:
     """Request to open another round of a poll question without revealing its results."""
 
     question: int
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Assign:
     """Request to set a challenge for the class. The server fills in `title`."""
 
@@ -281,14 +281,14 @@ class Assign:
     title: str = ""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Unassign:
     """Request to end the class's challenge."""
 
     assignment: int
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Submit:
     """A solution to the class's challenge. The server replays it, and fills in `voter` and `moves`."""
 
@@ -298,14 +298,14 @@ class Submit:
     moves: int = 0
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Solutions:
     """Request for the list of the shortest solutions to the class's challenge."""
 
     assignment: int
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Replay:
     """Request to show a listed solution on the projector, or none."""
 
@@ -313,19 +313,19 @@ class Replay:
     solution: int | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Report:
     """Request for the results of the class's questions and challenges."""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Results:
     """Request for the class's results as CSV. `headings` are the column headings."""
 
     headings: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Invite:
     """Request for a helper key, which lets another device control the room.
 
@@ -336,12 +336,12 @@ class Invite:
     hashed: str = ""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Dismiss:
     """Request to revoke all helper keys."""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Pair:
     """Request for a single-use code that pairs a remote. The server fills in all fields."""
 
@@ -351,7 +351,7 @@ class Pair:
     teacher_access: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Redeem:
     """Request to exchange a pairing code for a remote's key. The server fills in all fields.
 
@@ -365,17 +365,17 @@ class Redeem:
     code_hash: str = ""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Unpair:
     """Request to revoke all remotes and any unused pairing code."""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Delete:
     """Request to close the room and delete it from storage."""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Cancel:
     """Request to cancel the client's running request: any, or the one that `job` identifies."""
 

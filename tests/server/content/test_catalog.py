@@ -8,6 +8,7 @@ from html import unescape
 import requests
 
 from raftviz import lessons
+from raftviz.lessons.glossary import glossary
 from raftviz.lessons.loader import CHAPTERS, ORDER
 from raftviz.server.content.catalog import (
     BEGINNER_PATH,
@@ -42,6 +43,8 @@ def test_card_has_metadata_prerequisites_and_search_text() -> None:
     assert cards[ORDER[0]]["builds"] == []
     for text in (lesson.title, lesson.texts["zh"].title, lesson.goal, "§5.2", "beginner", "入门"):
         assert text in card["search"]
+    for term in (*glossary("en"), *glossary("zh")):
+        assert term["name"] in cards[term["lesson"]]["search"]
     for name, each in cards.items():
         before = ORDER[: ORDER.index(name)]
         assert all(one["id"] in before for one in each["builds"])
