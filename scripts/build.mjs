@@ -23,11 +23,14 @@ const BANNER = `/* ${GENERATED} See LICENSES.txt. */`;
 
 /** The scripts in static/js/pages and the style sheets in static/css that templates load. */
 const PAGES = ['main', 'home', 'demo', 'edit', 'embed', 'pair', 'possible'];
-const CLASSIC_SCRIPTS = ['opening', 'opening_fallback'];
+const CLASSIC_SCRIPTS = ['opening', 'opening_fallback', 'shared_stage'];
 const SHEETS =
   'base challenge class edit embed error format glossary home lectures messages nodes opening page possible publish room sheet stage'.split(
     ' ',
   );
+
+/** Tells V8 to compile a script in one pass, which is faster if most of its functions run at once. */
+const COMPILE_EAGERLY = '//# allFunctionsCalledOnLoad';
 
 /** Loads a chunk once. Retries use a new URL, because some browsers cache a failed module fetch. */
 const LOAD_CHUNK =
@@ -109,6 +112,26 @@ const singleLazyChunk = (modules) => ({
 });
 
 /**
+ * Returns a plugin that replaces each module that shared_stage.js imports with that script's copy.
+ * @returns {Promise<import('esbuild').Plugin>}
+ */
+async function useSharedStage() {
+  const entry = 'static/js/pages/shared_stage.js';
+  const { metafile } = await bundle({ entryPoints: [entry] });
+  const shared = metafile.inputs[entry].imports.map(({ path }) => join(ROOT, path));
+  return {
+    name: 'shared-stage',
+    setup({ onLoad }) {
+      onLoad({ namespace: 'file', filter: /\.js$/ }, async ({ path }) => {
+        if (!shared.includes(path)) return undefined;
+        const [{ exports }] = Object.values((await bundle({ entryPoints: [path] })).metafile.outputs);
+        return { contents: `export const { ${exports} } = $shared.${basename(path, '.js')};` };
+      });
+    },
+  };
+}
+
+/**
  * Bundles a page into its entry script, a lazy chunk, and a chunk with the code that both use.
  * @param {string} page
  */
@@ -118,7 +141,7 @@ async function bundlePage(page) {
     entryPoints: [entry],
     splitting: true,
     chunkNames: `${page}-[name]-[hash]`,
-    plugins: [singleLazyChunk(await findLazyModules(entry))],
+    plugins: [singleLazyChunk(await findLazyModules(entry)), ...(page === 'main' ? [await useSharedStage()] : [])],
   });
 }
 
@@ -188,7 +211,11 @@ async function buildAll() {
   const [offline, ...bundles] = await Promise.all([
     bundleOffline(),
     bundle({ entryPoints: SHEETS.map((name) => `static/css/${name}.css`) }),
-    bundle({ entryPoints: CLASSIC_SCRIPTS.map((name) => `static/js/pages/${name}.js`), format: 'iife' }),
+    bundle({
+      entryPoints: CLASSIC_SCRIPTS.map((name) => `static/js/pages/${name}.js`),
+      format: 'iife',
+      banner: { js: `${BANNER}\n${COMPILE_EAGERLY}` },
+    }),
     ...PAGES.map(bundlePage),
   ]);
   return new Map([

@@ -28,7 +28,7 @@ for (const name of BROWSER_GLOBALS.split(' ')) Reflect.set(globalThis, name, Ref
 const never = () => 0;
 Object.assign(globalThis, { window, matchMedia: window.matchMedia.bind(window) });
 Object.assign(globalThis, { addEventListener: never, requestIdleCallback: never, requestAnimationFrame: never });
-Object.assign(document, { fonts: { ready: new Promise(never) } });
+Object.assign(document, { fonts: { addEventListener: never } });
 
 // happy-dom's animations throw when they are canceled.
 Reflect.set(window.Animation.prototype, 'cancel', never);

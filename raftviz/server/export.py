@@ -55,7 +55,7 @@ _MEDIA_TYPES = {".js": "text/javascript", ".svg": "image/svg+xml", ".woff2": "fo
 
 _STYLE = re.compile(r'<link rel="stylesheet" href="([^"]+)">')
 _SCRIPT_OR_PRELOAD = re.compile(
-    r'[ \t]*(<script type="module" [^>]*></script>|<link rel="(module)?preload"[^>]*>)\n?'
+    r'[ \t]*(<script [^>]*></script>|<link rel="(module)?preload"[^>]*>)\n?'
 )
 _ICON = re.compile(r'(<link rel="icon" href=")([^"]+)(")')
 _URL = re.compile(r"""url\((['"]?)(?!#)([^'")]+)\1\)""")

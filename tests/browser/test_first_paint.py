@@ -144,5 +144,7 @@ def test_complete_fonts_load_only_for_characters_outside_the_subsets(
     open_lesson(page, f"{server.url}/lesson/election")
     page.evaluate("document.fonts.ready.then(() => true)")
     assert set(fonts) == {"inter-basic", "jetbrains-mono-basic"}
+    families = page.evaluate("[...document.fonts].map((each) => each.family)")
+    assert len(set(families)) == len(families) == 4
     with page.expect_request("**/inter-latin-wght-normal-*.woff2"):
         page.evaluate("document.querySelector('.skip').append('Ångström')")

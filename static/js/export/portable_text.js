@@ -14,8 +14,8 @@ import { FONT_FAMILIES, svgElement } from './svg_markup.js';
 
 /** The page's font families. */
 const PAGE_FONTS = Object.freeze({
-  sans: `'Inter Variable', ${FONT_FAMILIES.sans}`,
-  mono: `'JetBrains Mono Variable', ${FONT_FAMILIES.mono}`,
+  sans: `'Inter Variable', 'Inter Latin', ${FONT_FAMILIES.sans}`,
+  mono: `'JetBrains Mono Variable', 'JetBrains Mono Latin', ${FONT_FAMILIES.mono}`,
 });
 
 /** The font size used for measuring, px. It is large because small glyphs may be snapped to whole pixels. */

@@ -5,6 +5,7 @@
  * @module pages/opening
  */
 
+import './shared_stage.js';
 import { nextFrame } from '../lib/frame_loop.js';
 import { fitLessonText } from '../lib/fit_text.js';
 import { setLanguage } from '../lib/i18n.js';
@@ -42,7 +43,9 @@ function draw() {
   void document.fonts.ready.then(fit);
 }
 
-find('#assets').dataset.claimed = '';
+const assets = /** @type {HTMLTemplateElement} */ (find('#assets'));
+assets.dataset.claimed = '';
+assets.content.getElementById('shared-stage')?.remove();
 createTheme(() => {});
 restoreProjectorMode();
 if (opensDifferently()) {

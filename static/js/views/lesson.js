@@ -90,7 +90,7 @@ export function createLesson(root, dispatch) {
   const fitText = () => fitLessonText(body);
   const resizes = new ResizeObserver(fitText);
   resizes.observe(root);
-  void document.fonts.ready.then(fitText);
+  document.fonts.addEventListener('loadingdone', fitText); // Reading `fonts.ready` would force a layout.
 
   /**
    * The prediction form, loaded on first use.

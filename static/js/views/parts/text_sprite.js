@@ -28,7 +28,7 @@ export function textSprite(text, weight, fontSize, color) {
   if (cached) return cached;
   const picture = document.createElement('canvas');
   const context = picture.getContext('2d');
-  const font = `${weight} ${fontSize}px 'Inter Variable', sans-serif`;
+  const font = `${weight} ${fontSize}px 'Inter Variable', 'Inter Latin', sans-serif`;
   if (context) context.font = font;
   const width = Math.ceil(context?.measureText(text).width ?? 0);
   const height = Math.ceil(fontSize * 1.5);
