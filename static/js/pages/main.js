@@ -34,7 +34,7 @@ import { createPageTime, dateNow, wallNow } from '../store/clock.js';
 import { createCursors } from '../store/cursors.js';
 import { createLessonPlayer } from '../store/lesson_player.js';
 import { fetchLessonTranslation } from '../store/lesson_texts.js';
-import { createModel, createUiState } from '../store/model.js';
+import { advanceModel, createModel, createUiState } from '../store/model.js';
 import { createObserverModel } from '../store/observer.js';
 import { createPlayer } from '../store/player.js';
 import { createStore } from '../store/store.js';
@@ -123,6 +123,8 @@ const link = isOfflinePage() ? createOfflineLink() : createLink(createProgressBa
 
 /** @type {Model|null} */
 let shown = null;
+/** The model behind `shown`, before it is restricted to an observer. @type {Model|null} */
+let built = null;
 let dirty = true;
 let awaitingRoom = true;
 const markDrawn = deferIdleUntilDrawn();
@@ -155,8 +157,9 @@ function draw(wall) {
   const stepped = lessonPlayer.tick(now);
   const moved = player.tick(now);
   if (dirty || moved || stepped) {
+    built = (built && !dirty && !stepped && advanceModel(built, store, player, lessonPlayer, uiState)) || model();
     dirty = false;
-    const next = asObserved(model());
+    const next = asObserved(built);
     for (const view of parts) {
       try {
         view.update(next, shown);

@@ -229,6 +229,55 @@ function scrubRange(store, player, lessonPlayer) {
 }
 
 /**
+ * Returns the fields of a model that change between two events.
+ * @param {Store} store
+ * @param {Player} player
+ * @param {LessonPlayer} lessonPlayer
+ * @param {UiState['timeWindows']} timeWindows
+ * @param {Pick<Model, 'view'|'session'|'playing'>} model
+ */
+function timeFields(store, player, lessonPlayer, timeWindows, { view, session, playing }) {
+  const journal = player.journal();
+  const p = player.p();
+  /** @type {[number, number]} */
+  const span = [journal.pOf(journal.first - 1), journal.end()];
+  const { timeWindow, whole } = timeWindows.at({
+    branch: store.active(),
+    span,
+    p,
+    playing,
+    auto: session.timers === 'auto',
+    lesson: session.kind === 'lesson',
+    arrows: journal.presentation.arrows.length,
+  });
+  return {
+    timeWindow,
+    whole,
+    partial: timeWindow !== whole || journal.first > 1,
+    time: journal.timeAt(p),
+    p,
+    span,
+    flights: flightsAt(journal, view, p, player.rest()),
+    scrub: scrubRange(store, player, lessonPlayer),
+  };
+}
+
+/**
+ * Advances a live run's model to the cursor, which is cheaper than building a new one. The store and the UI state must
+ * be unchanged since the model was built.
+ * @param {Model} model
+ * @param {Store} store
+ * @param {Player} player
+ * @param {LessonPlayer} lessonPlayer
+ * @param {UiState} uiState
+ * @returns {Model|null} null if the cursor has passed an event or is not following a live run.
+ */
+export function advanceModel(model, store, player, lessonPlayer, uiState) {
+  if (!model.live || !player.following() || player.seq() !== model.seq) return null;
+  return Object.assign({ ...model }, timeFields(store, player, lessonPlayer, uiState.timeWindows, model));
+}
+
+/**
  * Builds the model that the views draw for one frame, from the store, the cursor position and the UI state.
  * @param {Store} store
  * @param {Player} player
@@ -239,7 +288,6 @@ function scrubRange(store, player, lessonPlayer) {
  */
 export function createModel(store, player, lessonPlayer, uiState, explain) {
   const journal = player.journal();
-  const p = player.p();
   const view = journal.viewAt(player.seq());
   const session = store.session() ?? NO_SESSION;
   const coverage = session.program && store.branches().find(({ id }) => id === store.active())?.coverage;
@@ -248,31 +296,16 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
   const follows = !store.lesson() && (store.playing().on || isViewer) && !(isViewer && uiState.classroom.following);
   const { timeWindows, round, phone, override, ...chosen } = uiState;
   const playing = lessonPlayer.playing() || (player.moving() && !(player.following() && !store.playing().on));
-  /** @type {[number, number]} */
-  const span = [journal.pOf(journal.first - 1), journal.end()];
-  const shown = timeWindows.at({
-    branch: store.active(),
-    span,
-    p,
-    playing,
-    auto: session.timers === 'auto',
-    lesson: session.kind === 'lesson',
-    arrows: journal.presentation.arrows.length,
-  });
   return {
     ...chosen,
-    ...shown,
-    partial: shown.timeWindow !== shown.whole || journal.first > 1,
+    ...timeFields(store, player, lessonPlayer, timeWindows, { view, session, playing }),
     protocol,
     coverage,
     view,
     previous: previousView(store, player, lessonPlayer),
-    time: journal.timeAt(p),
-    p,
     seq: player.seq(),
     first: journal.first,
     last: journal.last(),
-    flights: flightsAt(journal, view, p, player.rest()),
     events: journal.events,
     arrows: journal.presentation.arrows,
     flight: journal.presentation.maxFlightTime(),
@@ -282,7 +315,6 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     nodes: nodesAt(view, session),
     lesson: store.lesson(),
     ...layoutAt(store, player, lessonPlayer, uiState),
-    scrub: scrubRange(store, player, lessonPlayer),
     step: lessonPlayer.step(),
     ended: lessonPlayer.ended(),
     aside: lessonPlayer.aside(),
@@ -305,7 +337,6 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     branches: store.branches(),
     branch: store.active(),
     reveal: player.reveal(),
-    span,
     explain,
     event: journal.event,
     pOf: journal.pOf,

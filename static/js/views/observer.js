@@ -52,8 +52,9 @@ export function createObserverBanner(root, dispatch) {
 
   return {
     update(model) {
-      latest = model;
       const { observer } = model;
+      if (observer === null && latest?.observer === null) return;
+      latest = model;
       const node = observer === null ? undefined : model.view.nodes[observer];
       hide(root, !node);
       root.closest('.desk')?.toggleAttribute('data-observer', Boolean(node));

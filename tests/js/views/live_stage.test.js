@@ -105,3 +105,31 @@ test('cards that keep their size are rearranged when a poll opens', () => {
   assert.notDeepEqual(cellAfter([poll]), cellAfter([rows]));
   assert.deepEqual(cellAfter([rows, poll]), cellAfter([poll]));
 });
+
+test('a live stage draws the same cards and timers as a new one, whenever it is paused', () => {
+  const live = mountStage();
+  const read = (/** @type {Element} */ root) => [
+    root.querySelector('.layer-nodes')?.textContent,
+    root.querySelector('.stage-dials')?.textContent,
+    ...[...root.querySelectorAll('.timer-bar')].map((each) => each.getAttribute('width')),
+  ];
+  playLive().forEach((model, i) => {
+    live.stage.update(model, null);
+    if (i % 4 !== 3) return;
+    const fresh = mountStage();
+    for (const { stage } of [live, fresh]) stage.update({ ...model, playing: false }, null);
+    assert.deepEqual(read(live.root), read(fresh.root), `at event ${model.seq}`);
+  });
+});
+
+test('during playback, the time left is redrawn less often than the timer bars', () => {
+  const { root, stage } = mountStage();
+  const [labels, bars] = [new Set(), new Set()];
+  const [model] = playLive();
+  for (let frame = 0; frame < 25; frame += 1) {
+    stage.update({ ...model, p: model.p + frame, time: model.time + 1000 * frame }, null);
+    labels.add(root.querySelector('.stage-dials')?.textContent);
+    bars.add(root.querySelector('.timer-bar')?.getAttribute('width'));
+  }
+  assert.deepEqual([labels.size, bars.size], [3, 9]);
+});

@@ -9,6 +9,7 @@ import { loopRoute, ringRoute, rowRoute } from '../../geometry/routes.js';
 import { minRowsHeight, placeRows, rowsFit } from '../../geometry/rows.js';
 import { connectedGroups, ringOrder } from '../../geometry/sides.js';
 import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
+import { hasOnlyTimePassed } from '../parts/between_events.js';
 
 /** @typedef {import('../../geometry/labels.js').Box} Box */
 /** @typedef {import('../../geometry/routes.js').Route} Route */
@@ -148,13 +149,18 @@ export function createLayoutCache() {
   let links = null;
   /** @type {string[][]} */
   let groups = [];
+  /** @type {{model: Model, size: Size, hasVacancy: boolean}|null} */
+  let last = null;
   return (model, size) => {
+    const hasVacancy = isNodeJoining(model);
+    const isSame = size === last?.size && hasVacancy === last.hasVacancy && hasOnlyTimePassed(model, last.model);
+    last = { model, size, hasVacancy };
+    if (cached && isSame) return cached;
     if (model.nodes.join() !== ids.join()) [ids, links] = [model.nodes, null];
     if (model.view.links !== links) groups = connectedGroups(ids, model.view.links);
     links = model.view.links;
     const { arrangement } = model.screen;
     const hasChosen = Boolean(model.protocol.oneDecision);
-    const hasVacancy = isNodeJoining(model);
     const isPoll = Boolean(size.isProjected) && (model.classroom?.question?.id ?? 0) > model.classroom?.dismissed;
     const options = { arrangement, groups, hasChosen, hasVacancy, isPoll };
     const key = JSON.stringify([ids, size, options]);

@@ -36,6 +36,9 @@ import { accessibleName } from './node_description.js';
 /** Frames between timer updates during playback, which still looks smooth. */
 const DIAL_FRAMES = 3;
 
+/** Frames between updates of the time left during playback. Text is costly to lay out, and nobody reads it faster. */
+const LABEL_FRAMES = 12;
+
 /** The duration of a card's move to a new position, ms. */
 const GLIDE = 400;
 
@@ -57,11 +60,25 @@ const transformOf = ({ x, y }, scale) => `translate(${round(x)} ${round(y)}) sca
 const matches = (a, b, ignored) =>
   Object.keys({ ...a, ...b }).every((key) => a[key] === b[key] || ignored.includes(key));
 
+/**
+ * @param {Model['view']['nodes']} a
+ * @param {Model['view']['nodes']} b
+ * @returns {boolean} Whether two clusters differ only in when their timers expire, as they do after a heartbeat.
+ */
+const haveSameState = (a, b) =>
+  a === b ||
+  Object.keys({ ...a, ...b }).every(
+    (id) => a[id] === b[id] || (a[id] && b[id] && matches(a[id], b[id], ['timers']) && haveSameTimers(a[id], b[id])),
+  );
+
+/** @param {Card['node']} a @param {Card['node']} b @returns {boolean} Whether both or neither show a timer. */
+const haveSameTimers = (a, b) => Boolean(a.timers?.election) === Boolean(b.timers?.election);
+
 /** @param {Card} a @param {Card} b @returns {boolean} Whether two cards look the same, apart from their timers. */
 const looksSame = (a, b) =>
   matches(a, b, ['node', 'memory']) &&
   matches(a.node, b.node, ['timers', 'nextIndex', 'matchIndex']) &&
-  Boolean(a.node.timers?.election) === Boolean(b.node.timers?.election);
+  haveSameTimers(a.node, b.node);
 
 /** @param {Box} box @param {Layout} layout @returns {Box} A full card's box around a smaller one, within the stage. */
 function enlarge(box, layout) {
@@ -127,6 +144,7 @@ export function createNodes(layer, dials, onSelect) {
   let last = null;
   let time = -1;
   let skipped = 0;
+  let isLabelStale = false;
 
   /** Adds and removes cards. Remaining cards keep their elements and focus. @param {string[]} ids */
   function build(ids) {
@@ -252,17 +270,23 @@ export function createNodes(layer, dials, onSelect) {
       const scene = sceneOf(model, layout.isPoll);
       const selected = model.selection?.kind === 'node' ? model.selection.id : null;
       const { nodes, clients } = model.view;
+      const before = last?.model.view;
       const same = layout === last?.layout && scene === last.scene && selected === last.selected;
-      if (!same || nodes !== last?.model.view.nodes || clients !== last.model.view.clients) {
+      if (!last || !same || clients !== before?.clients || !haveSameState(nodes, before.nodes)) {
         draw(model, layout, scene, selected);
         // The timers were drawn with the cards, and each further update costs a layout.
-        [time, skipped] = [model.time, 0];
+        [time, skipped, isLabelStale] = [model.time, 0, false];
         return;
       }
+      last.model = model;
+      const wasReset = nodes !== before.nodes;
       skipped += 1;
-      if (model.time === time || (model.playing && skipped < DIAL_FRAMES)) return;
-      [time, skipped] = [model.time, 0];
-      for (const [id, { dial }] of cards) if (nodes[id]) dial.update(nodes[id], time);
+      if (model.playing && !wasReset && skipped % DIAL_FRAMES !== 0) return;
+      if (model.time === time && !wasReset && !isLabelStale) return;
+      time = model.time;
+      isLabelStale = model.playing && !wasReset && skipped < LABEL_FRAMES;
+      if (!isLabelStale) skipped = 0;
+      for (const [id, { dial }] of cards) if (nodes[id]) dial.update(nodes[id], time, !isLabelStale);
     },
     cellAt(id, index) {
       const { card, box } = cards.get(id) ?? {};

@@ -40,10 +40,11 @@ export function createDial() {
       );
     },
     /** @param {import('../../../types.js').NodeView} node @param {number} now µs. */
-    update(node, now) {
+    update(node, now, withLabel = true) {
       const timer = node.timers?.election;
       attr(bar, 'width', timer ? Math.round(barWidth * timerFractionLeft(timer, now) * 2) / 2 : 0);
       toggle(group, 'held', timer?.due === null || node.paused);
+      if (!withLabel) return;
       if (labelWidth === 0) return text(label, '');
       const ms = milliseconds(Math.max(0, (timer?.due ?? 0) - now));
       const texts = !timer
