@@ -412,8 +412,9 @@ class Simulation(SimulationQueries):
             if entry.command is not None and entry.command.name == "check":
                 self._verdict = yield from yielding(0, self.checking_linearizability())
             while True:
+                is_long = cluster.last_seq - self._first_own_seq > gc.LONG_RUN_EVENTS
                 try:
-                    with gc.pause_gc():
+                    with gc.pause_gc_and_promote() if is_long else gc.pause_gc():
                         next(work)
                 except StopIteration as end:
                     done: CommandLogEntry = end.value
@@ -586,6 +587,7 @@ class Simulation(SimulationQueries):
 
     def _attach_cluster(self, cluster: Cluster, lazy_events: bool = False) -> None:
         self._cluster = cluster
+        self._first_own_seq = cluster.last_seq
         self._events = EventLog(self._journal, cluster)
         self._event_lists = EventLists(self._events)
         self._event_lists.lazy = lazy_events

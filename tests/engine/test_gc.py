@@ -26,6 +26,35 @@ def test_only_the_outermost_pause_enables_the_collector() -> None:
     assert gc.isenabled()
 
 
+def test_a_long_run_triggers_no_full_collection() -> None:
+    sim = Simulation(nodes=5, timers="auto")
+    sim.run_to(10_000_000)
+    gc.collect()
+    gc.set_threshold(700, 1, 1)
+    before = [each["collections"] for each in gc.get_stats()]
+    for _ in range(40):
+        sim.run_to(sim.now_us + 500_000)
+    young, middle, full = (each["collections"] - n for each, n in zip(gc.get_stats(), before))
+    assert middle > 10 and young == full == 0
+
+
+def test_a_threshold_of_zero_still_disables_collections() -> None:
+    gc.set_threshold(0)
+    before = gc.get_stats()
+    Simulation(nodes=5, timers="auto").run_to(10_000_000)
+    assert gc.get_stats() == before
+
+
+def test_a_new_fork_leaves_collections_to_python() -> None:
+    parent = Simulation(nodes=5, timers="auto")
+    parent.run_to(10_000_000)
+    fork = parent.fork()
+    gc.set_threshold(700, 10, 10)
+    youngest = gc.get_stats()[0]["collections"]
+    fork.run_to(14_000_000)
+    assert gc.get_stats()[0]["collections"] > youngest
+
+
 def test_the_server_settings_collect_new_garbage_in_one_pass(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

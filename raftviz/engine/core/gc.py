@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import gc
 
+LONG_RUN_EVENTS = 3_000
+
 
 class pause_gc:
     """Disable the cyclic garbage collector for the duration of the `with` block.
@@ -21,6 +23,22 @@ class pause_gc:
     def __exit__(self, *_: object) -> None:
         if self._was_enabled:
             gc.enable()
+
+
+class pause_gc_and_promote(pause_gc):
+    """Pause the collector, and then move the new objects to the oldest generation in one pass.
+
+    Left to itself, the collector would scan them once per generation, and again in each full
+    collection that they trigger. Abandoned simulations need those full collections, so use this
+    only for a run that has grown to `LONG_RUN_EVENTS`.
+    """
+
+    __slots__ = ()
+
+    def __exit__(self, *_: object) -> None:
+        if self._was_enabled and gc.get_count()[0] > gc.get_threshold()[0] // 2 > 0:
+            gc.collect(1)
+        super().__exit__()
 
 
 def reduce_gc_frequency() -> None:
