@@ -133,16 +133,20 @@ def _fill(key: str, values: Mapping[str, str], lang: str) -> str:
 
 def wire(sentence: Sentence) -> list[object]:
     """Serialize a sentence for the browser as [key, params]. Nested sentences become {"say": …}."""
-    return [
-        sentence.key,
-        {name: _serialize_value(value) for name, value in sentence.params.items()},
-    ]
+    params: dict[str, object] = dict(sentence.params)
+    for name, value in sentence.params.items():
+        if not isinstance(value, _SCALARS):
+            params[name] = _serialize_value(value)
+    return [sentence.key, params]
+
+
+_SCALARS = (str, int)
 
 
 def _serialize_value(value: Value) -> object:
     if isinstance(value, Sentence):
         return {"say": wire(value)}
-    return value if isinstance(value, str | int) else [_serialize_value(item) for item in value]
+    return value if isinstance(value, _SCALARS) else [_serialize_value(item) for item in value]
 
 
 def _render_value(value: Value, lang: str) -> str:

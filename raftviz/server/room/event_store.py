@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from typing import overload
 
+from raftviz.server.wire.serialize import deflate
 from raftviz.utils.yielding import yield_point
 
 BLOCK = 1_000
@@ -115,8 +116,9 @@ class EventStore(Sequence[str]):
 
     def _write(self, number: int) -> None:
         assert self.write is not None
-        block = _compress(self.write(number * BLOCK, (number + 1) * BLOCK))
-        self._blocks[number] = block
+        texts = self.write(number * BLOCK, (number + 1) * BLOCK)
+        self._blocks[number] = block = _compress(texts)
+        self._cached_block = number, texts
         with suppress(OSError):
             self._spill_file = self._spill_file or _SpillFile()
             self._blocks[number] = self._spill_file.put(block)
@@ -192,9 +194,9 @@ class EventStore(Sequence[str]):
 
     def _block(self, number: int) -> list[str]:
         """Decompress a block and return its events. The most recent result is cached."""
+        if self._blocks[number] is None:
+            self._write(number)
         if self._cached_block[0] != number:
-            if self._blocks[number] is None:
-                self._write(number)
             block = self._blocks[number]
             if not isinstance(block, bytes):
                 assert self._spill_file is not None and block is not None
@@ -204,12 +206,7 @@ class EventStore(Sequence[str]):
 
 
 def _compress(texts: Sequence[str]) -> bytes:
-    packer, parts = zlib.compressobj(1), []
-    for number, text in enumerate(texts):
-        yield_point()  # An event that carries many log entries can be large.
-        line = f"\n{text}" if number else text  # Compact JSON has no line breaks.
-        parts.append(packer.compress(line.encode("ascii")))
-    return b"".join([*parts, packer.flush()])
+    return deflate("\n".join(texts).encode("ascii"), 1)  # Compact JSON has no line breaks.
 
 
 def _decompress(block: bytes) -> list[str]:
