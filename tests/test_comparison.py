@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import subprocess
+import threading
 from pathlib import Path
 
 import pytest
@@ -70,6 +71,18 @@ def test_versions_take_turns_and_report_medians() -> None:
 
     (result,) = Pair(Version(Path("old")), Version(Path("new"))).compare([Metric("a")], sample, 3)
     assert order == ["old", "new", "new", "old", "old", "new"]
+    assert (result.baseline, result.current) == (20, 5)
+
+
+def test_cpu_time_is_sampled_from_both_versions_at_once() -> None:
+    values, both = {"old": [10, 90, 20], "new": [7, 1, 5]}, threading.Barrier(2, timeout=30)
+
+    def sample(version: Version) -> list[float]:
+        both.wait()
+        return [values[version.root.name].pop()]
+
+    pair = Pair(Version(Path("old")), Version(Path("new")))
+    (result,) = pair.compare_cpu([Metric("a")], sample, 3)
     assert (result.baseline, result.current) == (20, 5)
 
 

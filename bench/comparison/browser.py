@@ -97,7 +97,7 @@ def cold_load(pair: Pair) -> Iterator[Result]:
             Metric("… until Next responds", "ms", min_ratio=1.5),
         )
     ]
-    return _compare(pair, metrics, sample, rounds=5)
+    return _compare(pair, metrics, sample, rounds=9)
 
 
 def _play(browser: Browser, url: str, query: str) -> playing.PlaybackStats:
@@ -110,7 +110,7 @@ def five_nodes(pair: Pair) -> Iterator[Result]:
     """Compare the load on the page's main thread while five nodes play."""
     metric = Metric("main thread while five nodes play", "% of a core", min_ratio=2)
     return _compare(
-        pair, [metric], lambda browser, url: [_play(browser, url, playing.FIVE).main], rounds=2
+        pair, [metric], lambda browser, url: [_play(browser, url, playing.FIVE).main], rounds=4
     )
 
 

@@ -56,23 +56,27 @@ def server_start(pair: Pair) -> Iterator[Result]:
         Metric("`raftviz` until the home page", "ms", min_ratio=2): ("/", ("-m", "raftviz")),
     }
     return pair.compare(
-        list(cases), lambda version: [_time_to_page(version, *case) for case in cases.values()], 5
+        list(cases), lambda version: [_time_to_page(version, *case) for case in cases.values()], 9
     )
 
 
 def messages(pair: Pair) -> Iterator[Result]:
     """Compare the simulator's throughput, with history and checks."""
+
+    def simulated(version: Version, protocol: str) -> list[float]:
+        return run_workload(version, "messages", protocol)[:1]
+
     raft = [
         Metric("messages per second, Raft", better=Better.HIGHER, min_ratio=2),
         Metric("… including reading every event afterward", better=Better.HIGHER),
     ]
-    yield from pair.compare(raft, partial(run_workload, name="messages", argument="raft"), rounds=5)
-    others = {"multipaxos": "Multi-Paxos", "zab": "ZAB"}
-    yield from pair.compare(
-        [Metric(f"messages per second, {name}", better=Better.HIGHER) for name in others.values()],
-        lambda version: [run_workload(version, "messages", protocol)[0] for protocol in others],
-        rounds=3,
+    yield from pair.compare_cpu(
+        raft, partial(run_workload, name="messages", argument="raft"), rounds=5
     )
+    others = {"multipaxos": "Multi-Paxos", "zab": "ZAB"}
+    for protocol, name in others.items():
+        metric = Metric(f"messages per second, {name}", better=Better.HIGHER)
+        yield from pair.compare_cpu([metric], partial(simulated, protocol=protocol), rounds=3)
 
 
 def memory(pair: Pair) -> Iterator[Result]:
@@ -87,4 +91,4 @@ def memory(pair: Pair) -> Iterator[Result]:
 def explore(pair: Pair) -> Iterator[Result]:
     """Compare the speed of the search for violations."""
     metric = Metric("schedules per second in `explore`", better=Better.HIGHER, min_ratio=3)
-    return pair.compare([metric], partial(run_workload, name="explore"), rounds=3)
+    return pair.compare_cpu([metric], partial(run_workload, name="explore"), rounds=3)

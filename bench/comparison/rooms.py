@@ -92,7 +92,7 @@ def _reopen_after(pair: Pair, minutes: int, metric: Metric, rounds: int) -> Resu
 def reopen(pair: Pair) -> Iterator[Result]:
     """Compare reopening a stored room after a restart, with a long and a short history."""
     metric = Metric(f"reopening a room with {LONG_MINUTES} minutes of history", "ms", min_ratio=10)
-    long = _reopen_after(pair, LONG_MINUTES, metric, rounds=2)
+    long = _reopen_after(pair, LONG_MINUTES, metric, rounds=3)
     short = _reopen_after(pair, SHORT_MINUTES, Metric(f"… with {SHORT_MINUTES} minutes", "ms"), 3)
     growth = Metric("… the long history relative to the short one", "times", limit=1.5)
     yield from (long, short)
@@ -101,10 +101,8 @@ def reopen(pair: Pair) -> Iterator[Result]:
 
 def saved_session(pair: Pair) -> Iterator[Result]:
     """Compare opening a session file that the baseline saved, on a server and in Python."""
-    metrics = [
-        Metric("opening a saved session on the server", "ms", min_ratio=3),
-        Metric("… with `session.loads`", "ms", min_ratio=3),
-    ]
+    on_server = Metric("opening a saved session on the server", "ms", min_ratio=3)
+    in_python = Metric("… with `session.loads`", "ms", min_ratio=3)
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, "session.json")
         run_workload(pair.baseline, "save", str(file))
@@ -116,7 +114,8 @@ def saved_session(pair: Pair) -> Iterator[Result]:
 
         def sample(version: Version) -> list[float]:
             with tempfile.TemporaryDirectory() as data:
-                on_server = _with_server(version, Path(data), upload)
-            return [on_server, *run_workload(version, "open", str(file))]
+                return [_with_server(version, Path(data), upload)]
 
-        yield from pair.compare(metrics, sample, rounds=3)
+        yield from pair.compare([on_server], sample, rounds=5)
+        load = partial(run_workload, name="open", argument=str(file))
+        yield from pair.compare_cpu([in_python], load, rounds=3)

@@ -8,6 +8,7 @@ import statistics
 import subprocess
 import sys
 from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -52,7 +53,7 @@ class Pair:
     def compare(
         self, metrics: Sequence[Metric], sample: Callable[[Version], Sequence[float]], rounds: int
     ) -> Iterator[Result]:
-        """Yield the median of each metric. `sample` returns one value per metric.
+        """Return the median of each metric. `sample` returns one value per metric.
 
         The versions take turns, and swap places in each round, so that drift affects both alike.
         """
@@ -60,9 +61,31 @@ class Pair:
         for number in range(self.rounds or rounds):
             for version in self.versions[:: -1 if number % 2 else 1]:
                 samples[version].append(sample(version))
-        medians = (map(statistics.median, zip(*each, strict=True)) for each in samples.values())
-        for metric, baseline, current in zip(metrics, *medians, strict=True):
-            yield Result(metric, baseline, current)
+        return _medians(metrics, *samples.values())
+
+    def compare_cpu(
+        self, metrics: Sequence[Metric], sample: Callable[[Version], Sequence[float]], rounds: int
+    ) -> Iterator[Result]:
+        """Compare as `compare` does, for a `sample` that measures a subprocess's CPU time.
+
+        A virtual machine's speed can change by half within seconds, so both versions run at once,
+        on one core if the system allows that.
+        """
+        with ThreadPoolExecutor(2, initializer=_use_one_core) as pool:
+            pairs = [list(pool.map(sample, self.versions)) for _ in range(self.rounds or rounds)]
+        return _medians(metrics, *zip(*pairs, strict=True))
+
+
+def _use_one_core() -> None:
+    """Restrict the calling thread, and the processes that it starts, to the first available core."""
+    if sys.platform == "linux":
+        os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
+
+
+def _medians(metrics: Sequence[Metric], *samples: Sequence[Sequence[float]]) -> Iterator[Result]:
+    medians = (map(statistics.median, zip(*each, strict=True)) for each in samples)
+    for metric, baseline, current in zip(metrics, *medians, strict=True):
+        yield Result(metric, baseline, current)
 
 
 def unpack(checkout: Path, commit: str, folder: Path) -> Version:
