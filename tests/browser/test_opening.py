@@ -145,6 +145,33 @@ def test_early_input_is_replayed_and_outlasts_the_connection(
     assert page.evaluate("raftviz.model().step") == 4
 
 
+def test_question_and_dialog_that_precede_the_room_wait_for_it(
+    context: Context, server: Server
+) -> None:
+    page = context().new_page()
+    opening = Opening(page, f"{server.url}/lesson/election?step=2")
+    page.unroute("**/main-lazy-*")
+    opening.attach()
+    page.keyboard.press("PageDown")
+    choices, export = page.locator(".choice"), page.get_by_role("dialog", name="Export")
+    expect(choices).to_have_count(3)
+    unshuffled = choices.first.element_handle()
+    page.evaluate("raftviz.dispatch({ type: 'openExport' })")
+    expect(export).to_have_count(0)
+    opening.connect()
+    expect(export).to_be_visible()
+    assert not unshuffled.evaluate("(each) => each.isConnected")
+
+
+@pytest.mark.parametrize("step", [2, 3])
+def test_page_waits_for_its_room_only_at_a_question(
+    context: Context, server: Server, step: int
+) -> None:
+    page = context().new_page()
+    Opening(page, f"{server.url}/lesson/election?step={step}").attach()
+    assert page.evaluate("raftviz.model().lesson === null") == (step == 3)
+
+
 def test_page_says_so_if_its_script_cannot_load(browser: Browser, server: Server) -> None:
     with browser.new_context() as own:  # The shared fixture rejects the failed request's error.
         page = own.new_page()

@@ -14,6 +14,7 @@ from raftviz.engine.core.commands import ValidCommand, validate
 from raftviz.explore import Schedule, SearchConfig, faults, play, tree
 from raftviz.explore.fingerprint import Fingerprints
 from raftviz.explore.schedule import explore
+from raftviz.raft.messages import RequestVote
 from raftviz.simulation import PROTOCOLS
 
 
@@ -110,3 +111,16 @@ def test_schedule_leaves_no_simulation_to_the_garbage_collector(number: int) -> 
         assert count() == before
     finally:
         gc.enable()
+
+
+def test_a_fault_that_no_command_could_name_is_not_injected(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    def commands(kind: str) -> list[str]:
+        monkeypatch.setattr(RequestVote, "TYPE", kind)
+        action = tree.Action(({"timeout": "node1"},), fault=(kind, False))
+        done, _ = tree._execute(Simulation(), action, late=False)
+        return [name for command in done for name in command]
+
+    assert "drop" in commands("RequestVote")
+    assert "drop" not in commands("vote for me!" * 20)

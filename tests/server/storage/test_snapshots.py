@@ -28,7 +28,14 @@ from raftviz.server.manager.snapshot_writer import SnapshotWriter
 from raftviz.server.room import event_store
 from raftviz.server.room.room import Room
 from raftviz.server.room.variants import VariantCache
-from raftviz.server.storage import Database, RoomStore, redis_rooms, redis_scripts, snapshots
+from raftviz.server.storage import (
+    Database,
+    RoomStore,
+    redis_rooms,
+    redis_scripts,
+    snapshots,
+    sqlite_snapshots,
+)
 from raftviz.server.wire.requests import Compare, Do, Drop, Fork, HistoryPoint, Pause, Play
 from raftviz.server.wire.serialize import Json
 from raftviz.simulation import CORRECTED, snapshot
@@ -359,6 +366,26 @@ def test_oversized_snapshot_is_neither_read_nor_written(
     after.request(again, {"advance": 300}, {"advance": 300})
     assert after.covered(room) == server.covered(room)
     assert caplog.text.count("cannot store a snapshot of branch main: it is too large") == 1
+
+
+def test_oversized_snapshot_is_not_fetched_from_the_database(
+    server: Server, room: Room, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    store = server.stored.disk.snapshots
+    monkeypatch.setattr(sqlite_snapshots, "MAX_BYTES", len(store.read(room.id, "main")) - 1)
+    assert store.read(room.id, "main") is None
+
+
+def test_room_that_is_not_stored_gets_no_snapshot(server: Server) -> None:
+    room = server.create()
+    server.stored.rooms.on_saved = lambda _: None
+    server.request(room, {"advance": 1_000})
+    room.persisted = False
+    server.writer.check(room)
+    assert server.tasks == []
+    room.persisted = True
+    server.writer.check(room)
+    assert len(server.tasks) == 1
 
 
 def test_snapshots_never_displace_a_room(server: Server, room: Room) -> None:
