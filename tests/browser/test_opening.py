@@ -188,7 +188,7 @@ def test_later_step_is_drawn_before_its_room_opens(context: Context, server: Ser
     opening.attach()
     expect(page.locator(".lesson-count")).to_have_text("Step 3 of 22")
     expect(page.locator(CARDS)).to_have_count(3)
-    expect(page.locator("#status .banner:visible")).to_have_count(0)
+    assert page.locator("#status .banner:not([hidden])").count() == 0
 
 
 @pytest.mark.parametrize(

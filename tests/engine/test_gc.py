@@ -38,8 +38,10 @@ def test_a_long_run_triggers_no_full_collection() -> None:
     assert middle > 10 and young == full == 0
 
 
-def test_a_threshold_of_zero_still_disables_collections() -> None:
-    gc.set_threshold(0)
+@pytest.mark.parametrize("disable", [gc.disable, lambda: gc.set_threshold(0)])
+def test_a_disabled_collector_stays_idle(disable) -> None:
+    gc.set_threshold(700, 10, 10)
+    disable()
     before = gc.get_stats()
     Simulation(nodes=5, timers="auto").run_to(10_000_000)
     assert gc.get_stats() == before

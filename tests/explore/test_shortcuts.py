@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
+from raftviz.engine.actions import messages
 from raftviz.engine.actions.leader import LEADER
 from raftviz.engine.core import rng
 from raftviz.engine.core.commands import ValidCommand, validate
@@ -116,6 +117,9 @@ def test_schedule_leaves_no_simulation_to_the_garbage_collector(number: int) -> 
 def test_a_fault_that_no_command_could_name_is_not_injected(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
+    # A program may give its messages any type.
+    monkeypatch.setattr(messages, "require_message_type", lambda *_: None)
+
     def commands(kind: str) -> list[str]:
         monkeypatch.setattr(RequestVote, "TYPE", kind)
         action = tree.Action(({"timeout": "node1"},), fault=(kind, False))

@@ -112,3 +112,14 @@ def test_history_is_replayed_only_once_and_only_on_demand(monkeypatch: pytest.Mo
     assert sum(replayed) < 2 * total
     kept = [each for each in again._journal.keyframes if each.cluster and each.seq < total - 400]
     assert len(kept) < len(again._journal.keyframes) / 3, "old keyframes stay thinned out"
+
+
+def test_a_replay_that_misses_its_keyframe_is_not_stored() -> None:
+    sim = Simulation(timers="auto")
+    sim.run_to(2_000_000)
+    history = resumed(sim)._journal
+    number, keyframe = next(each for each in enumerate(history.keyframes) if each[1].missing)
+    keyframe.seq += 10**6
+    with pytest.raises(AssertionError):
+        history.restore(number)
+    assert keyframe.cluster is None

@@ -2,12 +2,16 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { Window } from 'happy-dom';
 
+import { isQuiet } from '../../../static/js/geometry/message_weight.js';
 import { svg } from '../../../static/js/lib/dom.js';
+import { ARRIVAL_GAP } from '../../../static/js/lib/presentation_gaps.js';
+import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
-import { computeLayout } from '../../../static/js/views/stage/layout.js';
+import { computeLayout, createLayoutCache } from '../../../static/js/views/stage/layout.js';
+import { createMessages } from '../../../static/js/views/stage/messages.js';
 import { createNodes } from '../../../static/js/views/stage/nodes.js';
 import { createStage } from '../../../static/js/views/stage/stage.js';
 import { recorded } from '../recorded.js';
@@ -15,11 +19,12 @@ import { recorded } from '../recorded.js';
 /** @type {any} */
 const window = new Window({ url: 'http://localhost/' });
 const never = () => 0;
+const reducedMotion = { matches: false };
 Object.assign(globalThis, {
   window,
   document: window.document,
   Element: window.Element,
-  matchMedia: () => ({ matches: false }),
+  matchMedia: (/** @type {string} */ query) => (query.includes('motion') ? reducedMotion : { matches: false }),
   getComputedStyle: () => ({}),
   addEventListener: never,
   requestIdleCallback: never,
@@ -64,17 +69,105 @@ function mountStage() {
 /** @param {Element} root @param {string} selector */
 const markupOf = (root, selector) => root.querySelector(selector)?.innerHTML;
 
-test('a live stage draws the same messages as one that redraws everything', () => {
+/** Asserts that a live stage draws the same messages as one that redraws everything. @param {any[]} models */
+function assertSameMessages(models) {
   const [live, full] = [mountStage(), mountStage()];
-  let dots = 0;
-  for (const model of playLive()) {
+  let messages = 0;
+  for (const model of models) {
     live.stage.update(model, null);
     full.stage.update({ ...model, live: false }, null);
     for (const layer of ['.stage-air', '.message-arrows', '.message-transfers'])
       assert.equal(markupOf(live.root, layer), markupOf(full.root, layer), `${layer} at event ${model.seq}`);
-    dots += live.root.querySelectorAll('.message.dot').length;
+    messages += live.root.querySelectorAll('.message').length;
   }
-  assert.ok(dots > 0);
+  assert.ok(messages > 0);
+}
+
+/** Returns consecutive frames in which only heartbeats move. @param {object} [fields] */
+function heartbeatFrames(fields = {}) {
+  const model = playLive().findLast(
+    ({ flights }) => flights.length > 1 && flights.every(({ message }) => isQuiet(message)),
+  );
+  return Array.from({ length: 19 }, (_, i) => ({
+    ...model,
+    ...fields,
+    p: model.p + i,
+    flights: model.flights.map((each) => ({ ...each, fraction: (i + 1) / 20 })),
+  }));
+}
+
+test('a live stage draws the same messages as one that redraws everything', () => assertSameMessages(playLive()));
+
+test('heartbeats are redrawn in full if they do not simply move', () => {
+  const [{ flights, session }] = heartbeatFrames();
+  assertSameMessages(heartbeatFrames({ selection: { kind: 'message', id: String(flights[0].id) } }));
+  assertSameMessages(
+    heartbeatFrames().map((model, i) => ({
+      ...model,
+      flights: model.flights.map((each) => ({ ...each, fade: (i + 1) / 20 })),
+    })),
+  );
+  assertSameMessages(heartbeatFrames({ lesson: { steps: [] }, session: { ...session, timers: 'manual' } }));
+  reducedMotion.matches = true;
+  assertSameMessages(heartbeatFrames());
+  reducedMotion.matches = false;
+});
+
+test('a crowd of heartbeats is painted in every frame', () => {
+  let painted = 0;
+  const canvas = { draw: () => (painted += 1) && 'follow' };
+  const messages = createMessages(document.createElement('div'), never, never, canvas);
+  const frames = heartbeatFrames();
+  const layout = computeLayout(frames[0].nodes, { width: 1000, height: 700 });
+  for (const model of frames) messages.update(model, layout, [], () => null);
+  assert.equal(painted, frames.length);
+});
+
+test('the layout follows the size and a joining node between two events', () => {
+  const [first, second, third] = heartbeatFrames();
+  const size = { width: 1000, height: 700 };
+  /** @param {[object, object][]} frames */
+  function boxesAfter(...frames) {
+    const layoutOf = createLayoutCache();
+    return frames.map(([model, each]) => layoutOf(model, each)).at(-1).boxes;
+  }
+  const narrow = [second, { ...size, width: 400 }];
+  assert.deepEqual(boxesAfter([first, size], narrow), boxesAfter(narrow));
+  const rows = [{ ...second, screen: { ...second.screen, arrangement: 'rows' } }, size];
+  assert.deepEqual(boxesAfter([first, size], rows), boxesAfter(rows));
+  const roles = { ...first.roles, node9: [{ p: second.p + ARRIVAL_GAP }] };
+  const joining = [{ ...third, roles }, size];
+  assert.notDeepEqual(boxesAfter(joining), boxesAfter([third, size]));
+  assert.deepEqual(boxesAfter([{ ...first, roles }, size], joining), boxesAfter(joining));
+});
+
+test('a timer that is reset, canceled or set shows at once', () => {
+  const [model] = playLive();
+  const { root, stage } = mountStage();
+  const [id] = model.nodes;
+  /** @param {object|undefined} election */
+  function barWith(election) {
+    const node = { ...model.view.nodes[id], timers: { election } };
+    stage.update({ ...model, view: { ...model.view, nodes: { ...model.view.nodes, [id]: node } } }, null);
+    return Number(root.querySelector('.timer-bar')?.getAttribute('width'));
+  }
+  const timer = (/** @type {number} */ age) => ({ set: model.time - age, due: model.time - age + 1000 });
+  assert.equal(barWith(undefined), 0);
+  const half = barWith(timer(500));
+  assert.ok(half > 0 && barWith(timer(0)) > half);
+});
+
+test('a proposer shows a request as soon as its client sends it', () => {
+  const [start] = playLive();
+  const [id] = start.nodes;
+  const nodes = { ...start.view.nodes, [id]: { ...start.view.nodes[id], state: 'candidate', term: 1 } };
+  const model = { ...start, protocol: protocolNamed('paxos'), view: { ...start.view, nodes } };
+  const clients = { c1: { to: id, outcome: 'waiting', request: { key: 'x', value: 77 } } };
+  const layer = svg('g');
+  const cards = createNodes(layer, svg('g'), never);
+  const layout = computeLayout(model.nodes, { width: 1000, height: 700 });
+  for (const each of [model, { ...model, view: { ...model.view, clients } }]) cards.update(each, layout);
+  assert.match(layer.textContent, /x=77/);
 });
 
 test('the timers are not redrawn in the frame after the cards', () => {

@@ -297,14 +297,15 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       const scale = Math.max(layout.scale, layout.minFontSize / 11);
       const shown = mode === 'alone' ? flights : flights.filter((flight) => isSelected(flight, model));
       const envelopes = flights.filter(({ message, fade }) => fade === 0 && !isQuiet(message)).length;
+      const travelers = shown.map((flight) => ({
+        id: flight.id,
+        route: routeOf(layout, flight.message, flight.dies),
+        progress: still ? 0.5 : progressOf(flight),
+        priority: isSelected(flight, model) ? Infinity : priorityOf(flight),
+        forms: allowedForms(flight, model, moving, envelopes),
+      }));
       placements = placeMessages(
-        shown.map((flight) => ({
-          id: flight.id,
-          route: routeOf(layout, flight.message, flight.dies),
-          progress: still ? 0.5 : progressOf(flight),
-          priority: isSelected(flight, model) ? Infinity : priorityOf(flight),
-          forms: allowedForms(flight, model, moving, envelopes),
-        })),
+        travelers,
         { width: layout.width, height: layout.height, obstacles: layout.obstacles, scale },
         obstacles,
         placements,
@@ -321,11 +322,9 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       });
       hasOnlyDots =
         mode === 'alone' &&
-        moving &&
         !still &&
-        !model.selection &&
-        !model.lesson &&
-        flights.every(({ message, fade }) => fade === 0 && isQuiet(message));
+        flights.every(({ fade }) => fade === 0) &&
+        travelers.every(({ forms }) => forms[0] === DOT);
       draw(items);
       drawTransfers(transfers);
       drawArrows(arrowsOf(shown, model, layout), scale);
