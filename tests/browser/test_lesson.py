@@ -215,6 +215,7 @@ def test_reload_restores_the_room_and_position_but_a_new_tab_does_not(
     room.expect_step(5)
     room.wait_until_idle()
     room.page.keyboard.press("ArrowLeft")
+    room.wait_for("location.search === `?step=${model.step + 1}`")
     name, seq = room.model("room"), room.model("seq")
     room.page.reload()
     room.wait_until_open()

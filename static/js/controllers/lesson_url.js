@@ -22,9 +22,10 @@ export function createLessonUrlSync(params, onChange) {
   let currentStep = urlStep;
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   let timer;
+  let isLeaving = false;
 
   function write() {
-    if (currentStep === urlStep) return;
+    if (currentStep === urlStep || isLeaving) return;
     urlStep = currentStep;
     const url = new URL(location.href);
     url.searchParams.set('step', String(urlStep));
@@ -37,7 +38,9 @@ export function createLessonUrlSync(params, onChange) {
   }
 
   // A reload has already requested the old URL, so the position must be saved under that one.
-  addEventListener('beforeunload', () => clearTimeout(timer));
+  addEventListener('beforeunload', () => (isLeaving = true));
+  // A download also starts with `beforeunload`, but the page stays.
+  for (const input of ['pointerdown', 'keydown']) addEventListener(input, () => (isLeaving = false), true);
 
   return {
     update({ lesson, step }) {

@@ -69,8 +69,16 @@ test('the lesson URL stays as it is once a reload has begun', (context) => {
     addEventListener: page.addEventListener.bind(page),
   });
   const params = { step: '4' };
-  createLessonUrlSync(params, () => {}).update({ lesson: {}, step: 4 });
+  const sync = createLessonUrlSync(params, () => {});
+  sync.update({ lesson: {}, step: 4 });
   page.dispatchEvent(new Event('beforeunload'));
   context.mock.timers.runAll();
+  sync.update({ lesson: {}, step: 5 });
+  context.mock.timers.runAll();
   assert.equal(params.step, '4');
+
+  page.dispatchEvent(new Event('keydown')); // It was only a download.
+  sync.update({ lesson: {}, step: 6 });
+  context.mock.timers.runAll();
+  assert.equal(params.step, '7');
 });
