@@ -29,7 +29,7 @@ const SHEETS =
     ' ',
   );
 
-/** Tells V8 to compile a script in one pass, which is faster if most of its functions run at once. */
+/** Makes V8 compile a script in one pass, which is faster if most of its functions run at once. */
 const COMPILE_EAGERLY = '//# allFunctionsCalledOnLoad';
 
 /** Loads a chunk once. Retries use a new URL, because some browsers cache a failed module fetch. */
