@@ -86,6 +86,7 @@ def test_app_monkey_patches_before_other_imports() -> None:
     patched = next(n for n, line in enumerate(lines) if line.startswith("eventlet.monkey_patch("))
     before = [line for line in lines[:patched] if line.startswith(("import", "from"))]
     harmless = (
+        "import gc",
         "import os",
         "import sys",
         "import warnings",
