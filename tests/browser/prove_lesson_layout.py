@@ -1,10 +1,11 @@
-"""Layout of every step of every lesson, which takes too long for the regular tests."""
+"""Layout of every step of every lesson and of every cluster size, which is too slow for CI."""
 
 from __future__ import annotations
 
 import pytest
 
 from raftviz import lessons
+from tests.browser.test_cards import assert_extreme_cards_fit
 from tests.browser.test_lesson_layout import assert_every_step_fits
 
 pytestmark = pytest.mark.usefixtures("context_pool")
@@ -13,3 +14,8 @@ pytestmark = pytest.mark.usefixtures("context_pool")
 @pytest.mark.parametrize("lesson", [each.id for each in lessons.library()])
 def test_every_step_fits(context, server, lesson) -> None:
     assert_every_step_fits(context, server, lesson, "en")
+
+
+@pytest.mark.parametrize("nodes", [1, 2, 3, 4, 6, 7, 8])
+def test_cards_fit_long_names_values_and_logs(open_room, server, nodes) -> None:
+    assert_extreme_cards_fit(open_room, server, nodes)

@@ -121,8 +121,12 @@ def extreme_cluster(nodes: int) -> Simulation:
     return simulation
 
 
-@pytest.mark.parametrize("nodes", sweep(5, 1, 2, 3, 4, 6, 7, 8, 9))
+@pytest.mark.parametrize("nodes", sweep(5, 9))  # `prove_lesson_layout.py` has the other sizes.
 def test_cards_fit_long_names_values_and_logs(open_room: Open, server: Server, nodes: int) -> None:
+    assert_extreme_cards_fit(open_room, server, nodes)
+
+
+def assert_extreme_cards_fit(open_room: Open, server: Server, nodes: int) -> None:
     room = open_room(room_path(server, extreme_cluster(nodes)), viewport=LAPTOP)
     room.page.evaluate("raftviz.seekSeq(raftviz.last)")
     expect(room.page.locator("#stage .node[data-node]")).to_have_count(nodes)
