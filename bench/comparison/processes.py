@@ -56,7 +56,7 @@ def server_start(pair: Pair) -> Iterator[Result]:
         Metric("`raftviz` until the home page", "ms", min_ratio=2): ("/", ("-m", "raftviz")),
     }
     return pair.compare(
-        list(cases), lambda version: [_time_to_page(version, *case) for case in cases.values()], 9
+        list(cases), lambda version: [_time_to_page(version, *case) for case in cases.values()], 15
     )
 
 
