@@ -12,7 +12,6 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from typing import overload
 
-from raftviz.server.wire.serialize import deflate
 from raftviz.utils.yielding import yield_point
 
 BLOCK = 1_000
@@ -206,7 +205,12 @@ class EventStore(Sequence[str]):
 
 
 def _compress(texts: Sequence[str]) -> bytes:
-    return deflate("\n".join(texts).encode("ascii"), 1)  # Compact JSON has no line breaks.
+    packer, parts = zlib.compressobj(1), []
+    for number, text in enumerate(texts):
+        yield_point()  # An event that carries many log entries can be large.
+        line = f"\n{text}" if number else text  # Compact JSON has no line breaks.
+        parts.append(packer.compress(line.encode("ascii")))
+    return b"".join([*parts, packer.flush()])
 
 
 def _decompress(block: bytes) -> list[str]:
