@@ -382,3 +382,14 @@ def test_dropped_message_fades_in_place_and_disappears(open_room: Open) -> None:
     dying = room.page.evaluate("window.dying")
     assert len(dying) > 5
     assert max(dying) < 0.2
+
+
+def test_page_stays_current_between_two_events_of_a_live_run(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1&election_timeout=9000-10000&play=no")
+    room.press("Play")
+    room.wait_for("model.live && model.time > 0")
+    speed, label = room.page.locator("#bar .speed"), room.page.locator("#stage .dial text").first
+    before = speed.text_content() or ""
+    room.page.evaluate("raftviz.dispatch({ type: 'rate', value: 1 / 50 })")
+    expect(speed).not_to_have_text(before)
+    expect(label).not_to_have_text(label.text_content() or "")

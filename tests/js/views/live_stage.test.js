@@ -226,3 +226,16 @@ test('during playback, the time left is redrawn less often than the timer bars',
   }
   assert.deepEqual([labels.size, bars.size], [3, 9]);
 });
+
+test("the page's stage keeps moving between two events", async () => {
+  const { createViews } = await import('../../../static/js/views/index.js');
+  const root = Object.assign(document.createElement('div'), { id: 'stage' });
+  document.body.append(root);
+  const [view] = createViews(never);
+  const frames = heartbeatFrames();
+  const pictures = frames.map((model, i) => {
+    view.update(model, frames[i - 1] ?? null);
+    return markupOf(root, '.stage-air');
+  });
+  assert.equal(new Set(pictures).size, frames.length);
+});
