@@ -96,6 +96,7 @@ def test_node_view_shows_only_what_the_node_has_received(open_room: Open) -> Non
         " e.getBoundingClientRect().bottom < document.querySelector('#state').getBoundingClientRect().top)"
     )
     page.keyboard.press("Escape")
+    expect(page.locator("#stage-observer")).to_be_hidden()
     page.keyboard.press("w")
     expect(page.get_by_role("tab", name="Why?")).to_be_in_viewport(ratio=1)
     page.set_viewport_size({"width": 1440, "height": 900})

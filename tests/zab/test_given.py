@@ -6,6 +6,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.errors import ClusterError
+from raftviz.narrate.given import is_given
 
 SETTLE = {"settle": True}
 
@@ -167,3 +168,9 @@ def test_observer_neither_leads_nor_holds_uncommitted_transactions():
         with pytest.raises(ClusterError) as caught:
             start(E1, E1, state, options={"observers": ["node3"]})
         assert caught.value.kind == kind
+
+
+def test_initial_epoch_and_log_are_recognized_as_given() -> None:
+    sim = Simulation(protocol="zab", given={"node1": {"log": [1, 1]}}, allow_unreachable=True)
+    kinds = {event.kind for event in sim.events if is_given(event)}
+    assert kinds == {"epoch_accepted", "term_changed", "log_appended"}

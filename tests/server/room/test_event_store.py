@@ -68,3 +68,11 @@ def test_skipped_events_are_encoded_on_first_read(before: int, count: int) -> No
     assert not [*store.fill(0, 20)]
     assert list(store) == whole
     assert store.complete
+
+
+def test_a_block_that_was_just_serialized_is_not_mistaken_for_another() -> None:
+    whole, store = texts(40), EventStore()
+    store.write = lambda first, end: whole[first:end]
+    store.skip_to(40)
+    assert len([*store.fill(10, 20), *store.fill(0, 10)]) == 2
+    assert store[10:20] == whole[10:20]

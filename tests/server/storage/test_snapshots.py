@@ -326,7 +326,7 @@ def test_snapshot_of_another_engine_or_configuration_is_rejected(
     data, branch, cluster = stored_data(server, room), room.active, room.session["cluster"]
     saved = {"id": "main", "name": "", "log": branch.commands_after(0), "events": branch.last}
     assert snapshots.unpack(data, cluster, saved, branch.simulation).rest == saved["log"][-1:]
-    for rest in [], [{"run_to": 600_000}]:  # In a quiet cluster, the event count would not tell.
+    for rest in [], [{"run_to": 600_000}]:  # In a quiet cluster, the event count would not differ.
         with pytest.raises(snapshots.SnapshotError, match="ahead"):
             behind = {**saved, "log": [*saved["log"][:-1], *rest]}
             snapshots.unpack(data, cluster, behind, branch.simulation)
