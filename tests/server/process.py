@@ -213,16 +213,23 @@ class Client:
         assert held, f"timed out waiting for {what}; last: {str(self.messages[-3:])[:500]}"
 
     def events(
-        self, answer: dict[str, Any], branch: str | None = None, whole: bool = True
+        self,
+        answer: dict[str, Any],
+        branch: str | None = None,
+        whole: bool = True,
+        relayed: bool = False,
     ) -> list[dict[str, Any]]:
         """Return a branch's events from the response `answer` and from later frames.
 
         The frames must be contiguous. If `whole` is false, stop at the first gap instead.
+        A `relayed` client subscribes before it joins, so its first frames may repeat the response.
         """
         events = list(answer["events"])
-        last = events[-1]["seq"] if events else answer["from"] - 1
+        last = joined_at = events[-1]["seq"] if events else answer["from"] - 1
         for frame in self.received("frame"):
             if frame["branch"] != (branch or answer["branch"]):
+                continue
+            if relayed and last == joined_at and frame["last"] <= joined_at:
                 continue
             if frame["first"] > last + 1 and not whole:
                 break

@@ -100,7 +100,7 @@ class Page:
         assert self.client is not None
         before = self.response["from"] - 1
         assert before <= len(self.events)
-        self.events[before:] = self.client.events(self.response, whole=whole)
+        self.events[before:] = self.client.events(self.response, whole=whole, relayed=True)
         return self.events
 
     def wait_for_frames(self, more: int) -> None:
@@ -108,3 +108,8 @@ class Page:
         assert self.client is not None
         client, wanted = self.client, len(self.client.received("frame")) + more
         client.wait_for(lambda: len(client.received("frame")) >= wanted, "frames")
+
+    def close(self) -> None:
+        """Close the current connection."""
+        assert self.client is not None
+        self.client.close()

@@ -31,7 +31,8 @@ class TcpProxy:
         self.target = target
         self.cut_at: bytes | None = None
         """Close the next connection whose client sends these bytes, without delivering them."""
-        self.refusing = False
+        self.refusing: bytes | None = None
+        """Like `cut_at`, but for every such connection."""
         self._links: list[_Link] = []
         self._listener = socket.create_server(("127.0.0.1", 0))
         self.port = self._listener.getsockname()[1]
@@ -71,9 +72,6 @@ class TcpProxy:
         with suppress(OSError):
             while True:
                 client, _ = self._listener.accept()
-                if self.refusing:
-                    client.close()
-                    continue
                 target = self.target
                 link = _Link(client, socket.create_connection(("127.0.0.1", target)), target)
                 self._links.append(link)
@@ -87,6 +85,8 @@ class TcpProxy:
                     link.sent = (link.sent + data)[:1_000]
                     if self.cut_at and self.cut_at in data:
                         self.cut_at = None
+                        break
+                    if (refused := self.refusing) and refused in data:
                         break
                 if not link.silent:
                     sink.sendall(data)

@@ -93,9 +93,8 @@ class Lecture:
 def lecture(deployment: Deployment) -> Iterator[Lecture]:
     running = Lecture(deployment)
     yield running
-    for page in (running.teacher, running.student):
-        assert page.client
-        page.client.close()
+    running.teacher.close()
+    running.student.close()
 
 
 def wait_until_ready(server: Server) -> None:
@@ -123,7 +122,8 @@ def test_process_with_a_silently_dead_subscription_is_not_ready(
 ) -> None:
     proxy, server = deployment.proxies[1], deployment.servers[1]
     seen = len(server.lines())
-    proxy.refusing = True
+    # Commands must keep working, even on new connections, or they would report an outage too.
+    proxy.refusing = which
     try:
         proxy.silence(which)
         assert lecture.teacher.client
@@ -131,7 +131,7 @@ def test_process_with_a_silently_dead_subscription_is_not_ready(
         server.wait_for_line("no echo arrived", seen)
         assert readiness(server) == "rooms.away"
     finally:
-        proxy.refusing = False
+        proxy.refusing = None
     lecture.assert_student_catches_up()
 
 

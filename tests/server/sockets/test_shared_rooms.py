@@ -23,6 +23,7 @@ from tests.server.sockets.test_lecture import start_lecture, wait_for_lesson
 pytestmark = pytest.mark.integration
 
 Join = Callable[..., Client]
+OpenPage = Callable[..., Page]
 
 START = {"branch": "main", "seq": 3}
 WRITE = {"command": {"write": {"key": "k", "value": 1, "to": "node2"}}}
@@ -73,6 +74,16 @@ def join() -> Iterator[Join]:
     yield connect
     for client in clients:
         client.close()
+
+
+@pytest.fixture
+def open_page(request: pytest.FixtureRequest) -> OpenPage:
+    def enter(server: Server, room: str, token: str | None = None) -> Page:
+        page = Page(server, room, token)
+        request.addfinalizer(page.close)
+        return page
+
+    return enter
 
 
 @pytest.fixture
@@ -181,12 +192,13 @@ def test_tokens_never_reach_redis_or_the_log(
 
 @pytest.mark.parametrize("long", [False, slow(True)])
 def test_room_rejects_commands_during_a_redis_outage_and_recovers(
-    long: bool, both: tuple[Server, Server], store: RedisServer
+    long: bool, both: tuple[Server, Server], store: RedisServer, open_page: OpenPage
 ) -> None:
     here, there = both
     maker = Client(here)
     room = maker.open(sandbox={"nodes": 3, "seed": 5})
-    teacher, student = Page(here, room["room"], room["token"]), Page(there, room["room"])
+    teacher = open_page(here, room["room"], room["token"])
+    student = open_page(there, room["room"])
     assert teacher.client and student.client
     maker.close()
     teacher.client.request_ok("play", {"rate": 1})
@@ -258,11 +270,11 @@ def test_pending_relayed_request_fails_when_redis_goes_down(
 
 
 def test_client_is_disconnected_after_possibly_missing_a_broadcast(
-    both: tuple[Server, Server], join: Join, store: RedisServer
+    both: tuple[Server, Server], join: Join, store: RedisServer, open_page: OpenPage
 ) -> None:
     here, there = both
     room = join(here).open(sandbox={"nodes": 3})
-    student = Page(there, room["room"])
+    student = open_page(there, room["room"])
     assert student.client
     store.client.client_kill_filter(_type="pubsub")
     student.client.wait_for(lambda: not student.client.connected, "the way back")
@@ -288,12 +300,14 @@ def test_rpc_call_fails_if_its_response_may_have_been_lost(store: RedisServer) -
 
 
 @pytest.mark.slow
-def test_frozen_former_owner_cannot_write(both: tuple[Server, Server], store: RedisServer) -> None:
+def test_frozen_former_owner_cannot_write(
+    both: tuple[Server, Server], store: RedisServer, open_page: OpenPage
+) -> None:
     here, there = both
     old = Client(here)
     room = old.open(sandbox={"nodes": 3, "seed": 9})
     old.request_ok("play", {"rate": 1})
-    teacher = Page(there, room["room"], room["token"])
+    teacher = open_page(there, room["room"], room["token"])
     assert teacher.client
     teacher.wait_for_frames(2)
     here.process.send_signal(signal.SIGSTOP)
@@ -309,19 +323,20 @@ def test_frozen_former_owner_cannot_write(both: tuple[Server, Server], store: Re
     old.wait_for(lambda: not old.connected, "the news that the room has moved")
     assert store.log(room["room"]) == written
     old.close()
-    again = Page(here, room["room"])
+    again = open_page(here, room["room"])
     _settled(teacher, again)
 
 
 @pytest.mark.parametrize("seed", campaign(range(2)))
 def test_another_process_takes_over_when_the_owner_is_killed(
-    seed: int, both: tuple[Server, Server], join: Join
+    seed: int, both: tuple[Server, Server], join: Join, open_page: OpenPage
 ) -> None:
     rng = random.Random(seed)
     here, there = both
     maker = join(here)
     room = maker.open(sandbox={"nodes": 5, "seed": 3})
-    teacher, student = Page(there, room["room"], room["token"]), Page(there, room["room"])
+    teacher = open_page(there, room["room"], room["token"])
+    student = open_page(there, room["room"])
     assert teacher.client and student.client
     maker.request_ok("play", {"rate": 1})
     acknowledged = [
