@@ -82,9 +82,9 @@ def _ask(**request: Any) -> Any:
 
 def _answer_requests() -> dict[str, Any]:
     """Answer requests until the tests end. Return only in a new process, with its request."""
-    from eventlet import patcher
+    from eventlet import hubs, patcher
 
-    # The green `os` would create an event loop, which the servers would then share.
+    # The green `os` would run the event loop in the parent.
     native = patcher.original("os")
     running = set()
     for line in sys.stdin:
@@ -97,6 +97,9 @@ def _answer_requests() -> dict[str, Any]:
             running.add(pid)
             print(pid)
         else:
+            # Replace the inherited event loop. Servers that share its epoll instance wake each
+            # other's sockets, and every wakeup restarts a socket's timeout.
+            hubs.use_hub()
             output = native.open(request["output"], os.O_WRONLY)
             for source, target in (
                 (native.open(os.devnull, os.O_RDONLY), 0),
