@@ -192,7 +192,7 @@ class Relay:
             if found.process:
                 self._requested.add(found.process)
             # Otherwise the client would be disconnected again.
-            if self._store.subscribed and not self._missed:
+            if self._store.subscribed and not (self._missed or self._store.lapsed):
                 with suppress(RemoteRoomError, NoResponseError):
                     request = cast("Mapping[str, Any]", arguments[0])  # validated by `_try_locally`
                     return self._enter_remote(client, found.process, request)

@@ -1,4 +1,4 @@
-"""A client that reopens a room of another process is not removed by its own earlier departure."""
+"""A client that joins a room of another process is not removed by an earlier departure or lapse."""
 
 import pytest
 
@@ -43,6 +43,27 @@ Relay._enter_remote, RpcEndpoint.notify = announce_and_enter, notify_late
 """
 """Script for a server whose report of departures is still being sent when the next client joins."""
 
+CHECK_AFTER_THE_FIRST_ATTEMPT = f"""
+from raftviz.server.sockets.relay import Relay
+try_locally, attempts = Relay._try_locally, []
+
+def count_and_try(*arguments):
+    attempts.append(arguments)
+    return try_locally(*arguments)
+
+def after_a_check(method):
+    def check_and_call(self, *arguments):
+        if attempts:
+            self._check_peers(False)
+        return method(self, *arguments)
+    return check_and_call
+
+Relay._watch = lambda self: None
+Relay._try_locally, Relay.handle = after_a_check(count_and_try), after_a_check(Relay.handle)
+{RUN_APP}
+"""
+"""Script for a server whose first liveness check comes after a client's first attempt to join."""
+
 
 @pytest.fixture(scope="module")
 def store(tmp_path_factory):
@@ -85,3 +106,10 @@ def test_rejoining_does_not_overtake_a_departure_that_is_being_sent(connect, roo
     client.open(**room)
     server.wait_for_line("departures sent")
     client.request_ok("do", {"command": {"crash": "node1"}})
+
+
+def test_client_that_joins_before_the_first_liveness_check_stays_connected(connect, room):
+    _, client = connect(CHECK_AFTER_THE_FIRST_ATTEMPT)
+    client.open(**room)
+    client.request_ok("do", {"command": {"crash": "node1"}})
+    assert client.connected
