@@ -121,7 +121,7 @@ def fault_problem(data: ev.ProgramFailed) -> Error:
 def fault_error(data: ev.ProgramFailed) -> Error:
     """Return the translatable message of a `program_failed` event, with its input and answer."""
     problem = fault_problem(data)
-    if data["reason"] in GO_EXITS:  # The student has never seen the wire protocol.
+    if data["reason"] in (*GO_EXITS, "rule"):  # The student has never seen the wire protocol.
         return problem
     if data["answer"] is None:
         return Error(kind="lab.failed", problem=problem, input=data["input"])

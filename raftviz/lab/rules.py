@@ -285,6 +285,8 @@ def describe(rules: ProgramRules, program: Mapping[str, Any]) -> Description:
         read_modes=("linearizable",),
         options=(),
         offered_options=(),
+        options_with_rules=(),
+        rulebook=None,
         bugs={},
         fixed_bugs=(),
         explains_waits=False,

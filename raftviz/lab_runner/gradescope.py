@@ -66,7 +66,7 @@ def _test(result: StageResult, lang: str, command: str | None) -> dict[str, Any]
     lines = [reports.stage_line(result, lang), *reports.skip_lines(result, lang)]
     if result.not_checked:
         lines.append(reports.not_checked_line(result.not_checked, lang))
-    lines += reports.warning_lines(result, lang)
+    lines += [*reports.labgob_lines(result, lang), *reports.warning_lines(result, lang)]
     if result.finding:
         lines += ["", reports.stage_failure_text(result, lang)]
     if command and (result.finding or result.warnings or result.outcome == "unchecked"):

@@ -101,6 +101,8 @@ class StageResult:
     part: str | None = field(default=None, kw_only=True)
     warnings: tuple[stages.Failure, ...] = field(default=(), kw_only=True)
     """The first departure from each rule that did not fail the stage. They are not shrunk."""
+    labgob_warnings: tuple[Message, ...] = field(default=(), kw_only=True)
+    """The warnings from an MIT solution's trial run, which fail nothing even with `strict`."""
 
     @classmethod
     def skipped(cls, stage: int) -> StageResult:
@@ -206,6 +208,7 @@ def _explore(program: lab.Program, result: StageResult, settings: Settings) -> N
     program.reset()  # The workers start their own processes.
     trial = first_failure(target, report, settings.workers, on_progress, max_schedules=count)
     result.schedules = report.schedules
+    result.warn(report.warnings)
     _record(result, SEARCH, Reproduction.of(trial.result) if trial else None)
     result.not_checked = not_checked(probe.simulation, stage)
 

@@ -89,6 +89,8 @@ def concerns_state_machine(failure: stages.Failure) -> bool:
 def failure_sentence(failure: stages.Failure, lang: str) -> str:
     """Return what went wrong, with the name of the safety property if one is violated."""
     text = failure.text(lang)
+    if isinstance(failure.sentence, Sentence) and failure.sentence.key == "broken.apply.order":
+        return console_text("lab.violation.apply_order", lang, text=text)
     if failure.check in stages.PROPERTIES[-1] and not concerns_state_machine(failure):
         label = property_label(failure.check, lang)
         return console_text("lab.violation", lang, property=label, text=text)
@@ -118,7 +120,11 @@ def stage_failure_text(result: StageResult, lang: str) -> str:
     assumed = [result.assumption.localize(lang)] if result.assumption else []
     if result.same_as is not None:
         same = console_text("lab.same_failure", lang, stage=result.same_as)
-        return "\n\n".join([headline(found, lang), same, *assumed])
+        if not found.mistake:
+            return "\n\n".join([headline(found, lang), same, *assumed])
+        # The stages share the first wrong step, but may differ in the harm that followed.
+        step, harm = failure_paragraphs(found, lang)
+        return "\n\n".join([step, harm.partition("\n")[0].rstrip(":："), same, *assumed])
     needs = [course_network.describe(result.needs, lang)] if result.needs else []
     return "\n\n".join([failure_text(found, lang), *needs, *assumed])
 
@@ -143,6 +149,11 @@ def warning_lines(result: StageResult, lang: str) -> Iterator[str]:
         key = "lab.warning.search" if warning.scene == SEARCH else "lab.warning.scene"
         scene = stages.scene_title(warning.scene, lang)
         yield console_text(key, lang, scene=scene, text=warning.text(lang))
+
+
+def labgob_lines(result: StageResult, lang: str) -> list[str]:
+    """Return labgob's warnings, which the terminal shows before the stages instead."""
+    return [warning.localize(lang) for warning in result.labgob_warnings]
 
 
 def reproduction_lines(found: Reproduction, lang: str) -> Iterator[str]:
@@ -211,6 +222,7 @@ def stage_json(result: StageResult, files: Mapping[str, str], lang: str) -> dict
             }
             for warning in result.warnings
         ],
+        "labgob_warnings": labgob_lines(result, lang),
     }
 
 
@@ -254,8 +266,7 @@ def junit_xml(results: Sequence[StageResult], lang: str, *, error: str = "") -> 
                 )
                 # GitLab ignores the attribute, so the text repeats the message.
                 element.text = printable(stage_failure_text(result, lang))
-        if result.warnings:
-            text = "\n".join(warning_lines(result, lang))
+        if text := "\n".join([*labgob_lines(result, lang), *warning_lines(result, lang)]):
             ElementTree.SubElement(suite, "system-out").text = printable(text)
     if error:
         _add_error(root, printable(error))

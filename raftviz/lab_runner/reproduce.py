@@ -72,8 +72,10 @@ class Reproduction:
         found = diagnose(self.simulation.event_log, self.failure.stage, self.failure.seq)
         if found or (departure := self.failure.departure) is None:
             return found
-        text = Message("mistake.departure", {"text": departure.sentence})
-        return Mistake(departure.seq, text, kind=departure.check.removeprefix("lab."))
+        text = Message(
+            "mistake.departure", {"text": replace(self.failure, sentence=departure.sentence)}
+        )
+        return Mistake(departure.seq, text, kind=str(departure.key).split(".")[1])
 
     @property
     def fault(self) -> str | None:

@@ -190,7 +190,7 @@ class ProgramTarget:
         branch = tree.grow(root, is_failure, number // TREE_INTERVAL - 1, stream).done
         run = self._start(cluster)
         run.play(branch)
-        if faults and run.finding is None:  # It appears only when the search goes back.
+        if faults and run.failure is None:  # It appears only when the search goes back.
             run.finding = Finding(stages.FAULT, faults[0], len(run.simulation.event_log))
         return run.result()
 

@@ -8,6 +8,7 @@ from collections.abc import Hashable
 from raftviz.errors import Error
 from raftviz.lab_runner import stages
 from raftviz.lab_runner.reproduce import NONDETERMINISM, PROGRESS_CHECKS, Reproduction
+from raftviz.lab_runner.stages.grave import HARM
 
 STALLS = frozenset(
     (*PROGRESS_CHECKS, "lab.burst", "lab.no_timer", "lab.step_down", "lab.timer_reset")
@@ -41,5 +42,7 @@ def identity(found: Reproduction) -> Hashable:
         return found.fault, re.sub(r"\d+", "", found.detail + last_line), place and place[0]
     if kind := diagnosis(found):
         return kind, severity(failure)  # A stall must not hide a violation with the same cause.
+    if failure.mistake_key in HARM:  # Whether or not its harm has shown.
+        return failure.mistake_key
     sentence = failure.sentence
     return failure.check, sentence.kind if isinstance(sentence, Error) else sentence.key

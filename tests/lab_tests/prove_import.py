@@ -1,4 +1,7 @@
-"""Import of a live etcd cluster's logs, and of many partial traces of correct and faulty nodes."""
+"""Import of a live etcd cluster's logs, and of many partial traces of correct and faulty nodes.
+
+The first needs `etcd` on PATH (Debian's `etcd-server`).
+"""
 
 from __future__ import annotations
 

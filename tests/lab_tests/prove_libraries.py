@@ -99,8 +99,7 @@ def test_pysyncobj_fails_the_persistence_stage(
 ) -> None:
     failure = failure_in(lab_test(tmp_path, "--stage", "3", *options, "--", *pysyncobj))
     assert (failure["stage"], failure["scene"]) == (3, "crash-after-voting")
-    assert failure["check"] == "lab.saved"
-    assert "vote" in failure["message"]
+    assert (failure["check"], failure["diagnosis"]["kind"]) == ("Election Safety", "saved")
 
 
 @pytest.mark.usefixtures("pysyncobj")
@@ -122,4 +121,4 @@ def test_pysyncobj_trusts_old_replies_even_on_ordered_links(
     """Its replies to AppendEntries carry no term, so a leader accepts one from an earlier term."""
     failure = failure_in(lab_test(tmp_path, "--ordered", "--", *pysyncobj))
     assert (failure["stage"], failure["scene"]) == (2, "earlier-term-replies")
-    assert failure["check"] == "lab.match"
+    assert failure["check"] == "Leader Completeness"

@@ -210,12 +210,25 @@ def test_unfinished_part_does_not_fail_an_earlier_one(
     assert main(["lab", "explore", "--mit", str(RAFT), "--workers=1", "--schedules=3"]) == 0
 
 
-def test_forgotten_snapshot_term_blocks_only_the_last_stage(capsys: Capture) -> None:
+def test_forgotten_snapshot_term_fails_only_the_last_stage(capsys: Capture) -> None:
     edit(r"\[\]Entry\{\{Term: term\}\}", "[]Entry{{}}")
-    for _ in range(2):  # The second run has the unfilled hint file.
-        assert lab_test(2, 6, options=("--json",)) == 4
-        first, second = json.loads(capsys.readouterr().out)["stages"]
-        assert (first["status"], second["skipped"]["kind"]) == ("passed", "unchecked")
+    assert lab_test(2, 6, options=("--json",)) == 1
+    stages = json.loads(capsys.readouterr().out)["stages"]
+    assert [stage["status"] for stage in stages] == ["passed", "failed"]
+    assert not (RAFT / HINT_FILE).exists()
+
+
+@pytest.mark.parametrize("name", ["command", "term"])
+def test_lowercase_entry_field_is_named_instead_of_hints(name: str, capsys: Capture) -> None:
+    field = name.capitalize()
+    edit(rf"(type Entry struct \{{[^}}]*){field}", rf"\1{name}")
+    edit(rf"(\]\.|entry\.|Entry\{{+){field}\b", rf"\1{name}")
+    assert lab_test(2, options=("--json",)) == 1
+    (stage,) = json.loads(capsys.readouterr().out)["stages"]
+    assert f"Entry.{name}" in stage["labgob_warnings"][0]
+    assert not (RAFT / HINT_FILE).exists()
+    matched = build(read_sources(RAFT.absolute())).probe.matched
+    assert {"log", "snapshotIndex"} <= {each.item for each in matched if each.confirmed}
 
 
 def test_trial_installs_a_snapshot_through_the_service_of_2021() -> None:

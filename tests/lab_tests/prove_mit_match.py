@@ -123,6 +123,14 @@ def test_doubtful_match_is_refused(
     assert findings(calibrate(fixture), "missing", "reason") == {item: reason}
 
 
+def test_wrong_snapshot_term_is_left_to_the_driver(calibrate: Calibrate) -> None:
+    result = calibrate("wrong-boundary-term")
+    assert findings(result, "inferred", "reason") == {"snapshotTerm": "contradicted"}
+    assert (result["report"]["missing"], result["report"]["hints"]) == ([], "")
+    assert findings(result, "matched", "confirmed")["snapshotIndex"]
+    assert result["states"]["leader"]["SnapshotIndex"] == 2
+
+
 def test_first_entry_is_no_boundary_without_a_placeholder(calibrate: Calibrate) -> None:
     missing = findings(calibrate("bare"), "missing", "reason")
     assert missing == {"snapshotIndex": "contradicted", "snapshotTerm": "contradicted"}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from itertools import product
 
 import pytest
 from find_go import find_recent_go
@@ -37,9 +38,10 @@ def program_with(folder, edits):
 def test_appliers_that_overlap_fail_with_every_seed(tmp_path, name):
     with program_with(tmp_path, MISTAKES[name]) as program:
         for scene in SCENES[name == "goroutine-per-snapshot" :]:
-            for seed in SEEDS:
-                failure = stages.run_scene(program, scene, seed)
-                assert failure and reports.concerns_state_machine(failure), (scene.name, seed)
+            for seed, ordered in product(SEEDS, (False, True)):
+                failure = stages.run_scene(program, scene, seed, ordered)
+                case = scene.name, seed, ordered
+                assert failure and reports.concerns_state_machine(failure), case
 
 
 @pytest.mark.parametrize("name", LEGAL)

@@ -1,4 +1,7 @@
-"""`lab test --mit` fails the planted mistakes that the course's tests fail, and no variation."""
+"""`lab test --mit` fails the planted mistakes that the course's tests fail, and no variation.
+
+The edits to our solution are in `planted.yaml`. Keep a mistake that the lab misses in that list.
+"""
 
 from __future__ import annotations
 
@@ -12,6 +15,7 @@ from find_go import find_recent_go
 
 from raftviz.cli import main
 from raftviz.lab_runner.mit import cache
+from raftviz.lab_runner.mit.hints import HINT_FILE
 
 pytestmark = pytest.mark.timeout(1200)
 
@@ -24,7 +28,28 @@ FAILED_BY_COURSE = [
 ]
 # Stage 5 is last because it takes longest.
 STAGES = (0, 1, 2, 3, 4, 6, 5)
-FAILED = 1
+FAILED, UNCHECKED = 1, 4
+
+TERM_LOST = MISTAKES["snapshot-term-lost"]["edits"]
+TERM_HINT = [
+    (
+        "func (rf *Raft) Kill()",
+        "func (rf *Raft) RaftvizSnapshotTerm() int { return rf.log[0].Term }\nfunc (rf *Raft) Kill()",
+    )
+]
+# A correct solution that keeps the snapshot's term where raftviz does not look.
+TERM_HIDDEN = [
+    ("type Raft struct {", "type Raft struct {\nedge int"),
+    ("log := []Entry{{Term: term}}", "log := []Entry{{}}"),
+    ("= log, index, snapshot", "= log, index, snapshot\nrf.edge = term"),
+    ("rf.lastIncludedIndex, rf.log} {", "rf.lastIncludedIndex, rf.log, rf.edge} {"),
+    ("&index, &log}", "&index, &log, &rf.edge}"),
+    ("rf.log[0].Term, rf.snapshot", "rf.edge, rf.snapshot"),
+    (
+        "termAt(index int) int {",
+        "termAt(index int) int {\nif index == rf.lastIncludedIndex { return rf.edge }\n",
+    ),
+]
 
 
 def plant(edits, folder):
@@ -76,3 +101,32 @@ def test_a_harmless_variation_passes_every_stage(lab_test, tmp_path, name):
     status, stages = lab_test(plant(VARIATIONS[name]["edits"], tmp_path))
     assert [stage["status"] for stage in stages] == ["passed"] * len(STAGES)
     assert status == 0
+
+
+def test_a_lost_snapshot_term_fails_with_a_hint_too(lab_test, tmp_path):
+    status, _ = lab_test(plant(TERM_LOST + TERM_HINT, tmp_path), "--stage=6")
+    assert status == FAILED
+
+
+def test_a_snapshot_term_that_cannot_be_found_passes_without_a_hint(lab_test, tmp_path):
+    package = plant(TERM_HIDDEN, tmp_path)
+    status, stages = lab_test(package, "--stage=6", "--strict")
+    assert (status, stages[0]["status"]) == (0, "passed")
+    assert not (package / HINT_FILE).exists()
+
+
+def test_a_snapshot_term_that_cannot_be_inferred_is_not_guessed(lab_test, tmp_path):
+    # A follower trims its log at once, but saves and applies the snapshot at its next poll.
+    saved_late = [
+        ('const variant = ""', 'const variant = "polling-applier"'),
+        ("type Raft struct {", "type Raft struct {\nisPending bool"),
+        ("\trf.compact(args.Last", "rf.isPending = true\nrf.compact(args.Last"),
+        ("\tvar buffer bytes.Buffer", "if rf.isPending { return }\nvar buffer bytes.Buffer"),
+        (
+            "\t\t\tmessage = raftapi.ApplyMsg{Snap",
+            "rf.isPending = false\nrf.persist()\nmessage = raftapi.ApplyMsg{Snap",
+        ),
+    ]
+    status, stages = lab_test(plant(TERM_HIDDEN + saved_late, tmp_path), "--stage=6")
+    assert status == UNCHECKED
+    assert "RaftvizSnapshotTerm" in json.dumps(stages[0]["skipped"])

@@ -14,8 +14,13 @@ from raftviz.lab_runner.reproduce import Reproduction, shorten
 from tests.lab_tests import nodes
 
 MAX_COMMANDS = 15
-MAX_STALL_COMMANDS = 30
-"""The limit for a stall that takes one duplicated message after another."""
+LONGER = {
+    "reset-on-every-request": 30,
+    "trust-stale-replies": 20,
+    "commit-old-terms": 20,
+    "keep-match-index": 20,
+}
+"""The limits for harm that takes one duplicated message after another, or several leaders."""
 
 
 def program(name: str) -> lab.Program:
@@ -38,8 +43,7 @@ def first_scene_failure(name: str, seed: int = 1, ordered: bool = False) -> stag
 def assert_fails_in_its_stage(name: str, failure: stages.Failure | None) -> None:
     assert failure is not None
     assert failure.stage == nodes.FAULTY[name].stage, failure.text()
-    limit = MAX_STALL_COMMANDS if name == "reset-on-every-request" else MAX_COMMANDS
-    assert len(failure.commands) <= limit, failure.commands
+    assert len(failure.commands) <= LONGER.get(name, MAX_COMMANDS), failure.commands
 
 
 @pytest.mark.parametrize("name", nodes.FAULTY)

@@ -56,6 +56,10 @@ MATCH_AT_SNAPSHOT = {
         (departing.LiteralStep5, "lab.commit_lowered"),
         (departing.MatchesWhatIsCommitted, "lab.match"),
         (departing.PreCandidateVotes, "lab.unused_vote"),
+        (departing.DatesItsVote, "lab.kept_vote"),
+        (departing.SavesTermLazily, "lab.unsaved_term"),
+        (departing.CampaignsAsLeader, "lab.leader_campaigns"),
+        (departing.VotesInOldTerms, "lab.late_request"),
     ],
 )
 def test_node_passes_with_a_warning(node: type[Node], check: str, has_clock: bool) -> None:

@@ -13,7 +13,6 @@ from zipfile import ZipFile
 import pytest
 
 from raftviz.cli import main
-from raftviz.cli.lab import gradescope
 from raftviz.errors import Error
 from raftviz.lab_runner.command import WRAPPER
 from raftviz.lab_runner.mit.probe import probe
@@ -33,7 +32,7 @@ def _empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture
 def no_package(monkeypatch: pytest.MonkeyPatch) -> None:
     """Leave raftviz itself out of the archive, which saves a second."""
-    monkeypatch.setattr(gradescope, "_source_files", list)
+    monkeypatch.setattr("raftviz.server.core.sources.source_files", list)
 
 
 def write_script(path: Path, text: str) -> Path:
@@ -83,6 +82,16 @@ def test_results_exist_and_arguments_stay_intact_if_raftviz_dies() -> None:
 def test_unusable_arguments_write_nothing(arguments: list[str]) -> None:
     assert main(["lab", "gradescope", *arguments]) == 2
     assert not Path("autograder.zip").exists()
+
+
+@pytest.mark.usefixtures("no_package")
+@pytest.mark.parametrize(
+    "path", ["/labs/raft1", "../raft1", "src/../..", "~/raft1", "C:/raft1", "src\\raft1", ""]
+)
+def test_solution_path_must_be_inside_the_submission(path: str) -> None:
+    assert main(["lab", "gradescope", "--mit", path]) == 2
+    assert not Path("autograder.zip").exists()
+    assert main(["lab", "gradescope", "--mit", "./src/raft1/"]) == 0
 
 
 @pytest.mark.usefixtures("no_package")

@@ -156,6 +156,7 @@ def opened(content: str) -> SessionInfo:
         (NeverFollowsCommit, "agreement", "ignored_commit", "message_sent"),
         ("match-own-log", "late-replies", "match_index", "index_changed"),
         ("trust-stale-replies", "earlier-term-replies", "match_index.stale", "index_changed"),
+        ("keep-match-index", "reelected-leader", "match_index.kept", "index_changed"),
         ("commit-without-majority", "agreement", "no_majority", "index_changed"),
         ("commit-old-terms", "figure-8", "old_term", "index_changed"),
         ("reply-by-index", "overwritten-write", "other_entry", "client_reply"),

@@ -18,6 +18,7 @@ from raftviz.lab_runner.grading import Settings, Skip
 from raftviz.lab_runner.stages.failure import Message
 from raftviz.server import export
 from tests.lab_tests import nodes
+from tests.lab_tests.nodes.departing import CampaignsAsLeader
 from tests.lab_tests.nodes.raft import Node
 
 FAILURE = Path("lab-failures", "stage1-one-vote-a-term.json")
@@ -43,7 +44,7 @@ class Interrupted(Node):
         raise KeyboardInterrupt
 
 
-OWN = {each.__name__: each for each in (Idle, Noisy, Flooding, Interrupted)}
+OWN = {each.__name__: each for each in (Idle, Noisy, Flooding, Interrupted, CampaignsAsLeader)}
 
 
 @pytest.fixture
@@ -87,6 +88,15 @@ def test_process_fails_with_a_sentence_commands_a_saved_run_and_a_page(
     assert 'data-baked="recording"' in page.read_text("utf-8")
 
 
+def test_explore_lists_each_warning_of_its_schedules_once(run) -> None:
+    line = "explore --stage 1 --schedules 6 CampaignsAsLeader"
+    (stage,) = json.loads(run(line.replace("--stage", "--json --stage"))[1])["stages"]
+    (warning,) = stage["warnings"]
+    assert (stage["status"], warning["check"]) == ("passed", "lab.leader_campaigns")
+    status, output, _ = run(line)
+    assert (status, output.count(warning["message"])) == (0, 1)
+
+
 def test_pass_exits_with_0_and_writes_no_files(run) -> None:
     assert run("test --stage 0 correct")[:2] == (0, "Stage 0 Wire: passed (3 scenes)\n")
     assert not list(Path().iterdir())
@@ -98,12 +108,14 @@ def test_json_and_junit_report_every_stage(run) -> None:
     assert (code, report["passed"]) == (1, False)
     assert [each["status"] for each in report["stages"]] == ["passed", "failed", *["skipped"] * 5]
     failure = report["stages"][1]["failure"]
-    assert failure["check"] == "lab.majority"
+    assert (failure["check"], failure["diagnosis"]["kind"]) == ("Election Safety", "majority")
     assert Path(failure["run"]).is_file() and Path(failure["page"]).is_file()
     suites = ElementTree.parse("report.xml").getroot()
     assert suites.get("failures") == "1"
     assert suites.get("tests") == str(sum(len(each["scenes"]) for each in report["stages"]))
-    assert [each.get("message") for each in suites.iter("failure")] == [failure["message"]]
+    assert [each.get("message") for each in suites.iter("failure")] == [
+        failure["diagnosis"]["message"]
+    ]
     assert all(failure["message"] in each.text for each in suites.iter("failure"))
     timed = (suites, *suites.iter("testsuite"), *suites.iter("testcase"))
     assert {each.get("time") for each in timed} == {"0"}

@@ -16,7 +16,8 @@ from raftviz.cli import main
 from tests.conventions.files import ROOT
 from tests.lab_tests import nodes
 
-TEXT = "".join((ROOT / "docs" / page).read_text("utf-8") for page in ("lab.md", "wire.md"))
+PAGES = ("lab.md", "wire.md", "grading.md")
+TEXT = "".join((ROOT / "docs" / page).read_text("utf-8") for page in PAGES)
 
 
 @pytest.fixture(autouse=True)

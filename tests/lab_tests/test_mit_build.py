@@ -340,6 +340,20 @@ def test_unfilled_hint_names_its_item_and_file() -> None:
     assert (error.params["items"], error.params["path"]) == (["votedFor"], hints.HINT_FILE)
 
 
+@pytest.mark.parametrize("reason", ["not_found", "unfilled"])
+def test_every_request_for_hints_rules_out_channels(reason: str) -> None:
+    found = replace(report(), missing=(Finding("votedFor", reason=reason),))
+    for _ in range(2):  # The second request finds the hint file.
+        assert "channel" in hints.ask_for_hints(found, Path()).localize("en")
+
+
+def test_log_that_only_a_snapshot_hides_is_not_called_missing_altogether() -> None:
+    log = Finding("log", reason="not_found")
+    whole, late = hints.describe(log), hints.describe(replace(log, after_snapshot=True))
+    assert whole.localize("en") == "log"
+    assert "snapshot" in late.localize("en")
+
+
 def test_sandbox_shows_a_failed_build_until_the_sources_are_fixed() -> None:
     def load(found: Sources) -> Program:
         if len(found.raft.files) == 1:

@@ -9,6 +9,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
+from types import SimpleNamespace
 from xml.etree import ElementTree
 
 import pytest
@@ -16,9 +17,13 @@ import pytest
 from raftviz import lab
 from raftviz.cli import main
 from raftviz.cli.lab import reporter
-from raftviz.lab_runner import grading, retry, stages, triage
+from raftviz.i18n.narration import sentence as narrated
+from raftviz.lab_runner import grading, reports, retry, stages, triage
+from raftviz.lab_runner.mit import hints, parts
+from raftviz.lab_runner.mit.probe import Finding, Probe
 from raftviz.lab_runner.reproduce import Reproduction
 from raftviz.lab_runner.stages.failure import finding
+from raftviz.raft.checks.node_invariants import COMMIT_WITHIN_LOG
 from raftviz.server import export
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes import clocked
@@ -200,3 +205,56 @@ def test_shared_warning_does_not_make_two_failures_the_same() -> None:
         assert found.mistake
         identities.add(triage.identity(found))
     assert len(identities) == 2
+
+
+def test_repeated_failure_names_its_first_wrong_step_but_no_commands() -> None:
+    played = stages.play_scene(PROGRAMS["small-quorum"](), SCENES["split-vote"])
+    found = Reproduction.of(played)
+    assert found and found.mistake
+    text = reports.stage_failure_text(grading.StageResult(2, {}, finding=found, same_as=1), "en")
+    assert text.startswith(found.mistake.sentence.localize("en"))
+    assert reports.headline(found, "en") in text
+    assert next(reports.reproduction_lines(found, "en")) not in text
+
+
+def test_apply_out_of_order_has_a_label_that_is_not_about_the_commit_index() -> None:
+    order = narrated("broken.apply.order", node="node2", index=2, last=0)
+    failure = stages.Failure(2, "agreement", COMMIT_WITHIN_LOG.name, order, {}, (), 1)
+    label, found, _ = reports.failure_sentence(failure, "en").partition(failure.text("en"))
+    assert label and found and "commitIndex" not in label
+
+
+def test_labgob_warning_of_a_passing_stage_is_in_every_report_once(
+    run, only_scenes, monkeypatch
+) -> None:
+    solution = SimpleNamespace(
+        probe=Probe(Path(), warnings=("labgob: Reply.retryAt is not exported",)),
+        sources=SimpleNamespace(language=SimpleNamespace(assumption=None)),
+        program=lambda *_: in_process(Node),
+    )
+    only_scenes("first-leader", "first-leader")
+    monkeypatch.setattr(reporter, "solution_from", lambda *_: solution)
+    monkeypatch.setattr(parts, "skips", lambda _: {})
+    files = "--junit report.xml --gradescope results.json"
+    code, output = run(f"--stage 1 --stage 2 --strict --json {files} --mit .")
+    assert (code, gradescope()["score"]) == (0, 2)
+    texts = [output, *(Path(name).read_text("utf-8") for name in ("report.xml", "results.json"))]
+    assert [text.count("Reply.retryAt") for text in texts] == [1, 1, 1]
+
+
+@pytest.mark.parametrize("reason", ["not_found", "unfilled"])
+def test_gradescope_asks_for_hints_with_a_command_instead_of_its_own_path(
+    run, monkeypatch, tmp_path, reason: str
+) -> None:
+    def load(*_: object) -> None:
+        raise hints.ask_for_hints(
+            Probe(Path(), (), (Finding("votedFor", reason=reason),)), tmp_path
+        )
+
+    monkeypatch.setattr(reporter, "solution_from", load)
+    for _ in range(2):  # The second run has the hint file.
+        assert run("--stage 1 --gradescope results.json --mit .")[0] == 2
+        note = gradescope()["output"]
+        assert suggested(note) == "--stage 1 --seed 1 --mit ."
+        assert all(word in note for word in ("votedFor", "channel", hints.HINT_FILE))
+        assert str(tmp_path) not in note

@@ -8,6 +8,7 @@ import pytest
 
 from raftviz import lab
 from raftviz.lab_runner import stages
+from raftviz.lab_runner.reproduce import Reproduction
 from raftviz.lab_runner.stages.scene import Director
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes import clocked
@@ -54,9 +55,44 @@ def test_bug_fails_and_does_harm(name: str, scene: str, harm: str, has_clock: bo
 
 
 @pytest.mark.parametrize(
+    ("name", "scene", "mistake", "harm"),
+    [
+        ("small-quorum", "first-leader", "majority", "Election Safety"),
+        ("count-stale-votes", "late-votes", "stale_vote", "Election Safety"),
+        ("count-duplicate-votes", "duplicated-votes", "majority", "Election Safety"),
+        ("commit-without-majority", "agreement", "no_majority", "Leader Completeness"),
+        ("match-own-log", "late-replies", "match_index", "Leader Completeness"),
+        ("keep-match-index", "reelected-leader", "match_index", "Leader Completeness"),
+        ("commit-old-terms", "figure-8", "old_term", "Leader Completeness"),
+        ("forget-vote", "crash-after-voting", "durable", "One vote a term"),
+    ],
+)
+def test_report_shows_the_harm_of_a_grave_mistake(
+    name: str, scene: str, mistake: str, harm: str, has_clock: bool
+) -> None:
+    subject = program(name, has_clock)
+    found = Reproduction.of(stages.play_scene(subject, SCENES[scene]))
+    assert found is not None and found.mistake is not None
+    assert (found.mistake.name, found.failure.check) == (mistake, harm)
+    assert found.mistake.seq < found.failure.seq
+    assert found.mistake.sentence.localize("en") != found.mistake.sentence.localize("zh")
+    assert stages.rejudge(subject, found.failure).failure == found.failure
+
+
+def test_grave_mistake_fails_even_if_no_harm_follows(has_clock: bool) -> None:
+    run = start("count-stale-votes", "late-votes", has_clock)
+    SCENES["late-votes"].play(Director(run))
+    run.do({"advance": 50})
+    failure, simulation = run.outcome()
+    assert failure is not None and failure.check == "lab.majority"
+    assert len(simulation.command_log) == len(failure.commands) < len(run.commands)
+
+
+@pytest.mark.parametrize(
     ("name", "scene"),
     [
         ("everything", "late-and-fresh-vote"),
+        ("everything", "reelected-leader"),
         ("conditional+lazy", "acknowledged-suffix"),
     ],
 )

@@ -11,6 +11,7 @@ import pytest
 from raftviz import lab
 from raftviz.lab_runner import stages
 from tests.lab_tests import nodes
+from tests.lab_tests.nodes.departing import VotesInOldTerms
 from tests.lab_tests.nodes.raft import Json, Node
 
 SCENES = {scene.name: scene for scene in stages.SCENES}
@@ -53,11 +54,6 @@ class KeepsVoteUnderLeader(Node):
             self.term = body["term"]
             self.become_follower()
         super().receive(sender, body)
-
-
-class VotesInOldTerms(Node):
-    def on_request_vote(self, sender: str, body: Json) -> None:
-        super().on_request_vote(sender, {**body, "term": self.term})
 
 
 class IgnoresTermInReplies(Node):

@@ -12,7 +12,7 @@ from raftviz.lab_runner import failure_file, grading, stages
 from raftviz.lab_runner.grading import Settings, run_stages
 from raftviz.lab_runner.reproduce import Reproduction
 from raftviz.lab_runner.retry import retry
-from tests.lab_tests.nodes import clocked, departing
+from tests.lab_tests.nodes import FAULTY, clocked, departing
 from tests.lab_tests.nodes.raft import Json, Node
 from tests.lab_tests.nodes.snapshots import BUGS
 from tests.lab_tests.test_diagnosis import StoresNothing
@@ -57,6 +57,13 @@ class LoyalOldLeader(IgnoresTermInReplies):
         super().__init__(pre_vote=True, sticky=True)
 
 
+class RetriesInOldTerm(IgnoresTermInReplies):
+    def receive(self, sender: str, body: Json) -> None:
+        super().receive(sender, body)
+        if self.role == "leader" and body["term"] > self.term:
+            self.replicate(sender)
+
+
 class PreCandidateVotesAgain(departing.PreCandidateVotes):
     def can_vote(self, candidate: str) -> bool:
         return self.voted_for == self.name or super().can_vote(candidate)
@@ -71,7 +78,42 @@ class CampaignsInOldTerm(Node):
         return self.voted_for != self.name
 
 
+class RepliesInOldTerms(departing.VotesInOldTerms):
+    def on_request_vote(self, sender: str, body: Json) -> None:
+        super().on_request_vote(sender, body)
+        self.actions[-1]["body"]["term"] = body["term"]
+
+
+class CountsBothGrants(departing.VotesInOldTerms, FAULTY["count-duplicate-votes"]):
+    pass
+
+
+class DatesItsVoteAndVotesTwice(departing.DatesItsVote, FAULTY["vote-twice"]):
+    pass
+
+
+class TimesOutAsLeader(departing.CampaignsAsLeader):
+    on_append_entries_reply = Node.on_append_entries_reply
+
+
+class SavesTermOnlyWithVote(departing.SavesTermLazily):
+    saved_term = 0
+
+    def persistent_state(self) -> Json:
+        self.saved_term = self.term if self.voted_for else self.saved_term
+        return {**super().persistent_state(), "term": self.saved_term}
+
+
+class NeverSavesOwnVote(Node):
+    def persistent_state(self) -> Json:
+        vote = None if self.voted_for == self.name else self.voted_for
+        return {**super().persistent_state(), "votedFor": vote}
+
+
 HARMLESS = [
+    (departing.SavesTermLazily, "repaired-log", "lab.unsaved_term"),
+    (departing.CampaignsAsLeader, "timer-resets", "lab.leader_campaigns"),
+    (departing.VotesInOldTerms, "late-requests", "lab.late_request"),
     (departing.ObedientCandidate, "rival-candidates", "lab.candidate"),
     (departing.LiteralStep5, "agreement", "lab.commit_lowered"),
     (AppliesLate, "agreement", "lab.commit_lowered"),
@@ -117,7 +159,7 @@ def test_warning_about_commit_index_asks_for_a_max() -> None:
         ("reset-on-every-request", "denied-votes", "lab.timer_reset", "lab.leader"),
         (HeedsOldLeaders, "timer-resets", "lab.timer_reset", "lab.leader"),
         (AppliesAgain, "agreement", "lab.commit_lowered", "commitIndex within the log"),
-        ("trust-stale-replies+own-names", "earlier-term-replies", "lab.match", "lab.commit"),
+        (TimesOutAsLeader, "first-leader", "lab.leader_campaigns", "lab.stable"),
     ],
 )
 def test_departure_is_the_first_wrong_step_of_the_harm_that_follows(
@@ -132,11 +174,33 @@ def test_departure_is_the_first_wrong_step_of_the_harm_that_follows(
     assert stages.rejudge(program(node), found.failure).failure == found.failure
 
 
+def assert_burst_is_blamed_on_ignored_term(run: stages.Run) -> None:
+    found = Reproduction.of(run.outcome())
+    assert found is not None and found.mistake is not None
+    assert (found.failure.check, found.mistake.name) == ("lab.burst", "step_down")
+
+
+def test_departure_of_a_node_with_a_clock_is_named_although_no_time_passes() -> None:
+    run = stages.Run(clocked.program(RetriesInOldTerm), 1, "search", MANUAL)
+    run.play([{"timeout": "node1"}, {"settle": True}, {"isolate": "node1"}])
+    run.play([{"timeout": "node2"}, {"settle": True}, {"partition": [["node1", "node3"]]}])
+    run.play([{"heartbeat": "node1"}, {"settle": True}])
+    assert_burst_is_blamed_on_ignored_term(run)
+
+
+def test_departure_is_named_although_it_comes_late_in_a_long_wait() -> None:
+    run = stages.Run(program(RetriesInOldTerm), 1, "search", CLUSTER)
+    run.play([{"timeout": "node1"}, {"settle": True}, {"timeout": "node2"}])
+    run.play([{"drop": {"to": "node1"}}, {"delay": {"messages": {"to": "node3"}, "by": 3000}}])
+    run.play([{"crash": "node2"}, {"network": {"latency": [0.01, 0.01]}}, {"advance": 4000}])
+    assert_burst_is_blamed_on_ignored_term(run)
+
+
 @pytest.mark.parametrize(
     ("node", "scene", "check"),
     [
         (StoresNothing, "no-majority", "lab.match"),
-        ("small-quorum", "first-leader", "lab.majority"),
+        ("small-quorum", "first-leader", "Election Safety"),
         ("clear-vote", "rival-candidates", "One vote a term"),
     ],
 )
@@ -144,6 +208,63 @@ def test_harm_is_not_taken_for_a_departure(node: str | type[Node], scene: str, c
     result = stages.play_scene(program(node), SCENES[scene])
     assert result.failure is not None
     assert (result.failure.check, result.warnings) == (check, ())
+
+
+@pytest.mark.parametrize(
+    ("node", "scene", "check"),
+    [
+        ("trust-stale-replies+own-names", "earlier-term-replies", "Leader Completeness"),
+        (RepliesInOldTerms, "late-requests", "Election Safety"),
+        (CountsBothGrants, "late-requests", "Election Safety"),
+        (DatesItsVoteAndVotesTwice, "rival-candidates", "One vote a term"),
+        (SavesTermOnlyWithVote, "repaired-log", "Persisted before answered"),
+        (NeverSavesOwnVote, "stalled-vote", "lab.saved"),
+    ],
+)
+def test_harmful_relative_of_a_departure_fails(
+    node: str | type[Node], scene: str, check: str
+) -> None:
+    failure = stages.run_scene(program(node), SCENES[scene])
+    assert failure is not None
+    assert failure.check == check
+
+
+def test_vote_left_over_from_an_earlier_term_is_not_a_first_vote() -> None:
+    run = stages.Run(program(departing.DatesItsVote), 2, "search", MANUAL)
+    run.play([{"timeout": "node1"}, {"settle": True}, {"timeout": "node3"}])
+    run.play([{"delay": {"messages": {"to": "node2"}, "by": 50}}, {"settle": True}])
+    assert (run.failure, run.observer.state("node2").vote) == (None, "node3")
+
+
+def test_leftover_vote_is_not_used_by_denying_its_candidate() -> None:
+    run = stages.Run(program(departing.DatesItsVote), 2, "search", MANUAL)
+    run.play([{"timeout": "node1"}, {"settle": True}, {"timeout": "node3"}])
+    run.play([{"drop": {"to": "node2"}}, {"settle": True}, {"cut": ["node1", "node3"]}])
+    run.play([{"write": {"key": "x", "value": 1, "to": "node3"}}, {"settle": True}])
+    run.play([{"timeout": "node1"}, {"settle": True}])
+    assert (run.observer.state("node2").term, run.observer.state("node2").vote) == (3, "node1")
+    run.play([{"crash": "node3"}, {"restart": "node3"}, {"timeout": "node3"}, {"settle": True}])
+    assert (run.observer.state("node2").term, run.observer.state("node2").vote) == (3, "node3")
+    assert run.failure is None
+
+
+@pytest.mark.parametrize("own_names", [False, True])
+def test_node_may_lose_a_term_and_a_vote_that_nobody_relies_on(own_names: bool) -> None:
+    subject = lab.InProcessProgram(lambda: departing.SavesTermLazily(own_names=own_names).handle)
+    run = stages.Run(subject, 3, "search", MANUAL)
+    run.play([{"timeout": "node3"}, {"settle": True}])
+    run.play([{"timeout": "node1"}, {"drop": {"from": "node1"}}, {"crash": "node1"}])
+    run.play([{"restart": "node1"}, {"timeout": "node2"}, {"settle": True}])
+    state = run.observer.state("node1")
+    assert (state.term, state.vote) == (2, "node2")
+    assert (run.failure, list(run.warnings)) == (None, ["lab.unsaved_term"])
+
+
+def test_winner_may_wait_for_the_save_of_its_own_vote() -> None:
+    run = stages.Run(program(departing.SavesTermLazily), 3, "search", MANUAL)
+    run.play([{"pause": {"disk": "node1"}}, {"isolate": "node3"}, {"timeout": "node1"}])
+    run.do({"settle": True})
+    assert (run.failure, run.observer.state("node1").role) == (None, "leader")
 
 
 def test_applying_an_entry_that_was_never_committed_fails_at_once() -> None:
@@ -219,3 +340,34 @@ def test_failure_is_fixed_once_only_its_departure_is_left() -> None:
     assert again.verdict == "fixed"
     assert [each.check for each in again.result.warnings] == ["lab.commit_lowered"]
     assert retry(subject, saved, Settings(strict=True)).result.status == "failed"
+
+
+class CampaignsAtOnce(Node):
+    """Starts an election on node1 without waiting for its first timeout."""
+
+    def start(self, event: Json) -> None:
+        super().start(event)
+        if self.name == "node1" and not event["disk"]:
+            self.on_election_timeout()
+
+
+class CampaignsAtOnceAndVotesLate(CampaignsAtOnce, departing.VotesInOldTerms):
+    """Also grants a request from an earlier term."""
+
+
+@pytest.mark.parametrize("first", [[], [{"crash": "node1"}]])
+def test_vote_for_a_node_that_campaigns_at_its_first_start_is_legal(first):
+    run = stages.Run(program(CampaignsAtOnce), 1, "search", MANUAL)
+    run.play([*first, {"settle": True}])
+    assert run.observer.state("node2").vote == "node1"
+    assert run.failure is None, run.failure.text()
+
+
+def test_late_grant_of_a_request_from_the_first_start_is_a_warning():
+    run = stages.Run(program(CampaignsAtOnceAndVotesLate), 1, "search", MANUAL)
+    run.play([{"timeout": "node2"}, {"timeout": "node3"}, {"timeout": "node3"}])
+    run.play([{"deliver": {"from": "node2", "to": "node3"}}])
+    run.play([{"deliver": {"from": "node3", "to": "node2", "reply": True}}])
+    run.play([{"deliver": {"from": "node1", "to": "node2"}}])
+    assert (run.observer.state("node2").term, run.observer.state("node2").vote) == (2, "node1")
+    assert run.failure is None, run.failure.text()

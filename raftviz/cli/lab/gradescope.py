@@ -8,11 +8,10 @@ from __future__ import annotations
 import argparse
 import io
 import json
+import posixpath
 import shlex
 import stat
-import tomllib
-from collections.abc import Iterator
-from pathlib import Path
+from pathlib import Path, PureWindowsPath
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from raftviz.cli.exit_codes import OK
@@ -27,7 +26,6 @@ from raftviz.utils import files
 
 ARCHIVE = "autograder.zip"
 SCRIPTS = Path(__file__).with_name("autograder")
-_PACKAGE = Path(__file__).resolve().parents[2]
 
 
 def register(commands: Subparsers) -> None:
@@ -55,6 +53,8 @@ def register(commands: Subparsers) -> None:
 
 
 def _run(arguments: argparse.Namespace) -> int:
+    from raftviz.server.core.sources import source_files
+
     runner = (SCRIPTS / "run_autograder").read_text("utf-8")
     note = console_text(
         "lab.gradescope.unstarted", output_language(arguments, human_readable=False)
@@ -70,8 +70,8 @@ def _run(arguments: argparse.Namespace) -> int:
         for name, text in scripts.items():
             _add(archive, name, text.encode(), 0o755)
         _add(archive, "unstarted.json", json.dumps({"score": 0, "output": note}).encode())
-        for name, path in _source_files():
-            _add(archive, f"package/{name}", path.read_bytes())
+        for file in source_files():
+            _add(archive, f"package/{file.in_checkout}", file.path.read_bytes())
     files.write_all({output: buffer.getvalue()}, arguments.force)
     lang, stream = diagnostic_language(arguments), files.status_stream(output)
     print(console_text("lab.gradescope.written", lang, path=output), file=stream)
@@ -84,6 +84,9 @@ def _test_arguments(arguments: argparse.Namespace) -> list[str]:
         raise Error(kind="program.none")
     if arguments.mit is not None and arguments.command:
         raise Error(kind="mit.command", where="--mit", word=format_user_value(arguments.command[0]))
+    if arguments.mit is not None and not _is_in_submission(arguments.mit):
+        name = format_user_value(arguments.mit)
+        raise Error(kind="lab.gradescope.path", where="--mit", name=name)
     words = [f"--stage={stage}" for stage in arguments.stage or ()]
     for name in ("seed", "schedules", "lang", "mit"):
         if (value := getattr(arguments, name)) is not None:
@@ -94,18 +97,11 @@ def _test_arguments(arguments: argparse.Namespace) -> list[str]:
     return [*words, "--", *arguments.command] if arguments.command else words
 
 
-def _source_files() -> Iterator[tuple[str, Path]]:
-    """Yield the files from which the package is built, by their paths in a checkout."""
-    from raftviz.server.core.paths import WEB
-
-    project = tomllib.loads((WEB / "pyproject.toml").read_text("utf-8"))
-    web_files = project["tool"]["hatch"]["build"]["targets"]["wheel"]["force-include"]
-    roots = {name: WEB / name for name in web_files}
-    roots |= {f"raftviz/{each.name}": each for each in _PACKAGE.iterdir() if each != WEB}
-    for name, root in sorted(roots.items()):
-        for path in [root, *sorted(root.rglob("*"))]:
-            if path.is_file() and path.parent.name != "__pycache__":
-                yield (name / path.relative_to(root)).as_posix(), path
+def _is_in_submission(path: str) -> bool:
+    """Return whether a path stays inside the submission's folder on Gradescope, which runs Linux."""
+    if not path or "\\" in path or PureWindowsPath(path).anchor:
+        return False
+    return posixpath.normpath(path).partition("/")[0] not in ("..", "~")
 
 
 def _add(archive: ZipFile, name: str, content: bytes, mode: int = 0o644) -> None:

@@ -40,6 +40,9 @@ def load_solution(sources: Sources, lang: str, stream: TextIO) -> Solution:
         print(f"  {each.item:<{width}}  {source}", file=stream)
     if probe.matched:
         print(f"  {console_text('lab.mit.nodes', lang)}", file=stream)
+    for each in probe.inferred:
+        item = printable(hints.describe(each).localize(lang))
+        print(console_text("lab.mit.inferred", lang, item=item), file=stream)
     for note in read_notes(probe.warnings):
         print(printable(note.localize(lang)), file=stream)
     stream.flush()

@@ -24,7 +24,9 @@ from raftviz.errors import Error, format_user_value
 from raftviz.i18n.console import console_text
 from raftviz.lab_runner import failure_file, gradescope, reports, stages
 from raftviz.lab_runner.failure_file import SavedFailure
+from raftviz.lab_runner.go_notes import read_notes
 from raftviz.lab_runner.grading import RUNNING, SHRINKING, STARTING, Settings, Skip, StageResult
+from raftviz.lab_runner.mit import hints
 from raftviz.lab_runner.process import ProcessProgram
 from raftviz.lab_runner.reproduce import Reproduction
 from raftviz.lab_runner.retry import Retry
@@ -56,6 +58,7 @@ class Reporter:
         self._deferred: list[StageResult] = []
         """The failed stages to print at the end, when their order is known."""
         self._assumption: Message | None = None
+        self._labgob_warnings: tuple[Message, ...] = ()
         self._verdict: str | None = None
         self._seed = 1 if arguments.seed is None else arguments.seed
         self._ordered, self._strict = arguments.ordered, arguments.strict
@@ -73,7 +76,7 @@ class Reporter:
             reason = error.localize(self._lang)
             self._print_json(passed=False, error=reason)
             self._write_junit(reason)
-            self._write_gradescope(console_text("lab.gradescope.error", self._lang, error=reason))
+            self._write_gradescope_error(error)
         if kind is KeyboardInterrupt and self._activity:
             self._warn(console_text("lab.interrupted", self._diagnostic_lang, at=self._activity))
 
@@ -97,6 +100,7 @@ class Reporter:
                 stream = sys.stderr if self._machine_readable else sys.stdout
                 solution = solution_from(arguments, stream)
                 self._assumption = solution.sources.language.assumption
+                self._labgob_warnings = tuple(read_notes(solution.probe.warnings))
                 program = solution.program(*timeouts(arguments))
                 settings = replace(settings, is_mit=True, parts=PARTS, skips=skips(solution))
                 settings = replace(settings, doubts=doubts(solution.probe))
@@ -169,6 +173,8 @@ class Reporter:
 
     def _add(self, result: StageResult, settings: Settings) -> None:
         result = replace(result, warnings=self._new_warnings(result), assumption=self._assumption)
+        if not self._results:
+            result.labgob_warnings = self._labgob_warnings
         for line in (*self._skip_lines(result), *reports.warning_lines(result, self._lang)):
             self._print(line, indent=True)
         first = result.stage if result.same_as is None else result.same_as
@@ -261,6 +267,12 @@ class Reporter:
             commands = {n: student_command(self._arguments, n, self._seed) for n in self._expected}
             text = gradescope.results_json(results, self._lang, note, commands=commands)
             files.write(self._arguments.gradescope, text, own=gradescope.is_results)
+
+    def _write_gradescope_error(self, error: Error) -> None:
+        if self._expected:
+            command = student_command(self._arguments, self._expected[0], self._seed)
+            reason = hints.for_submission(error, command).localize(self._lang)
+            self._write_gradescope(console_text("lab.gradescope.error", self._lang, error=reason))
 
     def _write_files(
         self, found: Reproduction, seed: int, schedule: int, paths: dict[str, str]

@@ -57,6 +57,7 @@ class LeaderRules:
             if not self._claims(peer, step, index):
                 sent = self._replies[step.node, peer]["term"]
                 key = "match_index.stale" if sent < state.term else "match_index"
+                key = "match_index.kept" if step.wins_election else key
                 return mistake(key, event, other=peer, index=index, term=state.term, sent=sent)
         return None
 

@@ -19,6 +19,19 @@ def needed(probe: Probe) -> list[Finding]:
     return [each for each in probe.missing if each.item in ESSENTIAL or not early]
 
 
+def describe(missing: Finding) -> Part:
+    """Name an item that was not found, with the reason."""
+    facts = {"item": _name(missing), "source": missing.source, "detail": missing.detail}
+    return Part(f"mit.missing.{missing.reason}", **facts)
+
+
+def _name(missing: Finding) -> str | Part:
+    """Name an item. A log that was confirmed before the first snapshot is missing only after it."""
+    if missing.after_snapshot:
+        return Part("mit.missing.after_snapshot", item=missing.item)
+    return missing.item
+
+
 def ask_for_hints(probe: Probe, folder: Path) -> Error | None:
     """Create the hint file if it is needed, and return the message that says how to fill it in.
 
@@ -32,17 +45,22 @@ def ask_for_hints(probe: Probe, folder: Path) -> Error | None:
     if channels := [each.source for each in missing if each.reason == "channel"]:
         return Error(kind="mit.channels", fields=channels)
     path = folder / HINT_FILE
-    items = [
-        Part(f"mit.missing.{each.reason}", item=each.item, source=each.source, detail=each.detail)
-        for each in missing
-    ]
+    items = [describe(each) for each in missing]
     try:
         with path.open("x", encoding="utf-8") as file:
             file.write(probe.hints)
         kind = "mit.hints.created"
     except OSError:
         if all(each.reason == "unfilled" for each in missing):
-            names = [each.item for each in missing]
+            names = [_name(each) for each in missing]
             return Error(kind="mit.hints.unfilled", items=names, path=str(path))
         kind = "mit.hints.shown"
     return Error(kind=kind, items=items, path=str(path), text=probe.hints.rstrip())
+
+
+def for_submission(error: Error, command: str) -> Error:
+    """Reword a request for hints for a student who cannot reach the grader's copy of the file."""
+    if not (error.kind or "").startswith("mit.hints."):
+        return error
+    items = error.params["items"]
+    return Error(kind="mit.hints.submit", items=items, file=HINT_FILE, command=command)

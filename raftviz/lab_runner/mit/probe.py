@@ -53,6 +53,8 @@ class Probe:
     """The line at which the solution panicked."""
     warnings: tuple[str, ...] = ()
     """The lines in which labgob has warned."""
+    inferred: tuple[Finding, ...] = ()
+    """The items that were not found, but whose true values the driver knows."""
 
 
 def probe(executable: Path) -> Probe:
@@ -110,4 +112,5 @@ def _parse(path: Path, text: bytes) -> Probe:
         match.get("stall", ""),
         match.get("place", ""),
         warnings=tuple(report.get("warnings") or ()),
+        inferred=tuple(Finding(**each) for each in match.get("inferred") or ()),
     )

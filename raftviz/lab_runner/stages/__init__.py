@@ -23,6 +23,7 @@ from raftviz.lab_runner.stages import (
     wire,
 )
 from raftviz.lab_runner.stages.failure import Failure, distinct, finding
+from raftviz.lab_runner.stages.grave import HARM
 from raftviz.lab_runner.stages.recovery import recover
 from raftviz.lab_runner.stages.run import FAULT, PROPERTIES, Inapplicable, Result, Run
 from raftviz.lab_runner.stages.scale import Scale, measure
@@ -76,20 +77,32 @@ def play_scene(
     *,
     strict: bool = False,
 ) -> Result:
-    """Play a scene on a program until it ends or a check fails, and its sequel after a warning.
+    """Play a scene on a program until it ends or a check fails, and its sequels if harm may follow.
 
     The result is `Inapplicable` if a program with a clock does not get to the end, or if it differs
     in a repeat.
     """
     result = _play(program, scene, seed, ordered, strict)
-    if scene.sequel is None or result.failure or not result.warnings:
-        return result
-    sequel = _play(program, replace(scene, play=scene.sequel), seed, ordered, strict)
-    return (
-        sequel.with_warnings(result.warnings)
-        if sequel.failure
-        else result.with_warnings(sequel.warnings)
-    )
+    for play in scene.sequels:
+        if strict or not _may_lead_to_harm(result):
+            break
+        sequel = _play(program, replace(scene, play=play), seed, ordered, strict)
+        if sequel.failure and (result.failure is None or _shows_harm(sequel.failure)):
+            result = sequel.with_warnings(result.warnings)
+        elif result.failure is None:
+            result = result.with_warnings(sequel.warnings)
+    return result
+
+
+def _may_lead_to_harm(result: Result) -> bool:
+    """Return whether a result has only warnings, or a grave mistake whose harm has not shown."""
+    if result.failure is None:
+        return bool(result.warnings)
+    return result.failure.mistake_key in HARM and not _shows_harm(result.failure)
+
+
+def _shows_harm(failure: Failure) -> bool:
+    return failure.check in HARM.get(str(failure.mistake_key), ())
 
 
 def _play(program: lab.Program, scene: Scene, seed: int, ordered: bool, strict: bool) -> Result:
@@ -177,7 +190,7 @@ def _compare_with_repeat(run: Run, processes: str) -> bool:
     A difference is also a finding, unless the program has a clock.
     """
     tree = run.simulation.tree
-    if run.finding or tree.program is None:
+    if run.failure or tree.program is None:
         return True
     if processes == "fresh":
         tree.program.reset()

@@ -47,6 +47,8 @@ class ClockRules:
         self._streaks: dict[str, _Streak] = {}
         self._rejected: dict[tuple[str, int], int] = {}
         """The time of the first prompt reply from a later term, by leader and term."""
+        self._ignored: dict[int, Finding] = {}
+        """The findings for replies from a later term that a leader may yet heed, by step."""
 
     def begin_command(self, name: str) -> None:
         """Note the command whose steps follow. One that moves or stops a clock voids all times."""
@@ -63,6 +65,8 @@ class ClockRules:
         for found in findings:
             if found.check != "lab.step_down" or (is_timed and self._keeps_leading(step)):
                 yield found
+            elif first := self._retried_rejection(step, found):
+                yield first
         if not is_timed:
             return
         if step.starts_election and step.input.kind == ev.TIMER_FIRED:
@@ -80,6 +84,15 @@ class ClockRules:
             return False
         first_us = self._rejected.setdefault((step.node, step.before.term), now)
         return sent_us - first_us >= self._shortest_us / 2
+
+    def _retried_rejection(self, step: Step, found: Finding) -> Finding | None:
+        """Return the earlier finding if a leader retried on a later term, and ignores it again.
+
+        The retry shows that the leader read the first reply, so this rule needs no times.
+        """
+        assert step.origin and step.origin.origin
+        self._ignored[step.seq] = found
+        return self._ignored.get(step.origin.origin.seq)
 
     def _missing_reset(self, step: Step) -> Finding | None:
         """Check that a follower does not campaign right after it has heard from its leader."""

@@ -9,10 +9,9 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
-from typing import Any, cast
+from typing import Any
 
 from raftviz.engine.core.events import CheckResult, Event
-from raftviz.errors import Error
 from raftviz.i18n.narration import Sentence, sentence
 from raftviz.lab_runner.stages.failure import Finding, finding
 from raftviz.lab_runner.stages.steps import CANDIDATE, Observer, Step
@@ -32,6 +31,12 @@ WARNINGS = {
 }
 """The catalog key of the warning for each finding that is never harm in itself."""
 
+ROLE_WARNINGS = {
+    ("role.follower", "role.leader"): "warning.role",
+    ("role.leader", "role.candidate"): "warning.leader_campaigns",
+}
+"""The same for each change of role that Figure 4 lacks."""
+
 
 def is_departure(event: Event) -> bool:
     """Return whether an event is the violation of a property that is never harm in itself."""
@@ -47,32 +52,51 @@ class Departures:
         self._lowered_from: dict[str, int] = defaultdict(int)
         """The highest commitIndex that each node has given up."""
         self._campaigns: set[tuple[str, int]] = set()
+        self._wins: set[tuple[str, int]] = set()
         self._unused: dict[tuple[str, int], set[str]] = defaultdict(set)
         """The names that were in a node's votedFor in a term without being a vote."""
         self._named: dict[tuple[str, int], dict[str, None]] = {}
         """All names that were in a node's votedFor in a term, if there were several."""
+        self._not_pre_votes: set[tuple[str, int]] = set()
+        """The terms in which a node's unused vote for itself is a leftover, or was lost in a crash."""
+        self._late_grants: set[int] = set()
+        """The last events of the steps that voted for the sender of a message from an earlier term."""
         self._last_use = 0
 
-    def observe(self, step: Step, findings: Iterable[Finding]) -> None:
-        """Record whether a step, which has these `findings`, uses the node's votedFor as a vote."""
-        node, term, vote, sender = step.node, step.after.term, step.after.vote, step.origin
+    def observe(self, step: Step) -> None:
+        """Record whether a step uses the node's votedFor as a vote."""
+        node, term, vote = step.node, step.after.term, step.after.vote
         key = (node, term)
         if step.input.kind == ev.RESTARTED:
             self._named.pop(key, None)  # A vote may not have left the node before the crash.
+            self._forget_unsaved_campaigns(step)
+        if _votes_on_earlier_request(step):
+            self._late_grants.add(step.seq)
+        if step.wins_election:
+            self._wins.add(key)
         if step.starts_election or step.wins_election:
             self._campaigns.add(key)
             self._use(key, node, step.seq)
-        elif vote == node:
-            if key not in self._campaigns:
+        elif vote and _grants_request(step):
+            self._use(key, vote, step.seq)
+        elif vote and vote == step.before.vote and term > step.before.term:
+            if step.input.kind != ev.RESTARTED:
+                self._unused[key].add(vote)
+                self._not_pre_votes.add(key)
+        elif vote == node and key not in self._campaigns:
+            self._unused[key].add(node)
+
+    def _forget_unsaved_campaigns(self, step: Step) -> None:
+        """Void a restarted node's votes for itself that it neither saved nor won with."""
+        state = step.after
+        for key in self._campaigns - self._wins:
+            node, term = key
+            if node == step.node and (
+                term > state.term or (term, None) == (state.term, state.vote)
+            ):
+                self._campaigns.remove(key)
                 self._unused[key].add(node)
-        elif vote and any(_key(each) == "stage.vote.kept" for each in findings):
-            self._unused[key].add(vote)
-        elif sender and (sender.node, sender.after.role, sender.after.term) == (
-            vote,
-            CANDIDATE,
-            term,
-        ):
-            self._use(key, sender.node, step.seq)
+                self._not_pre_votes.add(key)
 
     def _use(self, key: tuple[str, int], candidate: str, seq: int) -> None:
         if candidate in self._unused.get(key, ()):
@@ -93,9 +117,10 @@ class Departures:
 
     def _reconsider(self, found: Finding) -> Finding | None:
         """Return a finding as a failure or as a warning, or None if an earlier warning covers it."""
-        if isinstance(found.sentence, Error):
+        key = found.key
+        if key is None or found.is_warning:
             return found
-        key, facts = found.sentence.key, cast("Mapping[str, Any]", found.sentence.params)
+        facts = found.facts
         if key == "broken.commit.fell":
             node = facts["node"]
             self._lowered_from[node] = max(self._lowered_from[node], facts["index"])
@@ -105,8 +130,11 @@ class Departures:
             return self._reconsider_vote(found, facts)
         if key == "stage.saved.vote" and self._has_saved_itself(facts["other"], facts["term"]):
             return _warning("warning.unused_vote", found, {**facts, "node": facts["other"]})
-        if key == "broken.role" and _is_follower_to_leader(facts):
-            return _warning("warning.role", found, facts)
+        if key == "stage.vote.stale" and found.seq in self._late_grants:
+            return _warning("warning.late_request", found, facts)
+        if key == "broken.role":
+            warning = ROLE_WARNINGS.get((facts["role"].key, facts["into"].key))
+            return _warning(warning, found, facts) if warning else found
         return _warning(WARNINGS[key], found, facts) if key in WARNINGS else found
 
     def _has_saved_itself(self, voter: str, term: int) -> bool:
@@ -123,7 +151,7 @@ class Departures:
         for failure in self._second_vote(key, found.seq):
             del self._named[key]
             return failure
-        is_own = node in names and node in self._unused[key]
+        is_own = node in names and node in self._unused[key] and key not in self._not_pre_votes
         return _warning("warning.unused_vote", found, facts) if is_own else None
 
     def _second_vote(self, key: tuple[str, int], seq: int) -> Iterator[Finding]:
@@ -134,12 +162,25 @@ class Departures:
             yield Finding(ONE_VOTE_PER_TERM.name, text, seq)
 
 
-def _key(found: Finding) -> str | None:
-    return None if isinstance(found.sentence, Error) else found.sentence.key
+def _votes_on_earlier_request(step: Step) -> bool:
+    """Return whether votedFor names the sender of the step's message, which is from an earlier term."""
+    if step.input.kind != ev.MESSAGE_DELIVERED or step.input.data["from"] != step.after.vote:
+        return False
+    # A message without a step was sent as the cluster started, so in the first term at most.
+    sent_in = step.origin.after.term if step.origin else 1
+    return sent_in < step.after.term
 
 
-def _is_follower_to_leader(facts: Mapping[str, Any]) -> bool:
-    return (facts["role"].key, facts["into"].key) == ("role.follower", "role.leader")
+def _grants_request(step: Step) -> bool:
+    """Return whether a step may grant the vote request of the candidate that votedFor names."""
+    sender, state = step.origin, step.after
+    if sender is None or step.denied_vote or step.input.data["reply"]:
+        return False
+    return (sender.node, sender.after.role, sender.after.term) == (
+        state.vote,
+        CANDIDATE,
+        state.term,
+    )
 
 
 def _warning(key: str, found: Finding, facts: Mapping[str, Any]) -> Finding:

@@ -15,6 +15,15 @@ def first_leader(d: Director) -> None:
     d.idle(4)
 
 
+def lone_candidate(d: Director) -> None:
+    """Let a node that is cut off campaign in the same term as a node that has a majority."""
+    a, b, _ = d.nodes
+    d.do(isolate=a)
+    d.do(timeout=a)
+    d.do(timeout=b)
+    d.leader()
+
+
 def lost_leader(d: Director) -> None:
     """Cut off the leader and bring it back, twice."""
     for _ in range(2):
@@ -134,6 +143,53 @@ def late_requests(d: Director) -> None:
     d.leader()
 
 
+def _win_term(d: Director, rival: str, term: int) -> None:
+    """Make a node a candidate for `term`, and let it win among the nodes that it reaches."""
+    while d.state(rival).term < term:
+        d.do(drop={"from": rival})
+        d.campaign(rival)
+    d.do(settle=True)
+    d.leader()
+
+
+def late_request_of_loser(d: Director) -> None:
+    """Deliver a loser's request to a voter that has since entered a new term without voting."""
+    a, backer, winner, successor, voter = d.nodes
+    request = {"from": a, "to": voter}
+    d.campaign(a)
+    d.do(delay={"messages": {"from": a}, "by": d.forever})
+    d.do(deliver={"from": a, "to": backer})
+    d.do(deliver={"from": backer, "to": a})
+    for other in (backer, winner, successor):
+        d.do(cut=[a, other])
+    d.do(pause=a)
+    d.require(d.elect(winner, []))
+    d.campaign(successor)
+    d.do(drop={"from": successor, "to": voter})
+    d.require(d.step_until(lambda: d.state(voter).term == d.state(successor).term))
+    d.do(resume=a)
+    d.do(deliver=request)
+    d.do(deliver={"from": voter, "to": a})
+    d.do(heal=True)
+    d.leader()
+
+
+def late_and_fresh_request(d: Director) -> None:
+    """Deliver a candidate's requests from two terms to its only voter, the later one first."""
+    a, voter, *rest = d.nodes
+    request = {"from": a, "to": voter}
+    d.campaign(a)
+    d.do(delay={"messages": request, "by": d.forever})
+    for other in rest:
+        d.do(drop={"from": a, "to": other})
+    d.campaign(a)
+    d.do(partition=[[a, voter], rest])
+    d.step_until(lambda: d.state(voter).term == d.state(a).term)
+    d.do(deliver=request)
+    d.do(settle=True)
+    _win_term(d, rest[0], d.state(a).term)
+
+
 def _hold_votes(d: Director, candidate: str) -> None:
     d.campaign(candidate)
     d.do(deliver={"from": candidate})
@@ -148,6 +204,17 @@ def late_votes(d: Director) -> None:
     d.do(drop={"from": a})
     d.do(settle=True)
     d.leader()
+
+
+def late_votes_and_rival(d: Director) -> None:
+    """Do the same, and let a voter win that next election."""
+    a, rival, _ = d.nodes
+    _hold_votes(d, a)
+    d.campaign(a)
+    d.do(drop={"from": a})
+    d.do(deliver={"to": a})
+    d.do(isolate=a)
+    _win_term(d, rival, d.state(a).term)
 
 
 def late_and_fresh_vote(d: Director) -> None:
@@ -178,8 +245,11 @@ def votes_after_defeat(d: Director) -> None:
     d.leader()
 
 
-def duplicated_votes(d: Director) -> None:
-    """Deliver a single vote several times to a candidate that needs two."""
+def duplicated_votes(d: Director, *, has_rival: bool = False) -> None:
+    """Deliver a single vote several times to a candidate that needs two.
+
+    With `has_rival`, the other nodes then elect a leader for the same term.
+    """
     a, b, *rest = d.nodes
     d.campaign(a)
     d.do(partition=[[a, b], rest])
@@ -187,6 +257,8 @@ def duplicated_votes(d: Director) -> None:
     d.do(deliver={"to": b})
     d.do(duplicate={"from": b})
     d.do(settle=True)
+    if has_rival:
+        _win_term(d, rest[0], d.state(a).term)
     d.do(heal=True)
     d.leader()
 
@@ -210,17 +282,29 @@ def timer_resets(d: Director, *, alone: bool = False) -> None:
 
 
 SCENES = (
-    Scene(1, "first-leader", 3, first_leader),
+    Scene(1, "first-leader", 3, first_leader, sequels=(lone_candidate, split_vote)),
     Scene(1, "lost-leader", 3, lost_leader),
-    Scene(1, "deposed-leader", 3, deposed_leader, sequel=deposed_leader_alone),
+    Scene(1, "deposed-leader", 3, deposed_leader, sequels=(deposed_leader_alone,)),
     Scene(1, "minority", 5, minority),
     Scene(1, "split-vote", 3, split_vote, jitter=False),
     Scene(1, "rival-candidates", 3, rival_candidates),
-    Scene(1, "denied-votes", 3, denied_votes, sequel=endless_denied_votes),
-    Scene(1, "late-requests", 5, late_requests),
-    Scene(1, "late-votes", 3, late_votes),
+    Scene(1, "denied-votes", 3, denied_votes, sequels=(endless_denied_votes,)),
+    Scene(
+        1,
+        "late-requests",
+        5,
+        late_requests,
+        sequels=(late_request_of_loser, late_and_fresh_request),
+    ),
+    Scene(1, "late-votes", 3, late_votes, sequels=(late_votes_and_rival,)),
     Scene(1, "late-and-fresh-vote", 5, late_and_fresh_vote),
     Scene(1, "votes-after-defeat", 3, votes_after_defeat),
-    Scene(1, "duplicated-votes", 5, duplicated_votes),
-    Scene(1, "timer-resets", 3, timer_resets, sequel=partial(timer_resets, alone=True)),
+    Scene(
+        1,
+        "duplicated-votes",
+        5,
+        duplicated_votes,
+        sequels=(partial(duplicated_votes, has_rival=True),),
+    ),
+    Scene(1, "timer-resets", 3, timer_resets, sequels=(partial(timer_resets, alone=True),)),
 )

@@ -41,6 +41,16 @@ class Finding:
     """An earlier event, if this finding is the cause of any violation from there on."""
     is_warning: bool = field(default=False, kw_only=True)
 
+    @property
+    def key(self) -> str | None:
+        """The catalog key of the sentence, or None for a fault of the program."""
+        return None if isinstance(self.sentence, Error) else self.sentence.key
+
+    @property
+    def facts(self) -> Mapping[str, Any]:
+        """The values of the sentence's placeholders."""
+        return self.sentence.params
+
 
 def finding(key: str, seq: int, explains_from: int | None = None, /, **params: object) -> Finding:
     """Return a finding for the catalog key `stage.RULE` or `stage.RULE.case`."""
@@ -67,7 +77,14 @@ class Failure:
     strict: bool = field(default=False, kw_only=True)
     """Whether a departure from Figure 2 counted as a failure without any harm."""
     departure: Finding | None = field(default=None, kw_only=True)
-    """The first warning on the way to this failure."""
+    """The grave mistake whose harm this failure is, or else the first warning on the way to it."""
+
+    @property
+    def mistake_key(self) -> str | None:
+        """The catalog key of the grave mistake that led to this failure, or else of the failure."""
+        grave = self.departure if self.departure and not self.departure.is_warning else None
+        sentence = grave.sentence if grave else self.sentence
+        return None if isinstance(sentence, Error) else sentence.key
 
     def text(self, lang: str = DEFAULT_LANGUAGE) -> str:
         """Return the sentence that says what happened, without a capital or a final period."""

@@ -152,7 +152,7 @@ class Progress:
             self.disturb(now)  # A delayed message may depose a leader.
         elif request := step.input.data_if(ev.CLIENT_REQUEST):
             self._record_request(step, request, self._calm_since)
-        elif step.resigns:
+        elif step.resigns or (step.starts_election and step.before.role == LEADER):
             yield from self._check_resignation(step, self._calm_since)
         elif step.starts_election:
             yield from self._check_election(step, self._calm_since)
@@ -188,7 +188,7 @@ class Progress:
         )
 
     def _check_resignation(self, step: Step, calm_since: int) -> Iterator[Finding]:
-        """Check that a leader that reaches a majority does not step down within its term."""
+        """Check that a leader that reaches a majority does not step down of its own accord."""
         settled = step.input.time - calm_since >= self._settling_us
         term, group = step.before.term, self.majority()
         others = [self._observer.state(node).term for node in group if node != step.node]

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from raftviz.lab_runner.stages.scene import Director, Scene
 
 
@@ -124,8 +126,11 @@ def late_append_entries(d: Director) -> None:
     d.replicate()
 
 
-def late_replies(d: Director) -> None:
-    """Deliver the acknowledgment of one entry after the leader has appended another."""
+def late_replies(d: Director, *, loses_leader: bool = False) -> None:
+    """Deliver the acknowledgment of one entry after the leader has appended another.
+
+    With `loses_leader`, the other nodes then elect a successor.
+    """
     leader = d.leader()
     follower, absent = d.others(leader)
     d.do(isolate=absent)
@@ -133,31 +138,33 @@ def late_replies(d: Director) -> None:
     d.do(cut={"from": leader, "to": follower})
     d.write(leader)
     d.do(settle=True)
+    if loses_leader:
+        d.do(partition=[[follower, absent]])
+        d.leader()
     d.do(heal=True)
     d.replicate()
 
 
-def _hold_acknowledgments(d: Director, leader: str, follower: str) -> None:
-    """Give a follower two entries, and keep its acknowledgment of the last one in flight."""
+def _hold_acknowledgments(d: Director, leader: str, follower: str, entries: int) -> None:
+    """Give a follower some entries, and keep its acknowledgment of the last one in flight."""
     link = {"from": follower, "to": leader}
     d.do(link={**link, "latency": [d.forever, d.forever]})
-    d.write(leader)
-    d.write(leader)
+    for _ in range(entries):
+        d.write(leader)
     for _ in d.state(leader).log:
         if d.wait(lambda: d.state(follower).log == d.state(leader).log, d.scale.longest / 4):
             break
         d.do(deliver=link)  # This leader waits for one acknowledgment before it sends more.
 
 
-def earlier_term_replies(d: Director) -> None:
-    """Deliver acknowledgments from a leader's earlier term, for entries that it has since lost."""
-    first = d.leader()
-    slow, *rest = d.others(first)
-    d.do(partition=[[first, slow], rest])
-    _hold_acknowledgments(d, first, slow)
+def _overwrite_and_reelect(d: Director, first: str, slow: str) -> list[str]:
+    """Let a successor overwrite the entries that `first` shares only with `slow`, and reelect `first`.
+
+    Return the two nodes that have followed both leaders.
+    """
     second = d.leader()
     voters = d.others(first, slow, second)
-    d.do(partition=[[first, *rest]])
+    d.do(partition=[d.others(slow)])
     term = d.state(second).term
     if term not in d.state(second).log:
         d.write(second)  # Without a no-op entry, nothing else would replace the lost entries.
@@ -170,18 +177,61 @@ def earlier_term_replies(d: Director) -> None:
         d.do(cut=voters)
         d.wait(lambda: d.is_leader(first), 4 * d.scale.longest, closely=True)
     d.require(d.is_leader(first))
+    return voters
+
+
+def earlier_term_replies(
+    d: Director, *, loses_leader: bool = False, past_no_op: bool = False
+) -> None:
+    """Deliver acknowledgments from a leader's earlier term, for entries that it has since lost.
+
+    With `loses_leader`, the nodes without the leader's new entry then elect a successor.
+    With `past_no_op`, that entry follows the leader's no-op, which may have reached every node.
+    """
+    first = d.leader()
+    slow, *rest = d.others(first)
+    d.do(partition=[[first, slow], rest])
+    _hold_acknowledgments(d, first, slow, 4 if past_no_op else 2)
+    voters = _overwrite_and_reelect(d, first, slow)
     d.do(partition=[[first, slow, voters[0]]])
-    if d.state(first).term not in d.state(first).log:
+    if past_no_op or d.state(first).term not in d.state(first).log:
         sent = d.in_flight(first, voters[0])
         d.write(first)
         if d.in_flight(first, voters[0]) == sent:
             # This leader sends entries only with heartbeats.
             d.wait(lambda: d.state(voters[0]).log == d.state(first).log, d.scale.longest)
+    if loses_leader:
+        d.do(cut={"from": first, "to": slow})
+    if past_no_op:
+        index = len(d.state(first).log)
+        d.wait(lambda: d.state(first).match.get(voters[0], index) >= index, d.scale.shortest)
     d.do(settle=True)
+    if loses_leader:
+        d.do(link={"from": slow, "to": first, "latency": "usual"})
+        d.do(partition=[d.others(first, voters[0])])
+        d.leader()
+
+
+def reelected_leader(d: Director) -> None:
+    """Reelect a leader whose acknowledged entries were overwritten, and leave it one follower.
+
+    A matchIndex from its first term would complete a majority for its new entry.
+    """
+    first = d.leader()
+    slow, *rest = d.others(first)
+    d.do(partition=[[first, slow], rest])
+    for _ in range(4):
+        d.write(first)
+    d.require(d.wait(lambda: d.state(slow).log == d.state(first).log, d.scale.longest))
+    follower, _ = _overwrite_and_reelect(d, first, slow)
+    d.do(partition=[[first, follower], d.others(first, follower)])
+    d.write(first)  # A no-op entry may have reached every node already.
+    d.idle(1)
+    d.leader()
 
 
 SCENES = (
-    Scene(2, "agreement", 3, agreement),
+    Scene(2, "agreement", 3, agreement, sequels=(conflicting_logs,)),
     Scene(2, "no-majority", 5, no_majority),
     Scene(2, "rejoining", 3, rejoining),
     Scene(2, "outdated-candidate", 3, outdated_candidate),
@@ -189,7 +239,17 @@ SCENES = (
     Scene(2, "longer-log", 3, longer_log),
     Scene(2, "checked-heartbeats", 3, checked_heartbeats),
     Scene(2, "late-append-entries", 3, late_append_entries),
-    Scene(2, "late-replies", 3, late_replies),
-    Scene(2, "earlier-term-replies", 5, earlier_term_replies),
+    Scene(2, "late-replies", 3, late_replies, sequels=(partial(late_replies, loses_leader=True),)),
+    Scene(
+        2,
+        "earlier-term-replies",
+        5,
+        earlier_term_replies,
+        sequels=(
+            partial(earlier_term_replies, loses_leader=True),
+            partial(earlier_term_replies, loses_leader=True, past_no_op=True),
+        ),
+    ),
     Scene(2, "partly-matching-log", 3, partly_matching_log),
+    Scene(2, "reelected-leader", 5, reelected_leader),
 )

@@ -47,6 +47,13 @@ class Rules:
         if step.sent:
             self._sent_in_term[node] = after.term
 
+    def record_start(self) -> None:
+        """Record the nodes that campaign as soon as the cluster starts, which is not a step."""
+        for node in self._observer.nodes:
+            state = self._observer.state(node)
+            if state.role != FOLLOWER:
+                self._voters.setdefault((state.term, node), set()).add(node)
+
     @property
     def _quorum(self) -> int:
         return len(self._observer.nodes) // 2 + 1

@@ -18,6 +18,8 @@ from raftviz.i18n.narration import Sentence
 from raftviz.lab_runner.stages.clock_rules import ClockRules
 from raftviz.lab_runner.stages.departures import Departures
 from raftviz.lab_runner.stages.failure import Failure, Finding, Message, distinct, finding
+from raftviz.lab_runner.stages.grave import is_grave, is_harm_of
+from raftviz.lab_runner.stages.lazy_saves import LazySaves
 from raftviz.lab_runner.stages.progress import CLIENTS, HARMLESS_COMMANDS, Progress
 from raftviz.lab_runner.stages.rules import Rules
 from raftviz.lab_runner.stages.scale import ELECTION, Scale
@@ -100,7 +102,8 @@ class Run:
     """A simulation of a program that records its commands and stops at the first failed check.
 
     With `partial`, the program may omit what the stage needs, such as `log` or `save`. With
-    `strict`, a departure from Figure 2 is a failure even if it does no harm.
+    `strict`, a departure from Figure 2 is a failure even if it does no harm. Without it, the run
+    continues after a grave mistake, which fails it in any case.
     """
 
     def __init__(
@@ -118,13 +121,19 @@ class Run:
         self.warnings: dict[str, Failure] = {}
         """The first departure from each rule, by check."""
         self._first_warning: Finding | None = None
+        self._grave: Finding | None = None
+        self._grave_commands = 0
+        """The number of commands up to the grave mistake."""
         self.simulation = sim = lab.simulate(source, **cluster)
         self.commands: list[Command] = []
         self.observer = Observer()
         self._budget = MAX_BURST
+        self._burst_start = 0
+        """The last event at which the budget was full."""
         self._history = ClientHistory()
         self._rules = Rules(stage, self.observer)
         self._departures = None if strict else Departures(self.observer)
+        self._lazy_saves = None if strict else LazySaves(self.observer)
         scale, latency = Scale.of(sim.view()), sim.timing["latency"][1]
         self.has_clock = sim.has_clock
         self.progress = Progress(
@@ -136,14 +145,24 @@ class Run:
         timely = sim.timers == "auto" and latency <= MAX_LATENCY_SHARE * scale.shortest
         self._needs_progress = stage > 0 and timely
         self.finding = self._check(list(sim.event_log)) or self._check_start()
+        self._rules.record_start()
 
     @property
     def failure(self) -> Failure | None:
         """The failed check with its reproduction, or None."""
-        found = self.finding
-        if found is None:
+        if grave := self._grave_without_harm:
+            commands = tuple(self.commands[: self._grave_commands])
+            failure = self._with_commands(grave)
+            return replace(failure, commands=commands, departure=self._first_warning)
+        if self.finding is None:
             return None
-        return replace(self._with_commands(found), departure=self._first_warning)
+        departure = self._grave or self._first_warning
+        return replace(self._with_commands(self.finding), departure=departure)
+
+    @property
+    def _grave_without_harm(self) -> Finding | None:
+        has_harm = self._grave and self.finding and is_harm_of(self.finding, self._grave)
+        return None if has_harm else self._grave
 
     def _with_commands(self, found: Finding) -> Failure:
         reproduction = (self.cluster, tuple(self.commands), found.seq, self.partial)
@@ -185,21 +204,24 @@ class Run:
 
     def result(self) -> Result:
         """Return the outcome. A failure is replayed from the tree with each wait as one command."""
-        commands = _merge_waits(self.commands)
-        if self.finding is None or len(commands) == len(self.commands):
-            return self.outcome()
-        tree = self.simulation.tree
-        replay = Run(tree, self.stage, self.scene, self.cluster, self.partial, strict=self.strict)
-        replay.play(commands)
-        # A difference between two runs cannot show in a replay.
-        replay.finding = replay.finding or replace(
-            self.finding, seq=len(replay.simulation.event_log)
-        )
-        return replay.outcome()
+        failure = self.failure
+        return self._outcome_of(_merge_waits(failure.commands)) if failure else self.outcome()
 
     def outcome(self) -> Result:
-        """Return the outcome with the commands exactly as they were run."""
-        return Result(self.failure, self.simulation).with_warnings(self.warnings.values())
+        """Return the outcome with the commands exactly as they were run, up to the failure."""
+        failure = self.failure
+        return self._outcome_of(failure.commands if failure else self.commands)
+
+    def _outcome_of(self, commands: Sequence[Command]) -> Result:
+        """Return the outcome of the run's commands, or of a shorter list that fails in the same way."""
+        run, found = self, self._grave_without_harm or self.finding
+        if found and len(commands) < len(self.commands):
+            tree = self.simulation.tree
+            run = Run(tree, self.stage, self.scene, self.cluster, self.partial, strict=self.strict)
+            run.play(commands)
+            if run.failure is None:  # A difference between two runs cannot show in a replay.
+                run.finding = replace(found, seq=len(run.simulation.event_log))
+        return Result(run.failure, run.simulation).with_warnings(run.warnings.values())
 
     def _execute(self, command: Command) -> tuple[list[Event], bool]:
         """Return a command's events, and whether it was cut short because it would never end."""
@@ -214,8 +236,9 @@ class Run:
             endless = not any(link["duplicate"] for link in self.observer.view["links"].values())
         finally:
             sim.on_event = None
-        self._budget = budget
-        stop = len(sim.event_log) + BURST_EVENTS_SHOWN
+        # A long wait may precede the burst, whose first steps hold its cause.
+        stop = max(len(sim.event_log), self._burst_start) + BURST_EVENTS_SHOWN
+        self._budget, self._burst_start = budget, 0
         return sim.do(command, stop) if endless else [], endless
 
     def _violates_linearizability(self, events: Sequence[Event]) -> bool:
@@ -246,15 +269,28 @@ class Run:
 
     def _check(self, events: Sequence[Event]) -> Finding | None:
         """Return the earliest failure among the events of one command, and keep the warnings."""
-        findings = [*self._check_events(events), *self._check_steps(events)]
-        if self._departures is None:
-            return self._first(findings)
-        failures, warnings = self._departures.sort(findings)
-        for each in warnings:
+        violations, broken = list(self._check_events(events)), list(self._check_steps(events))
+        if self._departures is None or self._lazy_saves is None:
+            return self._first(violations + broken)
+        if durability.PERSISTED_BEFORE_ANSWERED.name in PROPERTIES[self.stage]:
+            violations = self._lazy_saves.review_violations(self.simulation.event_log, violations)
+        failures, warnings = self._departures.sort(violations + broken)
+        for each in () if self._grave else warnings:
             if each.check not in self.warnings and not any(_supersedes(f, each) for f in failures):
                 self.warnings[each.check] = self._with_commands(each)
                 self._first_warning = self._first_warning or each
-        return self._first(failures)
+        return self._first_final(failures)
+
+    def _first_final(self, failures: Sequence[Finding]) -> Finding | None:
+        """Return the failure that ends the run, if any, and keep the first grave mistake."""
+        if self._grave is None:
+            first = self._first(failures)
+            if first is None or not is_grave(first):
+                return first
+            self._grave, self._grave_commands = first, len(self.commands)
+        harm = self._first(each for each in failures if is_harm_of(each, self._grave))
+        # Lesser violations are to be expected on the way, but a failed program cannot continue.
+        return harm or self._first(each for each in failures if each.check == FAULT)
 
     def _check_events(self, events: Sequence[Event]) -> Iterator[Finding]:
         for event in events:
@@ -268,8 +304,9 @@ class Run:
     def _check_steps(self, events: Sequence[Event]) -> Iterator[Finding]:
         for step in self.observer.steps(events):
             broken = list(self._rules.check(step))
-            if self._departures:
-                self._departures.observe(step, broken)
+            if self._departures and self._lazy_saves:
+                self._departures.observe(step)
+                broken = list(self._lazy_saves.review_step(step, broken))
             yield from self._clock_rules.check(step, broken) if self._clock_rules else broken
             found = list(self.progress.check_step(step))
             if self._needs_progress:
@@ -287,6 +324,8 @@ class Run:
     def _count_messages(self, event: Event) -> None:
         if event.kind in (ev.TIMER_FIRED, ev.CLIENT_REQUEST):
             self._budget = min(MAX_BURST, self._budget + MESSAGES_PER_INPUT)
+            if self._budget == MAX_BURST:
+                self._burst_start = event.seq
         elif event.kind == ev.MESSAGE_SENT:
             self._budget -= 1
             if self._budget < 0:

@@ -33,7 +33,7 @@ class Scene:
 
     With `repeat`, the run is repeated in "fresh" or "reused" processes, which must answer alike.
     Without `jitter`, all messages take equally long, so only the program can break a tie.
-    After a warning, `sequel` is played on a new cluster, to show the harm that the departure can do.
+    After a warning or a grave mistake, `sequels` are played on new clusters, to show its harm.
     """
 
     stage: int
@@ -42,7 +42,7 @@ class Scene:
     play: Callable[[Director], None]
     repeat: Literal["fresh", "reused"] | None = None
     jitter: bool = True
-    sequel: Callable[[Director], None] | None = field(default=None, kw_only=True)
+    sequels: tuple[Callable[[Director], None], ...] = field(default=(), kw_only=True)
 
 
 class SceneOver(Exception):

@@ -18,9 +18,13 @@ def _commit(d: Director, leader: str, *keys: str) -> None:
     last = len(d.state(leader).log) + len(keys)
     for key in keys[:-1]:
         d.write(leader, key)
-    # The last request overtakes the others, so that one reply acknowledges all entries.
+    # The last request arrives first, so that one reply acknowledges all entries. On an ordered link,
+    # that takes a loss, which would hold up a leader that sends one request at a time.
     if len(keys) > 1:
-        d.do(delay={"messages": {"from": leader}, "by": d.scale.latency[1]})
+        if any(d.in_flight(leader, follower) > 1 for follower in d.others(leader)):
+            d.do(drop={"from": leader})
+        else:
+            d.do(delay={"messages": {"from": leader}, "by": d.scale.latency[1]})
     d.write(leader, keys[-1])
 
     def is_committed() -> bool:

@@ -75,6 +75,8 @@ class Step:
     seq: int
     timers_set: list[str] = field(default_factory=list)
     sent: bool = False
+    denied_vote: bool = False
+    """Whether the node sent a message that is recognizably the denial of a vote."""
 
     @property
     def starts_election(self) -> bool:
@@ -171,6 +173,9 @@ class Observer:
         if event.kind == ev.MESSAGE_SENT and isinstance(event.payload, InFlightMessage):
             self._origins[event.payload.id] = step
             step.sent = True
+            message: Any = event.payload.message
+            if message.TYPE == "RequestVote" and message.REPLY and not message.vote_granted:
+                step.denied_vote = True
         elif timer := event.data_if(ev.TIMER_SET):
             step.timers_set.append(timer["name"])
 

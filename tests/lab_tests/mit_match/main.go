@@ -53,6 +53,7 @@ var fixtures = map[string]fixture{
 	"wrong-vote":           {create: tweak(func(rf *textbook, t truth) { rf.votedFor++ })},
 	"wrong-commit":         {create: tweak(func(rf *textbook, t truth) { rf.commitIndex /= 2 })},
 	"wrong-boundary":       {create: tweak(func(rf *textbook, t truth) { rf.lastIncludedIndex *= 2 })},
+	"wrong-boundary-term":  {create: tweak(func(rf *textbook, t truth) { rf.lastIncludedTerm, rf.log[0].Term = 0, 0 })},
 	"kept-entries":         {create: tweak(keepEntries)},
 	"unfilled-log-hint":    {create: func() layout { return &unfilledLogHint{tweaked{tweak: keepEntries}} }},
 	"bare":                 {create: of[bare]},

@@ -78,7 +78,8 @@ class Clocked:
         self.actions += self.unapplied
         self.unapplied = []
         for name, deadline in list(self.deadlines.items()):
-            if deadline <= self.now:
+            # An earlier timer of this tick may have canceled this one.
+            if deadline <= self.now and name in self.deadlines:
                 del self.deadlines[name]
                 self.call({"in": "timer", "name": name})
 

@@ -83,6 +83,39 @@ class DatesItsVote(Node):
         return {**super().state(), "votedFor": self.last_vote}
 
 
+class SavesTermLazily(Node):
+    """Saves a new term only along with a vote for another node, an entry or a victory."""
+
+    def saves(self) -> list[Json]:
+        is_binding = self.role == "leader" or self.voted_for not in (None, self.name)
+        return super().saves() if is_binding or self.changed_from is not None else []
+
+
+class CampaignsAsLeader(Node):
+    """Starts an election as the leader if no follower has replied for a whole timeout."""
+
+    def become_leader(self) -> None:
+        super().become_leader()
+        self.reset_election_timer()
+
+    def on_append_entries_reply(self, sender: str, body: Json) -> None:
+        if self.role == "leader":
+            self.reset_election_timer()
+        super().on_append_entries_reply(sender, body)
+
+    def on_election_timeout(self) -> None:
+        if self.role == "leader":
+            self.become_follower()
+        super().on_election_timeout()
+
+
+class VotesInOldTerms(Node):
+    """Treats a vote request from an earlier term as one for its own term."""
+
+    def on_request_vote(self, sender: str, body: Json) -> None:
+        super().on_request_vote(sender, {**body, "term": self.term})
+
+
 class NeverCallsItselfCandidate(Node):
     def state(self) -> Json:
         return {**super().state(), "role": "leader" if self.role == "leader" else "follower"}

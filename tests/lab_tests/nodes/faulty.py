@@ -180,6 +180,14 @@ class MatchOwnLog(Faulty):
         return len(self.log)
 
 
+@fails(2, "keep-match-index")
+class KeepMatchIndex(Faulty):
+    def become_leader(self) -> None:
+        kept = self.match_index
+        super().become_leader()
+        self.match_index |= kept
+
+
 @fails(2, "unchecked-heartbeats")
 class UncheckedHeartbeats(Faulty):
     def is_consistent(self, body: Json) -> bool:

@@ -31,6 +31,7 @@ func (n *node) answer() object {
 			if saved == nil { // The stage that restarts the node will show why.
 				saved = state
 			}
+			n.inferSnapshotTerm(saved)
 			save := n.durableFields(n.saved, saved)
 			save["extra"], n.saved = o.disk, saved
 			actions = append(actions, object{"save": save})

@@ -34,6 +34,7 @@ type node struct {
 
 	reported, saved *match.State  // What raftviz knows, or nil.
 	entries         map[int]entry // The last entry that was seen at each index.
+	snapshotTerms   sync.Map      // The last term of each snapshot that was seen, by its last index.
 }
 
 // output is something that the node did. A save has only `disk`, and the others have `action`.
@@ -54,7 +55,10 @@ func (s *server) startNode(names []string, me int, seed int64, disk tester.Disk)
 	s.node, sim.Current = n, n.world
 	n.service = newService(n, disk.Snapshot)
 	persister := tester.NewPersister(disk)
-	persister.Watch(func(disk tester.Disk) { n.record(output{disk: &disk}) })
+	persister.Watch(func(disk tester.Disk) {
+		n.noteSnapshot(disk.Snapshot)
+		n.record(output{disk: &disk})
+	})
 	applyCh := s.solution.newApplyChannel(0)
 	n.spawn(func() {
 		markIncarnation()
@@ -143,6 +147,7 @@ func (n *node) read() *match.State {
 	if err != nil {
 		panic(unchecked(err.Error()))
 	}
+	n.inferSnapshotTerm(&state)
 	for i, e := range state.Log {
 		n.entries[state.SnapshotIndex+1+i] = toEntry(e)
 	}

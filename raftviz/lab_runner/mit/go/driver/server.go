@@ -30,8 +30,10 @@ type server struct {
 	hasSnapshots bool
 	// readsSnapshots is false if the probe did not get far enough to see a compacted log.
 	readsSnapshots bool
-	timeouts       *timeouts // Nil until they are measured.
-	node           *node
+	// infersTerm is true if the probe found the snapshot's index, but not its term.
+	infersTerm bool
+	timeouts   *timeouts // Nil until they are measured.
+	node       *node
 }
 
 // unchecked is the panic that ends a run as "cannot be checked", with the reason.
@@ -51,6 +53,7 @@ func newServer(s solution, probeFile string) *server {
 		reader:         match.NewReader(result.Match.Plan),
 		hasSnapshots:   result.Implemented.Snapshot,
 		readsSnapshots: result.Match.Plan.Compacts,
+		infersTerm:     result.Match.Plan.Compacts && result.Match.Plan.SnapshotTerm == "",
 	}
 }
 

@@ -29,6 +29,8 @@ type machine struct {
 	Values          map[string]json.RawMessage
 	// NoOps is how many hidden no-ops follow Index. The solution may compact them too.
 	NoOps int
+	// Term is the term of the entry at Index. It is set in a snapshot, if the driver has to infer it.
+	Term int `json:",omitempty"`
 }
 
 // service is the key-value store on top of Start and applyCh.
@@ -147,7 +149,11 @@ func (s *service) compact() {
 		if s.Index > s.Position {
 			s.NoOps = s.node.noOpsAfter(s.Index)
 		}
+		if s.node.infersTerm {
+			s.Term = s.node.entries[s.Index].term
+		}
 		data, _ := json.Marshal(s.machine)
+		s.node.noteSnapshot(data)
 		rf.Snapshot(s.Position, data)
 	}
 }
@@ -168,6 +174,7 @@ func (s *service) offer(message applyMsg) {
 // install replaces the store. Missing or damaged bytes leave it empty, at index 0, which raftviz
 // reports if the log has been compacted.
 func (s *service) install(snapshot []byte) {
+	s.node.noteSnapshot(snapshot)
 	s.machine = machine{}
 	if json.Unmarshal(snapshot, &s.machine) != nil || s.Values == nil {
 		s.machine = machine{Values: map[string]json.RawMessage{}}

@@ -27,6 +27,8 @@ type Report struct {
 	Plan    Plan      `json:"plan"`
 	Matched []Finding `json:"matched"`
 	Missing []Finding `json:"missing"`
+	// Inferred lists the items that were not found, but that the driver can do without.
+	Inferred []Finding `json:"inferred"`
 	// Messages maps the arguments and replies that were seen to the paper's types, or to "".
 	Messages map[string]string `json:"messages"`
 	// Elects says that a leader was elected, Replicates that its Start returned an index, Commits
@@ -101,7 +103,11 @@ func (p *probe) summarize() Report {
 			if at, reason := findHint(p.fresh, item); reason != "" {
 				finding.Source, finding.Reason = at.String(), reason
 			}
-			report.Missing = append(report.Missing, finding)
+			if item == "snapshotTerm" && p.plan.Compacts {
+				report.Inferred = append(report.Inferred, finding)
+			} else {
+				report.Missing = append(report.Missing, finding)
+			}
 		}
 	}
 	report.Hints = hintText(report.Missing)

@@ -53,8 +53,8 @@ func hintText(missing []Finding) string {
 	return hintHeader + text.String()
 }
 
-// advice tells the student how to override the match of an item.
-func advice(item string) string {
+// Advice tells the student how to override the match of an item.
+func Advice(item string) string {
 	var methods []string
 	for _, each := range hints {
 		if each.item == item {

@@ -53,8 +53,9 @@ func (p *probe) compact() bool {
 	p.progress(p.summarize())
 
 	installed := compaction{p.join(lastPeer), "InstallSnapshot", first, 0}
-	// A follower that never catches up has a bug, which is no reason to reject a field.
-	hasCaughtUp := p.awaitApplied(lastPeer, "install") && p.objectToLog(search.base, installed.node) != ""
+	// A follower that never catches up or gets incomplete entries has a bug, which is no reason to reject a field.
+	hasCaughtUp := p.awaitApplied(lastPeer, "install") && p.objectToLog(search.base, installed.node) != "" &&
+		!lacksEntryField(search.base, installed.node)
 	if hasCaughtUp {
 		search.observe(installed)
 	}
@@ -72,6 +73,14 @@ func (p *probe) compact() bool {
 		p.confirm("snapshotIndex", "snapshotTerm")
 	}
 	return true
+}
+
+// lacksEntryField returns whether all of a node's entries lack their command or their term, as when
+// gob leaves out an unexported field.
+func lacksEntryField(plan Plan, node raft) bool {
+	state, _ := NewReader(plan).ReadDurable(node)
+	isComplete := func(entry Entry) bool { return entry.Command != nil && entry.Term > 0 }
+	return len(state.Log) > 0 && !slices.ContainsFunc(state.Log, isComplete)
 }
 
 // readDurable returns as much of a node's state as the current plan can read.
@@ -139,7 +148,7 @@ func (s *boundarySearch) observe(seen compaction) {
 	index := s.choose("snapshotIndex", snapshotIndexRule, s.indexes, false, remember(s.indexObjections, s.objectToIndex))
 	term := s.choose("snapshotTerm", snapshotTermRule, s.terms, false, remember(s.termObjections, s.objectToTerm))
 	opaque := s.plan.Opaque
-	if *s.plan = s.base; index != "" && term != "" {
+	if *s.plan = s.base; index != "" {
 		*s.plan = s.plans[index]
 		s.plan.SnapshotTerm, s.plan.Compacts = term, true
 	} else if s.findings["snapshotIndex"].Reason == "contradicted" && s.logObjection != "" {

@@ -23,6 +23,7 @@ type Plan struct {
 	// EntryIndex is the field in which an entry was seen to hold its own index.
 	EntryIndex path
 	// Compacts says that the log can be read after Snapshot. If not, do not call Snapshot.
+	// SnapshotTerm may still be empty, and then reads as 0.
 	Compacts bool
 	// Relative says that commitIndex was seen to count from the snapshot instead of from the start.
 	Relative bool
@@ -73,7 +74,7 @@ func (r *Reader) Read(rf any) (state State, err error) {
 	value := r.roleValue(rf, r.plan.Role)
 	if state.Role = r.plan.Roles[value]; state.Role == "" {
 		return state, fmt.Errorf("%s is %s, which is not a known role: %s",
-			describe(r.plan.Role), value, advice("role"))
+			describe(r.plan.Role), value, Advice("role"))
 	}
 	state.HasLog = state.HasLog && r.plan.CommitIndex != ""
 	state.CommitIndex = max(0, r.number(rf, r.plan.CommitIndex)-r.plan.CommitShift)
@@ -119,7 +120,7 @@ func (r *Reader) ReadDurable(rf any) (state State, err error) {
 		first := state.SnapshotIndex + 1
 		if own := integer(r.entryFields(log).index(log.Index(placeholders)), first); own != first {
 			err = fmt.Errorf("%s puts the first entry of %s at index %d, but its %s is %d: if both are right, %s",
-				plan.SnapshotIndex, plan.Log, first, string(plan.EntryIndex), own, advice("log"))
+				plan.SnapshotIndex, plan.Log, first, string(plan.EntryIndex), own, Advice("log"))
 		}
 	}
 	return state, err
