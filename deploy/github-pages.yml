@@ -22,35 +22,33 @@ jobs:
       pages: read
     steps:
       - name: Check out the course
-        uses: actions/checkout@v4
+        uses: actions/checkout@v6
         with:
           path: course
       - name: Check out raftviz
-        uses: actions/checkout@v4
+        uses: actions/checkout@v6
         with:
           # Without these variables, this repository must itself be a copy of raftviz.
           repository: ${{ vars.RAFTVIZ_REPOSITORY || github.repository }}
           ref: ${{ vars.RAFTVIZ_REF }}
           path: source
-      - uses: actions/setup-python@v5
+      - uses: actions/setup-python@v6
         with:
           python-version: '3.13'
       - name: Install raftviz
         run: python -m pip install './source[site]'
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - name: Build the site
         env:
           BASE: ${{ steps.pages.outputs.base_path }}
         run: |
-          shopt -s nullglob
           lessons=()
-          for file in course/lessons/*.yaml; do
-            # A translation, such as my-lesson.zh.yaml, is loaded with its lesson.
-            [[ $file == *.??.yaml ]] || lessons+=(--lesson "$file")
-          done
+          if [[ -d course/lessons && -n $(find course/lessons -iname '*.yaml' -o -iname '*.yml') ]]; then
+            lessons=(--lesson course/lessons)
+          fi
           raftviz site public --base "${BASE:-/}" "${lessons[@]}"
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: public
 
@@ -65,4 +63,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -8,11 +8,14 @@ from functools import partial
 from pathlib import Path
 
 from raftviz.cli.exit_codes import OK
+from raftviz.cli.options import available_cores
 from raftviz.cli.progress import ProgressLine
 from raftviz.cli.serve import check_lessons
 from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
-from raftviz.site.base import parse_base
+from raftviz.site.base import base_warnings, parse_base
+
+_MAX_WORKERS = 4
 
 
 def configure(site: argparse.ArgumentParser) -> None:
@@ -23,8 +26,8 @@ def configure(site: argparse.ArgumentParser) -> None:
         help="the site's path, such as /raft, or its whole address (default: /)",
     )  # fmt: skip
     site.add_argument(
-        "--lesson", action="append", default=[], metavar="FILE",
-        help="also include this lesson (can be repeated)",
+        "--lesson", action="append", default=[], metavar="PATH",
+        help="also include this lesson, or the lessons in this folder (can be repeated)",
     )  # fmt: skip
     site.add_argument(
         "--notes", action="store_true", help="include presenter notes, which makes them public"
@@ -46,6 +49,8 @@ def _site(arguments: argparse.Namespace) -> int:
 
     lang, progress = system_language(), ProgressLine()
     base = parse_base(arguments.base)
+    for warning in base_warnings(arguments.base):
+        print(f"raftviz: {warning.localize(lang)}", file=sys.stderr)
     try:
         size = build_site(
             Path(arguments.out).expanduser(),
@@ -54,6 +59,7 @@ def _site(arguments: argparse.Namespace) -> int:
             engine=not arguments.no_engine,
             runtime=Path(arguments.runtime).expanduser() if arguments.runtime else None,
             notes=arguments.notes,
+            workers=min(available_cores(), _MAX_WORKERS),
             on_progress=lambda key, count: progress.update(
                 partial(console_text, key, lang, count=count), now=count == 0
             ),

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import os
 import re
+from pathlib import Path
 from urllib.parse import quote, unquote
 
 from raftviz.errors import Error, format_user_value
@@ -26,3 +28,20 @@ def parse_base(text: str) -> str:
     if any(part == ".." or ":" in part or not part.isprintable() for part in parts):
         raise Error(kind="site.base", where="--base", text=format_user_value(text))
     return "".join(f"/{quote(part)}" for part in parts)
+
+
+def base_warnings(text: str) -> list[Error]:
+    """Return a warning if the shell may have expanded a tilde. The path can still be a site's own."""
+    if not _is_in_home_folder(Path(text.strip())):
+        return []
+    return [Error(kind="site.base.home", where="--base", text=format_user_value(text))]
+
+
+def _is_in_home_folder(path: Path) -> bool:
+    """Return whether a shell could have made `path` from `~/raft` or `~ann/raft`."""
+    return path.is_absolute() and any(
+        folder == Path(os.path.expanduser(short))
+        for folder in (path, *path.parents)
+        for short in ("~", f"~{folder.name}")
+        if folder.name
+    )

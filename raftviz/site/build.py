@@ -11,8 +11,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from raftviz.challenges.rules import prepare
+from raftviz.explore.workers import map_in_order
 from raftviz.practice.catalog import KINDS, VERSION, VERSIONS
-from raftviz.practice.question import Question
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import LessonFiles
 from raftviz.server.http.locale import ui_catalogs
@@ -20,9 +20,10 @@ from raftviz.server.http.site import Site
 from raftviz.site.engine import check_tools, write_engine
 from raftviz.site.notes import copy_without_notes
 from raftviz.site.output import list_files, replace_site
-from raftviz.site.questions import first_questions
+from raftviz.site.questions import Batch, pack_questions
 from raftviz.site.render import Files, Renderer
 from raftviz.site.routes import Contents
+from raftviz.site.wheel import write_wheel
 
 QUESTIONS_PER_KIND = 200
 
@@ -47,13 +48,14 @@ def build_site(
     notes: bool = False,
     questions: int = QUESTIONS_PER_KIND,
     only: Collection[str] | None = None,
+    workers: int = 1,
     on_progress: Progress = lambda key, count: None,
 ) -> Size:
     """Write a site to the folder `out`, to be served under the URL path `base`. Raises Error.
 
     `lessons` are a teacher's own files, and `runtime` is as for `write_engine`. For a quick build,
     lower the number of practice `questions` per kind, and name the `only` lessons and challenges to
-    render. The others are still listed.
+    render. The others are still listed. `workers` processes generate the questions.
     """
     library = _load_library(lessons)
     with replace_site(out) as folder:
@@ -63,7 +65,8 @@ def build_site(
             check_tools(runtime)
             _write_engine(assets / "engine", lessons, runtime, notes)
         # Links to an earlier version's questions need files only if no engine can generate them.
-        practice = _generate_practice(questions, [VERSION] if engine else VERSIONS, on_progress)
+        versions = [VERSION] if engine else VERSIONS
+        practice = _write_practice(assets, questions, versions, workers, on_progress)
         contents = Contents(
             site=Site(base=base, engine=engine, notes=notes, questions=practice),
             library=library,
@@ -79,6 +82,7 @@ def build_site(
         site = replace(contents.site, assets=f"{base}/assets/{version}")
         pages = Renderer(replace(contents, site=site)).pages()
         _write(folder, pages, partial(on_progress, "site.step.pages"))
+        write_wheel(folder, notes=notes)
         (folder / ".nojekyll").touch()  # GitHub Pages then publishes the files as they are.
         sizes = [(folder / name).stat().st_size for name in list_files(folder)]
     return Size(len(sizes), sum(sizes))
@@ -107,14 +111,21 @@ def _write_engine(folder: Path, lessons: Sequence[Path], runtime: Path | None, n
         write_engine(folder, lessons=published, runtime=runtime, notes=notes)
 
 
-def _generate_practice(
-    count: int, versions: Sequence[int], on_progress: Progress
-) -> dict[str, dict[int, list[Question]]]:
-    practice: dict[str, dict[int, list[Question]]] = {}
-    for kind in KINDS.values():
-        on_progress("quiz.progress", sum(len(each[VERSION]) for each in practice.values()))
-        practice[kind.id] = {version: first_questions(kind, count, version) for version in versions}
-    return practice
+def _write_practice(
+    folder: Path, count: int, versions: Sequence[int], workers: int, on_progress: Progress
+) -> dict[str, dict[int, int]]:
+    """Write the packs of practice questions, and return the number of seeds by kind and version."""
+    batches = [Batch(kind, count, version) for kind in KINDS.values() for version in versions]
+    seeds: dict[str, dict[int, int]] = {kind: {} for kind in KINDS}
+    done = 0
+    on_progress("quiz.progress", done)
+    with map_in_order(pack_questions, iter(batches), workers, error_kind="site.worker") as results:
+        for batch, packed in zip(batches, results, strict=True):
+            _write(folder, iter(packed.files.items()), lambda _: None)
+            seeds[batch.kind.id][batch.version] = packed.seeds
+            done += packed.seeds
+            on_progress("quiz.progress", done)
+    return seeds
 
 
 def _write(folder: Path, files: Files, on_file: Callable[[int], None]) -> None:

@@ -29,7 +29,8 @@ const indexURL = process.argv[2];
 try {
   const sources = await text(process.stdin);
   const { loadPyodide } = await import(pathToFileURL(join(indexURL, 'pyodide.mjs')).href);
-  const pyodide = await loadPyodide({ indexURL, env: { PYTHONHASHSEED: '0' } });
+  // Column numbers only mark source lines in tracebacks, and the engine ships without the source.
+  const pyodide = await loadPyodide({ indexURL, env: { PYTHONHASHSEED: '0', PYTHONNODEBUGRANGES: '1' } });
   process.stdout.write(pyodide.runPython(COMPILER)(sources));
 } catch (error) {
   // Node's own report would quote a line of minified code, which is a megabyte long.

@@ -82,7 +82,10 @@ def write_engine(
     index = {"files": sizes, "room": _ROOM_BUNDLE, "http": _HTTP_BUNDLE, "lock": lock}
     others = {
         _HTTP_BUNDLE: _archive(_HTTP_BUNDLE, _pack, _with_bytecode(http, bytecode)),
-        "LICENSES.txt": license_notices(ROOM_LIBRARIES | HTTP_LIBRARIES, msgspec).encode(),
+        # Many hosts name no charset for text files, so the byte order mark does.
+        "LICENSES.txt": license_notices(ROOM_LIBRARIES | HTTP_LIBRARIES, msgspec).encode(
+            "utf-8-sig"
+        ),
         "engine.json": json.dumps(index).encode(),
         "package.json": b'{"type": "module"}',  # Lets Node import the scripts too.
     }

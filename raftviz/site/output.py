@@ -8,8 +8,8 @@ from __future__ import annotations
 import filecmp
 import json
 import os
+import secrets
 import shutil
-import tempfile
 from collections.abc import Collection, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
@@ -45,7 +45,8 @@ def replace_site(out: Path) -> Iterator[Path]:
             for abandoned in out.glob(f"{_WORK_PREFIX}*"):
                 shutil.rmtree(abandoned)
             # Inside `out`, so that files move within one file system.
-            work = Path(tempfile.mkdtemp(prefix=_WORK_PREFIX, dir=out))
+            work = out / f"{_WORK_PREFIX}{secrets.token_hex(4)}"
+            work.mkdir()  # On Windows, files from `mkdtemp` would stay private to their owner.
             cleanup.callback(shutil.rmtree, work, ignore_errors=True)
             new, backup = work / "new", work / "backup"
             new.mkdir()

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import re
 import zlib
 from collections.abc import Iterator
 
 from raftviz.i18n.catalogs import DEFAULT_LANGUAGE
 from raftviz.server.core.limits import Limits
-from raftviz.server.http.site import is_asset
+from raftviz.server.http.site import is_asset, stored_path
 from raftviz.server.http_app import create_http_app
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.site.head import Head
@@ -16,9 +15,6 @@ from raftviz.site.routes import RENDERED, Contents, Variant
 
 Files = Iterator[tuple[str, bytes]]
 """Relative paths, each with the file's content."""
-
-_DEFLATED = re.compile(r"/api/practice/.*/proof/")
-"""The files that are stored compressed, because they would be most of a site's size."""
 
 
 class Renderer:
@@ -36,9 +32,10 @@ class Renderer:
         for url, path in self._urls():
             if is_asset(path):
                 content, _ = self._get(url, DEFAULT_LANGUAGE)
-                if _DEFLATED.match(path):
-                    path, content = f"{path}.deflate", zlib.compress(content)
-                yield path.lstrip("/"), content
+                stored = stored_path(path)
+                if stored != path:
+                    content = zlib.compress(content)
+                yield stored.lstrip("/"), content
 
     def pages(self) -> Files:
         """Yield the pages in every language."""

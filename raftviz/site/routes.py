@@ -8,12 +8,11 @@ from typing import NamedTuple
 
 from raftviz.manual import Manual
 from raftviz.practice.catalog import KINDS
-from raftviz.practice.question import Question
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import MAX_NODES, MIN_NODES
 from raftviz.server.core.paths import WEB
 from raftviz.server.http.site import Site
-from raftviz.simulation import PROTOCOLS
+from raftviz.simulation import PROTOCOLS, grid
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -70,6 +69,12 @@ def _worksheets(contents: Contents) -> Iterator[str | Variant]:
         yield from (path, Variant(f"{path}?answers=1", f"{path}/answers"))
 
 
+def _possible_forms(_: Contents) -> Iterator[str | Variant]:
+    yield from ("/possible", Variant("/possible?history=", "/possible/history"))
+    for protocol in grid.FIELDS:
+        yield Variant(f"/possible?protocol={protocol}", f"/possible/{protocol}")
+
+
 def _translations(contents: Contents) -> Iterator[str]:
     for name in contents.lessons:
         for language in contents.library.find(name).texts:
@@ -80,15 +85,6 @@ def _runs(contents: Contents) -> Iterator[str]:
     for name in contents.lessons:
         for each in (name, *contents.library.edition_ids(name)):
             yield f"/api/lessons/{each}/run.json"
-
-
-def _outcomes(contents: Contents) -> Iterator[str]:
-    library = contents.library
-    for name in contents.lessons:
-        for lesson in (library.find(name), *library.earlier_editions(name)):
-            for number, step in enumerate(lesson.steps, 1):
-                if step.predict:
-                    yield f"/api/lessons/{lesson.id}/outcome/{number}.json"
 
 
 def _sandbox_previews(contents: Contents) -> Iterator[str | Variant]:
@@ -102,24 +98,10 @@ def _sandbox_previews(contents: Contents) -> Iterator[str | Variant]:
             yield Variant(f"{url}?{query}", f"/api/sandbox/{protocol}/{nodes}.json")
 
 
-def _prebuilt(contents: Contents) -> Iterator[tuple[str, Question]]:
-    """Yield the URL prefix and the question for each practice question that is a file."""
-    for kind, versions in contents.site.questions.items():
-        for version, questions in versions.items():
-            for question in questions:
-                yield f"/api/practice/{version}/{kind}/{question.seed}", question
-
-
-def _questions(contents: Contents) -> Iterator[str]:
-    for path, _ in _prebuilt(contents):
-        for language in contents.languages:
-            yield f"{path}.{language}.json"
-
-
-def _proofs(contents: Contents) -> Iterator[str]:
-    for path, question in _prebuilt(contents):
-        for number in range(len(question.proofs)):
-            yield f"{path}/proof/{number}.json"
+def _templates(contents: Contents) -> Iterator[Variant]:
+    for language in contents.languages:
+        url = f"/api/lesson-template.yaml?lang={language}"
+        yield Variant(url, f"/api/lesson-template/{language}.txt")  # Some hosts refuse .yaml.
 
 
 RENDERED: dict[str, Lister] = {
@@ -139,31 +121,32 @@ RENDERED: dict[str, Lister] = {
     "pages.published": _only("/published"),
     "pages.lesson_format": _only("/format"),
     "pages.edit": _only("/edit"),
-    "possible.page": _only("/possible"),
+    "possible.page": _possible_forms,
     "manual.page": _manual,
+    "manual.search": _only("/api/search/manual.json"),
     "practice.home": _only("/practice"),
     "practice.page": _only(*(f"/practice/{kind}" for kind in KINDS)),
-    "practice.question": _questions,
-    "practice.proof": _proofs,
     "api.phrases": _per_language("/api/phrases/{}.json"),
     "api.ui_catalog": _per_language("/static/words/{}.json"),
     "api.glossary": _per_language("/api/glossary/{}.json"),
     "api.search": _per_language("/api/search/{}.json"),
     "api.demo": _only("/api/demo.json"),
     "api.schema": _only("/api/lesson-schema.json"),
+    "api.template": _templates,
     "api.texts": _translations,
     "api.run": _runs,
-    "api.outcome": _outcomes,
     "previews.sandbox": _sandbox_previews,
     "previews.challenge": _per_challenge("/api/challenges/{}/run.json"),
 }
 """The endpoints whose responses are written to files, with the URLs of each."""
 
+PACKED = {"api.outcome", "practice.question", "practice.proof"}
+"""The endpoints whose responses are in packs. A lesson's outcomes share the pack of its run."""
+
 FORWARDED = {
     "api.source",
     "api.task",
     "api.solution",
-    "api.template",
     "api.challenge_template",
     "api.draft",
     "publish.source",

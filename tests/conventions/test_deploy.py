@@ -138,5 +138,5 @@ def test_redis_persists_and_never_evicts() -> None:
 def test_capacity_plan_matches_the_simulation() -> None:
     plan = (ROOT / "docs" / "scaling-design.md").read_text("utf-8")
     assert [
-        each for each in (*many_classes.sums(), many_classes.row(100)) if each not in plan
+        each for each in (*many_classes.sums(), many_classes.row(150)) if each not in plan
     ] == []

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import base64
+import gzip
 import hashlib
 import html
 import io
@@ -114,9 +115,10 @@ def _unpack(name: str, content: bytes) -> Iterator[tuple[str, str]]:
         with zipfile.ZipFile(io.BytesIO(content)) as archive:
             for member in archive.namelist():
                 yield from _unpack(f"{name}/{member}", archive.read(member))
-    elif name.endswith(".deflate") or content.startswith(b"\x1f\x8b"):
-        either_header = 32 + zlib.MAX_WBITS
-        yield from _unpack(name.rpartition(".")[0], zlib.decompress(content, either_header))
+    elif content.startswith(b"\x1f\x8b"):
+        yield from _unpack(name.rpartition(".")[0], gzip.decompress(content))
+    elif name.endswith(".bin") and content.startswith(b"\x78\x9c"):  # A pack, with zlib's header.
+        yield from _unpack(f"{name.removesuffix('.bin')}.json", zlib.decompress(content))
     else:
         text = content.decode(errors="replace")
         if name.endswith(".json"):

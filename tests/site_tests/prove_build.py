@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import json
 import os
 import shutil
 import subprocess
 import sys
+import zlib
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -29,8 +31,8 @@ SMALL_BUILD = """
 import sys
 from pathlib import Path
 from raftviz.site.build import build_site
-out, lesson = map(Path, sys.argv[1:])
-build_site(out, lessons=[lesson], questions=3, only=["partition", "elect-node3", "mine"])
+out, lesson = map(Path, sys.argv[1:3])
+build_site(out, lessons=[lesson], questions=3, only=["partition", "elect-node3", "mine"], workers=int(sys.argv[3]))
 """
 
 
@@ -63,8 +65,14 @@ def test_whole_site_has_every_lesson_challenge_and_question(whole: Path) -> None
     for language, folder in (("en", whole), ("zh", whole / "zh")):
         assert [page for page in pages if not (folder / page / "index.html").is_file()] == []
         for kind in KINDS:
-            files = assets.glob(f"api/practice/{VERSION}/{kind}/*.{language}.json")
-            assert len(list(files)) >= QUESTIONS_PER_KIND, kind
+            pack = (assets / f"api/practice/{VERSION}/{kind}/{language}.bin").read_bytes()
+            assert len(json.loads(zlib.decompress(pack))) >= QUESTIONS_PER_KIND, kind
+
+
+def test_whole_site_fits_the_limits_of_common_hosts(whole: Path) -> None:
+    names = inspection.list_files(whole)
+    assert len(names) < 1_000
+    assert sum((whole / name).stat().st_size for name in names) < 80_000_000
 
 
 def test_whole_site_has_no_broken_link(whole: Path) -> None:
@@ -92,10 +100,10 @@ def test_notes_are_included_on_request(tmp_path: Path) -> None:
     assert inspection.find_phrases(out, phrases).keys() == phrases
 
 
-def test_builds_are_identical(tmp_path: Path) -> None:
+def test_builds_are_identical_whatever_the_hash_seed_and_number_of_workers(tmp_path: Path) -> None:
     def build(seed: str) -> dict[str, bytes]:
         out = tmp_path / seed / "out"
-        python("-c", SMALL_BUILD, out, write_lesson(out.parent), PYTHONHASHSEED=seed)
+        python("-c", SMALL_BUILD, out, write_lesson(out.parent), seed, PYTHONHASHSEED=seed)
         return {name: (out / name).read_bytes() for name in inspection.list_files(out)}
 
     first, second = build("1"), build("2")

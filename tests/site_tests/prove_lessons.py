@@ -219,6 +219,7 @@ def test_experiment_keeps_the_click_the_position_and_the_answers(
     room.tools()
     room.do_to_node("node2", "Crash")
     for _ in ("started", "reloaded"):
+        room.wait_for("model.room")  # Until then, a reloaded page has only its last picture.
         expect(room.node("node2", "crashed")).to_be_visible()
         assert (room.model("branches[1].at"), room.model("answers")) == (seq, answers)
         page.reload()

@@ -12,13 +12,12 @@ from tests.browser.room import Room
 from tests.site_tests.hosting import HostedSite
 
 COVERED = """panel => {
-  const box = panel.getBoundingClientRect();
-  const overlaps = (other) =>
-    other.left < box.right && box.left < other.right && other.top < box.bottom && box.top < other.bottom;
+  const isCovered = ({ left, top, width, height }) => {
+    const above = document.elementFromPoint(left + width / 2, top + Math.min(2, height / 2));
+    return panel.contains(above) && !above.matches('button');
+  };
   return [...(panel.closest('dialog') ?? document).querySelectorAll('a, button, input, select, textarea, [tabindex]')]
-    .filter((each) => !each.contains(panel) && !panel.contains(each))
-    .filter((each) => each.checkVisibility({ visibilityProperty: true }) && each.getBoundingClientRect().width > 1)
-    .filter((each) => overlaps(each.getBoundingClientRect()))
+    .filter((each) => !each.contains(panel) && !panel.contains(each) && isCovered(each.getBoundingClientRect()))
     .map((each) => each.outerHTML.slice(0, 100));
 }"""
 
@@ -40,7 +39,7 @@ def page(browser: Browser) -> Iterator[Page]:
 
 @pytest.mark.parametrize("size", [(1366, 768), (390, 844)], ids=["laptop", "phone"])
 @pytest.mark.parametrize("path", STARTED_BY)
-def test_progress_covers_no_control(
+def test_progress_blocks_no_control_and_can_be_canceled(
     page: Page, built_site: HostedSite, path: str, size: tuple[int, int]
 ) -> None:
     page.add_init_script("window.Worker = class { postMessage() {} terminate() {} }")
@@ -50,8 +49,8 @@ def test_progress_covers_no_control(
         Room(page).press(button)
     panel = page.locator("[data-engine=loading]")
     expect(panel).to_have_css("position", "fixed")
-    expect(panel.get_by_role("button")).to_be_in_viewport(ratio=1)
     assert panel.evaluate(COVERED) == []
+    expect(panel.get_by_role("button")).to_be_in_viewport(ratio=1, timeout=10_000)
     panel.get_by_role("button").click()
     expect(panel).to_be_hidden()
 

@@ -131,7 +131,7 @@ def test_is_this_possible_keeps_one_engine_and_shows_links_as_text(page: Page) -
 
     page.locator("main .sheet-ways a").first.click()
     expect(page.locator("#bars > *")).to_be_visible()
-    page.locator("section .sheet-ways a").first.click()
+    page.locator(".possible-tabs a").first.click()
     page.locator("[data-entry] input").first.fill("1")
     page.locator("[type=submit]").click()
     expect(page.locator("#answer")).to_be_focused()

@@ -80,6 +80,10 @@ def test_first_click_is_kept_and_a_reload_shows_no_start(
     assert room.model("events[0].data.command.start.seed") == 7
 
     room.page.reload()
+    room.wait_for(f"!model.room && model.{COMMANDS}.includes('partition')")
+
+    room.page.add_init_script("sessionStorage.removeItem('raftviz:picture')")
+    room.page.reload()
     expect_empty_stage(room)
 
 

@@ -3,25 +3,32 @@
 from __future__ import annotations
 
 import functools
+import json
+import sys
+import zlib
+from argparse import Namespace
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from raftviz.cli import main
+from raftviz.cli.serve import check_lessons
 from raftviz.errors import Error
 from raftviz.i18n.console import console_text
 from raftviz.practice.catalog import KINDS, VERSION, VERSIONS, Kind
-from raftviz.site import build, render
-from raftviz.site.base import parse_base
+from raftviz.site import build, questions, render
+from raftviz.site.base import base_warnings, parse_base
 from raftviz.site.output import list_files
-from raftviz.site.questions import first_questions
+from raftviz.site.questions import Batch, first_questions, pack_questions
 from raftviz.site.routes import RENDERED
+from tests.conventions.files import ROOT
 from tests.errors import is_error
 from tests.site_tests.inspection import Page, broken_links, files_containing, policy_problems
+from tests.site_tests.test_pages import create_app, prebuilt_votes
 from tests.tables import for_each
 
-FEW_ROUTES = ("api.ui_catalog", "api.run", "pages.lesson", "practice.question")
+FEW_ROUTES = ("api.ui_catalog", "api.run", "pages.lesson")
 
 LESSON = """\
 id: mine
@@ -59,6 +66,26 @@ def test_base_that_is_not_a_url_path_is_rejected(typed: str) -> None:
         parse_base(typed)
 
 
+def test_base_that_the_shell_made_from_a_tilde_gets_a_warning(monkeypatch):
+    homes = {"~": "/home/me", "~ann": "/users/ann"}
+    monkeypatch.setattr("os.path.expanduser", lambda short: homes.get(short, short))
+    for typed in ("/home/me", "/home/me/raft", "/users/ann/raft"):
+        assert parse_base(typed) == typed
+        assert [warning.kind for warning in base_warnings(typed)] == ["site.base.home"]
+    for typed in ("/~ann/raft", "/ann/raft", "/home/raft", "https://example.edu/users/ann/raft"):
+        assert base_warnings(typed) == []
+
+
+def test_folder_gives_each_of_its_lessons_once(tmp_path: Path) -> None:
+    names = ["first.yaml", "second.yml", "week.01.yaml"]
+    for number, name in enumerate(names):
+        (tmp_path / name).write_text(LESSON.replace("mine", f"mine{number}"), "utf-8")
+    translation = "title: 我的\nsummary: 短\nsteps:\n  - say: 完。\n"
+    (tmp_path / "first.zh.yaml").write_text(translation, "utf-8")
+    files = check_lessons(Namespace(lesson=[str(tmp_path)], lang=None))
+    assert [Path(file).name for file in files] == names
+
+
 def test_duplicate_questions_do_not_count(monkeypatch: pytest.MonkeyPatch) -> None:
     generate = Kind.generate
     monkeypatch.setattr(
@@ -67,11 +94,35 @@ def test_duplicate_questions_do_not_count(monkeypatch: pytest.MonkeyPatch) -> No
     assert [each.seed for each in first_questions(KINDS["vote"], 3, 1)] == [0, 1, 2, 3, 4]
 
 
+def test_packs_have_the_questions_and_proofs_that_a_server_sends(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(questions, "SEEDS_PER_PACK", 2)
+    seeds, files = pack_questions(Batch(KINDS["election"], 3, 2))
+    packs = {Path(path).stem: json.loads(zlib.decompress(each)) for path, each in files.items()}
+    assert (seeds, [*packs]) == (3, ["en", "zh", "proofs-0", "proofs-2"])
+    server = create_app("server").test_client()
+    for seed, name in enumerate(("proofs-0", "proofs-0", "proofs-2")):
+        url = f"/api/practice/2/election/{seed}"
+        assert packs["zh"][seed] == server.get(f"{url}.zh.json").json
+        runs, key = packs[name]["runs"], f"{seed}/1"
+        column = [row[[*runs].index(key)] for row in packs[name]["events"]]
+        run = {**runs[key], "events": [*filter(None, column)]}
+        assert run == server.get(f"{url}/proof/1.json").json
+
+
+def test_pages_expect_as_many_seeds_per_pack_as_the_build_writes() -> None:
+    script = (ROOT / "static/js/practice/loading.js").read_text("utf-8")
+    assert f"SEEDS_PER_PACK = {questions.SEEDS_PER_PACK};" in script
+
+
 @pytest.fixture
 def lesson(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Make builds small, and return a teacher's lesson with the id `mine`."""
     small = functools.partial(build.build_site, questions=1, only=["mine"])
     monkeypatch.setattr(build, "build_site", small)
+    monkeypatch.setattr(build, "write_wheel", lambda *_, **__: None)
+    monkeypatch.setattr("raftviz.cli.site.available_cores", lambda: 1)
     monkeypatch.setattr(build, "KINDS", {"vote": KINDS["vote"]})
     monkeypatch.setattr(render, "RENDERED", {name: RENDERED[name] for name in FEW_ROUTES})
     file = tmp_path / "mine.yaml"
@@ -93,6 +144,15 @@ def test_site_with_an_engine_has_files_only_for_the_latest_questions(
     assert [each.name for each in folders] == [str(VERSION)]
 
 
+def test_practice_page_knows_how_many_questions_the_packs_have(
+    tmp_path: Path, lesson: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(render, "RENDERED", {"practice.page": lambda _: ["/practice/vote"]})
+    build.build_site(tmp_path / "out", engine=False)
+    page = (tmp_path / "out/practice/vote/index.html").read_text("utf-8")
+    assert prebuilt_votes(page) == {str(version): 1 for version in VERSIONS}
+
+
 def test_pages_of_each_language_share_assets_that_move_when_they_change(
     tmp_path: Path,
     lesson: Path,
@@ -105,9 +165,9 @@ def test_pages_of_each_language_share_assets_that_move_when_they_change(
     assert console_text("site.public", "en") in capsys.readouterr().err
     assert len(generated) == len(VERSIONS)
     [assets] = (out / "assets").iterdir()
-    assert {
-        f"api/practice/{version}/vote/0.{lang}.json" for version in (1, 2) for lang in ("en", "zh")
-    } < {*list_files(assets)}
+    packs = [f"{version}/vote/{name}" for version in (1, 2) for name in ("en", "zh", "proofs-0")]
+    assert {f"api/practice/{name}.bin" for name in packs} < {*list_files(assets)}
+    assert files_containing(assets / "api/lessons", "The end.") == ["mine/run.json"]
     page = Page(out / "zh/lesson/mine/index.html", "/cs%20101")
     assert f"/cs%20101/assets/{assets.name}/static/words/zh.json" in page.urls
     assert not policy_problems(out, "/cs%20101")
@@ -130,4 +190,14 @@ def test_lesson_that_fails_is_reported_before_anything_is_written(
     lesson.write_text(text, "utf-8")
     assert site(tmp_path / "out", lesson) == 2
     assert f"{lesson}:{len(text.splitlines())}" in capsys.readouterr().err
+    assert not (tmp_path / "out").exists()
+
+
+@pytest.mark.integration
+def test_worker_that_dies_fails_the_build_and_writes_nothing(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(build, "pack_questions", sys.exit)
+    with pytest.raises(Error, check=is_error("site.worker")):
+        build.build_site(tmp_path / "out", engine=False, workers=2)
     assert not (tmp_path / "out").exists()

@@ -68,6 +68,7 @@ def test_a_copy_of_a_challenge_keeps_its_translation(tmp_path: Path) -> None:
 
 def test_the_room_bundle_has_all_data_files_and_the_teachers_lessons(lesson: Path) -> None:
     bundle = room_bundle({}, [lesson], notes=False)
+    assert "raftviz/explore/rule_search/search.py" in bundle
     bundled_parts = {tuple(path.split("/")[:2]) for path in bundle}
     ours = [path.relative_to(PACKAGE.parent) for path in files_in(PACKAGE)]
     assert not [
@@ -84,7 +85,18 @@ def test_every_bundled_library_has_a_license(monkeypatch: pytest.MonkeyPatch) ->
     libraries = ROOM_LIBRARIES | HTTP_LIBRARIES
     notices = license_notices(libraries, {"msgspec-1.dist-info/licenses/LICENSE": b"BSD"})
     titles = {section.split()[0] for section in notices.split("\n----\n\n")}
-    assert titles >= {*libraries, "raftviz", "msgspec", "Pyodide", "Python", "Emscripten"}
+    assert titles >= {
+        *libraries,
+        "raftviz",
+        "msgspec",
+        "Pyodide",
+        "Python",
+        "Emscripten",
+        "Unicode",
+    }
+    assert [
+        name for name in ("HACL*", "hiwire", "mimalloc", "MiniLZ4") if name not in notices
+    ] == []
     monkeypatch.setattr(importlib.metadata, "files", lambda _: None)
     with pytest.raises(Error, check=is_error("engine.license", name="Flask")):
         license_notices(["Flask"], {})

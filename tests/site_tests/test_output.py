@@ -125,3 +125,9 @@ def test_later_build_takes_over_from_one_that_has_not_finished(tmp_path: Path) -
         assert read(tmp_path) == NEW
         write(folder, {"late.html": "old"})
     assert read(tmp_path) == NEW
+
+
+def test_work_folder_has_the_usual_permissions(tmp_path: Path) -> None:
+    """On Windows, the site's files inherit them."""
+    with replace_site(tmp_path / "out") as folder:
+        assert folder.parent.stat().st_mode == (tmp_path / "out").stat().st_mode

@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 import functools
+import html
 import json
 import re
 import time
 from urllib.parse import urlencode
 
-from raftviz.practice.catalog import KINDS
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits
+from raftviz.server.http.protocols import protocols_json
 from raftviz.server.http.site import Site
 from raftviz.server.http_app import SlicedFlask, create_http_app
 from raftviz.server.manager.registry import RoomRegistry
@@ -18,7 +19,7 @@ from raftviz.server.manager.registry import RoomRegistry
 
 @functools.cache
 def create_app(kind: str) -> SlicedFlask:
-    questions = {"vote": {1: [KINDS["vote"].generate(seed) for seed in range(2)]}}
+    questions = {"vote": {1: 2}}
     site = Site(base="/raft", assets="/raft/a", engine=kind == "engine", questions=questions)
     rooms = RoomRegistry(Limits(), time.monotonic, None)
     return create_http_app(
@@ -66,13 +67,43 @@ def test_page_for_missing_files_has_every_language_and_names_no_path() -> None:
     assert "nowhere" not in page
 
 
-def test_practice_page_knows_how_many_questions_are_files() -> None:
-    def prebuilt(kind: str) -> object:
-        (catalog,) = re.findall(r"data-catalog='([^']*)'", render("/practice/vote", kind))
-        kinds = {each["id"]: each for each in json.loads(catalog)["kinds"]}
-        return kinds["vote"].get("prebuilt")
+def prebuilt_votes(page: str) -> object:
+    (catalog,) = re.findall(r"data-catalog='([^']*)'", page)
+    kinds = {each["id"]: each for each in json.loads(catalog)["kinds"]}
+    return kinds["vote"].get("prebuilt")
 
-    assert (prebuilt("engine"), prebuilt("server")) == ({"1": 2}, {})
+
+def test_practice_page_knows_how_many_questions_are_files() -> None:
+    assert prebuilt_votes(render("/practice/vote")) == {"1": 2}
+    assert prebuilt_votes(render("/practice/vote", "server")) == {}
+
+
+def test_run_of_a_lesson_has_the_outcomes_that_a_server_sends() -> None:
+    lesson = "/api/lessons/election"
+    steps = enumerate(LessonLibrary().find("election").steps, 1)
+    outcomes = {
+        str(number): json.loads(render(f"{lesson}/outcome/{number}.json", "server"))
+        for number, step in steps
+        if step.predict
+    }
+    assert outcomes
+    assert json.loads(render(f"{lesson}/run.json"))["outcomes"] == outcomes
+
+
+def test_protocol_descriptions_are_only_in_pages_that_draw_a_cluster() -> None:
+    (content,) = re.findall(r"name=\"protocols\" content='([^']*)'", render("/lesson/partition"))
+    assert html.unescape(content) == protocols_json()
+    for path in ("/lesson/partition/sheet", "/challenge/two-leaders/solution"):
+        assert 'name="protocols"' not in render(path)
+
+
+def test_opening_code_is_inline_except_in_the_challenges_of_a_site() -> None:
+    assert "<script>" in render("/lesson/partition")
+    assert "<script>" in render("/challenge/two-leaders", "server")
+    linked = render("/challenge/two-leaders")
+    assert "data-opening" in linked
+    assert "<script>" not in linked
+    assert "<style>" not in linked
 
 
 def test_text_in_a_link_to_is_this_possible_stays_text() -> None:
@@ -86,3 +117,20 @@ def test_solution_page_leads_where_the_server_redirects() -> None:
     fragment = create_app("server").test_client().get(path).location.partition("#")[2]
     refresh = f'content="0; url=/raft/zh/challenge/two-leaders/#{fragment}"'
     assert refresh in render(path, language="zh")
+
+
+def test_project_pages_of_the_manual_open_but_are_neither_listed_nor_searched() -> None:
+    for path in ("/docs/", "/docs/screen", "/api/search/manual.json"):
+        server, site = render(path, "server"), render(path)
+        assert "/contributing" in server and "/contributing" not in site
+        assert "/teaching" in site
+    assert 'id="contributing"' in render("/docs/contributing")
+
+
+def test_home_page_links_to_the_licenses_that_it_has() -> None:
+    def links(kind: str) -> list[str]:
+        return re.findall(r'href="([^"]*)/LICENSES.txt', render("/", kind))
+
+    assert links("engine") == ["/raft/a/static/dist", "/raft/a/engine"]
+    assert links("no-engine") == ["/raft/a/static/dist"]
+    assert links("server") == ["/raft/static/dist"]

@@ -1,0 +1,87 @@
+"""This copy of raftviz as a wheel, which students install from a site.
+
+It is written here because an installed raftviz has no build backend. The same files always give
+the same bytes.
+"""
+
+from __future__ import annotations
+
+import base64
+import csv
+import hashlib
+import io
+import stat
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
+
+from raftviz import VERSION
+from raftviz.server.content.reload import edition_of_text
+from raftviz.server.core.sources import read_pyproject, source_files
+from raftviz.server.http.site import WHEEL_NAME
+from raftviz.site.notes import remove_builtin_notes
+
+_INFO = f"raftviz-{VERSION}.dist-info"
+_WHEEL = b"Wheel-Version: 1.0\nGenerator: raftviz\nRoot-Is-Purelib: true\nTag: py3-none-any\n"
+_PRERENDERED = "raftviz/web/static/prerendered/"
+
+
+def write_wheel(folder: Path, *, notes: bool = False) -> None:
+    """Write the wheel into `folder`. Its lessons keep their presenter notes only if `notes` is set."""
+    files = {file.in_wheel: file.path.read_bytes() for file in source_files()}
+    if not notes:
+        _remove_notes(files)
+    project = read_pyproject()["project"]
+    scripts = "".join(f"{name} = {target}\n" for name, target in project["scripts"].items())
+    files[f"{_INFO}/METADATA"] = "".join(f"{line}\n" for line in _metadata(project)).encode()
+    files[f"{_INFO}/WHEEL"] = _WHEEL
+    files[f"{_INFO}/entry_points.txt"] = f"[console_scripts]\n{scripts}".encode()
+    files[f"{_INFO}/licenses/LICENSE"] = files["raftviz/web/LICENSE"]
+    files[f"{_INFO}/RECORD"] = _record(files)
+    with ZipFile(folder / WHEEL_NAME, "w") as archive:
+        for name, content in files.items():
+            member = ZipInfo(name)
+            member.create_system = 3  # Unix, so that the mode counts.
+            member.external_attr = (stat.S_IFREG | 0o644) << 16
+            archive.writestr(member, content, ZIP_DEFLATED)
+
+
+def _remove_notes(files: dict[str, bytes]) -> None:
+    """Remove the lessons' presenter notes, and keep their prerendered pages valid."""
+    prerendered = [name for name in files if name.startswith(_PRERENDERED)]
+    for name in [name for name in files if name.endswith(".yaml")]:
+        text = files[name].decode().replace("\r\n", "\n")
+        public = remove_builtin_notes(text)
+        files[name] = public.encode()
+        # A page is used only if it has the edition of its lesson's text.
+        old, new = (f'"{edition_of_text(each)}"'.encode() for each in (text, public))
+        for page in prerendered:
+            files[page] = files[page].replace(old, new)
+
+
+def _metadata(project: dict[str, Any]) -> Iterator[str]:
+    """Yield the lines of METADATA for the `project` table of pyproject.toml."""
+    yield "Metadata-Version: 2.1"
+    yield f"Name: {project['name']}"
+    yield f"Version: {VERSION}"
+    yield f"Summary: {project['description']}"
+    yield f"License: {project['license']}"
+    yield f"Requires-Python: {project['requires-python']}"
+    for requirement in project["dependencies"]:
+        yield f"Requires-Dist: {requirement}"
+    for extra, requirements in project["optional-dependencies"].items():
+        yield f"Provides-Extra: {extra}"
+        for requirement in requirements:
+            yield f"Requires-Dist: {requirement}; extra == '{extra}'"
+
+
+def _record(files: dict[str, bytes]) -> bytes:
+    """Return the RECORD file, which lists each file with its hash and size."""
+    output = io.StringIO()
+    rows = csv.writer(output, lineterminator="\n")
+    for name, content in files.items():
+        digest = base64.urlsafe_b64encode(hashlib.sha256(content).digest()).decode().rstrip("=")
+        rows.writerow([name, f"sha256={digest}", len(content)])
+    rows.writerow([f"{_INFO}/RECORD", "", ""])
+    return output.getvalue().encode()

@@ -1,0 +1,49 @@
+"""A student installs raftviz with the command on a site's lab page."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+import sysconfig
+import venv
+from pathlib import Path
+from zipfile import ZipFile
+
+from playwright.sync_api import Browser
+
+from raftviz.server.http.site import WHEEL_NAME
+from raftviz.site.build import build_site
+from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
+from tests.conventions.files import ROOT
+from tests.site_tests.hosting import BASE, host
+
+REBUILD = "import pathlib, raftviz.site.wheel as wheel; wheel.write_wheel(pathlib.Path())"
+
+
+def run(folder: Path, *command: str | Path) -> None:
+    subprocess.run(command, cwd=folder, check=True)
+
+
+def package_files(wheel: Path) -> set[str]:
+    return {name for name in ZipFile(wheel).namelist() if not name.endswith("/")}
+
+
+def test_command_installs_a_copy_that_publishes_the_same_wheel(
+    browser: Browser, tmp_path: Path
+) -> None:
+    home = tmp_path / "environment"
+    venv.create(home, with_pip=False, symlinks=True)
+    (packages,) = home.glob("lib/python*/site-packages")
+    (packages / "others.pth").write_text(sysconfig.get_path("purelib"), "utf-8")
+    with host(tmp_path / "host") as site, browser.new_page() as page:
+        build_site(site.folder, base=BASE, engine=False, questions=1, only=[])
+        page.goto(f"{site.url}/docs/lab/")
+        address = page.locator("#install-command").inner_text().removeprefix("pipx install ")
+        assert address == f"{site.url}/{WHEEL_NAME}"
+        pip = (sys.executable, "-I", "-m", "pip", "--python", home, "install")
+        run(tmp_path, *pip, "--no-index", "--no-deps", "--no-compile", "--force-reinstall", address)
+    run(tmp_path, home / "bin/python", "-I", home / "bin/raftviz", "run", "partition")
+    run(tmp_path, home / "bin/python", "-I", "-c", REBUILD)
+    assert (tmp_path / WHEEL_NAME).read_bytes() == (site.folder / WHEEL_NAME).read_bytes()
+    run(ROOT, sys.executable, "-m", "hatchling", "build", "-t", "wheel", "-d", tmp_path / "built")
+    assert package_files(tmp_path / WHEEL_NAME) == package_files(tmp_path / "built" / WHEEL_NAME)
