@@ -14,11 +14,15 @@ from markdown_it.token import Token
 from raftviz.lessons.format.template import create_markdown_parser
 from raftviz.utils.yielding import yield_between
 
-INDEX = "README.md"
-"""The first page. Its table of pages is the navigation."""
+INDEX = "index.md"
+"""The first page, in `docs/`. Its table of pages is the navigation."""
+
+PROJECT = "Project"
+"""The table's last section, which is about raftviz's own development."""
 
 _IMAGE_SOURCE = re.compile(r'(?:(?<= src=")|(?<= srcset="))[^"]+')
 _SCHEME = re.compile(r"\w+:")
+_HEADING_TOKENS = 3  # The opening tag, the text and the closing tag.
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -38,15 +42,29 @@ class Page:
     sections: Sequence[Link]
 
 
+@dataclass(frozen=True, kw_only=True)
+class Passage:
+    """The plain text between a heading and the next one."""
+
+    page_title: str
+    heading: Link
+    """Its URL is relative to the manual's folder."""
+    lines: Sequence[str]
+    """One line for each paragraph, table row or code block."""
+    lead: str
+    """The first paragraph, if there is one."""
+
+
 class Manual:
     """The manual in the folder `root`, which is laid out like the repository.
 
     A page's name is its file's name in lowercase, without the suffix. The index has the name "".
     URLs are relative, so the pages and images work wherever they are published in one folder.
+    Unless `lists_project` is true, the index, the navigation and the passages omit `PROJECT`.
     """
 
-    def __init__(self, root: Path) -> None:
-        self._root = root
+    def __init__(self, root: Path, *, lists_project: bool = True) -> None:
+        self._lists_project = lists_project
         files = [*root.glob("*.md"), *root.glob("docs/*.md")]
         self.pages = {_page_name(file.name): file for file in files}
         self.images = {file.name: file for file in root.glob("docs/*.png")}
@@ -71,8 +89,8 @@ class Manual:
         )
 
     def navigation(self) -> dict[str, list[Link]]:
-        """Return the links in the index's last table, grouped by the audience in its first column."""
-        tokens = self._parse(self._root / INDEX)
+        """Return the links in the index's last table, grouped by the section in its first column."""
+        tokens = self._parse(self.pages[""])
         start = max(i for i, token in enumerate(tokens) if token.type == "tbody_open")
         groups: dict[str, list[Link]] = {}
         links: list[Link] = []
@@ -88,9 +106,30 @@ class Manual:
             ]
         return groups
 
+    def passages(self) -> Iterator[Passage]:
+        """Yield the text of each page in the navigation, divided at its headings."""
+        links = (link for group in self.navigation().values() for link in group)
+        for page in links:
+            tokens = self._parse(self.pages[page.url.removeprefix("./")])
+            headings = [link for _, link in _link_headings(tokens)]
+            starts = [at for at, token in enumerate(tokens) if token.type == "heading_open"]
+            for heading, (start, end) in zip(headings, pairwise([*starts, len(tokens)])):
+                body = tokens[start + _HEADING_TOKENS : end]
+                paragraphs = (text for tag, text in pairwise(body) if tag.type == "paragraph_open")
+                url = page.url if heading is headings[0] else page.url + heading.url
+                yield Passage(
+                    page_title=headings[0].title,
+                    heading=Link(title=heading.title, url=url),
+                    lines=list(_plain_lines(body)),
+                    lead=next(map(_plain_text, paragraphs), ""),
+                )
+
     def _parse(self, file: Path) -> list[Token]:
         """Parse `file`, and point its links and images at their published names."""
-        tokens = self._parser.parse(file.read_text("utf-8"))
+        text = file.read_text("utf-8")
+        if file.name == INDEX and not self._lists_project:
+            text = text.partition(f"| {PROJECT} |")[0]
+        tokens = self._parser.parse(text)
         for token in yield_between(tokens):
             if token.type == "html_block":
                 token.content = _IMAGE_SOURCE.sub(lambda found: _url(found[0]), token.content)
@@ -131,6 +170,25 @@ def _link_headings(tokens: Sequence[Token]) -> Iterator[tuple[str, Link]]:
             Token("link_close", "a", -1),
         ]
         yield heading.tag, link
+
+
+def _plain_text(inline: Token) -> str:
+    """Return an inline token's text without its markup."""
+    parts = inline.children or ()
+    return "".join(" " if part.type == "softbreak" else part.content for part in parts)
+
+
+def _plain_lines(tokens: Sequence[Token]) -> Iterator[str]:
+    """Yield the text of each paragraph, table row and code block as one line."""
+    cells: list[str] = []
+    for token in yield_between(tokens):
+        if token.type == "inline":
+            cells.append(_plain_text(token))
+        elif token.type in ("paragraph_close", "tr_close"):
+            yield " ".join(cells)
+            cells = []
+        elif token.type in ("fence", "code_block"):
+            yield " ".join(token.content.split())
 
 
 def _split_blocks(tokens: Sequence[Token]) -> Iterator[Sequence[Token]]:

@@ -1,4 +1,4 @@
-"""Regenerate the README's light and dark screenshots: `python scripts/draw_manual.py`."""
+"""Regenerate the manual's light and dark screenshots: `python scripts/draw_manual.py`."""
 
 from __future__ import annotations
 
@@ -6,7 +6,10 @@ import struct
 import sys
 import zlib
 from base64 import b64decode, b64encode
+from dataclasses import dataclass
+from itertools import product
 from pathlib import Path
+from typing import Literal
 
 from find_browser import FLAGS, find_browser
 from playwright.sync_api import Page, ViewportSize, sync_playwright
@@ -15,7 +18,30 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from bench.page import wait_until
 from bench.server import ROOT, running_server
 
-STEP = "/lesson/partition?step=9"
+
+@dataclass(frozen=True, kw_only=True)
+class Picture:
+    """A screenshot of a lesson step. `area` and `awaited` are CSS selectors."""
+
+    path: str
+    area: str = "body"
+    key: str = ""
+    """A shortcut to press first."""
+    awaited: str = "#stage .message"
+
+
+PICTURES = {
+    "partition": Picture(path="/lesson/partition?step=9"),
+    "cards": Picture(path="/lesson/leader-crash?step=6", area="#stage"),
+    "rows": Picture(path="/lesson/log-repair?step=1", area="#stage", awaited="#stage .node"),
+    "why": Picture(
+        path="/lesson/partition?step=12",
+        area="[role=tabpanel]:visible",
+        key="w",
+        awaited="[role=tabpanel] li:visible",
+    ),
+}
+THEMES: tuple[Literal["light", "dark"], ...] = ("light", "dark")
 SIZE: ViewportSize = {"width": 1366, "height": 768}
 
 # Decodes a PNG and returns its RGBA pixels. Both are in Base64.
@@ -34,9 +60,10 @@ def recompress(png: bytes, blank_page: Page) -> bytes:
     """Re-encode a screenshot losslessly without row filters, which compress flat colors poorly."""
     pixels = bytearray(b64decode(blank_page.evaluate(DECODE, b64encode(png).decode())))
     del pixels[3::4]  # Drop the alpha channel.
-    stride = 3 * SIZE["width"]
+    width, height = struct.unpack_from(">II", png, 16)  # The start of the IHDR chunk's data.
+    stride = 3 * width
     rows = b"".join(b"\0" + pixels[at : at + stride] for at in range(0, len(pixels), stride))
-    header = struct.pack(">IIBBBBB", SIZE["width"], SIZE["height"], 8, 2, 0, 0, 0)  # 8-bit RGB
+    header = struct.pack(">IIBBBBB", width, height, 8, 2, 0, 0, 0)  # 8-bit RGB
     chunks = (b"IHDR" + header, b"IDAT" + zlib.compress(rows, 9), b"IEND")
     return png[:8] + b"".join(
         struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk))
@@ -44,22 +71,30 @@ def recompress(png: bytes, blank_page: Page) -> bytes:
     )
 
 
+def capture(page: Page, url: str, picture: Picture) -> bytes:
+    """Open a picture's lesson step on the server at `url`, and return its screenshot."""
+    page.goto(url + picture.path)
+    wait_until(page, "globalThis.raftviz !== undefined")
+    wait_until(page, "raftviz.model().connection === 'open' && !raftviz.model().playing")
+    if picture.key:
+        page.keyboard.press(picture.key)
+    page.locator(picture.awaited).first.wait_for()
+    page.wait_for_load_state("networkidle")
+    return page.locator(picture.area).screenshot(animations="disabled")
+
+
 def main() -> None:
-    """Start a server and a browser, and save one screenshot per theme in `docs/`."""
+    """Start a server and a browser, and save each picture in both themes in `docs/`."""
     with running_server() as url, sync_playwright() as playwright:
         # Grayscale antialiasing leaves no color fringes when the image is scaled.
         flags = [*FLAGS, "--disable-lcd-text"]
         browser = playwright.chromium.launch(executable_path=find_browser(), args=flags)
-        for theme in ("light", "dark"):
+        for (name, picture), theme in product(PICTURES.items(), THEMES):
             page = browser.new_page(viewport=SIZE, color_scheme=theme, locale="en-US")
-            page.goto(url + STEP)
-            page.get_by_role("heading", name="A client writes").wait_for()
-            page.locator("#stage .message").first.wait_for()
-            wait_until(page, "raftviz.model().connection === 'open' && !raftviz.model().playing")
-            page.wait_for_load_state("networkidle")
-            png = page.screenshot(animations="disabled")
+            png = capture(page, url, picture)
             page.goto("about:blank")
-            (ROOT / "docs" / f"partition-{theme}.png").write_bytes(recompress(png, page))
+            (ROOT / "docs" / f"{name}-{theme}.png").write_bytes(recompress(png, page))
+            page.close()
         browser.close()
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 import ast
 import inspect
 import sys
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from functools import cache
 from importlib import import_module
 from itertools import pairwise
@@ -16,7 +16,7 @@ from operator import attrgetter
 from pathlib import Path
 from pkgutil import resolve_name
 from types import ModuleType, NoneType, UnionType
-from typing import Any, Union, get_args, get_origin, get_type_hints, is_typeddict
+from typing import Any, NamedTuple, Union, get_args, get_origin, get_type_hints, is_typeddict
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
@@ -46,17 +46,37 @@ challenge's goals. `raftviz run partition --format events` prints those of a les
 | `changes` | Its updates to the visible state, each a path, an old value and a new value |
 
 Optional fields are in brackets. `term` is a ballot in Paxos and an epoch in ZAB, and `index` is a slot in Paxos.
+If a Paxos or ZAB node has injected bugs, the events of its protocol, such as `role_changed`, list them in `bugs`.
+These fields mean the same in every kind that has them:
+"""
+
+CODES = """\
+## Codes
+
 `why` is a code for the reason. Each kind lists its codes, with the protocols that use them in parentheses.
-`bugs` lists the bugs that are injected into a Paxos or ZAB node.
+Many kinds share these two:
+
+- `given`: The change is part of the initial state.
+- `reported`: A lab program or an imported trace reported it.
 """
 
 PROPERTIES_HEAD = """\
 # Safety properties
 
 raftviz checks a protocol's safety properties after every event. The page and the command line show a property's label.
-[Events](events.md#invariant_violated) and the Python API use its name. In a lesson, `violations:` takes either one.
-See [Options and bugs](options.md#raft-bugs) for the bugs that violate them.
+[Events](events.md#invariant_violated) and the Python API use its name, which is listed where it differs.
+In a lesson, `violations:` takes either one. [Injected bugs](options.md#raft-bugs) can violate the properties.
 """
+
+_SHARED = (event_data.Message, event_data.MessageFields, event_data.Disk, event_data.EntryBody)
+"""The structures whose fields are described only once. Each comes before those that it includes."""
+
+_COMMON_MEANINGS = {
+    "needed": "The size of the quorum.",
+    "serial": "The number of the client's request. A retry keeps it.",
+    "transaction": "The transaction's number, from 1.",
+}
+"""The field docstrings that the page's introduction gives, so that no section repeats them."""
 
 _TYPE_NAMES = {
     str: "string", int: "integer", float: "number", bool: "boolean", NoneType: "null",
@@ -103,18 +123,56 @@ def _meanings(module: ModuleType, class_name: str) -> dict[str, str]:
     return found
 
 
-def _field_table(data: Any, linked: list[type], omitted: Iterable[str] = ()) -> str:
-    """Return the table of a TypedDict's fields, with the required ones first."""
-    fields = {name: hint for name, hint in get_type_hints(data).items() if name not in omitted}
-    if not fields:
-        return "It has no fields.\n"
+class _Field(NamedTuple):
+    """A field of a TypedDict, as Markdown."""
+
+    name: str
+    type_name: str
+    meaning: str
+
+
+def _fields(data: Any, linked: list[type], omitted: Container[str]) -> list[_Field]:
+    """Return a TypedDict's fields, with the required ones first."""
+    hints = get_type_hints(data)
     meanings = _meanings(sys.modules[data.__module__], data.__name__)
-    rows = [
-        f"| `{name if name in data.__required_keys__ else f'[{name}]'}` "
-        f"| {_describe_type(fields[name], linked)} | {meanings.get(name, '')} |\n"
-        for name in sorted(fields, key=lambda name: name not in data.__required_keys__)
+    meanings = dict(meanings.items() - _COMMON_MEANINGS.items())
+    required = data.__required_keys__
+    return [
+        _Field(
+            f"`{name}`" if name in required else f"`[{name}]`",
+            _describe_type(hints[name], linked),
+            meanings.get(name, ""),
+        )
+        for name in sorted(hints, key=lambda name: name not in required)
+        if name not in omitted
     ]
-    return f"| field | type | meaning |\n|---|---|---|\n{''.join(rows)}"
+
+
+def _format_fields(fields: list[_Field], shared_link: str = "") -> str:
+    """List the fields and a link to any shared ones, in a table if a field has a meaning."""
+    if not fields:
+        return f"It has the fields of {shared_link}.\n" if shared_link else "It has no fields.\n"
+    # A list's type has parentheses of its own, which would nest in a sentence.
+    if any(each.meaning or each.type_name.startswith("list") for each in fields):
+        lead = f"It has the fields of {shared_link}, and these:\n\n" if shared_link else ""
+        rows = "".join(f"| {' | '.join(each)} |\n" for each in fields)
+        return f"{lead}| field | type | meaning |\n|---|---|---|\n{rows}"
+    *others, last = (f"{each.name} ({each.type_name})" for each in fields)
+    own = f"fields {', '.join(others)} and {last}" if others else f"field {last}"
+    shared = f", and those of {shared_link}" if shared_link else ""
+    return f"It has the {own}{shared}.\n"
+
+
+def _describe_fields(data: Any, linked: list[type], *, is_structure: bool = False) -> str:
+    """Describe a TypedDict's own fields, and link to the shared structure that has the others."""
+    hints = get_type_hints(data)
+    for shared in _SHARED:
+        included = get_type_hints(shared)
+        if included.items() <= hints.items() and not (is_structure and shared is data):
+            link = _describe_type(shared, linked)
+            return _format_fields(_fields(data, linked, included), link)
+    common = get_type_hints(event_data.NodeEvent)  # The page's introduction describes these.
+    return _format_fields(_fields(data, linked, common))
 
 
 def _section(title: str, docstring: str, fields: str) -> str:
@@ -150,34 +208,37 @@ def _own_sections(linked: list[type]) -> Iterator[str]:
         if protocol.event_kinds:
             yield f"## Kinds in `{protocol.name}`\n"
             for kind, text, data in _own_kinds(import_module(f"{entry.partition(':')[0]}.events")):
-                yield _section(kind, text, _field_table(data, linked))
+                yield _section(kind, text, _describe_fields(data, linked))
 
 
 def events_page() -> str:
     """Return the reference of event kinds."""
-    parts = [EVENTS_HEAD, "## Kinds\n"]
+    common = "".join(f"- `{name}`: {meaning}\n" for name, meaning in _COMMON_MEANINGS.items())
+    parts = [EVENTS_HEAD, common, CODES, "## Kinds\n"]
     parts.append(" ·\n".join(f"[`{kind}`](#{kind})" for kind, _, _ in _kinds()) + "\n")
-    linked: list[type] = [event_data.MessageFields, event_data.Session]
-    message_fields = get_type_hints(event_data.MessageFields).keys()
+    linked: list[type] = [event_data.Session]
+    first_kinds: dict[type, str] = {}
     for kind, text, data in _kinds():
-        is_message = message_fields <= get_type_hints(data).keys()
-        fields = _field_table(data, linked, message_fields if is_message else ())
-        if is_message:
-            fields += "\nIt also has the [fields of the message](#messagefields).\n"
+        fields = _describe_fields(data, linked)
+        first = first_kinds.setdefault(data, kind)
+        if first != kind and fields.startswith("|"):
+            fields = f"It has the fields of [`{first}`](#{first}).\n"
         parts.append(_section(kind, text, fields))
     parts += _own_sections(linked)
     parts.append("## Structures\n")
     for structure in linked:  # The list grows as structures refer to others.
         text = inspect.getdoc(structure) or ""
-        parts.append(_section(structure.__name__, text, _field_table(structure, linked)))
+        fields = _describe_fields(structure, linked, is_structure=True)
+        parts.append(_section(structure.__name__, text, fields))
     return "\n".join(parts)
 
 
 def _property_table(properties: Iterable[checks.Property]) -> str:
-    rows = [
-        f"| {checks.property_label(each.name)} | `{each.name}` | {each.text} | {each.source} |\n"
-        for each in properties
-    ]
+    rows = []
+    for each in properties:
+        label = checks.property_label(each.name)
+        name = "" if each.name == label else f"`{each.name}`"
+        rows.append(f"| {label} | {name} | {each.text} | {each.source} |\n")
     return f"| label | name | statement | source |\n|---|---|---|---|\n{''.join(rows)}"
 
 

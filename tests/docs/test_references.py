@@ -6,7 +6,7 @@ import importlib
 import json
 import re
 from functools import cache
-from typing import get_args
+from typing import get_args, get_type_hints
 
 import pytest
 import write_references
@@ -16,6 +16,9 @@ from raftviz.engine.core.commands import COMMANDS
 from raftviz.engine.core.events import KINDS, DropReason
 from raftviz.lab.faults import REASONS
 from raftviz.lessons.chapters import chapters, number_of
+from raftviz.protocols import event_data
+from raftviz.raft.options import COMPATIBLE_WITH_RULES
+from raftviz.raft.rulebook import RULES
 from raftviz.simulation import PROTOCOLS
 from tests.conventions.files import ROOT
 from tests.docs.pages import anchors, rows, section
@@ -43,14 +46,31 @@ def test_every_event_kind_has_a_section() -> None:
     assert missing == set(), "give each kind a docstring, and regenerate the reference"
 
 
+def listed_fields(heading: str) -> list[str]:
+    """Return the fields that a section of the event reference lists or includes from another."""
+    text = section(DOCS / "events.md", heading)
+    fields = [row[0].strip("`") for row in rows(text)[1:]]
+    for sentence in re.findall(r"^It has the fields? `.*", text, re.MULTILINE):
+        fields += code_spans(sentence)
+    for other in re.findall(r"(?:has the fields|and those) of \[`?(\w+)", text):
+        fields += listed_fields(other)
+    return fields
+
+
 def test_events_of_a_run_have_the_documented_fields() -> None:
     events = lessons.run(lessons.find("partition")).simulation.events
-    of_messages = code_spans(section(DOCS / "events.md", "MessageFields"))
     for kind, event in {event.kind: event for event in events}.items():
-        fields = [row[0].strip("`") for row in rows(section(DOCS / "events.md", kind))[1:]]
+        fields = listed_fields(kind)
         required = {name for name in fields if not name.startswith("[")}
-        allowed = fields + of_messages if "message" in fields else fields
-        assert required <= event.data.keys() <= {name.strip("[]") for name in allowed}, kind
+        assert required <= event.data.keys() <= {name.strip("[]") for name in fields}, kind
+
+
+def test_every_declared_field_of_an_event_is_listed() -> None:
+    for name, hint in get_type_hints(event_data).items():
+        if name.isupper():
+            kind = getattr(event_data, name)
+            declared = get_type_hints(get_args(hint)[0]).keys() - {"bugs"}
+            assert {field.strip("[]") for field in listed_fields(kind)} == declared, kind
 
 
 @cache
@@ -89,13 +109,12 @@ def test_every_reason_in_the_raft_code_is_listed() -> None:
 
 def test_listed_drop_and_fault_reasons_are_the_declared_ones() -> None:
     assert listed_codes("message_dropped")["why"] == set(get_args(DropReason))
-    assert listed_codes("program_failed")["reason"] == {"invalid", *REASONS}
+    assert listed_codes("program_failed")["reason"] == {"invalid", "rule", *REASONS}
 
 
 def test_every_property_is_listed_by_label_and_name() -> None:
-    listed = {
-        (row[0], row[1].strip("`")) for row in rows((DOCS / "properties.md").read_text("utf-8"))
-    }
+    table = rows((DOCS / "properties.md").read_text("utf-8"))
+    listed = {(label, name.strip("`") or label) for label, name, *_ in table}
     suites = [checks.CHECK_SUITES[PROTOCOLS[name].check_suite] for name in TITLES]
     properties = [checks.LINEARIZABILITY, *(each for suite in suites for each in suite.promises)]
     assert {(checks.property_label(each.name), each.name) for each in properties} <= listed
@@ -113,8 +132,19 @@ def test_options_have_their_protocols_and_defaults() -> None:
         }
 
 
+def test_every_rule_is_listed_with_the_version_of_raft() -> None:
+    table = rows(section(DOCS / "rules.md", "The rules"))[1:]
+    listed = {name.strip("`"): raft.strip("`") for name, _, raft in table}
+    assert listed == {name: rule.raft for name, rule in RULES.items()}
+
+
+def test_options_that_work_with_changed_rules_are_listed() -> None:
+    listed = code_spans(section(DOCS / "rules.md", "What conflicts"))
+    assert {*listed, "rules"} == set(COMPATIBLE_WITH_RULES)
+
+
 def test_every_command_is_listed_by_purpose() -> None:
-    text = (DOCS / "lessons.md").read_text("utf-8")
+    text = (DOCS / "lesson-format.md").read_text("utf-8")
     table = text.partition("| purpose | commands |")[2].partition("\n\n")[0]
     assert sorted(code_spans(table)) == sorted(COMMANDS)
 

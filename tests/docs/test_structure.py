@@ -106,10 +106,18 @@ def runnable_commands(parser: argparse.ArgumentParser) -> dict[str, argparse.Arg
 
 @pytest.mark.parametrize("name", runnable_commands(PARSER))
 def test_every_cli_argument_is_in_its_table(name: str) -> None:
-    actions = runnable_commands(PARSER)[name]._actions
-    wanted = [row_of(each) for each in actions if not isinstance(each, argparse._HelpAction)]
-    written = section(DOCS / "command-line.md", f"raftviz {name}")
-    assert re.findall(r"^\| `.*\|$", written, re.MULTILINE) == wanted
+    page = DOCS / "command-line.md"
+    shared = section(page, "Common arguments") + section(page, "raftviz lab")
+    written = section(page, f"raftviz {name}")
+    own, also_taken = [], []
+    for action in runnable_commands(PARSER)[name]._actions:
+        if row_of(action) in shared:
+            also_taken.append(action.option_strings[0] if action.option_strings else action.metavar)
+        elif not isinstance(action, argparse._HelpAction):
+            own.append(row_of(action))
+    assert re.findall(r"^\| `.*\|$", written, re.MULTILINE) == own
+    sentence = "".join(re.findall(r"^It (?:also )?takes .*", written, re.MULTILINE))
+    assert re.findall(r"`(\S+)`", sentence) == also_taken
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
@@ -125,10 +133,11 @@ def test_every_link_resolves(page: Path) -> None:
     assert_no_violations(broken)
 
 
-def test_readme_links_to_every_page() -> None:
-    linked = links(ROOT / "README.md")
+def test_index_links_to_every_page() -> None:
+    index = DOCS / "index.md"
+    linked = {index, *((DOCS / link).resolve() for link in links(index))}
     assert_no_violations(
-        [f"README.md lacks {page.name}" for page in MANUAL[1:] if f"docs/{page.name}" not in linked]
+        [f"docs/index.md lacks {page.name}" for page in MANUAL if page not in linked]
     )
 
 
@@ -183,7 +192,7 @@ def test_readme_counts_are_up_to_date() -> None:
     chrome, safari, firefox = (each.split()[1] for each in oldest)
     wanted = [
         f"**{len(library())} lessons**",
-        f"**{len(challenges.builtin())} challenges:**",
+        f"**{len(challenges.builtin())} challenges**",
         f"**{len(PROPERTIES)} safety properties**",
         f"**{len(BUGS)} bugs**",
         f"| Nodes per cluster | {MAX_NODES} |",

@@ -3,23 +3,27 @@
 from __future__ import annotations
 
 import functools
+import json
 from typing import TYPE_CHECKING
 
 import flask
 from werkzeug.wrappers import Response
 
+from raftviz.server.content.search import manual_document
 from raftviz.server.core.once import compute_once
 from raftviz.server.core.paths import WEB
+from raftviz.server.http.site import current_site
 
 if TYPE_CHECKING:
     from raftviz.manual import Link, Manual, Page
 
 
 def blueprint() -> flask.Blueprint:
-    """Return the blueprint with the manual's pages and images. Each page is rendered once."""
+    """Return the blueprint with the manual's pages, images and search. Each is built once."""
     routes = flask.Blueprint("manual", __name__)
     pages: dict[str, Page] = {}
     navigation: dict[None, dict[str, list[Link]]] = {}
+    documents: dict[None, str] = {}
 
     @routes.get("/docs")
     @routes.get("/docs/<name>/")
@@ -46,12 +50,30 @@ def blueprint() -> flask.Blueprint:
             current=f"./{name}",
         )
 
+    @routes.get("/api/search/manual.json")
+    def search() -> Response:
+        body = compute_once(documents, None, _encode_documents)
+        response = flask.Response(body, mimetype="application/json")
+        response.add_etag()
+        return response.make_conditional(flask.request)
+
     return routes
 
 
-@functools.cache
+def _encode_documents() -> str:
+    """Return the documents that the manual's search ranks, as JSON."""
+    documents = [manual_document(passage) for passage in _manual().passages()]
+    return json.dumps({"documents": documents}, ensure_ascii=False)
+
+
 def _manual() -> Manual:
-    """Return the manual. It is imported late so that startup does not load the Markdown parser."""
+    """Return the current application's manual. A course website does not list the project's pages."""
+    return _load_manual(lists_project=current_site() is None)
+
+
+@functools.cache
+def _load_manual(*, lists_project: bool) -> Manual:
+    """Load the manual. It is imported late so that startup does not load the Markdown parser."""
     from raftviz.manual import Manual
 
-    return Manual(WEB)
+    return Manual(WEB, lists_project=lists_project)

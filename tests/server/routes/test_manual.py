@@ -81,3 +81,16 @@ def test_other_files_are_not_found(browser: FlaskClient, path: str) -> None:
 @pytest.mark.parametrize(("path", "target"), [("/", "/docs/"), ("/format", "/docs/events")])
 def test_site_links_to_the_manual(browser: FlaskClient, path: str, target: str) -> None:
     assert PREFIX + target in Document(browser.get(path, headers=PROXIED).text).targets
+
+
+def test_search_documents_lead_to_the_pages_and_their_headings(browser: FlaskClient) -> None:
+    documents = {
+        each["path"]: each for each in browser.get("/api/search/manual.json").json["documents"]
+    }
+    pages = {path: Document(browser.get(path).text) for path in documents if "#" not in path}
+    assert len(pages) >= 20 and "/docs/changelog" in pages
+    sections = [urldefrag(path) for path in documents.keys() - pages.keys()]
+    assert [each for each in sections if each.fragment not in pages[each.url].ids] == []
+    settings = documents["/docs/operations#settings"]
+    assert (settings["title"], settings["place"]) == ("Settings", "Operations")
+    assert "RAFTVIZ_PORT" in settings["body"] and "`" not in settings["body"]

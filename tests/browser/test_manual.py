@@ -1,0 +1,34 @@
+"""The manual's search and the links that lead to the manual."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from urllib.parse import urldefrag
+
+from playwright.sync_api import BrowserContext, expect
+
+from tests.server.process import Server
+
+Contexts = Callable[..., BrowserContext]
+
+
+def test_keyboard_leads_from_a_search_to_a_section(context: Contexts, server: Server) -> None:
+    page = context(viewport={"width": 320, "height": 664}).new_page()
+    page.goto(f"{server.url}/docs/?q=gradescope")
+    first = page.locator("#results a").first
+    expect(first).to_have_attribute("href", re.compile("^/docs/.+#.*gradescope"))
+    heading = urldefrag(first.get_attribute("href") or "").fragment
+    assert page.evaluate("document.documentElement.scrollWidth") == 320
+    for key in ("/", "Tab", "Tab", "Enter"):
+        page.keyboard.press(key)
+    expect(page.locator(f"#{heading}")).to_be_in_viewport()
+
+
+def test_lesson_menu_links_to_the_manual(context: Contexts, server: Server) -> None:
+    page = context().new_page()
+    page.goto(f"{server.url}/lesson/election")
+    page.wait_for_function("() => globalThis.raftviz?.model().room")
+    page.locator(".header-actions button").last.click()
+    page.locator('a[href="/docs/"]:visible').click()
+    expect(page.get_by_role("searchbox")).to_be_visible()
