@@ -86,7 +86,7 @@ format: ## Format the Python and JavaScript code
 	@scripts/node_modules.sh
 	node_modules/.bin/prettier --log-level warn --write static/js tests/js scripts/*.mjs raftviz/site/*.mjs
 
-bench: ## Run the benchmarks (ARGS=name), or compare with a commit (BASELINE=b032acc5)
+bench: ## Run the benchmarks (ARGS=name), or compare with a commit (BASELINE=HEAD)
 	@scripts/environment.sh dev
 	@$(BIN)/python scripts/find_browser.py --install
 	@$(if $(BASELINE),,$(BIN)/python scripts/find_redis.py --install)

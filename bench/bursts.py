@@ -35,7 +35,7 @@ PATHS = {
     "a sandbox preview": "/api/sandbox/run.json?nodes=9",
     "a class page": "/room/{room}",
     "a QR code": "/room/{room}/qr.svg",
-    "the manual": "/docs/lessons",
+    "the manual": "/docs/lesson-format",
     "the search index": "/api/search/en.json",
     "Is this possible?": "/possible?logs=1,1,2;1,1;1,3",
     "a practice page": "/practice/lost",

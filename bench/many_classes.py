@@ -26,15 +26,15 @@ PLAYING, PAUSED = 60.0, 120.0
 """Mean seconds that a class spends watching its cluster run, and then discussing it."""
 
 # Costs in CPU seconds: per visit, and per second while a class's cluster is playing.
-VISIT = 0.05
+VISIT = 0.04
 ROOM_RECOVERY = 0.12
 """Cost of replaying a room after its process died."""
-ROOM = 0.029
-VIEWER = 0.0008
-REMOTE_PROCESS = 0.006
+ROOM = 0.041
+VIEWER = 0.0011
+REMOTE_PROCESS = 0.012
 """Cost for each process that has viewers of a room but does not own it."""
-REDIS = 0.0032
-NGINX = 0.006
+REDIS = 0.006
+NGINX = 0.011
 """Measured with `deploy/nginx.conf` and eight classes."""
 
 MAX_UTILIZATION = 0.7
@@ -168,7 +168,7 @@ def main() -> None:
     print(
         "groups  processes  mean load  maximum  maximum Redis  maximum nginx  delay at startup  after a crash"
     )
-    for groups in (50, 75, 100):
+    for groups in (100, 125, 150):
         print(row(groups))
 
 

@@ -12,6 +12,7 @@ from rich.text import Text
 
 from raftviz import narrate
 from raftviz.cli.plain_output import (
+    changed_rules_label,
     lesson_text,
     narrated_events,
     question_lines,
@@ -72,6 +73,8 @@ def print_run(run: Run, lang: str, console: Console) -> None:
 
 def _print_steps(protocol_run: ProtocolRun, lang: str, console: Console) -> None:
     run = protocol_run.run
+    if label := changed_rules_label(run.simulation, lang):
+        console.print(Text(label, STYLES["bad"]))
     before: tuple[str, ...] = ()
     for step, skipped in zip(run.steps, protocol_run.skipped, strict=True):
         console.print()

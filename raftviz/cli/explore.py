@@ -15,13 +15,15 @@ import yaml
 
 from raftviz import explore, narrate
 from raftviz.checks import property_label
+from raftviz.cli.explore_rules import find_rule_failure
+from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import MAX_WORKERS, available_cores, int_in_range
 from raftviz.cli.progress import ProgressLine
 from raftviz.engine.core.spelling import normalize_options
 from raftviz.errors import Error, OptionError, format_user_value, suggestion_params
 from raftviz.explore import Report, SearchConfig
+from raftviz.explore.rule_search import DEFAULT_RUNS
 from raftviz.i18n.console import console_text
-from raftviz.i18n.locale import system_language
 from raftviz.protocols import cluster_options
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS, Simulation
 from raftviz.utils import files
@@ -33,6 +35,19 @@ DEFAULT_BUDGET = 6_000_000
 """Default event budget: about a minute on two cores, and enough to find each injected bug."""
 MAX_BUDGET = 1_000_000_000
 _LISTS = (*cluster_options.NODE_LISTS, cluster_options.TIMEOUTS)
+MAX_RUNS = 1_000_000
+_WITH_RULE: dict[str, tuple[object, ...]] = {
+    "protocol": (DEFAULT_PROTOCOL,),
+    "bugs": ("",),
+    "faults": ("",),
+    "budget": (DEFAULT_BUDGET,),
+    "workers": (None, 1),
+    "nodes": (None,),
+    "options": ("",),
+    "extended": (False,),
+    "property": (None,),
+}
+"""The only values that these arguments may have with `--rule`, whose search chooses its clusters."""
 
 
 def configure(parser: argparse.ArgumentParser) -> None:
@@ -95,10 +110,19 @@ def configure(parser: argparse.ArgumentParser) -> None:
         help="the property to check (default: the one that the injected bug violates, otherwise all)",
     )  # fmt: skip
     parser.add_argument(
+        "--rule", action="append", default=[], metavar="NAME=EXPRESSION",
+        help="change a rule of Raft, and search for a failure that it causes; may be repeated",
+    )  # fmt: skip
+    parser.add_argument(
+        "--runs", type=int_in_range(1, MAX_RUNS), default=None, metavar="N",
+        help=f"with --rule, stop after this many runs (default: {DEFAULT_RUNS:,})",
+    )  # fmt: skip
+    parser.add_argument(
         "-o", "--output", default="found.yaml", metavar="FILE",
         help="output file for the lesson, or - for standard output (default: found.yaml)",
     )  # fmt: skip
     parser.add_argument("--force", action="store_true", help="overwrite an existing file")
+    add_lang(parser)
     for name, protocol in PROTOCOLS.items():
         parser.add_argument_group(f"bugs for {name}", _wrapped(", ".join(protocol.bugs)))
     parser.set_defaults(run=run)
@@ -114,14 +138,40 @@ def run(arguments: argparse.Namespace) -> int:
 
     Raise Error if the arguments are invalid.
     """
-    config = _search_config(arguments)
-    workers = arguments.workers or available_cores()
-    output, stream = arguments.output, files.status_stream(arguments.output)
+    lang, output = output_language(arguments), arguments.output
+    _check_combination(arguments)
     folder = Path(output).parent
     if not folder.is_dir():
         raise Error(kind="folder", where="--output", name=format_user_value(str(folder)))
     files.check_overwrite(output, arguments.force, _is_own_output)
-    started, lang = time.monotonic(), system_language()
+    find = find_rule_failure if arguments.rule else _find_violation
+    text = find(arguments, lang)
+    if text is None:
+        return NOTHING
+    checksummed = files.add_checksum(text, "explore", "# {}")
+    files.write(output, checksummed, arguments.force, own=_is_own_output)
+    if output != files.STDIO:
+        print()
+        for key in ("explore.written", "explore.browser"):
+            print(console_text(key, lang, path=output, program=program_name()))
+    return FOUND
+
+
+def _check_combination(arguments: argparse.Namespace) -> None:
+    """Raise Error for an argument that the chosen search would ignore."""
+    if arguments.rule:
+        for name, allowed in _WITH_RULE.items():
+            if getattr(arguments, name) not in allowed:
+                raise Error(kind="cli.rule.conflict", where=f"--{name}")
+    elif arguments.runs is not None:
+        raise Error(kind="cli.rule.missing", where="--runs")
+
+
+def _find_violation(arguments: argparse.Namespace, lang: str) -> str | None:
+    """Search for a property violation, print the result, and return any finding as a lesson."""
+    config = _search_config(arguments)
+    workers = arguments.workers or available_cores()
+    started, stream = time.monotonic(), files.status_stream(arguments.output)
     if config.nodes != arguments.nodes:
         print(console_text("explore.nodes", lang, nodes=config.nodes), file=stream)
     for warning in _sample_cluster(config).warnings:
@@ -136,16 +186,7 @@ def run(arguments: argparse.Namespace) -> int:
     progress.end()
     for line in _summary_lines(report, time.monotonic() - started, lang):
         print(line, file=stream)
-    if report.finding is None:
-        return NOTHING
-    text = explore.lesson_text(report.finding, arguments.seed)
-    checksummed = files.add_checksum(text, "explore", "# {}")
-    files.write(output, checksummed, arguments.force, own=_is_own_output)
-    if output != files.STDIO:
-        print()
-        for key in ("explore.written", "explore.browser"):
-            print(console_text(key, lang, path=output, program=program_name()))
-    return FOUND
+    return None if report.finding is None else explore.lesson_text(report.finding, arguments.seed)
 
 
 def _is_own_output(text: str) -> bool:

@@ -12,7 +12,7 @@ from raftviz.cli.side_by_side import ProtocolRun, protocol_name, runs_by_protoco
 from raftviz.engine.diagnosis import WaitAnswer
 from raftviz.lessons import Ask, Prediction, Run, StepResult
 from raftviz.lessons.format import template
-from raftviz.narrate.formatting import clip
+from raftviz.narrate.formatting import clip, format_rules
 from raftviz.protocols import event_data as ev
 from raftviz.simulation import Simulation
 from raftviz.variants import Skipped
@@ -23,17 +23,19 @@ WIDTH = 88
 def print_run(run: Run, lang: str) -> None:
     """Print a lesson run as plain text, with each step's explanation, events and state."""
     lesson = run.lesson
-    print(f"{lesson.title}\n{'=' * _columns(lesson.title)}\n{lesson.summary}")
+    print(f"{lesson.title}\n{'=' * display_width(lesson.title)}\n{lesson.summary}")
     runs = runs_by_protocol(run)
     for protocol_run in runs:
         if len(runs) > 1:
             name = protocol_name(protocol_run.protocol, lang)
-            print(f"\n{name}\n{'-' * _columns(name)}")
+            print(f"\n{name}\n{'-' * display_width(name)}")
         _print_steps(protocol_run, lang)
 
 
 def _print_steps(protocol_run: ProtocolRun, lang: str) -> None:
     run = protocol_run.run
+    if label := changed_rules_label(run.simulation, lang):
+        print(_wrapped(label))
     for step, skipped in zip(run.steps, protocol_run.skipped, strict=True):
         print(f"\n{step.index + 1}. {step.title}".rstrip())
         _print_markdown(step.say)
@@ -50,6 +52,12 @@ def _print_steps(protocol_run: ProtocolRun, lang: str) -> None:
         _print_questions(step, lang)
         if step.sources:
             print(_wrapped(f"[{'; '.join(step.sources)}]"))
+
+
+def changed_rules_label(simulation: Simulation, lang: str) -> str:
+    """Return a line that lists the changed rules of a run, or "" if there are none."""
+    rules = simulation.view()["options"].get("rules")
+    return lesson_text("changed", lang, rules=format_rules(rules)) if rules else ""
 
 
 def lesson_text(key: str, lang: str, **params: str) -> str:
@@ -80,7 +88,7 @@ def print_narration(
     for time, sentence in narrated_events(simulation, start, end):
         indent = " " * len(time)
         print(_fill(time + narrate.text(sentence, lang), WIDTH + 12, "", indent))
-        if sentence.key.startswith(ev.PROGRAM_FAILED):
+        if sentence.key.startswith((ev.PROGRAM_FAILED, "rule_used.impossible")):
             from raftviz.lab import fault_error  # `raftviz --help` must not import the lab.
 
             print(
@@ -165,7 +173,7 @@ def _fill(text: str, width: int, first: str, then: str) -> str:
         return textwrap.fill(text, width, initial_indent=first, subsequent_indent=then)
     lines, line, columns = [], first, len(first)
     for piece in _PIECES.findall(text):
-        size = _columns(piece)
+        size = display_width(piece)
         if columns + size > width and piece.strip() and piece not in _NEVER_FIRST:
             lines.append(line.rstrip())
             line, columns = then, len(then)
@@ -178,7 +186,8 @@ _PIECES = re.compile(r"[\x21-\x7e]+|[^\x21-\x7e]")
 _NEVER_FIRST = "，。、；：？！）”》"
 
 
-def _columns(text: str) -> int:
+def display_width(text: str) -> int:
+    """Return the number of terminal columns that `text` fills."""
     return sum(1 + _is_wide(char) for char in text)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import sys
+from pathlib import Path
 
 from raftviz.cli.language import diagnostic_language
 from raftviz.errors import Error, LessonError
@@ -20,8 +21,8 @@ def configure(serve: argparse.ArgumentParser) -> None:
         "--port", type=parse_port, default=None, help="port to listen on (default: 5000)"
     )
     serve.add_argument(
-        "--lesson", action="append", default=[], metavar="FILE",
-        help="also serve this lesson (can be repeated)",
+        "--lesson", action="append", default=[], metavar="PATH",
+        help="also serve this lesson, or the lessons in this folder (can be repeated)",
     )  # fmt: skip
     serve.set_defaults(run=_serve)
 
@@ -41,13 +42,17 @@ def _serve(arguments: argparse.Namespace) -> int:
 
 
 def check_lessons(arguments: argparse.Namespace) -> list[str]:
-    """Load the `--lesson` files to report errors early, and return their names."""
+    """Load the `--lesson` files and folders to report errors early, and return the files' names."""
     from raftviz import lessons
+    from raftviz.cli.check import lesson_files
 
-    for file in arguments.lesson:
+    files: list[str] = []
+    for name in arguments.lesson:
+        files += lesson_files([name]) if Path(name).is_dir() else [name]
+    for file in files:
         if file == text_files.STDIO:
             raise LessonError(kind="serve.input")
         for warning in lessons.load(file).warnings:
             print(f"raftviz: {warning.localize(diagnostic_language(arguments))}", file=sys.stderr)
     # Built-in lessons are always served.
-    return [file for file in arguments.lesson if not lessons.is_builtin(file)]
+    return [file for file in files if not lessons.is_builtin(file)]

@@ -35,6 +35,7 @@ _MARGIN, _TOP = 16, 36
 _CARD_WIDTH, _CARD_HEIGHT, _HEAD_HEIGHT = 236, 112, 28
 _ROW_HEIGHT, _ARC_ROOM = 50, 130
 _RING_HEIGHTS = {1: _CARD_HEIGHT, 2: _CARD_HEIGHT, 3: 320, 4: 440, 5: 440}
+_MAX_RULES_LENGTH = 90
 _PEN = Pen()
 
 
@@ -62,6 +63,7 @@ def svg(view: Mapping[str, Any], protocol: Description | None = None) -> str:
         f"<title>A {count}-node cluster at {time}</title><desc>{escape(text)}</desc>",
         _PEN.rect(Box(0, 0, WIDTH, area.bottom + _MARGIN), 10, "stage"),
         _PEN.text(_MARGIN, 22, time, "ink-3", 12),
+        *_changed_rules_label(view),
         *draw_routes(_PEN, view, layout, sent),
         *draw_faults(_PEN, view, layout),
     ]
@@ -83,6 +85,14 @@ def svg(view: Mapping[str, Any], protocol: Description | None = None) -> str:
             for (sender, at), kinds in labels.items()
         ]
     return "".join([*parts, "</svg>"])
+
+
+def _changed_rules_label(view: Mapping[str, Any]) -> Iterator[str]:
+    """Yield SVG for the label of a cluster with changed rules."""
+    if rules := view.get("options", {}).get("rules"):
+        listed = "; ".join(f"{name}: {text}" for name, text in rules.items())
+        text = shorten(f"Changed rules: {listed}", _MAX_RULES_LENGTH)
+        yield _PEN.text(WIDTH - _MARGIN, 22, text, "danger", 12, anchor="end")
 
 
 def _describe_node(view: Mapping[str, Any], name: str, protocol: Description | None) -> str:

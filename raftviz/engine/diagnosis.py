@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from raftviz.engine.core.cluster import UNSAFE_QUORUMS, Cluster
+from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import Event
 from raftviz.engine.instability import Instability, find_instability
 from raftviz.engine.situation import CommitLookup, situation
@@ -102,7 +102,7 @@ def _explain_instability(
 def _caveat(about: Topic, voided: tuple[str, ...], has_bugs: bool) -> str | None:
     """Return the key of the phrase that says why the usual guarantees do not cover a topic."""
     if has_bugs and about[0] != "entry":
-        return "waits.mistaken" if BUGS in voided else f"waits.voided.{UNSAFE_QUORUMS}"
+        return "waits.mistaken" if BUGS in voided else f"waits.voided.{voided[0]}"
     return f"waits.voided.{voided[0]}" if voided and about[0] in ("entry", "client") else None
 
 

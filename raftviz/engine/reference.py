@@ -6,7 +6,7 @@ import json
 import re
 from collections.abc import Mapping
 
-from raftviz.engine.core.commands import COMMANDS, Spec
+from raftviz.engine.core.commands import COMMANDS, SELECTOR, Spec
 from raftviz.errors import UnknownCommandError, format_user_value, suggestion_params
 from raftviz.validation import Schema, expected_text
 
@@ -22,9 +22,11 @@ This page lists every command that a cluster accepts. Write a command as `do: {c
   two-phase commit `coordinator`.
 - Times are in milliseconds of virtual time, unless they have a unit, as in `1s`.
 - Fields in brackets are optional. A request without a `client` field comes from the client named `client`.
-- Short forms are accepted and recorded in full: `settle`, `deliver: Prepare`, `transfer: node2`, and `node` for a
-  request's `to`. `crash: [node1, node2]` is one command for each node, in that order. If one fails, none takes effect.
-- See [Options](options.md) for the protocol options and bugs.
+- Short forms are accepted and recorded in full: `settle`, `deliver: Prepare` for its `type`, `transfer: node2`, and
+  `node` for a request's `to`.
+- `crash: [node1, node2]` is one command for each node, in that order. If one fails, none takes effect.
+- See [Lesson format](lesson-format.md#steps) for the commands by purpose, and
+  [Options](options.md) for options and bugs.
 
 `raftviz commands` prints this page, and `raftviz commands crash` prints the section for one command.
 """
@@ -36,11 +38,9 @@ def reference(name: str | None = None) -> str:
     Raise UnknownCommandError if there is no such command.
     """
     if name is None:
-        index = "\n".join(
-            f"| [`{each}`](#{each}) | {spec.help} |" for each, spec in COMMANDS.items()
-        )
-        parts = [HEAD, f"| Command | Description |\n|---|---|\n{index}\n"]
-        return "\n".join(parts + [_section(each, spec) for each, spec in COMMANDS.items()])
+        index = ",\n".join(f"[`{each}`](#{each})" for each in COMMANDS)
+        sections = [_section(each, spec, on_page=True) for each, spec in COMMANDS.items()]
+        return "\n".join([HEAD, f"The commands are {index}.\n", *sections])
     if name not in COMMANDS:
         raise UnknownCommandError(
             kind="command", name=format_user_value(name), **suggestion_params(name, COMMANDS)
@@ -48,10 +48,13 @@ def reference(name: str | None = None) -> str:
     return _section(name, COMMANDS[name])
 
 
-def _section(name: str, spec: Spec) -> str:
+def _section(name: str, spec: Spec, *, on_page: bool = False) -> str:
+    """Return a command's section. The whole page describes a message selector only once."""
     fields = _fields(spec.argument)
     lines = [f"- `{field}`: {_describe(schema)}" for field, schema in fields.items()]
     argument = "" if "required" in spec.argument else f"Argument: {_describe(spec.argument)}.\n"
+    if on_page and spec.argument is SELECTOR and name != "deliver":
+        argument, lines = "Argument: as for [`deliver`](#deliver).\n", []
     parts = [
         f"## {name}\n\n{spec.help[0].upper()}{spec.help[1:]}.\n",
         f"    {name}: {inline_yaml(spec.example)}\n",

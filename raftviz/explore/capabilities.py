@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from raftviz.explore import moves
 from raftviz.explore.moves import WeightedMoves
+from raftviz.protocols.cluster_options import RULES
 from raftviz.protocols.description import Description
 from raftviz.simulation import PROTOCOLS
 
@@ -13,6 +15,19 @@ OPTIONAL_COMMANDS = tuple(
     command for protocol in PROTOCOLS.values() for command in protocol.admin_commands
 )
 """Commands that only some protocols support."""
+
+
+def usable_part(protocol: Description, fixed: Mapping[str, object]) -> Description:
+    """Return `protocol` without the options and commands that changed rules in `fixed` rule out."""
+    if not (fixed.get(RULES) and protocol.options_with_rules):
+        return protocol
+    return replace(
+        protocol,
+        options=protocol.options_with_rules,
+        admin_commands=(),
+        read_modes=protocol.read_modes[:1],
+        non_voters="",
+    )
 
 
 def supports(protocol: Description, group: WeightedMoves) -> bool:

@@ -12,6 +12,7 @@ from raftviz.engine.core import settings
 from raftviz.engine.core.rng import Stream
 from raftviz.errors import OptionError
 from raftviz.explore import moves, rounds
+from raftviz.explore.capabilities import usable_part
 from raftviz.explore.moves import Move
 from raftviz.explore.plan import plan_for
 from raftviz.explore.sampling import one_of, some_of
@@ -75,6 +76,7 @@ def extend(
     With `everything`, always add them, and also draw safe values for the options not in `fixed`.
     `nodes` is the cluster size, if the search fixes it.
     """
+    protocol = usable_part(protocol, fixed)
     plan, bugs = plan_for(protocol), fixed.get("bugs")
     everything = everything or (
         isinstance(bugs, list | tuple) and any(bug in plan.rare_bugs for bug in bugs)

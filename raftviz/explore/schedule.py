@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
+from typing import Any
 
 from raftviz.checks import LINEARIZABILITY
 from raftviz.engine.core import gc, rng
@@ -100,6 +101,8 @@ class Trial:
     """The names of the coverage goals that the run reached."""
     ending: recovery.Stall | None = None
     """Details of the liveness violation, if the cluster stalled."""
+    warnings: tuple[Any, ...] = field(default=(), kw_only=True)
+    """The target's findings that do not end a search."""
 
 
 def explore(number: int, config: SearchConfig) -> Trial:

@@ -10,13 +10,12 @@ import sys
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import partial
-from typing import Generic, Protocol, TypeVar
+from typing import Any, Generic, Protocol, TypeVar
 
 from raftviz.checks import CHECK_SUITES
 from raftviz.explore.recovery import Stall
 from raftviz.explore.schedule import Schedule, ScheduleViolation, SearchConfig, Trial, explore, play
 from raftviz.explore.shrink import shrink
-from raftviz.explore.workers import map_in_order
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 
 BATCH_SIZE = 20
@@ -88,14 +87,19 @@ class Report:
     events: int = 0
     reached: dict[str, int] = field(default_factory=dict)
     finding: Finding | None = None
+    warnings: list[Any] = field(default_factory=list, kw_only=True)
+    """The warnings of the schedules, in order."""
+
+
+_Summary = tuple[int, tuple[str, ...], tuple[Any, ...]]
+"""The event count, the reached goals and the warnings of a schedule."""
 
 
 @dataclass(frozen=True, slots=True)
 class _Batch(Generic[_T_co]):
     """A worker's results for consecutive schedules. Only the last one may have failed."""
 
-    trials: tuple[tuple[int, tuple[str, ...]], ...]
-    """The event count and the reached goals of each schedule."""
+    trials: tuple[_Summary, ...]
     failed: _T_co | None
 
 
@@ -130,6 +134,9 @@ def first_failure(
 
     The schedules are counted in `report`, so `report.schedules` ends as the failing one's number.
     """
+    # Pyodide imports this package for the rule search, and has no `multiprocessing`.
+    from raftviz.explore.workers import map_in_order
+
     numbers = range(1, max_schedules + 1)
     starts = range(0, max_schedules, BATCH_SIZE)
     tasks = (numbers[start : start + BATCH_SIZE] for start in starts)
@@ -150,11 +157,12 @@ def _add(report: Report, batch: _Batch[Trial], max_events: int) -> bool:
 
     Stop and return False if the total would exceed `max_events` events. Otherwise return True.
     """
-    for events, reached in batch.trials:
+    for events, reached, warnings in batch.trials:
         if report.events + events > max_events:
             return False
         report.schedules += 1
         report.events += events
+        report.warnings += warnings
         for goal in reached:
             report.reached[goal] = report.reached.get(goal, 0) + 1
     return True
@@ -194,16 +202,16 @@ def _run_batch(target: Target[_T_co], max_events: int, numbers: range) -> _Batch
     Stop early if a property that the search targets is violated, or if the event budget is used up.
     """
     target.reset()
-    trials: list[tuple[int, tuple[str, ...]]] = []
+    trials: list[_Summary] = []
     for number in numbers:
         try:
             trial = target.explore(number)
         except Exception as error:
             error.add_note(f"This is schedule {number} from seed {target.seed}.")
             raise
-        trials.append((trial.events, tuple(trial.reached)))
+        trials.append((trial.events, tuple(trial.reached), trial.warnings))
         if trial.found is not None:
             return _Batch(tuple(trials), trial)
-        if sum(events for events, _ in trials) > max_events:
+        if sum(events for events, *_ in trials) > max_events:
             break
     return _Batch(tuple(trials), None)

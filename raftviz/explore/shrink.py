@@ -8,7 +8,7 @@ is smaller and stays within the fault model (see `fairness`).
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Generator, Iterator, Sequence
 from typing import Generic, TypeVar
 
 from raftviz.errors import Error
@@ -17,6 +17,7 @@ from raftviz.explore.extensions import quorums_of
 from raftviz.explore.fairness import is_fair
 from raftviz.explore.schedule import Schedule, Trial, play
 from raftviz.protocols.command_types import Command
+from raftviz.utils.generators import finish
 
 MAX_TRIES = 4000
 """Maximum number of candidate schedules to run, which takes about ten seconds."""
@@ -58,8 +59,23 @@ def minimize(
 
     `run` is called with each `allowed` candidate, and sets `found` if it fails in the same way.
     """
+
+    def run_at_once(schedule: Schedule) -> Generator[int, None, _T]:
+        yield from ()
+        return run(schedule)
+
+    return finish(minimizing(trial, run_at_once, allowed, simplifiers))
+
+
+def minimizing(
+    trial: _T,
+    run: Callable[[Schedule], Generator[int, None, _T]],
+    allowed: Callable[[Schedule], bool],
+    simplifiers: Sequence[Simplifier],
+) -> Generator[int, None, _T]:
+    """Shrink `trial` as `minimize` does, pausing whenever `run` does and yielding its values."""
     shrinker = _Shrinker(trial, run, allowed)
-    while shrinker.run_pass(simplifiers):
+    while (yield from shrinker.run_pass(simplifiers)):
         pass
     return shrinker.best
 
@@ -75,7 +91,10 @@ class _Shrinker(Generic[_T]):
     """Shrinking state: the smallest failing trial so far and the candidates already tried."""
 
     def __init__(
-        self, trial: _T, run: Callable[[Schedule], _T], allowed: Callable[[Schedule], bool]
+        self,
+        trial: _T,
+        run: Callable[[Schedule], Generator[int, None, _T]],
+        allowed: Callable[[Schedule], bool],
     ) -> None:
         self.best = trial
         self._run = run
@@ -83,17 +102,17 @@ class _Shrinker(Generic[_T]):
         self._tries = 0
         self._seen: dict[str, None] = {}
 
-    def run_pass(self, simplifiers: Sequence[Simplifier]) -> bool:
+    def run_pass(self, simplifiers: Sequence[Simplifier]) -> Generator[int, None, bool]:
         """Try each way to shrink the failing schedule, and return whether to run another pass."""
         before = size(self.best.schedule)
-        self._remove_chunks()
+        yield from self._remove_chunks()
         for simplifier in simplifiers:
-            self._try_variants(simplifier)
+            yield from self._try_variants(simplifier)
         if len(self.best.schedule.commands) <= MAX_COMMANDS_FOR_PAIRS:
-            self._try_variants(_without_pairs)
+            yield from self._try_variants(_without_pairs)
         return size(self.best.schedule) < before and self._tries < MAX_TRIES
 
-    def _try(self, schedule: Schedule) -> bool:
+    def _try(self, schedule: Schedule) -> Generator[int, None, bool]:
         """Keep `schedule` as the smallest counterexample if it is smaller and still fails.
 
         Return whether it was kept.
@@ -108,7 +127,7 @@ class _Shrinker(Generic[_T]):
             return False
         self._tries += 1
         try:
-            trial = self._run(schedule)
+            trial = yield from self._run(schedule)
         except Error:
             return False  # The cluster settings are invalid.
         if trial.found is None:
@@ -116,7 +135,7 @@ class _Shrinker(Generic[_T]):
         self.best = trial
         return True
 
-    def _remove_chunks(self) -> None:
+    def _remove_chunks(self) -> Iterator[int]:
         """Shrink the failing schedule by removing ever smaller chunks, down to single commands.
 
         Chunks are tried from the end of the schedule.
@@ -128,19 +147,22 @@ class _Shrinker(Generic[_T]):
                 commands = self.best.schedule.commands
                 end = min(end, len(commands))
                 begin = max(0, end - width)
-                self._try(_with_commands(self.best.schedule, commands[:begin] + commands[end:]))
+                rest = commands[:begin] + commands[end:]
+                yield from self._try(_with_commands(self.best.schedule, rest))
                 end = begin
             if width == 1:
                 return
             width //= 2
 
-    def _try_variants(self, variants: Simplifier) -> None:
+    def _try_variants(self, variants: Simplifier) -> Iterator[int]:
         """Shrink the smallest failing schedule so far by trying each candidate from `variants`.
 
         Start over whenever a candidate is smaller and still fails.
         """
-        while any(self._try(variant) for variant in variants(self.best.schedule)):
-            pass
+        left = variants(self.best.schedule)
+        while (variant := next(left, None)) is not None:
+            if (yield from self._try(variant)):
+                left = variants(self.best.schedule)
 
 
 def _without_pairs(schedule: Schedule) -> Iterator[Schedule]:

@@ -105,7 +105,7 @@ def _leaves(value: object) -> list[object]:
 def command_variants(schedule: Schedule) -> Iterator[Schedule]:
     """Yield variants of `schedule` with renumbered values, a single key or one simplified command."""
     done = schedule.commands
-    yield _renumber_values(schedule)
+    yield renumber_values(schedule)
     yield _with_single_key(schedule)
     for index, command in enumerate(done):
         for variant in _variants(command):
@@ -141,14 +141,15 @@ def _variants(command: Command) -> Iterator[Command]:
 
 
 def _broader(selector: Selector) -> Iterator[MessageFilter]:
-    """Yield copies of a message selector with one criterion removed."""
+    """Yield copies of a message selector with one criterion removed.
+
+    `reply` stays, because a step that does not mention replies reads as if it meant requests.
+    """
     if selector != "all" and len(selector) > 1:
-        yield from (
-            _without(selector, name) for name in ("term", "from", "reply") if name in selector
-        )
+        yield from (_without(selector, name) for name in ("term", "from") if name in selector)
 
 
-def _renumber_values(schedule: Schedule) -> Schedule:
+def renumber_values(schedule: Schedule) -> Schedule:
     """Return `schedule` with the values that clients write renumbered from 1."""
     numbers: dict[str, int] = {}
 

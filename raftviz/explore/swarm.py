@@ -13,7 +13,7 @@ from typing import Any
 
 from raftviz.engine.core.rng import Stream
 from raftviz.explore import moves
-from raftviz.explore.capabilities import supported_options, supports
+from raftviz.explore.capabilities import supported_options, supports, usable_part
 from raftviz.explore.moves import Move, WeightedMoves
 from raftviz.explore.observed import ObservedState
 from raftviz.explore.plan import plan_for
@@ -181,6 +181,7 @@ def draw_for(
     Most runs get few nodes and few kinds of faults, because that exposes most bugs and anything
     more gets in the way. The others vary widely, for bugs that need more.
     """
+    protocol = usable_part(protocol, fixed)
     small = fixed.get("read_mode") != "lease" and rng.chance(0.6)
     make = _draw_small if small else _draw_wide
     return make(rng, nodes, fixed, protocol)

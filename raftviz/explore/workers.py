@@ -26,10 +26,12 @@ def map_in_order(
     tasks: Iterator[_Task],
     workers: int,
     prepare: Callable[[], None] | None = None,
+    error_kind: str = "search.worker",
 ) -> Iterator[Iterator[_Result]]:
     """Provide an iterator of results in order, using a process pool if `workers` > 1.
 
     The workers start at once and call `prepare`. They get no task until a result is requested.
+    If one dies, the iterator raises an Error of `error_kind`.
     """
     if workers <= 1:
         yield map(run, tasks)
@@ -43,7 +45,7 @@ def map_in_order(
         pool = context.Pool(workers, partial(_start_worker, prepare))
     with pool:
         processes = [each for each in context.active_children() if each not in others]
-        yield _in_order((pool.apply_async(run, (task,)) for task in tasks), processes)
+        yield _in_order((pool.apply_async(run, (task,)) for task in tasks), processes, error_kind)
 
 
 @contextmanager
@@ -73,6 +75,7 @@ def _start_worker(prepare: Callable[[], None] | None) -> None:
 def _in_order(
     submitted: Iterator[multiprocessing.pool.AsyncResult[_Result]],
     workers: Collection[multiprocessing.process.BaseProcess],
+    error_kind: str,
 ) -> Iterator[_Result]:
     """Yield results in submission order, keeping three tasks per worker pending.
 
@@ -82,7 +85,7 @@ def _in_order(
     while running:
         while not running[0].ready():
             if not all(worker.is_alive() for worker in workers):
-                raise Error(kind="search.worker")
+                raise Error(kind=error_kind)
             running[0].wait(0.5)
         result = running.popleft().get()
         running.extend(itertools.islice(submitted, 1))

@@ -66,7 +66,7 @@ def with_challenge(
     _check_keys(block, checker)
     setup = read_commands(block.get("setup", []), (*ROOT, "setup"))
     options = lesson.cluster.get("options", {})
-    has_bug = options.get("bugs") or any(map(injects_bug, setup))
+    has_bug = options.get("bugs") or options.get("rules") or any(map(injects_bug, setup))
     if block["kind"] == "break" and not (has_bug or has_custom_sizes(options)):
         raise checker.error("challenge.no_bug", (*ROOT, "kind"))
     if "node" in block:

@@ -11,6 +11,7 @@ from raftviz.narrate.formatting import (
     clip,
     format_names,
     format_option,
+    format_rules,
     format_stored_value,
     format_value,
     latency,
@@ -67,6 +68,8 @@ def _start(argument: Start) -> Sentence:
     params: dict[str, Value] = {"count": len(names), "nodes": format_names(names)}
     if argument.get("program", {}).get("trace") == "etcd":
         return sentence("command.start.etcd", **params)
+    if rules := argument.get("options", {}).get("rules"):
+        return sentence("command.start.rules", **params, rules=format_rules(rules))
     if quorums.are_majorities:
         return sentence("command.start", **params)
     params |= {

@@ -39,13 +39,13 @@ def preceding_events(event: Event, lookup: Lookup) -> Iterator[Event]:
 
 def triggering_input(event: Event, lookup: Lookup) -> Event:
     """Return the input that caused `event`: a message delivery, client request, timer or command."""
-    while event.cause is not None and event.kind not in _INPUTS:
+    while event.cause is not None and event.kind not in INPUTS:
         event = lookup(event.cause)
     return event
 
 
 #: The event kinds that a node reacts to. All its other events result from one of these.
-_INPUTS = ("message_delivered", "client_request", "timer_fired", "command")
+INPUTS = ("message_delivered", "client_request", "timer_fired", "command")
 
 
 def causing_message(event: Event, lookup: Lookup) -> ev.Message | None:
@@ -118,6 +118,12 @@ def quorum_options(lookup: Lookup) -> tuple[int | None, int | None, Sequence[str
     """Return the run's `election_quorum` and `commit_quorum`, each None if unset, and `learners`."""
     options: Mapping[str, Any] = start_of(lookup).get("options", {})
     return options.get("election_quorum"), options.get("commit_quorum"), options.get("learners", ())
+
+
+def changed_rules(lookup: Lookup) -> Mapping[str, str]:
+    """Return the expression of each rule that the run changes."""
+    rules: Mapping[str, str] = start_of(lookup).get("options", {}).get("rules", {})
+    return rules
 
 
 def protocol(lookup: Lookup) -> str:

@@ -10,6 +10,7 @@ from raftviz.i18n.narration import Sentence, Value, catalog, chained, first_know
 from raftviz.protocols import event_data as ev
 
 MAX_LENGTH = 60
+MAX_RULE_LENGTH = 120
 
 
 def clip(value: object, max_length: int = MAX_LENGTH) -> str:
@@ -57,6 +58,11 @@ def format_option(value: object) -> Value:
     if not isinstance(value, list | tuple):
         return format_value(value)
     return [clip(each) for each in value] or sentence("setting.none")
+
+
+def format_rules(rules: Mapping[str, str]) -> str:
+    """Format changed rules, such as "wins: votes >= 2; truncate: True"."""
+    return "; ".join(f"{name}: {clip(text, MAX_RULE_LENGTH)}" for name, text in rules.items())
 
 
 def format_stored_value(value: object) -> Value:

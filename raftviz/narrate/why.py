@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence
+from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
 from raftviz.narrate.dispatch import describe_event
+from raftviz.protocols import event_data as ev
 
 #: Maximum length of a chain, far above that of any run that a user could follow.
 MAX_CHAIN_LENGTH = 500
@@ -14,13 +18,30 @@ MAX_CHAIN_LENGTH = 500
 def why(event: Event, lookup: Lookup) -> list[tuple[Event, Sentence]]:
     """Return (event, sentence) pairs for the chain of causes from `event` back to a command.
 
-    Events without a sentence, such as setting a timer, are skipped.
+    Events without a sentence, such as setting a timer, are skipped. Each event is followed by the
+    uses of changed rules that led to it.
     """
     chain: list[tuple[Event, Sentence]] = []
     link: Event | None = event
     while link is not None and len(chain) < MAX_CHAIN_LENGTH:
-        sentence = describe_event(link, lookup)
-        if sentence is not None:
-            chain.append((link, sentence))
+        for each in (link, *_rule_uses(link, lookup)):
+            if sentence := describe_event(each, lookup):
+                chain.append((each, sentence))
         link = lookup(link.cause) if link.cause is not None else None
     return chain
+
+
+def _rule_uses(event: Event, lookup: Lookup) -> Iterator[Event]:
+    """Yield the uses of changed rules between `event` and its cause, most recent first."""
+    if event.cause is None or event.kind in context.INPUTS or not context.changed_rules(lookup):
+        return
+    for earlier in context.preceding_events(event, lookup):
+        if (
+            earlier.seq <= event.cause
+            or earlier.node != event.node
+            or earlier.kind in context.INPUTS
+        ):
+            return
+        use = earlier.data_if(ev.RULE_USED)
+        if use and (use["rule"] != "vote_resets_timer" or event.kind == ev.TIMER_SET):
+            yield earlier

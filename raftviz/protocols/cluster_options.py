@@ -18,6 +18,8 @@ from raftviz.protocols.quorums import SIZE_OPTIONS, Quorums, non_voters_option
 
 NODE_LISTS = ("proposers", "acceptors", "learners", "observers")
 TIMEOUTS = "election_timeouts"
+RULES = "rules"
+"""The option that changes a protocol's rules. Its protocol parses it."""
 TIE_BREAK = "tie_break"
 TIE_BREAKS = ("lowest_id", "highest_id")
 
@@ -26,6 +28,7 @@ DEFAULTS: Mapping[str, object] = {
     **dict.fromkeys(SIZE_OPTIONS),
     TIE_BREAK: TIE_BREAKS[0],
     TIMEOUTS: (),
+    RULES: (),
 }
 """The stored default value of each option in this module."""
 
@@ -112,6 +115,8 @@ def to_wire(values: Mapping[str, Any], protocol: str) -> dict[str, Any]:
             continue
         if name == TIMEOUTS:
             view[name] = {node: [low, high] for node, low, high in value}
+        elif name == RULES:
+            view[name] = dict(value)
         else:
             view[name] = list(value) if isinstance(value, tuple) else value
     return view

@@ -140,6 +140,33 @@ class Question:
     wording: str = ""
 
 
+@dataclass(frozen=True, slots=True)
+class EditableRule:
+    """A rule that a user can rewrite as an expression.
+
+    `names` are its own inputs, `original` is the protocol's version, and `suggestions` are other
+    versions by id.
+    """
+
+    group: str
+    names: Sequence[str]
+    original: str
+    suggestions: Mapping[str, str]
+
+
+@dataclass(frozen=True, slots=True)
+class Rulebook:
+    """The rules that the option `rules` can change.
+
+    Every rule can use `common_names`. While one is changed, the options in `fixed_options` must
+    have the values given there.
+    """
+
+    rules: Mapping[str, EditableRule]
+    common_names: Sequence[str]
+    fixed_options: Mapping[str, object]
+
+
 RulesFactory = Callable[
     [tuple[NodeId, ...], Mapping[NodeId, int | str], Mapping[str, object], Timing], Rules
 ]
@@ -174,6 +201,8 @@ class Description:
     """Read modes available to clients. The first is the default unless an option overrides it."""
     options: Sequence[str] = ()
     """Names of all the protocol's options."""
+    options_with_rules: Sequence[str] = ()
+    """The options that can be combined with the option `rules`, if the protocol has it."""
     fields: Sequence[Field]
     """Visible node fields, in display order. The only required one is `state`, the node's role."""
     disk: Sequence[Field] = ()
@@ -256,6 +285,8 @@ class Description:
     """Options offered as switches for a new cluster. Each has a label in the UI catalog."""
     node_options: Sequence[str] = ()
     """Flags offered as switches for a single node. Each has a label in the UI catalog."""
+    rulebook: Rulebook | None = None
+    """The rules that a user can rewrite, or None if there are none."""
     program: Mapping[str, Any] | None = None
     """The settings of a run whose nodes are an external program, or None (see `raftviz.lab`).
 

@@ -195,6 +195,7 @@ class MessageFields(TypedDict, total=False):
     - `stale_term`: The request is from an earlier term.
     - `prev_missing`: The follower has no entry at `prevLogIndex`.
     - `prev_conflict`: Its entry at `prevLogIndex` has another term.
+    - `rule`: A changed rule rejected a term that Raft accepts.
     - `is_leader`: The recipient of AppendEntries is itself the leader of that term.
     - `confirmed`: The recipient of ReadIndex has confirmed that it is the leader.
     - `not_leader`: It is not the leader.
@@ -324,6 +325,8 @@ class TimerSet(Timer):
 
 
 class Message(_FromName, MessageFields):
+    """A message between two nodes."""
+
     message: int
     """The message's id."""
     type: str
@@ -675,6 +678,19 @@ class ProgramOutput(TypedDict):
     text: str
 
 
+class RuleUsed(TypedDict):
+    """A decision by a changed rule."""
+
+    rule: str
+    filled: str
+    """The rule's expression, with values in place of its names."""
+    value: bool | int | str | None
+    raft: bool | int | str | None
+    """The answer of Raft's own rule to the same inputs."""
+    index: NotRequired[int]
+    """The entry that the rule `commit` was asked about."""
+
+
 class ProgramFailed(TypedDict):
     """A program's fault."""
 
@@ -781,8 +797,7 @@ Values of `why`:
 - `newer_epoch` (ZAB, primary-backup): It learned of a later epoch or of a primary that replaces it.
 - `leader_looks` (ZAB): Its leader is itself looking for a leader.
 - `first` (primary-backup): The first node starts as the primary.
-- `given`: It is part of the initial state.
-- `reported`: A lab program or an imported trace reported it.
+- `given`, `reported`: See [Codes](#codes).
 """
 TERM_CHANGED: Kind[TermChanged] = _kind("term_changed")
 """A node moved `from` one Raft term or ZAB epoch `to` another.
@@ -793,8 +808,8 @@ Values of `why`:
 - `higher_term` (Raft): A message carried a later term.
 - `new_leader` (ZAB): It has the history of the epoch's leader, or is that leader.
 - `before_history` (ZAB): An injected bug made it store the epoch before the history.
-- `given`: It is part of the initial state.
-- `reported`: A lab program or an imported trace reported it.
+- `rule` (Raft): A changed rule restored this term after a restart.
+- `given`, `reported`: See [Codes](#codes).
 """
 PERSISTED: Kind[Persisted] = _kind("persisted")
 """A node wrote its state to disk. Only a lab program reports `logFrom` and `entries`."""
@@ -810,24 +825,20 @@ Values of `why`:
 - `refused_leader_stickiness`: It is the leader, recently heard from one, or has just restarted.
 - `refused_already_voted`: It voted for another candidate in that term.
 - `refused_log_behind`: The candidate's log is less up to date than its own.
-- `given`: It is part of the initial state.
-- `reported`: A lab program or an imported trace reported it.
+- `rule`: A changed rule decided it.
+- `given`, `reported`: See [Codes](#codes).
 """
 PRE_VOTED: Kind[Voted] = _kind("pre_voted")
 """A Raft node granted or denied a pre-vote `for` a candidate.
 
 Values of `why`:
 
-- `self`: The node is the candidate.
-- `granted`: Nothing rules the candidate out.
-- `refused_stale_term`: The node is already in a later term.
-- `refused_learner`: It is a learner, which does not vote.
-- `refused_leader_alive`: It is the leader, recently heard from one, or has just restarted.
-- `refused_already_voted`: It voted for another candidate in that term.
-- `refused_log_behind`: The candidate's log is less up to date than its own.
+- `self`, `granted`, `refused_stale_term`, `refused_learner`: As in [`voted`](#voted).
+- `refused_already_voted`, `refused_log_behind`: As in [`voted`](#voted).
+- `refused_leader_alive`: The node is the leader, recently heard from one, or has just restarted.
 """
 VOTE_CLEARED: Kind[VoteCleared] = _kind("vote_cleared")
-"""An injected bug made a Raft node clear its vote `for` a candidate, without a change of term."""
+"""An injected bug or a changed rule made a Raft node clear its vote `for` a candidate."""
 VOTE_COUNTED: Kind[VoteCounted] = _kind("vote_counted")
 """A Raft candidate counted a reply `from` a node, and now has `votes` of the `needed` ones."""
 LEADER_KNOWN: Kind[LeaderKnown] = _kind("leader_known")
@@ -835,8 +846,7 @@ LEADER_KNOWN: Kind[LeaderKnown] = _kind("leader_known")
 
 Values of `why`:
 
-- `given`: It is part of the initial state.
-- `reported`: A lab program or an imported trace reported it.
+- `given`, `reported`: See [Codes](#codes).
 """
 TRANSFER_CHANGED: Kind[TransferChanged] = _kind("transfer_changed")
 """A Raft leader began to transfer leadership `to` a node, or stopped (`to` is null).
@@ -871,8 +881,7 @@ Values of `why`:
 - `proposal` (ZAB): The leader proposed the transaction.
 - `new_leader` (ZAB): It is part of the history that a new leader sent.
 - `inform` (ZAB): The leader sent an observer the committed transaction.
-- `given`: It is part of the initial state.
-- `reported`: A lab program or an imported trace reported it.
+- `given`, `reported`: See [Codes](#codes).
 """
 LOG_TRUNCATED: Kind[LogTruncated] = _kind("log_truncated")
 """A Raft or ZAB node deleted the entries at the indexes `from` through `to`.
@@ -881,8 +890,9 @@ Values of `why`:
 
 - `conflict` (Raft): The leader sent an entry with the same index and another term.
 - `always` (Raft): An injected bug deleted them without checking for a conflict.
+- `rule` (Raft): A changed rule deleted them.
 - `trunc` (ZAB): The new leader's history does not contain them.
-- `reported`: A lab program or an imported trace reported it.
+- `reported`: See [Codes](#codes).
 """
 INDEX_CHANGED: Kind[IndexChanged] = _kind("index_changed")
 """An index changed `from` one value `to` another.
@@ -908,8 +918,7 @@ Values of `why`:
 - `over_gap` (Multi-Paxos): An injected bug made the leader pass a slot that is not chosen.
 - `answer` (ZAB): The peer acknowledged transactions.
 - `new_leader` (ZAB): A quorum has stored the new leader's history, which commits all of it.
-- `given`: It is part of the initial state.
-- `reported`: A lab program or an imported trace reported it.
+- `given`, `reported`: See [Codes](#codes).
 """
 APPLIED: Kind[Applied] = _kind("applied")
 """A node applied a log entry to its state machine."""
@@ -918,14 +927,14 @@ PROMISED: Kind[Promised] = _kind("promised")
 
 Values of `why`:
 
-- `given`: It is part of the initial state.
+- `given`: See [Codes](#codes).
 """
 BALLOT_SEEN: Kind[Promised] = _kind("ballot_seen")
 """A Paxos node that is not an acceptor learned of the higher ballot `to`.
 
 Values of `why`:
 
-- `given`: It is part of the initial state.
+- `given`: See [Codes](#codes).
 """
 BALLOT_REPLACED: Kind[BallotReplaced] = _kind("ballot_replaced")
 """An injected bug made a restarted Paxos acceptor change a slot's ballot `to` its promised one."""
@@ -940,7 +949,7 @@ Values of `why`:
 - `reported`: Phase 1 reported the value, so the proposer adopted it.
 - `gap` (Multi-Paxos): Phase 1 reported nothing for the slot, so the leader filled it with a no-op.
 - `read` (Multi-Paxos): The leader added a no-op to serve a read.
-- `given`: It is part of the initial state.
+- `given`: See [Codes](#codes).
 """
 ACCEPTED: Kind[Accepted] = _kind("accepted")
 """A Paxos acceptor accepted a value for the slot `index` in the ballot `term`.
@@ -948,11 +957,7 @@ ACCEPTED: Kind[Accepted] = _kind("accepted")
 Values of `why`:
 
 - `asked`: Another node sent the value in an Accept.
-- `client`: A client asked for the value.
-- `reported`: Phase 1 reported the value, so the proposer adopted it.
-- `gap` (Multi-Paxos): Phase 1 reported nothing for the slot, so the leader filled it with a no-op.
-- `read` (Multi-Paxos): The leader added a no-op to serve a read.
-- `given`: It is part of the initial state.
+- `client`, `reported`, `gap`, `read`, `given`: As in [`proposed`](#proposed).
 """
 ACCEPTANCE_COUNTED: Kind[AcceptanceCounted] = _kind("acceptance_counted")
 """A Paxos proposer counted an acceptance `from` a node, and now has `acceptances` for the slot `index`."""
@@ -961,7 +966,7 @@ CHOSEN: Kind[Chosen] = _kind("chosen")
 
 Values of `why`:
 
-- `given`: It is part of the initial state.
+- `given`: See [Codes](#codes).
 """
 LEARNED: Kind[Learned] = _kind("learned")
 """A Paxos node stored a value that the node `from` reported as chosen."""
@@ -996,7 +1001,7 @@ EPOCH_ACCEPTED: Kind[EpochAccepted] = _kind("epoch_accepted")
 
 Values of `why`:
 
-- `given`: It is part of the initial state.
+- `given`: See [Codes](#codes).
 """
 ANSWER_COUNTED: Kind[AnswerCounted] = _kind("answer_counted")
 """A prospective ZAB leader counted a reply `from` a follower in the `phase` `discovery` or `synchronization`."""
@@ -1007,8 +1012,7 @@ Values of `why`:
 
 - `asked`: A command asked for it.
 - `threshold` (Raft): Enough entries were applied since the last snapshot.
-- `given`: It is part of the initial state.
-- `reported`: A lab program or an imported trace reported it.
+- `given`, `reported`: See [Codes](#codes).
 """
 SNAPSHOT_INSTALLED: Kind[SnapshotInstalled] = _kind("snapshot_installed")
 """A node installed a snapshot up to `index` that came `from` a node, and `kept` this many later entries."""
@@ -1020,7 +1024,7 @@ Values of `why`:
 - `appended`: It appended a configuration entry.
 - `truncated`: It deleted that entry, and returned to an earlier configuration.
 - `installed`: It installed a snapshot.
-- `given`: It is part of the initial state.
+- `given`: See [Codes](#codes).
 """
 LEARNER_CHANGED: Kind[LearnerChanged] = _kind("learner_changed")
 """A Raft leader made progress in catching up a new node, or gave up.
@@ -1108,13 +1112,16 @@ LINK_CHANGED: Kind[LinkChanged] = _kind("link_changed")
 """The settings of the one-way link `from` a node `to` another changed."""
 OPTION_CHANGED: Kind[OptionChanged] = _kind("option_changed")
 """An option changed for the event's node or, if it has none, for the cluster."""
+RULE_USED: Kind[RuleUsed] = _kind("rule_used")
+"""A node used a changed rule. The events that it decides follow."""
 PROGRAM_OUTPUT: Kind[ProgramOutput] = _kind("program_output")
 """A lab program printed `text`."""
 PROGRAM_FAILED: Kind[ProgramFailed] = _kind("program_failed")
-"""A lab program failed to answer an input with a valid reply.
+"""A lab program failed to answer an input with a valid reply, or a changed rule stopped a node.
 
 Values of `reason`:
 
+- `rule`: A changed rule gave an impossible value.
 - `invalid`: The answer breaks the wire protocol.
 - `timeout`: No answer came in time.
 - `exit`: The program exited.

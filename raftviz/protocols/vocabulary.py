@@ -102,7 +102,7 @@ def _implied_fields(protocol: Description, name: object) -> dict[str, Any]:
         return {}
     wanted = _normalize(name)
     for request in protocol.requests:
-        if wanted == _normalize(request):
+        if wanted in _normalize_terms(request):
             return {"type": request}
     replacement = translate(protocol, "message", name)
     if replacement is None or wanted in _normalize_terms(protocol.vocabulary.narrower):

@@ -173,9 +173,9 @@ class Situation:
     - `committed`: the entry committed at an index up to `last_committed`, even if no node remembers
       it.
     - `voided`: what has voided the protocol's guarantees so far: "wipe", "restore", "inject",
-      "force_new_cluster", "bugs", "quorums" for unsafe quorum sizes, or "given" for an unreachable
-      initial state. If there is any, an
-      explanation must not call an entry safe or lost.
+      "force_new_cluster", "bugs", "rules" for changed rules, "quorums" for unsafe quorum sizes, or
+      "given" for an unreachable initial state. If there is any, an explanation must not call an
+      entry safe or lost.
     - `disks`: each node's persisted state at the end of the current step, the same moment as
       `in_flight`. A node that has never written is missing.
     - `blocked`: the nodes that are waiting for a write to a stalled disk.

@@ -32,12 +32,17 @@ def receive_rejection(
         matched = suspicion.matched
     if rejected > matched:
         _back_up(node, leader, peer, reply, matched + 1)
+        sending.replicate(node, peer)
     elif rejected == next_index - 1 and bugs.NEVER_REFILL not in node.bugs:
         if suspicion is None or suspicion.matched is not None:
             _probe_again(node, leader, peer)
         else:
             lost = {**leader.suspicions, peer: LogLossSuspicion(suspicion.since_round, matched=0)}
             _back_up(node, replace(leader, suspicions=lost), peer, reply, 1)
+            if node.rules and reply.reason == "prev_conflict":
+                # A changed rule can make a follower acknowledge and reject the same entry forever.
+                return  # The next heartbeat continues.
+            sending.replicate(node, peer)
 
 
 def _probe_again(node: Core, leader: LeaderState, peer: NodeId) -> None:
@@ -51,7 +56,7 @@ def _probe_again(node: Core, leader: LeaderState, peer: NodeId) -> None:
 def _back_up(
     node: Core, leader: LeaderState, peer: NodeId, reply: AppendEntriesReply, min_index: Index
 ) -> None:
-    """Move nextIndex back to the rejected index or to the follower's conflict hint, and resend.
+    """Move nextIndex back to the rejected index or to the follower's conflict hint.
 
     nextIndex never drops below `min_index`.
     """
@@ -71,7 +76,6 @@ def _back_up(
         replace(node.state, leader=replace(leader, next_index={**leader.next_index, peer: new})),
     )
     sending.reset_to_probing(node, peer)
-    sending.replicate(node, peer)
 
 
 def receive_suspect_ack(

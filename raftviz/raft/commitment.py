@@ -6,6 +6,7 @@ A commit applies entries, unblocks pending reads and advances a membership chang
 from __future__ import annotations
 
 from raftviz.raft import appending, bugs, reading, sending
+from raftviz.raft.changed_rules import ChangedRules
 from raftviz.raft.core import Core
 from raftviz.raft.state import LeaderState
 from raftviz.raft.types import Configuration, Configure, Index, LogCommand
@@ -77,12 +78,43 @@ def advance_commit_index(node: Core) -> None:
     if node.bugs and blocking_index(node) is not None:
         return
     index = quorum_index(node, leader)
-    if index > state.volatile.commit_index and is_from_current_term(node, index):
+    commits = index > state.volatile.commit_index and is_from_current_term(node, index)
+    if node.rules and "commit" in node.rules:
+        index = _index_by_rule(node, node.rules, leader, index if commits else 0)
+        commits = index > 0
+    if commits:
         node.set_commit_index(index, "majority")
         if leader.reads:
             reading.begin_waiting_reads(node)
             reading.reply_to_ready_reads(node)  # a new configuration may have a smaller quorum
         advance_membership_change(node)
+
+
+def _index_by_rule(node: Core, rules: ChangedRules, leader: LeaderState, raft: Index) -> Index:
+    """Return the highest uncommitted index for which the changed rule holds, or 0.
+
+    `raft` is the index that Raft commits, or 0. An event reports each of the two, or else the last
+    entry.
+    """
+    state = node.state
+    log = state.persistent.log
+
+    def inputs(index: Index) -> dict[str, int]:
+        replicas = 1 + sum(match >= index for match in leader.match_index.values())
+        return {"index": index, "replicas": replicas, "entryTerm": log.entry(index).term}
+
+    committed, found = state.volatile.commit_index, log.last_index
+    while found > committed and not rules.holds("commit", state, inputs(found)):
+        # Skip the entries that have the same term and replicas, and thus the same answer.
+        lower = [match for match in leader.match_index.values() if match < found]
+        found = max([log.first_index_of_term_at(found) - 1, *lower])
+    if found <= committed:
+        found = 0
+    shown = max(found, raft) or log.last_index
+    node.decide("commit", shown == raft, **inputs(shown))
+    if 0 < found < raft:
+        node.decide("commit", True, **inputs(found))  # Raft commits it along with the later entry.
+    return found
 
 
 def propose(

@@ -3,17 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from typing import TypeVar
 
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import CancelTimer, NodeId, Send, SetTimer, Value
 from raftviz.protocols.node import HEARTBEAT, BaseNode
 from raftviz.raft import bugs
+from raftviz.raft.changed_rules import ChangedRules
 from raftviz.raft.messages import ReadIndexReply
 from raftviz.raft.options import Options, Timing
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.state import LeaderState, NodeState, PersistentState, VolatileState
 from raftviz.raft.types import ClientSession, Index, LogEntry, RequestId, Role, Term, execute
 from raftviz.utils.immutable import replace
+
+T = TypeVar("T")
 
 LEADER_CONTACT = "leader_contact"
 CHECK_QUORUM = "check_quorum"
@@ -42,6 +46,7 @@ class Core(BaseNode[NodeState]):
         "bootstrap",
         "missing",
         "options",
+        "rules",
     )
 
     def __init__(
@@ -56,11 +61,23 @@ class Core(BaseNode[NodeState]):
         super().__init__(node_id, state, own, options.bugs)
         self.bootstrap = Configuration(members)
         self.options = options
+        self.rules = ChangedRules(options.rules, members) if options.rules else None
         self._tracks_leader_contact = options.tracks_leader_contact
         self.missing = 1 if bugs.MAJORITY_MINUS_ONE in options.bugs else 0
         self._timing = timing
         low = own.election_timeout_us_min
         self._leader_contact_timer = SetTimer(LEADER_CONTACT, low, low, passive=True)
+
+    def decide(self, rule: str, raft: T, **inputs: object) -> T:
+        """Return the answer of a rule of Figure 2: `raft`, unless the option `rules` changes it.
+
+        Handlers of frequent messages test `self.rules` first, to avoid the call.
+        """
+        if self.rules is None or rule not in self.rules:
+            return raft
+        answer, effect = self.rules.decide(rule, raft, self.state, inputs)
+        self.effects.append(effect)
+        return answer
 
     # Membership and quorums.
 

@@ -10,16 +10,19 @@ from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import (
     COMMON_MOMENTS,
     Description,
+    EditableRule,
     Moment,
     Purpose,
     Question,
     Role,
     RoleKind,
+    Rulebook,
 )
-from raftviz.raft import bugs, types, wire
+from raftviz.raft import bugs, rulebook, types, wire
 from raftviz.raft.node import ADMIN_COMMANDS
-from raftviz.raft.options import READ_MODES, Options, Timing
+from raftviz.raft.options import COMPATIBLE_WITH_RULES, READ_MODES, Options, Timing
 from raftviz.raft.protocol import RaftRules
+from raftviz.raft.rule_suggestions import SUGGESTIONS
 from raftviz.raft.view import DISK
 from raftviz.raft.vocabulary import VOCABULARY
 
@@ -33,6 +36,19 @@ def _rules(
     parsed = options if isinstance(options, Options) else Options.parse(options)
     return RaftRules(members, ordinals, cluster_options.resolve(parsed, "raft", members), timing)
 
+
+_RULEBOOK = Rulebook(
+    rules={
+        name: EditableRule(rule.group, rule.names, rule.raft, SUGGESTIONS[name])
+        for name, rule in rulebook.RULES.items()
+    },
+    common_names=rulebook.COMMON_NAMES,
+    fixed_options={
+        option.name: option.default
+        for option in fields(Options)
+        if option.name not in COMPATIBLE_WITH_RULES
+    },
+)
 
 RAFT = Description(
     name="raft",
@@ -63,6 +79,7 @@ RAFT = Description(
     log_matching=True,
     heartbeat="AppendEntries",
     options=tuple(option.name for option in fields(Options)),
+    options_with_rules=COMPATIBLE_WITH_RULES,
     offered_options=(
         "pre_vote",
         "check_quorum",
@@ -71,6 +88,7 @@ RAFT = Description(
         "conflict_hints",
         "client_sessions",
     ),
+    rulebook=_RULEBOOK,
     fields=RaftRules.fields,
     disk=DISK,
     bugs=bugs.BUGS,
@@ -100,7 +118,16 @@ RAFT = Description(
     search="raftviz.raft.search:PLAN",
     state_modules=tuple(
         f"raftviz.raft.{name}"
-        for name in ("checks.history", "log", "messages", "options", "quorum", "state", "types")
+        for name in (
+            "changed_rules",
+            "checks.history",
+            "log",
+            "messages",
+            "options",
+            "quorum",
+            "state",
+            "types",
+        )
     ),
     rules=_rules,
 )

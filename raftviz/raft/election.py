@@ -92,13 +92,7 @@ def receive_request_vote(node: Core, source: NodeId, request: RequestVote) -> No
         why = "refused_learner"
     elif rejects_for_stickiness(node, request):
         why = "refused_leader_stickiness"
-    elif (
-        persistent.voted_for not in (None, request.candidate_id)
-        and bugs.VOTE_TWICE not in node.bugs
-    ):
-        why = "refused_already_voted"
-    elif node.state.role in (Role.CANDIDATE, Role.LEADER):
-        # Only a forged request gets here: it names another candidate in this node's own term.
+    elif not may_vote(node, request.candidate_id):
         why = "refused_already_voted"
     elif not is_up_to_date(node, request):
         why = "refused_log_behind"
@@ -113,9 +107,19 @@ def receive_request_vote(node: Core, source: NodeId, request: RequestVote) -> No
         {"for": request.candidate_id, "granted": granted, "term": request.term, "why": why},
         state,
     )
-    if granted:
+    is_leader = node.state.role is Role.LEADER  # A leader has no election timer.
+    if not is_leader and node.decide("vote_resets_timer", granted, granted=granted):
         node.restart_election_timer()
     node.send(source, RequestVoteReply(persistent.current_term, granted, why))
+
+
+def may_vote(node: Core, candidate: NodeId) -> bool:
+    """Return whether the node's vote in the current term is available to a candidate."""
+    voted_for = node.state.persistent.voted_for
+    is_free = voted_for in (None, candidate) or bugs.VOTE_TWICE in node.bugs
+    # A candidate or leader keeps its own vote, even if a forged request names it as the candidate.
+    is_free = is_free and node.state.role not in (Role.CANDIDATE, Role.LEADER)
+    return node.decide("may_vote", is_free, votedFor=voted_for, candidateId=candidate)
 
 
 def is_up_to_date(node: Core, request: RequestVote | PreVote) -> bool:
@@ -129,7 +133,9 @@ def is_up_to_date(node: Core, request: RequestVote | PreVote) -> bool:
             return True
         if bugs.LONGEST_LOG_WINS in node.bugs:
             return request.last_log_index >= log.last_index
-    return (request.last_log_term, request.last_log_index) >= (log.last_term, log.last_index)
+    term, index = request.last_log_term, request.last_log_index
+    is_current = (term, index) >= (log.last_term, log.last_index)
+    return node.decide("up_to_date", is_current, lastLogTerm=term, lastLogIndex=index)
 
 
 def receive_vote(node: Core, source: NodeId, reply: RequestVoteReply) -> None:
@@ -139,11 +145,9 @@ def receive_vote(node: Core, source: NodeId, reply: RequestVoteReply) -> None:
     """
     state = node.state
     candidate = state.candidate
-    if (
-        candidate is None
-        or state.role is not Role.CANDIDATE
-        or reply.term != state.persistent.current_term
-    ):
+    if candidate is None or state.role is not Role.CANDIDATE:
+        return
+    if not node.decide("count_vote", reply.term == state.persistent.current_term, term=reply.term):
         return
     if count_vote(node, candidate, source, reply.vote_granted):
         become_leader_with_quorum(node)
@@ -177,6 +181,11 @@ def count_vote(node: Core, candidate: CandidateState, source: NodeId, granted: b
     return True
 
 
+def wins(node: Core, votes: tuple[NodeId, ...]) -> bool:
+    """Return whether the votes of the given nodes elect a candidate."""
+    return node.decide("wins", node.is_election_quorum(votes), votes=len(votes))
+
+
 def become_leader_with_quorum(node: Core) -> None:
     """Become leader and send AppendEntries to all followers, if the candidate has enough votes.
 
@@ -185,7 +194,7 @@ def become_leader_with_quorum(node: Core) -> None:
     """
     state = node.state
     candidate = state.candidate
-    if candidate is None or not node.is_election_quorum(candidate.votes_granted):
+    if candidate is None or not wins(node, candidate.votes_granted):
         return
     last_index = state.persistent.log.last_index
     followers = (*node.peers, *node.options.learners)

@@ -18,6 +18,7 @@ from raftviz.raft import (
     prevote,
     recovery,
     replication,
+    restoring,
     snapshot,
     switching,
 )
@@ -113,6 +114,12 @@ class RaftNode(Core):
         if self.options.uses_lease and self.state.persistent.current_term:
             self.suppress_voting()
         return self.take_effects()
+
+    def restart(self) -> list[Effect]:
+        """Start the node after a crash, with the term and vote that the rules restore."""
+        if self.rules:
+            restoring.restore_by_rules(self)
+        return self.start()
 
     def take_over(self, old: Self, elapsed_us: Mapping[str, int]) -> list[Effect]:
         """Adapt the timers and state that `old` kept under other options, and return the effects."""

@@ -11,6 +11,7 @@ from raftviz.protocols import bugs as bugs_option
 from raftviz.protocols import cluster_options
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import NodeTimeouts, Timing
+from raftviz.raft import rulebook
 from raftviz.raft.bugs import BUGS
 
 READ_MODES = ("linearizable", "lease", "local", "follower")
@@ -26,6 +27,15 @@ SHARED = {
     "membership": "each new leader could handle membership changes differently",
 }
 """Options that must be the same on all nodes, with the reason for each."""
+COMPATIBLE_WITH_RULES = (
+    "noop_on_election",
+    "conflict_hints",
+    "client_sessions",
+    "max_entries_per_append",
+    "election_timeouts",
+    rulebook.OPTION,
+)
+"""Options that leave the decisions of Figure 2 to its rules. The others must keep their defaults."""
 _CHOICES = {"read_mode": READ_MODES, "membership": MEMBERSHIPS}
 
 
@@ -57,6 +67,7 @@ class Options:
     election_quorum: the number of votes that win an election; None for a majority.
     commit_quorum: the number of replicas that commit an entry; None for a majority.
     election_timeouts: the nodes that have their own election timeout.
+    rules: the rules of Figure 2 that are replaced by expressions (see `raft.rulebook`).
     """
 
     leader_stickiness: bool = False
@@ -75,6 +86,7 @@ class Options:
     election_quorum: int | None = None
     commit_quorum: int | None = None
     election_timeouts: NodeTimeouts = ()
+    rules: rulebook.RuleTexts = ()
 
     @classmethod
     def parse(cls, options: Mapping[str, object]) -> Options:
@@ -88,6 +100,8 @@ class Options:
         """
         changes = {name: _validate_option(name, value) for name, value in options.items()}
         changed = replace(self, **changes)
+        if changed.rules:
+            changed._require_figure_2()
         if changed.read_mode == "lease":
             for name in ("check_quorum", "leader_stickiness"):
                 if not getattr(changed, name):
@@ -97,6 +111,12 @@ class Options:
                         name=name,
                     )
         return changed
+
+    def _require_figure_2(self) -> None:
+        """Raise OptionError if an option conflicts with changed rules."""
+        for each in fields(self):
+            if each.name not in COMPATIBLE_WITH_RULES and getattr(self, each.name) != each.default:
+                raise OptionError(kind="rule.option", where=f"options.{each.name}", name=each.name)
 
     def updated_for_node(self, options: Mapping[str, object]) -> Options:
         """Return a copy of the Raft options with one node's overrides, `options`, applied.
@@ -165,6 +185,8 @@ def _validate_option(name: str, value: object) -> Any:
             )
     elif name == bugs_option.OPTION:
         return bugs_option.parse(value, BUGS)
+    elif name == rulebook.OPTION:
+        return rulebook.parse(value)
     elif name in cluster_options.DEFAULTS:
         return cluster_options.parse(name, value, "raft")
     elif type(value) is not bool:

@@ -135,7 +135,8 @@ class RaftRules:
         unsafe = Quorums.of("raft", self._members, self.options()).unsafe
         for node_id, state in states.items():
             restrictions.check_given(self._options, Configuration(self._voters), node_id, state)
-        consistent_states.check_consistent(states, has_bugs=bool(self._options.bugs or unsafe))
+        has_bugs = bool(self._options.bugs or self._options.rules or unsafe)
+        consistent_states.check_consistent(states, has_bugs)
         return {node_id: _effects_to_reach(state) for node_id, state in states.items()}
 
     def disk_view(self, durable: PersistentState | None) -> ev.Disk:

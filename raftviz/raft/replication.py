@@ -47,6 +47,11 @@ def receive_append_entries(node: Core, source: NodeId, request: AppendEntries) -
     state = node.state
     term = state.persistent.current_term
     stale = request.term < term
+    if node.rules:
+        if not node.decide("accept_term", not stale, term=request.term):
+            reject_append(node, source, request, "stale_term" if stale else "rule")
+            return
+        stale = False
     if stale and bugs.ACCEPT_STALE_TERM not in node.bugs:  # receiver 1
         reject_append(node, source, request, "stale_term")
         return
@@ -71,27 +76,52 @@ def receive_append_entries(node: Core, source: NodeId, request: AppendEntries) -
     if previous_term is None and not covered:  # receiver 2; also prevents gaps in the log
         reject_append(node, source, request, "prev_missing")
         return
-    if (
-        previous_term != request.prev_log_term
-        and not covered
-        and bugs.SKIP_PREV_LOG_CHECK not in node.bugs
-    ):  # receiver 2
+    matches = previous_term == request.prev_log_term
+    if node.rules and previous:
+        matches = node.decide(
+            "logs_match", matches, myPrevTerm=previous_term, prevLogTerm=request.prev_log_term
+        )
+    if not matches and not covered and bugs.SKIP_PREV_LOG_CHECK not in node.bugs:  # receiver 2
         reject_append(node, source, request, "prev_conflict")
         return
     if bugs.TRUNCATE_ALWAYS in node.bugs and not covered and previous < log.last_index:
         appending.truncate(node, previous + 1, "always")
-    if request.entries:
-        store_entries(node, request.entries)
+    entries = request.entries
+    if node.rules and "truncate" in node.rules and previous < log.last_index:
+        entries = _truncate_by_rule(node, request)
+    if entries:
+        store_entries(node, entries)
     last_new = previous + len(request.entries)
     if request.leader_commit > node.state.volatile.commit_index:  # receiver 5
         commit_index = min(request.leader_commit, last_new)
         if bugs.LEADER_COMMIT_WITHOUT_MIN in node.bugs:
             commit_index = min(request.leader_commit, node.state.persistent.log.last_index)
+        commit_index = node.decide(
+            "follower_commit",
+            commit_index,
+            leaderCommit=request.leader_commit,
+            lastNewIndex=last_new,
+        )
         if commit_index > node.state.volatile.commit_index:
             node.set_commit_index(commit_index, "leader_commit")
             if node.state.volatile.reads:
                 follower_reads.serve_ready_reads(node)
     node.send(source, success_reply(term, True, last_new, request.term, previous, request.round))
+
+
+def _truncate_by_rule(node: Core, request: AppendEntries) -> tuple[LogEntry, ...]:
+    """Truncate the log if the changed rule says so, and return the entries beyond its end."""
+    log = node.state.persistent.log
+    conflicts = [
+        entry.index
+        for entry in request.entries
+        if log.term_at(entry.index) not in (None, entry.term)
+    ]
+    if node.decide("truncate", bool(conflicts), conflict=bool(conflicts)):
+        first = conflicts[0] if conflicts else request.prev_log_index + 1
+        appending.truncate(node, first, "conflict" if conflicts else "rule")
+    last_index = node.state.persistent.log.last_index
+    return tuple(entry for entry in request.entries if entry.index > last_index)
 
 
 def _clear_vote(node: Core) -> None:
@@ -162,11 +192,17 @@ def receive_append_reply(node: Core, source: NodeId, reply: AppendEntriesReply) 
     if leader is None:
         return
     if reply.success:
-        advanced = receive_ack(node, leader, source, reply.match_index, reply.round)
+        index, previous = reply.match_index, reply.prev_log_index
+        if node.rules:
+            index = node.decide(
+                "match_index", index, prevLogIndex=previous, entries=index - previous
+            )
+        advanced = receive_ack(node, leader, source, index, reply.round)
         limit = node.options.max_entries_per_append
-        complete = limit is None or reply.match_index - reply.prev_log_index < limit
-        continue_replication(node, source, rest_in_flight=complete or not advanced)
-    elif reply.reason != "is_leader":
+        complete = limit is None or reply.match_index - previous < limit
+        if index <= reply.match_index:  # After a changed rule's overcount, resending could loop.
+            continue_replication(node, source, rest_in_flight=complete or not advanced)
+    elif reply.reason not in ("is_leader", "rule"):  # These say nothing about the log.
         backtracking.receive_rejection(node, leader, source, reply)
     finish_round(node)
 
@@ -179,10 +215,12 @@ def record_reply(
     Return None if the reply is not from a follower of this leader in its current term.
     """
     leader = node.state.leader
-    term = node.state.persistent.current_term
-    if leader is None or reply.term != term or reply.request_term != term:
+    if leader is None or source not in leader.next_index:
         return None
-    if source not in leader.next_index:
+    is_current = reply.term == reply.request_term == node.state.persistent.current_term
+    if node.rules:
+        is_current = node.decide("count_reply", is_current, requestTerm=reply.request_term)
+    if not is_current:
         return None
     if node.options.check_quorum:
         leadership.mark_active(node, source)

@@ -1,7 +1,7 @@
-"""Validation of commands, initial states and injected messages against quorum sizes and learners.
+"""Validation of commands, initial states and injected messages against a cluster's options.
 
 A quorum size is safe only for a given number of voters, so setting one fixes the membership. A
-permanent learner never becomes a voter.
+permanent learner never becomes a voter. Changed rules allow only what Figure 2 has.
 """
 
 from __future__ import annotations
@@ -10,10 +10,19 @@ from collections.abc import Iterable
 
 from raftviz.errors import ClusterError, CommandError, Error
 from raftviz.protocols.base import NodeId
-from raftviz.raft.messages import AppendEntries, InstallSnapshot, RaftMessage
+from raftviz.raft.messages import (
+    AppendEntries,
+    AppendEntriesReply,
+    InstallSnapshot,
+    RaftMessage,
+    RequestVote,
+    RequestVoteReply,
+)
 from raftviz.raft.options import Options
 from raftviz.raft.state import NodeState
 from raftviz.raft.types import Configuration, Configure, LogEntry, Role
+
+FIGURE_2_MESSAGES = (RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply)
 
 
 def require_voter(
@@ -28,6 +37,8 @@ def require_changeable(
     options: Options, named: Iterable[NodeId], where: str, error: type[Error] = CommandError
 ) -> None:
     """Raise `error` if the membership is fixed, or if a node `named` in a change is a learner."""
+    if options.rules:
+        raise error(kind="rule.members", where=where)
     if options.election_quorum or options.commit_quorum:
         name = "election_quorum" if options.election_quorum else "commit_quorum"
         raise error(kind="members.fixed", where=where, name=name)
@@ -41,6 +52,8 @@ def check_given(
     """Raise ClusterError if the options rule out a node's initial state."""
     where, persistent = f"given.{node_id}", state.persistent
     log = persistent.log
+    if options.rules and log.snapshot.last_included_index:
+        raise ClusterError(kind="rule.feature", where=f"{where}.snapshot", name="snapshot")
     if state.role is not Role.FOLLOWER:
         require_voter(options, node_id, f"{where}.state", ClusterError)
     if persistent.voted_for is not None:
@@ -55,7 +68,9 @@ def check_given(
 
 
 def check_injected(options: Options, initial: Configuration, message: RaftMessage) -> None:
-    """Raise CommandError if an injected message carries a configuration that the options rule out."""
+    """Raise CommandError if an injected message or a configuration in it conflicts with the options."""
+    if options.rules and not isinstance(message, FIGURE_2_MESSAGES):
+        raise CommandError(kind="rule.feature", where="inject.type", name=type(message).__name__)
     if isinstance(message, AppendEntries):
         carried = _configurations_in(message.entries)
         _check_configurations(options, initial, carried, "inject.entries", CommandError)

@@ -232,7 +232,7 @@ class Simulation(SimulationQueries):
         start_cluster(
             cluster, start if program is None else {**start, "program": dict(program)}, given
         )
-        if given and self.violations and not (self.options.get("bugs") or self.quorums.unsafe):
+        if given and self.violations and not (self.options.get("bugs") or cluster.has_bugs):
             if is_tolerated and self.start_error:
                 raise self.start_error
             violation = self.violations[0]

@@ -149,7 +149,7 @@ def _check_spelling(rows: Sequence[Row]) -> None:
 def _start(fresh: Simulation, given: Given, options: Mapping[str, object]) -> Simulation:
     """Return the cluster `fresh` in the state `given`, or raise ClusterError if no run reaches it."""
     error, rules = None, fresh.rules
-    if not (fresh.quorums.unsafe or fresh.options.get("bugs")):
+    if not (fresh.live_cluster.has_bugs or fresh.options.get("bugs")):
         if isinstance(rules, PaxosRules):
             error = rules.find_strict_impossibility(given)
         else:

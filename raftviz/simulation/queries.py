@@ -293,8 +293,8 @@ class SimulationQueries:
         The answer assumes that any node may restart and any link may heal. Raise CommandError for
         another protocol.
         """
-        cluster = self._cluster
         self._require_diagnosis()
+        cluster = self._cluster.copy()  # Asking a changed rule adds to a node's effects.
         nodes = {name: node for name, node in cluster.nodes.items() if isinstance(node, RaftNode)}
         if not nodes:
             known_as = translatable_name("protocol", cluster.protocol.name)

@@ -29,6 +29,7 @@ from raftviz.errors import (
 )
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.cluster_options import RULES
 from raftviz.protocols.command_types import Command
 from raftviz.protocols.quorums import SIZE_OPTIONS
 from raftviz.simulation import PROTOCOLS, Simulation, require_known_protocol
@@ -57,7 +58,7 @@ class RuleSet:
 
 
 def _rules(name: str, source: str, **on: bool) -> RuleSet:
-    """Build a named set of Raft options: Figure 2, with majorities and no bugs, overridden by `on`."""
+    """Build a named set of Raft options: Figure 2, unchanged and without bugs, overridden by `on`."""
     figure_2: dict[str, object] = {
         "leader_stickiness": False,
         "pre_vote": False,
@@ -66,6 +67,7 @@ def _rules(name: str, source: str, **on: bool) -> RuleSet:
         "conflict_hints": False,
         "read_mode": "linearizable",
         "bugs": [],
+        RULES: None,
         **dict.fromkeys(SIZE_OPTIONS),
     }
     return RuleSet(name, MappingProxyType({**figure_2, **on}), source)

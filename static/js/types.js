@@ -450,6 +450,8 @@
  * @property {WireEvent|null} violation The latest safety violation at or before the cursor.
  * @property {boolean} inspect Whether the Inspect drawer is open.
  * @property {boolean} trying Whether a lesson shows the sandbox's tools.
+ * @property {string|null} editing The rule that is open in the rules pane, or any other text for the list of rules. Null
+ *   while the pane is closed.
  * @property {boolean} everything Whether the user chose to show features that a lesson has not introduced yet.
  * @property {TimeWindow} scrub The time range of the scrubber.
  * @property {number} step The 0-based step at the cursor; -1 if there is none.
@@ -565,7 +567,7 @@
  *   | {type: 'share'}
  *   | {type: 'openExport'}
  *   | {type: 'earlier'}
- *   | {type: 'compare'}
+ *   | {type: 'compare', target?: string}
  *   | {type: 'leaveCompare'}
  *   | {type: 'otherSide'}
  *   | {type: 'swapSides'}
@@ -583,6 +585,8 @@
  *   | {type: 'everything'}
  *   | {type: 'arrange', arrangement: import('./store/lesson_screen.js').Arrangement}
  *   | {type: 'inspect', open?: boolean}
+ *   | {type: 'editRule', rule: string|null}
+ *   | {type: 'clearUndo'}
  *   | {type: 'tryIt'}
  *   | {type: 'replay'}
  *   | {type: 'slides'}

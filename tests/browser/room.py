@@ -288,6 +288,7 @@ class Room:
         if menu != "More":
             items.filter(has_text=menu).click()
         items.filter(has_text=re.compile(f"^{re.escape(item)}")).first.click()
+        self.wait_until_drawn()  # The stage learns of a new tool with the next frame.
 
     def open_setup(self) -> Locator:
         """Open the cluster menu's form for a new sandbox, with all its settings, and return it."""
@@ -310,6 +311,7 @@ class Room:
 
     def choose(self, verb: str) -> None:
         """Choose an item from the open context menu, looking under "More" if necessary."""
+        self.wait_until_drawn()  # Until then, the previous menu may still be open.
         expect(self.menu()).to_be_visible()
         item = self.menu().get_by_role("button", name=verb, exact=True)
         more = self.menu().get_by_role("button", name="More", exact=True)
@@ -319,6 +321,7 @@ class Room:
 
     def do_to_node(self, name: str, verb: str) -> None:
         """Choose an item from a node's context menu."""
+        self.wait_until_drawn()
         self.node(name).click()
         self.choose(verb)
 

@@ -105,6 +105,16 @@ def test_presenting_reveals_an_answer_before_it_moves_on(
     room.expect_step(7)
 
 
+def test_practice_question_and_its_proof_need_no_python(room: Room, built_site: HostedSite) -> None:
+    page = room.page
+    page.goto(f"{built_site.url}/practice/vote/?v=2&seed=0")
+    page.locator("#response label").first.click()
+    page.locator("#action").click()
+    room.press("Watch it happen")
+    expect(page.locator(".watch .stage [data-node]").first).to_be_visible()
+    assert page.workers == []
+
+
 def test_only_the_majority_commits_a_write_in_the_sandbox(
     room: Room, built_site: HostedSite
 ) -> None:

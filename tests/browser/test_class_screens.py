@@ -268,6 +268,7 @@ def test_teacher_experiments_on_the_projector(context: Context, server: Server) 
     projector.wait_for("!model.playing && Object.keys(model.view.messages).length === 0")
     expect(page.locator(".log-pointer:visible")).to_have_count(0)
 
+    projector.wait_until_idle()  # Otherwise, Space would pause.
     seq = projector.model("seq")
     page.keyboard.press("Space")
     projector.wait_for(f"model.seq > {seq}")

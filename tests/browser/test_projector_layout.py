@@ -128,8 +128,13 @@ def test_controls_cover_neither_the_foot_nor_a_focused_field(
 
 def test_long_experiment_keeps_its_text_large(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=7&screen=projector", viewport=PROJECTOR)
-    room.do_to_node("node1", "Crash")
-    room.do_to_node("node1", "Restart")
+    for name in ("node1", "node2"):
+        for verb in ("Crash", "Restart"):
+            last = room.model("last")
+            room.do_to_node(name, verb)
+            # A command acts at the cursor, so the run is the same only if playback has ended.
+            room.wait_for(f"model.last !== {last}")
+            room.wait_until_idle()
     expect(room.page.locator(".recent-event").nth(9)).to_be_attached()
     assert not [each for each in faults_of(room, "experiment") if "small text" in each]
 

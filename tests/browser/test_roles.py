@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
+from urllib.parse import urlencode
 
 import pytest
 from playwright.sync_api import expect
@@ -94,3 +95,26 @@ def test_sandbox_skips_no_further_than_the_shortest_timeout(open_room: Open) -> 
     room = open_room("/sandbox?nodes=3&seed=1&election_timeouts=node2:40&play=yes")
     room.wait_for("model.events.some(e => e.data.command?.advance)")
     assert room.model("events.find(e => e.data.command?.advance).data.command.advance") < 40
+
+
+def test_new_sandbox_keeps_the_changed_rules_and_offers_only_what_they_allow(
+    open_room: Open,
+) -> None:
+    rules = {"wins": "votes + 1 > 2", "follower_commit": "max(leaderCommit, 0)"}
+    query = urlencode([("rules", f"{name}={text}") for name, text in rules.items()])
+    room = open_room(f"/sandbox?nodes=3&play=no&{query}")
+    room.open_setup()
+    keep = room.page.get_by_role("checkbox", name="Keep the changed rules")
+    pre_vote = room.page.locator("input[name=pre_vote]")
+    keep.uncheck()
+    pre_vote.check()
+    keep.check()
+    expect(pre_vote).to_have_count(0)
+    room.submit_setup()
+    assert room.model("view.options.rules") == rules
+
+    room.open_setup()
+    room.page.get_by_role("radio", name=re.compile("^ZAB")).check()
+    expect(keep).to_be_hidden()
+    room.submit_setup()
+    assert room.model("protocol.name") == "zab"

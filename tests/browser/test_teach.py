@@ -120,6 +120,8 @@ def test_teacher_signs_in_and_starts_a_later_lecture(personal: Server, context: 
         press(page, "Open in a second window")
     forward_button(Room(popup.value)).click()
     expect(popup.value.get_by_role("heading", name="Your notes")).to_be_visible()
+    projector.wait_for("!model.classroom.joining")  # The remote's press has arrived.
+    projector.wait_until_idle()
 
     # The projector's window continues with the lecture's next lesson.
     projector.page.evaluate(

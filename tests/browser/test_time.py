@@ -106,6 +106,7 @@ def test_diagram_zooms_pans_and_highlights_messages(open_room: Open) -> None:
     page.mouse.wheel(0, -400)
     keys.up("Control")
     room.wait_for(f"model.timeWindow.p1 - model.timeWindow.p0 < {whole * 0.8}")
+    room.wait_until_drawn()  # A drag starts from the window on screen.
     shown = room.model("timeWindow")
     share = (about - shown["p0"]) / (shown["p1"] - shown["p0"])
     assert abs(share - 0.25) < 0.01, "zooming is anchored at the pointer"
@@ -186,6 +187,7 @@ def test_messages_follow_the_timeline_while_scrubbing(open_room: Open) -> None:
         room.wait_for(
             f"Math.abs((model.p - {arrow['p0']}) / {arrow['p1'] - arrow['p0']} - {share}) < 0.1"
         )
+        room.wait_until_drawn()
         found = page.locator(f"[data-message='{arrow['id']}']").bounding_box()
         assert found is not None
         places.append((found["x"] + found["width"] / 2, found["y"] + found["height"] / 2))

@@ -46,9 +46,11 @@ MAY_IMPORT: dict[str, list[str]] = {
     "possible": ["lib", "practice"],
     "practice": ["export", "geometry", "lib", "store", "ui", "views"],
     "publish": ["export", "lib", "ui", "views"],
+    "rules": ["export", "lib", "net", "views"],
     "controllers": [
         "challenge",
         "publish",
+        "rules",
         "classroom", "compare", "export", "geometry", "lib", "net", "store", "ui", "views",
     ],
     "pages": [

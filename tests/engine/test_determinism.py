@@ -59,6 +59,7 @@ def test_shared_runs_cover_every_event_kind():
     roles = stories.run("multipaxos: separate roles")
     runs = (storm(), rollback(), upheaval(), ballots, roles, epochs, every_kind_of_event())
     bugs = map(stories.run, ("a vote is cleared", "paxos: a restart replaces an accepted ballot"))
-    seen = {event.kind for sim in (*runs, *bugs) for event in sim.events}
+    changed_rule = stories.run("rule wins: one vote")
+    seen = {event.kind for sim in (*runs, *bugs, changed_rule) for event in sim.events}
     never = {"invariant_violated"}
     assert set(KINDS) - seen - never == set()

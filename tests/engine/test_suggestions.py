@@ -31,6 +31,7 @@ NOT_NOW = {
 OPTION_VALUES = {
     **dict.fromkeys(("proposers", "acceptors", "learners", "observers"), "B"),
     **dict.fromkeys(("election_quorum", "commit_quorum", "max_inflight"), 1),
+    "rules": {"wins": "votes >= 2"},
     **dict.fromkeys(("max_entries_per_append", "snapshot_threshold"), 2),
     "read_mode": "linearizable",
     "membership": "joint",

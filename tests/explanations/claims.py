@@ -140,7 +140,16 @@ SHARED: dict[str, Claim] = {
     **{f"{stem}.cut": lambda s: s.facts.is_cut(s["from"], s["to"]) for stem in STEMS},
     **{
         f"waits.voided.{cause}": lambda s: s.key.rpartition(".")[2] in s.facts.voided
-        for cause in ("wipe", "restore", "inject", "force_new_cluster", "bugs", "given", "quorums")
+        for cause in (
+            "wipe",
+            "restore",
+            "inject",
+            "force_new_cluster",
+            "bugs",
+            "given",
+            "quorums",
+            "rules",
+        )
     },
     "waits.mistaken": lambda s: "bugs" in s.facts.voided,
     "peer.absent": each_peer(lambda s, peer: peer not in s.facts.nodes),

@@ -116,7 +116,7 @@ def test_ui_property_texts_match_the_checks() -> None:
 
 
 def test_ui_catalog_covers_every_option_and_bug() -> None:
-    options = [option.name for option in fields(Options) if option.name != "bugs"]
+    options = [option.name for option in fields(Options) if option.name not in ("bugs", "rules")]
     wanted = [f"rule.{name}{part}" for name in options for part in ("", ".hint", ".shown")]
     wanted += [f"rule.read_mode.{mode}" for mode in READ_MODES]
     wanted += [f"rule.membership.{way}" for way in MEMBERSHIPS]

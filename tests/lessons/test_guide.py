@@ -18,7 +18,8 @@ from raftviz.lessons.format.schema_parts import node_schema_for
 from tests.conventions.files import ROOT
 from tests.docs.pages import examples, rows, section
 
-PAGE = ROOT / "docs" / "lessons.md"
+TUTORIAL = ROOT / "docs" / "lessons.md"
+PAGE = ROOT / "docs" / "lesson-format.md"
 GUIDE = PAGE.read_text("utf-8")
 LESSON = lesson_schema()["properties"]
 STEP = LESSON["steps"]["items"]["properties"]
@@ -93,7 +94,7 @@ def test_every_log_notation_is_valid() -> None:
 
 
 def test_example_translation_matches_its_lesson(tmp_path: Path) -> None:
-    for example in examples(PAGE):
+    for example in examples(TUTORIAL):
         name = example.text.partition("\n")[0].removeprefix("# ")
         if name.startswith("crash."):
             (tmp_path / name).write_text(example.text, "utf-8")

@@ -88,3 +88,10 @@ def test_many_time_commands_fit_in_a_lesson() -> None:
     for _ in range(120):
         simulation.do({"advance": 1})
     assert record(simulation).steps[1].do[0] == {"step": 30}
+
+
+def test_long_title_is_cut_between_words() -> None:
+    names = [f"server{number}" for number in range(10, 30)]
+    title = lessons.title_of({"reconfigure": names})
+    assert len(title) <= 120
+    assert title.endswith(tuple(f" {name}…" for name in names))

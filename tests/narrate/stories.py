@@ -15,6 +15,7 @@ from tests.narrate import (
     stories_paxos,
     stories_primary_backup,
     stories_raft_quorums,
+    stories_rules,
     stories_two_phase_commit,
     stories_zab,
 )
@@ -255,6 +256,7 @@ STORIES: dict[str, tuple[dict[str, Any], list[Command]]] = {
     **stories_paxos.STORIES,
     **stories_primary_backup.STORIES,
     **stories_raft_quorums.STORIES,
+    **stories_rules.STORIES,
     **stories_two_phase_commit.STORIES,
     **stories_zab.STORIES,
 }  # fmt: skip

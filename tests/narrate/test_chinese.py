@@ -9,6 +9,7 @@ import pytest
 
 from raftviz.i18n.catalogs import PLACEHOLDER
 from raftviz.narrate import text
+from tests.narrate.stories_rules import quotes_rule
 from tests.narrate.test_sentences import all_narrated_events, narrate_single_event
 
 
@@ -102,7 +103,8 @@ def test_every_story_is_narrated_in_chinese() -> None:
     own = set().union(
         *(words_of(event.data) for event, _ in narrated if event.kind in FROM_CLIENTS)
     )
-    for wording, event in {text(phrase, "zh"): event for event, phrase in narrated}.items():
+    told = {text(phrase, "zh"): event for event, phrase in narrated if not quotes_rule(phrase)}
+    for wording, event in told.items():
         assert not PLACEHOLDER.search(wording), wording
         assert "None" not in wording, wording
         left = set(re.findall(r"[a-z]{2,}", known.sub("", wording)))

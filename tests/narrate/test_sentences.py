@@ -17,6 +17,7 @@ from tests.lessons.cached_runs import played
 from tests.narrate.buggy_runs import all_buggy_runs
 from tests.narrate.program_runs import PROGRAM_PREFIXES, narrated_program_events
 from tests.narrate.stories import STORIES, narrated_events, run, texts
+from tests.narrate.stories_rules import quotes_rule
 from tests.tables import for_each
 
 LIBRARY = {lesson.id: lesson for lesson in lessons.library()}
@@ -227,6 +228,7 @@ def test_every_phrase_is_used_by_story_or_lesson() -> None:
     keys |= RARE.keys() | set(OUT_OF_REACH.values()) | set(COVERED_SEPARATELY)
     others = (*FROM_CHECKS, *DIAGNOSIS_PREFIXES, *PROGRAM_PREFIXES)  # See test_lab.py for the last.
     others += ("plain.",)  # See tests/toy/cases.py.
+    others += ("harm.",)  # See tests/explore/test_rule_search.py.
     missing = [key for key in catalog() if key not in keys and not key.startswith(others)]
     assert missing == []
 
@@ -243,8 +245,10 @@ def test_every_sentence_is_complete_and_plain() -> None:
     for event, phrase in all_narrated_events():
         wording = text(phrase)
         assert wording[-1] in ".!?" or event.kind in ("invariant_violated", "checked"), wording
-        assert "None" not in wording, wording
         assert not PLACEHOLDER.search(wording), wording
+        if quotes_rule(phrase):
+            continue
+        assert "None" not in wording, wording
         assert "_" not in wording or phrase.key.startswith(("command.", "option_changed")), wording
         assert event.data.get("why") is None or "other" not in phrase.key, (event, wording)
 

@@ -3,6 +3,7 @@
 `make proof` runs these checks. They need the following settings:
 
 - PROOF_WINDOWS_PYTHON: a Windows `python.exe` with requirements/run.txt installed. `wine` runs it.
+  For a conda build, also set WINEPATH to its `Library/bin`.
 - PROOF_OLD_SQLITE_PYTHON: a Python whose SQLite is older than 3.35, with requirements/run.txt
   installed. A script that preloads the old library and then starts Python also works.
 - PROOF_MINIMUM_PYTHON: a Python with the lowest version of each dependency in pyproject.toml.

@@ -149,7 +149,7 @@ def test_class_messages_are_rejected_and_every_other_message_is_accounted_for() 
     assert MESSAGE_KINDS.keys() - CLASS_MESSAGES == {
         *("open", "do", "play", "pause", "fork", "branch", "resync", "earlier", "save", "record"),
         *("notes", "answer", "goals", "decide", "rename", "drop", "delete", "variant", "why"),
-        "cancel",
+        *("find_failure", "cancel"),
     }
 
 
@@ -242,7 +242,9 @@ for name, message in [
     ("open", {"protocol": 1, "draft": sys.argv[1]}),
     ("open", {"protocol": 1, "sandbox": sandbox}),
     ("do", {"command": {"advance": 200}}),
+    ("find_failure", {"rules": {"wins": "votes >= 1"}}),
 ]:
+    assert "raftviz.explore" not in sys.modules
     assert json.loads(host.handle(name, json.dumps(message)))["ok"]
 for_rooms = packages()
 assert json.loads(host.http("POST", "/api/draft", "application/yaml", sys.argv[1]))["status"] == 200

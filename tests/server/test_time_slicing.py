@@ -83,6 +83,7 @@ MESSAGES: dict[str, list[object]] = {
     "record": [{"branch": "main"}],
     "variant": [{"branch": "main", "rules": "paper"}],
     "why": [POINT],
+    "find_failure": [{"rules": {"wins": "votes * 2 > nodes"}}, {"rules": {"wins": "votes >= 1"}}],
     "copy": [{"at": POINT}],
     "do": [
         {"command": {"check": "linearizability"}},
@@ -158,7 +159,8 @@ ROUTES = {
     "pages.lesson_format": "/format",
     "pages.glossary": "/glossary",
     "pages.sandbox": "/sandbox?nodes=9",
-    "manual.page": "/docs/lessons",
+    "manual.page": "/docs/lesson-format",
+    "manual.search": "/api/search/manual.json",
     "manual.normalize": "/docs",
     "possible.page": "/possible?logs=" + ";".join([",".join(map(str, range(1, 31)))] * 9),
     "practice.home": "/practice",

@@ -17,7 +17,7 @@ from raftviz.lessons.format import template
 from raftviz.lessons.syntax import yaml_tree
 from raftviz.server.core.errors import UnknownLessonError, error_response
 from raftviz.server.core.limits import Limits
-from raftviz.server.patches import inbox
+from raftviz.server.patches import inbox, websockets
 from raftviz.server.patches.websockets import disconnecting_on_error
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
@@ -58,6 +58,7 @@ def test_error_does_not_repeat_long_input() -> None:
 
 @pytest.mark.parametrize("unit", ["[", "![", "[a](", "# a\n"])
 def test_markdown_parser_yields(unit: str) -> None:
+    template.plain(unit)  # The first call imports and builds the parser.
     assert longest_work(lambda: template.plain(unit * 600)) < CALLS_PER_SLICE
 
 
@@ -87,10 +88,19 @@ def metered(tmp_path: Path) -> Iterator[MeteredServer]:
     server.close()
 
 
+def test_failed_write_lets_the_reader_run_before_the_connection_closes():
+    connection = Mock()
+    send = disconnecting_on_error(Mock(side_effect=BrokenPipeError), connection)
+    with pytest.raises(BrokenPipeError):
+        send("frame")
+    assert [name for name, _, _ in connection.mock_calls] == ["server.sleep", "close"]
+
+
 def test_request_stops_when_a_client_with_a_full_inbox_leaves(
     metered: MeteredServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(inbox, "PROBE_SECONDS", 1e-6)
+    monkeypatch.setattr(websockets, "LAST_READ_SECONDS", 0)
     client = MeteredClient(metered)
     (connection,) = metered.io.eio.sockets.values()
     send = disconnecting_on_error(Mock(side_effect=BrokenPipeError), connection)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from raftviz.engine.actions.guards import require_node, require_supported
+from raftviz.engine.actions.guards import require_node, require_supported, require_unchanged_rules
 from raftviz.engine.actions.leader import current_leader, holds_elections, serving_node
 from raftviz.engine.core import requests
 from raftviz.engine.core.clients import DEFAULT_CLIENT, MAX_CLIENTS, Actor
@@ -113,6 +113,8 @@ def read(cluster: Cluster, argument: ReadArgs, cause: int) -> None:
     modes = cluster.protocol.read_modes
     default = cluster.rules.options().get("read_mode", modes[0])
     mode = require_supported(cluster, argument.get("mode") or default, modes, "read.mode")
+    if mode != default:
+        require_unchanged_rules(cluster, f"mode: {mode}", "read.mode")
     if mode == "lease" and default != "lease":
         raise CommandError(kind="read.lease", where="read.mode")
     _send(cluster, client_id, to, {"op": "read", "key": argument["key"], "mode": mode}, cause)

@@ -81,3 +81,10 @@ def require_admin_command(cluster: Cluster, order: str) -> None:
     require_supported(
         cluster, order, [order] if order in cluster.protocol.admin_commands else [], order
     )
+    require_unchanged_rules(cluster, order, order)
+
+
+def require_unchanged_rules(cluster: Cluster, name: str, where: str) -> None:
+    """Raise CommandError if a rule is changed, because the feature `name` relies on the usual ones."""
+    if cluster.has_changed_rules:
+        raise CommandError(kind="rule.feature", where=where, name=name)

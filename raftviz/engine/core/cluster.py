@@ -29,6 +29,7 @@ from raftviz.errors import LimitError
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Effect, Node, NodeId
 from raftviz.protocols.bugs import OPTION, PROGRESS_ONLY, can_violate_invariants
+from raftviz.protocols.cluster_options import RULES
 from raftviz.protocols.description import Description
 from raftviz.protocols.quorums import Quorums
 from raftviz.protocols.rules import Rules
@@ -75,7 +76,7 @@ class Cluster:
     unchecked: tuple[str, ...] = ()
     """The protocol's `added_checks` that are left out, to keep a saved run's event numbers."""
     has_bugs: bool = False
-    """Whether the quorum sizes are unsafe, or a harmful injected bug has ever been enabled."""
+    """Whether a rule is changed, the quorum sizes are unsafe, or a harmful bug was ever enabled."""
     voided: tuple[str, ...] = ()
     """The causes that have voided the protocol's guarantees, in order (see `Situation.voided`)."""
     node_rules: dict[NodeId, Rules] = field(default_factory=dict)
@@ -137,6 +138,9 @@ class Cluster:
         if Quorums.of(protocol.name, node_ids, rules.options()).unsafe:
             cluster.void(UNSAFE_QUORUMS)
             cluster.has_bugs = True
+        if RULES in rules.options():
+            cluster.void(RULES)
+            cluster.has_bugs = True
         cluster.record_bugs(rules)
         for node_id in node_ids:
             cluster._create_node(node_id, None)
@@ -160,6 +164,11 @@ class Cluster:
         """Record that `cause` has voided the protocol's guarantees for the rest of the run."""
         if cause not in self.voided:
             self.voided = (*self.voided, cause)
+
+    @property
+    def has_changed_rules(self) -> bool:
+        """Whether the option `rules` changes any of the protocol's rules."""
+        return RULES in self.voided
 
     def record_bugs(self, rules: Rules) -> None:
         """Record the unsafe bugs of `rules`, whose damage outlasts switching them off."""

@@ -211,8 +211,8 @@ class Event:
 
     `seq` is the event number, consecutive from 1. `time` is virtual time in microseconds. `kind` is
     one of `KINDS`, and `node` is the node involved, if any. `cause` is the `seq` of the event that
-    led to this one, or None for a command. `mistaken` means that the quorum sizes are unsafe or an
-    injected bug was enabled by this point, so the protocol's guarantees may not hold.
+    led to this one, or None for a command. `mistaken` means that a rule is changed, the quorum
+    sizes are unsafe or a bug was enabled by this point, so the protocol's guarantees may not hold.
     """
 
     __slots__ = ("cause", "kind", "mistaken", "node", "payload", "seq", "stored_changes", "time")

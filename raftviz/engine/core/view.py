@@ -19,7 +19,7 @@ def options(cluster: Cluster) -> dict[str, object]:
 def node_view(cluster: Cluster, node_id: NodeId) -> dict[str, Any]:
     """Serialize the visible state of one node."""
     fields = {**cluster.rules.view(cluster.shown[node_id]), **node_fields.read(cluster, node_id)}
-    if cluster.protocol.program is not None:
+    if cluster.protocol.program is not None or cluster.has_changed_rules:
         fields["fault"] = cluster.faults.get(node_id)
     return fields
 

@@ -400,7 +400,12 @@ def _as_title(title: str) -> str:
     """Capitalize a sentence, remove its final period and shorten it to the length of a title."""
     first = title.partition(" ")[0]
     capitalized = title if re.search(r"\d", first) else title[:1].upper() + title[1:]
-    return capitalized.removesuffix(".").removesuffix("。")[:_MAX_TITLE_LENGTH]
+    title = capitalized.removesuffix(".").removesuffix("。")
+    if len(title) <= _MAX_TITLE_LENGTH:
+        return title
+    # The last word may be cut, so the ellipsis replaces it.
+    kept = title[: _MAX_TITLE_LENGTH - 1]
+    return re.sub(r"[ ,:]*\w*$", "", kept, flags=re.ASCII) + "…"
 
 
 def _translation_of(script: Lesson, lang: str) -> Lesson | Translation:

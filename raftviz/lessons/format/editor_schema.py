@@ -30,6 +30,10 @@ def options_schema() -> Schema:
         "membership": choice("single", "joint"),
         "tie_break": choice("lowest_id", "highest_id"),
         "bugs": list_of(choice(*bugs), 0, len(bugs)),
+        "rules": {
+            "type": ["object", "array", "string", "null"],
+            "description": Part("lesson.options.rules"),
+        },
         "election_timeouts": {
             "type": ["object", "string", "null"],
             "propertyNames": {"pattern": NODE_NAME},

@@ -10,7 +10,7 @@ from raftviz.narrate.common import narrate_with
 from raftviz.narrate.context import Lookup, Narrators, narrator_for
 from raftviz.narrate.formatting import clip
 from raftviz.protocols import event_data as ev
-from raftviz.raft.narration import logs, lookback, messages, program, votes
+from raftviz.raft.narration import logs, lookback, messages, program, rules, votes
 from raftviz.raft.narration.quorums import with_quorums
 from raftviz.raft.narration.unfinished import with_unfinished_work
 
@@ -20,7 +20,10 @@ def describe(event: Event, lookup: Lookup) -> Sentence | None:
     if "program" in context.start_of(lookup) and (narrator := _FOR_PROGRAMS.get(event.kind)):
         return narrator(event, event.data, lookup)
     phrase = narrate_with(NARRATORS, event, lookup)
-    return phrase and with_unfinished_work(with_quorums(phrase, event, lookup), event, lookup)
+    if phrase is None:
+        return None
+    phrase = rules.with_changed_rules(with_quorums(phrase, event, lookup), event, lookup)
+    return with_unfinished_work(phrase, event, lookup)
 
 
 def _timer_fired(event: Event, data: ev.Timer, lookup: Lookup) -> Sentence:
@@ -74,6 +77,8 @@ NARRATORS: Narrators = dict(
         narrator_for(ev.RESTARTED, _restarted),
         narrator_for(ev.DISK_COPIED, _disk),
         narrator_for(ev.DISK_RESTORED, _disk),
+        narrator_for(ev.RULE_USED, rules.used),
+        narrator_for(ev.PROGRAM_FAILED, rules.stopped),
     ]
 )
 _FOR_PROGRAMS: Narrators = {**COMMON, **NARRATORS, **program.OVERRIDES}

@@ -16,6 +16,7 @@ from raftviz.raft.node import RaftNode
 from raftviz.raft.state import NodeState
 from raftviz.raft.waiting import clients, elections, entries, followers, members
 from raftviz.raft.waiting.cluster_view import ClusterView
+from raftviz.raft.waiting.plain_facts import with_facts_only
 from raftviz.raft.waiting.quorum_wording import reworded
 
 
@@ -27,6 +28,8 @@ def waits(resume: Callable[[NodeId, NodeState], RaftNode], situation: Situation)
     cluster = ClusterView(resume, situation)
     options = next(iter(cluster.nodes.values())).options
     found = (reworded(wait, options) for wait in _all_waits(cluster))
+    if options.rules:
+        found = (with_facts_only(wait) for wait in found)
     return with_last_resort(cluster.last_resort_commands(), found)
 
 

@@ -34,7 +34,7 @@ def find_outlook(situation: Situation, nodes: Mapping[NodeId, Core]) -> Outlook:
     votes = {
         name: _voters(node, nodes) for name, node in nodes.items() if membership.may_campaign(node)
     }
-    electable = tuple(name for name in votes if nodes[name].is_election_quorum(votes[name]))
+    electable = tuple(name for name in votes if election.wins(nodes[name], votes[name]))
     verdicts = Verdicts(situation, nodes)
     logs = [node.state.persistent.log for node in nodes.values()]
     holders = {(entry.index, entry.term): log for log in logs for entry in yield_between(log)}

@@ -9,6 +9,7 @@ from typing import TypedDict
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.limits import Limits
+from raftviz.server.room.attempt import Attempt
 from raftviz.server.wire.responses import public_session
 from raftviz.server.wire.serialize import Encoded, Json
 
@@ -24,8 +25,15 @@ def preview_challenge(library: LessonLibrary, challenge_id: str) -> Preview:
     """Return a challenge's starting position. Raises RequestError or LessonError."""
     start = library.start_challenge(challenge_id, Limits())
     events = Encoded(start.branch.encoded[:])
+    session: dict[str, object] = {**public_session(start.session)}
+    key = start.session["challengeKey"]
+    if key["rules"]["questions"]:
+        # With its first decision, the page can take an answer before the room opens.
+        attempt, branch = Attempt(key), start.branch
+        statuses = {each: attempt.report(branch, branch.last, each) for each in key["texts"]}
+        session["challenge"] = {**start.session["challenge"], "statuses": statuses}
     start.branch.release()
-    return {"session": public_session(start.session), "events": events}
+    return {"session": session, "events": events}
 
 
 def preview_sandbox(config: Mapping[str, object] | None = None) -> Preview:

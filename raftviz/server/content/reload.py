@@ -48,7 +48,12 @@ class LessonFiles:
 
 def edition(lesson: Lesson) -> str:
     """Return a short hash of the lesson's source text."""
-    return hashlib.sha256(lesson.tree.text.encode()).hexdigest()[:8]
+    return edition_of_text(lesson.tree.text)
+
+
+def edition_of_text(text: str) -> str:
+    """Return the edition of a lesson whose source is `text`."""
+    return hashlib.sha256(text.encode()).hexdigest()[:8]
 
 
 def changed_notice() -> Error:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from urllib.parse import parse_qs
 
 from raftviz.engine.core.settings import DEFAULT_TIMING
 from raftviz.engine.core.spelling import normalize_timing
@@ -19,7 +20,8 @@ _OPTIONS = {name for protocol in PROTOCOLS.values() for name in protocol.options
 _NAMES = ("nodes", "seed", "protocol", "logs", *DEFAULT_TIMING, *_OPTIONS)
 
 #: Options whose values are combined when the parameter is repeated. For others, the first counts.
-_REPEATABLE = (*cluster_options.NODE_LISTS, cluster_options.TIMEOUTS)
+_REPEATABLE = (*cluster_options.NODE_LISTS, cluster_options.TIMEOUTS, cluster_options.RULES)
+_PAGE_SETTINGS = ("lang", "compare", "play", "edit")
 
 
 def parse_sandbox_query(query: Mapping[str, Sequence[str]]) -> SandboxConfig:
@@ -28,16 +30,17 @@ def parse_sandbox_query(query: Mapping[str, Sequence[str]]) -> SandboxConfig:
     For example: `?nodes=5&seed=7&latency=10-20&pre_vote=1&learners=node4,node5`.
 
     `nodes` and `seed` are integers, `protocol` and `logs` are text, and timing values are
-    milliseconds or ranges. `lang`, `compare` and `play` are page settings and are ignored. Every
-    other parameter is a protocol option; `bugs` is comma-separated.
+    milliseconds or ranges. `lang`, `compare`, `play` and `edit` are page settings and are ignored.
+    Every other parameter is a protocol option; `bugs` is comma-separated.
 
     Raises RequestError for a malformed value. Protocol and option names are not checked here.
     """
     sandbox_config: SandboxConfig = {}
     for written, name in match_keys(query, _NAMES).items():
         values = query[written]
-        value = ",".join(values) if name in _REPEATABLE else values[0]
-        if name in ("lang", "compare", "play"):
+        separator = ";" if name == cluster_options.RULES else ","  # A rule may contain commas.
+        value = separator.join(values) if name in _REPEATABLE else values[0]
+        if name in _PAGE_SETTINGS:
             continue
         if name == "nodes":
             sandbox_config["nodes"] = parse_int(name, value)
@@ -52,6 +55,20 @@ def parse_sandbox_query(query: Mapping[str, Sequence[str]]) -> SandboxConfig:
         else:
             sandbox_config.setdefault("options", {})[name] = _parse_option(name, value)
     return sandbox_config
+
+
+def expand_query(config: Mapping[str, object]) -> Mapping[str, object]:
+    """Replace a sandbox configuration's `query`, if it has one, with the settings in that text.
+
+    The configuration's own `options` are added to the query's. Raises RequestError as
+    `parse_sandbox_query` does.
+    """
+    query, options = config.get("query"), config.get("options", {})
+    if not isinstance(query, str) or not isinstance(options, Mapping):
+        return config  # `parse_sandbox` reports a malformed one.
+    parsed = parse_sandbox_query(parse_qs(query, keep_blank_values=True))
+    rest = {name: value for name, value in config.items() if name != "query"}
+    return {**parsed, **rest, "options": {**parsed.get("options", {}), **options}}
 
 
 def parse_int(name: str, value: str) -> int:

@@ -1,4 +1,4 @@
-"""The documents that the home page's search ranks. The browser builds the index from them.
+"""The documents that the course's and the manual's searches rank. The browser indexes them.
 
 Loading all built-in lessons takes seconds, so `scripts/prerender.py` stores their text.
 """
@@ -6,9 +6,10 @@ Loading all built-in lessons takes seconds, so `scripts/prerender.py` stores the
 from __future__ import annotations
 
 import json
+import textwrap
 from collections.abc import Iterable, Iterator
 from pathlib import Path
-from typing import TypedDict
+from typing import TYPE_CHECKING, TypedDict
 
 from raftviz.lessons import Lesson
 from raftviz.lessons.course.glossary import Term, glossary
@@ -18,6 +19,9 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.outlines import Outline
 from raftviz.server.http.ui_texts import translate, ui_catalogs
 from raftviz.utils.yielding import yield_between
+
+if TYPE_CHECKING:
+    from raftviz.manual import Passage
 
 #: The stored text of the built-in lessons, relative to the static folder.
 TEXTS_FILE = Path("prerendered", "search.json")
@@ -32,6 +36,12 @@ SEARCHED_PAGES = {
 
 #: A challenge or a page is short, which favors it in the ranking, and explains less than a lesson.
 NON_LESSON_WEIGHT = 0.6
+
+#: A page of the manual is indexed by its introduction alone, but covers more than one section does.
+MANUAL_PAGE_WEIGHT = 1.3
+
+#: The maximum length of the summary of a manual's passage, in characters.
+SUMMARY_LENGTH = 200
 
 
 class Document(TypedDict):
@@ -82,6 +92,23 @@ def search_documents(
             for name in yield_between(chapter.challenges)
         ]
     return [*documents, *(_page(path, language) for path in SEARCHED_PAGES)]
+
+
+def manual_document(passage: Passage) -> Document:
+    """Return the document for a passage of the manual."""
+    title, page_title = passage.heading.title, passage.page_title
+    is_section = "#" in passage.heading.url
+    return {
+        "path": f"/docs/{passage.heading.url.removeprefix('./')}",
+        "title": title,
+        "summary": textwrap.shorten(passage.lead, SUMMARY_LENGTH, placeholder="…"),
+        "place": page_title if is_section else "",
+        "level": "",
+        "weight": 1 if is_section else MANUAL_PAGE_WEIGHT,
+        "names": title,
+        "topics": "",
+        "body": _joined([page_title, *passage.lines]),
+    }
 
 
 def texts_json(library: LessonLibrary) -> str:

@@ -25,7 +25,7 @@ from raftviz.drawing.scene import (
 from raftviz.lessons import Lesson, Run
 from raftviz.lessons.format import template
 from raftviz.lessons.translations import translate_run
-from raftviz.narrate.formatting import format_value
+from raftviz.narrate.formatting import format_rules, format_value
 from raftviz.protocols.description import Description
 from raftviz.protocols.fields import Field, ValueType
 from raftviz.protocols.quorums import SIZE_OPTIONS
@@ -211,6 +211,8 @@ def _rules(options: Mapping[str, Any], language: str) -> Iterator[str]:
             yield f"{translate(f'rule.{name}', language)}: {translate(f'rule.{name}.hint', language)}"
         elif name in SIZE_OPTIONS:
             yield translate(f"rule.{name}.shown", language, value=value)
+    if rules := options.get("rules"):
+        yield translate("changed.label", language, count=len(rules), names=format_rules(rules))
     if bugs := [translate(f"mistake.{name}", language) for name in options["bugs"]]:
         names = translate("comma.clause", language).join(bugs)
         yield translate("mistake.made", language, count=len(bugs), names=names)

@@ -9,6 +9,7 @@ from typing import Any, Literal, NotRequired, Protocol, TypedDict
 
 from raftviz.errors import (
     Error,
+    Hint,
     LessonError,
     Part,
     UnknownCommandError,
@@ -242,6 +243,12 @@ def internal_error() -> RequestError:
 
 def query_error(error: Error, query: Mapping[str, str]) -> Error:
     """Return `error`, reworded if it is about a value in a URL's query, which has its own syntax."""
+    _, is_in_rule, rule = (error.where or "").partition("options.rules.")
+    if is_in_rule and error.kind:  # A page does not show `where`, so the message names the rule.
+        problem, hint = Part(error.kind, **error.params), Hint(error.kind, **error.params)
+        return RequestError(
+            code_of(error), kind="address.rule", rule=rule, problem=problem, use=hint
+        )
     _, is_value_error, use = (error.kind or "").partition("value.")
     if not is_value_error or (name := error.params["name"]) not in query:
         return error

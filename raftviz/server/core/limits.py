@@ -73,6 +73,7 @@ class Limits:
     variant_events: int = 20_000
     variant_seconds: float = 10.0  # work time to run a variant
     variant_events_followed: int = 100_000  # for a variant that a client follows live
+    search_seconds: float = 60.0  # work time to search for a failure under changed rules
 
     draft_events: int = 20_000
     draft_seconds: float = 5.0  # work time to run a draft lesson
@@ -99,6 +100,8 @@ class Limits:
     clients: int = 1_000
     cached_variant_events: int = 400_000  # total events in cached variants
     concurrent_variants: int = 4
+    concurrent_searches: int = 2  # the others wait
+    cached_searches: int = 200  # running, waiting or finished
     retention_days: float = 30.0  # how long a room is stored after its last visit
     vacant_seconds: float = 30 * 60.0  # before an empty room is closed
     eviction_grace_seconds: float = 60.0  # before an empty room may be evicted

@@ -1,10 +1,25 @@
 """Prerendered openings: the first picture of a room page, sent in one response with all it needs.
 
-`scripts/prerender.py` writes the markup to `static/prerendered/`. A page without a current entry
-there gets the ordinary room page.
+1. At build time, `scripts/prerender.py` runs the page's own views in a simulated DOM, and writes
+   the markup and the cluster's state to `static/prerendered/`.
+2. This module sends them with inline styles and one inline script, which the Content Security
+   Policy allows by hash.
+3. That script, `static/js/pages/opening.js`, applies the saved theme and lays out its own copy of
+   the stage. It then requests the other scripts, the translations and the run, all at once.
+4. `static/js/opening/handover.js` replaces the markup with the views within one frame, and replays
+   the clicks and key presses so far.
+5. A lesson plays from the fetched run, and keeps its position when the room opens.
+
+A page without a current entry gets the ordinary room page. A later step skips the first picture,
+as does a first step that needs a lazily loaded view.
+
+The built-in challenges and the default sandbox open in the same way, from the starts in
+`raftviz/server/content/previews.py`. `static/js/opening/start.js` checks the query again, because
+a static host ignores it.
 
 The script and styles are inline because linking them delays the first picture, by 24% for the
-script. The fonts are linked, because inlining them delays it too.
+script. The fonts are linked, because inlining them delays it too. A static site's challenges link
+everything, because their copies would add 11 MB to the site.
 """
 
 from __future__ import annotations
@@ -19,11 +34,17 @@ from markupsafe import Markup
 
 from raftviz.server.http.assets import read_manifest
 from raftviz.server.http.middleware import content_security_policy
+from raftviz.server.http.site import current_site
 
 Section = Literal["lessons", "challenges", "sandboxes"]
 
 DEFAULT_SANDBOX = "default"
 """The id and the edition of the only prerendered sandbox."""
+
+_LINKS = {
+    "script": Markup('<script src="{}"></script>'),
+    "style": Markup('<link rel="stylesheet" href="{}">'),
+}
 
 
 class _Entry(TypedDict):
@@ -42,8 +63,11 @@ class _Prerendered(TypedDict):
 class Opening:
     """The prerendered part of one response, and the code that is inlined with it."""
 
-    def __init__(self, static: Path, entry: _Entry, words: dict[str, object]) -> None:
+    def __init__(
+        self, static: Path, entry: _Entry, words: dict[str, object], is_linked: bool
+    ) -> None:
         self._static = static
+        self.is_linked = is_linked
         self._inlined: dict[str, list[str]] = {"script": [], "style": []}
         # The proxy's path prefix is not known at build time.
         link = Markup(' href="{}/').format(flask.request.script_root)
@@ -53,10 +77,12 @@ class Opening:
         )
 
     def element(self, source: str) -> Markup:
-        """Return a built script or style sheet as an inline element, which `respond` then allows."""
+        """Return a built script or style sheet as an element. `respond` allows the inline ones."""
         name = read_manifest(self._static)[source]["file"]
-        code = (self._static / "dist" / name).read_text("utf-8")
         tag = "script" if name.endswith(".js") else "style"
+        if self.is_linked:
+            return _LINKS[tag].format(flask.url_for("static", filename=f"dist/{name}"))
+        code = (self._static / "dist" / name).read_text("utf-8")
         if tag == "style":
             folder = flask.url_for("static", filename="dist/")
             code = code.replace('url("./', f'url("{folder}')
@@ -87,7 +113,8 @@ def find_opening(
     entry = prerendered.get(section, {}).get(page_id)
     if entry is None or entry["edition"] != edition:
         return None
-    return Opening(static, entry, prerendered["words"])
+    is_linked = section == "challenges" and current_site() is not None
+    return Opening(static, entry, prerendered["words"], is_linked)
 
 
 @functools.lru_cache(maxsize=8)

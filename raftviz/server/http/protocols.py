@@ -5,9 +5,10 @@ from __future__ import annotations
 import functools
 import json
 from collections.abc import Mapping
+from dataclasses import asdict
 
 from raftviz.i18n.catalogs import Template
-from raftviz.protocols.description import Description, Role, registered
+from raftviz.protocols.description import Description, Role, Rulebook, registered
 
 #: The keys that end with a protocol's name for a term, as in "legend.color.ballot".
 _TERM_KEYS = (
@@ -67,7 +68,9 @@ def _describe(protocol: Description) -> dict[str, object]:
         "fixedBugs": list(protocol.fixed_bugs),
         "eventKinds": list(protocol.event_kinds),
         "switches": list(protocol.offered_options),
+        "optionsWithRules": list(protocol.options_with_rules),
         "nodeSwitches": list(protocol.node_options),
+        "rulebook": protocol.rulebook and _describe_rulebook(protocol.rulebook),
     }
     has_promises = any(role.tally_field == "promises" for role in protocol.roles)
     return {
@@ -102,6 +105,14 @@ def _describe(protocol: Description) -> dict[str, object]:
         "disk": [field.name for field in protocol.disk],
         "options": list(protocol.options),
         "mistakes": {name: breaks for name, (breaks, _) in protocol.bugs.items()},
+    }
+
+
+def _describe_rulebook(rulebook: Rulebook) -> dict[str, object]:
+    return {
+        "rules": {name: asdict(rule) for name, rule in rulebook.rules.items()},
+        "commonNames": rulebook.common_names,
+        "fixedOptions": rulebook.fixed_options,
     }
 
 

@@ -4,20 +4,21 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urljoin
 
 import flask
 
+from raftviz import VERSION
 from raftviz.i18n.catalogs import DEFAULT_LANGUAGE
 
-if TYPE_CHECKING:
-    from raftviz.practice.question import Question
+WHEEL_NAME = f"raftviz-{VERSION}-py3-none-any.whl"
 
 _ASSET_FOLDERS = ("/api/", "/static/", "/engine/")
 _EXTENSION = "site"
+_LESSON_RUN = re.compile(r"^(/api/lessons/[^/]+/run)\.json$")
 # Quotation marks in text are escaped, so this matches only attributes.
 _LINK = re.compile(r'( (?:href|src|srcset|action)=")(\./[^"]*|/(?!/)[^"]*)')
 
@@ -34,8 +35,13 @@ class Site:
     """Whether the site can run Python in the browser."""
     notes: bool = False
     """Whether the site includes presenter notes."""
-    questions: Mapping[str, Mapping[int, Sequence[Question]]] = field(default_factory=dict)
-    """The practice questions that are files, by kind, by version and then by seed, from 0."""
+    questions: Mapping[str, Mapping[int, int]] = field(default_factory=dict)
+    """How many practice seeds, counting from 0, the site has in files, by kind and version."""
+
+    @property
+    def wheel(self) -> str:
+        """The URL path of raftviz's package. It is outside the assets, so a rebuild does not move it."""
+        return f"{self.base}/{WHEEL_NAME}"
 
     def root(self, language: str) -> str:
         """Return the URL path of a language's pages, which is the SCRIPT_NAME of their requests."""
@@ -49,13 +55,18 @@ class Site:
         """Return the site's URL for a server's `url`, with pages under `root`."""
         path, rest = _split(url)
         if is_asset(path):
-            return f"{self.assets}{url}"
+            return f"{self.assets}{stored_path(path)}{rest}"
         return f"{root}{path.rstrip('/')}/{rest}"
 
 
 def is_asset(path: str) -> bool:
     """Return whether a server's URL path names a file, rather than a page."""
     return path.startswith(_ASSET_FOLDERS) or bool(posixpath.splitext(path)[1])
+
+
+def stored_path(path: str) -> str:
+    """Return an asset's path on a site. A lesson's run is stored compressed, at a tenth of its size."""
+    return _LESSON_RUN.sub(r"\1.bin", path)
 
 
 def current_site() -> Site | None:
@@ -79,7 +90,7 @@ def install(app: flask.Flask, site: Site | None) -> None:
 
     def locate(url: str) -> str:
         root = flask.request.script_root
-        if url.startswith(f"{site.assets}/") or not url.startswith(f"{root}/"):
+        if url.startswith((f"{site.assets}/", site.wheel)) or not url.startswith(f"{root}/"):
             return url
         return site.locate(url.removeprefix(root), root)
 

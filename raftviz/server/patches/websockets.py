@@ -20,6 +20,9 @@ OVERSIZE = "oversize"
 PROBE_SECONDS = 2.0
 """Timeout for the first message on a WebSocket that is upgrading from polling."""
 
+LAST_READ_SECONDS = 0.2
+"""Time for which a connection stays open after a failed write."""
+
 _HEAD_BYTES = 64
 UNSENT_BYTES = 16 * 1024
 """Maximum amount of unsent data per client in the kernel's buffer."""
@@ -95,6 +98,8 @@ def disconnecting_on_error(send: Callable[..., None], connection: Any) -> Callab
         try:
             send(*arguments, **options)
         except OSError:
+            # The reader may still have the client's last request, which needs the connection.
+            connection.server.sleep(LAST_READ_SECONDS)
             reason = connection.server.reason.TRANSPORT_ERROR
             connection.close(wait=False, abort=True, reason=reason)
             raise

@@ -1,4 +1,9 @@
-"""The lessons that a class works through in one room."""
+"""The lessons that a class works through in one room.
+
+`plan` stores the lessons. `next` and `goto` replace the room's session and branches with a lesson's.
+A repeated lesson is listed again, so that each poll keeps its lesson. `end` clears the join code and
+refuses everyone but the presenter and the remotes, until `teach` resumes the class with a new code.
+"""
 
 from __future__ import annotations
 

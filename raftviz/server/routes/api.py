@@ -190,6 +190,11 @@ def _add_lesson_routes(api: flask.Blueprint, lesson_library: LessonLibrary) -> N
         payload = {"session": session, "events": Encoded(start.branch.encoded[:])}
         if site := current_site():
             payload["room"] = record_lesson(lesson_library, lesson_id, notes=site.notes)
+            payload["outcomes"] = {
+                str(number): lesson_library.outcome(lesson_id, number)
+                for number, step in enumerate(lesson_library.find(lesson_id).steps, 1)
+                if step.predict
+            }
         return cacheable(json_response(payload), lesson_id)
 
     @api.get("/api/lessons/<lesson_id>/outcome/<int:step>.json")

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-
 import flask
 
 from raftviz.errors import format_user_value, suggestion_params
@@ -63,27 +61,20 @@ def find_question(version: str, kind_id: str, seed: str) -> Question:
         raise RequestError(
             ErrorCode.GONE, kind="practice.seed", seed=format_user_value(seed), most=MAX_SEED
         )
-    prepared = _prebuilt(kind).get(int(version), ())
-    if int(seed) < len(prepared):
-        return prepared[int(seed)]
     arguments = int(seed), int(version)
     return _recent.get((kind.id, *arguments), lambda: kind.generate(*arguments))
 
 
-def _prebuilt(kind: Kind) -> Mapping[int, Sequence[Question]]:
-    """Return the questions of a kind that a static site has as files, by version."""
-    return site.questions.get(kind.id, {}) if (site := current_site()) else {}
-
-
 def _render_page(template: str, course: Course, **context: object) -> str:
     """Render a page with the kinds that its script chooses from. It does not depend on the query."""
+    prebuilt = site.questions if (site := current_site()) else {}
     kinds = [
         {
             "id": kind.id,
             "title": kind.title.render(course.language),
             "is_pool": kind.pool_size is not None,
             "lesson": course.lesson_item(kind.lesson),
-            "prebuilt": {version: len(each) for version, each in _prebuilt(kind).items()},
+            "prebuilt": prebuilt.get(kind.id, {}),
         }
         for kind in KINDS.values()
     ]

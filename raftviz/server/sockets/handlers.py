@@ -9,6 +9,7 @@ from raftviz.errors import Error
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
+from raftviz.server.content.sandbox_query import expand_query
 from raftviz.server.content.saved_session import start_saved, with_draft
 from raftviz.server.core import errors
 from raftviz.server.core.auth import ClientRole, token_hash
@@ -23,6 +24,7 @@ from raftviz.server.room.branches import sanitize_name
 from raftviz.server.room.diagnosis import DiagnosisCache
 from raftviz.server.room.report import class_csv, class_report
 from raftviz.server.room.room import Change, RequestResult, Room
+from raftviz.server.room.rule_searches import RuleSearches
 from raftviz.server.room.start import RoomStart, copy_of, edition_id, library_lesson_id
 from raftviz.server.room.variants import VariantCache
 from raftviz.server.room.worker import RoomTasks
@@ -41,6 +43,7 @@ from raftviz.server.wire.requests import (
     Dismiss,
     Earlier,
     EndClass,
+    FindFailure,
     Goals,
     GoToLesson,
     NextLesson,
@@ -101,6 +104,7 @@ class Handlers:
         self._drafts = DraftRunner(limits, clock, transport.sleep)
         self._variants = VariantCache(limits, clock, transport.sleep, self._make_event)
         self._waits = DiagnosisCache(clock, transport.sleep)
+        self._searches = RuleSearches(limits, clock)
         self._class_requests = ClassRequests(rooms, lesson_library, limits, clock)
 
     def open(self, client: ConnectedClient, request: Open, job: Job) -> Welcome:
@@ -157,6 +161,8 @@ class Handlers:
             return self._variants.compare(branch, request)
         if isinstance(request, Why):
             return self._waits.explain(room.branches.get(request.branch), request.seq)
+        if isinstance(request, FindFailure):
+            return self._searches.advance(client.sid, request.rules, job)
         if isinstance(request, Goals):
             return room.goals(request)
         if isinstance(request, Answer):
@@ -243,7 +249,7 @@ class Handlers:
             return self.start_saved(session)
         if request.draft is not None:
             return self._drafts.start(request.draft, request.solution)
-        config = request.sandbox or {}
+        config = expand_query(request.sandbox or {})
         if self._program_rooms and "protocol" not in config:
             return self._program_rooms.start(config)
         return start_sandbox(config, self._limits)

@@ -210,7 +210,10 @@ _QUESTION = fields(
 
 @message("open", "anyone", cost=4)
 class Open(Immutable):
-    """Request to join a room, or to create one from a lesson, sandbox, saved session or draft."""
+    """Request to join a room, or to create one from a lesson, sandbox, saved session or draft.
+
+    A `sandbox` may give its settings as `query`, the query string of a sandbox's URL.
+    """
 
     protocol: Annotated[int, WireField(exactly(PROTOCOL))]
     room: Annotated[str | None, WireField(text(Part("message.room")))] = None
@@ -605,6 +608,16 @@ class Why(Immutable):
     seq: Annotated[int, _SEQ]
 
 
+@message("find_failure", "anyone", cost=2)
+class FindFailure(Immutable):
+    """Request to start or continue the search for a failure under changed `rules`, by name."""
+
+    rules: Annotated[
+        Mapping[str, object],
+        WireField(any_fields(Part("message.changed_rules"), min_fields=1, max_fields=100)),
+    ]
+
+
 @message("cancel", "anyone", cost=0.5)
 class Cancel(Immutable):
     """Request to cancel the client's running request: any, or the one that `job` identifies."""
@@ -629,6 +642,7 @@ Request = (
     | Rename
     | Compare
     | Why
+    | FindFailure
     | Notes
     | Answer
     | Goals

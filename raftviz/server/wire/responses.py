@@ -19,7 +19,7 @@ from raftviz.server.wire.challenges import ChallengeInfo, ChallengeKey
 from raftviz.server.wire.lessons import LessonInfo, Outcome, StepNotes, StepQuestion
 from raftviz.server.wire.requests import PlannedLesson, PollDefinition, Position
 from raftviz.server.wire.serialize import Encoded, Json, Say, deflate, encode_long_lists
-from raftviz.session.schema import Diagnosis, SavedCluster
+from raftviz.session.schema import Diagnosis, SavedCluster, SessionDocument
 
 MIN_PACK_CHARACTERS = 8 * 1024
 """Responses are compressed if their events have at least this many characters."""
@@ -331,6 +331,31 @@ class WhyResponse(Ok):
     branch: str
     seq: int
     waits: list[Wait]
+
+
+class Failure(TypedDict):
+    """A run that shows the harm of changed rules, in `steps` commands on `nodes` nodes.
+
+    `difference` is the event of the first decision that differs from Raft's, and `event` that of
+    the harm.
+    """
+
+    harm: Say
+    nodes: int
+    steps: int
+    difference: int | None
+    event: int
+    session: SessionDocument
+
+
+class FindFailureResponse(Ok):
+    """The response to `find_failure`. While it is waiting or searching, the client asks again."""
+
+    state: Literal["waiting", "searching", "unsafe", "stall", "none"]
+    runs: int
+    ahead: NotRequired[int]
+    """The number of searches that go before a waiting one."""
+    failure: NotRequired[Failure]
 
 
 class PackedResponse(Ok):

@@ -1,6 +1,6 @@
 /**
- * Searches the lessons, the challenges, a few pages and the glossary. The search text is stored in the URL, so the
- * result can be shared. The URL can also ask for one level.
+ * Runs the search of the home page (lessons, challenges, a few pages and the glossary) or of the manual. The search text
+ * is stored in the URL, so the result can be shared. The URL can also ask for one level.
  */
 
 import { text } from '../lib/dom.js';
@@ -11,12 +11,14 @@ import { parseQuery, toQueryString } from './search.js';
 /** @import { Level, Query } from './search.js' */
 
 /**
- * Sets up the course's search field. During a search, ranked results take the place of the chapters.
- * @param {HTMLElement} course
+ * Sets up a search field and its ranked results.
+ * @param {HTMLElement} root Contains the elements of templates/finder.html, and has `data-searching` during a search.
+ * @param {string} collection The documents to search: "manual", or a language for the course.
+ * @param {'catalogue.none'|'manual.none'} noResults The message for a search that finds nothing.
  */
-export function createFinder(course) {
+export function createFinder(root, collection, noResults) {
   /** @param {string} selector */
-  const all = (selector) => [.../** @type {NodeListOf<HTMLElement>} */ (course.querySelectorAll(selector))];
+  const all = (selector) => [.../** @type {NodeListOf<HTMLElement>} */ (root.querySelectorAll(selector))];
   const [form, found, showAll, list, terms] = ['finder-form', 'found', 'show-all', 'results', 'term-results'].map(
     (id) => all(`#${id}`)[0],
   );
@@ -37,31 +39,31 @@ export function createFinder(course) {
 
   // Nothing is prefetched, because most visitors never search. After a failure, the next keystroke retries.
   const never = () => {};
-  const results = fetchWhenIdle(async () => (await import('./search_results.js')).loadSearchResults(), never);
+  const results = fetchWhenIdle(async () => (await import('./search_results.js')).loadSearchResults(collection), never);
   const termResults = fetchWhenIdle(async () => (await import('./term_results.js')).loadTermResults(terms), never);
 
   const isSearching = () => field.value.trim() !== '' || level !== '';
 
   /** @param {number} count */
   function describeResults(count) {
-    const total = count > 0 ? t('catalogue.found', { count }) : t('catalogue.none', { q: field.value.trim() });
+    const total = count > 0 ? t('catalogue.found', { count }) : t(noResults, { q: field.value.trim() });
     return level ? `${total} ${t('catalogue.level', { level: t(`level.${/** @type {Level} */ (level)}`) })}` : total;
   }
 
-  /** Scrolls the course to the top if the visitor types so low in the window that the results are out of view. */
+  /** Scrolls the search to the top if the visitor types so low in the window that the results are out of view. */
   function revealResults() {
     const first = list.firstElementChild ?? found;
-    if (document.activeElement === field && first.getBoundingClientRect().bottom > innerHeight) course.scrollIntoView();
+    if (document.activeElement === field && first.getBoundingClientRect().bottom > innerHeight) root.scrollIntoView();
   }
 
   function show() {
     const thisSearch = ++searches;
     const isSearch = isSearching();
     showAll.hidden = !isSearch;
-    course.toggleAttribute('data-searching', isSearch);
+    root.toggleAttribute('data-searching', isSearch);
     if (!isSearch) {
       list.replaceChildren();
-      terms.hidden = true;
+      if (terms) terms.hidden = true;
       found.textContent = '';
       return;
     }
@@ -79,7 +81,7 @@ export function createFinder(course) {
         },
         () => isLatest() && text(found, t('catalogue.failed')),
       );
-    termResults().then((showTerms) => showTerms(field.value), never);
+    if (terms) termResults().then((showTerms) => showTerms(field.value), never);
   }
 
   function updateSearch() {
@@ -121,5 +123,5 @@ export function createFinder(course) {
   const linked = parseQuery(location.search, levels);
   // The visitor may have started typing before this script ran.
   setQuery({ ...linked, q: field.value || linked.q });
-  if ((linked.q || linked.level) && !location.hash) course.scrollIntoView();
+  if ((linked.q || linked.level) && !location.hash) root.scrollIntoView();
 }

@@ -33,6 +33,9 @@ const MIN_RELATIVE_SCORE = 0.1;
 /** The share of a word's letters that may be typos. */
 const TYPO_SHARE = 0.25;
 
+/** How long indexing runs before it lets the page respond. A pause after every short document would take longer. */
+const SLICE_MS = 15;
+
 const STOP_WORDS = new Set(
   `a about actually after all also always am an and another any anything are aren as at be because been before
   being but by can cannot could did didn do does doesn don during each even ever every explain explained for from
@@ -120,16 +123,17 @@ async function buildIndex(MiniSearch, documents, split) {
       searchOptions: { bm25, processTerm: stem },
     });
   const [wholes, paragraphs] = [DOCUMENT_BM25, PARAGRAPH_BM25].map(createIndex);
+  let sliceStart = performance.now();
   for (const [id, document] of documents.entries()) {
     const { names, topics, body } = document;
     // In separate fields, a word as common as "leader" would pass for a rare one, because few titles have it.
     const text = WEIGHTS.map(([field, weight]) => `${document[field]}\n`.repeat(weight)).join('');
     wholes.add({ id, document, names, text });
     const lines = `${topics}\n${body}`.split('\n');
-    await paragraphs.addAllAsync(
-      lines.map((line, at) => ({ id: `${id}.${at}`, document, text: `${names} ${line}` })),
-      { chunkSize: lines.length },
-    );
+    paragraphs.addAll(lines.map((line, at) => ({ id: `${id}.${at}`, document, text: `${names} ${line}` })));
+    if (performance.now() - sliceStart < SLICE_MS) continue;
+    await new Promise((resolve) => setTimeout(resolve));
+    sliceStart = performance.now();
   }
 
   /** A number or a short word is never taken for a typo, because it resembles too many others. @param {string} word */

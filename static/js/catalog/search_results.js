@@ -1,8 +1,7 @@
-/** Lists the results of the home page's search. Loaded on first use. */
+/** Lists the results of a search. Loaded on first use. */
 
 import { html } from '../lib/dom.js';
 import { fetchResource } from '../lib/fetching.js';
-import { language } from '../lib/i18n.js';
 import { urlOf } from '../lib/urls.js';
 import { createSearch } from './search_index.js';
 
@@ -11,9 +10,12 @@ import { createSearch } from './search_index.js';
 
 const MAX_RESULTS = 8;
 
-/** @returns {Promise<SearchDocument[]>} Rejects if the documents are unavailable. */
-async function fetchDocuments() {
-  const response = await fetchResource(urlOf(`/api/search/${language()}.json`));
+/**
+ * @param {string} collection
+ * @returns {Promise<SearchDocument[]>} Rejects if the documents are unavailable.
+ */
+async function fetchDocuments(collection) {
+  const response = await fetchResource(urlOf(`/api/search/${collection}.json`));
   if (!response.ok) throw new Error(`The search request failed with status ${response.status}.`);
   return (await response.json()).documents;
 }
@@ -29,10 +31,11 @@ function resultItem({ path, title, summary, place }) {
 
 /**
  * Fetches the documents and creates a function that finds a query's results. A query without words finds its whole level.
+ * @param {string} collection The name of the documents' file in /api/search.
  * @returns {Promise<(query: Query) => Promise<HTMLElement[]>>} The function returns a list item for each result.
  */
-export async function loadSearchResults() {
-  const [{ default: MiniSearch }, documents] = await Promise.all([import('minisearch'), fetchDocuments()]);
+export async function loadSearchResults(collection) {
+  const [{ default: MiniSearch }, documents] = await Promise.all([import('minisearch'), fetchDocuments(collection)]);
   const search = createSearch(MiniSearch, documents);
   // Start on the index for the page's language while the visitor types.
   void search(documents[0].title);

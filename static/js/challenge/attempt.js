@@ -8,7 +8,7 @@
 import { errorReporter } from '../lib/error_text.js';
 import { language, t } from '../lib/i18n.js';
 import { owningPosition } from '../store/undo_groups.js';
-import { canStep, endOfNextArrival } from './progress.js';
+import { canStep, endOfNextArrival, localized } from './progress.js';
 
 /** @import { Command, Status } from './progress.js' */
 /** @typedef {{branch: string, last: number}} Change The last event of a request. */
@@ -35,7 +35,9 @@ export function createAttempt({ store, player, uiState, room, now, changed }, ch
   const showError = errorReporter(uiState, changed);
   const hasDecisions = challenge.kind === 'node';
   /** @type {Status|null} */
-  let status = null;
+  let status = challenge.statuses ? (localized(challenge.statuses) ?? null) : null;
+  /** An answer that waits for the room to open. @type {boolean|null} */
+  let earlyAnswer = null;
   /** The response to the student's latest decision, until they continue. @type {Feedback|null} */
   let feedback = null;
   /** Whether time stands between moves. */
@@ -68,6 +70,7 @@ export function createAttempt({ store, player, uiState, room, now, changed }, ch
       .catch(showError)
       .finally(() => {
         queued -= 1;
+        earlyAnswer = null;
         changed();
       });
   }
@@ -188,6 +191,7 @@ export function createAttempt({ store, player, uiState, room, now, changed }, ch
   function decide(answer) {
     const decision = status?.decision;
     if (!decision || queued > 0 || feedback?.right) return;
+    if (uiState.connection === 'connecting') earlyAnswer = answer;
     enqueue(async () => {
       player.seekSeq(last());
       const response = await room.ask('decide', { decision: decision.index, answer, language: language() });
@@ -256,7 +260,7 @@ export function createAttempt({ store, player, uiState, room, now, changed }, ch
       play();
       changed();
     },
-    state: () => ({ status, feedback, isPaused: isPaused(), isBusy: queued > 0 }),
+    state: () => ({ status, feedback, earlyAnswer, isPaused: isPaused(), isBusy: queued > 0 }),
     /** Reacts to new events and to the cursor. Call it for every frame. */
     update() {
       if (awaited && hasArrived(awaited.change)) {

@@ -36,7 +36,7 @@ function mainTool(allow) {
  * @returns {Array<Choice|null>}
  */
 export function choicesFor({ kind, id, next, allow }, state, attempt, { isReplay, isFramed, isListed }) {
-  const { model, progress, status, feedback, isPaused } = state;
+  const { model, progress, status, feedback, earlyAnswer, isPaused } = state;
   const reset = { label: t('challenge.reset'), run: attempt.reset };
   const replay = { label: t('transport.replay'), run: attempt.replay };
   const first = isReplay || model.role !== 'presenter' ? replay : reset;
@@ -57,7 +57,8 @@ export function choicesFor({ kind, id, next, allow }, state, attempt, { isReplay
     const answer = (/** @type {boolean} */ value) => ({
       label: t(value ? 'challenge.yes' : 'challenge.no'),
       run: () => attempt.decide(value),
-      disabled: !status?.decision || feedback?.answer === value,
+      primary: earlyAnswer === value,
+      disabled: !status?.decision || feedback?.answer === value || earlyAnswer === !value,
     });
     return [null, answer(true), answer(false)];
   }

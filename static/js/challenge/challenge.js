@@ -14,6 +14,7 @@ import { createTitle } from './title.js';
 import { createChallengeTools } from './tools.js';
 
 /** @import { Handlers } from '../lib/dispatch.js' */
+/** @import { Status } from './progress.js' */
 
 /**
  * @typedef {object} Page
@@ -28,8 +29,8 @@ import { createChallengeTools } from './tools.js';
 /**
  * Starts the challenge that the room's session describes.
  * @param {Omit<import('../controllers/actions.js').Context, 'copyState'> & Page} context
- * @returns {import('../types.js').ViewPart & {handlers: Partial<Handlers>}} The view, and the handlers that
- *   replace the page's.
+ * @returns {import('../types.js').ViewPart & {handlers: Partial<Handlers>, status: () => Status|null}} The view, the
+ *   handlers that replace the page's, and the latest verdict.
  */
 export function startChallenge(context) {
   const { store, uiState, room, changed, handlers, dispatch, isReplay, storageKey } = context;
@@ -72,7 +73,7 @@ export function startChallenge(context) {
   const undo = /** @type {Element} */ (document.querySelector('.tools [data-tool="undo"]'));
   if (isReplay) void attempt.replay();
 
-  /** Records the student's own solution, and hands it to the class page. @param {import('./progress.js').Status} status */
+  /** Records the student's own solution, and hands it to the class page. @param {Status} status */
   function record({ link, moves, solution }) {
     if (link === recorded || isReplay || store.role() !== 'presenter') return;
     recorded = link;
@@ -115,13 +116,14 @@ export function startChallenge(context) {
 
   return {
     handlers: Object.fromEntries(guarded),
+    status: () => attempt.state().status,
     update(model) {
       latest = model;
       if (!model.session.challenge) return attr(undo, 'aria-disabled', null);
       attempt.update();
       const state = attempt.state();
       const progress = progressAt(challenge, state.status, model);
-      if (state.status) {
+      if (state.status && model.room) {
         const memory = { link: state.status.link, hints };
         const key = `${storageKey()} ${JSON.stringify(memory)}`;
         if (key !== saved) writeStoredValue(storageKey(), memory, tabStorage);

@@ -193,7 +193,7 @@ export function createPane(root, challenge, { attempt, changed, showHint, page }
       if (isFirstDraw) linkedWords.mark(model);
       isFirstDraw = false;
       linkedWords.update(model);
-      attr(pane, 'data-busy', state.isBusy || model.playing || status?.seq !== model.last);
+      attr(pane, 'data-busy', state.isBusy || model.playing || !model.room || status?.seq !== model.last);
       attr(pane, 'data-solved', progress.solved);
       hide(score, progress.solved || (page.isReplay ? hasDecisions : page.isProjector));
       hide(allowed, hasDecisions || progress.solved || page.isReplay || page.isProjector);

@@ -15,6 +15,7 @@ import { hasTranslation, language, t } from '../lib/i18n.js';
  * @property {number} count The number of goals or decisions.
  * @property {ChallengeLink[]} needs The lessons that teach it.
  * @property {ChallengeLink|null} next
+ * @property {Record<string, Status>} [statuses] The status to show before the room opens, by language.
  * @property {string} [panel] The panel that the challenge's file asks for.
  * @property {Record<string, {title: string, html: string, goals: string[], hints: string[]}>} texts By language.
  */

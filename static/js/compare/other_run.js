@@ -213,6 +213,8 @@ export function createAligner() {
             pairs: pairsOfVariant(journal, other.journal, other.skipped, other.added),
             tied,
             known,
+            // Under a changed rule, the runs must look alike until a decision differs.
+            lockstep: Boolean(model.session?.options.rules),
           })
         : alignRuns(journal, other.journal, {
             pairs: pairsOfBranches(

@@ -36,8 +36,11 @@ import { createWhyActions } from './why_actions.js';
 /** @import { UiState } from '../store/model.js' */
 /** @import { Room } from '../net/room.js' */
 
-/** The maximum duration of the animation for a single step and for a command, ms. */
-const MAX_ANIMATION_TIME = Object.freeze({ step: MAX_EVENT_TIME, command: 4000 });
+/** The maximum duration of the animation for a single step, for a command, and up to a replay's next stop, ms. */
+const MAX_ANIMATION_TIME = Object.freeze({ step: MAX_EVENT_TIME, command: 4000, stop: 12_000 });
+
+/** The least time that a replay spends per command, virtual ms. */
+const COMMAND_TIME = 50;
 
 /** How long to wait for a command's events before sending the next command anyway, ms. */
 const EVENT_TIMEOUT = 2000;
@@ -61,6 +64,9 @@ const EVENT_TIMEOUT = 2000;
 
 /** The fraction of the minimum election timeout that a new sandbox skips. */
 const IDLE_SKIP_FRACTION = 0.9;
+
+/** Returns whether this page is an exported run, which has no server. */
+const isExported = () => 'recorded' in (globalThis.document?.body?.dataset ?? {});
 
 /**
  * @typedef {{branch: string, first: number, last: number}} CommandResult The result of a command: events `first` to
@@ -262,7 +268,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
   function rejectIfReadOnly() {
     const isTrace = store.session()?.program?.source === 'trace';
     if (store.role() === 'presenter' && !isTrace) return false;
-    showNotice(t(isTrace ? 'lab.trace.end' : 'note.watching'));
+    showNotice(t(isTrace ? 'lab.trace.end' : isExported() ? 'recording.end' : 'note.watching'));
     return true;
   }
 
@@ -282,15 +288,34 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     if (store.lesson()) lessonPlayer.play(now());
     else if (store.playing().on) player.live(now());
     else if (player.seq() < player.journal().last()) playRecorded();
+    else if (isExported()) replay();
     else requestPlay();
+  }
+
+  /** Plays an exported run from its start, because a failure's page may open at its last event. */
+  function replay() {
+    player.seek(0);
+    playRecorded();
   }
 
   /** Plays the events after the cursor and then continues live. Like the server, it pauses at a safety violation. */
   function playRecorded() {
     const journal = player.journal();
     const violation = nextMark(journal.marks, player.seq(), ['violation']);
-    if (violation) player.moveTo(Math.max(violation.seq, journal.seqAt(violation.p)), now());
+    const { stops } = uiState;
+    const stop = stops?.branch === store.active() && stops.events.find((seq) => seq > player.seq());
+    if (stop) playToStop(stop);
+    else if (violation) player.moveTo(Math.max(violation.seq, journal.seqAt(violation.p)), now());
     else player.moveTo(journal.last(), now(), { arrived: requestPlay, replay: player.inPast() });
+  }
+
+  /** Plays a replay up to its next stop, slowly enough to follow each command. @param {number} stop */
+  function playToStop(stop) {
+    const commands = player
+      .journal()
+      .events.filter(({ kind, seq }) => kind === 'command' && seq > player.seq() && seq <= stop);
+    const minDuration = (Math.max(1, commands.length) * COMMAND_TIME) / player.rate();
+    player.moveTo(stop, now(), { minDuration, maxDuration: MAX_ANIMATION_TIME.stop, replay: true });
   }
 
   /**
@@ -517,6 +542,10 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     },
     undo: () => void undoOrRedo('undo'),
     redo: () => void undoOrRedo('redo'),
+    clearUndo() {
+      gestures += 1;
+      undoHistory.clear();
+    },
     tool: ({ tool }) => void (uiState.tool = tool),
     copyState() {
       copyState().then((done) => (done ? showNotice(t('note.copied')) : showError(t('note.copy.failed'))));

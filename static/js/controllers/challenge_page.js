@@ -5,6 +5,7 @@ import { SOLUTION, linkedSolution } from '../lib/solution_link.js';
 import { readStoredValue, tabStorage } from '../lib/storage.js';
 import { loadStylesheet } from '../lib/stylesheet.js';
 
+/** @import { Status } from '../challenge/progress.js' */
 /** @import { Handlers } from '../lib/dispatch.js' */
 
 /** The challenge code, once it has arrived. @type {typeof import('../challenge/challenge.js')|null} */
@@ -46,12 +47,12 @@ function followSolutionLinks() {
  * @param {Handlers} handlers
  * @param {Pick<import('../challenge/challenge.js').Page, 'dispatch'|'newRoom'> & {previousRoom?: string|null}} page
  *   `previousRoom` is the room that the tab showed before a reload.
- * @returns {{handlers: Handlers, part: import('../types.js').ViewPart}}
+ * @returns {{handlers: Handlers, part: import('../types.js').ViewPart, status: () => Status|null}}
  */
 export function withChallenge(context, handlers, page) {
   const { store, uiState, room, changed } = context;
   const all = { ...handlers };
-  /** @type {import('../types.js').ViewPart|null} */
+  /** @type {ReturnType<typeof import('../challenge/challenge.js').startChallenge>|null} */
   let view = null;
   let isRequested = false;
   /** Why the server did not accept the solution that the page opened with. @type {string|null} */
@@ -95,6 +96,7 @@ export function withChallenge(context, handlers, page) {
   if (kind === 'challenge' || kind === 'draft') followSolutionLinks();
   return {
     handlers: all,
+    status: () => view?.status() ?? null,
     part: {
       update(model, previous) {
         recoverFromBadSolution();

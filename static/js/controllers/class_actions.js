@@ -640,8 +640,9 @@ export function withClassActions(context, handlers) {
       updateClassroom(keepLocalQuestion(state));
       if (state.ended) rememberEnded(String(uiState.room));
       if (latest && latest.id !== previous?.id) {
+        // If this page asked the question, the teacher opened the join screen afterward, so it stays.
+        if (latest.step !== opening) updateClassroom({ joining: false });
         opening = null;
-        updateClassroom({ joining: false });
       }
       if (state.challenge && state.challenge.id !== challenge?.id) {
         updateClassroom({ joining: false, ...(latest?.open === false && { dismissed: latest.id }) });

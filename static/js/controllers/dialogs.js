@@ -116,7 +116,11 @@ export function createDialogs(source, dispatch, store) {
       print,
       tour,
       help: () => helpDialog.use((dialog) => dialog.show(source.model().protocol)),
-      compare: () => withComparison(({ choose }) => choose(document.getElementById('compare-button'))),
+      /** Opens a comparison with `target`, or lets the user choose one. @param {{target?: string}} action */
+      compare({ target }) {
+        if (target) compareWith(target);
+        else withComparison(({ choose }) => choose(document.getElementById('compare-button')));
+      },
       leaveCompare: () => comparison.get()?.leave(),
       otherSide: () => comparison.get()?.togglePanelSide(),
       swapSides: () => comparison.get()?.swap(),

@@ -8,7 +8,7 @@ import { createAnswerKeys } from './answer_keys.js';
 import { createScreenActions } from './screen_actions.js';
 import { fetchOrExplain } from '../lib/fetch_or_explain.js';
 import { protocolNamed } from '../lib/protocol.js';
-import { urlOf } from '../lib/urls.js';
+import { isSite, lessonRunUrl, urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { wallNow } from '../store/clock.js';
 import { isPresenting } from '../lib/presenting.js';
@@ -52,21 +52,24 @@ export function withLessonActions(
   const screen = createScreenActions({ store, player, lessonPlayer, uiState }, handlers);
   const showError = errorReporter(uiState, changed);
 
-  /** @param {number} step @param {string} url */
-  async function loadOutcome(step, url) {
+  /** @param {number} step @param {string} id The lesson or its edition. @param {string} url */
+  async function loadOutcome(step, id, url) {
     const sent = answerKeys.handles(step) && (await answerKeys.load(step));
     if (sent) return sent;
-    const answer = await fetchOrExplain(url);
-    if (!answer.ok) throw new Error(t('outcome.gone'));
-    return answer.json();
+    const answer = await fetchOrExplain(isSite() ? lessonRunUrl(id) : url);
+    const body = answer.ok ? await answer.json() : null;
+    const outcome = isSite() ? body?.outcomes[step + 1] : body;
+    if (!outcome) throw new Error(t('outcome.gone'));
+    return outcome;
   }
 
   /** @param {number} step */
   function showOutcome(step) {
     const lesson = store.lesson();
     if (!lesson?.steps[step]?.predict) return;
-    const url = urlOf(`/api/lessons/${encodeURIComponent(lesson.edition ?? lesson.id)}/outcome/${step + 1}.json`);
-    const outcome = outcomes.get(url) ?? loadOutcome(step, url);
+    const id = lesson.edition ?? lesson.id;
+    const url = urlOf(`/api/lessons/${encodeURIComponent(id)}/outcome/${step + 1}.json`);
+    const outcome = outcomes.get(url) ?? loadOutcome(step, id, url);
     outcomes.set(url, outcome);
     outcome
       .then(({ events, now: time }) => {

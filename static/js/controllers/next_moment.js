@@ -64,6 +64,7 @@ export function explainNoMoment(kind, head, protocol) {
   }
   if (kind === 'election') {
     const node = stableLeader(head, protocol);
+    if (node === null && head.options?.rules) return t('changed.no_election', params);
     return node === null
       ? protocolText(protocol, 'note.election.late', params)
       : protocolText(protocol, 'note.leads', { node });

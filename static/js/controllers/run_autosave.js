@@ -59,7 +59,9 @@ export function createRunAutosave({ store, player, lessonPlayer, uiState, change
 
   /** @returns {SavedRun|null} The page's current run, or else the run saved before the reload. */
   function run() {
-    return store.session() ? store.saved(lessonPlayer.aside()?.from ?? player.seq()) : found && runAt(found, before);
+    return uiState.room !== null
+      ? store.saved(lessonPlayer.aside()?.from ?? player.seq())
+      : found && runAt(found, before);
   }
 
   function save() {
@@ -87,24 +89,25 @@ export function createRunAutosave({ store, player, lessonPlayer, uiState, change
       return;
     }
     lessonPlayer.rejoin();
-    positionToRestore = store.session()
-      ? {
-          room: old,
-          branch: store.active(),
-          seq: player.seq(),
-          step: lessonPlayer.step(),
-          rate: player.rate(),
-          answers: uiState.answers,
-        }
-      : {
-          room: old,
-          step: -1,
-          rate: player.rate(),
-          answers: {},
-          ...before,
-          branch: fittedRun.moment.branch,
-          seq: fittedRun.moment.event,
-        };
+    positionToRestore =
+      uiState.room !== null
+        ? {
+            room: old,
+            branch: store.active(),
+            seq: player.seq(),
+            step: lessonPlayer.step(),
+            rate: player.rate(),
+            answers: uiState.answers,
+          }
+        : {
+            room: old,
+            step: -1,
+            rate: player.rate(),
+            answers: {},
+            ...before,
+            branch: fittedRun.moment.branch,
+            seq: fittedRun.moment.event,
+          };
     // If another page in this browser has already resumed the run, join its room.
     const successor = store.session() && store.role() !== 'presenter' ? null : successorOf(old);
     const fresh = { session: fittedRun, ...(draft && { draft }) };

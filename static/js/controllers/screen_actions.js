@@ -62,6 +62,10 @@ export function createScreenActions({ store, player, lessonPlayer, uiState }, ha
         uiState.everything = !uiState.everything;
         writeStored(SHOW_EVERYTHING_KEY, uiState.everything ? 'yes' : null);
       },
+      editRule({ rule }) {
+        uiState.editing = rule;
+        if (rule !== null && uiState.phone) setOpen(false); // The drawer would cover the pane.
+      },
       why(action) {
         handlers.why(action);
         openTab('panel-why');

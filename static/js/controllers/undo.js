@@ -24,15 +24,16 @@ import { createUndoGroups, lastScriptedEvent, owningPosition } from '../store/un
  *   redo: () => Promise<boolean>,
  *   startOver: (seq: number) => Promise<void>,
  *   forget: () => void,
+ *   clear: () => void,
  *   note: (branch: string, first: number, last: number) => void,
  *   begun: (last: number) => void,
  * }}
  *   `undo` and `redo` resolve to whether they did anything. `startOver` undoes everything after an event. `forget`
  *   clears the redo stack after another action. `note` records the events of one gesture. `begun` records the last event
- *   of the automatic start, which cannot be undone.
+ *   of the automatic start, which cannot be undone. `clear` forgets everything, when the page moves to another run.
  */
 export function createUndo({ store, player, room, arrival }) {
-  const groups = createUndoGroups();
+  let groups = createUndoGroups();
   /** The redo stack: the position before each undo. @type {Array<BranchPosition & {fresh: boolean}>} */
   let redoStack = [];
   /** The last event of the command that the page sent automatically. */
@@ -117,7 +118,12 @@ export function createUndo({ store, player, room, arrival }) {
     forget() {
       redoStack = [];
     },
-    note: groups.note,
+    clear() {
+      groups = createUndoGroups();
+      redoStack = [];
+      lastAutomaticEvent = 0;
+    },
+    note: (branch, first, last) => groups.note(branch, first, last),
     begun(last) {
       lastAutomaticEvent = last;
     },

@@ -77,6 +77,7 @@ export async function startDemo(root) {
   /** @param {Model} model */
   function drawControls(model) {
     for (const button of buttons) {
+      button.disabled = false; // Before the first frame, a click would have no cluster to act on.
       if (button === playButton) continue;
       // A disabled button would lose the keyboard focus.
       attr(button, 'aria-disabled', String(demoCommands(button.name, model).length === 0));
@@ -108,7 +109,6 @@ export async function startDemo(root) {
   surface.addEventListener('click', toggleNode, { capture: true });
   surface.addEventListener('keydown', (event) => ['Enter', ' '].includes(event.key) && toggleNode(event), true);
   for (const button of buttons) {
-    button.disabled = false;
     button.addEventListener('click', () => {
       if (button === playButton) {
         paused = !paused;

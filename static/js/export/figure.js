@@ -1,6 +1,7 @@
 /** Draws a figure: title, stage, space-time diagram and legend in one SVG. */
 
 import { toX } from '../geometry/time_scale.js';
+import { changedRulesLabel } from '../lib/changed_rules.js';
 import { milliseconds } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { shownStep } from '../lib/shown_step.js';
@@ -153,7 +154,8 @@ export function headline(model) {
   const { session, lesson, time, seq } = model;
   const at = shownStep(model);
   return {
-    title: session.title,
+    // The label comes first, because a long title is cut short.
+    title: [changedRulesLabel(model.view.options), session.title].filter(Boolean).join(' · '),
     where:
       at && lesson
         ? t('takeaway.figure.step', { number: at.index + 1, of: lesson.steps.length, title: at.title })

@@ -15,7 +15,7 @@
  */
 
 /**
- * @typedef {'arrange'|'swap'|'inspect'|'tab'|'tryIt'|'everything'} ScreenAction The actions handled in
+ * @typedef {'arrange'|'swap'|'inspect'|'tab'|'tryIt'|'everything'|'editRule'} ScreenAction The actions handled in
  *   controllers/screen_actions.js.
  */
 

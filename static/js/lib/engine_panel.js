@@ -15,7 +15,7 @@ export function createEnginePanel(sheet, t, { retry, cancel }) {
   const label = html('p', { id: 'engine-label', role: 'status' });
   const bar = html('progress', { max: 1, 'aria-labelledby': 'engine-label' });
   const problem = html('p', { role: 'alert' });
-  const loading = html('div', { class: 'engine-progress', 'data-engine': 'loading' }, [
+  const loading = html('div', { class: 'engine-progress', 'data-engine': 'loading', hidden: true }, [
     label,
     bar,
     createButton(t('progress.cancel'), cancel),
@@ -25,7 +25,16 @@ export function createEnginePanel(sheet, t, { retry, cancel }) {
     createButton(t('engine.retry'), retry, { class: 'primary' }),
     createButton(t('banner.dismiss'), cancel),
   ]);
-  const styles = html('link', { rel: 'stylesheet', href: sheet, onerror: () => styles.remove() });
+  const styles = html('link', {
+    rel: 'stylesheet',
+    href: sheet,
+    // Without its styles, the progress would take room from the page.
+    onload: () => (loading.hidden = false),
+    onerror() {
+      loading.hidden = false;
+      styles.remove();
+    },
+  });
 
   /** @type {HTMLElement|null} */
   let shown = null;
@@ -48,10 +57,10 @@ export function createEnginePanel(sheet, t, { retry, cancel }) {
   }
 
   return {
-    /** @param {number} fraction How much of the download has arrived. Python then starts, for an unknown time. */
+    /** @param {number} fraction The share of the files that has arrived. Python then starts, for an unknown time. */
     showProgress(fraction) {
       show(loading);
-      text(label, t(fraction < 1 ? 'engine.downloading' : 'engine.starting'));
+      text(label, t('engine.starting'));
       attr(bar, 'value', fraction < 1 ? fraction : null);
     },
     /** @param {Failure} failure */

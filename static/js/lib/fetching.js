@@ -18,11 +18,16 @@ export function isEmbedded(url) {
 
 /**
  * @param {string} url
- * @returns {Promise<Response>} The embedded resource if there is one, otherwise the server's response.
+ * @param {RequestInit} [options]
+ * @returns {Promise<Response>} The embedded resource if there is one, otherwise the server's response. A static
+ *   site's packs (raftviz/site/packs.py) are decompressed.
  */
-export async function fetchResource(url) {
+export async function fetchResource(url, options) {
   const element = findEmbedded(url);
-  return element ? new Response(element.textContent) : fetch(url);
+  if (element) return new Response(element.textContent);
+  const response = await fetch(url, options);
+  const isPack = response.ok && url.endsWith('.bin');
+  return isPack ? new Response(response.body?.pipeThrough(new DecompressionStream('deflate'))) : response;
 }
 
 /**

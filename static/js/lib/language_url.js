@@ -1,6 +1,6 @@
 /** The URL of the current page in another language. */
 
-import { urlOf } from './urls.js';
+import { withoutBase } from './urls.js';
 
 /** @returns {Record<string, string>} The path of each language's pages on a static site; empty on a server. */
 export const languageRoots = () =>
@@ -14,7 +14,7 @@ export function urlInLanguage(code) {
   else {
     url.searchParams.delete('lang');
     // Repeated slashes would otherwise name another host.
-    url.pathname = (root + url.pathname.slice(urlOf('').length)).replace(/^\/+/, '/');
+    url.pathname = (root + withoutBase(url.pathname)).replace(/^\/+/, '/');
   }
   return `${url.pathname}${url.search}${url.hash}`;
 }

@@ -86,7 +86,7 @@ const DETAILS = {
     },
     InstallSnapshot: ({ reply, term, requestTerm, lastIncludedIndex, lastIncludedTerm }, withIndexes) =>
       reply
-        ? withIndexes && !(term > requestTerm) && `match ${lastIncludedIndex}`
+        ? withIndexes && !(term > requestTerm) && lastIncludedIndex !== undefined && `match ${lastIncludedIndex}`
         : `1–${lastIncludedIndex} · ${t('fact.term', { term: lastIncludedTerm })}`,
     ReadIndex: ({ readIndex }) => typeof readIndex === 'number' && `readIndex ${readIndex}`,
   },

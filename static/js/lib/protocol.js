@@ -26,6 +26,13 @@ import { hasTranslation, t } from './i18n.js';
  */
 
 /**
+ * @typedef {object} Rulebook
+ * @property {Record<string, {group: string, names: string[], original: string, suggestions: Record<string, string>}>} rules
+ * @property {string[]} commonNames The names that every rule can use, besides its own.
+ * @property {Record<string, unknown>} fixedOptions The values that options must have while a rule is changed.
+ */
+
+/**
  * @typedef {object} Protocol
  * @property {'raft'|'paxos'|'multipaxos'|'zab'|'primary-backup'|'2pc'} name A built-in protocol's name, so that catalog
  *   keys can be checked.
@@ -58,8 +65,10 @@ import { hasTranslation, t } from './i18n.js';
  * @property {LineField[]} line
  * @property {string[]} disk
  * @property {string[]} options The names of all the protocol's options.
+ * @property {string[]} [optionsWithRules] The options that can be combined with changed rules.
  * @property {string[]} [switches] The flags that a user can set for the whole cluster.
  * @property {string[]} [nodeSwitches] The flags that a user can set for a single node.
+ * @property {Rulebook} [rulebook] Present if a user can rewrite the protocol's rules.
  * @property {Record<string, string>} mistakes The injectable bugs, each with the property that it violates.
  * @property {import('../types.js').Program} [program] Present if the nodes are not built in.
  * @property {string[]} refused The commands that the protocol, or the program at present, does not accept.
@@ -276,15 +285,36 @@ export const fieldLabel = ({ line }, field) => line.find(({ name }) => name === 
 /** @type {Set<string>} */
 const PROTOCOL_COMMANDS = new Set(Object.values(PROTOCOLS).flatMap(({ orders }) => orders));
 
+/**
+ * @param {Protocol} protocol
+ * @param {Record<string, any>} [options] The run's options.
+ * @returns {Protocol} The protocol without what the run's changed rules, if any, rule out: all beyond Figure 2.
+ */
+export function usablePart(protocol, options) {
+  if (!options?.rules) return protocol;
+  const requests = Object.entries(protocol.injectable).filter(([type]) =>
+    ['asks', 'tells'].includes(protocol.messages[type]),
+  );
+  return {
+    ...protocol,
+    options: protocol.optionsWithRules ?? [],
+    orders: [],
+    mistakes: {},
+    reads: protocol.reads.slice(0, 1),
+    injectable: Object.fromEntries(requests),
+  };
+}
+
 const MEMBERSHIP_COMMANDS = ['add_node', 'remove_node', 'reconfigure', 'force_new_cluster'];
 
 /**
  * @param {Protocol} protocol
  * @param {string} command A command name.
- * @param {Record<string, any>} [options] The run's options. Quorum sizes rule out membership changes.
+ * @param {Record<string, any>} [options] The run's options. Quorum sizes rule out membership changes, and changed rules
+ *   all protocol-specific commands.
  * @returns {boolean} Whether the protocol supports the command. Most commands work with every protocol.
  */
 export const supportsCommand = (protocol, command, options) =>
   !isRefused(protocol, command) &&
   !(hasQuorumSizes(options) && MEMBERSHIP_COMMANDS.includes(command)) &&
-  (!PROTOCOL_COMMANDS.has(command) || protocol.orders.includes(command));
+  (!PROTOCOL_COMMANDS.has(command) || usablePart(protocol, options).orders.includes(command));

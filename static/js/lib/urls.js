@@ -25,6 +25,19 @@ export function urlOf(path) {
   return `${pageSetting('base')}${pagePath(path)}`;
 }
 
+/**
+ * Removes the base prefix by counting segments, because a link may spell it differently, as in "/%7Eann" for "/~ann".
+ * @param {string} pathname The path of a URL of this site, such as "/raft/edit/".
+ * @returns {string} The path below the prefix, such as "/edit/".
+ */
+export function withoutBase(pathname) {
+  const depth = pageSetting('base').split('/').length - 1;
+  return pathname.replace(new RegExp(`^(/+[^/]+){${depth}}`), '');
+}
+
+/** @param {string} id @returns {string} The URL of a lesson's run. A static site packs it with its outcomes. */
+export const lessonRunUrl = (id) => urlOf(`/api/lessons/${encodeURIComponent(id)}/run.${isSite() ? 'bin' : 'json'}`);
+
 /** Matches loopback host names, which other machines cannot reach. */
 const LOOPBACK_HOST = /^(localhost|127\.[\d.]+|\[::1\])$/;
 

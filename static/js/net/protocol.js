@@ -22,6 +22,7 @@ export const REQUEST = Object.freeze({
   answer: 'answer',
   variant: 'variant',
   why: 'why',
+  find_failure: 'find_failure',
   goals: 'goals',
   decide: 'decide',
   drop: 'drop',
@@ -85,6 +86,7 @@ export class RequestError extends Error {
     this.name = 'RequestError';
     this.code = error.code;
     this.kind = error.kind;
+    this.facts = error.facts ?? {};
     this.where = error.where ?? null;
   }
 }

@@ -55,6 +55,8 @@ export function pageKey({ kind, lesson, step, room, config, branch, event }, mor
  * @param {number} now The current time, ms since the epoch.
  */
 export function roomPageKey(page, now) {
+  // The server did not render an entry that the page added itself, so its settings differ after a reload.
+  if (history.state?.isPushed) return `pushed:${history.state.opened}`;
   const query = new URLSearchParams(location.search);
   const compare = query.get('compare');
   return pageKey(page, [

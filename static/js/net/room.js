@@ -62,9 +62,13 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
  * @property {(name: keyof typeof REQUEST, request?: Record<string, any>, watcher?: RequestWatcher) => Promise<any>} ask
  * @property {(id: string) => Promise<void>} switchTo Makes a branch active for the whole room.
  * @property {(id: string) => Promise<void>} visit Shows a branch on this page only.
+ * @property {() => Promise<void>} whenJoined Resolves once the room is joined. Rejects if it cannot be.
  * @property {() => void} start
  * @property {() => void} again Retries immediately, if the server was busy or opening was stopped.
  * @property {(next: JoinOptions) => void} resumeRun Joins a replacement for a room that no longer exists.
+ * @property {(fresh: JoinOptions['fresh'], leave: (answer: Opened) => void) => Promise<void>} moveTo Creates another
+ *   room and joins it. `leave` is called while the store still has the old one. If the server refuses, the promise
+ *   rejects and the page stays in its room.
  */
 
 /**
@@ -398,11 +402,20 @@ export function createRoom(
     ask: (name, message = {}, watcher) => request(name, message, watcher),
     switchTo,
     visit,
+    async whenJoined() {
+      if (closed) throw goneError();
+      if (!joined) await waitForJoin();
+    },
     start() {
       listeners.connection('connecting', null);
       link.start();
     },
     again: () => retry?.(),
+    async moveTo(fresh, leave) {
+      const response = await request(REQUEST.open, { protocol: PROTOCOL, ...fresh });
+      leave(response);
+      onJoined(response);
+    },
     resumeRun(next) {
       options = next;
       ({ room, token } = next);

@@ -45,7 +45,7 @@ export function createWorkerLink(showProgress, load = loadEngine) {
     engine = await load();
     engine.listen({ push: (push, payload) => handlers.get(push)?.(payload), lost: reconnect });
     if (!engine.isReady()) await engine.send({ kind: 'ping' }, watcher?.signal);
-    if (name === REQUEST.open && message.sandbox) {
+    if (name === REQUEST.open && message.sandbox && message.sandbox.query === undefined) {
       // A static page ignores its query, so the server's parser reads it here.
       const parsed = await engine.send({ kind: 'sandbox', query: location.search.slice(1) });
       if (!parsed.ok) return parsed;

@@ -17,7 +17,7 @@ function hasPreview([name, value]) {
   if (name === 'nodes') return /^[3-9]$/.test(value);
   if (name === 'seed') return /^\d{1,15}$/.test(value);
   if (name === 'protocol') return protocolNamed(value).name === value;
-  return NEUTRAL_PARAMETERS.includes(name);
+  return name === 'edit' || NEUTRAL_PARAMETERS.includes(name);
 }
 
 /**

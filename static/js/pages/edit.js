@@ -20,7 +20,7 @@ import {
 import { fetchComputed } from '../lib/engine.js';
 import { describeError, messageOf } from '../lib/error_text.js';
 import { readText } from '../lib/text_file.js';
-import { urlOf } from '../lib/urls.js';
+import { isSite, urlOf } from '../lib/urls.js';
 import { fetchTranslations, language, setLanguage, t } from '../lib/i18n.js';
 import { download } from '../export/session_file.js';
 import { hasLesson, readLesson } from '../publish/lesson_link.js';
@@ -186,12 +186,19 @@ function listEarlierDrafts() {
 /** @param {number} index */
 const restore = (index) => replace(earlierDrafts[index], t('edit.restored'));
 
+const TEMPLATE = 'lesson-template';
+
 /**
  * Fetches YAML source for the editor from the server's API, in the page's language. Rejects if it is unavailable.
  * @param {string} path
  */
 async function fetchText(path) {
-  const response = await fetchComputed(`/api/${path}.yaml?lang=${language()}`).catch(() => null);
+  // A static site has the template as a file, so that the editor is not empty while the engine starts.
+  const request =
+    isSite() && path === TEMPLATE
+      ? fetch(urlOf(`/api/${path}/${language()}.txt`))
+      : fetchComputed(`/api/${path}.yaml?lang=${language()}`);
+  const response = await request.catch(() => null);
   if (!response) throw new Error(t('error.unreached'));
   if ([403, 503].includes(response.status)) throw new Error(describeError((await response.json()).error));
   if (!response.ok) throw new Error(t('edit.unloaded'));
@@ -231,7 +238,7 @@ function linkNextExercise(id) {
 
 const showError = (/** @type {unknown} */ error) => showNotice(messageOf(error), false);
 
-byId('new').addEventListener('click', () => void load('lesson-template').catch(showError));
+byId('new').addEventListener('click', () => void load(TEMPLATE).catch(showError));
 byId('restore').addEventListener('click', () => restore(0));
 const examples = /** @type {HTMLSelectElement} */ (byId('examples'));
 examples.addEventListener('change', () => {
@@ -288,7 +295,7 @@ byId('publish').addEventListener('click', () => {
 
 /** Loads the template, unless the user starts writing while it is on its way. */
 async function loadFirstTemplate() {
-  builtinText = await fetchText('lesson-template');
+  builtinText = await fetchText(TEMPLATE);
   if (!code.text()) replace(builtinText, '');
 }
 

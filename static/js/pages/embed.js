@@ -7,12 +7,13 @@
 import { createMark } from '../lib/choice_verdict.js';
 import { attr, createButton, hide, html, text } from '../lib/dom.js';
 import { messageOf } from '../lib/error_text.js';
+import { fetchResource } from '../lib/fetching.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
 import { linkedEdition } from '../lib/lesson_editions.js';
 import { scoreText } from '../lib/lesson_progress.js';
 import { shownStep } from '../lib/shown_step.js';
 import { describeBadValues } from '../lib/page_query.js';
-import { isSite, urlOf } from '../lib/urls.js';
+import { isSite, lessonRunUrl, urlOf } from '../lib/urls.js';
 import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
 import { goToEvent, goToStep, isOutsideStep } from '../controllers/start_position.js';
 import { lessonsOf, readEmbedQuery } from '../publish/embed_query.js';
@@ -27,6 +28,7 @@ import { createPlayer } from '../store/player.js';
 import { createStore } from '../store/store.js';
 import { actionFor } from '../ui/keys.js';
 import { createStaticStage } from '../export/offscreen_stage.js';
+import { createChangedRulesNotice } from '../views/changed_rules_notice.js';
 import { icon, iconButton } from '../views/parts/icons.js';
 import { comparisonText, createMisconception } from '../views/parts/narration.js';
 import { richText } from '../views/parts/rich_text.js';
@@ -66,12 +68,14 @@ const title = html('h2');
 /** The notice that the step in the URL does not exist. It disappears on the first navigation. */
 const note = html('p', { class: 'embed-note', role: 'status', hidden: true });
 const stepText = html('div', { class: 'embed-text', role: 'group', 'aria-label': t('lesson.body'), tabindex: 0 });
-const lessonApi = `/api/lessons/${encodeURIComponent(earlierEdition ?? page.lesson ?? '')}`;
+const lessonId = earlierEdition ?? page.lesson ?? '';
+const lessonApi = `/api/lessons/${encodeURIComponent(lessonId)}`;
 const question = createEmbedQuestion(
   async (step, choice) => (await post(`${lessonApi}/answers/${step}/${choice}?lang=${pageLanguage}`)).question,
   (step) => navigate(() => lessonPlayer.answered(step, wallNow())),
 );
 byId('words').append(html('p', { class: 'embed-step' }, [count]), note, title, stepText, question.root);
+const changedRules = createChangedRulesNotice(byId('words'));
 
 const back = iconButton(t('embed.back'), 'back', () => navigate(() => lessonPlayer.back()));
 const play = createButton(
@@ -186,6 +190,7 @@ function draw(now) {
   lessonPlayer.tick(now);
   player.tick(now);
   const model = createModel(store, player, lessonPlayer, uiState, () => null);
+  changedRules.update(model, null);
   if (size.width > 0) stage.draw({ ...model, playing: false }, size);
   if (!player.moving()) {
     attr(byId('picture'), 'aria-label', `${t('embed.stage')}. ${describeCluster(model, { withLogs: true })}`);
@@ -265,7 +270,7 @@ async function fetchRun() {
     const known = [...lessons.keys()].join(', ');
     throw new Error(t('embed.unknown', { lesson: page.lesson?.slice(0, 60) ?? '', known }));
   }
-  const response = await fetch(urlOf(`${lessonApi}/run.json`)).catch(() => null);
+  const response = await fetchResource(lessonRunUrl(lessonId)).catch(() => null);
   if (!response?.ok) throw new Error(t('embed.offline'));
   return response.json();
 }

@@ -25,7 +25,7 @@ if (course && resume && reset) {
   forwardToSetup();
   createCourseProgress(course, resume, reset);
   guardCharacterKeys();
-  createFinder(course);
+  createFinder(course, pageLanguage, 'catalogue.none');
   unfoldAnchors();
 }
 

@@ -10,6 +10,7 @@ import { replacePage, replacementUrl } from '../controllers/class_page.js';
 import { createClassView } from '../controllers/class_view.js';
 import { createDialogs } from '../controllers/dialogs.js';
 import { DEFAULT_RATE, followRoom } from '../controllers/follow_room.js';
+import { createLastPicture } from '../controllers/last_picture.js';
 import { withLessonActions } from '../controllers/lesson_actions.js';
 import { createLessonUrlSync } from '../controllers/lesson_url.js';
 import { createDispatch } from '../lib/dispatch.js';
@@ -22,8 +23,9 @@ import { deferIdleUntilDrawn } from '../lib/idle.js';
 import { linkedEdition } from '../lib/lesson_editions.js';
 import { createProgress } from '../lib/lesson_progress.js';
 import { describeBadValues, readPosition } from '../lib/page_query.js';
+import { linkedSolution } from '../lib/solution_link.js';
 import { readStored } from '../lib/storage.js';
-import { isSite, urlOf } from '../lib/urls.js';
+import { isSite, lessonRunUrl, urlOf } from '../lib/urls.js';
 import { fetchTranslations, language, setLanguage, t } from '../lib/i18n.js';
 import { protocolNamed } from '../lib/protocol.js';
 import { createLessonLink } from '../net/lesson_link.js';
@@ -35,7 +37,9 @@ import { createWorkerLink } from '../net/worker_link.js';
 import { takeOver } from '../opening/handover.js';
 import { previewUrl } from '../opening/preview_url.js';
 import { followLinkChanges, openLinkedRun } from '../controllers/linked_run.js';
+import { createRulesSlot } from '../controllers/rules_slot.js';
 import { createRunAutosave } from '../controllers/run_autosave.js';
+import { createRunHistory } from '../controllers/run_history.js';
 import { comparisonToRestore } from '../controllers/start_position.js';
 import { createPageTime, dateNow, wallNow } from '../store/clock.js';
 import { createCursors } from '../store/cursors.js';
@@ -73,7 +77,7 @@ const queryParam = (name) => new URLSearchParams(location.search).get(name);
 const classParam = (name) => (isSite() ? null : queryParam(name));
 const badValues = isSite() ? readPosition(page, new URLSearchParams(location.search)) : [];
 const earlierEdition = linkedEdition(page, new URLSearchParams(location.search));
-if (earlierEdition && page.run) page.run = urlOf(`/api/lessons/${earlierEdition}/run.json`);
+if (earlierEdition && page.run) page.run = lessonRunUrl(earlierEdition);
 
 let memory = openMemory();
 const presenterKey = /^#steer=([\w-]+)$/.exec(location.hash)?.[1];
@@ -108,7 +112,7 @@ function openMemory() {
 
 // Nothing below may wait, or the browser would paint the empty page.
 const resume = await takeOver();
-const before = memory.load();
+let before = memory.load();
 /** The source of a draft or published lesson; empty on other pages. */
 const draft = page.kind === 'draft' ? presentedDraft(before !== null) : (packed?.draft ?? '');
 
@@ -118,6 +122,7 @@ uiState.notice = describeBadValues(badValues);
 const phone = matchMedia('(width <= 760px), (height <= 500px)');
 uiState.phone = phone.matches;
 uiState.inspect = page.kind === 'sandbox' && !phone.matches && readStored(INSPECT_KEY) === 'open';
+uiState.editing = queryParam('edit');
 phone.addEventListener('change', () => {
   uiState.phone = phone.matches;
   changed();
@@ -238,9 +243,13 @@ const isUntouched = () => store.journal().timeAt(store.journal().end()) === 0;
 
 const context = { store, player, lessonPlayer, uiState, now: pageNow, changed };
 const autosave = createRunAutosave(context, before, { room: () => room, memory: () => memory, draft });
+const lastPicture = createLastPicture(context, cursors);
+let linkedEvent = packed?.session?.moment?.event ?? (page.event ? Number(page.event) : null);
 const { preview, ...listeners } = followRoom(context, {
   asked: page,
-  event: packed?.session?.moment?.event ?? (page.event ? Number(page.event) : null),
+  get event() {
+    return linkedEvent;
+  },
   room: () => room,
   cursors,
   autosave,
@@ -279,6 +288,7 @@ const room = createRoom(
       listeners.opened(answer, again);
       classroom.opened(answer, again, Boolean(page.event || page.branch), classParam('class'));
       if (queryParam('screen') === 'projector') showProjector();
+      lastPicture.release();
     },
     leaves(id, state) {
       const url = replacementUrl(page, id, state, location.search);
@@ -385,18 +395,28 @@ const classroom = withClassActions(
   },
   { ...lessonHandlers, ...autosave.handlers },
 );
-const { handlers, part: challenge } = withChallenge({ ...context, room }, classroom.handlers, {
+const {
+  handlers,
+  part: challenge,
+  status: challengeStatus,
+} = withChallenge({ ...context, room }, classroom.handlers, {
   dispatch: (action) => dispatch(action),
   newRoom,
   previousRoom: before?.room ?? null,
 });
-const dispatch = createDispatch(handlers, changed);
+const dispatch = lastPicture.holding(createDispatch(handlers, changed));
+const runHistory = createRunHistory({ ...context, room, dispatch }, () => {
+  autosave.save();
+  savePosition();
+  before = linkedEvent = shown = null;
+});
 const region = document.getElementById('announce');
 const parts = [
   ...createViews(dispatch),
   dialogs,
   part,
   challenge,
+  createRulesSlot({ ...context, room, dispatch, runHistory }),
   ...(isOfflinePage() ? [] : [classroom.part, classView]),
   createProgress(dateNow),
   ...(page.kind === 'lesson' && !isOfflinePage()
@@ -413,21 +433,39 @@ const parts = [
 guardCharacterKeys();
 listenToKeys(dispatch);
 listenToQuestions(dispatch);
-addEventListener('pagehide', () => {
+addEventListener('pagehide', savePosition);
+
+/** Stores the room and the cursor, for a reload or a return to this history entry. */
+function savePosition() {
   if (isLeaving || !uiState.room || (uiState.connection === 'gone' && !uiState.savedRunKind)) return;
   lessonPlayer.rejoin();
-  // After a reload, resume at the end of the step.
+  // After a reload, resume at the end of the step, or else at the present, which the cursor may have been trailing.
   const onItsWay = store.lesson() && player.moving() ? player.target() : null;
+  const present = !store.lesson() && !player.inPast() ? store.journal().last() : null;
+  const seq = onItsWay ?? present ?? player.seq();
   memory.save({
     room: uiState.room,
     branch: store.active(),
-    seq: onItsWay ?? player.seq(),
+    seq,
     step: lessonPlayer.lastStep(),
     rate: player.rate(),
     answers: uiState.answers,
     compare: uiState.compare,
   });
-});
+  if (isSite()) lastPicture.save(seq, challengeStatus());
+}
+
+/** Shows what the room will open with, if the page can know it. */
+function showPreview() {
+  // Without a saved run, a site's sandbox starts over, and its lesson opens at once.
+  const startsOver = isSite() && !autosave.hasSavedRun && page.kind === 'sandbox';
+  if (!before || startsOver) {
+    if (run) preview(run);
+  } else if (isSite() && (autosave.hasSavedRun || !lessonLink) && linkedSolution() === undefined) {
+    lastPicture.show(before);
+  }
+}
+
 if (!isNarrationDeferred) void loadNarration();
 if (packed) followLinkChanges();
 if (page.kind === 'lesson') prefetchEngine();
@@ -435,7 +473,7 @@ setTimeout(() => {
   awaitingRoom = false;
   if (!store.session()) changed();
 }, EMPTY_ROOM_DELAY);
-if (run && !before) preview(run);
+showPreview();
 resume(() => {
   changed();
   draw(wallNow());

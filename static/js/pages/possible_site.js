@@ -22,12 +22,35 @@ const blank = /** @type {Element} */ (find('.sheet').cloneNode(true));
 /** Counts the loads, so that a slow one cannot replace a later one. */
 let loads = 0;
 
+/** The query of each tab. The site has its empty form as a file (raftviz/site/routes.py). */
+const TABS = [...document.querySelectorAll('.possible-tabs a')].map(
+  (tab) => /** @type {HTMLAnchorElement} */ (tab).search,
+);
+
+/** @param {string} query @returns {string} The query of the tab that a query belongs to. */
+function tabOf(query) {
+  const values = new URLSearchParams(query);
+  return values.has('history') ? '?history=' : `?protocol=${values.get('protocol')}`;
+}
+
+/** @param {string} query @returns {Promise<Element|null>} The empty form of a tab, which needs no engine. */
+async function fetchForm(query) {
+  if (!TABS.includes(query)) return null;
+  const name = new URLSearchParams(query).get('protocol') ?? 'history';
+  const page = await fetch(urlOf(`/possible/${name}`))
+    .then((response) => response.text())
+    .catch(() => '');
+  return new DOMParser().parseFromString(page, 'text/html').querySelector('.sheet');
+}
+
 /**
  * @param {string} query
  * @returns {Promise<Element|string>} The page's content for this query, or the reason that there is none.
  */
 async function render(query) {
   if (!query) return /** @type {Element} */ (blank.cloneNode(true));
+  const form = await fetchForm(query);
+  if (form) return form;
   await hasWords;
   const response = await fetchComputed(`/possible${query}`);
   if (response.headers.get('Content-Type')?.includes('json')) return describeError((await response.json()).error);
@@ -43,6 +66,12 @@ function setBusy(isBusy) {
   find('main').toggleAttribute('inert', isBusy);
 }
 
+/** @param {Element} content */
+function show(content) {
+  find('.sheet').replaceWith(content);
+  (content.querySelector('.possible-history') ? setUpHistory : setUpGrid)(go);
+}
+
 /** Shows what the URL asks for. */
 async function load() {
   const { href, search } = location;
@@ -56,8 +85,7 @@ async function load() {
     text(find('#offline b'), content);
     hide(find('#offline'), false);
   } else {
-    find('.sheet').replaceWith(content);
-    (content.querySelector('.possible-history') ? setUpHistory : setUpGrid)(go);
+    show(content);
     document.getElementById('answer')?.focus();
   }
   // The old form saves its edits in the URL when it loses the focus.
@@ -80,5 +108,10 @@ document.addEventListener('click', (event) => {
 addEventListener('popstate', () => void load());
 
 setUpGrid(go);
+if (!location.search || TABS.includes(location.search)) prefetchEngine();
+else {
+  // The page has the first tab's form, but the answer may belong to another one.
+  const form = await fetchForm(tabOf(location.search));
+  if (form && loads === 0) show(form);
+}
 if (location.search) void load();
-else prefetchEngine();

@@ -2,6 +2,7 @@
 
 import { fetchComputed } from '../lib/engine.js';
 import { describeError } from '../lib/error_text.js';
+import { fetchResource } from '../lib/fetching.js';
 import { isSite, urlOf } from '../lib/urls.js';
 import { readCatalog } from './choosing.js';
 
@@ -17,6 +18,9 @@ import { readCatalog } from './choosing.js';
 
 const TIMEOUT_MS = 10_000;
 
+/** How many questions share a pack of proofs, matching raftviz/site/questions.py. */
+const SEEDS_PER_PACK = 36;
+
 /** The questions so far, so that Back works without the server. @type {Map<string, Question>} */
 const loaded = new Map();
 
@@ -30,8 +34,11 @@ export function needsEngine({ version, kind, seed }) {
   return !(/^(0|[1-9]\d*)$/.test(seed) && Number(seed) < prebuilt);
 }
 
+/** Returns whether the question is in a static site's packs (raftviz/site/questions.py). @param {Address} address */
+const isPacked = (address) => isSite() && !needsEngine(address);
+
 /**
- * Fetches a part of a question.
+ * Fetches a part of a question from the server or the engine.
  * @param {Address} address
  * @param {string} part The end of the URL, such as ".en.json".
  * @param {number} [timeout] How long to wait for a server, ms. The engine shows its own progress.
@@ -39,22 +46,44 @@ export function needsEngine({ version, kind, seed }) {
  */
 function fetchPart(address, part, timeout) {
   const path = pathOf(address) + part;
-  return needsEngine(address)
-    ? fetchComputed(path)
-    : fetch(urlOf(path), { signal: timeout ? AbortSignal.timeout(timeout) : null });
+  return isSite() ? fetchComputed(path) : fetch(urlOf(path), { signal: timeout ? AbortSignal.timeout(timeout) : null });
 }
 
 /**
- * Fetches the run of a question's proof. A static site stores these compressed.
+ * Fetches a part of a question from a pack. The browser caches the pack for the next question.
+ * @param {Address} address
+ * @param {string} name The pack's name.
+ * @param {(pack: any) => unknown} extract
+ * @param {number} [timeout] How long to wait, ms.
+ * @returns {Promise<Response>}
+ */
+async function fetchPacked({ version, kind }, name, extract, timeout) {
+  const url = urlOf(`/api/practice/${version}/${kind}/${name}.bin`);
+  const response = await fetchResource(url, { signal: timeout ? AbortSignal.timeout(timeout) : null });
+  return response.ok ? new Response(JSON.stringify(extract(await response.json()))) : response;
+}
+
+/**
+ * Extracts one run from a pack of proofs, which has a column of events for each.
+ * @param {{runs: Record<string, object>, events: (object|null)[][]}} pack
+ * @param {string} key
+ */
+function extractRun({ runs, events }, key) {
+  const column = Object.keys(runs).indexOf(key);
+  return { ...runs[key], events: events.map((row) => row[column]).filter(Boolean) };
+}
+
+/**
+ * Fetches the run of a question's proof.
  * @param {Address} address
  * @param {number} number
  * @returns {Promise<Response>}
  */
-export async function fetchProof(address, number) {
-  const part = `/proof/${number}.json`;
-  if (!isSite() || needsEngine(address)) return fetchPart(address, part);
-  const response = await fetchPart(address, `${part}.deflate`);
-  return response.ok ? new Response(response.body?.pipeThrough(new DecompressionStream('deflate'))) : response;
+export function fetchProof(address, number) {
+  if (!isPacked(address)) return fetchPart(address, `/proof/${number}.json`);
+  const seed = Number(address.seed);
+  const name = `proofs-${seed - (seed % SEEDS_PER_PACK)}`;
+  return fetchPacked(address, name, (pack) => extractRun(pack, `${seed}/${number}`));
 }
 
 /**
@@ -65,7 +94,10 @@ export async function fetchProof(address, number) {
 export async function loadQuestion(address, language) {
   const known = loaded.get(pathOf(address));
   if (known) return known;
-  const response = await fetchPart(address, `.${language}.json`, TIMEOUT_MS).catch(() => null);
+  const request = isPacked(address)
+    ? fetchPacked(address, language, (questions) => questions[address.seed], TIMEOUT_MS)
+    : fetchPart(address, `.${language}.json`, TIMEOUT_MS);
+  const response = await request.catch(() => null);
   const body = await response?.json().catch(() => null);
   if (response?.ok && body) {
     loaded.set(pathOf(address), body);

@@ -56,12 +56,13 @@ export async function boot(engineUrl, { onProgress } = {}) {
   };
 
   const start = async () => {
-    const [{ loadPyodide }, { default: createPyodideModule }, interpreter, library] = await Promise.all([
+    // Pyodide only logs a download that breaks off here, so it gets the whole file or nothing.
+    const library = downloadFile(STANDARD_LIBRARY).then(async (response) => new Response(await response.arrayBuffer()));
+    library.catch(() => {}); // `withResponses` reports it.
+    const [{ loadPyodide }, { default: createPyodideModule }, interpreter] = await Promise.all([
       importScript('pyodide.js'),
       importScript('pyodide.asm.js'),
       downloadFile(INTERPRETER).then(withWasmType),
-      // Pyodide only logs a download that breaks off here, so wait for the end.
-      downloadFile(STANDARD_LIBRARY).then(async (response) => new Response(await response.arrayBuffer())),
     ]);
     const options = {
       indexURL: isLocal(folder) ? pathOf(folder) : folder.href,
@@ -96,11 +97,11 @@ export function loadHttp(pyodide) {
 }
 
 /**
- * Runs `load` with Pyodide's requests answered from `responses`, and rejects if its WebAssembly does not start.
+ * Runs `load` with Pyodide's requests answered from `responses`, and rejects if one fails or WebAssembly does not start.
  *
  * Pyodide has no options for either. On its own, it reports no progress, and waits forever after such a failure.
  *
- * @param {Record<string, Response>} responses By file name.
+ * @param {Record<string, Response | Promise<Response>>} responses By file name.
  * @param {() => Promise<Pyodide>} load
  * @returns {Promise<Pyodide>}
  */
@@ -115,6 +116,7 @@ async function withResponses(responses, load) {
         instantiated.catch(reject);
         return instantiated;
       };
+      Promise.all(Object.values(responses)).catch(reject);
       load().then(resolve, reject);
     });
   } finally {
@@ -181,11 +183,12 @@ function install(pyodide, bundle) {
   let offset = bundle.indexOf(NEWLINE) + 1;
   /** @type {[string, number][]} */
   const files = JSON.parse(new TextDecoder().decode(bundle.subarray(0, offset)));
+  const folders = new Set(files.map(([name]) => name.slice(0, name.lastIndexOf('/') + 1)));
+  for (const folder of folders) pyodide.FS.mkdirTree(`${PYTHON_PATH}/${folder}`);
   for (const [name, size] of files) {
-    const path = `${PYTHON_PATH}/${name}`;
-    pyodide.FS.mkdirTree(path.slice(0, path.lastIndexOf('/')));
-    pyodide.FS.writeFile(path, bundle.subarray(offset, offset + size), { canOwn: true });
+    pyodide.FS.writeFile(`${PYTHON_PATH}/${name}`, bundle.subarray(offset, offset + size), { canOwn: true });
     offset += size;
   }
-  pyodide.pyimport('importlib').invalidate_caches();
+  // `importlib.invalidate_caches` would also import its metadata package, and index the standard library again.
+  pyodide.runPython(`import sys; sys.path_importer_cache.pop('${PYTHON_PATH}', None); None`);
 }

@@ -178,9 +178,10 @@ function pAtTime(journal, time) {
  * @param {Journal} source
  * @param {Journal} target
  * @param {number} p
+ * @param {boolean} lockstep See `alignRuns`.
  * @returns {number}
  */
-function mapTime(anchors, source, target, p) {
+function mapTime(anchors, source, target, p, lockstep) {
   let next = 0;
   while (next < anchors.length && anchors[next].from <= p) next += 1;
   const before = anchors[next - 1];
@@ -190,7 +191,7 @@ function mapTime(anchors, source, target, p) {
   if (after) {
     const [ours, theirs] = [source.timeAt(after.from) - startTimes[0], target.timeAt(after.to) - startTimes[1]];
     const share = (p - before.from) / (after.from - before.from);
-    if (ours !== theirs || ours === 0) return before.to + share * (after.to - before.to);
+    if ((ours !== theirs && !lockstep) || ours === 0) return before.to + share * (after.to - before.to);
   }
   const there = Math.max(before.to, pAtTime(target, startTimes[1] + source.timeAt(p) - startTimes[0]));
   return Math.min(there, after?.to ?? Infinity);
@@ -237,11 +238,12 @@ function anchorsOf(a, b, pairs, tied) {
  * Returns the functions that map each moment of one compared run to the corresponding moment of the other.
  * @param {Journal} a The run under playback control.
  * @param {Journal} b
- * @param {{pairs: Pair[], tied: boolean, known?: number}} matching The matching commands. `known` is the number of
- *   leading events already known to be identical.
+ * @param {{pairs: Pair[], tied: boolean, known?: number, lockstep?: boolean}} matching The matching commands. `known`
+ *   is the number of leading events already known to be identical. If a command takes longer in one run, the other is
+ *   stretched to match, or with `lockstep`, it keeps pace and then waits.
  * @returns {Alignment}
  */
-export function alignRuns(a, b, { pairs, tied, known = 0 }) {
+export function alignRuns(a, b, { pairs, tied, known = 0, lockstep = false }) {
   const same = countSameEvents(a, b, known);
   const forward = anchorsOf(a, b, pairs, tied);
   const backward = forward.map(({ from, to }) => ({ from: to, to: from }));
@@ -272,12 +274,12 @@ export function alignRuns(a, b, { pairs, tied, known = 0 }) {
   /** @type {Alignment['toB']} */
   function toB({ p, seq }) {
     if (seq < same) return { p, seq };
-    const at = Math.min(b.end(), Math.max(0, mapTime(forward, a, b, p)));
+    const at = Math.min(b.end(), Math.max(0, mapTime(forward, a, b, p, lockstep)));
     const last = Math.max(same, b.first - 1, b.seqAt(at + EPSILON));
     if (seq >= a.seqAt(p + EPSILON) || last < b.first) return { p: at, seq: last };
     if (at - b.pOf(last) > EPSILON) return { p: at, seq: last };
     return { p: at, seq: Math.max(same, inMoment(seq, last)) };
   }
 
-  return { toB, toA: (p) => Math.min(a.end(), Math.max(0, mapTime(backward, b, a, p))), same };
+  return { toB, toA: (p) => Math.min(a.end(), Math.max(0, mapTime(backward, b, a, p, lockstep))), same };
 }

@@ -1,5 +1,6 @@
 /** Derives the timeline marks and each node's role history from events. */
 
+import { differsFromRaft } from '../lib/changed_rules.js';
 import { isDecided } from '../lib/log.js';
 import { COMMAND_GAP } from '../lib/presentation_gaps.js';
 import { propertyName } from '../lib/property_names.js';
@@ -102,6 +103,7 @@ const RULES = {
     // A program does not say why its term changed, so its vote for itself marks the election.
     return data.why === 'reported' ? electionMark(data.term) : null;
   },
+  rule_used: (event) => (differsFromRaft(event) ? { kind: 'command', label: t('changed.mark') } : null),
   command: ({ data }) => commandMark(data.command),
   invariant_violated: ({ data }) => ({ kind: 'violation', label: propertyName(String(data.property)) }),
 };
@@ -139,6 +141,8 @@ export function addMark(marks, event, p, known) {
   }
   if (!mark) return;
   if (mark.kind === 'commit' && event.data.why === 'reported') known.add(commitKey(event));
+  // A changed rule can differ on every heartbeat. It is notable again once something else has happened to the node.
+  if (event.kind === 'rule_used' && marks.findLast(({ node }) => node === mark.node)?.label === mark.label) return;
   const last = marks[marks.length - 1];
   const isSimilar = last && last.kind === mark.kind && last.node === mark.node && last.label === mark.label;
   if (isSimilar && p - last.p <= COMMAND_GAP) return;

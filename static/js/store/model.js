@@ -28,12 +28,13 @@ import { createTimeWindows } from './time_window.js';
  *   (
  *     | 'selection' | 'question' | 'waits' | 'observer' | 'tool' | 'connection' | 'reason' | 'savedRunKind' | 'room'
  *     | 'error' | 'notice' | 'warning' | 'compare' | 'toOtherModel' | 'answers' | 'theme' | 'pointed' | 'moments'
- *     | 'classroom' | 'tab' | 'parallelRun' | 'inspect' | 'trying'
+ *     | 'classroom' | 'tab' | 'parallelRun' | 'inspect' | 'trying' | 'editing'
  *   )
  * > & import('./lesson_screen.js').Reader & {
  *   timeWindows: import('./time_window.js').TimeWindows,
  *   round: import('./prediction_round.js').Round|null,
- * }} UiState
+ *   stops: {branch: string, events: number[]}|null,
+ * }} UiState `stops` are the events of a branch at which Play pauses, in order.
  */
 
 /** The storage key for the preference to show all features in every lesson. */
@@ -91,8 +92,10 @@ export function createUiState() {
     override: null,
     inspect: false,
     trying: false,
+    editing: null,
     timeWindows: createTimeWindows(),
     round: null,
+    stops: null,
   };
 }
 

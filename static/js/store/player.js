@@ -60,6 +60,7 @@ const MIN_DRAIN_DISTANCE = 50_000;
  * @typedef {object} MoveOptions
  * @property {number} [maxDuration] The maximum duration of the movement, ms of wall time. The rate is increased if
  *   necessary.
+ * @property {number} [minDuration] The minimum duration, unless it exceeds the maximum. The rate is reduced if necessary.
  * @property {boolean} [replay] Whether the movement starts in the past, unlike one that shows new events.
  * @property {() => void} [arrived] Called when the movement completes, but not if another movement replaces it.
  */
@@ -203,7 +204,8 @@ export function createPlayer(firstJournal, firstRate, prefersReducedMotion = () 
       return;
     }
     const maxDuration = options.maxDuration ?? Infinity;
-    const pace = Math.max(rate, distance / 1000 / maxDuration);
+    const slowed = Math.min(rate, distance / 1000 / (options.minDuration ?? 0));
+    const pace = Math.max(slowed, distance / 1000 / maxDuration);
     move = { seq: target, clock: createClock(p, pace, now), maxDuration, arrived, replay: options.replay };
     mode = 'moving';
   }

@@ -1,5 +1,6 @@
 /** Pure functions that query a journal at the cursor. */
 
+import { differsFromRaft } from '../lib/changed_rules.js';
 import { countUpTo } from './bisect.js';
 import { flightProgress } from './presentation_time.js';
 
@@ -122,13 +123,13 @@ export function stepAt(lesson, seq) {
  * @param {Journal} journal
  * @param {number} seq
  * @param {1|-1} direction
- * @returns {number|null} The next or previous event that has narration, skipping events such as `timer_set`; null if
- *   there is none.
+ * @returns {number|null} The next or previous event that has narration, skipping events such as `timer_set` and
+ *   decisions in which a changed rule agrees with Raft; null if there is none.
  */
 export function adjacentEvent(journal, seq, direction) {
   for (let at = seq + direction; at >= journal.first && at <= journal.last(); at += direction) {
     const event = journal.event(at);
-    if (event?.say) return at;
+    if (event?.say && (event.kind !== 'rule_used' || differsFromRaft(event))) return at;
   }
   return null;
 }

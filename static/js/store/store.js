@@ -10,6 +10,8 @@ import { savedRun } from './saved_run.js';
 /** @import { Branch, Frame, LessonInfo, Opened, Playing, Session } from '../types.js' */
 /** @import { Journal } from './journal.js' */
 
+/** @typedef {Pick<Opened, 'session'|'events'|'snapshot'> & {isLesson?: boolean}} Preview */
+
 /**
  * @typedef {object} Store
  * @property {() => Session|null} session
@@ -24,8 +26,10 @@ import { savedRun } from './saved_run.js';
  * @property {() => LessonInfo|null} lesson Returns the lesson if the active branch is the lesson's own run.
  * @property {(id: string) => number} last Returns the last stored event of a branch; 0 if there is none.
  * @property {(answer: Opened) => void} opened Stores the response to `open`.
- * @property {(run: Pick<Opened, 'session'|'events'>, role: Opened['role']) => void} preview Stores a run
- *   without a room. If a room then opens with the same run, it keeps the journal.
+ * @property {(run: Preview, role: Opened['role']) => void} preview Stores a run without a room. If a room then opens
+ *   with the same run, it keeps the journal, unless that began at a snapshot.
+ * @property {(from: number, to: number) => Preview|null} excerpt Returns the state of the active branch after event
+ *   `from`, with its events up to `to`.
  * @property {(branch: string, answer: Pick<Opened, 'events'|'snapshot'|'from'|'log'>, now?: number) => void}
  *   loaded Stores a branch's events and commands from a response.
  * @property {(branch: string, answer: Pick<Opened, 'events'|'snapshot'>) => void} earlier Prepends earlier events to a
@@ -51,6 +55,7 @@ export function createStore(texts = null) {
   /** The questions whose answers arrived after the lesson, by step. @type {Map<number, import('../types.js').Ask>} */
   const revealed = new Map();
   let room = '';
+  let isExcerpt = false;
   /** @type {Branch[]} */
   let branches = [];
   /** @type {Map<string, Journal>} */
@@ -111,7 +116,10 @@ export function createStore(texts = null) {
   function opened(response) {
     // A sandbox's preview lacks the seed, so the room's events replace it even if there are no more of them.
     const continuesPreview =
-      !room && session?.seed === response.session.seed && last(response.branch) === response.events.at(-1)?.seq;
+      !room &&
+      !isExcerpt &&
+      session?.seed === response.session.seed &&
+      last(response.branch) === response.events.at(-1)?.seq;
     if (response.room !== room && !continuesPreview) journals.clear();
     room = response.room;
     rawSession = response.session;
@@ -124,10 +132,23 @@ export function createStore(texts = null) {
   }
 
   /** @type {Store['preview']} */
-  function preview({ session, events }, role) {
-    const lesson = Boolean(session.lesson);
+  function preview({ session, events, snapshot, isLesson: lesson = Boolean(session.lesson) }, role) {
     const main = { id: 'main', name: '', parent: null, at: null, last: events.length, now: 0, lesson };
-    opened({ ok: true, room: '', role, session, events, branch: main.id, playing, branches: [main] });
+    opened({ ok: true, room: '', role, session, events, snapshot, branch: main.id, playing, branches: [main] });
+    isExcerpt = Boolean(snapshot);
+  }
+
+  /** @type {Store['excerpt']} */
+  function excerpt(from, to) {
+    const journal = journals.get(active);
+    if (!rawSession || !journal) return null;
+    const seq = Math.max(from, journal.first - 1);
+    return {
+      session: rawSession,
+      snapshot: { view: journal.viewAt(seq), seq },
+      events: journal.events.filter((event) => event.seq > seq && event.seq <= to),
+      isLesson: Boolean(branchOf(active)?.lesson),
+    };
   }
 
   /** @type {Store['frame']} */
@@ -179,6 +200,7 @@ export function createStore(texts = null) {
     last,
     opened,
     preview,
+    excerpt,
     loaded,
     earlier,
     frame,

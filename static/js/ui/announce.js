@@ -1,5 +1,6 @@
 /** Announces events to screen readers. Announcements are throttled, and only the most important events are read. */
 
+import { differsFromRaft } from '../lib/changed_rules.js';
 import { branchName } from '../lib/format.js';
 import { isDecided } from '../lib/log.js';
 import { t } from '../lib/i18n.js';
@@ -49,6 +50,7 @@ const KINDS_BY_PRIORITY = [
  */
 function priorityOf(event) {
   const { kind, data } = event;
+  if (differsFromRaft(event)) return 2;
   if (kind === 'role_changed') return isLeading(data.to) || isLeading(data.from) ? 4 : 2;
   if (kind === 'index_changed') return isDecided(data) ? 3 : 0;
   if (kind === 'configuration_changed') return data.why === 'appended' || data.why === 'truncated' ? 3 : 0;

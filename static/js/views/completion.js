@@ -5,7 +5,8 @@ import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom
 import { keepTextFitted } from '../lib/fit_text.js';
 import { t } from '../lib/i18n.js';
 import { currentProgress, gradeAnswers, scoreOf, unansweredText } from '../lib/lesson_progress.js';
-import { urlOf } from '../lib/urls.js';
+import { LESSON_RULES } from '../lib/lesson_rules.js';
+import { hasEngine, isSite, urlOf } from '../lib/urls.js';
 import { icon } from './parts/icons.js';
 import { createExperiments } from './parts/lesson_ends.js';
 import { createChapterStrip, createOffers } from './parts/onward_cards.js';
@@ -112,19 +113,27 @@ function createAnswers(model, lesson, dispatch) {
   });
 }
 
+/** @param {string} id @returns {HTMLElement|null} A link to change the rule that a course lesson teaches, if any. */
+function createRuleLink(id) {
+  if (!Object.hasOwn(LESSON_RULES, id) || (isSite() && !hasEngine())) return null;
+  const href = urlOf(`/sandbox?edit=${LESSON_RULES[id]}`);
+  return html('a', { class: 'button completion-rule', href, text: t('rulebook.title') });
+}
+
 /**
  * @param {LessonInfo} lesson
  * @param {Dispatch} dispatch
  * @param {{hasSandbox: boolean, inClass: boolean}} page A class follows its own plan, so the course's count is left out.
  */
-function createHead({ title, courseNumber: number, courseLength: of, course }, dispatch, { hasSandbox, inClass }) {
+function createHead({ id, title, courseNumber: number, courseLength: of, course }, dispatch, { hasSandbox, inClass }) {
   const done = course && number && !inClass ? t('completion.number', { number, of }) : t('completion.unnumbered');
   return html('div', { class: 'completion-head' }, [
     html('span', { class: 'mark-correct' }),
     html('h2', { tabindex: -1 }, [html('small', { text: done }), ' ', title]),
-    html('div', { class: 'completion-actions row' }, [
+    html('div', { class: 'completion-actions wrap-row' }, [
       createButton([icon('left'), t('completion.back')], () => dispatch({ type: 'back' }), { class: 'plain' }),
       hasSandbox ? createButton(t('lesson.tryout'), () => dispatch({ type: 'tryOut' })) : null,
+      hasSandbox && course && !inClass ? createRuleLink(id) : null,
     ]),
   ]);
 }

@@ -1,6 +1,7 @@
 /** Sets the attributes that select the page's layout in css/grid.css. */
 
 import { attr } from '../lib/dom.js';
+import { showsRules } from '../lib/rule_editing.js';
 import { createBottomSheet } from './parts/bottom_sheet.js';
 
 /** The largest cluster that leaves more than half of a phone's height to the text. */
@@ -13,6 +14,9 @@ const MAX_SMALL_CLUSTER = 3;
  */
 export function createDesk(root) {
   root.append(createBottomSheet(root));
+  // Reserve the pane's place, so that the stage is first drawn at its final size.
+  const opensRules = root.dataset.mode === 'sandbox' && new URLSearchParams(location.search).has('edit');
+  for (const name of ['data-rules', 'data-pane']) attr(root, name, opensRules);
   return {
     update(model, previous) {
       // Until the session arrives, the layout stays as the server rendered it.
@@ -25,7 +29,8 @@ export function createDesk(root) {
       attr(root, 'data-empty', nodes.length === 0 ? '' : null);
       attr(root, 'data-inspect', model.inspect);
       attr(root, 'data-guided', model.screen.guided);
-      attr(root, 'data-predict', model.guess !== null);
+      if (nodes.length > 0) attr(root, 'data-rules', showsRules(model));
+      attr(root, 'data-pane', model.guess !== null || root.hasAttribute('data-rules'));
       attr(root, 'data-beside', model.screen.beside !== null);
       attr(root, 'data-tools', lesson ? model.trying : Boolean(challenge) || root.dataset.mode === 'sandbox');
       if (previous?.screen !== model.screen) attr(root, 'data-hidden', model.screen.hidden.join(' '));

@@ -84,6 +84,7 @@ const FILTERS = [
       'node_added',
       'link_changed',
       'option_changed',
+      'rule_used',
       'checked',
       'program_failed',
       'invariant_violated',

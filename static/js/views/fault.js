@@ -1,4 +1,4 @@
-/** The banner that says why the user's program failed. */
+/** The banner that says why the user's program failed, or why a changed rule stopped a node. */
 
 import { createButton, hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
@@ -19,11 +19,12 @@ export function createFault(root, dispatch) {
   let shown = null;
   /** @type {import('../types.js').NodeView|null} */
   let failed = null;
+  const title = html('strong');
   const sentence = html('span');
   const lastLine = html('samp');
   const showDetails = () => shown && dispatch({ type: 'why', question: { kind: 'event', seq: shown.seq } });
   const banner = html('div', { class: 'violation-banner fault-banner' }, [
-    html('p', { role: 'alert' }, [html('strong', { text: t('lab.fault') }), ' ', sentence, lastLine]),
+    html('p', { role: 'alert' }, [title, ' ', sentence, lastLine]),
     createButton(t('lab.fault.details'), showDetails),
   ]);
 
@@ -39,6 +40,7 @@ export function createFault(root, dispatch) {
       if (!shown) return;
       const { reason, answer, output } = shown.data;
       const message = faultMessage(shown);
+      text(title, t(reason === 'rule' ? 'changed.fault' : 'lab.fault'));
       // A failed build concerns every node.
       text(sentence, reason === 'unbuilt' ? message : t('lab.fault.at', { node: String(shown.node), message }));
       // A Python traceback ends with its error, and so do most other programs' last words.

@@ -84,6 +84,7 @@ export function createHeader(root, dispatch) {
   const nav = html('nav', { class: 'site-nav wide-only', 'aria-label': t('site.nav'), hidden: true }, [
     ...links,
     teachLink,
+    html('a', { href: urlOf('/docs/'), text: t('site.manual') }),
   ]);
   root.append(
     ...(recorded ? [plainBrand] : [brand, plainBrand]),
@@ -122,7 +123,7 @@ export function createHeader(root, dispatch) {
     hide(nav, section === null);
     SECTIONS.forEach(([each], i) => attr(links[i], 'aria-current', each === section && 'page'));
     hide(teachLink, canTeach(model));
-    if (section && teach.parentElement !== nav) nav.append(teach);
+    if (section && teach.parentElement !== nav) teachLink.after(teach);
     else if (!section && teach.parentElement === nav) share.before(teach);
   }
 
@@ -164,7 +165,8 @@ export function createHeader(root, dispatch) {
       hide(brand, hasNoHome);
       hide(plainBrand, !recorded && !hasNoHome);
       hide(inspect, inClass);
-      hide(share, !model.room || recorded || inClass);
+      // A site's room opens late, and the button would then shift the header.
+      hide(share, !(model.room || (isSite() && model.last > 0)) || recorded || inClass);
       hide(teach, !canTeach(model));
       attr(inspect, 'aria-expanded', String(model.inspect));
       const changed =

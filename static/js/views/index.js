@@ -13,6 +13,7 @@ import { createHeader } from './header.js';
 import { createLegend } from './legend.js';
 import { createLesson } from './lesson.js';
 import { createBugNotice } from './bug_notice.js';
+import { createChangedRulesNotice } from './changed_rules_notice.js';
 import { createObserverBanner } from './observer.js';
 import { skipBetweenEvents } from './parts/between_events.js';
 import { createQuorumNotice } from './quorum_notice.js';
@@ -93,6 +94,7 @@ const VIEWS = Object.freeze([
   ['legend', createLegend],
   ['stage-tools', createToolbar],
   ['stage-notes', createBugNotice],
+  ['stage-notes', createChangedRulesNotice],
   ['stage-notes', createQuorumNotice],
   ['stage-observer', createObserverBanner],
   ['violation', createViolation],

@@ -4,6 +4,7 @@
  */
 
 import { scrollToShow, visibleRows } from '../geometry/log_layout.js';
+import { changesRule } from '../lib/changed_rules.js';
 import { attr, html, keyed, style, text, toggle } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { lastIndex } from '../lib/log.js';
@@ -144,7 +145,8 @@ export function createLogs(root, dispatch) {
       attr(row, 'aria-rowindex', index + 1);
       text(header.children[0], index);
       text(header.children[1], counts.map(({ have, of }) => `${have}/${of}`).join(' '));
-      attr(header, 'title', counts.map((each) => t('log.copies', each)).join(t('comma.clause')) || null);
+      const copies = changesRule(model.view.options, 'commit') ? 'changed.copies' : 'log.copies';
+      attr(header, 'title', counts.map((each) => t(copies, each)).join(t('comma.clause')) || null);
       model.nodes.forEach((id, i) => updateCell(cells[i], model, id, index, answered(id, index)));
     },
   );

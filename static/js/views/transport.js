@@ -64,7 +64,8 @@ export function createTransport(root, dispatch) {
   const recorded = 'recorded' in document.body.dataset;
 
   const stage = /** @type {HTMLElement} */ (document.getElementById('stage'));
-  let isNarrow = false;
+  // The stage is measured only after the first frame, in which the buttons would add a row to a phone's bar.
+  let isNarrow = window.innerWidth < MIN_RING_WIDTH;
   let wanted = 'ring';
 
   /** Shows the stage's actual arrangement. It differs from the wanted one if the cards do not fit. */

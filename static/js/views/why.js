@@ -7,7 +7,7 @@ import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { hasLog, protocolText } from '../lib/protocol.js';
 import { answerFor, effectsOf, faultsAround, summarizeWait } from './parts/answers.js';
-import { causesOf, inOrder, questionText, sourceEvent } from './parts/causes.js';
+import { causesOf, inOrder, questionText, sourceEvent, withRuleUses } from './parts/causes.js';
 import { comparisonTable, sourceCitations } from './parts/comparison_table.js';
 import { programOutput } from './parts/program_output.js';
 import { explainRejection } from './parts/rejections.js';
@@ -144,7 +144,7 @@ export function createWhy(root, dispatch) {
    */
   function history(model, question, origin, steps, faults) {
     const causes = causesOf(model, origin);
-    const all = inOrder([...causes, ...steps]);
+    const all = inOrder(withRuleUses(model, [...causes, ...steps]));
     const isRoot = isFromOutside(origin, steps);
     const shown = isRoot ? effectsOf(model, origin, revealLimit(model)) : expanded === question ? all : steps;
     const chain = inOrder([...faults, ...shown]);
@@ -153,9 +153,11 @@ export function createWhy(root, dispatch) {
     const { program } = model.session;
     const rejection = program || !model.protocol.matching ? null : explainRejection(model, causes);
     const sources = chain.map((event) => model.explain(event)?.sources ?? []).findLast(({ length }) => length > 0);
+    const isByRule = chain.some(({ kind, data }) => kind === 'rule_used' || data.reason === 'rule');
     const items = chain.map((event, index) => {
       const item = chainItem(model, event);
-      item.append((program && programOutput(model, event, chain.slice(index + 1).reverse())) ?? '');
+      const hasOutput = program || event.kind === 'program_failed';
+      item.append((hasOutput && programOutput(model, event, chain.slice(index + 1).reverse())) || '');
       return item;
     });
     const expand = () => {
@@ -167,8 +169,8 @@ export function createWhy(root, dispatch) {
       html('h4', { text: t(isRoot && faults.length === 0 ? 'why.followed' : 'why.how') }),
       isTruncated && html('p', { class: 'empty', text: t('why.before') }),
       html('ol', { class: 'why-chain' }, items),
-      // A diagnosis cites its own rule.
-      sources && !diagnosisFor(model, origin) && html('p', {}, [sourceCitations(sources)]),
+      // A diagnosis cites its own rule, and the paper does not describe a changed one.
+      sources && !isByRule && !diagnosisFor(model, origin) && html('p', {}, [sourceCitations(sources)]),
       !isRoot &&
         all.length > chain.length &&
         createButton(t('why.expand', { count: all.length }), expand, { class: 'quiet why-expand' }),

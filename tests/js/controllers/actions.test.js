@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import { deflateSync } from 'node:zlib';
 import { createHandlers } from '../../../static/js/controllers/actions.js';
 import { withClassActions } from '../../../static/js/controllers/class_actions.js';
 import { withLessonActions } from '../../../static/js/controllers/lesson_actions.js';
@@ -474,6 +475,22 @@ test('shows the outcome automatically after a wrong prediction and on request af
   });
 });
 
+test("a static site takes the outcome from the pack of the lesson's run", async (context) => {
+  const { uiState, step, events } = pageAtPrediction();
+  const { document } = globalThis;
+  context.after(() => Object.assign(globalThis, { document }));
+  const documentElement = { dataset: { site: 'engine', assets: '/a' } };
+  Object.assign(globalThis, { document: { documentElement, querySelector: () => null } });
+  globalThis.CSS ??= { escape: String };
+  const pack = deflateSync(JSON.stringify({ outcomes: { [step.index + 1]: { events, now: 0 } } }));
+  const fetch = context.mock.method(globalThis, 'fetch', async () => new Response(pack));
+
+  uiState.dispatch({ type: 'outcome', step: step.index });
+  while (!uiState.model().aside && !uiState.uiState.error) await new Promise(setImmediate);
+  assert.equal(fetch.mock.calls[0].arguments[0], '/a/api/lessons/election-1/run.bin');
+  assert.equal(uiState.model().aside?.end, step.end + 1);
+});
+
 test('reports a failed outcome fetch and retries on the next request', async () => {
   const { uiState, step, later, events } = pageAtPrediction();
   await withOutcome(null, async () => {
@@ -689,4 +706,18 @@ test('a failed expectation is listed at its step, and counted at every step', ()
   assert.deepEqual(texts.map(shows), [true, true, true]);
   button('Next step').click();
   assert.deepEqual(texts.map(shows), [true, false, false]);
+});
+
+test('Play at the end of an exported run plays it again, and then says that it has ended', (context) => {
+  useFakeDom();
+  Object.assign(document, { body: { dataset: { recorded: '' } } });
+  context.after(() => delete document.body.dataset.recorded);
+  const { player, uiState, dispatch, run } = page('sandbox', 'viewer');
+  const last = player.journal().last();
+  player.seekSeq(last);
+  dispatch({ type: 'play' });
+  assert.ok(player.seq() < last);
+  assert.equal(uiState.notice, null);
+  run(120_000);
+  assert.deepEqual([player.seq(), uiState.notice], [last, t('recording.end')]);
 });

@@ -337,6 +337,21 @@ test('the join screen is shown once, reaches the students, and is left without m
   assert.ok(!uiState.classroom.joining);
 });
 
+test("the join screen stays if the step's question arrives after Present, and ends for any other question", async () => {
+  const { classroom, dispatch, uiState, asked, lessonPlayer, store, model, settle } = page('lesson', 'presenter');
+  lessonPlayer.go(/** @type {any} */ (store.lesson()).steps.findIndex((/** @type {any} */ { predict }) => predict));
+  dispatch({ type: 'teach' });
+  await settle();
+  classroom.onClassChanged(CLASS);
+  classroom.part.update(model());
+  const question = { ...asked.find(([name]) => name === 'ask')?.[1].question, id: 1, open: true };
+  dispatch({ type: 'project', on: true, greet: true });
+  classroom.onClassChanged({ ...CLASS, question });
+  assert.ok(uiState.classroom.joining);
+  classroom.onClassChanged({ ...CLASS, question: { text: 'Why?', choices: ['a', 'b'], id: 2, open: true } });
+  assert.ok(!uiState.classroom.joining);
+});
+
 test('a clicker opens and reveals a question before it moves past it', async () => {
   const { classroom, dispatch, asked, done, lessonPlayer, store, model, settle } = page('lesson', 'presenter');
   const at = /** @type {any} */ (store.lesson()).steps.findIndex(

@@ -26,3 +26,9 @@ test('a static site has a folder for each language', () => {
 test('repeated slashes cannot lead to another host', () => {
   assert.equal(switched('/zh//edit/', 'en', '/zh', { en: '', zh: '/zh' }), '/edit/');
 });
+
+test('a link may spell the base differently', () => {
+  const roots = { en: '/~ann/raft', zh: '/~ann/raft/zh' };
+  assert.equal(switched('/%7Eann/raft/edit/?lang=zh', 'zh', roots.en, roots), '/~ann/raft/zh/edit/');
+  assert.equal(switched('/%7eann//raft/zh/edit/', 'en', roots.zh, roots), '/~ann/raft/edit/');
+});

@@ -40,6 +40,8 @@ test('labels InstallSnapshot requests and replies', () => {
     [messageLabel(answer, PROTOCOLS.raft), messageDetail(answer, PROTOCOLS.raft)],
     ['snapshot · OK', 'match 9'],
   );
+  const withoutIndex = { ...answer, lastIncludedIndex: undefined };
+  assert.equal(messageDetail(withoutIndex, PROTOCOLS.raft), 'term 4', "the paper's reply has only a term");
   const rejection = { ...answer, term: 5 };
   assert.deepEqual(
     [messageLabel(rejection, PROTOCOLS.raft), messageDetail(rejection, PROTOCOLS.raft)],

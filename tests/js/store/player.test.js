@@ -75,6 +75,16 @@ test('a move does not exceed its maximum duration', () => {
   assert.equal(player.seq(), 11);
 });
 
+test('a move takes its minimum duration, unless the maximum is shorter', () => {
+  for (const options of [{ minDuration: 100 }, { minDuration: 900, maxDuration: 100 }]) {
+    const player = createPlayer(evenlySpacedJournal(11), 1000);
+    player.seekSeq(1);
+    player.moveTo(11, 0, options);
+    player.tick(50);
+    assert.equal(player.seq(), 6);
+  }
+});
+
 test('changing the rate does not make the cursor jump', () => {
   const player = createPlayer(evenlySpacedJournal(11), 1);
   player.seekSeq(1);

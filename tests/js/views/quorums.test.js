@@ -5,7 +5,7 @@ import { explainNoMoment } from '../../../static/js/controllers/next_moment.js';
 import { partitionSides } from '../../../static/js/geometry/sides.js';
 import { createChosenValue } from '../../../static/js/lib/chosen_value.js';
 import { messageDetail, messageLabel } from '../../../static/js/lib/messages.js';
-import { hasRules, termColor } from '../../../static/js/lib/protocol.js';
+import { hasRules, termColor, usablePart } from '../../../static/js/lib/protocol.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { votersOf } from '../../../static/js/lib/quorums.js';
 import { addRoles, markOf } from '../../../static/js/store/marks.js';
@@ -167,6 +167,22 @@ test('the Actions form offers no membership change once a quorum size is set', (
     );
   }
   assert.deepEqual([raft, multipaxos, paxos, zab].map(hasRules), [true, true, false, true]);
+});
+
+test('a run with changed rules is offered only what Figure 2 has', () => {
+  const options = { rules: { wins: 'votes >= 2' } };
+  const acts = ['add', 'snapshot', 'transfer', 'force', 'bugs', 'crash', 'inject', 'rules'];
+  assert.deepEqual(
+    acts.filter((act) => isSupported(raft, act, options)),
+    ['crash', 'inject', 'rules'],
+  );
+  const usable = usablePart(raft, options);
+  assert.deepEqual(Object.keys(usable.injectable), ['RequestVote', 'AppendEntries']);
+  assert.deepEqual(usable.reads, ['linearizable']);
+  assert.deepEqual(
+    ['pre_vote', 'noop_on_election'].map((name) => usable.options.includes(name)),
+    [false, true],
+  );
 });
 
 test('descriptions name the roles and the options', () => {

@@ -179,7 +179,7 @@ test('the forms offer every option, and every bug with its property', async () =
   const room = await sandbox();
   await room.act('Change options');
   const offered = all('form [name]').map(({ name }) => name);
-  const elsewhere = ['bugs', 'learners', 'election_quorum', 'commit_quorum', 'election_timeouts'];
+  const elsewhere = ['bugs', 'rules', 'learners', 'election_quorum', 'commit_quorum', 'election_timeouts'];
   assert.deepEqual([...offered, ...elsewhere].sort(), room.model().protocol.options.toSorted());
   fill('Action', 'Inject bugs');
   const boxes = all('[aria-label="Injected bugs"] [type=checkbox]');

@@ -162,5 +162,6 @@ def test_page_has_the_site_header(server: Server, path: str) -> None:
         "/sandbox",
         "/docs/lab",
         "/teach",
+        "/docs/",
     ]
     assert page.count('id="theme"') == 1

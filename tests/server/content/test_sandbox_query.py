@@ -53,6 +53,12 @@ def options_of(client: FlaskClient, query: str) -> Any:
             {"node1": [150, 150], "node2": [200, 300]},
         ),
         ("protocol=zab&tie_break=highest_id", "tie_break", "highest_id"),
+        (
+            "rules=wins%3Dvotes+%3E%3D+2&rules=follower_commit=max(leaderCommit,0)&edit=wins",
+            "rules",
+            {"wins": "votes >= 2", "follower_commit": "max(leaderCommit,0)"},
+        ),
+        ("rules=", "rules", None),
         ("protocol=zab", "tie_break", None),
     ],
 )
@@ -64,6 +70,8 @@ def test_url_sets_the_option(client: FlaskClient, query: str, name: str, value: 
     ("query", "words"),
     [
         ("learners=node9", ["node9"]),
+        ("rules=truncate=True&rules=wins=votes>node", ["wins", "7", "nodes"]),
+        ("rules=wins=True&pre_vote=1", ["pre_vote"]),
         ("learners=1", ["learners"]),
         ("nodes=3&learners=node1,node2,node3", ["learners"]),
         ("protocol=paxos&acceptors=", ["acceptors"]),

@@ -163,6 +163,15 @@ def test_challenge_gives_away_no_answer_or_hint_before_its_room(app: flask.Flask
     assert client.get("/api/challenges/nowhere/run.json").status_code == 404
 
 
+def test_preview_of_a_decision_challenge_has_its_first_question(app: flask.Flask) -> None:
+    run = app.test_client().get("/api/challenges/grant-the-vote/run.json").get_json()
+    statuses = run["session"]["challenge"]["statuses"]
+    english, chinese = (statuses[language]["decision"] for language in ("en", "zh"))
+    assert (english["index"], english["seq"]) == (0, len(run["events"]))
+    assert english["question"] != chinese["question"]
+    assert not {"answer", "why"} & set(english) and statuses["en"]["decided"] == []
+
+
 @pytest.mark.integration
 def test_check_notices_a_changed_run_or_script(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -204,6 +204,7 @@ def test_static_files_are_cached_and_compressed(server: Server) -> None:
 
 
 def test_files_that_pages_load_are_hashed_compressed_and_immutable(server: Server) -> None:
+    loaded = re.compile(r'(?<!<a )(?:src|href)="/static/dist/([^"]+)')  # A link loads nothing.
     pending = [
         name
         for path in (
@@ -219,8 +220,9 @@ def test_files_that_pages_load_are_hashed_compressed_and_immutable(server: Serve
             "/glossary",
             "/teach",
             "/lectures",
+            "/docs/lab",
         )
-        for name in re.findall(r'(?:src|href)="/static/dist/([^"]+)', get(server, path).text)
+        for name in loaded.findall(get(server, path).text)
     ]
     reached = set()
     while pending:

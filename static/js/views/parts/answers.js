@@ -3,11 +3,12 @@
  * each sentence against the simulator.
  */
 
+import { changesRule, differsFromRaft } from '../../lib/changed_rules.js';
 import { entryLabel } from '../../lib/format.js';
 import { language } from '../../lib/i18n.js';
 import { isAsking, kindOf, supportersOf } from '../../lib/protocol.js';
 import { quorumSize } from '../../lib/quorums.js';
-import { COUNTING_EVENTS, causesOf, inOrder } from './causes.js';
+import { COUNTING_EVENTS, causesOf, inOrder, withRuleUses } from './causes.js';
 import { explainCommit } from './commit_answer.js';
 import { requestText } from './request_text.js';
 import { electorateOf, faultBehind, isSilenced } from './run_facts.js';
@@ -149,6 +150,22 @@ function summarizeApplied(causes) {
  * @returns {Answer}
  */
 export function answerFor(run, event) {
+  const answer = answerByProtocol(run, event);
+  if (!run.viewAt(event.seq).options?.rules) return answer;
+  // A summary reasons by Raft's rules, so the decisions of the changed ones take its place.
+  const uses = withRuleUses(run, [...answer.steps, ...recentCauses(run, event).slice(0, MAX_STEPS)]).filter(
+    ({ kind }) => kind === 'rule_used',
+  );
+  return uses.length > 0 ? { ...answer, summary: null, steps: inOrder([...answer.steps, ...uses]) } : answer;
+}
+
+/**
+ * Explains an event as the unchanged protocol would.
+ * @param {Run} run
+ * @param {WireEvent} event
+ * @returns {Answer}
+ */
+function answerByProtocol(run, event) {
   const causes = recentCauses(run, event);
   // A client's request repeats its command.
   const chain = causes.filter((each, i) => each.kind !== 'command' || causes[i - 1]?.kind !== 'client_request');
@@ -194,6 +211,7 @@ export function effectsOf(run, event, last) {
     const each = run.event(seq);
     if (!each || !reached.has(each.cause ?? 0) || each.kind === 'timer_fired') continue;
     reached.add(seq);
+    if (each.kind === 'rule_used' && !differsFromRaft(each)) continue;
     const kind = each.data.what ?? each.kind;
     const isRoutine = ROUTINE.has(kind) || ['persisted', 'matchIndex', 'nextIndex'].includes(kind);
     if (each.say && !isRoutine && !byKind.has(kind)) byKind.set(kind, each);
@@ -211,6 +229,7 @@ export function effectsOf(run, event, last) {
 export function summarizeWait(run, { about, counts = [] }, at) {
   const view = run.viewAt(at);
   const client = about[0] === 'client' ? view.clients[about[1]] : undefined;
+  if (changesRule(view.options, 'commit', 'match_index', 'count_reply')) return null;
   if (!run.protocol.hasQuorums || !client || ['read', 'sync'].includes(client.request.op)) return null;
   const { to } = client;
   const { state, crashed, paused, oldMembers = [] } = view.nodes[to];

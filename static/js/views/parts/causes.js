@@ -1,5 +1,6 @@
 /** Traces a value to the event that produced it, and from there along the chain of causes to a command. */
 
+import { ruleUsesBefore } from '../../lib/changed_rules.js';
 import { entryLabel, value as printed } from '../../lib/format.js';
 import { entryAt } from '../../lib/log.js';
 import { fieldLabel, kindOf } from '../../lib/protocol.js';
@@ -111,6 +112,13 @@ export function causesOf(model, event) {
   }
   return chain;
 }
+
+/**
+ * @param {Pick<Model, 'event'>} model
+ * @param {WireEvent[]} chain The most recent event first.
+ * @returns {WireEvent[]} The chain, with each event followed by the uses of changed rules that led to it.
+ */
+export const withRuleUses = (model, chain) => chain.flatMap((each) => [each, ...ruleUsesBefore(model, each)]);
 
 /**
  * @param {Pick<Model, 'viewAt'|'event'|'explain'|'protocol'>} model

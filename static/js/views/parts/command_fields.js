@@ -1,7 +1,14 @@
 /** The forms of the Actions dialog, one for each cluster command. */
 
 import { attr, createButton, html } from '../../lib/dom.js';
-import { hasRules, newRunOptions, protocolNamed, protocolText, supportsCommand } from '../../lib/protocol.js';
+import {
+  hasRules,
+  newRunOptions,
+  protocolNamed,
+  protocolText,
+  supportsCommand,
+  usablePart,
+} from '../../lib/protocol.js';
 import { PROTOCOLS } from '../../lib/protocols.js';
 import { canLead, votersOf } from '../../lib/quorums.js';
 import { urlOf } from '../../lib/urls.js';
@@ -313,7 +320,7 @@ const COMMAND_NAMES = { add: 'add_node', remove: 'remove_node', force: 'force_ne
 export function isSupported(protocol, act, options) {
   if (act === 'timeouts') return protocol.options.includes('election_timeouts');
   if (act === 'inject') return !protocol.program && Object.keys(protocol.injectable).length > 0;
-  if (act === 'bugs') return Object.keys(protocol.mistakes).length > 0;
+  if (act === 'bugs') return Object.keys(usablePart(protocol, options).mistakes).length > 0;
   if (act === 'rules') return hasRules(protocol);
   if (act === 'protocol') return !protocol.program && !('recorded' in document.body.dataset);
   return supportsCommand(protocol, COMMAND_NAMES[act] ?? act, options);

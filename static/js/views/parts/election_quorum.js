@@ -1,5 +1,6 @@
 /** Decides whether the running nodes can form an election quorum. */
 
+import { changesRule } from '../../lib/changed_rules.js';
 import { hasLeaders, isLeading } from '../../lib/protocol.js';
 import { canLead, quorumSize, votersOf } from '../../lib/quorums.js';
 import { configurationOf } from './roles.js';
@@ -36,7 +37,7 @@ export function hasElectionQuorum(cluster, id, isAvailable = () => true) {
  */
 export function lacksElectionQuorum(cluster) {
   const { view, nodes, protocol } = cluster;
-  if (!protocol.hasQuorums || !hasLeaders(protocol)) return false;
+  if (!protocol.hasQuorums || !hasLeaders(protocol) || changesRule(view.options, 'wins')) return false;
   const running = nodes.filter((id) => isUp(cluster, id));
   if (running.length === nodes.length) return false;
   return !running.some((id) => isLeading(view.nodes[id].state) || hasElectionQuorum(cluster, id));

@@ -1,7 +1,7 @@
 /** Building blocks of the command forms, and the forms that the stage menu and the Actions dialog share. */
 
 import { attr, html, text } from '../../lib/dom.js';
-import { protocolText, supportsCommand } from '../../lib/protocol.js';
+import { protocolText, supportsCommand, usablePart } from '../../lib/protocol.js';
 import { t } from '../../lib/i18n.js';
 
 /** @import { Command } from './quick_commands.js' */
@@ -225,12 +225,12 @@ const READ_MODE_LABELS = {
 
 /**
  * Describes a form that sends a client's write, read, delete or sync request.
- * @param {Pick<import('../../types.js').Model, 'nodes'|'protocol'>} model
+ * @param {Pick<import('../../types.js').Model, 'nodes'|'protocol'|'view'>} model
  * @param {{to?: string, clients?: string[], op?: string}} options `to` is the node that receives the request; empty
  *   means the leader. `clients` lists the known clients; if it is omitted, the default client sends the request.
  * @returns {Form}
  */
-export function writeForm({ nodes, protocol }, { to = '', clients, op: initialOp = 'write' }) {
+export function writeForm({ nodes, protocol, view }, { to = '', clients, op: initialOp = 'write' }) {
   const op = createSelect(
     [
       ['write', t('form.write')],
@@ -243,7 +243,8 @@ export function writeForm({ nodes, protocol }, { to = '', clients, op: initialOp
   const key = textInput('x');
   const value = textInput('1');
   const target = createSelect([['', protocolText(protocol, 'form.leader')], ...nodes], to);
-  const mode = createSelect([['', t('form.mode')], ...protocol.reads.map((name) => [name, t(READ_MODE_LABELS[name])])]);
+  const { reads } = usablePart(protocol, view.options);
+  const mode = createSelect([['', t('form.mode')], ...reads.map((name) => [name, t(READ_MODE_LABELS[name])])]);
   const client = textInput(clients?.[0] ?? 'client');
   const keyField = field(t('store.key'), key);
   const valueField = field(t('form.value'), value);

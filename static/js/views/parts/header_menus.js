@@ -3,13 +3,14 @@
 import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { languageLinks } from '../../lib/languages.js';
+import { RULE_LIST, hasRulesPane } from '../../lib/rule_editing.js';
 import { isSite, urlOf } from '../../lib/urls.js';
 import { dropdownGroup, dropdownItem } from './dropdown.js';
 import { activeRules, describeNodeOverrides, describeRules } from './rules.js';
 
 /** @import { Dispatch, Model } from '../../types.js' */
 
-/** The site's sections other than Teach, which can also be a button. */
+/** The site's sections before Teach, which can also be a button. */
 export const SECTIONS = /** @type {const} */ ([
   ['course', '/'],
   ['practice', '/practice'],
@@ -133,6 +134,7 @@ export function overflowMenu(model, dispatch, { isPhone, isProjecting, hasNav, t
       presents && inLesson && item('talk.notes', { type: 'notes' }, 'V'),
     ]),
     dropdownGroup([
+      hasRulesPane(model) && item('rulebook.open', { type: 'editRule', rule: model.editing ?? RULE_LIST }),
       !model.session.challenge &&
         !model.session.program &&
         item('guess.toggle', { type: 'predict' }, 'P', model.guess !== null),
@@ -151,6 +153,7 @@ export function overflowMenu(model, dispatch, { isPhone, isProjecting, hasNav, t
     dropdownGroup([
       item('header.keyboard', { type: 'help' }, '?'),
       !model.session.challenge && item('keys.tour', { type: 'tour' }),
+      !isRecorded() && (isPhone || !hasNav) && dropdownItem(t('site.manual'), urlOf('/docs/')),
     ]),
   ];
 }

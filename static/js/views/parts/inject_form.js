@@ -5,7 +5,7 @@
 
 import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { hasTerms } from '../../lib/protocol.js';
+import { hasTerms, usablePart } from '../../lib/protocol.js';
 import { hasRole, votersOf } from '../../lib/quorums.js';
 import { createSelect, field, numberInput, readInteger, textInput } from './forms.js';
 
@@ -42,7 +42,7 @@ const inputFor = (name, initial) =>
  */
 export function injectForm(model) {
   const { protocol, nodes, view } = model;
-  const messages = protocol.injectable;
+  const messages = usablePart(protocol, view.options).injectable;
   const type = createSelect(Object.keys(messages));
   const sender = nodes.find((id) => hasRole(view.options, 'proposer', id));
   const from = createSelect(nodes, sender);

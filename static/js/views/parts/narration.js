@@ -1,6 +1,7 @@
 /** Parts of the narration: the notable recent events, failed expectations, and notes on common misconceptions. */
 
 import { firstAtLeast } from '../../geometry/time_scale.js';
+import { differsFromRaft } from '../../lib/changed_rules.js';
 import { html } from '../../lib/dom.js';
 import { failureText } from '../../lib/failure_text.js';
 import { t } from '../../lib/i18n.js';
@@ -75,6 +76,7 @@ const ROLE_CHANGE_DISTANCE = 4;
 export function isHeadline(event, at = () => undefined) {
   const { kind, data } = event;
   if (!event.say) return false;
+  if (kind === 'rule_used') return differsFromRaft(event);
   if (kind === 'snapshot_taken') return data.why !== 'given';
   if (kind === 'configuration_changed') {
     return data.why === 'truncated' || (data.why === 'appended' && !isFromLeaderAppend(event, at));
@@ -141,7 +143,8 @@ function collectHeadlines(model, after) {
   const oldest = Math.max(model.first, after + 1, model.seq - SCAN_DEPTH + 1);
   for (let seq = model.seq; seq >= oldest && found.size < MAX_COLLECTED; seq -= 1) {
     const each = model.event(seq);
-    if (!each || !isHeadline(each, model.event)) continue;
+    // Decisions by changed rules come from their marks below, which leave out repetitions.
+    if (!each || each.kind === 'rule_used' || !isHeadline(each, model.event)) continue;
     const best = mostDescriptiveEvent(model, each);
     if (best.seq > after) found.set(best.seq, best);
   }

@@ -4,6 +4,7 @@
  */
 
 import { partitionSides } from '../../geometry/sides.js';
+import { changesRule } from '../../lib/changed_rules.js';
 import { entryLabel } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { entryAt } from '../../lib/log.js';
@@ -84,6 +85,7 @@ function watchReply({ view }, node) {
  */
 function partitionMoves(model) {
   const { nodes, view, protocol } = model;
+  if (changesRule(view.options, 'wins', 'commit')) return []; // The side with a majority need not have a quorum.
   const stopped = nodes.filter((id) => view.nodes[id].crashed || view.nodes[id].paused);
   const voting = currentConfiguration(model) ?? { members: votersOf(model), old: [] };
   const sides = partitionSides(nodes, view.links, voting, stopped, view.options);

@@ -26,7 +26,7 @@ export function programOutput(model, event, effects) {
   if (kind === 'program_failed') {
     parts = [
       html('p', { text: faultMessage(event) }),
-      ...block(t('lab.fault.input'), data.input),
+      ...block(t('lab.fault.input'), data.reason === 'rule' ? null : data.input),
       ...block(t('lab.fault.answer'), data.answer),
       ...block(t('lab.output'), data.output),
     ];

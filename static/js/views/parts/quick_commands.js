@@ -1,6 +1,6 @@
 /** Builds the commands behind the one-click tools: write, partition, crash the leader, duel and heal. */
 
-import { hasLeaders } from '../../lib/protocol.js';
+import { hasLeaders, usablePart } from '../../lib/protocol.js';
 import { hasRole } from '../../lib/quorums.js';
 import { leaderOf } from './roles.js';
 
@@ -130,7 +130,8 @@ export function startOfRun({ events, first }) {
 }
 
 /** Returns whether the user may turn the protocol's bugs on and off. @param {Model} model */
-export const canInjectBugs = ({ may, protocol }) => may('option') && Object.keys(protocol.mistakes).length > 0;
+export const canInjectBugs = ({ may, protocol, view }) =>
+  may('option') && Object.keys(usablePart(protocol, view.options).mistakes).length > 0;
 
 /** Returns whether the page can go back to the start of a run. @param {Model} model */
 export const canStartOver = ({ role, session, parallelRun }) =>

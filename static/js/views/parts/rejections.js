@@ -3,6 +3,7 @@
  * values of the request and the receiver for each check up to that one.
  */
 
+import { changesRule } from '../../lib/changed_rules.js';
 import { lastIndex, lastTerm, termAt } from '../../lib/log.js';
 import { t } from '../../lib/i18n.js';
 import { causesOf } from './causes.js';
@@ -30,6 +31,20 @@ import { causesOf } from './causes.js';
 
 /** Number of causes to search for a rejection. Its effects follow closely. */
 const MAX_CAUSE_DEPTH = 7;
+
+/**
+ * For each reason, the rules that its table shows as passed or failed. The table is false if one of them is changed.
+ * @type {Record<string, string[]>}
+ */
+const RULES_SHOWN = {
+  refused_already_voted: ['may_vote'],
+  refused_log_behind: ['may_vote', 'up_to_date'],
+  stale_term: ['accept_term'],
+  rule: ['accept_term'],
+  is_leader: ['accept_term'],
+  prev_missing: ['accept_term'],
+  prev_conflict: ['accept_term', 'logs_match'],
+};
 
 /** Placeholder for a missing value. */
 const NONE = '–';
@@ -193,6 +208,8 @@ function explainAppend(model, event) {
  */
 export function explainRejection(model, chain) {
   for (const event of chain.slice(0, MAX_CAUSE_DEPTH)) {
+    const rules = RULES_SHOWN[event.data.why ?? event.data.reason];
+    if (rules && changesRule(model.viewAt(event.seq).options, ...rules)) return null;
     if ((event.kind === 'voted' || event.kind === 'pre_voted') && event.data.granted === false) {
       return explainVote(model, event);
     }

@@ -2,6 +2,7 @@
 
 import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { usablePart } from '../../lib/protocol.js';
 import { linkLeaseRules, bugFields, ruleField } from './rule_fields.js';
 import { activeBugs, rulesOf } from './rules.js';
 
@@ -35,7 +36,9 @@ const optionCommand = (id, changes) => ({ option: { ...(id ? { node: id } : {}),
  */
 export function rulesForm(model, id) {
   const options = optionsOf(model, id);
-  const fields = rulesOf(model.protocol, Boolean(id)).map((rule) => ruleField(rule, options[rule.name]));
+  const fields = rulesOf(usablePart(model.protocol, options), Boolean(id)).map((rule) =>
+    ruleField(rule, options[rule.name]),
+  );
   linkLeaseRules(fields.map(({ control }) => control));
   const labels = fields.map(({ label }) => label);
   return {

@@ -3,6 +3,7 @@
  * behavior.
  */
 
+import { changedRulesLabel } from '../../lib/changed_rules.js';
 import { hasTranslation, t } from '../../lib/i18n.js';
 import { PROTOCOLS } from '../../lib/protocols.js';
 import { CLUSTER_OPTIONS } from '../../lib/quorums.js';
@@ -127,7 +128,7 @@ export function activeRules(options) {
     const chosen = `rule.${rule.name}.${value}.shown`;
     return [hasTranslation(chosen) ? t(chosen) : t(`rule.${rule.name}.shown`, { value: String(value) })];
   });
-  return [...rules, ...setup];
+  return [changedRulesLabel(options), ...rules, ...setup].filter(Boolean);
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import { html, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { protocolNamed } from '../../lib/protocol.js';
+import { protocolNamed, usablePart } from '../../lib/protocol.js';
 import { PROTOCOLS } from '../../lib/protocols.js';
 import { urlOf } from '../../lib/urls.js';
 import { field, numberInput } from './forms.js';
@@ -63,6 +63,16 @@ function protocolFields(protocol, nodeCount) {
 }
 
 /**
+ * Creates the checkbox that carries the current run's changed rules into the new sandbox.
+ * @param {Record<string, string>} rules
+ */
+function keepRulesField(rules) {
+  const texts = Object.entries(rules).map(([name, expression]) => `${name}=${expression}`);
+  const box = html('input', { type: 'checkbox', name: 'rules', value: texts.join(';'), checked: true });
+  return { box, label: html('label', { class: 'tick' }, [box, html('span', { text: t('header.new.rules') })]) };
+}
+
+/**
  * Creates the form, set to the protocol and size of the current run.
  * @param {import('../../types.js').Model} model
  * @returns {HTMLFormElement}
@@ -95,15 +105,22 @@ export function createSandboxForm(model) {
   nodes.root.before(protocols.root, about);
   nodes.root.after(settings);
 
+  const { rules } = model.view.options;
+  const keep = keepRulesField(rules ?? {});
+  settings.before(keep.label);
+
   function showProtocol() {
     const protocol = protocolNamed(protocols.value());
-    const created = protocolFields(protocol, () => Number(nodes.value()));
+    keep.label.hidden = keep.box.disabled = !(rules && protocol.optionsWithRules);
+    const usable = keep.box.checked && !keep.box.disabled ? usablePart(protocol, { rules }) : protocol;
+    const created = protocolFields(usable, () => Number(nodes.value()));
     text(about, t(`home.protocol.${protocol.name}`));
     specific.replaceChildren(...created.elements);
     return created;
   }
   let fields = showProtocol();
   protocols.root.addEventListener('change', () => (fields = showProtocol()));
+  keep.box.addEventListener('change', () => (fields = showProtocol()));
   nodes.root.addEventListener('change', () => fields.update());
   form.addEventListener('invalid', () => (settings.open = true), true);
   form.addEventListener('formdata', ({ formData }) => {

@@ -4,6 +4,7 @@ import { attr, html, style } from '../../lib/dom.js';
 import { propertyName } from '../../lib/property_names.js';
 import { t } from '../../lib/i18n.js';
 import { protocolText } from '../../lib/protocol.js';
+import { RULE_LIST, hasRulesPane } from '../../lib/rule_editing.js';
 import { createCommandForm } from './command_form.js';
 import { closeButton, icon } from './icons.js';
 import {
@@ -22,7 +23,7 @@ import { activeBugs, bugDescription } from './rules.js';
 /** @typedef {{toggle: (model: Model) => void, update: (model: Model) => void}} ToolMenus */
 
 /**
- * @typedef {object} Item A menu item. It has one of `commands`, `tool`, `menu` and `form`.
+ * @typedef {object} Item A menu item. It has one of `commands`, `tool`, `menu`, `form` and `action`.
  * @property {string} label
  * @property {string} [detail] A second line.
  * @property {string} [hint]
@@ -31,6 +32,7 @@ import { activeBugs, bugDescription } from './rules.js';
  * @property {import('../../types.js').Tool} [tool]
  * @property {MenuName} [menu] The menu to open.
  * @property {string} [form] The command to select in the form; empty to keep the selection.
+ * @property {import('../../types.js').Action} [action]
  */
 
 /** @typedef {{title: string, items: Item[]}} Group */
@@ -99,9 +101,14 @@ export function moreGroups(model) {
     { label: protocolText(model.protocol, 'tool.request'), form: 'write' },
     { label: t('tool.act'), form: '' },
   ];
+  /** @type {Item[]} */
+  const rules =
+    isPresenter && hasRulesPane(model)
+      ? [{ label: t('rulebook.open'), action: { type: 'editRule', rule: model.editing ?? RULE_LIST } }]
+      : [];
   return [
     { title: t('tool.pointer'), items: tools.length > 1 ? toolItems : [] },
-    { title: t('trouble.title'), items: [...(isPresenter ? faultItems(model) : []), ...bugs] },
+    { title: t('trouble.title'), items: [...(isPresenter ? faultItems(model) : []), ...bugs, ...rules] },
     { title: t('tool.commands'), items: isPresenter ? forms : [] },
   ].filter(({ items }) => items.length > 0);
 }
@@ -182,7 +189,7 @@ export function createToolMenus(root, opener, dispatch) {
   }
 
   /** @param {Item} item */
-  function createItem({ label, detail, hint, checked, commands, tool, menu: next, form: command }) {
+  function createItem({ label, detail, hint, checked, commands, tool, menu: next, form: command, action }) {
     const isDisabled = commands?.length === 0;
     const attributes = {
       class: 'menu-verb',
@@ -195,6 +202,7 @@ export function createToolMenus(root, opener, dispatch) {
         if (isDisabled) return;
         close();
         if (tool) dispatch({ type: 'tool', tool });
+        else if (action) dispatch(action);
         else if (commands) sendCommands(dispatch, commands);
         else if (next && latest) openMenu(next, latest);
         else openForm(command ?? '');

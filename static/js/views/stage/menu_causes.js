@@ -3,7 +3,7 @@
 import { createButton, html } from '../../lib/dom.js';
 import { whyTopic } from '../../lib/why_topic.js';
 import { t } from '../../lib/i18n.js';
-import { causesOf } from '../parts/causes.js';
+import { causesOf, withRuleUses } from '../parts/causes.js';
 import { sourceCitations } from '../parts/comparison_table.js';
 
 /** @import { Model } from '../../types.js' */
@@ -82,7 +82,7 @@ function whyButtons({ protocol }, id) {
 export function causesSection(model, dispatch) {
   const seq = explainingEvent(model);
   const event = seq === null ? undefined : model.event(seq);
-  const chain = (event ? causesOf(model, event) : []).filter(model.explain).slice(0, MAX_CAUSES);
+  const chain = (event ? withRuleUses(model, causesOf(model, event)) : []).filter(model.explain).slice(0, MAX_CAUSES);
   if (chain.length === 0) return null;
   const sentences = chain.flatMap((each) => model.explain(each) ?? []);
   const items = sentences.map(({ text, sources }) =>

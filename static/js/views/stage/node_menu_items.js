@@ -1,7 +1,7 @@
 /** Menu items for every command that applies to a node. Disabled items include the reason. */
 
 import { snapshotIndex } from '../../lib/log.js';
-import { hasLeaders, isLeading, protocolText } from '../../lib/protocol.js';
+import { hasLeaders, isLeading, protocolText, usablePart } from '../../lib/protocol.js';
 import { canLead, votersOf } from '../../lib/quorums.js';
 import { hasTranslation, t } from '../../lib/i18n.js';
 import { nextWrite } from '../parts/quick_commands.js';
@@ -272,7 +272,8 @@ function latestKey(model) {
  * @returns {MenuItem[]} The item for a linearizable read at a follower, if the protocol has such reads.
  */
 function followerReadItems(model, id, down) {
-  if (!model.protocol.reads.includes('follower') || isLeading(model.view.nodes[id].state)) return [];
+  const { reads } = usablePart(model.protocol, model.view.options);
+  if (!reads.includes('follower') || isLeading(model.view.nodes[id].state)) return [];
   const key = latestKey(model);
   const commands = [{ read: { key, mode: 'follower', to: id } }];
   return [{ group: 'client', label: t('verb.read.follower'), detail: key, commands, why: down }];

@@ -4,6 +4,7 @@ import { placeLabels, textWidth } from '../../geometry/labels.js';
 import { ROW_GAP } from '../../geometry/rows.js';
 import { partitionSides } from '../../geometry/sides.js';
 import { wallBetween, wallBoxes } from '../../geometry/wall.js';
+import { changesRule } from '../../lib/changed_rules.js';
 import { svg } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { hasQuorumSizes, votersOf } from '../../lib/quorums.js';
@@ -162,7 +163,9 @@ export function createSides({ walls, names, wallLabels }) {
 
   return (model, layout, canHeal = false) => {
     const { view } = model;
-    const enough = model.screen.hidden.includes('quorum') && !hasQuorumSizes(view.options) ? 'majority' : 'quorum';
+    // Under a changed rule, a majority need not be a quorum.
+    const isPlain = model.screen.hidden.includes('quorum') || changesRule(view.options, 'wins', 'commit');
+    const enough = isPlain && !hasQuorumSizes(view.options) ? 'majority' : 'quorum';
     const isSame =
       last?.layout === layout && last.view.links === view.links && last.canHeal === canHeal && last.enough === enough;
     if (isSame && last?.view.nodes === view.nodes && last.view.clients === view.clients) return partition;

@@ -1,0 +1,106 @@
+"""`explore --rule`, which searches for a failure that changed rules of Raft cause."""
+
+from __future__ import annotations
+
+import argparse
+import re
+import sys
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, cast
+
+import yaml
+
+from raftviz import lessons, narrate
+from raftviz.cli.plain_output import display_width
+from raftviz.cli.progress import ProgressLine
+from raftviz.errors import Error, OptionError
+from raftviz.explore.rule_search import DEFAULT_RUNS, Verdict, search_rules
+from raftviz.i18n.console import console_text
+from raftviz.lessons.syntax.yaml_writer import dumping
+from raftviz.protocols.cluster_options import RULES
+from raftviz.simulation import Simulation
+from raftviz.utils import files
+from raftviz.utils.generators import finish
+
+
+def find_rule_failure(arguments: argparse.Namespace, lang: str) -> str | None:
+    """Search under the rules in `--rule`, print the verdict, and return any failure as a lesson."""
+    rules = _parse_rules(arguments.rule)
+    stream = files.status_stream(arguments.output)
+    verdict = _search(rules, arguments.seed, arguments.runs or DEFAULT_RUNS, lang)
+    if verdict.schedule is None or verdict.harm is None:
+        print(console_text("explore.rule.none", lang, runs=verdict.runs), file=stream)
+        return None
+    simulation = Simulation(**verdict.schedule.cluster)
+    for command in verdict.schedule.commands:
+        simulation.do(command)
+    harm = narrate.text(verdict.harm, lang)
+    print(console_text(f"explore.rule.{verdict.kind}", lang, harm=harm), file=stream)
+    for line in _evidence_lines(verdict, simulation, lang):
+        print(line, file=stream)
+    return _lesson_text(simulation, verdict.kind, harm, lang)
+
+
+def _parse_rules(texts: Sequence[str]) -> Mapping[str, str]:
+    """Return the rules that differ from Raft's. Raise Error if one is invalid, or if none differs."""
+    try:
+        options = Simulation(nodes=3, options={RULES: list(texts)}).options
+    except OptionError as error:
+        name = (error.where or "").partition(f"{RULES}.")[2]
+        if "column" in error.params:
+            _point_at(texts, name, error.params["column"])
+        raise Error.of(error, f"--rule {name}".strip()) from None
+    if not options.get(RULES):
+        raise Error(kind="cli.rule.unchanged", where="--rule")
+    return cast("Mapping[str, str]", options[RULES])
+
+
+def _point_at(texts: Sequence[str], name: str, column: int) -> None:
+    """Print the expression of the rule `name`, with a caret under its `column`th character."""
+    if found := re.search(rf"(?:^|[;；])\s*{name}\s*=\s*([^;；]+)", ";".join(texts)):
+        text = "".join(each if each.isprintable() else " " for each in found[1])
+        print(f"    {text}\n    {' ' * display_width(text[: column - 1])}^", file=sys.stderr)
+
+
+def _search(rules: Mapping[str, str], seed: int, runs: int, lang: str) -> Verdict:
+    """Run the search with a progress line, which is erased even after Ctrl-C."""
+    progress = ProgressLine()
+
+    def on_progress(done: int) -> None:
+        progress.update(lambda: console_text("explore.rule.progress", lang, done=done, runs=runs))
+
+    try:
+        return finish(search_rules(rules, seed, runs), on_progress)
+    finally:
+        progress.end()
+
+
+def _evidence_lines(verdict: Verdict, simulation: Simulation, lang: str) -> Iterator[str]:
+    """Yield the first decision that differs from Raft's, and the steps of the failing run."""
+    assert verdict.schedule is not None
+    events, commands = simulation.events, verdict.schedule.commands
+    if verdict.difference is not None:
+        sentence = narrate.describe_event(
+            events[verdict.difference - 1], lambda seq: events[seq - 1]
+        )
+        assert sentence is not None
+        yield console_text("explore.rule.difference", lang, decision=narrate.text(sentence, lang))
+    yield ""
+    yield console_text("explore.rule.steps", lang, runs=verdict.runs, steps=len(commands))
+    yield f"    {_describe_cluster(verdict.schedule.cluster, lang)}"
+    for number, command in enumerate(commands, 1):
+        yield f"{number:>6}. {narrate.text(narrate.describe_command(command), lang)}"
+
+
+def _describe_cluster(cluster: Mapping[str, Any], lang: str) -> str:
+    """Return the number of nodes, and any options besides the rules that the run needs."""
+    options = [f"{name}={value}" for name, value in cluster["options"].items() if name != RULES]
+    key = "explore.rule.cluster.options" if options else "explore.rule.cluster"
+    return console_text(key, lang, nodes=cluster["nodes"], options=", ".join(options))
+
+
+def _lesson_text(simulation: Simulation, kind: str, harm: str, lang: str) -> str:
+    """Return a failing run as a recorded lesson, with the harm as its summary."""
+    title = console_text(f"explore.rule.title.{kind}", lang)
+    lesson = yaml.safe_load(lessons.recorded(simulation, f"found-rule-{kind}", title, lang))
+    return finish(dumping({**lesson, "summary": harm, "level": "advanced"}))

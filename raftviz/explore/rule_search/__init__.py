@@ -1,0 +1,12 @@
+"""Search for a short run that shows the consequence of changing Raft's rules.
+
+The search plays a library of adversarial scenes, and then random runs that build on those in which
+a changed rule disagreed with Raft's. It sees only events, never a rule's text. It runs in one
+process, is bounded by work rather than time, and gives the same verdict for the same seed.
+"""
+
+from __future__ import annotations
+
+from raftviz.explore.rule_search.search import DEFAULT_RUNS, Verdict, search_rules
+
+__all__ = ["DEFAULT_RUNS", "Verdict", "search_rules"]

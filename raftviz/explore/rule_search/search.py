@@ -1,0 +1,190 @@
+"""The order and budget of the search, and its verdict."""
+
+from __future__ import annotations
+
+from collections.abc import Generator, Mapping
+from contextlib import closing
+from dataclasses import dataclass, field
+from itertools import chain, cycle, islice, product
+from typing import Literal
+
+from raftviz.engine.core import rng
+from raftviz.explore.rule_search import stalls
+from raftviz.explore.rule_search.director import Director
+from raftviz.explore.rule_search.harm import describe_harm, is_harm
+from raftviz.explore.rule_search.random_runs import RandomRuns
+from raftviz.explore.rule_search.run import Run, Work, cluster_of, differs
+from raftviz.explore.rule_search.scenes import SCENES, UNFINISHED_SCENES, Cast, Scene, warm_up
+from raftviz.explore.rule_search.shrinking import shrink_stall, shrink_unsafe
+from raftviz.explore.schedule import Schedule
+from raftviz.i18n.narration import Sentence
+from raftviz.protocols.cluster_options import RULES
+from raftviz.simulation import Simulation
+
+DEFAULT_RUNS = 1_000
+EVENTS_PER_RUN = 550
+"""The average cost at which a search uses all of its runs. With costlier runs, it ends earlier."""
+
+RUNS_AFTER_STALL = 150
+"""The number of runs that still look for harm once a stall is confirmed."""
+
+STALL_INTERVAL = 4
+"""Every Nth random run probes for a stall."""
+
+EVENTS_PER_PAUSE = 400
+SIZES = (3, 4, 5)
+
+
+@dataclass(frozen=True, slots=True)
+class _Staging:
+    """A way to play the scenes: after some `terms` with one write each, with a `gap` and `options`."""
+
+    terms: int = 0
+    gap: int = 1
+    options: Mapping[str, object] = field(default_factory=dict)
+    is_mirrored: bool = False
+    """Whether the rivals swap places, because a rule can compare node numbers."""
+
+
+_PLAIN = _Staging()
+_LIMITED = _Staging(options={"max_entries_per_append": 1}, is_mirrored=True)
+_LATE = (_Staging(terms=1, gap=2), _Staging(terms=6, gap=3))
+"""Stagings for rules that differ from Raft's only at higher terms and indexes."""
+
+
+@dataclass(frozen=True, slots=True)
+class Verdict:
+    """The result of a search. The kind "none" means that no failure was found, and has no run."""
+
+    kind: Literal["unsafe", "stall", "none"]
+    runs: int
+    harm: Sentence | None = None
+    schedule: Schedule | None = None
+    """A short run that shows the harm. `Simulation(**schedule.cluster)` accepts all its commands."""
+    difference: int | None = None
+    """The event number of the first decision that differs from Raft's, if one comes before the harm."""
+    event: int | None = None
+    """The event number of the harm. For a stall, it is the last event."""
+
+
+def search_rules(
+    rules: Mapping[str, str], seed: int = 1, runs: int = DEFAULT_RUNS
+) -> Generator[int, None, Verdict]:
+    """Search for a failure of Raft with the changed `rules`, in at most `runs` runs.
+
+    Yield the number of runs so far every few milliseconds. Raise OptionError if a rule is invalid.
+    """
+    changed = Simulation(options={RULES: rules}).options.get(RULES)
+    if not changed:
+        return Verdict("none", 0)
+    search = _Search(changed, seed, runs)
+    reported = (0, 0)
+    with closing(search.decide()) as work:
+        while True:
+            try:
+                search.cost += next(work)
+            except StopIteration as done:
+                verdict: Verdict = done.value
+                return verdict
+            if (progress := (search.runs, search.cost // EVENTS_PER_PAUSE)) != reported:
+                reported = progress
+                yield search.runs
+
+
+class _Search:
+    """The state of one search."""
+
+    def __init__(self, rules: Mapping[str, str], seed: int, max_runs: int) -> None:
+        self.runs = 0
+        self.cost = 0
+        self._rules = rules
+        self._max_runs = max_runs
+        self._rng = rng.stream(seed, "rules")
+        self._random = RandomRuns(rules, self._rng)
+        self._unsafe: Schedule | None = None
+        self._stall: Schedule | None = None
+
+    def decide(self) -> Work[Verdict]:
+        """Search until harm is found or the budget is spent, and return the shrunk finding."""
+        try:
+            yield from self._play_scenes(_PLAIN)
+            yield from self._play_scenes(_LIMITED)
+            yield from self._probe_scenes()
+            yield from self._play_scenes(*_LATE)
+            yield from self._play_random_runs()
+        finally:
+            self._random.release()
+        if self._unsafe is not None:
+            return (yield from self._verdict((yield from shrink_unsafe(self._unsafe))))
+        if self._stall is not None:
+            setup = yield from shrink_stall(self._stall)
+            return (yield from self._verdict(*(yield from stalls.demonstrate(setup))))
+        return Verdict("none", self.runs)
+
+    @property
+    def _is_done(self) -> bool:
+        is_spent = self.runs >= self._max_runs or self.cost >= self._max_runs * EVENTS_PER_RUN
+        return is_spent or self._unsafe is not None
+
+    def _play_scenes(self, *stagings: _Staging) -> Work[None]:
+        """Play every scene in each staging, on small clusters first."""
+        for nodes, staging, scene in product(SIZES, stagings, SCENES):
+            if self._is_done:
+                return
+            self._record((yield from self._play(scene, nodes, staging)))
+
+    def _probe_scenes(self) -> Work[None]:
+        """Probe new clusters for stalls, and then the smallest after each unfinished scene."""
+        starts = [Schedule(cluster_of(self._rules, nodes), ()) for nodes in SIZES]
+        for scene in UNFINISHED_SCENES:
+            if self._is_done:
+                return
+            run = yield from self._play(scene, SIZES[0], _PLAIN)
+            self._record(run)
+            starts.append(run.schedule)
+        for start in sorted(starts, key=lambda each: each.cluster["nodes"]):
+            for setup in stalls.setups_after(start):
+                yield from self._probe(setup)
+
+    def _play(self, scene: Scene, nodes: int, staging: _Staging) -> Work[Run]:
+        do = Director(Run(cluster_of(self._rules, nodes, **staging.options)))
+        cast = Cast.of(do.nodes[::-1] if staging.is_mirrored else do.nodes, staging.gap)
+        # A voter leads last, so that both rivals start the scene as followers.
+        leaders = list(islice(cycle((cast.voters[0], cast.a)), staging.terms))[::-1]
+        return self._random.play(do.run, chain(warm_up(do, leaders, 1), scene(do, cast)))
+
+    def _play_random_runs(self) -> Work[None]:
+        while not self._is_done:
+            run = yield from self._random.play_next()
+            self._record(run)
+            if self.runs % STALL_INTERVAL == 0:
+                yield from self._probe(stalls.random_setup(run.schedule, self._rng))
+
+    def _probe(self, setup: Schedule) -> Work[None]:
+        if self._is_done or self._stall is not None:
+            return
+        run, committed = yield from stalls.probe(setup)
+        self._record(run)
+        if committed is False and (yield from stalls.confirm(setup)):
+            self._stall = setup
+            self._max_runs = min(self._max_runs, self.runs + RUNS_AFTER_STALL)
+
+    def _record(self, run: Run) -> None:
+        self.runs += 1
+        if run.harm is not None:
+            self._unsafe = run.schedule
+        run.simulation.release()
+
+    def _verdict(self, schedule: Schedule, stall: Sentence | None = None) -> Work[Verdict]:
+        """Replay a finding as a user would, to number its events."""
+        simulation = Simulation(**schedule.cluster)
+        for command in schedule.commands:
+            yield from simulation.doing(command)
+        events = list(simulation.event_log)
+        simulation.release()
+        end = events[-1] if stall else next(filter(is_harm, events))
+        difference = next((event.seq for event in events[: end.seq] if differs(event)), None)
+        said = stall or describe_harm(end, events)
+        return Verdict(
+            "stall" if stall else "unsafe", self.runs, said, schedule, difference, end.seq
+        )

@@ -1,0 +1,97 @@
+"""Shrinking of findings to a few steps that a student can follow."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+
+from raftviz.explore import simplify
+from raftviz.explore.rule_search import stalls
+from raftviz.explore.rule_search.run import Run, Work
+from raftviz.explore.schedule import Schedule, ScheduleViolation, Trial
+from raftviz.explore.shrink import minimizing
+from raftviz.protocols.cluster_options import RULES
+
+MIN_NODES = 3
+
+MAX_COST = 120_000
+"""The number of events after which the shrinker stops with its best result so far."""
+
+_FAILED = ScheduleViolation("", "", 0)
+"""The shrinker needs to know only that a schedule fails. Any harm will do."""
+
+_Attempt = Callable[[Schedule], Work[Trial]]
+
+
+def shrink_unsafe(schedule: Schedule) -> Work[Schedule]:
+    """Return a short schedule that ends in harm, as `schedule` does."""
+    if schedule.cluster["timers"] == "auto":  # A probe for stalls has found it.
+        manual = Schedule({**schedule.cluster, "timers": "manual"}, schedule.commands)
+        trial = yield from _try_for_harm(manual)
+        schedule = trial.schedule if trial.found else schedule
+    return (yield from _shrink(schedule, _try_for_harm))
+
+
+def shrink_stall(setup: Schedule) -> Work[Schedule]:
+    """Return a short setup that leads to a confirmed stall, as `setup` does."""
+    best = yield from _shrink(setup, _try_for_stall)
+    return best if (yield from stalls.confirm(best)) else setup
+
+
+def _try_for_harm(schedule: Schedule) -> Work[Trial]:
+    run = Run(schedule.cluster)
+    yield from run.play(schedule.commands)
+    run.simulation.release()
+    return _trial(run.schedule, run.harm is not None)
+
+
+def _try_for_stall(setup: Schedule) -> Work[Trial]:
+    """Test a setup for a stall, with a shorter wait than a verdict requires."""
+    return _trial(setup, (yield from stalls.confirm(setup, stalls.RAFT_WAIT_MS)))
+
+
+def _trial(schedule: Schedule, fails: bool) -> Trial:
+    return Trial(schedule, (), _FAILED if fails else None, 0, ())
+
+
+def _shrink(schedule: Schedule, attempt: _Attempt) -> Work[Schedule]:
+    shortest = yield from _minimize(schedule, attempt)
+    return simplify.renumber_values((yield from _prefer_settling(shortest, attempt)))
+
+
+def _minimize(schedule: Schedule, attempt: _Attempt) -> Work[Schedule]:
+    """Run explore's shrinker until it is done or has cost `MAX_COST`."""
+    spent = 0
+    simplifiers = (_cluster_variants, simplify.command_variants)
+    work = minimizing(_trial(schedule, True), attempt, lambda _: spent < MAX_COST, simplifiers)
+    while True:
+        try:
+            cost = next(work)
+        except StopIteration as done:
+            best: Trial = done.value
+            return best.schedule
+        spent += cost
+        yield cost
+
+
+def _cluster_variants(schedule: Schedule) -> Iterator[Schedule]:
+    """Yield variants of `schedule` with one node fewer, or with no option but the rules."""
+    cluster = schedule.cluster
+    if cluster["nodes"] > MIN_NODES:
+        for number in range(cluster["nodes"], 0, -1):
+            yield simplify.without_node(schedule, number)
+    yield Schedule({**cluster, "options": {RULES: cluster["options"][RULES]}}, schedule.commands)
+
+
+def _prefer_settling(schedule: Schedule, attempt: _Attempt) -> Work[Schedule]:
+    """Remove each `advance` or replace it with `settle`, which is easier to follow, if possible."""
+    for position in reversed(range(len(schedule.commands))):
+        commands = schedule.commands
+        if position >= len(commands) or "advance" not in commands[position]:
+            continue
+        for replacement in ((), (simplify.SETTLE,)):
+            variant = (*commands[:position], *replacement, *commands[position + 1 :])
+            trial = yield from attempt(Schedule(schedule.cluster, variant))
+            if trial.found:
+                schedule = trial.schedule
+                break
+    return schedule

@@ -1,0 +1,136 @@
+"""Decisions by the rules that a student has changed (see `raft.rulebook`).
+
+A handler computes Raft's answer as usual, and passes it here with the rule's inputs. Each use of a
+changed rule is an event. A value that the node cannot act on stops the node.
+"""
+
+from __future__ import annotations
+
+from typing import Any, TypeVar
+
+from raftviz.errors import Error
+from raftviz.protocols import event_data as ev
+from raftviz.protocols.base import Effect, Fail, NodeId, Remark
+from raftviz.protocols.expression import Values
+from raftviz.raft import rulebook
+from raftviz.raft.state import NodeState
+from raftviz.utils.immutable import Immutable
+
+T = TypeVar("T")
+
+MAX_TERM = 1_000_000
+
+
+class _NodeNumber(int):
+    """A node's position in the cluster, from 1, which is shown as the node's name."""
+
+    name: NodeId
+
+    def __str__(self) -> str:
+        return self.name
+
+
+class ImpossibleValue(Immutable):
+    """The description of a fault, as a `Fail` effect needs it: a rule gave an impossible value."""
+
+    key: str
+    params: dict[str, str | int]
+
+    def __call__(self) -> ev.ProgramFailed:
+        """Return the data of the `program_failed` event."""
+        params: dict[str, Any] = self.params
+        return {
+            "reason": "rule",
+            "message": Error(kind=self.key, **params).message,
+            "key": self.key,
+            "params": self.params,
+            "field": None,
+            "input": str(self.params["filled"]),
+            "answer": None,
+            "output": "",
+        }
+
+
+class ChangedRules:
+    """The changed rules of a cluster with fixed `members`."""
+
+    __slots__ = ("_expressions", "_members")
+
+    def __init__(self, rules: rulebook.RuleTexts, members: tuple[NodeId, ...]) -> None:
+        self._expressions = {name: rulebook.parse_rule(name, text) for name, text in rules}
+        self._members = members
+
+    def __contains__(self, name: str) -> bool:
+        return name in self._expressions
+
+    def holds(self, name: str, state: NodeState, inputs: Values) -> bool:
+        """Return whether a condition is true or has no value, without emitting an event."""
+        try:
+            return bool(self._expressions[name].evaluate(self._values(state, inputs)))
+        except (ArithmeticError, TypeError):
+            return True
+
+    def decide(self, name: str, raft: T, state: NodeState, inputs: Values) -> tuple[T, Effect]:
+        """Return a changed rule's answer, and the effect that reports it.
+
+        For an impossible value, the effect stops the node, which discards whatever the handler
+        does next. The answer is then Raft's, so that the handler can finish.
+        """
+        expression, values = self._expressions[name], self._values(state, inputs)
+        filled = expression.fill(values)
+
+        def stop(problem: str, **params: str | int) -> Fail:
+            params = {"rule": name, "filled": filled, **params}
+            return Fail(ImpossibleValue(f"rule.impossible.{problem}", params))
+
+        try:
+            value: Any = expression.evaluate(values)
+        except ArithmeticError:
+            return raft, stop("division")
+        except TypeError:
+            return raft, stop("none")
+        result = rulebook.RULES[name].result
+        if result == "condition":
+            value = bool(value)
+        elif result == "number":
+            most = MAX_TERM if name == "restart_term" else state.persistent.log.last_index
+            problem = "term" if name == "restart_term" else "index"
+            if not _is_whole(value, 0, most):
+                return raft, stop(problem, value=str(value), most=most)
+            value = int(value)
+        elif value is not None:
+            if not _is_whole(value, 1, len(self._members)):
+                return raft, stop("node", value=str(value), most=len(self._members))
+            value = self._members[int(value) - 1]
+        used: Any = {"rule": name, "filled": filled, "value": value, "raft": raft}
+        if "index" in inputs:
+            used["index"] = inputs["index"]
+        return value, Remark(ev.RULE_USED, used)
+
+    def _values(self, state: NodeState, inputs: Values) -> Values:
+        """Return the value of every name that a rule can use."""
+        log = state.persistent.log
+        return {
+            "nodes": len(self._members),
+            "currentTerm": state.persistent.current_term,
+            "commitIndex": state.volatile.commit_index,
+            "myLastIndex": log.last_index,
+            "myLastTerm": log.last_term,
+            **{
+                name: self._number(value) if isinstance(value, str) else value
+                for name, value in inputs.items()
+            },
+        }
+
+    def _number(self, node: NodeId) -> _NodeNumber:
+        """Return a node as a number. A forged message may name a stranger, which counts as 0."""
+        number = _NodeNumber(self._members.index(node) + 1 if node in self._members else 0)
+        number.name = node
+        return number
+
+
+def _is_whole(value: Any, least: int, most: int) -> bool:
+    """Return whether a value is a whole number in a range."""
+    return (
+        value is not None and type(value) is not bool and least <= value <= most and not value % 1
+    )

@@ -1,0 +1,42 @@
+"""The files from which raftviz is built, found in a checkout or in an installed package."""
+
+from __future__ import annotations
+
+import tomllib
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from raftviz.server.core.paths import WEB
+
+_PACKAGE = Path(__file__).resolve().parents[2]
+
+
+class SourceFile(NamedTuple):
+    """A file of this copy of raftviz, with its names in a checkout and in a wheel."""
+
+    path: Path
+    in_checkout: str
+    in_wheel: str
+
+
+def read_pyproject() -> dict[str, Any]:
+    """Return the contents of pyproject.toml."""
+    return tomllib.loads((WEB / "pyproject.toml").read_text("utf-8"))
+
+
+def source_files() -> Iterator[SourceFile]:
+    """Yield the files from which the package is built, without caches and hidden files."""
+    web_files = read_pyproject()["tool"]["hatch"]["build"]["targets"]["wheel"]["force-include"]
+    roots = {name: WEB / name for name in web_files}
+    roots |= {f"raftviz/{each.name}": each for each in _PACKAGE.iterdir() if each != WEB}
+    for name, root in sorted(roots.items()):
+        for path in [root, *sorted(root.rglob("*"))]:
+            relative = path.relative_to(root)
+            in_checkout, in_wheel = name / relative, web_files.get(name, name) / relative
+            if path.is_file() and not any(map(_is_ignored, in_checkout.parts)):
+                yield SourceFile(path, in_checkout.as_posix(), in_wheel.as_posix())
+
+
+def _is_ignored(name: str) -> bool:
+    return name.startswith(".") or name == "__pycache__"

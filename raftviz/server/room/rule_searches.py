@@ -1,0 +1,188 @@
+"""Searches for a failure under changed rules, shared by all rooms.
+
+A search can take many seconds, and a client's requests run one at a time. Each request therefore
+advances the search only briefly, and the client asks again until it gets a verdict. Its cluster
+responds meanwhile, and a search that nobody asks for any more does no work.
+
+Searches are deterministic, so clients with the same rules share one search and its verdict.
+"""
+
+from __future__ import annotations
+
+import itertools
+from bisect import bisect
+from collections.abc import Callable, Generator, Mapping
+from typing import TYPE_CHECKING, cast
+
+from raftviz import session
+from raftviz.narrate import wire
+from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.core.jobs import Job, interruptible
+from raftviz.server.core.limits import Limits
+from raftviz.server.wire.responses import Failure, FindFailureResponse
+from raftviz.simulation import Simulation
+from raftviz.utils.yielding import yield_between, yield_point
+
+if TYPE_CHECKING:
+    from raftviz.explore.rule_search import Verdict
+
+STEP_SECONDS = 0.2
+"""Work time that one request adds to a search."""
+
+WAIT_SECONDS = 0.5
+"""Delay of a request whose search cannot run now."""
+
+DEMOTION_SECONDS = (0.35, 2.5)
+"""Work times after which a search goes behind newer ones. Most harm and most stalls take less."""
+
+ABANDONED_SECONDS = 2.0
+"""Time without a request after which a client gives up its search's place."""
+
+_Rules = tuple[tuple[str, str], ...]
+
+
+class _Search:
+    """A resumable search, with its response once it has ended."""
+
+    def __init__(self, rules: _Rules, number: int) -> None:
+        self.runs = 0
+        self.is_running = False
+        self.result: FindFailureResponse | None = None
+        self._number = number
+        self._spent = 0.0
+        self._work = _search(dict(rules))
+
+    @property
+    def rank(self) -> tuple[int, int]:
+        """The search's priority. The lowest goes first."""
+        return bisect(DEMOTION_SECONDS, self._spent), self._number
+
+    def advance(self, job: Job, max_seconds: float) -> None:
+        """Search for `STEP_SECONDS`. End without a failure after `max_seconds` in all."""
+        started, spent_before = job.spent, self._spent
+        self.is_running = True
+        try:
+            while self._spent - spent_before < STEP_SECONDS:
+                runs_before, self.runs = self.runs, next(self._work)
+                self._spent = spent_before + job.spent - started
+                # While the count stands still, a failure has been found and is being shrunk.
+                if self._spent > max_seconds and self.runs > runs_before:
+                    self._work.close()
+                    self.result = {"ok": True, "state": "none", "runs": self.runs}
+                    return
+                yield_point()
+        except StopIteration as end:
+            self.result = end.value
+        finally:
+            self.is_running = False
+
+
+class RuleSearches:
+    """Queue and LRU cache of the searches for all rooms."""
+
+    def __init__(self, limits: Limits, clock: Callable[[], float]) -> None:
+        self._limits = limits
+        self._clock = clock
+        self._numbers = itertools.count()
+        self._searches: dict[_Rules, _Search] = {}
+        self._wanted: dict[str, tuple[_Search, float]] = {}
+        """Each client's search, and the time at which it last asked."""
+
+    def advance(self, sid: str, given: Mapping[str, object], job: Job) -> FindFailureResponse:
+        """Continue the search under the rules `given` if it is its turn, and return its state.
+
+        Raises Error if the rules are invalid, or if too many searches are waiting.
+        """
+        job.release_lock()  # The search does not use the client's room.
+        rules = _parse_rules(given)
+        search = self._find(rules)
+        if search.result is None:
+            self._wanted[sid] = (search, self._clock())
+            if search.is_running or self._ahead_of(search) >= self._limits.concurrent_searches:
+                job.sleep(WAIT_SECONDS)
+            else:
+                self._step(rules, search, job)
+            self._wanted[sid] = (search, self._clock())
+        return search.result or self._progress(search)
+
+    def _step(self, rules: _Rules, search: _Search, job: Job) -> None:
+        try:
+            with interruptible(False):  # That would end the search for the other clients too.
+                search.advance(job, self._limits.search_seconds)
+        except BaseException:
+            # A generator that has raised cannot be resumed.
+            del self._searches[rules]
+            self._wanted = {sid: each for sid, each in self._wanted.items() if each[0] != search}
+            raise
+
+    def _progress(self, search: _Search) -> FindFailureResponse:
+        ahead = self._ahead_of(search)
+        if ahead < self._limits.concurrent_searches:
+            return {"ok": True, "state": "searching", "runs": search.runs}
+        return {"ok": True, "state": "waiting", "runs": search.runs, "ahead": ahead}
+
+    def _ahead_of(self, search: _Search) -> int:
+        """Return the number of searches that go before `search`."""
+        return sum(each.rank < search.rank for each in self._unfinished())
+
+    def _unfinished(self) -> set[_Search]:
+        """Return the searches that a client is still waiting for, and forget the other clients."""
+        cutoff = self._clock() - ABANDONED_SECONDS
+        self._wanted = {
+            sid: (search, asked_at)
+            for sid, (search, asked_at) in self._wanted.items()
+            if search.result is None and (asked_at >= cutoff or search.is_running)
+        }
+        return {search for search, _ in self._wanted.values()}
+
+    def _find(self, rules: _Rules) -> _Search:
+        """Return the search under `rules`, which may be new. Raises RequestError if none fits."""
+        searches = self._searches
+        if rules not in searches and len(searches) >= self._limits.cached_searches:
+            unfinished = self._unfinished()
+            unused = [
+                key
+                for key, each in searches.items()
+                if each not in unfinished and not each.is_running
+            ]
+            if not unused:
+                raise RequestError(ErrorCode.BUSY, kind="finding.busy")
+            del searches[unused[0]]
+        search = searches.pop(rules) if rules in searches else _Search(rules, next(self._numbers))
+        searches[rules] = search
+        return search
+
+
+def _parse_rules(given: Mapping[str, object]) -> _Rules:
+    """Return the rules that differ from Raft's, in a fixed order. Raises Error if one is invalid."""
+    simulation = Simulation(options={"rules": given})
+    changed = cast("Mapping[str, str]", simulation.options.get("rules", {}))
+    simulation.release()
+    return tuple(changed.items())
+
+
+def _search(rules: Mapping[str, str]) -> Generator[int, None, FindFailureResponse]:
+    """Search under `rules`, yielding the number of runs so far, and return the final response."""
+    from raftviz.explore.rule_search import search_rules  # Most visits never search.
+
+    verdict = yield from search_rules(rules)
+    response: FindFailureResponse = {"ok": True, "state": verdict.kind, "runs": verdict.runs}
+    return response if verdict.kind == "none" else {**response, "failure": _serialize(verdict)}
+
+
+def _serialize(verdict: Verdict) -> Failure:
+    """Serialize a verdict's evidence, with its run as a saved session that a page can open."""
+    assert verdict.schedule and verdict.harm and verdict.event
+    simulation = Simulation(**verdict.schedule.cluster)
+    for command in yield_between(verdict.schedule.commands):
+        simulation.do(command)
+    saved = session.save(session.Session.of(simulation))
+    simulation.release()
+    return {
+        "harm": wire(verdict.harm),
+        "nodes": verdict.schedule.cluster["nodes"],
+        "steps": len(verdict.schedule.commands),
+        "difference": verdict.difference,
+        "event": verdict.event,
+        "session": saved,
+    }

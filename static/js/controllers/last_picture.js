@@ -1,0 +1,101 @@
+/**
+ * Keeps a static site's picture across a reload. The room ends with the page, and its replacement takes seconds to open.
+ */
+
+import { language } from '../lib/i18n.js';
+import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
+
+/** @import { Status } from '../challenge/progress.js' */
+/** @import { SavedPosition } from '../net/reload_memory.js' */
+/** @import { Action, Dispatch } from '../types.js' */
+
+/** A tab keeps one picture, so that it cannot fill the storage. */
+const PICTURE_KEY = 'raftviz:picture';
+
+/** How many events before the cursor are kept, for the caption and the messages in flight. */
+const RECENT_EVENTS = 200;
+
+/** The actions that concern only what is on screen, or the opening itself. @type {Array<Action['type']>} */
+const IMMEDIATE_ACTIONS = [
+  'arrange',
+  'discardRun',
+  'dismissError',
+  'dismissWarning',
+  'editRule',
+  'escape',
+  'help',
+  'inspect',
+  'pan',
+  'point',
+  'resumeRun',
+  'retry',
+  'saveRun',
+  'seek',
+  'select',
+  'tab',
+  'theme',
+  'timeWindow',
+  'tool',
+  'zoom',
+];
+
+/**
+ * Creates the controller that saves the picture, and shows it after a reload until the room opens.
+ * @param {Pick<import('./actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'>} context
+ * @param {{take: (journal: import('../store/journal.js').Journal) => void}} cursors
+ */
+export function createLastPicture({ store, player, lessonPlayer, uiState }, cursors) {
+  /** The actions that wait for the room; null unless the picture is shown. @type {Array<() => void>|null} */
+  let held = null;
+
+  return {
+    /**
+     * Saves the picture.
+     * @param {number} cursor The event at which the page will resume.
+     * @param {Status|null} status The verdict, if the room has a challenge.
+     */
+    save(cursor, status) {
+      const challenge = store.session()?.challenge;
+      const last = store.journal().last();
+      // A challenge resumes after its last move, and a lesson's steps need all of its events.
+      const seq = challenge ? last : cursor;
+      // One later event is enough for the picture to say that it is in the past.
+      const run = store.lesson() ? store.excerpt(0, last) : store.excerpt(seq - RECENT_EVENTS, seq + 1);
+      if (run && challenge && status?.seq === last) {
+        const statuses = { [language()]: { ...status, branch: 'main' } };
+        run.session = { ...run.session, challenge: { ...challenge, statuses } };
+      }
+      const picture = run && { room: uiState.room, run, seq };
+      if (!writeStoredValue(PICTURE_KEY, picture, tabStorage)) writeStoredValue(PICTURE_KEY, null, tabStorage);
+    },
+
+    /** Shows the picture that was saved with a position, if the tab still has it. @param {SavedPosition} position */
+    show({ room, step, answers }) {
+      const picture = readStoredValue(PICTURE_KEY, tabStorage);
+      if (picture?.room !== room) return;
+      store.preview(picture.run, 'presenter');
+      cursors.take(store.journal());
+      player.seekSeq(picture.seq);
+      lessonPlayer.locate(step);
+      uiState.answers = answers;
+      held = [];
+    },
+
+    /**
+     * Returns a `dispatch` that holds actions while the picture is shown, because it has only a part of the run.
+     * @param {Dispatch} dispatch
+     * @returns {Dispatch}
+     */
+    holding: (dispatch) => (action) => {
+      if (held && !uiState.room && !IMMEDIATE_ACTIONS.includes(action.type)) held.push(() => dispatch(action));
+      else dispatch(action);
+    },
+
+    /** Runs the held actions. Call it when the room has opened. */
+    release() {
+      const actions = held ?? [];
+      held = null;
+      for (const run of actions) run();
+    },
+  };
+}

@@ -1,0 +1,199 @@
+/** Searches for a failure under the rules being edited, shows the verdict, and offers to replay it. */
+
+import { unpack } from '../export/links.js';
+import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
+import { errorReporter, messageOf } from '../lib/error_text.js';
+import { language, t } from '../lib/i18n.js';
+import { RULE_LIST } from '../lib/rule_editing.js';
+import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
+import { isTeaching } from '../lib/teaching.js';
+import { changedRules } from './cluster.js';
+import { linkedVerdict, replayUrl } from './finding_link.js';
+import { createReplay, harmText } from './finding_replay.js';
+import { rulesKey, searchForFailure } from './finding_search.js';
+
+/** @import { Model } from '../types.js' */
+/** @import { Rules } from './cluster.js' */
+/** @import { FailedVerdict, Progress, Verdict } from './finding_search.js' */
+
+/**
+ * @typedef {Pick<import('./pane.js').PaneContext, 'uiState'|'room'|'changed'|'dispatch'|'runHistory'> & {
+ *   rules: () => Rules|null,
+ * }} FindingContext `rules` returns the changed rules as currently typed; null while one of them is invalid.
+ */
+
+/** The storage key of the tab's latest verdict, which a reload or the Back button restores. */
+const VERDICT_KEY = 'raftviz:verdict';
+
+/** Returns the parameters of a text that counts runs. @param {number} count */
+const counted = (count) => ({ runs: count.toLocaleString(language()) });
+
+/**
+ * Creates the *Find a failure* button, with its progress, its verdict and the replay.
+ * @param {FindingContext} context
+ * @returns {import('../types.js').ViewPart & {root: HTMLElement, rulesChanged: () => void, reveal: () => void}} Call
+ *   `rulesChanged` after each edit. It cancels the search and clears the verdict if they are for other rules. `reveal`
+ *   scrolls to the button.
+ */
+export function createFinding(context) {
+  const { rules, uiState, room, changed, runHistory } = context;
+  /** The verdict whose run the page shows. @type {FailedVerdict|null} */
+  let linked = null;
+  /** @type {ReturnType<typeof createReplay>|null} */
+  let replay = null;
+  let isOpening = false;
+  /** @type {{key: string, stopper: AbortController, progress: Progress}|null} */
+  let search = null;
+  /** @type {{key: string, verdict: Verdict}|null} */
+  let found = readStoredValue(VERDICT_KEY, tabStorage);
+  /** Why the latest click had no result. */
+  let problem = '';
+  /** @type {Model} */
+  let model;
+
+  const button = createButton(
+    '',
+    firstClickOnly(() => (search ? cancel(t('finding.canceled')) : void find())),
+  );
+  const count = html('span', { id: 'finding-count' });
+  const progress = html('div', { class: 'finding-progress' }, [
+    html('progress', { 'aria-labelledby': 'finding-count' }),
+    count,
+  ]);
+  const [title, detail] = [html('strong'), html('span')];
+  const status = html('p', { class: 'finding-verdict', role: 'status' }, [title, ' ', detail]);
+  const watch = createButton(
+    '',
+    firstClickOnly(() => open('watch')),
+  );
+  const compare = createButton(
+    t('finding.compare'),
+    firstClickOnly(() => open('compare')),
+  );
+  const offers = html('div', { class: 'wrap-row' }, [watch, compare]);
+  const result = html('div', { class: 'finding-result' }, [status, offers]);
+  const root = html('div', { class: 'finding' }, [
+    html('div', { class: 'finding-search' }, [button, progress]),
+    result,
+  ]);
+
+  /** @returns {Verdict|null} The verdict on the rules as currently typed. */
+  function currentVerdict() {
+    const typed = rules();
+    if (!typed || search) return null;
+    if (linked && rulesKey(typed) === rulesKey(changedRules(model.session))) return linked;
+    return found?.key === rulesKey(typed) ? found.verdict : null;
+  }
+
+  /** Stops the search, if there is one. @param {string} reason */
+  function cancel(reason) {
+    search?.stopper.abort();
+    search = null;
+    problem = reason;
+    changed();
+  }
+
+  async function find() {
+    const typed = rules();
+    if (!typed || Object.keys(typed).length === 0) {
+      cancel(t(typed ? 'finding.unchanged' : 'finding.invalid'));
+      return;
+    }
+    if (uiState.connection === 'reconnecting') {
+      cancel(t('finding.offline'));
+      return;
+    }
+    const started = { key: rulesKey(typed), stopper: new AbortController(), progress: { runs: 0 } };
+    search = started;
+    problem = '';
+    changed();
+    try {
+      const verdict = await searchForFailure(room.ask, typed, started.stopper.signal, (latest) => {
+        started.progress = latest;
+        changed();
+      });
+      if (verdict) finish(started.key, verdict);
+    } catch (error) {
+      if (search === started) cancel(uiState.connection === 'open' ? messageOf(error) : t('finding.offline'));
+    }
+  }
+
+  /** @param {string} key @param {Verdict} verdict */
+  function finish(key, verdict) {
+    search = null;
+    found = { key, verdict };
+    writeStoredValue(VERDICT_KEY, found, tabStorage);
+    draw();
+    // A user who has moved on to the cluster stays there.
+    if (document.activeElement === button && verdict.failure) watch.focus();
+    result.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** Returns whether the page shows a verdict's run. @param {Verdict|null} verdict */
+  const isReplayed = (verdict) => linked !== null && verdict?.failure?.run === linked.failure.run;
+
+  /** Shows the failure's run. The current run stays behind the Back button. @param {'watch'|'compare'} how */
+  async function open(how) {
+    const verdict = currentVerdict();
+    if (!verdict?.failure || isOpening) return;
+    const url = replayUrl(verdict, model.editing ?? RULE_LIST, how === 'compare');
+    if (model.role === 'viewer' || isTeaching(model)) {
+      window.open(url, '_blank', 'noopener'); // This page stays with its class.
+    } else if (isReplayed(verdict)) {
+      replay?.[how]();
+    } else {
+      isOpening = true;
+      await unpack(verdict.failure.run)
+        .then((session) => runHistory.open(session, url))
+        .catch(errorReporter(uiState, changed));
+      isOpening = false;
+    }
+    changed();
+  }
+
+  /** Guides the replay if the room that the page has just entered holds one. */
+  function enterRoom() {
+    replay?.root.remove();
+    linked = linkedVerdict(location);
+    replay = linked && createReplay(context, linked);
+    if (replay) root.append(replay.root);
+  }
+
+  /** @param {Verdict|null} verdict @returns {string} */
+  function detailText(verdict) {
+    if (search) return t(search.progress.ahead ? 'finding.waiting' : 'finding.searching');
+    if (!verdict) return problem;
+    if (!verdict.failure) return t('finding.none.detail', counted(verdict.runs));
+    const { nodes, harm } = verdict.failure;
+    return t('finding.harm', { nodes, harm: harmText(model, harm) });
+  }
+
+  function draw() {
+    const verdict = currentVerdict();
+    const { runs = 0, ahead } = search?.progress ?? {};
+    text(button, t(search ? 'progress.cancel' : 'finding.find'));
+    attr(button, 'class', !search && !verdict && 'primary');
+    hide(progress, !search);
+    text(count, ahead ? t('finding.ahead', { count: ahead }) : t('finding.runs', counted(runs)));
+    attr(status, 'data-verdict', verdict?.kind);
+    text(title, verdict ? t(`finding.${verdict.kind}`) : '');
+    text(detail, detailText(verdict));
+    hide(offers, !verdict?.failure);
+    text(watch, t('finding.watch', { count: verdict?.failure?.steps ?? 0 }));
+    attr(watch, 'class', !isReplayed(verdict) && 'primary');
+  }
+
+  return {
+    root,
+    update(latest) {
+      if (latest.room !== model?.room) enterRoom();
+      model = latest;
+      draw();
+      if (model.connection === 'open') replay?.update(model);
+    },
+    reveal: () => button.scrollIntoView({ block: 'nearest' }),
+    rulesChanged() {
+      if (search?.key !== rulesKey(rules())) cancel('');
+    },
+  };
+}

@@ -1,0 +1,61 @@
+/** Runs the server's search for a failure. Each request advances it briefly, so the page asks until it has ended. */
+
+import { pack } from '../export/links.js';
+
+/** @import { Rules } from './cluster.js' */
+
+/**
+ * @typedef {object} Failure A run that shows the harm of changed rules.
+ * @property {NonNullable<import('../types.js').WireEvent['say']>} harm
+ * @property {number} nodes The size of the run's cluster, which the search chose.
+ * @property {number} steps The number of commands.
+ * @property {number|null} difference The event of the first decision that differs from Raft's.
+ * @property {number} event The event of the harm.
+ * @property {string} run The saved session, packed for a link.
+ */
+
+/** @typedef {{kind: 'unsafe'|'stall', runs: number, failure: Failure}} FailedVerdict */
+
+/** @typedef {FailedVerdict|{kind: 'none', runs: number, failure?: undefined}} Verdict */
+
+/** @typedef {{runs: number, ahead?: number}} Progress `ahead` is the number of searches that this one waits for. */
+
+/** Keeps the page's progress banner hidden. Canceling a request would restart a static site's engine. */
+const QUIET = { signal: new AbortController().signal, progress() {} };
+
+/**
+ * Returns a text that is equal for rules that differ only in their order or spacing.
+ * @param {Rules|null|undefined} rules
+ * @returns {string}
+ */
+export const rulesKey = (rules) =>
+  JSON.stringify(
+    Object.entries(rules ?? {})
+      .map(([name, text]) => [name, text.trim().split(/\s+/)])
+      .sort(),
+  );
+
+/**
+ * Searches for a failure under changed rules.
+ * @param {import('../net/room.js').Room['ask']} ask
+ * @param {Rules} rules
+ * @param {AbortSignal} signal Stops the search.
+ * @param {(progress: Progress) => void} report
+ * @returns {Promise<Verdict|null>} The verdict; null if the search was stopped. Rejects if a request fails.
+ */
+export async function searchForFailure(ask, rules, signal, report) {
+  while (!signal.aborted) {
+    const { state, runs, ahead, failure } = await ask('find_failure', { rules }, QUIET);
+    if (signal.aborted) break;
+    if (state === 'waiting' || state === 'searching') {
+      report({ runs, ahead });
+    } else if (failure) {
+      const { session, ...evidence } = failure;
+      const run = await pack({ ...session, moment: { branch: session.branches[0].id, event: 1 } });
+      return signal.aborted ? null : { kind: state, runs, failure: { ...evidence, run } };
+    } else {
+      return { kind: state, runs };
+    }
+  }
+  return null;
+}

@@ -1,0 +1,219 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import { unpack } from '../../../static/js/export/links.js';
+import { createFinding } from '../../../static/js/rules/finding.js';
+import { linkedVerdict, replayUrl } from '../../../static/js/rules/finding_link.js';
+import { searchForFailure } from '../../../static/js/rules/finding_search.js';
+import { flush } from '../fake_dom.js';
+import { useHappyDom } from '../happy_dom.js';
+import { all, texts } from '../room_page.js';
+
+const RULES = { wins: 'votes >= 1' };
+const EVIDENCE = { harm: ['two.leaders', { nodes: ['node1', 'node2'] }], nodes: 4, steps: 6, difference: 5, event: 20 };
+const UNSAFE = { state: 'unsafe', runs: 3, failure: { ...EVIDENCE, session: { branches: [{ id: 'main' }] } } };
+const VERDICT = { kind: 'unsafe', runs: 3, failure: { ...EVIDENCE, run: 'abc' } };
+
+/** Mounts the component on a page at `url`. The test answers its requests. */
+function mount({ url = '/sandbox', state = null, stored = new Map(), ...fields } = {}) {
+  useHappyDom();
+  location.href = `http://localhost${url}`;
+  globalThis.history = { state, replaceState: (next) => (history.state = next) };
+  globalThis.sessionStorage = { getItem: (key) => stored.get(key) ?? null, setItem: stored.set.bind(stored) };
+  const page = { rules: RULES, requests: [], actions: [], opened: [], uiState: { connection: 'open' }, stored };
+  const model = {
+    ...{ room: 'a', branch: 'main', seq: 1, connection: 'open', role: 'presenter', editing: 'wins' },
+    classroom: {},
+    session: { options: { rules: RULES } },
+    event: (seq) => ({ say: [`event ${seq}`] }),
+    explain: ({ say }) => ({ text: say[0] }),
+    ...fields,
+  };
+  page.show = (changes) => finding.update({ ...Object.assign(model, changes) });
+  const finding = createFinding({
+    rules: () => page.rules,
+    uiState: page.uiState,
+    room: { ask: () => new Promise((resolve, reject) => page.requests.push({ resolve, reject })) },
+    runHistory: { open: async (session, to) => void page.opened.push(to) },
+    dispatch: (action) => page.actions.push(action),
+    changed: () => queueMicrotask(page.show),
+  });
+  document.body.append(finding.root);
+  page.show();
+  page.type = (rules) => {
+    page.rules = rules;
+    finding.rulesChanged();
+    return flush();
+  };
+  page.answer = (response) => {
+    page.requests.shift().resolve(response);
+    return flush();
+  };
+  return page;
+}
+
+const verdict = () => all('.finding-verdict')[0].getAttribute('data-verdict');
+const isSearching = () => all('progress').length > 0;
+
+function press(name) {
+  all('button')
+    .find((each) => each.textContent.startsWith(name))
+    .click();
+  return flush();
+}
+
+/** Waits for work that compresses or decompresses a run. */
+async function until(condition) {
+  for (const end = Date.now() + 10_000; !condition(); await flush()) assert.ok(Date.now() < end);
+}
+
+test('the search asks again until it gets a verdict, and packs the run', async () => {
+  const responses = [{ state: 'waiting', runs: 0, ahead: 4 }, { state: 'searching', runs: 2 }, UNSAFE];
+  const reports = [];
+  const { signal } = new AbortController();
+  const found = await searchForFailure(async () => responses.shift(), RULES, signal, reports.push.bind(reports));
+  assert.deepEqual(reports, [
+    { runs: 0, ahead: 4 },
+    { runs: 2, ahead: undefined },
+  ]);
+  assert.deepEqual({ ...found, failure: { ...found.failure, run: 'abc' } }, VERDICT);
+  assert.deepEqual((await unpack(found.failure.run)).moment, { branch: 'main', event: 1 });
+});
+
+test('a search without a failure reports its runs, offers no replay, and survives a reload', async () => {
+  const page = mount();
+  await press('Find');
+  await page.answer({ state: 'none', runs: 1234 });
+  assert.match(texts('.finding-verdict')[0], /1,234/);
+  assert.equal(all('button').length, 1);
+  mount({ stored: page.stored });
+  assert.equal(verdict(), 'none');
+});
+
+test('a failure names the size of its cluster', async () => {
+  const page = mount();
+  await press('Find');
+  await page.answer(UNSAFE);
+  await until(verdict);
+  assert.match(texts('.finding-verdict')[0], /\b4\b.*two\.leaders/);
+});
+
+test('no search starts without a connection', async () => {
+  const page = mount();
+  page.uiState.connection = 'reconnecting';
+  await press('Find');
+  assert.deepEqual([isSearching(), page.requests], [false, []]);
+  assert.notEqual(texts('.finding-verdict')[0].trim(), '');
+});
+
+test('Cancel and an edit both end the search and ignore its late answer', async () => {
+  for (const stop of [() => press('Cancel'), (page) => page.type({ wins: 'True' })]) {
+    const page = mount();
+    await press('Find');
+    assert.ok(isSearching());
+    await stop(page);
+    await page.answer({ state: 'none', runs: 5 });
+    await page.type(RULES);
+    assert.deepEqual([isSearching(), verdict(), page.requests], [false, null, []]);
+  }
+});
+
+test('a verdict is shown only for the rules that it is about', async () => {
+  const page = mount();
+  await press('Find');
+  await page.type({ wins: ' votes  >= 1' });
+  await page.answer({ state: 'none', runs: 5 });
+  assert.equal(verdict(), 'none');
+  await page.type({ wins: 'votes >= 2' });
+  assert.equal(verdict(), null);
+});
+
+test('invalid or unchanged rules start no search', async () => {
+  for (const rules of [null, {}]) {
+    const page = mount();
+    await page.type(rules);
+    await press('Find');
+    assert.deepEqual(page.requests, []);
+    assert.notEqual(texts('.finding-verdict')[0].trim(), '');
+  }
+});
+
+test('a failed request is explained, and the search can be started again', async () => {
+  const page = mount();
+  await press('Find');
+  page.requests.shift().reject(new Error('The server is busy.'));
+  await flush();
+  assert.match(texts('.finding-verdict')[0], /The server is busy/);
+  await press('Find');
+  assert.equal(page.requests.length, 1);
+});
+
+test('Watch opens the run once, and in a new tab if the page belongs to a class', async () => {
+  for (const [fields, isShared] of [
+    [{}, false],
+    [{ role: 'viewer' }, true],
+    [{ classroom: { taught: true } }, true],
+  ]) {
+    const page = mount(fields);
+    const tabs = [];
+    window.open = (url) => tabs.push(url);
+    await press('Find');
+    await page.answer(UNSAFE);
+    await until(verdict);
+    void press('Watch');
+    if (!isShared) void press('Watch');
+    await until(() => page.opened.length + tabs.length > 0);
+    assert.deepEqual([page.opened.length, tabs.length], isShared ? [0, 1] : [1, 0]);
+  }
+});
+
+test('a replay plays from its start, and stops at the first difference and at the harm', async () => {
+  const page = mount({ url: replayUrl(VERDICT, 'wins', false) });
+  assert.deepEqual(page.uiState.stops, { branch: 'main', events: [5, 20] });
+  assert.deepEqual(page.actions, [{ type: 'seekSeq', seq: 1 }, { type: 'play' }]);
+  page.show({ seq: 5 });
+  assert.match(texts('.finding-replay')[0], /event 5/);
+  page.show({ seq: 20 });
+  assert.deepEqual(all('.finding-replay button'), []);
+});
+
+test('a playing replay skips to its next stop, and a paused one continues', async () => {
+  const page = mount({ url: replayUrl(VERDICT, 'wins', false), state: { replayed: true } });
+  for (const [seq, playing, label] of [
+    [2, true, 'Skip'],
+    [5, false, 'Continue'],
+    [5, true, 'Skip'],
+  ]) {
+    page.show({ seq, playing });
+    assert.equal(all('.finding-replay button').length, 1);
+    await press(label);
+  }
+  assert.deepEqual(page.actions, [{ type: 'seekSeq', seq: 5 }, { type: 'play' }, { type: 'seekSeq', seq: 20 }]);
+});
+
+test('a reloaded replay keeps its position, and Watch returns from another branch', async () => {
+  const page = mount({ url: replayUrl(VERDICT, 'wins', false), state: { replayed: true }, branch: 'b1' });
+  assert.deepEqual(page.actions, []);
+  await press('Watch');
+  page.show();
+  page.show({ branch: 'main' });
+  assert.deepEqual(
+    page.actions.map(({ type }) => type),
+    ['branch', 'seekSeq', 'play'],
+  );
+});
+
+test('a link carries its verdict, and a damaged one has none', () => {
+  const read = (given) => linkedVerdict(new URL(replayUrl(given, 'wins', true), 'http://localhost'));
+  assert.deepEqual(read(VERDICT), VERDICT);
+  assert.equal(read({ ...VERDICT, kind: 'safe' }), null);
+  for (const damage of [
+    { event: '2' },
+    { nodes: '3' },
+    { harm: 'text' },
+    { harm: ['key', { node: null }] },
+    { run: '' },
+  ])
+    assert.equal(read({ ...VERDICT, failure: { ...VERDICT.failure, ...damage } }), null);
+  assert.equal(linkedVerdict({ search: '?finding={', hash: '#s=abc' }), null);
+});

@@ -1,0 +1,44 @@
+"""The random tests of changed rules, with many more seeds. Run them with `make proof`."""
+
+from __future__ import annotations
+
+import random
+
+import pytest
+
+from raftviz.raft.rulebook import RULES
+from tests.protocols.test_expression import check_noise, check_value
+from tests.raft import rule_runs
+from tests.tables import for_each
+
+BATCH = 50
+REPLICATION = [name for name, rule in RULES.items() if rule.group == "replication"]
+
+
+@pytest.mark.parametrize("batch", range(8))
+@for_each("offset", range(BATCH))
+def test_random_rules_crash_nothing(batch: int, offset: int) -> None:
+    rule_runs.check_random_rules(batch * BATCH + offset, steps=90)
+
+
+@pytest.mark.parametrize("batch", range(8))
+@for_each("offset", range(BATCH))
+def test_equivalent_rules_give_the_same_run(batch: int, offset: int) -> None:
+    rule_runs.check_equivalent_rules(batch * BATCH + offset, steps=150)
+
+
+@pytest.mark.parametrize("batch", range(8))
+@for_each("offset", range(4 * BATCH))
+def test_random_replication_rules_end_every_exchange(batch: int, offset: int) -> None:
+    rng = random.Random(batch * 4 * BATCH + offset)
+    sim = rule_runs.random_cluster(rng, rule_runs.random_rules(rng, REPLICATION))
+    sim.do({"option": {"max_entries_per_append": rng.choice([None, 1, 2])}})
+    rule_runs.run_randomly(sim, rng, 100)
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_random_text_has_pythons_value_or_an_option_error(seed: int) -> None:
+    rng = random.Random(seed)
+    for _ in range(10_000):
+        check_value(rng)
+        check_noise(rng)

@@ -1,0 +1,163 @@
+"""Each changed rule decides in Raft's place, and an impossible value stops the node."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from raftviz import Simulation
+from raftviz.protocols.base import Fail, Remark, SetTimer
+from raftviz.raft.messages import AppendEntriesReply
+from raftviz.raft.rulebook import RULES
+from raftviz.raft.types import Role
+from tests.raft.lab import Lab
+from tests.raft.rule_runs import check_equivalent_rules, check_random_rules, cluster_with, play
+from tests.tables import for_each
+
+
+def restarted(lab: Lab) -> Lab:
+    lab.effects = lab.start().node.restart()
+    return lab
+
+
+def answered_late(lab: Lab) -> Lab:
+    return lab.elected().receive("s2", AppendEntriesReply(lab.term, True, 2, lab.term - 1, 0))
+
+
+# A node in term 2 that has voted for s2 and holds entries of terms 1 and 2 takes each input.
+# The columns are a change, the observation, and its value with Raft's rule and with the change.
+SCENES: dict[str, tuple[str, Callable[[Lab], object], object, object]] = {
+    "may_vote": ("True", lambda lab: lab.request_vote("s3", 2, 2, 2).voted_for, "s2", "s3"),
+    "up_to_date": (
+        "lastLogIndex >= myLastIndex",
+        lambda lab: lab.request_vote("s3", 3, 5, 1).voted_for,
+        None,
+        "s3",
+    ),
+    "vote_resets_timer": ("True", lambda lab: len(lab.request_vote("s3", 3).all(SetTimer)), 0, 1),
+    "count_vote": (
+        "True",
+        lambda lab: lab.timeout().vote("s2", term=1).role,
+        Role.CANDIDATE,
+        Role.LEADER,
+    ),
+    "wins": ("votes >= 1", lambda lab: lab.timeout().role, Role.CANDIDATE, Role.LEADER),
+    "accept_term": ("True", lambda lab: lab.append("s3", 1, (1, 1), [1]).terms, [1, 2], [1, 1]),
+    "logs_match": ("True", lambda lab: lab.append("s2", 2, (2, 1), [2]).terms, [1, 2], [1, 2, 2]),
+    "truncate": ("True", lambda lab: lab.append("s2", 2, (0, 0), [1]).terms, [1, 2], [1]),
+    "follower_commit": (
+        "leaderCommit",
+        lambda lab: lab.append("s2", 2, (1, 1), commit=2).commit_index,
+        1,
+        2,
+    ),
+    "count_reply": ("True", lambda lab: answered_late(lab).match_index("s2"), 0, 2),
+    "match_index": (
+        "myLastIndex",
+        lambda lab: lab.elected().stored("s2", 1).match_index("s2"),
+        1,
+        2,
+    ),
+    "commit": (
+        "replicas > nodes / 2",
+        lambda lab: lab.elected().stored("s2", 1).commit_index,
+        0,
+        1,
+    ),
+    "restart_term": ("savedTerm - 1", lambda lab: restarted(lab).term, 2, 1),
+    "restart_vote": ("None", lambda lab: restarted(lab).voted_for, "s2", None),
+}
+
+
+def node_with(**rules: str) -> Lab:
+    return Lab(term=2, voted_for="s2", log=[1, 2], rules=rules)
+
+
+@for_each("name", RULES)
+def test_changed_rule_decides_and_reports_that_raft_differs(name: str) -> None:
+    text, observe, usual, changed = SCENES[name]
+    lab = node_with(**{name: text})
+    assert (observe(node_with()), observe(lab)) == (usual, changed)
+    (used,) = (remark.data for remark in lab.all(Remark))
+    assert used["rule"] == name
+    assert used["value"] != used["raft"]
+
+
+@for_each(
+    ("name", "text", "problem"),
+    [
+        ("wins", "votes / commitIndex > 1", "division"),
+        ("may_vote", "min(votedFor, None) > 1", "none"),
+        ("follower_commit", "myLastIndex + 1", "index"),
+        ("follower_commit", "-1", "index"),
+        ("match_index", "entries / 2", "index"),
+        ("match_index", "None", "index"),
+        ("restart_term", "savedTerm - 3", "term"),
+        ("restart_term", "savedTerm * 1000 * 1000", "term"),
+        ("restart_vote", "0", "node"),
+        ("restart_vote", "nodes + 1", "node"),
+        ("commit", "1 / (replicas - 2) > 0", "division"),
+    ],
+)
+def test_impossible_value_stops_the_node(name: str, text: str, problem: str) -> None:
+    lab = node_with(**{name: text})
+    SCENES[name][1](lab)
+    fault = lab.all(Fail)[0].describe()
+    assert (fault["key"], fault["params"]["rule"]) == (f"rule.impossible.{problem}", name)
+
+
+def test_commit_rule_without_a_value_below_rafts_index_stops_the_node() -> None:
+    lab = node_with(commit="replicas == 2 and 1 / (entryTerm - 2) < 0").elected().write()
+    assert lab.stored("s2", 3).all(Fail)
+
+
+@for_each(
+    ("text", "index"),
+    [("entryTerm == 1", 2), ("entryTerm == 2", 5), ("replicas == 2", 4), ("replicas == 3", 0)],
+)
+def test_commit_rule_commits_the_highest_index_for_which_it_holds(text: str, index: int) -> None:
+    lab = Lab(term=3, log=[1, 1, 2, 2, 2, 3], rules={"commit": text})
+    assert lab.elected().stored("s2", 4).commit_index == index
+
+
+def test_stopped_node_sends_nothing_and_can_restart() -> None:
+    sim = cluster_with(wins="1 / (votes - 2) > 0")
+    play(sim, {"timeout": "node1"}, "settle")
+    assert (sim.state("node1")["crashed"], sim.view()["nodes"]["node1"]["fault"]) == (True, "rule")
+    assert "leader" not in [each["to"] for each in sim.records("role_changed")]
+    sim.do({"restart": "node1"})
+    assert sim.view()["nodes"] == sim.view_at(len(sim.events))["nodes"]
+    assert sim.view()["nodes"]["node1"]["fault"] is None
+
+
+@for_each("rules", ["logs_match=False", "logs_match=False; match_index=max(myLastIndex - 1, 0)"])
+def test_follower_that_acknowledges_and_rejects_an_entry_lets_messages_settle(rules: str) -> None:
+    options = {"rules": rules, "max_entries_per_append": 1}
+    sim = Simulation(3, options=options, max_events=2000)
+    writes = [{"write": {"key": "x", "value": value}} for value in range(5)]
+    play(sim, {"timeout": "node1"}, "settle", *writes, "settle", {"heartbeat": "node1"}, "settle")
+    assert not sim.view()["messages"]
+
+
+def test_outlook_follows_the_rules_and_leaves_the_run_alone() -> None:
+    sim = cluster_with(up_to_date="lastLogIndex >= myLastIndex", wins="votes > nodes")
+    untouched = sim.fork()
+    assert sim.outlook().electable == ()
+    assert sim.do({"timeout": "node1"}) == untouched.do({"timeout": "node1"})
+
+
+def test_why_does_not_promise_rafts_guarantees() -> None:
+    sim = cluster_with(wins="votes >= 1")
+    play(sim, {"timeout": "node1"}, {"write": {"key": "x", "value": 1}}, "settle")
+    verdicts: set[Any] = {each.verdict for each in sim.waiting() if each.about[0] == "entry"}
+    assert verdicts == {"open"}
+
+
+@for_each("seed", range(8))
+def test_equivalent_rules_give_the_same_run(seed: int) -> None:
+    check_equivalent_rules(seed)
+
+
+@for_each("seed", range(6))
+def test_random_rules_crash_nothing(seed: int) -> None:
+    check_random_rules(seed)
