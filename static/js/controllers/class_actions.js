@@ -243,7 +243,13 @@ export function withClassActions(context, handlers) {
   /** @param {TeacherPosition} position */
   function onTeacherMoved(position) {
     updateClassroom({ teacherPosition: position, dismissed: Math.max(classroom().dismissed, position.dismissed ?? 0) });
-    if (self !== null && position.by === self) return;
+    if (store.role() === 'presenter' && isLeading) {
+      if (self !== null && position.by === self) return;
+      if ((position.handovers ?? handovers) < handovers) {
+        lastBroadcast = ''; // The sender did not know that it had lost the lead, so correct the other screens.
+        return;
+      }
+    }
     updateClassroom({ joining: position.joining ?? false });
     if (store.role() === 'presenter') {
       isLeading = false;
@@ -588,8 +594,9 @@ export function withClassActions(context, handlers) {
         dismissStaleQuestion(model);
         if (store.role() !== 'presenter') return;
         closeStaleQuestion(model);
-        askAtStep(model);
+        // The position goes first, or the previous leader would close the question as one from another step.
         broadcastPosition();
+        askAtStep(model);
       },
     },
     /**

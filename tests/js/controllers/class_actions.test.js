@@ -174,6 +174,76 @@ test('with two presenter devices, the most recently used one leads', async () =>
   assert.equal(asked.find(([name]) => name === 'show')?.[1].place.step, 3);
 });
 
+/** Returns a projector that leads and its remote, whose requests stay in flight until they are delivered. */
+function projectorAndRemote() {
+  const projector = page('lesson', 'presenter', { self: 'projector', class: CLASS });
+  projector.classroom.part.update(projector.model());
+  const [[, { place }]] = projector.asked.splice(0);
+  const pages = {
+    projector,
+    remote: page('lesson', 'presenter', { self: 'remote', remote: true, class: CLASS, place }),
+  };
+  function draw() {
+    for (const { classroom, later, model } of Object.values(pages)) {
+      for (const call of later.splice(0)) call();
+      classroom.part.update(model());
+    }
+  }
+  /** Delivers one page's requests to both pages, with a frame after each. @param {'projector'|'remote'} by */
+  function deliver(by) {
+    for (const [name, request] of pages[by].asked.splice(0)) {
+      for (const { classroom } of Object.values(pages)) {
+        if (name === 'show') classroom.onTeacherMoved({ ...request.place, by });
+        if (name === 'ask')
+          classroom.onClassChanged({ ...CLASS, question: { ...request.question, id: 1, open: true } });
+      }
+      draw();
+    }
+  }
+  return { ...pages, draw, deliver };
+}
+
+test('the projector leaves a question open if the remote asks it while taking the lead', () => {
+  const { projector, remote, draw, deliver } = projectorAndRemote();
+  const index = remote.store.lesson().steps.findIndex(({ predict }) => predict);
+  remote.dispatch({ type: 'lookAround' });
+  remote.lessonPlayer.go(index);
+  draw();
+  deliver('remote');
+  assert.deepEqual(projector.asked, []);
+  assert.equal(projector.uiState.classroom.question.step, index);
+  assert.equal(projector.uiState.classroom.dismissed, 0);
+});
+
+for (const order of [
+  ['projector', 'remote'],
+  ['remote', 'projector'],
+]) {
+  test(`an outdated position does not undo the remote's move if the ${order[0]}'s arrives first`, () => {
+    const { projector, remote, draw, deliver } = projectorAndRemote();
+    projector.uiState.tab = 'panel-events';
+    remote.dispatch({ type: 'next' });
+    draw();
+    for (const by of [...order, ...order]) deliver(by);
+    for (const { lessonPlayer, uiState, asked } of [projector, remote]) {
+      assert.equal(lessonPlayer.step(), 1);
+      assert.equal(uiState.classroom.teacherPosition.step, 1);
+      assert.deepEqual(asked, []);
+    }
+  });
+}
+
+test('if two presenters take the lead at once, the last position that the room receives wins', () => {
+  const { projector, remote, draw, deliver } = projectorAndRemote();
+  projector.classroom.onTeacherMoved({ ...remote.uiState.classroom.teacherPosition, by: 'helper' });
+  projector.dispatch({ type: 'lookAround' });
+  remote.dispatch({ type: 'next' });
+  draw();
+  deliver('projector');
+  deliver('remote');
+  assert.deepEqual([projector.lessonPlayer.step(), remote.lessonPlayer.step()], [1, 1]);
+});
+
 test('a lesson question is sent to the class once and closes when the step ends', async () => {
   const { classroom, dispatch, asked, lessonPlayer, store, model, settle } = page('lesson', 'presenter');
   const steps = /** @type {any} */ (store.lesson()).steps;
