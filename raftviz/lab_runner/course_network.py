@@ -47,6 +47,14 @@ def needed_faults(program: lab.Program, found: Reproduction) -> tuple[str, ...]:
     return tuple(needed)
 
 
+def faults_to_report(
+    program: lab.Program, original: Reproduction, shrunk: Reproduction
+) -> tuple[str, ...]:
+    """Return the faults that a shrunk failure needs, unless only shrinking made it need any."""
+    faults = needed_faults(program, shrunk)
+    return faults if faults and needed_faults(program, original) else ()
+
+
 def excuse_stall(program: lab.Program, result: stages.Result) -> stages.Result:
     """Return a result whose stall is a warning instead, if it needs a fault that the course lacks."""
     found = Reproduction.of(result)

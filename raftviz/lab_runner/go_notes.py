@@ -1,4 +1,4 @@
-"""Reading the lines that labgob and the service add to an MIT solution's output."""
+"""Reading the lines that labgob, the persister and the service add to an MIT solution's output."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ _LINES = {
     "lab.mit.note.unexported": re.compile(r"labgob: (?P<field>\S+) is not exported"),
     "lab.mit.note.not_zero": re.compile(r"labgob: (?P<field>\S+) is not zero before decoding"),
     "lab.mit.note.busy": re.compile(r"service: not reading applyCh"),
+    "lab.mit.note.erased": re.compile(r"persister: the saved snapshot was erased"),
 }
 
 

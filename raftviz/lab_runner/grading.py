@@ -397,7 +397,7 @@ def _shrink(program: lab.Program, result: StageResult, settings: Settings) -> No
     if found := result.finding:
         settings.progress(result.stage, SHRINKING, 0, len(found.failure.commands))
         result.finding = shorten(program, found)
-        result.needs = course_network.needed_faults(program, result.finding)
+        result.needs = course_network.faults_to_report(program, found, result.finding)
 
 
 def _shrink_if_new(

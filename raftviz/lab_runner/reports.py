@@ -103,7 +103,10 @@ def failure_paragraphs(found: Reproduction, lang: str) -> list[str]:
     first = found.mistake.sentence.localize(lang) if found.mistake else text
     if found.caveat:
         first = console_text("lab.mit.assuming", lang, caveat=found.caveat, text=first)
-    return [first, console_text("lab.consequence", lang, text=text)] if found.mistake else [first]
+    if found.mistake is None:
+        return [first]
+    key = "lab.consequence.warning" if found.follows_warning else "lab.consequence"
+    return [first, console_text(key, lang, text=text)]
 
 
 def failure_text(found: Reproduction, lang: str) -> str:

@@ -78,6 +78,12 @@ class Reproduction:
         return Mistake(departure.seq, text, kind=str(departure.key).split(".")[1])
 
     @property
+    def follows_warning(self) -> bool:
+        """Whether the first wrong step is merely an earlier warning, which may be unrelated."""
+        departure = self.failure.departure
+        return bool(self.mistake and self.mistake.kind and departure and departure.is_warning)
+
+    @property
     def fault(self) -> str | None:
         """The reason for the program's fault, such as "exit", or None for any other failure."""
         return self._fault_data["reason"] if self._fault_data else None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Literal
 
 from raftviz import lab
@@ -33,6 +33,8 @@ class Retry:
     verdict: Verdict
     result: StageResult
     refused: int
+    may_vary: bool = field(default=False, kw_only=True)
+    """Whether a pass may be due to chance, because the program need not repeat its runs."""
 
 
 def retry(program: lab.Program, saved: SavedFailure, settings: Settings) -> Retry:
@@ -76,7 +78,7 @@ def retry(program: lab.Program, saved: SavedFailure, settings: Settings) -> Retr
     if found:
         settings.progress(saved.stage, SHRINKING, 0, len(found.failure.commands))
         result.finding = shorten(program, found)
-        result.needs = course_network.needed_faults(program, result.finding)
+        result.needs = course_network.faults_to_report(program, found, result.finding)
         weigh_doubt(result, settings)
         if result.outcome == "unchecked":
             return Retry("unchecked", result, refused)
@@ -87,7 +89,8 @@ def retry(program: lab.Program, saved: SavedFailure, settings: Settings) -> Retr
     if saved.check in missing:
         result.scenes[saved.scene] = "skipped"
         return Retry("not_checked", result, refused)
-    return Retry("no_longer_applies" if refused else "fixed", result, refused)
+    verdict: Verdict = "no_longer_applies" if refused else "fixed"
+    return Retry(verdict, result, refused, may_vary=played.simulation.has_clock)
 
 
 def _play_origin(

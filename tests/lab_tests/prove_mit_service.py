@@ -98,3 +98,21 @@ def test_labgob_warns_before_the_stages_and_with_a_failure(
     assert status == stage
     warning = console_text(f"lab.mit.note.{kind}", "en", field=field)
     assert capsys.readouterr().out.count(warning) == 1 + status
+
+
+@pytest.mark.parametrize(
+    ("edit", "erases"),
+    [
+        (
+            (
+                "Save(buffer.Bytes(), rf.snapshot)",
+                "Save(buffer.Bytes(), rf.snapshot)\n\trf.persister.Save(buffer.Bytes(), nil)",
+            ),
+            True,
+        ),
+        ((", SnapshotIndex: rf.lastApplied}", "}"), False),
+    ],
+)
+def test_failure_says_whether_a_save_erased_the_snapshot(tmp_path, capsys, edit, erases):
+    assert lab_test(tmp_path, [edit], 6) == 1
+    assert (console_text("lab.mit.note.erased", "en") in capsys.readouterr().out) == erases

@@ -94,6 +94,17 @@ def test_search_goes_on_only_if_the_shrunk_stall_needs_the_fault(
     assert explore_program(program, 1, Settings(schedules=1, is_mit=True)).status == status
 
 
+@pytest.mark.parametrize("original_needs_it", [True, False])
+def test_fault_is_not_reported_if_only_the_shrunk_failure_needs_it(original_needs_it) -> None:
+    program = clocked.program(clocked.ResetOnStaleLeader)
+    shrunk = failure_in(program, "timer-resets")
+    original = (
+        shrunk if original_needs_it else failure_in(program_of("no-heartbeats"), "first-leader")
+    )
+    reported = course_network.faults_to_report(program, original, shrunk)
+    assert reported == ((ONE_WAY,) if original_needs_it else ())
+
+
 def test_safety_violation_that_needs_a_duplicate_is_not_a_warning() -> None:
     program = program_of("count-duplicate-votes")
     found = failure_in(program, "duplicated-votes")

@@ -17,6 +17,7 @@ import pytest
 from raftviz import lab
 from raftviz.cli import main
 from raftviz.cli.lab import reporter
+from raftviz.i18n.console import console_text
 from raftviz.i18n.narration import sentence as narrated
 from raftviz.lab_runner import grading, reports, retry, stages, triage
 from raftviz.lab_runner.mit import hints, parts
@@ -194,6 +195,37 @@ def test_strict_fails_on_a_warning_and_so_does_its_retry(run, stalls_as_mit, mon
     path.write_text(json.dumps(saved), "utf-8")
     report = json.loads(run(f"--json --again {path} stale-reset")[1])
     assert report["passed"] and report["stages"][0]["warnings"]
+
+
+def test_passing_retry_of_a_program_with_a_clock_does_not_claim_a_fix(
+    run, stalls_as_mit, monkeypatch
+) -> None:
+    monkeypatch.setattr(grading, "shorten", lambda _, found: found)
+    path = Path(re.findall(r"--again (\S+)", run("--strict --stage 1 stale-reset")[1])[0])
+    saved = json.loads(path.read_text("utf-8"))
+    saved["failure"]["strict"] = False
+    path.write_text(json.dumps(saved), "utf-8")
+    code, output = run(f"--again {path} stale-reset")
+    assert code == 0
+    assert console_text("lab.again.passed", "en", stage=1) in output
+
+
+@pytest.mark.parametrize(
+    ("name", "scene", "is_warning", "key"),
+    [
+        ("no-heartbeats", "first-leader", True, "lab.consequence.warning"),
+        ("no-heartbeats", "first-leader", False, "lab.consequence"),
+        ("count-stale-votes", "late-votes", True, "lab.consequence"),
+    ],
+)
+def test_earlier_warning_is_not_presented_as_the_cause(name, scene, is_warning, key) -> None:
+    departure = replace(
+        finding("warning.unused_vote", 1, node="node1", term=1), is_warning=is_warning
+    )
+    result = stages.play_scene(in_process(partial(nodes.make, name)), SCENES[scene])
+    found = Reproduction(replace(result.failure, departure=departure), result.simulation)
+    harm = reports.failure_sentence(found.failure, "en")
+    assert reports.failure_paragraphs(found, "en")[1] == console_text(key, "en", text=harm)
 
 
 def test_shared_warning_does_not_make_two_failures_the_same() -> None:

@@ -135,7 +135,8 @@ class Reporter:
         """Report the result of retrying a saved failure."""
         self._verdict = retry.verdict
         counts = {"refused": retry.refused, "total": len(saved.commands)}
-        self._say(f"lab.again.{retry.verdict}", stage=saved.stage, **counts)
+        wording = "passed" if retry.verdict == "fixed" and retry.may_vary else retry.verdict
+        self._say(f"lab.again.{wording}", stage=saved.stage, **counts)
         self._add(retry.result, settings)
 
     def finish(self, success_key: str | None = None, *, needs_pass: bool = True) -> int:

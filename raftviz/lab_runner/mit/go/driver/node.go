@@ -2,6 +2,8 @@ package driver
 
 import (
 	"cmp"
+	"fmt"
+	"os"
 	"runtime/debug"
 	"slices"
 	"sync"
@@ -55,7 +57,12 @@ func (s *server) startNode(names []string, me int, seed int64, disk tester.Disk)
 	s.node, sim.Current = n, n.world
 	n.service = newService(n, disk.Snapshot)
 	persister := tester.NewPersister(disk)
+	hadSnapshot := len(disk.Snapshot) > 0
 	persister.Watch(func(disk tester.Disk) {
+		if hadSnapshot && len(disk.Snapshot) == 0 {
+			fmt.Fprintln(os.Stderr, "persister: the saved snapshot was erased")
+		}
+		hadSnapshot = len(disk.Snapshot) > 0
 		n.noteSnapshot(disk.Snapshot)
 		n.record(output{disk: &disk})
 	})
