@@ -391,3 +391,39 @@ def test_phone_shows_its_own_choice_and_a_skipped_poll_is_answered_on_every_scre
     for screen in (projector, student):
         screen.wait_for("model.step === 3")
         expect(screen.page.locator(".lesson .feedback")).to_be_visible()
+
+
+@pytest.mark.parametrize("revealer", ["remote", "projector"])
+def test_student_who_did_not_vote_sees_only_revealed_answers_on_return(
+    context: Context, server: Server, revealer: str
+) -> None:
+    laptop = context(viewport={"width": 1366, "height": 650})
+    projector, code = start_class(laptop, server, "/lesson/election")
+    project(projector)
+    student, remote = join(context(**PHONE).new_page(), server, code), Room(laptop.new_page())
+    remote.page.goto(f"{server.url}/room/{projector.model('room')}?screen=remote")
+    press_forward(remote, "Start")
+    remote.page.evaluate("raftviz.dispatch({type: 'lessonStep', index: 2})")
+    expect(status(projector)).to_have_text("0 of 1 answered")
+    if revealer == "remote":
+        press_forward(remote, "Reveal answer")
+    else:
+        projector.page.keyboard.press("PageDown")
+    for screen in (projector, remote):
+        screen.wait_for("2 in model.answers")
+    press_forward(remote, "Next step")
+    student.wait_for("model.classroom.question.step === 3")
+    remote.press("Back")
+
+    answer = student.page.locator(".lesson [data-mark=right]")
+    expect(answer).to_be_visible()
+    expect(projector.page.locator(".lesson [data-mark=right]")).to_be_visible()
+    student.page.reload()
+    expect(answer).to_be_visible()
+    expect(student.page.locator(".lesson .feedback")).to_have_count(0)
+    assert student.model("answers") == {}
+
+    # Going back closed the next question without revealing it.
+    press_forward(remote, "Next step")
+    student.wait_for("model.step === 3 && model.classroom.question.open")
+    expect(answer).to_have_count(0)

@@ -35,3 +35,30 @@ def test_failure_is_found_replayed_and_compared_by_keyboard(open_room: Callable[
     room.wait_until_open()
     expect(page.get_by_role("button", name="Watch it")).to_be_visible()
     assert room.model("room") == own_room
+
+
+def test_differing_role_is_marked_without_covering_the_name(open_room: Callable[..., Room]) -> None:
+    room = open_room(
+        "/sandbox?rules=wins%3Dvotes+%3E%3D+2&edit=wins",
+        reduced_motion="reduce",
+        viewport={"width": 1366, "height": 650},
+    )
+    room.press("Find a failure")
+    room.press("Compare with Raft")
+    nodes = room.page.locator(".node[data-differs~=state]")
+    expect(nodes).to_have_count(4)
+    for node in nodes.all():
+        mark = node.evaluate(
+            """(node) => {
+              const [name, role] = node.querySelectorAll('.card-name, .card-role');
+              const style = getComputedStyle(role.parentElement);
+              const outline = style.outlineStyle === 'none'
+                ? 0 : parseFloat(style.outlineWidth) + parseFloat(style.outlineOffset);
+              return {
+                visible: outline > 0 || getComputedStyle(role).textDecorationLine !== 'none',
+                gap: role.getBBox().y - outline - name.getStartPositionOfChar(0).y,
+              };
+            }"""
+        )
+        assert mark["visible"]
+        assert mark["gap"] > 0

@@ -5,6 +5,7 @@
 
 import { language } from '../lib/i18n.js';
 import { isWithheld } from '../lib/choice_verdict.js';
+import { revealedStep } from '../store/classroom.js';
 
 /** @typedef {{events: import('../types.js').WireEvent[], now: number}} Outcome */
 
@@ -53,6 +54,8 @@ export function createAnswerKeys({ store, uiState, room, changed }) {
       const when = `${question?.id} ${question?.open}`;
       if (when !== attempted.when) attempted = { when, steps: new Set() };
       const closed = question?.step !== undefined && !question.open ? [question.step] : [];
+      const revealed = revealedStep(uiState.classroom);
+      if (revealed !== null) closed.push(revealed);
       for (const step of [...Object.keys(uiState.answers).map(Number), ...closed]) {
         if (!withheld(step) || attempted.steps.has(step)) continue;
         attempted.steps.add(step);

@@ -112,6 +112,9 @@ export function withClassActions(context, handlers) {
   const showError = errorReporter(uiState, changed);
   const voteSender = createVoteSender({ room, uiState, update: updateClassroom, showError, schedule });
 
+  /** Returns whether this page shows a step's answer. @param {number} step */
+  const isRevealed = (step) => step in uiState.answers && !(question()?.open && question()?.step === step);
+
   /** @returns {TeacherPosition} */
   function currentPosition() {
     const lesson = store.lesson();
@@ -123,6 +126,7 @@ export function withClassActions(context, handlers) {
       branch: store.active(),
       seq: end ? null : target,
       ...(lesson && { step: lessonPlayer.step(), ended: lessonPlayer.ended(), goes: player.moving() && !aside }),
+      ...(lesson && isRevealed(lessonPlayer.step()) && { revealed: true }),
       rate: player.rate(),
       outcome: aside ? aside.step : null,
       selection: uiState.selection,
@@ -255,6 +259,8 @@ export function withClassActions(context, handlers) {
       isLeading = false;
       handovers = Math.max(handovers, position.handovers ?? 0);
       lastBroadcast = '';
+      const latest = question();
+      if (position.revealed && latest && latest.step === position.step) recordAnswer(latest, true);
     } else if (!classroom().following) {
       return;
     }
@@ -274,10 +280,11 @@ export function withClassActions(context, handlers) {
    * Marks a finished poll's step as answered, so that the screens agree when the class returns to it. A student keeps
    * their vote, and a presenter gets the correct choice, whichever page revealed or skipped the question.
    * @param {import('../store/classroom.js').ClassQuestion} finished
+   * @param {boolean} [isFinal] False if the question will be asked again, as after a skip without votes.
    */
-  function recordAnswer(finished) {
+  function recordAnswer(finished, isFinal = hasAnswers(finished)) {
     const { id, step, right } = finished;
-    const choice = store.role() === 'presenter' && hasAnswers(finished) ? right : classroom().votes[id];
+    const choice = store.role() === 'presenter' && isFinal ? right : classroom().votes[id];
     if (step === undefined || choice === undefined || uiState.answers[step] === choice) return;
     uiState.answers = { ...uiState.answers, [step]: choice };
   }
@@ -461,6 +468,7 @@ export function withClassActions(context, handlers) {
           if (open.step === undefined || open.right === undefined || lessonPlayer.step() !== open.step) return;
           handlers.answer({ type: 'answer', step: open.step, choice: open.right });
           if (open.kind === 'predict') handlers.outcome({ type: 'outcome', step: open.step });
+          changed();
         })
         .catch(showError);
     },

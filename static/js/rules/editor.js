@@ -95,7 +95,8 @@ export function createRuleEditor({ rules, commonNames }, finding, { apply, edite
       await apply(rule, expression);
       if (drafts.get(rule) === expression) drafts.delete(rule);
     } catch (error) {
-      if (name === rule && typed() === expression) field.showError(error);
+      // A later submission may still apply the rule.
+      if (pending === 1 && name === rule && typed() === expression) field.showError(error);
     }
     pending -= 1;
     edited();
@@ -164,7 +165,8 @@ export function createRuleEditor({ rules, commonNames }, finding, { apply, edite
 
       drawOthers(Object.keys(changedRules(model.session)).filter((each) => each !== name));
       hide(status, !field.problem.hidden || (isReadOnly && applied === original));
-      if (isDraft && model.connection === 'reconnecting') drawStatus(t('rulebook.offline'));
+      if (isDraft && model.connection === 'reconnecting')
+        drawStatus(t(pending > 0 ? 'rulebook.waiting' : 'rulebook.offline'));
       else if (isDraft) drawStatus(t(pending > 0 ? 'rulebook.starting' : 'rulebook.draft'));
       else if (applied === original) drawStatus(t('rulebook.original'));
       else drawStatus(lastUse(model, name) ?? t('rulebook.unused'));

@@ -56,6 +56,7 @@
  * @property {number} [step] The lesson step.
  * @property {boolean} [ended] Whether the lesson summary is shown.
  * @property {boolean} [goes] Whether the step is playing.
+ * @property {boolean} [revealed] Whether the answer to the step's question is shown.
  * @property {number} rate
  * @property {number|null} outcome The step whose outcome is shown.
  * @property {Selection|null} selection
@@ -141,6 +142,13 @@ export const emptyClassroom = () => ({
  * @returns {boolean} Whether the page shows the classroom UI.
  */
 export const hasClass = (classroom, role) => role === 'viewer' || classroom.taught || classroom.from !== null;
+
+/**
+ * Returns the teacher's current step if its answer is shown to the class, or else null.
+ * @param {Classroom} classroom
+ */
+export const revealedStep = ({ taught, following, teacherPosition: position }) =>
+  taught && following && position?.revealed ? (position.step ?? null) : null;
 
 /** @typedef {import('../types.js').ClassScreen} ClassScreen */
 

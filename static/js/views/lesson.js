@@ -10,6 +10,7 @@ import { fitLessonText } from '../lib/fit_text.js';
 import { t } from '../lib/i18n.js';
 import { isPresenting } from '../lib/presenting.js';
 import { shownStep } from '../lib/shown_step.js';
+import { revealedStep } from '../store/classroom.js';
 import { lacksElectionQuorum } from './parts/election_quorum.js';
 import { createLessonButtons } from './parts/lesson_buttons.js';
 import { createGoal, createInvitation } from './parts/lesson_ends.js';
@@ -38,12 +39,16 @@ const INPUTS = [
   'waiting',
   'lesson',
   'answers',
+  'classroom',
   'branch',
   'ended',
   'aside',
   'explain',
   'guess',
 ];
+
+/** Returns whether the teacher is showing a step's answer. @param {Model} model @param {LessonStep} step */
+const isRevealed = (model, step) => revealedStep(model.classroom) === step.index && !isWithheld(step);
 
 /** Creates the step count and the progress bar, which has one segment per step. */
 function createProgress() {
@@ -177,6 +182,7 @@ export function createLesson(root, dispatch) {
       answer,
       choiceOrder(question.choices, model.room, step.index),
       (choice) => dispatch({ type: 'answer', step: step.index, choice }),
+      isRevealed(model, step),
     );
     if (step.predict && answer >= 0) element.append(createOutcome(model, step.index, step.predict, dispatch));
     return element;
@@ -194,7 +200,7 @@ export function createLesson(root, dispatch) {
     const order = (step.ask ?? step.predict) ? model.room : '';
     const event = model.partway ? latestInStep(model, step) : '';
     const invites = !recorded && model.role === 'presenter';
-    drawExtra(`${answer} ${model.aside?.from} ${model.aside?.end} ${order} ${event}`, () => {
+    drawExtra(`${answer} ${isRevealed(model, step)} ${model.aside?.from} ${model.aside?.end} ${order} ${event}`, () => {
       const count = lesson.steps.reduce((sum, each) => sum + each.failures.length, 0);
       return [
         count ? html('p', { class: 'lesson-failure', role: 'note', text: t('failure.count', { count }) }) : null,

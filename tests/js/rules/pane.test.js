@@ -160,8 +160,23 @@ test('a suggestion that waits for the connection says so', async () => {
   const page = await openPane('wins', {}, { connection: 'reconnecting' });
   all(suggestion(1))[0].click();
   page.draw();
-  assert.deepEqual(texts('.rule-status'), [t('rulebook.offline')]);
+  assert.deepEqual(texts('.rule-status'), [t('rulebook.waiting')]);
   await page.click();
+  assert.equal(page.started.length, 1);
+
+  page.field.value = 'True';
+  page.field.dispatchEvent(new window.Event('input'));
+  page.draw();
+  assert.deepEqual(texts('.rule-status'), [t('rulebook.offline')], 'a draft does not wait');
+});
+
+test('a request that times out shows no error if a second click still applies the rule', async () => {
+  const page = await openPane('wins');
+  page.refusal = { code: 'offline', message: t('error.offline') };
+  const clicked = page.click(suggestion(1), suggestion(1));
+  queueMicrotask(() => (page.refusal = null)); // Runs between the two requests.
+  await clicked;
+  assert.deepEqual([page.started.length, texts('.rule-problem')], [1, []]);
 });
 
 test('a conflicting option is named, and the new cluster drops only that one', async () => {

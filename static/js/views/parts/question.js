@@ -20,9 +20,10 @@ const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice multiline di
  * @param {number} given The index of the chosen answer in the lesson; -1 if unanswered.
  * @param {number[]} order The indices of the choices, in display order.
  * @param {(choice: number) => void} answer
+ * @param {boolean} [isRevealed] Whether to show the correct choice even if the question is unanswered.
  * @returns {HTMLElement}
  */
-export function createQuestion(question, heading, given, order, answer) {
+export function createQuestion(question, heading, given, order, answer, isRevealed = false) {
   /** @param {number} index */
   function openChoice(index) {
     const choice = question.choices[index];
@@ -64,7 +65,7 @@ export function createQuestion(question, heading, given, order, answer) {
       heading && html('strong', { text: t('lesson.heading', { heading }) }),
       question.question,
     ]),
-    given < 0
+    given < 0 && !isRevealed
       ? html('div', { class: 'choices', role: 'group', 'aria-label': question.question }, order.map(openChoice))
       : html('ul', { class: 'choices', 'aria-label': question.question }, order.map(answeredChoice)),
   ]);
