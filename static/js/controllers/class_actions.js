@@ -332,6 +332,9 @@ export function withClassActions(context, handlers) {
       updateClassroom({ question: { ...made, id: LOCAL_QUESTION, open: true } });
       return;
     }
+    // The position goes first, or another presenter could close the question as one from another step.
+    throttled = false;
+    broadcastPosition();
     opening = step;
     room.ask('ask', { question: made }).catch((error) => {
       opening = null;
@@ -602,9 +605,8 @@ export function withClassActions(context, handlers) {
         dismissStaleQuestion(model);
         if (store.role() !== 'presenter') return;
         closeStaleQuestion(model);
-        // The position goes first, or the previous leader would close the question as one from another step.
-        broadcastPosition();
         askAtStep(model);
+        broadcastPosition();
       },
     },
     /**

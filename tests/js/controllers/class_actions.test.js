@@ -215,6 +215,16 @@ test('the projector leaves a question open if the remote asks it while taking th
   assert.equal(projector.uiState.classroom.dismissed, 0);
 });
 
+test("a step's question does not overtake its throttled position", () => {
+  const { classroom, asked, lessonPlayer, store, model } = page('lesson', 'presenter', { class: CLASS });
+  const index = store.lesson().steps.findIndex(({ predict }) => predict);
+  classroom.part.update(model());
+  lessonPlayer.go(index);
+  classroom.part.update(model());
+  const sent = asked.map(([name, { place, question }]) => `${name} ${(place ?? question).step}`);
+  assert.deepEqual(sent, ['show 0', `show ${index}`, `ask ${index}`]);
+});
+
 for (const order of [
   ['projector', 'remote'],
   ['remote', 'projector'],
