@@ -5,7 +5,7 @@
 
 import { language } from '../lib/i18n.js';
 import { isWithheld } from '../lib/choice_verdict.js';
-import { revealedStep } from '../store/classroom.js';
+import { revealedStep } from '../lib/class_activity.js';
 
 /** @typedef {{events: import('../types.js').WireEvent[], now: number}} Outcome */
 

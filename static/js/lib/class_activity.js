@@ -15,5 +15,12 @@ export function classActivity({ joining, question, dismissed, challenge, acts },
   return acts.length > 0 ? 'act' : 'watch';
 }
 
+/**
+ * Returns the teacher's current step if its answer is shown to the class, or else null.
+ * @param {Classroom} classroom
+ */
+export const revealedStep = ({ taught, following, teacherPosition: position }) =>
+  taught && following && position?.revealed ? (position.step ?? null) : null;
+
 /** The number that stands for the author's solution to the class's challenge. */
 export const AUTHORS_SOLUTION = 0;

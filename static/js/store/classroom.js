@@ -143,13 +143,6 @@ export const emptyClassroom = () => ({
  */
 export const hasClass = (classroom, role) => role === 'viewer' || classroom.taught || classroom.from !== null;
 
-/**
- * Returns the teacher's current step if its answer is shown to the class, or else null.
- * @param {Classroom} classroom
- */
-export const revealedStep = ({ taught, following, teacherPosition: position }) =>
-  taught && following && position?.revealed ? (position.step ?? null) : null;
-
 /** @typedef {import('../types.js').ClassScreen} ClassScreen */
 
 /**

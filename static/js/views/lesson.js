@@ -5,12 +5,12 @@
 
 import { choiceOrder } from '../lib/choice_order.js';
 import { isWithheld } from '../lib/choice_verdict.js';
+import { revealedStep } from '../lib/class_activity.js';
 import { attr, hide, html, text, toggle } from '../lib/dom.js';
 import { fitLessonText } from '../lib/fit_text.js';
 import { t } from '../lib/i18n.js';
 import { isPresenting } from '../lib/presenting.js';
 import { shownStep } from '../lib/shown_step.js';
-import { revealedStep } from '../store/classroom.js';
 import { lacksElectionQuorum } from './parts/election_quorum.js';
 import { createLessonButtons } from './parts/lesson_buttons.js';
 import { createGoal, createInvitation } from './parts/lesson_ends.js';
