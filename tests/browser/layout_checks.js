@@ -225,7 +225,8 @@ window.layoutChecks = (() => {
     return isOnTop ? [x, y, width, height].map(Math.round) : null;
   }
 
-  const nextFrame = () => new Promise(requestAnimationFrame);
+  /** Waits for the end of the next frame. Resize observers redraw the stage after its animation frame callbacks. */
+  const nextFrame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 
   /** Waits until the current model is drawn, and skips to the end of all transitions. */
   async function settle() {

@@ -116,3 +116,14 @@ def test_walk_detects_each_kind_of_fault(open_room: Open) -> None:
         if not any(re.search(pattern, fault) for fault in faults):
             missed.append(css)
     assert missed == []
+
+
+def test_walk_waits_for_a_late_step_that_resizes_the_stage(open_room: Open) -> None:
+    room = open_room("/lesson/lying-node", viewport=PHONE)
+    room.page.evaluate(
+        """() => {
+          const { dispatch } = raftviz;
+          raftviz.dispatch = (action) => requestAnimationFrame(() => dispatch(action));
+        }"""
+    )
+    assert walk(room, (0, 1)) == []  # The second step's question takes space from the stage.
