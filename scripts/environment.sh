@@ -12,7 +12,7 @@ cd "$(dirname "$0")/.."
 lists_of() {
     case "$1" in
         run) echo "requirements/run.txt" ;;
-        test) echo "$(lists_of run) requirements/servers.txt requirements.txt" ;;
+        test) echo "$(lists_of run) requirements-servers.txt requirements.txt" ;;
         dev) echo "$(lists_of test) requirements/dev.txt" ;;
     esac
 }
@@ -37,7 +37,7 @@ if [ -f "$stamp" ] && grep -qxF "$1 $(checksum "$1")" "$stamp" && fits "$(bin)/p
 
 if ! fits "$(bin)/python"; then
     found=""
-    for candidate in ${PYTHON:-python3 python3.14 python3.13 python3.12 python3.11 python}; do
+    for candidate in ${PYTHON:-python3 python3.15 python3.14 python3.13 python3.12 python3.11 python}; do
         if fits "$candidate"; then found=$candidate; break; fi
     done
     if [ -z "$found" ]; then

@@ -27,7 +27,6 @@ from raftviz.server.manager.stalls import StallProbe
 from raftviz.server.patches import (
     SharedFrames,
     WirePacket,
-    guard_closed_sessions,
     guard_packets,
     guard_websockets,
     has_client_left,
@@ -106,7 +105,6 @@ def create_app(
     guard_websockets(socketio.server, limits)
     guard_packets(socketio.server)
     queue_packets(socketio.server, limits)
-    guard_closed_sessions(socketio.server)
     scheduler = app.scheduler = Scheduler(
         limits,
         time.perf_counter,

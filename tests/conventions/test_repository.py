@@ -71,6 +71,25 @@ def test_installed_versions_match_the_requirements() -> None:
     assert_no_violations([f"{name} is not {pin}" for name, pin in wanted if version(name) != pin])
 
 
+def pins_of(path: Path) -> set[str]:
+    """Return the pins of a list, which may include only lists in its own folder."""
+    pins = set()
+    for line in map(str.strip, path.read_text("utf-8").splitlines()):
+        if line.startswith("-r "):
+            assert "/" not in line, f"{path.name} includes a list in another folder"
+            pins |= pins_of(path.with_name(line.removeprefix("-r ")))
+        elif line and not line.startswith("#"):
+            pins.add(line)
+    return pins
+
+
+def test_every_released_dockerfile_installs_the_same_pins() -> None:
+    """Up to 0.4.0, an image copies only `requirements*.txt`. Later ones copy only the folder."""
+    top_level = pins_of(ROOT / "requirements-servers.txt")
+    assert top_level == pins_of(ROOT / "requirements/servers.txt")
+    assert top_level < pins_of(ROOT / "requirements.txt")
+
+
 def test_project_dependencies_allow_the_pinned_versions() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     wanted = [Requirement(line) for line in project["dependencies"]]
@@ -91,6 +110,10 @@ def test_project_dependencies_exclude_versions_that_fail() -> None:
     allowed = {each.name: each.specifier for each in map(Requirement, project["dependencies"])}
     assert "4.11.2" not in allowed["python-engineio"], "every socket fails in the origin check"
     assert "0.36.1" not in allowed["eventlet"], "it does not start on Python 3.13"
+    for patched in ("eventlet", "python-engineio", "python-socketio"):
+        major, minor = map(int, version(patched).split(".")[:2])
+        untested = [f"{major}.{minor - 1}.99", f"{major}.{minor + 1}.0"]
+        assert not list(allowed[patched].filter(untested)), patched
 
 
 def test_npm_packages_are_pinned_and_name_no_registry() -> None:

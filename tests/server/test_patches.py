@@ -18,7 +18,7 @@ SOURCE_DIGESTS: dict[str, dict[str, str]] = {
     "packets.WirePacket": {
         "socketio.packet:Packet.__init__": "156b2e4ab52d",
         "socketio.packet:Packet.encode": "36e1c163ae5e",
-        "socketio.packet:Packet.decode": "81a70463f017",
+        "socketio.packet:Packet.decode": "7b9684311064",
     },
     "packets.guard_packets": {
         "socketio.server:Server._handle_eio_message": "b9a79d2e0431",
@@ -46,10 +46,6 @@ SOURCE_DIGESTS: dict[str, dict[str, str]] = {
     "connections.send_bytes": {
         "engineio.server:Server.send_packet": "877479033668",
         "engineio.packet:Packet.encode": "8b983fb069cb",
-    },
-    "connections.guard_closed_sessions": {
-        "engineio.server:Server.handle_request": "f2ee31fb35a8",
-        "engineio.base_server:BaseServer._get_socket": "17b86295c850",
     },
     "connections.call_after_response": {
         "eventlet.wsgi:HttpProtocol.handle_one_response": "bf7d79c2e412",

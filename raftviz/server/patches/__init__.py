@@ -1,9 +1,8 @@
 """Patches to the internals of eventlet, python-engineio and python-socketio.
 
 These libraries trust network input more than a public server can. Each patch explains why it is
-needed. The patches were written against the versions in `requirements/run.txt`: eventlet 0.41.3,
-python-engineio 4.15.1 and python-socketio 5.18.1. `tests/server/test_patches.py` lists the patches
-to review when library code changes.
+needed. `pyproject.toml` allows only the minor versions that the patches were tested with, and
+`tests/server/test_patches.py` lists the patches to review when library code changes.
 
 eventlet's own monkey patching is in the top-level `app.py`, because it must precede all other
 imports. `core/startup.py` also hides packages from python-socketio, and
@@ -14,7 +13,6 @@ from raftviz.server.patches.connections import (
     call_after_response,
     connection_of,
     end_connection,
-    guard_closed_sessions,
     has_client_left,
     send_bytes,
     unread_packets,
@@ -31,7 +29,6 @@ __all__ = [
     "call_after_response",
     "connection_of",
     "end_connection",
-    "guard_closed_sessions",
     "guard_packets",
     "guard_websockets",
     "has_client_left",

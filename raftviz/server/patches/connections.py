@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import socket
 from collections.abc import Callable, Iterable, Mapping
-from urllib.parse import parse_qs
-from wsgiref.types import StartResponse, WSGIEnvironment
+from wsgiref.types import WSGIEnvironment
 
 from engineio.packet import MESSAGE, Packet
 from socketio import Server
@@ -41,23 +40,6 @@ def send_bytes(server: Server, connections: Iterable[str], data: bytes) -> None:
             # Never share a binary packet. It caches its first encoding, but a WebSocket needs raw
             # bytes and long polling needs base64.
             server.eio.send_packet(connection, Packet(MESSAGE, data))
-
-
-def guard_closed_sessions(server: Server) -> None:
-    """Respond with 400 to a request for a closed session, as for an unknown one.
-
-    Engine.IO removes closed sessions lazily and raises `KeyError` on a POST to one it still holds.
-    """
-    engine = server.eio
-    handle = engine.handle_request
-
-    def handle_request(environ: WSGIEnvironment, start_response: StartResponse) -> object:
-        for sid in parse_qs(environ.get("QUERY_STRING", "")).get("sid", ()):
-            if sid in engine.sockets and engine.sockets[sid].closed:
-                del engine.sockets[sid]
-        return handle(environ, start_response)
-
-    engine.handle_request = handle_request
 
 
 def end_connection(server: Server, connection: str) -> None:
