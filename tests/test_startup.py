@@ -54,6 +54,11 @@ def test_an_unknown_name_is_an_attribute_error(name: str) -> None:
         raftviz.__getattr__(name)
 
 
+def test_startup_module_is_safe_to_import_before_eventlet_patches() -> None:
+    loaded = modules_after("import raftviz.server.core.startup")
+    assert loaded & {"socket", "ssl", "select", "selectors", "subprocess", "queue", *HEAVY} == set()
+
+
 def test_the_cli_still_lists_its_formats() -> None:
     assert (run.FORMAT_NAMES, tuple(replay.FORMATS)) == (cli.FORMATS, cli.REPLAY_FORMATS)
 

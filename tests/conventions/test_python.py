@@ -91,19 +91,11 @@ def test_private_names_of_other_modules_are_used_only_in_patches() -> None:
 
 
 def test_app_monkey_patches_before_other_imports() -> None:
-    """Only eventlet and modules that Python has already loaded may be imported first."""
+    """Only eventlet and `startup`, which `tests/test_startup.py` checks, may be imported first."""
     lines = [ast.unparse(node) for node in tree_of(ROOT / "app.py").body]
     patched = next(n for n, line in enumerate(lines) if line.startswith("eventlet.monkey_patch("))
     before = [line for line in lines[:patched] if line.startswith(("import", "from"))]
-    harmless = (
-        "import gc",
-        "import logging",  # eventlet imports it too, and replaces its locks.
-        "import os",
-        "import sys",
-        "import warnings",
-        "import eventlet",
-        "from __future__ import annotations",
-    )
+    harmless = ("from raftviz.server.core import startup", "import eventlet")
     assert_no_violations(
         [f"app.py: {line} precedes monkey_patch()" for line in before if line not in harmless]
     )

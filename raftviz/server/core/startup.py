@@ -1,18 +1,50 @@
-"""Shortcuts for importing the server, which is most of its startup time."""
+"""Workarounds and shortcuts for starting the server.
+
+`app.py` imports this module before eventlet patches the standard library, so it must not import
+anything that uses sockets or threads. `logging` is safe: eventlet replaces its locks.
+"""
 
 from __future__ import annotations
 
 import gc
 import importlib
+import logging
+import os
 import sys
+import warnings
 from collections.abc import Iterator
 from contextlib import contextmanager
+from typing import Any
+
+from raftviz.server.core.grouped_select import GroupedSelect
 
 UNUSED_BY_SOCKETIO = ("aiohttp", "redis", "requests", "websocket")
 """Packages that python-socketio imports if they are installed, for its client and its Redis manager.
 
 raftviz uses neither, and imports redis itself if it is configured.
 """
+
+
+def prepare_for_eventlet() -> None:
+    """Make importing eventlet fast and quiet."""
+    # Skip eventlet's DNS resolver: this saves 0.2 s at startup. Redis's name is resolved in `tpool`.
+    os.environ.setdefault("EVENTLET_NO_GREENDNS", "yes")
+
+    # Users cannot act on eventlet's deprecation warning. See "Why eventlet" in ARCHITECTURE.md.
+    warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")
+
+    # In Python 3.14, `threading` keeps one lock where eventlet cannot replace it, and eventlet logs
+    # an error. That lock is harmless, because no task yields while holding it.
+    if handler := logging.lastResort:
+        handler.addFilter(lambda record: not str(record.msg).startswith("1 RLock(s) were"))
+
+    gc.disable()  # Imports leave little garbage. `fast_imports` enables it again.
+
+
+def lift_windows_socket_limit(hub: Any) -> None:
+    """Let eventlet's `selects` hub wait on more than 512 sockets on Windows."""
+    if sys.platform == "win32":
+        hub.select = GroupedSelect(hub.select.select)
 
 
 @contextmanager
