@@ -13,7 +13,9 @@ from typing import TYPE_CHECKING
 
 import pytest
 from find_browser import CHROME, FIREFOX, FLAGS, Kind, NoBrowserError, find_browser
-from hypothesis import settings
+from hypothesis import given, settings, strategies
+
+from tests.cleanup import OPENED
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser
@@ -79,7 +81,22 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 
 @pytest.fixture(scope="module", autouse=True)
-def _freeze_heap() -> None:
+def _close_resources() -> Iterator[None]:
+    with OPENED:
+        yield
+
+
+@pytest.fixture(scope="session")
+def _start_hypothesis() -> None:
+    """Let Hypothesis register its random generator before the heap is frozen.
+
+    It looks for the generator's owner with `gc.get_referrers`, which skips frozen objects.
+    """
+    given(strategies.none())(lambda _: None)()
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _freeze_heap(_start_hypothesis: None) -> None:
     """Exempt the objects cached by earlier modules from later garbage collections."""
     gc.collect()
     gc.freeze()

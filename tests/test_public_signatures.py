@@ -2,6 +2,7 @@
 
 `fixtures/api/public.txt` lists them as released. Add lines to it; never change or remove one.
 A `__dataclass_fields__` line marks a class that works with `dataclasses.replace` and `asdict`.
+An enum is listed by its members, because its signature is Python's and differs between versions.
 """
 
 import inspect
@@ -46,6 +47,11 @@ def incompatibility(line):
 def test_released_names_and_arguments_still_work():
     problems = {line: incompatibility(line) for line in RELEASED.splitlines()}
     assert {line: problem for line, problem in problems.items() if problem} == {}
+
+
+def test_expectations_keep_their_values():
+    for value in ("always", "sometimes", "eventually"):
+        assert checks.Expectation(value=value) is checks.Expectation[value.upper()]
 
 
 def test_new_arguments_are_keyword_only():

@@ -44,6 +44,7 @@ from raftviz.server.wire.requests import (
     Unassign,
     Unpair,
 )
+from tests.cleanup import close_later
 
 MEGABYTES = 1_000_000
 
@@ -62,7 +63,9 @@ class StoredRooms:
         self.max_bytes = max_bytes
         self.date = 1_700_000_000.0
         self.disk = RoomStore(
-            Database(folder / "rooms.sqlite3", max_bytes), self.limits, lambda: self.date
+            close_later(Database(folder / "rooms.sqlite3", max_bytes)),
+            self.limits,
+            lambda: self.date,
         )
         self.rooms = RoomRegistry(self.limits, lambda: 0.0, self.disk)
         self.now = 100.0

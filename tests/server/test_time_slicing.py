@@ -19,6 +19,7 @@ from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
 from raftviz.server.wire.requests import MESSAGE_KINDS
 from tests.challenges import samples
+from tests.cleanup import close_later
 from tests.server.metered import CALLS_PER_SLICE, MeteredClient, MeteredServer
 
 MOST_CALLS = 10 * CALLS_PER_SLICE
@@ -229,7 +230,7 @@ BODIES = {
 def metered(tmp_path: Any) -> Iterator[MeteredServer]:
     lesson = tmp_path / "long.yaml"
     lesson.write_text(LESSON)
-    disk = RoomStore(Database(tmp_path / "rooms.db", 10**9), LIMITS)
+    disk = RoomStore(close_later(Database(tmp_path / "rooms.db", 10**9)), LIMITS)
     readers = [ip_network("127.0.0.1")]
     server = MeteredServer(
         limits=LIMITS, lesson_files=[str(lesson)], disk=disk, metrics_readers=readers

@@ -22,6 +22,7 @@ from raftviz.server.patches.websockets import disconnecting_on_error
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
 from raftviz.utils.yielding import pacer
+from tests.cleanup import close_later
 from tests.server.core.test_jobs import long_session
 from tests.server.metered import CALLS_PER_SLICE, MeteredClient, MeteredServer, WorkMeter
 
@@ -81,7 +82,7 @@ def test_digest_yields_and_hashes_the_canonical_json() -> None:
 @pytest.fixture
 def metered(tmp_path: Path) -> Iterator[MeteredServer]:
     limits = Limits(queued_messages=2)
-    disk = RoomStore(Database(tmp_path / "rooms.db", 10**9), limits)
+    disk = RoomStore(close_later(Database(tmp_path / "rooms.db", 10**9)), limits)
     server = MeteredServer(limits=limits, disk=disk)
     with server.meter.counting():
         yield server

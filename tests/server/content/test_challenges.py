@@ -14,6 +14,7 @@ from raftviz.server.content.reload import LessonFiles
 from raftviz.server.core.limits import Limits
 from raftviz.server.storage import Database, RoomStore
 from tests.challenges.samples import LEADERS, LEADERS_SOLUTION, LEADERS_ZH, VOTES
+from tests.cleanup import close_later
 from tests.server.metered import MeteredClient, MeteredServer
 
 TEACHER = {"Authorization": "Bearer secret"}
@@ -24,7 +25,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[MeteredServer]:
     folder = tmp_path_factory.mktemp("served")
     (folder / "leaders.yaml").write_text(LEADERS, "utf-8")
     (folder / "leaders.zh.yaml").write_text(LEADERS_ZH, "utf-8")
-    disk = RoomStore(Database(folder / "rooms.db", 10**9), Limits())
+    disk = RoomStore(close_later(Database(folder / "rooms.db", 10**9)), Limits())
     running = MeteredServer(
         lesson_files=[str(folder / "leaders.yaml")], disk=disk, teacher_key="secret"
     )

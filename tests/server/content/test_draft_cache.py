@@ -18,6 +18,7 @@ from raftviz.server.core.rate_limit import Visitor
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
 from tests.challenges.samples import LEADERS
+from tests.cleanup import close_later
 from tests.server.metered import MeteredClient, MeteredServer
 
 
@@ -46,7 +47,9 @@ def runs(monkeypatch: pytest.MonkeyPatch) -> list[str]:
 
 @pytest.fixture
 def metered(tmp_path: Any) -> Iterator[MeteredServer]:
-    server = MeteredServer(disk=RoomStore(Database(tmp_path / "rooms.db", 10**9), Limits()))
+    server = MeteredServer(
+        disk=RoomStore(close_later(Database(tmp_path / "rooms.db", 10**9)), Limits())
+    )
     with server.meter.counting():
         yield server
     server.close()

@@ -14,6 +14,7 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
 from raftviz.utils.yielding import yield_point
+from tests.cleanup import close_later
 from tests.server.metered import CALLS_PER_SLICE, MeteredClient, MeteredServer
 
 STUDENTS = 60
@@ -25,7 +26,7 @@ SANDBOX = {"protocol": 1, "sandbox": {"nodes": 5, "seed": 1}}
 
 @pytest.fixture
 def metered() -> Iterator[MeteredServer]:
-    server = MeteredServer(disk=RoomStore(Database(":memory:", 10**9), Limits()))
+    server = MeteredServer(disk=RoomStore(close_later(Database(":memory:", 10**9)), Limits()))
     with server.meter.counting():
         yield server
     server.close()

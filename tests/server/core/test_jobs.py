@@ -21,6 +21,7 @@ from raftviz.server.patches import inbox
 from raftviz.server.storage import sqlite_rooms
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
+from tests.cleanup import close_later
 from tests.server.metered import MeteredClient, MeteredServer
 
 LIMITS = Limits(long_job_seconds=0.0, long_jobs_per_browser=1, long_jobs_per_address=2)
@@ -43,7 +44,7 @@ def long_session(seconds: int = 3_600) -> dict[str, Any]:
 @pytest.fixture
 def metered(monkeypatch: pytest.MonkeyPatch, tmp_path: Any) -> Iterator[MeteredServer]:
     monkeypatch.setattr(jobs, "REPORT_SECONDS", 0.02)
-    disk = RoomStore(Database(tmp_path / "rooms.db", 10**9), LIMITS)
+    disk = RoomStore(close_later(Database(tmp_path / "rooms.db", 10**9)), LIMITS)
     server = MeteredServer(limits=LIMITS, disk=disk)
     with server.meter.counting():
         yield server

@@ -19,6 +19,7 @@ from raftviz.server.manager.readiness import Readiness
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.routes import errors, health
 from raftviz.server.storage import Database, RoomStore
+from tests.cleanup import close_later
 from tests.server.process import DEADLINE, Client, RawSocket, Server
 
 USER_INPUT = "zanzibar"
@@ -55,7 +56,7 @@ def test_readiness_reflects_startup_shutdown_and_storage(
     happens: Callable[[Readiness, RoomStore], object], disk: bool, why: str | None, tmp_path: Path
 ) -> None:
     limits = Limits()
-    store = RoomStore(Database(tmp_path / "rooms.sqlite3", 10**7), limits)
+    store = RoomStore(close_later(Database(tmp_path / "rooms.sqlite3", 10**7)), limits)
     rooms = RoomRegistry(limits, lambda: 0.0, store if disk else None)
     readiness = Readiness(rooms)
     readiness.requires_storage = True

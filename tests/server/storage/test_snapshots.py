@@ -40,6 +40,7 @@ from raftviz.server.wire.requests import Compare, Do, Drop, Fork, HistoryPoint, 
 from raftviz.server.wire.serialize import Json
 from raftviz.simulation import CORRECTED, snapshot
 from tests.campaigns import campaign
+from tests.cleanup import close_later
 from tests.explanations.scenarios import PROTOCOLS
 from tests.server.metered import CALLS_PER_SLICE, MeteredClient, MeteredServer
 from tests.server.redis_helpers import RedisServer
@@ -476,7 +477,9 @@ def test_server_writes_and_reads_snapshots_in_slices(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(snapshots, "INTERVAL_EVENTS", 4_000)
-    server = MeteredServer(disk=RoomStore(Database(tmp_path / "rooms.db", 10**9), Limits()))
+    server = MeteredServer(
+        disk=RoomStore(close_later(Database(tmp_path / "rooms.db", 10**9)), Limits())
+    )
     try:
         client = MeteredClient(server)
         opened = client.request("open", {"protocol": 1, "sandbox": {"nodes": 5}})

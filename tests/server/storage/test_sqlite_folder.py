@@ -12,6 +12,7 @@ from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.room import Room
 from raftviz.server.storage.sqlite_folder import _ROOM_ROWS, FolderRoomStore
 from raftviz.server.wire.requests import Ask, Do, Fork, HistoryPoint, Reply, Teach
+from tests.cleanup import close_later
 from tests.server.storage.test_sqlite_rooms import sandbox
 from tests.server.storage_helpers import StoredRooms, observable_state
 
@@ -22,6 +23,7 @@ def start(folder: Path, port: int) -> StoredRooms:
     stored = StoredRooms(folder, LessonLibrary([]))
     stored.disk.close()
     stored.disk = FolderRoomStore(folder, port, stored.max_bytes, stored.limits)
+    close_later(stored.disk.database)
     stored.rooms = RoomRegistry(stored.limits, lambda: 0.0, stored.disk)
     return stored
 

@@ -23,6 +23,7 @@ from raftviz.server.storage.sqlite import SCHEMA_VERSION
 from raftviz.server.wire.requests import Assign, Do, Fork, HistoryPoint
 from raftviz.server.wire.serialize import encode_event
 from tests.campaigns import campaign
+from tests.cleanup import close_later
 from tests.conventions.files import ROOT
 from tests.errors import is_error
 from tests.server.storage_helpers import (
@@ -215,7 +216,7 @@ def test_database_cannot_be_opened_twice(stored: StoredRooms) -> None:
 def test_corrupt_database_is_renamed_not_overwritten(tmp_path: Path) -> None:
     path = tmp_path / "rooms.sqlite3"
     path.write_bytes(b"this was never a database" * 500)
-    database = Database(path, MEGABYTES)
+    database = close_later(Database(path, MEGABYTES))
     assert database.read("SELECT count(*) FROM rooms") == [(0,)]
     assert (tmp_path / "rooms.sqlite3.damaged-1").read_bytes().startswith(b"this was never")
 
