@@ -1,6 +1,6 @@
 # `make run` starts raftviz, `make test` tests it, and `make help` lists all targets.
 .DEFAULT_GOAL := help
-.PHONY: help setup run quick test test-rest test-slow test-all proof test-tools firefox go check format build site bench vendor clean
+.PHONY: help setup run quick test test-newest test-rest test-slow test-all proof test-tools firefox go check format build site bench vendor clean
 
 HOST ?= $(or $(RAFTVIZ_HOST),127.0.0.1)
 PORT ?= $(or $(RAFTVIZ_PORT),5000)
@@ -45,6 +45,9 @@ test: ## Run the default Python and JavaScript suites (ARGS="-k name" for pytest
 	@scripts/node_modules.sh
 	@$(call run_tests,--quick)
 
+test-newest: ## Run the default Python suite on the newest supported Python
+	@scripts/test_newest.sh
+
 test-rest: test-tools firefox go ## Run the tests that `make test` leaves out
 	@$(call run_tests,--rest,--rest)
 
@@ -76,7 +79,7 @@ firefox: test-tools
 go: setup
 	@$(BIN)/python scripts/find_go.py --install || true
 
-check: go ## Run the linters and type checkers, and verify that the built files are up to date
+check: go ## Run the linters, type checkers and convention tests, and verify that the built files are up to date
 	@scripts/check.sh
 
 format: ## Format the Python and JavaScript code
@@ -109,5 +112,5 @@ vendor: ## Regenerate the font subsets in static/vendor, then build
 	@$(MAKE) --no-print-directory build
 
 clean: ## Remove .venv, node_modules, caches and test output
-	rm -rf .venv node_modules build/proof .mypy_cache .pytest_cache .ruff_cache .hypothesis test-output
+	rm -rf .venv node_modules build/proof build/python3.* .mypy_cache .pytest_cache .ruff_cache .hypothesis test-output
 	find . -name __pycache__ -type d -prune -exec rm -rf {} +

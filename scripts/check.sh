@@ -1,6 +1,6 @@
 #!/bin/sh
-# Lint, type-check, and verify that static/dist and static/prerendered are current.
-# Every check runs even if another fails, and the failures are listed at the end. Python runs in parallel with JavaScript and Go.
+# Lint, type-check, test the conventions, and verify that static/dist and static/prerendered are current.
+# Every check runs even if another fails, and the failures are listed at the end. The checks run in two parallel groups.
 set -u
 cd "$(dirname "$0")/.."
 bin=.venv/bin
@@ -47,6 +47,7 @@ check_go() {
     run "tsc" node_modules/.bin/tsc --project tsconfig.json
     run "static/dist" node scripts/build.mjs --check
     check_go
+    run "conventions" "$bin/python" -m pytest -n 0 -q tests/conventions
     end
 ) &
 page=$!
