@@ -79,7 +79,7 @@ def require_known_protocol(protocol: str, where: str) -> str:
     if protocol not in PROTOCOLS:
         known = suggestion_params(protocol, PROTOCOLS)
         raise ClusterError(kind="protocol", where=where, name=format_user_value(protocol), **known)
-    return protocol
+    return str(protocol)
 
 
 def require_raft(protocol: str, where: str) -> None:

@@ -87,7 +87,7 @@ def timers(timers: str) -> str:
             where="timers",
             value=format_user_value(timers),
         )
-    return timers
+    return str(timers)
 
 
 def timing(timing: Mapping[str, Any]) -> dict[str, Any]:

@@ -38,13 +38,13 @@ class Loader(_KeepUntagged, yaml.SafeLoader):
         line_break: str = super().scan_line_break()  # type: ignore[no-untyped-call]
         return line_break
 
-    def compose_node(self, parent: yaml.Node | None, index: int) -> yaml.Node | None:
+    def compose_node(self, parent: yaml.Node | None, index: yaml.Node | int | None) -> yaml.Node:
         """Compose a node, allowing an anchor to be redefined and keeping the `!` tag of a string."""
         event = self.peek_event()  # type: ignore[no-untyped-call]
         if not isinstance(event, yaml.AliasEvent):
             self.anchors.pop(event.anchor, None)
         node = super().compose_node(parent, index)
-        if node and isinstance(event, yaml.ScalarEvent) and event.tag == "!":
+        if isinstance(event, yaml.ScalarEvent) and event.tag == "!":
             node.tag = "!"
         return node
 
