@@ -20,7 +20,9 @@ from raftviz.practice.banks.bank import (
     MAX_COUNT,
     Bank,
     draw_bank,
+    full_seed,
     random_seed,
+    version_of,
 )
 from raftviz.practice.banks.formats import DEFAULT_FORMAT, FORMATS, Format, Writer
 from raftviz.practice.catalog import FIRST_VERSION, KINDS, VERSION
@@ -44,8 +46,8 @@ def configure(command: argparse.ArgumentParser) -> None:
     )  # fmt: skip
     command.add_argument(
         "--generator", type=int_in_range(FIRST_VERSION, VERSION), default=None, metavar="N",
-        help=f"version of the question generator; {VERSION} is harder to guess (default: {VERSION}, "
-        f"or {FIRST_VERSION} with --seed)",
+        help=f"version of the question generator; {VERSION} is harder to guess (default: {VERSION}; "
+        f"with --seed, the first of its 16 digits, or {FIRST_VERSION} if it is shorter)",
     )  # fmt: skip
     command.add_argument(
         "--format", type=partial(match_name, known=FORMATS), choices=list(FORMATS), default=None,
@@ -64,9 +66,9 @@ def _quiz(arguments: argparse.Namespace) -> int:
     writers = _writers(FORMATS[name], output)
     for path in writers:
         files.check_overwrite(path, arguments.force)
-    seed = random_seed() if arguments.seed is None else arguments.seed
-    # A command from before there were versions has only a seed, and must keep its questions.
-    version = arguments.generator or (VERSION if arguments.seed is None else FIRST_VERSION)
+    seed = random_seed(VERSION) if arguments.seed is None else arguments.seed
+    version = arguments.generator or version_of(seed)
+    seed = full_seed(seed, version)
     status_lang = diagnostic_language(arguments)
     bank = _draw(arguments.kind or KINDS, arguments.count, seed, version, status_lang)
     files.write_all({path: write(bank, lang) for path, write in writers.items()}, arguments.force)

@@ -192,9 +192,16 @@ def test_question_bank_downloads_and_shows_its_seed(personal: Server, context: C
         page.keyboard.press("Enter")
     assert download.value.suggested_filename == "bank.xml"
     assert download.value.path().read_bytes().count(b'type="multichoice"') == 2
-    expect(page.locator("#bank-status")).to_contain_text("7301")
+    expect(page.locator("#bank-status")).to_contain_text("2000000000007301")
     expect(page.locator("#bank-problem")).to_be_empty()
     assert axe_violations(page, "#bank") == []
+
+    for version in "12":
+        page.locator("[name=seed]").fill(f"{version}000000000007301")
+        with page.expect_download() as again:
+            page.keyboard.press("Enter")
+        is_same = again.value.path().read_bytes() == download.value.path().read_bytes()
+        assert is_same == (version == "2")
 
 
 def test_unchecked_lessons_leave_the_plan_and_its_length(server: Server, context: Context) -> None:

@@ -47,6 +47,19 @@ def test_the_printed_arguments_make_the_bank_again(capsys: pytest.CaptureFixture
     assert {each["version"] for each in json.loads(first.out)} == {VERSION}
 
 
+@pytest.mark.parametrize(
+    "options",
+    ["", "--generator 1", "--seed 7", "--seed 7 --generator 2", f"--seed {10**15} --generator 2"],
+)
+def test_the_printed_seed_alone_makes_the_bank_again(
+    capsys: pytest.CaptureFixture[str], options: str
+) -> None:
+    assert quiz("--format", "json", *options.split()) == 0
+    first = capsys.readouterr()
+    assert quiz("--format", "json", "--seed", re.search(r"--seed (\d+)", first.err)[1]) == 0
+    assert capsys.readouterr() == first
+
+
 def test_a_seed_without_a_generator_keeps_its_first_questions() -> None:
     assert quiz("--kind", "rule-change", "--seed", "7301", "-o", "bank.json") == 0
     drawn = [(each["version"], each["seed"]) for each in json.loads(written()["bank.json"])]
@@ -70,6 +83,7 @@ def test_a_capped_count_is_reported(capsys: pytest.CaptureFixture[str]) -> None:
         ("--count", "0"),
         ("--count", str(MAX_COUNT + 1)),
         ("--seed", "x"),
+        ("--seed", str((VERSION + 1) * 10**15)),
         ("--kind", "raft"),
         ("--generator", "3"),
     ],

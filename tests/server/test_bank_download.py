@@ -46,6 +46,14 @@ def test_generator_selects_the_version(client: FlaskClient, generator: str, vers
     assert json.loads(client.get(url, headers=TEACHER).data)[0]["version"] == version
 
 
+@for_each("generator", [1, 2])
+def test_a_random_seed_carries_its_generator(client: FlaskClient, generator: int) -> None:
+    url = f"{URL}?kind=paxos-value&count=1&format=json"
+    first = client.get(f"{url}&generator={generator}", headers=TEACHER)
+    again = client.get(f"{url}&seed={first.headers[SEED_HEADER]}", headers=TEACHER)
+    assert again.data == first.data
+
+
 def test_students_cannot_download_a_bank(client: FlaskClient) -> None:
     assert client.get(f"{URL}?count=1").json["error"]["kind"] == "teacher.required"
 
@@ -57,6 +65,7 @@ def test_students_cannot_download_a_bank(client: FlaskClient) -> None:
         ("count", 0),
         ("count", "9" * 5000),
         ("seed", -1),
+        ("seed", "9" * 16),
         ("kind", "raft"),
         ("format", "pdf"),
         ("language", "fr"),

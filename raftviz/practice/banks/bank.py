@@ -12,14 +12,16 @@ from itertools import islice
 from raftviz.engine.core.rng import stream
 from raftviz.i18n.catalogs import DEFAULT_LANGUAGE
 from raftviz.practice.banks.content import full_text
-from raftviz.practice.catalog import FIRST_VERSION, KINDS, MAX_SEED, Kind
+from raftviz.practice.catalog import FIRST_VERSION, KINDS, MAX_SEED, VERSION, Kind
 from raftviz.practice.question import Question
 from raftviz.utils.yielding import yield_between
 
 DEFAULT_COUNT = 50
 MAX_COUNT = 1_000
 """The most questions of one kind in a bank."""
-MAX_BANK_SEED = 10**15 - 1
+_VERSION_PLACE = 10**15
+"""A full seed has 16 digits, the first of which is the generator version."""
+MAX_BANK_SEED = (VERSION + 1) * _VERSION_PLACE - 1
 
 _MAX_MISSES = 300
 """After this many seeds in a row without a new question, a kind is treated as exhausted."""
@@ -38,9 +40,19 @@ class Bank:
     groups: Mapping[Kind, Sequence[Question]]
 
 
-def random_seed() -> int:
-    """Return an unpredictable seed for a bank."""
-    return secrets.randbelow(MAX_SEED + 1)
+def random_seed(version: int) -> int:
+    """Return an unpredictable full seed for a bank."""
+    return full_seed(secrets.randbelow(_VERSION_PLACE), version)
+
+
+def full_seed(seed: int, version: int) -> int:
+    """Return the seed that repeats, by itself, the bank of `seed` in `version`."""
+    return version * _VERSION_PLACE + seed % _VERSION_PLACE
+
+
+def version_of(seed: int) -> int:
+    """Return a seed's generator version. Short seeds predate versions, and keep their banks."""
+    return seed // _VERSION_PLACE or FIRST_VERSION
 
 
 def draw_bank(
@@ -56,7 +68,7 @@ def draw_bank(
     # A course on Raft must not draw rule changes in Paxos. The first version's banks keep them.
     allows_paxos = _PAXOS_KIND in kinds or version == FIRST_VERSION
     for kind, questions in groups.items():
-        seeds = yield_between(_question_seeds(kind, seed))
+        seeds = yield_between(_question_seeds(kind, seed % _VERSION_PLACE))
         generated = (kind.generate(each, version) for each in seeds)
         if not allows_paxos:
             generated = (each for each in generated if not _is_about_paxos(each))

@@ -7,10 +7,15 @@ from collections.abc import Collection
 import flask
 
 from raftviz.i18n.practice_text import CATALOG
-from raftviz.practice.banks.bank import DEFAULT_COUNT, MAX_BANK_SEED, draw_bank, random_seed
+from raftviz.practice.banks.bank import (
+    DEFAULT_COUNT,
+    MAX_BANK_SEED,
+    draw_bank,
+    random_seed,
+    version_of,
+)
 from raftviz.practice.banks.formats import DEFAULT_FORMAT, FORMATS
-from raftviz.practice.catalog import FIRST_VERSION, KINDS, VERSIONS
-from raftviz.server.content.sandbox_query import parse_int
+from raftviz.practice.catalog import KINDS, VERSIONS
 from raftviz.server.core.errors import invalid_parameter
 from raftviz.server.http import locale
 from raftviz.server.http.teacher_key import require_teacher_access
@@ -51,12 +56,14 @@ def blueprint() -> flask.Blueprint:
         # Not `lang`, which would also change the language of the teacher's pages.
         lang = query.get("language") or locale.request_language()
         lang = _choice("language", lang, CATALOG.languages)
-        count = _count(query.get("count", "").strip() or str(DEFAULT_COUNT))
+        typed_count = query.get("count", "").strip() or str(DEFAULT_COUNT)
+        count = _integer("count", typed_count, 1, MAX_DOWNLOAD_COUNT)
         typed_seed = query.get("seed", "").strip()
-        seed = parse_int("seed", typed_seed) if typed_seed else random_seed()
-        # Without `generator`, a seed from the header must repeat its bank, as it always has.
-        generator = query.get("generator") or str(FIRST_VERSION)
+        seed = _integer("seed", typed_seed or "0", 0, MAX_BANK_SEED)
+        generator = query.get("generator") or str(version_of(seed))
         version = int(_choice("generator", generator, [str(each) for each in VERSIONS]))
+        if not typed_seed:
+            seed = random_seed(version)
         name, content = chosen.single_file(draw_bank(kinds, count, seed, version=version), lang)
         headers = {
             "Content-Disposition": f'attachment; filename="{name}"',
@@ -75,8 +82,8 @@ def _choice(name: str, value: str, known: Collection[str]) -> str:
     return chosen
 
 
-def _count(text: str) -> int:
-    is_number = text.isascii() and text.isdigit() and len(text) < 10
-    if not is_number or not 1 <= int(text) <= MAX_DOWNLOAD_COUNT:
-        raise invalid_parameter("count", text, "count", most=MAX_DOWNLOAD_COUNT)
+def _integer(name: str, text: str, least: int, most: int) -> int:
+    is_number = text.isascii() and text.isdigit() and len(text) < 20
+    if not is_number or not least <= int(text) <= most:
+        raise invalid_parameter(name, text, "count", least=least, most=most)
     return int(text)

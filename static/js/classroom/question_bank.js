@@ -6,6 +6,9 @@ import { fetchComputed } from '../lib/engine.js';
 import { describeError, messageOf } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
 
+/** The number of digits that follow the generator version in a full seed. See raftviz/practice/banks/bank.py. */
+const SEED_DIGITS = 15;
+
 /**
  * @param {URLSearchParams} query
  * @param {AbortSignal} signal
@@ -42,7 +45,8 @@ export function setUpQuestionBank() {
     try {
       const { file, name, seed } = await fetchBank(query, signal);
       download(file, name);
-      text(part('status'), t('bank.done', { name, seed, version: query.get('generator') ?? '' }));
+      const fullSeed = query.get('generator') + seed.padStart(SEED_DIGITS, '0').slice(-SEED_DIGITS);
+      text(part('status'), t('bank.done', { name, seed: fullSeed }));
     } catch (error) {
       text(part('status'), '');
       if (!signal.aborted) text(part('problem'), messageOf(error));
@@ -51,6 +55,10 @@ export function setUpQuestionBank() {
     pending = null;
   }
 
+  form.seed.addEventListener('input', () => {
+    const version = form.seed.value.trim().slice(0, -SEED_DIGITS);
+    if ([...form.generator.options].some(({ value }) => value === version)) form.generator.value = version;
+  });
   form.addEventListener('submit', (event) => {
     event.preventDefault();
     if (!pending) void make();
