@@ -39,6 +39,7 @@ def listen(host: str, wanted: int) -> socket.socket:
     The port is bound immediately: checking first and binding later would race with another server
     starting up. Raises Error if `host` is not an address of this machine or no port is free.
     """
+    kind = "ports.taken"
     for port in range(wanted, min(wanted + PORTS_TRIED, 65_536)):
         try:
             family, _, _, _, sockaddr = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)[0]
@@ -69,8 +70,10 @@ def listen(host: str, wanted: int) -> socket.socket:
                 ) from None
             if error.errno not in (errno.EADDRINUSE, errno.EACCES):
                 raise
+            if port == wanted and error.errno == errno.EACCES:
+                kind = "ports.denied"
     last = min(wanted + PORTS_TRIED, 65_536) - 1
-    raise Error(kind="ports.taken", where="RAFTVIZ_PORT", first=str(wanted), last=str(last))
+    raise Error(kind=kind, where="RAFTVIZ_PORT", first=str(wanted), last=str(last))
 
 
 WILDCARD_HOSTS = ("0.0.0.0", "::")

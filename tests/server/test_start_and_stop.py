@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 import os
 import signal
 import socket
@@ -13,6 +14,7 @@ import pytest
 
 from raftviz.errors import Error
 from raftviz.server import listener as listening
+from tests.errors import is_error
 from tests.server.process import DEADLINE, ROOT, RUN_APP, Client, Server
 
 pytestmark = pytest.mark.integration
@@ -133,7 +135,10 @@ def test_busy_port_is_reported_and_the_next_one_used() -> None:
         server = Server(port=port)
         server.stop()
         assert server.port > port
-        assert server.lines()[0] == f"raftviz: port {port} is in use; using {server.port} instead"
+        assert (
+            server.lines()[0]
+            == f"raftviz: port {port} is not available; using {server.port} instead"
+        )
         assert server.lines()[1].startswith("raftviz is running at ")
 
 
@@ -192,6 +197,15 @@ def test_listen_fails_when_all_ports_are_busy(monkeypatch: pytest.MonkeyPatch) -
         port = taken.getsockname()[1]
         with pytest.raises(Error, match=f"all ports from {port} to {port} are in use"):
             listening.listen("127.0.0.1", port)
+
+
+def test_denied_port_is_not_reported_as_busy(monkeypatch: pytest.MonkeyPatch) -> None:
+    def deny(_socket: socket.socket, _address: object) -> None:
+        raise OSError(errno.EACCES, "Permission denied")
+
+    monkeypatch.setattr(socket.socket, "bind", deny)  # Root may bind any port.
+    with pytest.raises(Error, check=is_error("ports.denied")):
+        listening.listen("127.0.0.1", 80)
 
 
 @pytest.mark.slow
