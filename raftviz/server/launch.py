@@ -117,7 +117,7 @@ def run(
         sys.exit(f"raftviz: {error.localize(system_language())}")
     socketio = app.extensions["socketio"]
     readiness = app.extensions["readiness"]
-    readiness.requires_storage = settings.data is not None
+    app.extensions["rooms"].storage_failed = disk is None and settings.data is not None
     socketio.start_background_task(
         shut_down_on_signal, socketio, app.extensions["rooms"], readiness
     )

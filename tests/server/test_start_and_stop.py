@@ -11,9 +11,11 @@ import sys
 from pathlib import Path
 
 import pytest
+import requests
 
 from raftviz.errors import Error
 from raftviz.server import listener as listening
+from raftviz.server.room.classroom import CODE_DIGITS
 from tests.errors import is_error
 from tests.server.process import DEADLINE, ROOT, RUN_APP, Client, Server
 
@@ -187,6 +189,30 @@ def test_invalid_setting_exits_with_one_error_line(
     assert ended.stdout == ""
     (line,) = ended.stderr.splitlines()
     assert all(word in line for word in expected_words)
+
+
+@pytest.mark.parametrize(("data", "status"), [("file", 503), ("folder", 404), ("none", 404)])
+def test_unknown_room_is_gone_unless_the_storage_failed_to_open(
+    tmp_path: Path, request: pytest.FixtureRequest, data: str, status: int
+) -> None:
+    def get(path: str) -> int:
+        return requests.get(server.url + path, timeout=DEADLINE).status_code
+
+    (tmp_path / "file").touch()
+    server = Server(port=0, RAFTVIZ_DATA=data if data == "none" else str(tmp_path / data))
+    request.addfinalizer(server.stop)
+    client = Client(server)
+    request.addfinalizer(client.close)
+    for path in ("/api/rooms/earlier.json", "/room/earlier", "/join?code=" + "1" * CODE_DIGITS):
+        assert get(path) == status, path
+    error = client.error("open", {"protocol": 1, "room": "earlier"})
+    assert error["code"] == "gone"
+    assert (error["kind"] == "room.unavailable") == (status == 503)
+
+    room = client.open(sandbox={"nodes": 3})["room"]
+    assert get(f"/api/rooms/{room}.json") == 200
+    notices = [payload["kind"] for name, payload in client.messages if name == "notice"]
+    assert ("room.unsaved" in notices) == (status == 503)
 
 
 def test_listen_fails_when_all_ports_are_busy(monkeypatch: pytest.MonkeyPatch) -> None:

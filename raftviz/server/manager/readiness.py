@@ -7,15 +7,11 @@ from raftviz.server.manager.registry import RoomRegistry
 
 
 class Readiness:
-    """The server's readiness state, initially not ready.
-
-    With `requires_storage`, the server is not ready without room storage.
-    """
+    """The server's readiness state, initially not ready."""
 
     def __init__(self, rooms: RoomRegistry) -> None:
         self._rooms = rooms
         self._reason: str | None = "ready.starting"
-        self.requires_storage = False
 
     def mark_started(self) -> None:
         """Mark the server as started."""
@@ -31,5 +27,5 @@ class Readiness:
             raise RequestError(ErrorCode.BUSY, kind=self._reason)
         if self._rooms.disk is not None:
             self._rooms.disk.check()
-        elif self.requires_storage:
+        elif self._rooms.storage_failed:
             raise RequestError(ErrorCode.BUSY, kind="ready.memory")

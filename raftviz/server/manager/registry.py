@@ -46,6 +46,8 @@ class RoomRegistry:
         self._limits = limits
         self._stopwatch = stopwatch
         self.disk = disk
+        self.storage_failed = False
+        """Whether the storage could not be opened, so that an unknown room may still exist."""
         self.server_quota = ServerQuota(limits.total_events)
         self._entries: dict[str, _Entry] = {}
         self._memberships: dict[str, tuple[str, ClientRole]] = {}
@@ -103,6 +105,7 @@ class RoomRegistry:
             key=key,
             persist=self._save,
         )
+        room.persisted = not self.storage_failed
         if self.disk:
             try:
                 room.persisted = self.disk.add(room)
@@ -177,14 +180,25 @@ class RoomRegistry:
         """Return an in-memory room by id. Raises RequestError ("gone") if there is none."""
         entry = self._entries.get(room_id)
         if entry is None:
+            # Not "busy": the page would wait for a restart instead of offering to continue its run.
+            self.check_storage(ErrorCode.GONE)
             raise room_gone_error()
         return entry.room
 
+    def check_storage(self, code: ErrorCode = ErrorCode.BUSY) -> None:
+        """Raise RequestError if the storage failed to open. A 404 makes browsers forget a class."""
+        if self.storage_failed:
+            raise RequestError(code, kind="room.unavailable")
+
     def session(self, room_id: str) -> SessionInfo | None:
-        """Return the session description of a room, loaded or not, or None if the room does not exist."""
+        """Return the session description of a room, loaded or not, or None if the room does not exist.
+
+        Raises RequestError if that cannot be determined.
+        """
         entry = self._entries.get(room_id)
         if entry is not None:
             return entry.room.session
+        self.check_storage()
         return self.disk.session(room_id) if self.disk else None
 
     @property

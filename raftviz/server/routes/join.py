@@ -35,6 +35,8 @@ def blueprint(rooms: RoomRegistry, limits: Limits) -> flask.Blueprint:
         room_id = rooms.by_code(code) if len(code) == CODE_DIGITS else None
         if room_id is None:
             failed_attempts.take(visitor(), time.monotonic())
+            if len(code) == CODE_DIGITS:
+                rooms.check_storage()
             raise _wrong_code_error(typed)
         return flask.redirect(flask.url_for("pages.watch", room_id=room_id), 303)
 

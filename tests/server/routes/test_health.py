@@ -59,7 +59,7 @@ def test_readiness_reflects_startup_shutdown_and_storage(
     store = RoomStore(close_later(Database(tmp_path / "rooms.sqlite3", 10**7)), limits)
     rooms = RoomRegistry(limits, lambda: 0.0, store if disk else None)
     readiness = Readiness(rooms)
-    readiness.requires_storage = True
+    rooms.storage_failed = not disk
     happens(readiness, store)
     answer = get_response("/readyz", rooms, readiness)
     body = answer.get_json()
