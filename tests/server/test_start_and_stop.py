@@ -215,6 +215,18 @@ def test_unknown_room_is_gone_unless_the_storage_failed_to_open(
     assert ("room.unsaved" in notices) == (status == 503)
 
 
+def test_classes_are_not_reported_gone_while_a_corrupt_file_awaits_recovery(
+    tmp_path: Path, request: pytest.FixtureRequest
+) -> None:
+    server = Server(port=0, RAFTVIZ_DATA=str(tmp_path))
+    request.addfinalizer(server.stop)
+    (database,) = tmp_path.glob("*.sqlite3")
+    url = f"{server.url}/api/rooms/earlier.json"
+    assert requests.get(url, timeout=DEADLINE).status_code == 404
+    database.with_name(f"{database.name}.damaged-1").touch()
+    assert requests.get(url, timeout=DEADLINE).status_code == 503
+
+
 def test_listen_fails_when_all_ports_are_busy(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(listening, "PORTS_TRIED", 1)
     with socket.socket() as taken:

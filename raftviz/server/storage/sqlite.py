@@ -5,6 +5,7 @@ One server holds an exclusive lock on it.
 
 from __future__ import annotations
 
+import glob
 import logging
 import os
 import sqlite3
@@ -254,6 +255,10 @@ class Database:
         for suffix in ("-wal", "-shm"):
             if os.path.exists(self.path + suffix):
                 os.replace(self.path + suffix, backup + suffix)
+
+    def has_damaged_copy(self) -> bool:
+        """Return whether a quarantined file is still waiting to be recovered or deleted."""
+        return bool(glob.glob(f"{glob.escape(self.path)}.damaged-*"))
 
     def _enable_shrinking(self) -> None:
         """Rebuild a file that was created without auto-vacuum. If that fails, the next start retries."""
