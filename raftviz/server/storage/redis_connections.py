@@ -72,6 +72,8 @@ class Connector:
             socket_keepalive=True,
             socket_keepalive_options=_KEEPALIVE,
             retry=Retry(NoBackoff(), 0),
+            # With RESP3, the default since redis-py 8, Redis could change our host and timeouts.
+            protocol=2,
         )
         return redis.Redis(connection_pool=pool)
 
