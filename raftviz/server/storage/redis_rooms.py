@@ -332,9 +332,10 @@ class RedisRoomStore(RoomStore):
         self.store.require_available()
 
     def close(self) -> None:
-        """End this process's lease, so that other processes can take over its rooms."""
+        """Close the store and end its lease, so that other processes can take over its rooms."""
         with suppress(RequestError):
             self.store.revoke_lease(self.store.process)
+        super().close()
 
     # Reading
 
