@@ -16,13 +16,11 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.registry import RoomRegistry
-from raftviz.server.storage.redis import RedisClient
-from raftviz.server.storage.redis_rooms import RedisRoomStore
 from raftviz.session import parsing, schema, validation
 from raftviz.utils.generators import finish
 from tests.errors import is_error
 from tests.lab_tests import nodes
-from tests.server.redis_helpers import RedisServer
+from tests.server.redis_helpers import RedisServer, open_store
 from tests.server.storage_helpers import StoredRooms, observable_state
 
 SAMPLES = Path(__file__).parents[1] / "fixtures" / "sessions" / "format-3"
@@ -195,7 +193,7 @@ def test_room_moves_to_another_process_through_redis(tmp_path: Path) -> None:
     served, redis = LessonLibrary([]), RedisServer(tmp_path)
     try:
         for path in (RECORDING, TRACE):
-            first, second = (RedisRoomStore(RedisClient(redis.url, 60), Limits()) for _ in range(2))
+            first, second = (open_store(redis.url) for _ in range(2))
             start = finish(start_saved(read(path), served, Limits(), 10**6))
             room = RoomRegistry(Limits(), lambda: 0.0, first).create(start, "a", 0.0)
             first.close()

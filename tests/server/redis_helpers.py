@@ -1,4 +1,4 @@
-"""A real Redis server for tests, and a client that reconnects like a page."""
+"""A real Redis server for tests, processes that use it, and a client that rejoins like a page."""
 
 from __future__ import annotations
 
@@ -8,10 +8,14 @@ import redis
 import requests
 from own_redis import LocalRedis
 
+from raftviz.server.core.limits import Limits
+from raftviz.server.storage.redis import RedisClient
+from raftviz.server.storage.redis_rooms import RedisRoomStore
+from tests.cleanup import OPENED, close_later
 from tests.server.process import DEADLINE, RUN_APP, Client, Server
 
-LEASE = 2.0
-"""Lease duration in seconds. A process that stalls for longer loses its rooms."""
+LEASE = 60.0
+"""Lease duration in seconds, which is long so that no lease expires unless a test wants it to."""
 
 FREQUENT_ECHOES = f"""
 from raftviz.server.storage import redis_subscription
@@ -19,6 +23,12 @@ redis_subscription.ECHO_SECONDS = 0.2
 {RUN_APP}
 """
 """Script for a server that notices a lost or restored subscription sooner."""
+
+CONTROLLED = f"""
+from tests.server.relay_control import RelayControl
+RelayControl().install()
+{RUN_APP}
+"""
 
 
 class RedisServer(LocalRedis):
@@ -53,6 +63,50 @@ class RedisServer(LocalRedis):
         return Server(port=port, RAFTVIZ_REDIS_URL=self.url, RAFTVIZ_LEASE=str(lease))
 
 
+def open_client(url: str, *options: Any) -> RedisClient:
+    """Return a client whose connections are closed when the test module ends."""
+    client = RedisClient(url, LEASE, *options)
+    OPENED.callback(client._redis.connection_pool.disconnect)
+    return client
+
+
+def open_store(url: str, *options: Any) -> RedisRoomStore:
+    """Return a room store that is cleaned up when the test module ends."""
+    store = RedisRoomStore(open_client(url, *options), Limits())
+    close_later(store.database)  # Closing the store would contact a Redis that is gone.
+    return store
+
+
+class ControlledServer(Server):
+    """A server that uses the Redis at `url`, with the methods of its `RelayControl`."""
+
+    def __init__(self, url: str, lease: float = LEASE) -> None:
+        super().__init__(port=0, script=CONTROLLED, RAFTVIZ_REDIS_URL=url, RAFTVIZ_LEASE=str(lease))
+
+    def hold_checks(self) -> None:
+        self._control("hold_checks")
+
+    def check(self) -> None:
+        self._control("check")
+
+    def flush(self) -> None:
+        self._control("flush")
+
+    def _control(self, name: str) -> None:
+        requests.post(f"{self.url}/control/{name}", timeout=DEADLINE).raise_for_status()
+
+
+def settle(*servers: ControlledServer) -> None:
+    """Make `servers` finish reacting to their start or to a past outage, in the given order."""
+    for server in servers:
+        server.flush()
+    for _ in range(2):  # The first check after a failed one only renews the lease.
+        for server in servers:
+            server.check()
+    for server in servers:
+        server.flush()
+
+
 def readiness(server: Server) -> str:
     """Return the kind of error that /readyz reports, or "" if the server is ready."""
     response = requests.get(f"{server.url}/readyz", timeout=DEADLINE)
@@ -77,20 +131,7 @@ class Page:
             self.client.close()
         self.client = Client(server)
         have = {"have": {"branch": self.branch, "seq": len(self.events)}} if self.events else {}
-        opening = {"protocol": 1, **self.open_params, **have}
-        for _ in range(5):  # A page also retries while the room's process is out of reach.
-            try:
-                self.response = self.client.request("open", opening)
-            except AssertionError:
-                if self.client.connected:
-                    raise
-                # A process that has just noticed an outage disconnects even a joining client.
-                self.client.close()
-                self.client = Client(server)
-                self.response = self.client.request("open", opening)
-            if self.response["ok"] or self.response["error"]["kind"] != "room.moved":
-                break
-        assert self.response["ok"], self.response
+        self.response = self.client.open(**self.open_params, **have)
         self.branch = self.response["branch"]
         self.collect_events()
         return self.response
@@ -109,7 +150,23 @@ class Page:
         client, wanted = self.client, len(self.client.received("frame")) + more
         client.wait_for(lambda: len(client.received("frame")) >= wanted, "frames")
 
+    def wait_for_disconnect(self) -> None:
+        """Wait until the server ends the current connection."""
+        client = self.client
+        assert client is not None
+        client.wait_for(lambda: not client.connected, "the disconnect")
+
     def close(self) -> None:
         """Close the current connection."""
         assert self.client is not None
         self.client.close()
+
+
+def assert_caught_up(teacher: Page, student: Page) -> list[dict[str, Any]]:
+    """Assert that the student receives all events of a paused room, and return those events."""
+    assert teacher.client and student.client
+    branch = {"branch": teacher.branch, "have": 0}
+    whole = teacher.client.request_ok("resync", branch)["events"]
+    student.client.wait_for(lambda: len(student.collect_events()) == len(whole), "the last event")
+    assert student.events == whole
+    return whole

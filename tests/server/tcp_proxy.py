@@ -5,7 +5,7 @@ from __future__ import annotations
 import socket
 import threading
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from tests.server.process import DEADLINE
 
@@ -16,12 +16,8 @@ class _Link:
 
     client: socket.socket
     server: socket.socket
-    target: int
     sent: bytes = b""
     silent: bool = False
-    unanswered: bool = False
-    """Whether any traffic was dropped."""
-    closed: threading.Event = field(default_factory=threading.Event)
 
 
 class TcpProxy:
@@ -33,6 +29,9 @@ class TcpProxy:
         """Close the next connection whose client sends these bytes, without delivering them."""
         self.refusing: bytes | None = None
         """Like `cut_at`, but for every such connection."""
+        self.silence_at: bytes | None = None
+        """Silence the next connection that carries these bytes either way, starting with them."""
+        self._silenced = threading.Event()
         self._links: list[_Link] = []
         self._listener = socket.create_server(("127.0.0.1", 0))
         self.port = self._listener.getsockname()[1]
@@ -49,18 +48,9 @@ class TcpProxy:
             if containing in link.sent:
                 _close(link.client, link.server)
 
-    def wait_until_abandoned(self) -> None:
-        """Wait until the client has given up each broken subscription and unanswered command.
-
-        A connection is broken if it is silent or leads to a former target. The client notices each
-        one separately, and it looks healthy in between.
-        """
-        for link in self._links:
-            if b"SUBSCRIBE" in link.sent and (link.silent or link.target != self.target):
-                assert link.closed.wait(DEADLINE), "a broken subscription is still open"
-        for link in self._links:
-            if link.unanswered:
-                assert link.closed.wait(DEADLINE), "a command is still waiting for its reply"
+    def wait_until_silenced(self) -> None:
+        """Wait until the bytes of `silence_at` have been dropped."""
+        assert self._silenced.wait(DEADLINE), f"nothing contained {self.silence_at!r}"
 
     def close(self) -> None:
         """Close the listener and all connections."""
@@ -72,8 +62,11 @@ class TcpProxy:
         with suppress(OSError):
             while True:
                 client, _ = self._listener.accept()
-                target = self.target
-                link = _Link(client, socket.create_connection(("127.0.0.1", target)), target)
+                try:
+                    link = _Link(client, socket.create_connection(("127.0.0.1", self.target)))
+                except OSError:
+                    client.close()
+                    continue
                 self._links.append(link)
                 for ends in ((client, link.server), (link.server, client)):
                     threading.Thread(target=self._copy, args=(link, *ends), daemon=True).start()
@@ -88,12 +81,11 @@ class TcpProxy:
                         break
                     if (refused := self.refusing) and refused in data:
                         break
+                if (marker := self.silence_at) and marker in data:
+                    self.silence_at, link.silent = None, True
+                    self._silenced.set()
                 if not link.silent:
                     sink.sendall(data)
-                else:
-                    link.unanswered = True
-        if source is link.client:
-            link.closed.set()
         if not link.silent:
             _close(source, sink)
 

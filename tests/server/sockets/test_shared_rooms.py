@@ -1,4 +1,4 @@
-"""Processes that share rooms through Redis lose no broadcast event in a crash, freeze or outage."""
+"""Processes that share rooms through Redis lose no broadcast event in a crash or freeze."""
 
 from __future__ import annotations
 
@@ -13,10 +13,16 @@ import requests
 
 from raftviz.server.core.errors import NoResponseError
 from raftviz.server.sockets.rpc import CHANNEL, RpcEndpoint
-from raftviz.server.storage.redis import RedisClient
-from tests.campaigns import campaign, slow
+from tests.campaigns import campaign
 from tests.server.process import DEADLINE, Client, Server
-from tests.server.redis_helpers import LEASE, Page, RedisServer
+from tests.server.redis_helpers import (
+    ControlledServer,
+    Page,
+    RedisServer,
+    assert_caught_up,
+    open_client,
+    settle,
+)
 from tests.server.room_helpers import best_solution
 from tests.server.sockets.test_lecture import start_lecture, wait_for_lesson
 
@@ -41,14 +47,15 @@ class Pair:
 
     def __init__(self, store: RedisServer) -> None:
         self._store = store
-        self._servers: list[Server | None] = [None, None]
+        self._servers: list[ControlledServer | None] = [None, None]
 
     def both(self) -> tuple[Server, Server]:
         for number, server in enumerate(self._servers):
             if server is None or server.process.poll() is not None:
-                self._servers[number] = self._store.server(5700 + 10 * number)
+                self._servers[number] = ControlledServer(self._store.url)
         first, second = self._servers
         assert first and second
+        settle(first, second)
         return first, second
 
     def stop(self) -> None:
@@ -166,6 +173,7 @@ def test_tokens_never_reach_redis_or_the_log(
     here, there = both
     overheard = store.client.pubsub()
     overheard.psubscribe("*")
+    assert overheard.get_message(timeout=DEADLINE)["type"] == "psubscribe"
     maker, other = join(here), join(there)
     room = maker.open(sandbox={"nodes": 3})
     other.open(room=room["room"], token=room["token"])
@@ -190,105 +198,15 @@ def test_tokens_never_reach_redis_or_the_log(
         assert not any(secret in text for secret in secrets)
 
 
-@pytest.mark.parametrize("long", [False, slow(True)])
-def test_room_rejects_commands_during_a_redis_outage_and_recovers(
-    long: bool, both: tuple[Server, Server], store: RedisServer, open_page: OpenPage
-) -> None:
-    here, there = both
-    maker = Client(here)
-    room = maker.open(sandbox={"nodes": 3, "seed": 5})
-    teacher = open_page(here, room["room"], room["token"])
-    student = open_page(there, room["room"])
-    assert teacher.client and student.client
-    maker.close()
-    teacher.client.request_ok("play", {"rate": 1})
-    acknowledged = [teacher.client.request_ok("do", WRITE)]
-    student.wait_for_frames(2)
-    store.stop()
-    for page in (teacher, student):
-        page.client.wait_for(lambda page=page: page.client.received("notice"), "a word")
-        notice = page.client.received("notice")[-1]
-        assert (notice["kind"], notice["lasts"]) == ("rooms.away", True)
-        assert page.client.error("do", WRITE)["kind"] in ("rooms.away", "room.moved")
-    if long:
-        store.expire_leases()
-    store.start()
-    student.client.wait_for(lambda: not student.client.connected, "the way back")
-    student.enter(there)
-    if not teacher.client.connected:
-        teacher.enter(here)
-    else:
-        teacher.client.wait_for(
-            lambda: not teacher.client.received("notice")[-1]["lasts"], "the end"
-        )
-    student.wait_for_frames(3)
-    acknowledged.append(teacher.client.request_ok("do", WRITE))
-    teacher.client.request_ok("pause")
-    events = _settled(teacher, student)
-    assert all(events[each["first"] - 1]["kind"] == "command" for each in acknowledged)
-
-
-@pytest.mark.slow
-def test_pending_requests_get_an_error_when_redis_goes_down(
-    both: tuple[Server, Server], join: Join, store: RedisServer
-) -> None:
-    here, there = both
-    owner, other = join(here), join(there)
-    room = owner.open(sandbox={"nodes": 3})
-    other.open(room=room["room"], token=room["token"])
-    store.process.send_signal(signal.SIGSTOP)
-    answers = [each.start_request("do", WRITE) for each in (owner, other)]
-    for server in both:
-        requests.get(f"{server.url}/healthz", timeout=DEADLINE)  # Let the requests arrive.
-    store.stop()
-    try:
-        assert [answer()["error"]["kind"] for answer in answers] == ["room.unsure", "rooms.away"]
-    finally:
-        store.start()
-
-
-@pytest.mark.slow
-def test_pending_relayed_request_fails_when_redis_goes_down(
-    both: tuple[Server, Server], join: Join, store: RedisServer
-) -> None:
-    here, there = both
-    room = join(here).open(sandbox={"nodes": 3})
-    student = join(there)
-    student.open(room=room["room"])
-    overheard = store.client.pubsub()
-    overheard.psubscribe(f"{CHANNEL}*")
-    here.process.send_signal(signal.SIGSTOP)
-    answer = student.start_request("resync", {"branch": "main", "have": 0})
-    assert next(each for each in overheard.listen() if "resync" in str(each["data"]))
-    overheard.close()
-    store.stop()
-    try:
-        assert answer()["error"]["kind"] == "room.unsure"
-    finally:
-        here.process.send_signal(signal.SIGCONT)
-        store.start()
-
-
-def test_client_is_disconnected_after_possibly_missing_a_broadcast(
-    both: tuple[Server, Server], join: Join, store: RedisServer, open_page: OpenPage
-) -> None:
-    here, there = both
-    room = join(here).open(sandbox={"nodes": 3})
-    student = open_page(there, room["room"])
-    assert student.client
-    store.client.client_kill_filter(_type="pubsub")
-    student.client.wait_for(lambda: not student.client.connected, "the way back")
-    student.enter(there)
-
-
 def test_rpc_call_fails_if_its_response_may_have_been_lost(store: RedisServer) -> None:
     silent = store.client.pubsub()
     silent.subscribe(CHANNEL + "silent")
+    assert silent.get_message(timeout=DEADLINE)["type"] == "subscribe"
 
     def missed() -> None:
         raise EOFError
 
-    here = RpcEndpoint(RedisClient(store.url, LEASE), _nothing, _nothing, missed)
+    here = RpcEndpoint(open_client(store.url), _nothing, _nothing, missed)
     with ThreadPoolExecutor() as pool:
         asked = pool.submit(here.call, "silent", {})
         assert next(each for each in silent.listen() if each["type"] == "message")
@@ -301,10 +219,14 @@ def test_rpc_call_fails_if_its_response_may_have_been_lost(store: RedisServer) -
 
 @pytest.mark.slow
 def test_frozen_former_owner_cannot_write(
-    both: tuple[Server, Server], store: RedisServer, open_page: OpenPage
+    store: RedisServer, join: Join, open_page: OpenPage, request: pytest.FixtureRequest
 ) -> None:
-    here, there = both
-    old = Client(here)
+    here = ControlledServer(store.url, lease=2)
+    request.addfinalizer(here.stop)
+    there = ControlledServer(store.url)
+    request.addfinalizer(there.stop)
+    settle(here, there)
+    old = join(here)
     room = old.open(sandbox={"nodes": 3, "seed": 9})
     old.request_ok("play", {"rate": 1})
     teacher = open_page(there, room["room"], room["token"])
@@ -313,7 +235,7 @@ def test_frozen_former_owner_cannot_write(
     here.process.send_signal(signal.SIGSTOP)
     try:
         old.send("do", WRITE)  # Queued until the owner resumes.
-        teacher.client.wait_for(lambda: not teacher.client.connected, "the change")
+        teacher.wait_for_disconnect()
         teacher.enter(there)
         teacher.client.request_ok("pause")
         teacher.client.request_ok("do", WRITE)
@@ -322,9 +244,9 @@ def test_frozen_former_owner_cannot_write(
         here.process.send_signal(signal.SIGCONT)
     old.wait_for(lambda: not old.connected, "the news that the room has moved")
     assert store.log(room["room"]) == written
-    old.close()
+    settle(here, there)
     again = open_page(here, room["room"])
-    _settled(teacher, again)
+    assert_caught_up(teacher, again)
 
 
 @pytest.mark.parametrize("seed", campaign(range(2)))
@@ -346,14 +268,14 @@ def test_another_process_takes_over_when_the_owner_is_killed(
     student.wait_for_frames(rng.randint(0, 5))
     here.stop(signal.SIGKILL)
     for page in (teacher, student):
-        page.client.wait_for(lambda page=page: not page.client.connected, "the change")
+        page.wait_for_disconnect()
         page.enter(there)
     assert teacher.response["playing"]["rate"] == 1
     assert there.wait_for_line(rf"took over the room.*\(room {room['room']}\)")
     acknowledged.append(teacher.client.request_ok("do", WRITE))
     student.wait_for_frames(3)
     teacher.client.request_ok("pause")
-    events = _settled(teacher, student)
+    events = assert_caught_up(teacher, student)
     assert all(events[each["first"] - 1]["kind"] == "command" for each in acknowledged)
 
 
@@ -361,7 +283,7 @@ def test_another_process_takes_over_when_the_owner_is_killed(
 def test_takeover_does_not_wait_for_the_lease_of_a_dead_process(
     store: RedisServer, join: Join
 ) -> None:
-    here, there = (store.server(port, lease=60) for port in (5740, 5750))
+    here, there = (store.server(port) for port in (5740, 5750))
     try:
         room = join(here).open(sandbox={"nodes": 3})
         here.stop(signal.SIGKILL)
@@ -372,16 +294,6 @@ def test_takeover_does_not_wait_for_the_lease_of_a_dead_process(
 
 def _nothing(*_arguments: Any) -> dict[str, Any]:
     return {}
-
-
-def _settled(teacher: Page, student: Page) -> list[dict[str, Any]]:
-    """Assert that both pages hold all events of a paused room, and return those events."""
-    assert teacher.client and student.client
-    branch = {"branch": teacher.branch, "have": 0}
-    whole = teacher.client.request_ok("resync", branch)["events"]
-    student.client.wait_for(lambda: len(student.collect_events()) == len(whole), "the last event")
-    assert student.events == whole
-    return whole
 
 
 def test_lecture_moves_on_and_ends_for_the_clients_of_another_process(

@@ -11,9 +11,8 @@ import redis
 
 from raftviz.errors import Error
 from raftviz.server.core.errors import RequestError
-from raftviz.server.core.limits import Limits
 from raftviz.server.storage.redis import RedisClient
-from raftviz.server.storage.redis_rooms import RedisRoomStore
+from tests.server.redis_helpers import open_store
 
 EVERYTHING = ("SET", "PEXPIRE", "GET", "HGET")
 TAKES_MEMORY = ("SET",)
@@ -55,7 +54,7 @@ def test_each_failure_has_one_message_and_is_logged_once(
 
     monkeypatch.setattr(redis.Redis, "execute_command", execute)
     monkeypatch.setattr(logging.getLogger("raftviz"), "propagate", True)
-    rooms = RedisRoomStore(RedisClient("redis://somebody:secret@redis.example:7000/0", 3), Limits())
+    rooms = open_store("redis://somebody:secret@redis.example:7000/0")
     messages = set()
     for _ in range(3):
         for ask in (rooms.check, lambda: rooms.owns("room")):

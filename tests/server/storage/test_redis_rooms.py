@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import random
+import sqlite3
 from collections.abc import Callable, Iterator
 
 import pytest
@@ -14,11 +15,9 @@ from raftviz.server.core.errors import RemoteRoomError, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.storage import redis_rooms
-from raftviz.server.storage.redis import RedisClient
-from raftviz.server.storage.redis_rooms import RedisRoomStore
 from raftviz.server.wire.requests import Ask, Do, Play, Reply
 from tests.campaigns import campaign
-from tests.server.redis_helpers import RedisServer
+from tests.server.redis_helpers import RedisServer, open_store
 from tests.server.storage_helpers import (
     StoredRooms,
     check_lecture_survives,
@@ -42,7 +41,7 @@ class Process(StoredRooms):
 
     def __init__(self, url: str, served: LessonLibrary) -> None:
         self.served = served
-        self.disk = RedisRoomStore(RedisClient(url, lease=60), Limits())
+        self.disk = open_store(url)
         self.rooms = RoomRegistry(Limits(), lambda: 0.0, self.disk)
         self.now = 100.0
 
@@ -218,3 +217,10 @@ def test_least_recently_visited_rooms_are_evicted_when_redis_is_nearly_full(
         )
     finally:
         redis.config_set("maxmemory", 0)
+
+
+def test_closing_the_store_closes_its_scratch_database(process: Callable[[], Process]) -> None:
+    store = process().disk
+    store.close()
+    with pytest.raises(sqlite3.ProgrammingError):
+        store.database._connection.execute("SELECT 1")

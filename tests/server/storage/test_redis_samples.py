@@ -18,11 +18,8 @@ import pytest
 
 from raftviz import Simulation, session
 from raftviz.server.content.library import LessonLibrary
-from raftviz.server.core.limits import Limits
-from raftviz.server.storage.redis import RedisClient
-from raftviz.server.storage.redis_rooms import RedisRoomStore
 from raftviz.utils.generators import finish
-from tests.server.redis_helpers import RedisServer
+from tests.server.redis_helpers import RedisServer, open_store
 
 pytestmark = pytest.mark.integration
 
@@ -56,7 +53,7 @@ def load(
     sample: dict[str, Any], redis_server: RedisServer, library: LessonLibrary | None = None
 ) -> Any:
     write_keys(sample, redis_server)
-    store = RedisRoomStore(RedisClient(redis_server.url, lease=60), Limits())
+    store = open_store(redis_server.url)
     return finish(store.load(sample["id"], library or LessonLibrary([])))
 
 

@@ -15,11 +15,14 @@ import requests
 from own_redis import free_port
 
 from raftviz.server.core.errors import RequestError
-from raftviz.server.core.limits import Limits
-from raftviz.server.storage.redis import RedisClient
-from raftviz.server.storage.redis_rooms import RedisRoomStore
 from tests.server.process import DEADLINE, Server
-from tests.server.redis_helpers import FREQUENT_ECHOES, RedisServer, readiness
+from tests.server.redis_helpers import (
+    FREQUENT_ECHOES,
+    RedisServer,
+    open_client,
+    open_store,
+    readiness,
+)
 
 pytestmark = pytest.mark.integration
 
@@ -35,7 +38,7 @@ def redis(tmp_path: Path) -> Iterator[RedisServer]:
 
 def failure(url: str, *arguments: Any) -> str:
     """Return the kind of error that repeated readiness checks agree on, or "" if they pass."""
-    rooms = RedisRoomStore(RedisClient(url, 3, *arguments), Limits())
+    rooms = open_store(url, *arguments)
     kinds = set()
     for _ in range(2):
         try:
@@ -63,6 +66,16 @@ def test_missing_right_is_not_called_a_wrong_password(redis: RedisServer) -> Non
     ):
         assert failure(user(redis, rules)) == "redis.permission", rules
     assert [key for key in redis.client.scan_iter() if b":process:" not in key] == []
+
+
+def test_missing_password_is_reported(redis: RedisServer) -> None:
+    redis.client.config_set("requirepass", "secret")
+    assert failure(redis.url) == "redis.password"
+    assert failure(redis.url.replace("//", "//:secret@")) == ""
+
+
+def test_connections_use_resp2(redis: RedisServer) -> None:
+    assert open_client(redis.url).execute("CLIENT INFO")["resp"] == "2"
 
 
 def test_server_that_may_not_subscribe_is_not_ready_until_it_may(redis: RedisServer) -> None:
@@ -132,7 +145,7 @@ def test_eviction_policy_is_warned_about_once(
 ) -> None:
     monkeypatch.setattr(logging.getLogger("raftviz"), "propagate", True)
     redis.client.config_set("maxmemory", limit, "maxmemory-policy", policy)
-    rooms = RedisRoomStore(RedisClient(user(redis, rules), 3), Limits())
+    rooms = open_store(user(redis, rules))
     rooms.check()
     assert [record.args[-1].kind for record in caplog.records] == warnings
     rooms.rooms_to_delete(0, set())
