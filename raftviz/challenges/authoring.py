@@ -5,15 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 
 from raftviz.challenges.replay import verify
-from raftviz.challenges.rules import challenge_of, changes_options, depends_on_client_zxid, prepare
+from raftviz.challenges.rules import challenge_of, prepare
 from raftviz.challenges.solutions import Solution
 from raftviz.errors import Error, LessonError
 from raftviz.lessons import Lesson
 from raftviz.lessons.challenge_reader import ROOT, injects_bug
-from raftviz.lessons.execution.legacy_rules import with_bugs
+from raftviz.lessons.execution.legacy_rules import earlier_versions, relevant_fixes
 from raftviz.protocols.command_types import Command
 from raftviz.protocols.quorums import SIZE_OPTIONS
-from raftviz.session.migrations import CLIENT_ZXID
 
 _DOING_NOTHING = ([{"settle": True}, {"advance": 5_000}], [{"advance": 5_000}])
 
@@ -23,13 +22,13 @@ def best_solution(lesson: Lesson) -> Solution:
     challenge = challenge_of(lesson)
     if challenge.best is not None:
         raise lesson.error(Error(kind="challenge.no_solution"), (*ROOT, "best"))
-    fixes = changes_options(lesson), depends_on_client_zxid(lesson)
+    fixes = tuple(relevant_fixes(lesson))
     if not challenge.decisions:
-        return Solution(lesson.id, list(challenge.solution), *fixes)
+        return Solution(lesson.id, list(challenge.solution), fixes)
     simulation, rules = prepare(lesson)
     simulation.release()
     answers = [{"decide": each["answer"]} for each in rules["questions"]]
-    return Solution(lesson.id, answers, *fixes)
+    return Solution(lesson.id, answers, fixes)
 
 
 def check(lesson: Lesson) -> list[LessonError]:
@@ -42,11 +41,10 @@ def check(lesson: Lesson) -> list[LessonError]:
 
 
 def as_written(lesson: Lesson) -> Lesson:
-    """Return a challenge with the earlier rule for ZAB's clients if it is sound only with that rule."""
-    if not (lesson.challenge and depends_on_client_zxid(lesson) and check(lesson)):
+    """Return a challenge with an earlier version's rules if it is sound only with those."""
+    if not (lesson.challenge and (earlier := list(earlier_versions(lesson)))):
         return lesson
-    earlier = with_bugs(lesson, [CLIENT_ZXID])
-    return lesson if check(earlier) else earlier
+    return next((each for each in (lesson, *earlier) if not check(each)), lesson)
 
 
 def without_bugs(lesson: Lesson) -> Lesson:

@@ -13,9 +13,9 @@ from raftviz.challenges.runs import Commands, as_answers, branch_commands
 from raftviz.challenges.solutions import SolutionError
 from raftviz.challenges.students import student_names
 from raftviz.challenges.submissions import Attempt, Submission, read_attempts
-from raftviz.errors import Error, format_user_value
+from raftviz.errors import Error, LessonError, format_user_value
 from raftviz.lessons import Lesson
-from raftviz.session.migrations import CLIENT_ZXID, cluster_with_bugs
+from raftviz.session.migrations import cluster_with_bugs, listed_bugs
 from raftviz.session.schema import SessionDocument
 from raftviz.utils.spreadsheet import to_csv
 
@@ -92,23 +92,27 @@ def _grade_attempt(name: str, attempt: Attempt | Error, challenge: Lesson | None
         return [_rejection(name, challenge_id, attempt)]
     try:
         named, run = attempt.solution.challenge, attempt.run
-        lesson = as_solved(challenge or _find_builtin(named, run), attempt.solution)
+        current = challenge or _find_builtin(named, run)
+        lesson = as_solved(current, attempt.solution)
         challenge_id = lesson.id
         note = None
         if named not in ("", challenge_id):
             note = Error(kind="grade.other", id=format_user_value(named))
         if run is None:
-            return [_judge(name, lesson, attempt.solution.commands, note)]
+            return [_judge(name, lesson, current, attempt.solution.commands, note)]
         branches = branch_commands(lesson, run["branches"])
         if challenge_of(lesson).decisions:
             branches = [b if isinstance(b, Error) else as_answers(lesson, b) for b in branches]
             note = note or Error(kind="grade.answers")
-        return [_judge(name, lesson, commands, note) for commands in branches]
+        return [_judge(name, lesson, current, commands, note) for commands in branches]
     except Exception as error:
         return [_rejection(name, challenge_id, error)]
 
 
-def _judge(name: str, lesson: Lesson, commands: Commands | Error, note: Error | None) -> Grade:
+def _judge(
+    name: str, lesson: Lesson, current: Lesson, commands: Commands | Error, note: Error | None
+) -> Grade:
+    """Grade commands against `lesson`, and note if they fail under the `current` rules."""
     if isinstance(commands, Error):
         return _rejection(name, lesson.id, commands)
     verdict = verify(lesson, commands)
@@ -116,7 +120,17 @@ def _judge(name: str, lesson: Lesson, commands: Commands | Error, note: Error | 
         if note and note.kind == "grade.other":
             error = Error(kind="grade.other.why", other=note, why=error)
         return Grade(name, verdict.status, lesson.id, details=error)
+    if verdict.solved and lesson is not current and not _solves(current, commands):
+        earlier = Error(kind="grade.earlier")
+        note = Error(kind="grade.other.why", other=note, why=earlier) if note else earlier
     return Grade(name, verdict.status, lesson.id, verdict, note)
+
+
+def _solves(lesson: Lesson, commands: Commands) -> bool:
+    try:
+        return verify(lesson, commands).solved
+    except LessonError:  # Even the setup needs an earlier rule.
+        return False
 
 
 def _find_builtin(challenge_id: str, run: SessionDocument | None) -> Lesson:
@@ -137,8 +151,9 @@ def _was_saved_from(run: SessionDocument, lesson: Lesson) -> bool:
     simulation = lesson.start()
     cluster = session.cluster(simulation)
     simulation.release()
-    # A room that an earlier version stored has this bug, whichever commands the challenge allows.
-    starts = cluster, cluster_with_bugs(cluster, [CLIENT_ZXID])
+    # A room that an earlier version stored has some of these, whichever commands it allows.
+    bugs = listed_bugs(lesson.protocol)
+    starts = (cluster_with_bugs(cluster, bugs[first:]) for first in range(len(bugs) + 1))
     return any({**each, "corrected": []} == {**run["cluster"], "corrected": []} for each in starts)
 
 

@@ -14,12 +14,12 @@ from raftviz.engine.actions import RUNS_ALL, RUNS_MESSAGES_ONLY
 from raftviz.errors import Error, LessonError, LimitError
 from raftviz.lessons import Lesson
 from raftviz.lessons.challenge_reader import ROOT
-from raftviz.lessons.execution.legacy_rules import fixed_bugs, with_bugs, with_legacy_options
+from raftviz.lessons.execution.legacy_rules import disabled_fixes, relevant_fixes, without_fixes
 from raftviz.lessons.format.document import Condition
 from raftviz.lessons.model import Challenge
 from raftviz.lessons.syntax.yaml_tree import Path
 from raftviz.protocols.command_types import Command
-from raftviz.session.migrations import CLIENT_ZXID, CLIENT_ZXID_COMMANDS
+from raftviz.session.migrations import LISTED_IN_0_5
 from raftviz.simulation import Simulation
 
 MAX_COMMANDS = 1_000
@@ -49,8 +49,7 @@ class Rules(TypedDict):
     """The rules by which an attempt is judged.
 
     The setup ends with event `start`, and fills the first `setup` entries of the command log.
-    `best` is the number of moves in the author's solution. `corrected` and `checks_zxid` are for
-    `Solution`.
+    `best` is the number of moves in the author's solution. Read `fixes` with `solution_fixes`.
     """
 
     id: str
@@ -60,8 +59,7 @@ class Rules(TypedDict):
     allow: list[str]
     goals: list[Condition]
     questions: list[Question]
-    corrected: NotRequired[bool]
-    checks_zxid: NotRequired[bool]
+    fixes: NotRequired[list[str]]
 
 
 def challenge_of(lesson: Lesson) -> Challenge:
@@ -71,30 +69,14 @@ def challenge_of(lesson: Lesson) -> Challenge:
     return lesson.challenge
 
 
-def _can_include(lesson: Lesson, name: str) -> bool:
-    """Return whether an attempt at a challenge can include the command `name`."""
-    challenge = challenge_of(lesson)
-    scripts = (challenge.setup, *(decision.do for decision in challenge.decisions))
-    return name in challenge.allow or any(name in each for do in scripts for each in do)
-
-
-def changes_options(lesson: Lesson) -> bool:
-    """Return whether an attempt at a challenge can include an `option` command."""
-    return _can_include(lesson, "option")
-
-
-def depends_on_client_zxid(lesson: Lesson) -> bool:
-    """Return whether the fix `CLIENT_ZXID` can change an attempt at a challenge."""
-    has_fix = CLIENT_ZXID in fixed_bugs(lesson)
-    return has_fix and any(_can_include(lesson, name) for name in CLIENT_ZXID_COMMANDS)
+def solution_fixes(rules: Rules) -> tuple[str, ...]:
+    """Return the fixes that a solution lists. Rooms from version 0.5.0 have a flag for each."""
+    return tuple(rules.get("fixes", [fix for key, fix in LISTED_IN_0_5.items() if rules.get(key)]))
 
 
 def as_solved(lesson: Lesson, solution: Solution) -> Lesson:
     """Return a challenge with the rules of the version in which `solution` was made."""
-    if depends_on_client_zxid(lesson) and not solution.checks_zxid:
-        lesson = with_bugs(lesson, [CLIENT_ZXID])
-    is_legacy = changes_options(lesson) and not solution.corrected
-    return with_legacy_options(lesson) if is_legacy else lesson
+    return without_fixes(lesson, set(relevant_fixes(lesson)).difference(solution.corrected))
 
 
 def count_moves(commands: Iterable[Mapping[str, object]]) -> int:
@@ -138,9 +120,7 @@ def prepare(lesson: Lesson) -> tuple[Simulation, Rules]:
         allow=list(dict.fromkeys(allow)),
         goals=list(challenge.goals),
         questions=questions,
-        corrected=changes_options(lesson) and not simulation.legacy_options,
-        checks_zxid=depends_on_client_zxid(lesson)
-        and CLIENT_ZXID not in lesson.cluster.get("options", {}).get("bugs", ()),
+        fixes=[fix for fix in relevant_fixes(lesson) if fix not in disabled_fixes(lesson)],
     )
 
 

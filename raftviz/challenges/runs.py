@@ -11,7 +11,7 @@ from raftviz.challenges.rules import MAX_EVENTS, Rules, prepare
 from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import Error
 from raftviz.lessons import Lesson
-from raftviz.session.migrations import CLIENT_ZXID, command_with_bugs
+from raftviz.session.migrations import command_with_bugs, listed_bugs
 from raftviz.session.schema import BranchDocument
 from raftviz.simulation import Simulation
 
@@ -39,7 +39,7 @@ def _commands_of(
     with _starting_position(lesson) as (simulation, rules):
         if parent is None:
             setup = _flattened(simulation.command_log)
-            if _with_earlier_rule(own[: len(setup)]) != _with_earlier_rule(setup):
+            if _comparable(own[: len(setup)], lesson) != _comparable(setup, lesson):
                 raise Error(kind="grade.setup")
             return own[len(setup) :]
         if parent not in earlier or at is None:
@@ -78,9 +78,9 @@ def _starting_position(lesson: Lesson) -> Iterator[tuple[Simulation, Rules]]:
         simulation.release()
 
 
-def _with_earlier_rule(commands: Commands) -> Commands:
-    """Add the bug that a replay adds to older runs, so that a comparison ignores it."""
-    return [command_with_bugs(each, [CLIENT_ZXID]) for each in commands]
+def _comparable(commands: Commands, lesson: Lesson) -> Commands:
+    """Add the bugs that a replay adds to older runs, so that a comparison ignores them."""
+    return [command_with_bugs(each, listed_bugs(lesson.protocol)) for each in commands]
 
 
 def _flattened(log: Sequence[CommandLogItem]) -> Commands:

@@ -10,7 +10,6 @@ from typing import Any, Literal, NotRequired, TypedDict
 
 from raftviz.errors import Error, format_user_value
 from raftviz.session import parse
-from raftviz.session.migrations import CLIENT_ZXID, OPTION_SWITCH
 
 VERSION = 1
 
@@ -55,14 +54,12 @@ class Solution:
     Besides cluster commands, an item can be `{"decide": bool}` or `{"run_to": µs}`. As in a command
     log, an item that was cut short has the number of its last event in `stop`.
 
-    `corrected` marks a solution made with the fix `OPTION_SWITCH`, if that affects its challenge.
-    `checks_zxid` does the same for `CLIENT_ZXID`.
+    `corrected` names the fixes that it was made with, of those that can affect its challenge.
     """
 
     challenge: str
     commands: list[Any]
-    corrected: bool = False
-    checks_zxid: bool = False
+    corrected: tuple[str, ...] = ()
 
     def to_json(self) -> SolutionDocument:
         """Serialize the solution as the content of a solution file."""
@@ -71,9 +68,7 @@ class Solution:
             "challenge": self.challenge,
             "commands": self.commands,
         }
-        marks = {OPTION_SWITCH: self.corrected, CLIENT_ZXID: self.checks_zxid}
-        fixes = [fix for fix in marks if marks[fix]]
-        return {**saved, "corrected": fixes} if fixes else saved
+        return {**saved, "corrected": list(self.corrected)} if self.corrected else saved
 
     def to_link(self) -> str:
         """Encode the solution as the text that follows `#solution=` in a link."""
@@ -91,7 +86,7 @@ def read_solution(value: object) -> Solution:
     if not isinstance(challenge, str) or not isinstance(commands, list):
         raise SolutionError(kind="solution.format")
     fixes = listed if isinstance(listed := value.get("corrected"), list) else []
-    return Solution(challenge, commands, OPTION_SWITCH in fixes, CLIENT_ZXID in fixes)
+    return Solution(challenge, commands, tuple(fix for fix in fixes if isinstance(fix, str)))
 
 
 def parse_solution(content: str | bytes) -> Solution:

@@ -21,7 +21,7 @@ from raftviz.challenges.solutions import (
 )
 from raftviz.challenges.students import student_of
 from raftviz.errors import Error, SessionError
-from raftviz.session.migrations import CLIENT_ZXID, OPTION_SWITCH
+from raftviz.session.migrations import active_fixes
 from raftviz.session.schema import FORMAT, SessionDocument
 from raftviz.session.validation import validating
 from raftviz.utils import files
@@ -206,8 +206,5 @@ def _read_link(link: str) -> Attempt:
 def _read_session(value: object) -> Attempt:
     saved = finish(validating(value))
     saved.pop("moment", None)  # Copies of a run are the same whichever event they open at.
-    fixes, bugs = saved["cluster"].get("corrected", ()), saved["cluster"]["options"].get("bugs")
-    # An older run that is saved again lists the fix, and keeps the bug in its options.
-    checks_zxid = CLIENT_ZXID in fixes and not (isinstance(bugs, list) and CLIENT_ZXID in bugs)
-    solution = Solution(saved.get("lesson", ""), [], OPTION_SWITCH in fixes, checks_zxid)
+    solution = Solution(saved.get("lesson", ""), [], tuple(active_fixes(saved["cluster"])))
     return Attempt(solution, saved)

@@ -9,7 +9,7 @@ from raftviz.lessons.format.document import Condition, Expect, Fields, document_
 from raftviz.lessons.syntax import typos
 from raftviz.lessons.syntax.yaml_tree import Path, Tree
 from raftviz.protocols.command_types import Command
-from raftviz.simulation import Simulation
+from raftviz.simulation import DEFAULT_PROTOCOL, Simulation, require_known_protocol
 from raftviz.simulation.inputs import LessonConfig
 
 
@@ -231,6 +231,11 @@ class Lesson:
         if isinstance(picture, dict) or isinstance(needs, int):
             object.__setattr__(self, "picture", needs)
             object.__setattr__(self, "needs", None)
+
+    @property
+    def protocol(self) -> str:
+        """The name of the lesson's protocol."""
+        return require_known_protocol(self.cluster.get("protocol", DEFAULT_PROTOCOL), "protocol")
 
     @property
     def is_only_a_challenge(self) -> bool:

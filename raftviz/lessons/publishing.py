@@ -2,13 +2,19 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Generator, Iterator, Mapping
 
 from raftviz.errors import LessonError
+from raftviz.lessons.execution.legacy_rules import disabled_fixes
 from raftviz.lessons.format.document import LessonDocument, document_of
 from raftviz.lessons.model import Lesson
 from raftviz.lessons.syntax.yaml_writer import dumping
+from raftviz.session.migrations import listed_fixes
 from raftviz.utils.yielding import yield_between
+
+_FIXES = "# raftviz-fixes: "
+"""The start of a published lesson's last line. It is a comment, so earlier versions accept it."""
 
 
 def publishing(
@@ -31,9 +37,17 @@ def publishing(
     # Aliases are expanded, so a short file can stand for a text that is too long even to write.
     if sum(map(len, yield_between(_strings(document)))) <= max_bytes:
         source = yield from dumping(document, prose=True)
+        fixes = [fix for fix in listed_fixes(lesson.protocol) if fix not in disabled_fixes(lesson)]
+        source += f"{_FIXES}{', '.join(fixes)}\n"
         if len(source.encode()) <= max_bytes:
             return source
     raise LessonError(kind="publish.large", file=lesson.file, most=max_bytes)
+
+
+def recorded_fixes(source: str) -> list[str] | None:
+    """Return the fixes that a lesson was published with, or None if it does not list them."""
+    found = re.search(f"^{_FIXES}(.*)", source, re.MULTILINE)
+    return found[1].strip().split(", ") if found else None
 
 
 def _without_notes(lesson: Lesson) -> LessonDocument:

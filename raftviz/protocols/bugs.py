@@ -11,20 +11,8 @@ BugTable = Mapping[str, tuple[str, str]]
 
 OPTION = "bugs"
 
-PROGRESS_ONLY = frozenset(
-    {
-        "resend-on-every-answer",
-        "wait-for-lost-probe",
-        "never-refill",
-        "refusal-hides-vote",
-        "empty-log-never-joins",
-        "resync-on-every-ping",
-        "ignore-client-zxid",
-        "stop-at-older-term",
-    }
-)
-"""Bugs that cannot break a checked property: they only withhold a commit, repeat, withhold or ignore
-messages, or serve a local read, which may be stale anyway."""
+PROGRESS_ONLY = frozenset({"stop-at-older-term"})
+"""Bugs that only withhold a commit. Like a protocol's `fixed_bugs`, they void no guarantee."""
 
 INVARIANT_SAFE = PROGRESS_ONLY | {"stale-local-read", "retry-twice", "deduplicate-on-arrival"}
 """Bugs that only corrupt client replies or stop progress. Node invariants still hold under them."""

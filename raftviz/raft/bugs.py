@@ -150,14 +150,15 @@ properties later. A bug that is safe but stalls the cluster violates a property 
 `checks.liveness`.
 """
 
-FIXED_BUGS: Final = (
+FIXED_IN_0_2: Final = (
     RESEND_ON_EVERY_ANSWER,
     WAIT_FOR_LOST_PROBE,
     NEVER_REFILL,
     REFUSAL_HIDES_VOTE,
     EMPTY_LOG_NEVER_JOINS,
 )
-"""Bugs that earlier versions had unintentionally.
+FIXED_BUGS: Final = (*FIXED_IN_0_2,)
+"""Bugs that earlier versions had unintentionally, oldest first.
 
 A saved session lists those that were already fixed when it was saved. It is replayed with the
 others enabled, so that it produces the same run.

@@ -12,7 +12,7 @@ from raftviz.protocols import cluster_options
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import NodeTimeouts, Timing
 from raftviz.raft import rulebook
-from raftviz.raft.bugs import BUGS
+from raftviz.raft.bugs import BUGS, FIXED_BUGS, FIXED_IN_0_2
 
 READ_MODES = ("linearizable", "lease", "local", "follower")
 MEMBERSHIPS = ("single", "joint")
@@ -114,8 +114,10 @@ class Options:
 
     def _require_figure_2(self) -> None:
         """Raise OptionError if an option conflicts with changed rules."""
+        later = set(FIXED_BUGS).difference(FIXED_IN_0_2)  # Saved runs with rules can have these.
+        own = replace(self, bugs=tuple(bug for bug in self.bugs if bug not in later))
         for each in fields(self):
-            if each.name not in COMPATIBLE_WITH_RULES and getattr(self, each.name) != each.default:
+            if each.name not in COMPATIBLE_WITH_RULES and getattr(own, each.name) != each.default:
                 raise OptionError(kind="rule.option", where=f"options.{each.name}", name=each.name)
 
     def updated_for_node(self, options: Mapping[str, object]) -> Options:

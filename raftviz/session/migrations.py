@@ -13,74 +13,96 @@ format 2 needs no conversion.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
+from raftviz.engine.core.cluster import OPTION_SWITCH, REQUEST_QUEUE
 from raftviz.protocols.command_types import Command
 from raftviz.session.schema import SavedCluster, SessionDocument
 from raftviz.simulation import CORRECTED, PROTOCOLS, Simulation
 from raftviz.simulation.inputs import ClusterConfig
 
-REQUEST_QUEUE = "request-queue"
-"""The fix that delivers a queued client request only once, and only to a node that is not blocked."""
-OPTION_SWITCH = "option-switch"
-"""The fix that adapts a node's timers, volatile state and disk when its options change."""
 LEGAL_VARIATIONS = "legal-variations"
 """The fix that accepts a program's harmless values of votedFor, and its `apply` without a term."""
 CLIENT_ZXID = "ignore-client-zxid"
 """The fixed ZAB bug that served a client from a state older than it had seen."""
-CLIENT_ZXID_COMMANDS = frozenset({"read", "sync"})
-"""The commands whose result that fix can change."""
+
+SCOPES = {OPTION_SWITCH: {"option"}, CLIENT_ZXID: {"read", "sync"}}
+"""The commands and options through which a fix can change a run. Other fixes can change any run."""
+
+# These three describe released files, so a new fix never belongs in them.
+RAFT_0_2 = CORRECTED["raft"][:5]
+"""The bugs of Raft that version 0.2.0 had fixed. Later ones are appended."""
+_IMPLIED = {
+    *RAFT_0_2,
+    "resync-on-every-ping",
+    REQUEST_QUEUE,
+    "Durability",
+    "stale-primary",
+}
+"""The fixes that every solution and published lesson has without listing them."""
+LISTED_IN_0_5 = {"corrected": OPTION_SWITCH, "checks_zxid": CLIENT_ZXID}
+"""The other fixes of version 0.5.0, by their flags in a stored challenge's rules."""
+
+
+def all_fixes(protocol: str) -> list[str]:
+    """Return the names of all fixes that apply to a built-in protocol."""
+    return [*CORRECTED[protocol], REQUEST_QUEUE, OPTION_SWITCH, *PROTOCOLS[protocol].added_checks]
+
+
+def listed_bugs(protocol: str) -> list[str]:
+    """Return the fixed bugs among `listed_fixes`, oldest first."""
+    return [bug for bug in CORRECTED[protocol] if bug not in _IMPLIED]
+
+
+def listed_fixes(protocol: str) -> list[str]:
+    """Return the fixes that a solution or a published lesson has only if it lists them."""
+    fixes = [fix for fix in all_fixes(protocol) if fix not in _IMPLIED]
+    return sorted(fixes, key=lambda fix: fix in CORRECTED[protocol])  # Solution files' order.
+
+
+def can_affect(fix: str, options: Mapping[str, object], commands: Iterable[str]) -> bool:
+    """Return whether a fix can change a run with these initial options and command names."""
+    return fix not in SCOPES or not SCOPES[fix].isdisjoint(
+        [*commands, *filter(options.get, options)]
+    )
 
 
 def included_fixes(simulation: Simulation) -> list[str]:
     """Return the fixes to list in `cluster.corrected` when saving a run of a built-in protocol."""
-    legacy = {REQUEST_QUEUE: simulation.legacy_queue, OPTION_SWITCH: simulation.legacy_options}
-    added = PROTOCOLS[simulation.protocol].added_checks
-    checks = [name for name in added if name not in simulation.unchecked]
-    return [*CORRECTED[simulation.protocol], *(fix for fix in legacy if not legacy[fix]), *checks]
+    return [fix for fix in all_fixes(simulation.protocol) if fix not in simulation.without_fixes]
+
+
+def active_fixes(cluster: SavedCluster) -> list[str]:
+    """Return a saved run's fixes. An older run that is saved again lists a fix, but has its bug."""
+    bugs = given if isinstance(given := cluster["options"].get("bugs"), list) else []
+    return [fix for fix in cluster.get("corrected", ()) if fix not in bugs]
+
+
+def missing_fixes(cluster: SavedCluster) -> set[str]:
+    """Return the fixes that a saved run lacks."""
+    return set(all_fixes(cluster["protocol"])).difference(active_fixes(cluster))
 
 
 def start_built_in(cluster: SavedCluster, max_events: int) -> Simulation:
     """Start a saved cluster of a built-in protocol, with only the simulator fixes that it lists."""
     settings = cluster.copy()
-    corrected = settings.pop("corrected", ())
+    settings.pop("corrected", None)
     config: ClusterConfig = settings
-    added = PROTOCOLS[cluster["protocol"]].added_checks
+    missing = sorted(missing_fixes(cluster).difference(CORRECTED[cluster["protocol"]]))
     return Simulation(
-        **config,
-        max_events=max_events,
-        allow_unreachable=True,
-        legacy_queue=REQUEST_QUEUE not in corrected,
-        legacy_options=OPTION_SWITCH not in corrected,
-        unchecked=[name for name in added if name not in corrected],
+        **config, max_events=max_events, allow_unreachable=True, without_fixes=missing
     )
-
-
-def with_client_zxid(saved: SessionDocument) -> SessionDocument:
-    """Add `CLIENT_ZXID` to a session that lacks only this fix and has no command that it affects."""
-    cluster = saved["cluster"]
-    entries = (entry for branch in saved["branches"] for entry in branch["log"])
-    if unfixed_bugs(cluster) != (CLIENT_ZXID,):
-        return saved
-    if any(CLIENT_ZXID_COMMANDS.intersection(entry.get("command", ())) for entry in entries):
-        return saved
-    return {**saved, "cluster": {**cluster, "corrected": [*cluster["corrected"], CLIENT_ZXID]}}
 
 
 def with_harmless_fixes(saved: SessionDocument) -> SessionDocument:
     """Add the fixes that cannot change a session's past, so that it continues with them."""
-    return with_option_switch(with_client_zxid(saved))
-
-
-def with_option_switch(saved: SessionDocument) -> SessionDocument:
-    """Add `OPTION_SWITCH` to a session that has changed no option, so that it continues with the fix."""
     cluster = saved["cluster"]
     entries = (entry for branch in saved["branches"] for entry in branch["log"])
-    if "corrected" not in cluster or unfixed_bugs(cluster):
+    commands = {name for entry in entries for name in entry.get("command", ())}
+    harmless = [fix for fix in SCOPES if not can_affect(fix, cluster["options"], commands)]
+    if "corrected" not in cluster or set(unfixed_bugs(cluster)).difference(harmless):
         return saved  # It keeps all the rules of its version.
-    if any("option" in entry.get("command", ()) for entry in entries):
-        return saved
-    return {**saved, "cluster": {**cluster, "corrected": [*cluster["corrected"], OPTION_SWITCH]}}
+    return {**saved, "cluster": {**cluster, "corrected": [*cluster["corrected"], *harmless]}}
 
 
 def unfixed_bugs(cluster: SavedCluster) -> tuple[str, ...]:

@@ -11,6 +11,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, cast
 
 from raftviz import session
+from raftviz.engine.core.cluster import REQUEST_QUEUE
 from raftviz.engine.core.commands import validate
 from raftviz.engine.journal import CommandLogEntry, CommandLogItem
 from raftviz.errors import SessionError
@@ -20,14 +21,6 @@ from raftviz.session.schema import SavedCluster, SessionDocument
 from raftviz.simulation import Simulation
 
 FORMAT = 1
-
-_RAFT_FIXES_IN_0_2 = (
-    "resend-on-every-answer",
-    "wait-for-lost-probe",
-    "never-refill",
-    "refusal-hides-vote",
-    "empty-log-never-joins",
-)
 
 
 def reduce(
@@ -72,16 +65,16 @@ def _unpickle(
     legacy_queue: bool = False,
 ) -> Simulation:
     """Load a pickle of version 0.3.0."""
-    by_protocol = {"raft": _RAFT_FIXES_IN_0_2, "zab": ("resync-on-every-ping",)}
+    by_protocol = {"raft": migrations.RAFT_0_2, "zab": ("resync-on-every-ping",)}
     fixes = [*by_protocol.get(start["protocol"], ())]
     if not legacy_queue:
-        fixes.append(migrations.REQUEST_QUEUE)
+        fixes.append(REQUEST_QUEUE)
     return _load_earlier(start, fixes, max_events, [each.to_json() for each in entries], last)
 
 
 def _again(start: SavedCluster, max_events: int, orders: Sequence[Order], last: int) -> Simulation:
     """Load a pickle of version 0.2.0."""
-    fixes = [*_RAFT_FIXES_IN_0_2] if start["protocol"] == "raft" else []
+    fixes = [*migrations.RAFT_0_2] if start["protocol"] == "raft" else []
     return _load_earlier(start, fixes, max_events, [each.item for each in orders], last)
 
 

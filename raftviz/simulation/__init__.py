@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Generator, Mapping, Sequence
+from itertools import compress
 from typing import Self
 
 from raftviz.checks import (
@@ -16,7 +17,7 @@ from raftviz.checks import (
 from raftviz.engine.actions.leader import resolve_aliases
 from raftviz.engine.core import gc, node_fields, rng, settings
 from raftviz.engine.core.clock import from_ms
-from raftviz.engine.core.cluster import NEVER, Cluster, Observer
+from raftviz.engine.core.cluster import NEVER, OPTION_SWITCH, REQUEST_QUEUE, Cluster, Observer
 from raftviz.engine.core.commands import ValidCommand, validate
 from raftviz.engine.core.events import CheckFields, CheckResult, Event
 from raftviz.engine.core.network import Network
@@ -117,9 +118,8 @@ class Simulation(SimulationQueries):
     - `max_events`: the maximum number of events that one command may cause.
     - `allow_unreachable`: take `given` exactly as written, even if no run can reach it. What is
       wrong with it is then in `start_error` and `warnings`.
-    - `legacy_queue`: deliver queued client requests as version 0.2.0 did, to replay its sessions.
-    - `legacy_options`: leave timers and state alone when an option changes, to replay older runs.
-    - `unchecked`: the protocol's `added_checks` to leave out, to replay older runs.
+    - `without_fixes`: the engine's fixes and the added checks to leave out, to replay older runs.
+    - `legacy_queue`, `legacy_options`, `unchecked`: older ways to add to `without_fixes`.
 
     Set the `on_event` attribute to a callback to receive each event as it is recorded.
 
@@ -144,6 +144,7 @@ class Simulation(SimulationQueries):
         legacy_queue: bool = False,
         legacy_options: bool = False,
         unchecked: Sequence[str] = (),
+        without_fixes: Sequence[str] = (),
     ) -> None:
         nodes, options, timing, given = map(to_builtin, (nodes, options, timing, given))
         node_ids = settings.node_ids(nodes)
@@ -173,11 +174,10 @@ class Simulation(SimulationQueries):
             rng.stream(self.seed, "timeouts"),
             self.timers == "manual",
         )
-        cluster.legacy_queue = legacy_queue
-        cluster.legacy_options = legacy_options
-        cluster.unchecked = tuple(unchecked)
+        flagged = compress((REQUEST_QUEUE, OPTION_SWITCH), (legacy_queue, legacy_options))
+        cluster.without_fixes = (*flagged, *unchecked, *without_fixes)
         self._attach_cluster(cluster)
-        suite = CHECK_SUITES[protocol.check_suite].without(unchecked)
+        suite = CHECK_SUITES[protocol.check_suite].without(self.without_fixes)
         self._attach_monitor(Monitor(self._founders, suite))
         self.start_error: ClusterError | None = None
         self._start(given or {}, allow_unreachable)
@@ -244,19 +244,24 @@ class Simulation(SimulationQueries):
         self.start_error = self.start_error or warning
 
     @property
+    def without_fixes(self) -> tuple[str, ...]:
+        """The engine's fixes and the added checks that this run leaves out."""
+        return self._cluster.without_fixes
+
+    @property
     def legacy_queue(self) -> bool:
         """Whether queued client requests are delivered as in version 0.2.0."""
-        return self._cluster.legacy_queue
+        return REQUEST_QUEUE in self.without_fixes
 
     @property
     def legacy_options(self) -> bool:
         """Whether changing an option leaves timers and state alone, as in earlier versions."""
-        return self._cluster.legacy_options
+        return OPTION_SWITCH in self.without_fixes
 
     @property
     def unchecked(self) -> tuple[str, ...]:
         """The checks that are left out, because the run was saved before they were added."""
-        return self._cluster.unchecked
+        return tuple(fix for fix in self.without_fixes if fix not in (REQUEST_QUEUE, OPTION_SWITCH))
 
     @property
     def warnings(self) -> tuple[Error, ...]:
@@ -326,7 +331,7 @@ class Simulation(SimulationQueries):
     def _report_violation(self, violation: Violation, cause: int) -> None:
         """Emit an `invariant_violated` event, and halt the run if it is inside `run_to`."""
         cluster = self._cluster
-        if violation.property in cluster.unchecked:
+        if violation.property in cluster.without_fixes:
             return
         data: CheckFields = {
             "property": violation.property,

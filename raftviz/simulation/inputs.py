@@ -31,7 +31,7 @@ class LessonConfig(ClusterConfig, total=False):
     """The keyword arguments of `Simulation` that a lesson can set."""
 
     allow_unreachable: bool
-    legacy_options: bool
+    without_fixes: Sequence[str]
     """Never in a lesson file: set to rerun a lesson as an earlier version did."""
 
 

@@ -231,11 +231,7 @@ class Rerun:
             inherited = carry_over(inherited, nodes, original.description, PROTOCOLS[protocol])
         config["options"] = {**inherited, **options}
         self.simulation = Simulation(
-            **config,
-            allow_unreachable=True,
-            legacy_queue=original.legacy_queue,
-            legacy_options=original.legacy_options,
-            unchecked=original.unchecked,
+            **config, allow_unreachable=True, without_fixes=original.without_fixes
         )
         self.skipped: list[Skipped] = []
         self.parts: list[Parts] = []

@@ -19,7 +19,7 @@ from raftviz.lessons import loader
 from raftviz.lessons.execution import expect, runner
 from raftviz.lessons.model import Lesson, Run
 from raftviz.protocols.bugs import PROGRESS_ONLY
-from raftviz.raft.bugs import BUGS
+from raftviz.raft.bugs import BUGS, FIXED_BUGS
 
 HERE = pathlib.Path(__file__).parent
 STORIES = sorted(path.stem for path in HERE.glob("*.yaml"))
@@ -127,7 +127,7 @@ def run_without_bug(lesson: Lesson) -> tuple[Simulation, int]:
 
 @pytest.mark.integration
 def test_stories_and_harmful_bugs_match_one_to_one():
-    assert sorted(name for name in BUGS if name not in PROGRESS_ONLY) == STORIES
+    assert sorted(name for name in BUGS if name not in {*PROGRESS_ONLY, *FIXED_BUGS}) == STORIES
     for name in STORIES:
         assert (story(name).id, story(name).cluster["options"]["bugs"]) == (name, [name])
 

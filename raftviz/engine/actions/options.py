@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import Any, cast
 
 from raftviz.engine.actions.guards import require_node
-from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.core.cluster import OPTION_SWITCH, Cluster
 from raftviz.engine.core.effects import perform
 from raftviz.engine.core.option_hints import usable_hints
 from raftviz.errors import CommandError, OptionError
@@ -49,7 +49,7 @@ def option(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
             where="option",
             node=argument["node"],
         )
-    if not cluster.legacy_options:
+    if OPTION_SWITCH not in cluster.without_fixes:
         for old in old_nodes:
             _hand_over(cluster, old, cause)
     cluster.boundary()

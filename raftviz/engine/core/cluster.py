@@ -40,6 +40,11 @@ UNSAFE_QUORUMS = "quorums"
 
 Observer = Callable[[Event], object]
 
+REQUEST_QUEUE = "request-queue"
+"""The fix that delivers a queued client request only once, and only to a node that is not blocked."""
+OPTION_SWITCH = "option-switch"
+"""The fix that adapts a node's timers, volatile state and disk when its options change."""
+
 
 class StopReached(Exception):
     """Raised at a step boundary once the event at which the run should stop has been emitted."""
@@ -69,12 +74,8 @@ class Cluster:
     network: Network
     timeouts: Stream
     manual: bool
-    legacy_queue: bool = False
-    """Whether queued requests behave as in earlier versions, to replay a session that they saved."""
-    legacy_options: bool = False
-    """Whether nodes keep their timers and state when options change, as in earlier versions."""
-    unchecked: tuple[str, ...] = ()
-    """The protocol's `added_checks` that are left out, to keep a saved run's event numbers."""
+    without_fixes: tuple[str, ...] = ()
+    """The engine's fixes and the protocol's `added_checks` that a saved run predates."""
     has_bugs: bool = False
     """Whether a rule is changed, the quorum sizes are unsafe, or a harmful bug was ever enabled."""
     voided: tuple[str, ...] = ()
@@ -172,7 +173,10 @@ class Cluster:
 
     def record_bugs(self, rules: Rules) -> None:
         """Record the unsafe bugs of `rules`, whose damage outlasts switching them off."""
-        if bugs := set(rules.options().get(OPTION, ())) - PROGRESS_ONLY:
+        if bugs := set(rules.options().get(OPTION, ())) - {
+            *PROGRESS_ONLY,
+            *self.protocol.fixed_bugs,
+        }:
             self.void(OPTION)
             self.has_bugs = self.has_bugs or can_violate_invariants(bugs)
 

@@ -10,7 +10,7 @@ from raftviz.engine.core.clients import (
     is_request,
     request_data,
 )
-from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.core.cluster import REQUEST_QUEUE, Cluster
 from raftviz.engine.core.effects import perform
 from raftviz.engine.core.replies import deliver_reply, time_out
 from raftviz.engine.core.scheduler import Key
@@ -61,7 +61,7 @@ def send_request(
         cluster.scheduler.schedule(cluster.now_us + actor.timeout_us, new.timeout_key)
     effects, data = None, request_data(new)
     if not cluster.crashed[to] and not cluster.is_suspended(to):
-        if not cluster.legacy_queue:
+        if REQUEST_QUEUE not in cluster.without_fixes:
             # The arrival of the client's previous request would deliver this one a second time.
             cluster.scheduler.cancel(new.arrival_key)
         effects = cluster.nodes[to].request(request)
@@ -88,7 +88,7 @@ def run_client_item(cluster: Cluster, key: Key) -> None:
         if client.next_to is not None:
             send_request(cluster, client.id, client.request, client.next_to, client.seq)
     elif key == client.arrival_key:
-        if cluster.is_suspended(client.to) and not cluster.legacy_queue:
+        if cluster.is_suspended(client.to) and REQUEST_QUEUE not in cluster.without_fixes:
             cluster.held[client.to] += (key,)
             return
         request = client.request

@@ -3,25 +3,32 @@
 from __future__ import annotations
 
 import copy
-from collections.abc import Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
 
 from raftviz.lessons.execution.runner import run_until_error
 from raftviz.lessons.model import Lesson
-from raftviz.session.migrations import CLIENT_ZXID, enable_bugs
-from raftviz.simulation import CORRECTED, DEFAULT_PROTOCOL
+from raftviz.session.migrations import can_affect, enable_bugs, listed_fixes
+from raftviz.simulation import CORRECTED
 
 
-def fixed_bugs(lesson: Lesson) -> Sequence[str]:
-    """Return the bugs that earlier versions had in the lesson's protocol."""
-    return CORRECTED.get(lesson.cluster.get("protocol", DEFAULT_PROTOCOL), ())
+def relevant_fixes(lesson: Lesson) -> list[str]:
+    """Return the `listed_fixes` that can change an attempt at a challenge, or else a lesson's run."""
+    if challenge := lesson.challenge:
+        scripts = [challenge.setup, *(each.do for each in challenge.decisions)]
+    else:
+        scripts = [step.do + (step.predict.after if step.predict else ()) for step in lesson.steps]
+    commands = set(challenge.allow if challenge else ()).union(*chain.from_iterable(scripts))
+    options = lesson.cluster.get("options", {})
+    return [fix for fix in listed_fixes(lesson.protocol) if can_affect(fix, options, commands)]
 
 
-def missing_fixed_bugs(lesson: Lesson, bugs: Sequence[str]) -> list[str]:
-    """Return those of a saved run's `bugs` that come from its version, and not from `lesson`."""
-    own = lesson.cluster.get("options", {}).get("bugs", ())
-    return [name for name in bugs if name in fixed_bugs(lesson) and name not in own]
+def disabled_fixes(lesson: Lesson) -> set[str]:
+    """Return the fixes that a lesson starts without."""
+    bugs = lesson.cluster.get("options", {}).get("bugs", ())
+    restored = (bug for bug in CORRECTED[lesson.protocol] if bug in bugs)
+    return {*restored, *lesson.cluster.get("without_fixes", ())}
 
 
 def with_bugs(lesson: Lesson, mistakes: Sequence[str]) -> Lesson:
@@ -35,9 +42,19 @@ def with_bugs(lesson: Lesson, mistakes: Sequence[str]) -> Lesson:
     return replace(lesson, cluster=cluster, steps=steps, challenge=challenge)
 
 
-def with_legacy_options(lesson: Lesson) -> Lesson:
-    """Return a copy of `lesson` in which `option` commands work as in earlier versions."""
-    return replace(lesson, cluster={**lesson.cluster, "legacy_options": True})
+def without_fixes(lesson: Lesson, fixes: Collection[str]) -> Lesson:
+    """Return `lesson` as a version without these fixes ran it."""
+    if bugs := [bug for bug in CORRECTED[lesson.protocol] if bug in fixes]:
+        lesson = with_bugs(lesson, bugs)
+    if others := sorted({*fixes, *lesson.cluster.get("without_fixes", ())}.difference(bugs)):
+        lesson = replace(lesson, cluster={**lesson.cluster, "without_fixes": others})
+    return lesson
+
+
+def earlier_versions(lesson: Lesson) -> Iterator[Lesson]:
+    """Yield a lesson with more and more of its relevant fixed bugs, starting from the latest."""
+    bugs = [fix for fix in relevant_fixes(lesson) if fix in CORRECTED[lesson.protocol]]
+    return (with_bugs(lesson, bugs[first:]) for first in reversed(range(len(bugs))))
 
 
 def required_legacy_bugs(lesson: Lesson) -> Sequence[str]:
@@ -45,9 +62,7 @@ def required_legacy_bugs(lesson: Lesson) -> Sequence[str]:
 
     Return an empty sequence if the lesson fails with those bugs as well.
     """
-    fixed = fixed_bugs(lesson)
-    for added in ([CLIENT_ZXID], fixed) if CLIENT_ZXID in fixed else (fixed,):
-        legacy = with_bugs(lesson, added)
+    for legacy in (*earlier_versions(lesson), with_bugs(lesson, CORRECTED[lesson.protocol])):
         run, error = run_until_error(legacy)
         if run.ok and error is None:
             bugs: Sequence[str] = legacy.cluster["options"]["bugs"]

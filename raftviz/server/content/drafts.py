@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import weakref
 from collections import deque
-from collections.abc import Callable, Generator, Iterator, Sequence
+from collections.abc import Callable, Collection, Generator, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from itertools import islice
@@ -19,11 +19,13 @@ from raftviz.errors import Error, LessonError
 from raftviz.lessons import Lesson, Run
 from raftviz.lessons.diagnostics.error_list import MAX_ERRORS
 from raftviz.lessons.execution.legacy_rules import (
-    fixed_bugs,
-    missing_fixed_bugs,
-    with_legacy_options,
+    disabled_fixes,
+    earlier_versions,
+    relevant_fixes,
+    without_fixes,
 )
 from raftviz.lessons.loader import with_other_errors
+from raftviz.lessons.publishing import recorded_fixes
 from raftviz.lessons.syntax.yaml_tree import Path
 from raftviz.protocols.command_types import Command
 from raftviz.server.content.challenges import start_challenge
@@ -45,12 +47,15 @@ from raftviz.server.room.start import RoomStart
 from raftviz.server.wire.lessons import WireFailure, wire_failure
 from raftviz.server.wire.responses import Ok, SessionInfo
 from raftviz.server.wire.serialize import Encoded
-from raftviz.session.migrations import CLIENT_ZXID
+from raftviz.session.migrations import LISTED_IN_0_5
 
 Result = TypeVar("Result")
 
 DRAFT_FILENAME = "lesson.yaml"
 """File name that error messages use for a draft."""
+
+_UNKNOWN = ["unknown"]
+"""The fixes that the page lists for a link from version 0.5.0 or earlier."""
 
 POLL_SECONDS = 0.05
 """Interval at which a queued draft polls for a free slot."""
@@ -106,28 +111,23 @@ class DraftResponse(Ok):
 
 
 def run_draft(
-    text: str, limits: Limits, legacy_options: bool = False, saved_bugs: Sequence[str] = ()
+    text: str, limits: Limits, missing: Collection[str] = ()
 ) -> Generator[None, None, Run]:
     """Parse and run the lesson in `text`, yielding regularly, and return the finished run.
 
     Raises LessonError, with the line number, or RequestError.
     """
-    lesson = _load(text, limits)
-    if legacy_options:
-        lesson = with_legacy_options(lesson)
-    if bugs := missing_fixed_bugs(lesson, saved_bugs):
-        lesson = lessons.with_bugs(lesson, bugs)
-    return (yield from _running(lesson, limits))
+    return (yield from _running(_load(text, limits, missing), limits))
 
 
 def run_published(text: str, limits: Limits) -> Generator[None, None, Run]:
-    """Run a draft like `run_draft`, with the earlier rule for ZAB's clients if it needs that rule.
+    """Run a draft like `run_draft`. If it lists no fixes, use the latest rules that it passes with.
 
     The author of a published lesson cannot update the links to it.
     """
     lesson = _load(text, limits)
-    if CLIENT_ZXID in fixed_bugs(lesson):
-        for each in (lesson, lessons.with_bugs(lesson, [CLIENT_ZXID])):
+    if recorded_fixes(text) in (None, _UNKNOWN) and (earlier := list(earlier_versions(lesson))):
+        for each in (lesson, *earlier):
             with suppress(LessonError):
                 run = yield from _running(each, limits)
                 if run.ok:
@@ -136,10 +136,14 @@ def run_published(text: str, limits: Limits) -> Generator[None, None, Run]:
     return (yield from _running(lesson, limits))
 
 
-def _load(text: str, limits: Limits) -> Lesson:
+def _load(text: str, limits: Limits, missing: Collection[str] = ()) -> Lesson:
+    """Load a draft without the `missing` fixes, or else with those that it was published with."""
     lesson = lessons.loads(text, DRAFT_FILENAME)
     _check_limits(lesson, limits)
-    return lesson
+    if not missing and (fixes := recorded_fixes(text)):
+        included = LISTED_IN_0_5.values() if fixes == _UNKNOWN else fixes
+        missing = set(relevant_fixes(lesson)).difference(included)
+    return without_fixes(lesson, set(missing) - disabled_fixes(lesson))
 
 
 def _running(lesson: Lesson, limits: Limits) -> Generator[None, None, Run]:
@@ -268,21 +272,16 @@ class DraftRunner:
         self._responses: RecentCache[str, DraftResponse] = RecentCache(*bounds, _response_size)
 
     def start(
-        self,
-        text: str,
-        solution: str | None = None,
-        legacy_options: bool = False,
-        saved_bugs: Sequence[str] = (),
+        self, text: str, solution: str | None = None, missing: Collection[str] = ()
     ) -> RoomStart:
         """Run the draft lesson in `text`, and return its room's initial state. Raises Error.
 
         A draft with a challenge opens as that challenge, after the `solution` link if there is one.
-        `legacy_options` and `saved_bugs` run a lesson as the version that saved a session of it did,
-        without caching.
+        `missing` names the fixes that a saved run of the lesson lacks. Such a run is not cached.
         """
-        if legacy_options or saved_bugs:
+        if missing:
             with self._slot():
-                draft = self._prepare(run_draft(text, self._limits, legacy_options, saved_bugs))
+                draft = self._prepare(run_draft(text, self._limits, missing))
         else:
             draft = self._cached(
                 self._drafts, text, lambda _: self._prepare(run_published(text, self._limits))
@@ -363,7 +362,7 @@ class DraftRunner:
         """
         self._check_rate_limit(visitor)
         with self._slot():
-            run = self._within_time_limit(run_draft(text, self._limits))
+            run = self._within_time_limit(run_published(text, self._limits))
             try:
                 return self._within_time_limit(work(run))
             finally:

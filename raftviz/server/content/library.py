@@ -9,7 +9,7 @@ from raftviz import lessons
 from raftviz.errors import LessonError, format_user_value
 from raftviz.lessons import Lesson, Run
 from raftviz.lessons.course.editions import EDITIONS, earlier_editions
-from raftviz.lessons.execution.legacy_rules import missing_fixed_bugs, with_legacy_options
+from raftviz.lessons.execution.legacy_rules import disabled_fixes, without_fixes
 from raftviz.lessons.translations import localize_sources
 from raftviz.server.content.challenges import ChallengeLibrary, start_challenge
 from raftviz.server.content.course import Course
@@ -36,6 +36,7 @@ from raftviz.server.wire.lessons import (
 )
 from raftviz.server.wire.responses import SessionInfo
 from raftviz.session import cluster, digest
+from raftviz.session.migrations import missing_fixes
 from raftviz.simulation import Simulation
 
 
@@ -355,28 +356,26 @@ def lesson_title(lesson: Lesson | Outline, language: str) -> str:
 
 def _same_run(run: Simulation, saved: Simulation) -> bool:
     """Return whether two runs start and end alike. Different starts can lead to the same end."""
-    if run.legacy_options != saved.legacy_options:
+    if set(run.without_fixes) != set(saved.without_fixes):
         return False
     return cluster(run).get("given") == cluster(saved).get("given") and digest(run) == digest(saved)
 
 
 def _rerun_as_saved(lesson: Lesson, saved: Simulation) -> Run | None:
-    """Rerun a lesson with the protocol bugs and initial state of the version that saved a run.
+    """Rerun a lesson with the fixes and initial state of the version that saved a run.
 
     Return None if the rerun fails or differs from the saved run.
     """
     config = cluster(saved)
-    legacy_bugs = missing_fixed_bugs(lesson, config["options"]["bugs"])
-    if saved.legacy_options:
-        lesson = with_legacy_options(lesson)
+    missing = missing_fixes(config) - disabled_fixes(lesson)
     if given := config.get("given"):
         lesson = replace(
             lesson, cluster={**lesson.cluster, "given": given, "allow_unreachable": True}
         )
-    elif not legacy_bugs and not saved.legacy_options:
+    elif not missing:
         return None
     try:
-        run = lessons.run(lessons.with_bugs(lesson, legacy_bugs))
+        run = lessons.run(without_fixes(lesson, missing))
     except LessonError:
         return None
     return run if _same_run(run.simulation, saved) else None

@@ -7,7 +7,7 @@ from typing import Any
 
 from raftviz.challenges import MAX_COMMANDS, MAX_EVENTS, Solution, SolutionError
 from raftviz.challenges.judge import Judge, Progress
-from raftviz.challenges.rules import check_allowed
+from raftviz.challenges.rules import check_allowed, solution_fixes
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.room.branches import Branch
 from raftviz.server.wire.challenges import (
@@ -91,8 +91,7 @@ class Attempt:
         else:
             progress = self._judge(branch).progress(seq)
             commands = self._commands(branch, progress.met[-1] if progress.solved else seq)
-        fixes = rules.get("corrected", False), rules.get("checks_zxid", False)
-        solution = Solution(rules["id"], commands, *fixes)
+        solution = Solution(rules["id"], commands, solution_fixes(rules))
         unmet = len(questions or rules["goals"]) - len(progress.met)
         return {
             "ok": True,

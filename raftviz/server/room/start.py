@@ -60,7 +60,7 @@ def describe_session(
 ) -> SessionInfo:
     """Return the session description for the browser."""
     suite = CHECK_SUITES[simulation.description.check_suite]
-    properties = [each for each in suite.promises if each.name not in simulation.unchecked]
+    properties = [each for each in suite.promises if each.name not in simulation.without_fixes]
     program = program_info(simulation)
     description: SessionInfo = {
         "kind": kind,

@@ -70,6 +70,7 @@ from raftviz.server.wire.responses import (
     Welcome,
 )
 from raftviz.server.wire.untrusted import inflate_json
+from raftviz.session.migrations import missing_fixes
 from raftviz.utils.yielding import yield_between
 
 RESPONSE_TIMEOUT_SECONDS = 30.0
@@ -240,10 +241,7 @@ class Handlers:
             session = inflate_json(request.deflated, self._limits.session_bytes)
         if session is not None and request.draft is not None:
             saved = self.start_saved(session)
-            run = saved.branch.simulation
-            start_bugs = saved.session["cluster"]["options"].get("bugs", ())
-            bugs = [name for name in run.description.fixed_bugs if name in start_bugs]
-            draft = self._drafts.start(request.draft, None, run.legacy_options, bugs)
+            draft = self._drafts.start(request.draft, None, missing_fixes(saved.session["cluster"]))
             return with_draft(saved, draft)
         if session is not None:
             return self.start_saved(session)

@@ -18,7 +18,7 @@ import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
 import { goToEvent, goToStep, isOutsideStep } from '../controllers/start_position.js';
 import { lessonsOf, readEmbedQuery } from '../publish/embed_query.js';
 import { createEmbedQuestion } from '../publish/embed_question.js';
-import { readLesson } from '../publish/lesson_link.js';
+import { asPublished, readLesson } from '../publish/lesson_link.js';
 import { post, publishedLink } from '../publish/publication.js';
 import { wallNow } from '../store/clock.js';
 import { createLessonPlayer } from '../store/lesson_player.js';
@@ -264,7 +264,7 @@ function listenToEditor() {
 
 /** @returns {Promise<Pick<Opened, 'session'|'events'>>} The lesson's run. Rejects with a user-facing message. */
 async function fetchRun() {
-  if (page.kind === 'published') return post('/api/draft', await readLesson(location.hash));
+  if (page.kind === 'published') return post('/api/draft', asPublished(await readLesson(location.hash)));
   const lessons = lessonsOf(page);
   if (isSite() && !lessons.has(page.lesson ?? '')) {
     const known = [...lessons.keys()].join(', ');

@@ -52,3 +52,13 @@ export async function readLesson(fragment) {
     throw new Error(error instanceof RangeError ? tooLarge : t('published.damaged'));
   }
 }
+
+/**
+ * Marks a link from before lessons listed their fixes, so that the server does not take it for a new draft.
+ * @param {string} source The lesson in a published link.
+ * @returns {string} The source to run.
+ */
+export function asPublished(source) {
+  const marked = `${source}${source.endsWith('\n') ? '' : '\n'}# raftviz-fixes: unknown\n`;
+  return /^# raftviz-fixes: /m.test(source) || new Blob([marked]).size > MAX_DRAFT_BYTES ? source : marked;
+}

@@ -5,7 +5,7 @@ import { messageOf } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
 import { sharedBaseUrl, urlOf } from '../lib/urls.js';
 import { showPublishDialog } from './dialog.js';
-import { lessonFragment, readLesson } from './lesson_link.js';
+import { asPublished, lessonFragment, readLesson } from './lesson_link.js';
 import { createPublication, publishedLink } from './publication.js';
 
 /**
@@ -15,7 +15,7 @@ import { createPublication, publishedLink } from './publication.js';
  */
 export async function openLinkedLesson(fragment) {
   try {
-    const draft = await readLesson(fragment);
+    const draft = asPublished(await readLesson(fragment));
     const run = new URLSearchParams(fragment.slice(1)).get('s');
     const session = run === null ? null : await unpack(run).catch(() => Promise.reject(new Error(t('run.damaged'))));
     return { draft, session, texts: '', problem: null };

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
 import { MAX_DRAFT_BYTES } from '../../../static/js/lib/draft.js';
 import { createProgress, readProgress } from '../../../static/js/lib/lesson_progress.js';
-import { hasLesson, lessonFragment, readLesson } from '../../../static/js/publish/lesson_link.js';
+import { asPublished, hasLesson, lessonFragment, readLesson } from '../../../static/js/publish/lesson_link.js';
 import { embedCode, publishedLink } from '../../../static/js/publish/publication.js';
 
 const sample = (name) => readFileSync(new URL(`../../fixtures/links/${name}`, import.meta.url), 'utf8');
@@ -85,4 +85,11 @@ test('a published lesson does not overwrite the progress in a built-in one with 
   assert.deepEqual(readProgress(storage), {});
   createProgress(() => 1, storage).update({ ...model, session: {} });
   assert.equal(readProgress(storage).election.done, true);
+});
+
+test('only a link that lists no fixes is marked, if the mark fits', () => {
+  assert.equal(asPublished(SOURCE), `${SOURCE}# raftviz-fixes: unknown\n`);
+  for (const source of [`${SOURCE}# raftviz-fixes: option-switch\n`, 'a'.repeat(MAX_DRAFT_BYTES)]) {
+    assert.equal(asPublished(source), source);
+  }
 });

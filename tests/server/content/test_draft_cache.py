@@ -37,9 +37,9 @@ def runs(monkeypatch: pytest.MonkeyPatch) -> list[str]:
     sources: list[str] = []
     load = drafts._load
 
-    def record(text: str, limits: Limits) -> Any:
+    def record(text: str, limits: Limits, *missing) -> Any:
         sources.append(text)
-        return load(text, limits)
+        return load(text, limits, *missing)
 
     monkeypatch.setattr(drafts, "_load", record)
     return sources

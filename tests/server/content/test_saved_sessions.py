@@ -410,3 +410,18 @@ def test_run_exported_as_a_lesson_meets_its_own_expectations(protocol: str) -> N
     for command in ({"advance": 400}, write, {"advance": 50}, {"crash": "node1"}, {"advance": 400}):
         simulation.do(command)
     assert lessons.run(lessons.loads(recorded(simulation, "run"), "run.yaml")).ok
+
+
+@pytest.mark.integration
+def test_run_from_before_a_check_keeps_its_lesson(join) -> None:
+    text = (
+        "id: wipe\ntitle: Wipe\nsummary: A lost disk.\ncluster: {protocol: 2pc}\n"
+        "steps: [do: [write: {key: x, value: 1}, settle: true, wipe: node2, settle: true]]"
+    )
+    lesson = lessons.loads(text, "a.yaml")
+    earlier = Simulation(protocol="2pc", unchecked=["Durability"])
+    for command in lesson.steps[0].do:
+        earlier.do(command)
+    assert LessonLibrary([lesson]).start_as_saved("wipe", earlier)
+    saved = session.save(session.Session.of(earlier))
+    assert join().open(session=saved, draft=text)["session"]["lesson"]["id"] == "wipe"

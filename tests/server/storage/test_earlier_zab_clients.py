@@ -22,6 +22,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import edition_id
+from tests.server.routes.test_publish import browser, post
 from tests.server.storage_helpers import StoredRooms
 from tests.zab.runs import ELECT, SETTLE, local_read, write
 
@@ -125,3 +126,15 @@ def test_check_names_the_one_bug_that_a_file_needs(tmp_path, capsys):
     for file in (lesson, CHALLENGE):
         assert main(["check", str(file)]) == 1
         assert capsys.readouterr().out.endswith("options: {bugs: [ignore-client-zxid]}\n")
+
+
+def test_link_that_lists_the_fix_has_it_even_if_its_lesson_fails():
+    text = f"{lesson_text('local')}\n# raftviz-fixes: option-switch, ignore-client-zxid\n"
+    assert last_reply(drafts().start(text).branch.simulation) == REJECTED
+
+
+def test_earlier_link_keeps_its_rule_when_it_is_shared_again():
+    text = f"{lesson_text('local')}\n# raftviz-fixes: unknown\n"
+    for _ in range(2):
+        text = post(browser(), "/api/publish", text)["source"]
+        assert last_reply(drafts().start(text).branch.simulation) == SERVED

@@ -1,0 +1,120 @@
+"""What version 0.5.0 wrote replays without a later fix that only Raft and the migration know of.
+
+Never regenerate `fixtures/fixes-0.5.0`. In each sample, a negative matchIndex stops the leader.
+"""
+
+from __future__ import annotations
+
+import json
+import pickle
+import sqlite3
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from raftviz import Simulation, lessons, session
+from raftviz.challenges.grading import Grade, grade
+from raftviz.challenges.submissions import Submission
+from raftviz.raft.bugs import BUGS
+from raftviz.raft.core import Core
+from raftviz.server.content.library import LessonLibrary
+from raftviz.session import migrations
+from raftviz.simulation import CORRECTED
+from tests.lessons.test_publishing import publish
+from tests.server.room.test_attempt import goals, open_room
+from tests.server.storage.test_earlier_zab_clients import drafts
+from tests.server.storage_helpers import StoredRooms
+
+FIXTURES = Path(__file__).parents[1] / "fixtures"
+SAMPLES = FIXTURES / "fixes-0.5.0"
+CHALLENGE = lessons.load(SAMPLES / "challenge.yaml")
+SOURCE = (SAMPLES / "published.yaml").read_text("utf-8")
+PUBLISHED_BEFORE_THE_FIX = publish(SOURCE)
+FIX = "obey-match-index"
+
+
+@pytest.fixture(autouse=True)
+def later_fix(monkeypatch):
+    """Make Raft ignore a changed `match_index`."""
+    decide = Core.decide
+
+    def fixed(core, rule, raft, **inputs):
+        is_ignored = rule == "match_index" and FIX not in core.options.bugs
+        return raft if is_ignored else decide(core, rule, raft, **inputs)
+
+    monkeypatch.setattr(Core, "decide", fixed)
+    monkeypatch.setitem(BUGS, FIX, ("Writes go through", "A leader obeys the changed rule."))
+    monkeypatch.setitem(CORRECTED, "raft", (*CORRECTED["raft"], FIX))
+    monkeypatch.setitem(migrations.SCOPES, FIX, {"rules"})
+    monkeypatch.setattr("raftviz.raft.options.FIXED_BUGS", CORRECTED["raft"])
+
+
+def has_stopped(sim: Simulation) -> bool:
+    return sim.state("node1")["crashed"]
+
+
+def graded(path: Path) -> Grade:
+    (only,) = grade(Submission(path.name, path), CHALLENGE)
+    return only
+
+
+def test_run_keeps_its_rule_and_its_lesson_even_when_saved_again():
+    loaded = session.loads((SAMPLES / "run.json").read_text("utf-8"))
+    library = LessonLibrary([lessons.loads(SOURCE, "a.yaml")])
+    for each in (loaded, session.load(session.save(loaded))):
+        assert not each.differs
+        assert has_stopped(library.start_as_saved("stop", each.line().simulation).branch.simulation)
+
+
+@pytest.mark.parametrize("name", ["changed-rules", "queued-requests", "switched-options"])
+def test_run_of_an_earlier_release_replays(name):
+    path = FIXTURES / "sessions" / "format-2" / f"{name}.json"
+    assert not session.loads(path.read_text("utf-8")).differs
+
+
+def test_run_outside_the_scope_continues_with_the_fix():
+    saved = session.save(session.Session.of(Simulation()))
+    saved["cluster"]["corrected"].remove(FIX)
+    assert session.load(saved).line().simulation.options["bugs"] == []
+
+
+def test_pickle_keeps_its_rule():
+    assert has_stopped(pickle.loads((SAMPLES / "run.pickle").read_bytes()))
+
+
+def test_room_keeps_its_rule_and_its_solution(tmp_path):
+    with closing(sqlite3.connect(tmp_path / "rooms.sqlite3")) as connection:
+        connection.executescript((SAMPLES / "room.sql").read_text("utf-8"))
+        ((room_id,),) = connection.execute("SELECT id FROM rooms")
+    room = StoredRooms(tmp_path, LessonLibrary([])).load(room_id)
+    assert has_stopped(room.active.simulation)
+    assert goals(open_room(CHALLENGE, goals(room)["link"]).room)["solved"]
+
+
+@pytest.mark.parametrize("name", ["solution.json", "run.json"])
+def test_work_stays_solved_with_a_note(name):
+    result = graded(SAMPLES / name)
+    assert result.result == "solved"
+    assert result.details.kind == "grade.earlier"
+
+
+def test_solution_that_needs_no_earlier_rule_has_no_note(tmp_path):
+    solution = {"raftviz_solution": 1, "challenge": "stop", "commands": [{"crash": "node1"}]}
+    (path := tmp_path / "a.json").write_text(json.dumps(solution), "utf-8")
+    result = graded(path)
+    assert (result.result, result.details) == ("solved", None)
+
+
+def test_new_solution_lists_the_fix():
+    assert FIX in goals(open_room(CHALLENGE).room)["solution"]["corrected"]
+
+
+def test_earlier_links_keep_their_rule():
+    for source in (f"{SOURCE}# raftviz-fixes: unknown\n", PUBLISHED_BEFORE_THE_FIX):
+        assert has_stopped(drafts().start(source).branch.simulation)
+
+
+def test_draft_and_new_link_have_the_fix():
+    for source in (SOURCE, publish(SOURCE)):
+        assert not has_stopped(drafts().start(source).branch.simulation)
