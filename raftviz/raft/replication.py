@@ -26,14 +26,14 @@ from raftviz.raft.state import LeaderState
 from raftviz.raft.types import Index, LogEntry, Role
 from raftviz.utils.immutable import replace
 
-FOLLOWER = Role.FOLLOWER  # Python 3.11 looks up enum members slowly.
+FOLLOWER, LEADER = Role.FOLLOWER, Role.LEADER  # Python 3.11 looks up enum members slowly.
 
 success_reply = shared(AppendEntriesReply)
 
 
 def heartbeat_timeout(node: Core) -> None:
     """Send the leader's heartbeats, which prevent election timeouts (Leaders 1; Raft §5.2)."""
-    if node.state.role is Role.LEADER:
+    if node.state.role is LEADER:
         node.restart_heartbeat_timer()
         lease.begin_round(node)
         sending.send_to_all(node, empty=bugs.LEADER_COMMIT_WITHOUT_MIN in node.bugs)
@@ -44,69 +44,104 @@ def receive_append_entries(node: Core, source: NodeId, request: AppendEntries) -
 
     A higher term has already been adopted.
     """
-    state = node.state
-    term = state.persistent.current_term
-    stale = request.term < term
-    if node.rules:
-        if not node.decide("accept_term", not stale, term=request.term):
-            reject_append(node, source, request, "stale_term" if stale else "rule")
-            return
-        stale = False
-    if stale and bugs.ACCEPT_STALE_TERM not in node.bugs:  # receiver 1
-        reject_append(node, source, request, "stale_term")
+    if why := check_term(node, request):  # receiver 1
+        reject_append(node, source, request, why)
         return
-    if not stale:
-        if state.role is not FOLLOWER:
-            if state.role is Role.LEADER:
-                # Election Safety (Raft §5.2) rules out two leaders in one term, so only a forged
-                # message gets here. A leader never overwrites its log (Leader Append-Only, §5.3).
-                reject_append(node, source, request, "is_leader")
-                return
-            node.become_follower("leader_heard")  # Candidates 3
-        node.record_leader_contact(request.leader_id)
-        node.restart_election_timer()
-        if bugs.CLEAR_VOTE_ON_APPEND in node.bugs:
-            _clear_vote(node)
-
+    follow_leader(node, request)
+    if why := check_previous_entry(node, request):  # receiver 2
+        reject_append(node, source, request, why)
+        return
+    store_entries(node, request)  # receiver 3 and 4
     previous = request.prev_log_index
-    log = node.state.persistent.log
-    previous_term = log.term_at(previous)
-    # Entries covered by the snapshot are committed, so the logs match there.
-    covered = previous < log.snapshot.last_included_index
-    if previous_term is None and not covered:  # receiver 2; also prevents gaps in the log
-        reject_append(node, source, request, "prev_missing")
-        return
-    matches = previous_term == request.prev_log_term
-    if node.rules and previous:
-        matches = node.decide(
-            "logs_match", matches, myPrevTerm=previous_term, prevLogTerm=request.prev_log_term
-        )
-    if not matches and not covered and bugs.SKIP_PREV_LOG_CHECK not in node.bugs:  # receiver 2
-        reject_append(node, source, request, "prev_conflict")
-        return
-    if bugs.TRUNCATE_ALWAYS in node.bugs and not covered and previous < log.last_index:
-        appending.truncate(node, previous + 1, "always")
-    entries = request.entries
-    if node.rules and "truncate" in node.rules and previous < log.last_index:
-        entries = _truncate_by_rule(node, request)
-    if entries:
-        store_entries(node, entries)
     last_new = previous + len(request.entries)
     if request.leader_commit > node.state.volatile.commit_index:  # receiver 5
-        commit_index = min(request.leader_commit, last_new)
-        if bugs.LEADER_COMMIT_WITHOUT_MIN in node.bugs:
-            commit_index = min(request.leader_commit, node.state.persistent.log.last_index)
-        commit_index = node.decide(
-            "follower_commit",
-            commit_index,
-            leaderCommit=request.leader_commit,
-            lastNewIndex=last_new,
-        )
-        if commit_index > node.state.volatile.commit_index:
-            node.set_commit_index(commit_index, "leader_commit")
-            if node.state.volatile.reads:
-                follower_reads.serve_ready_reads(node)
+        follow_commit(node, request.leader_commit, last_new)
+    term = node.state.persistent.current_term
     node.send(source, success_reply(term, True, last_new, request.term, previous, request.round))
+
+
+def check_term(node: Core, request: AppendEntries) -> str | None:
+    """Return the reason to reject a request because of its term, if any (receiver 1)."""
+    state = node.state
+    is_stale = request.term < state.persistent.current_term
+    if node.rules:
+        if not node.decide("accept_term", not is_stale, term=request.term):
+            return "stale_term" if is_stale else "rule"
+    elif is_stale:
+        return None if bugs.ACCEPT_STALE_TERM in node.bugs else "stale_term"
+    # Election Safety (Raft §5.2) rules out two leaders in one term, so only a forged message
+    # reaches a leader here. A leader never overwrites its log (Leader Append-Only, §5.3).
+    return "is_leader" if state.role is LEADER else None
+
+
+def follow_leader(node: Core, request: AppendEntries) -> None:
+    """Recognize the sender as leader, and reset the election timer (Candidates 3, Followers 2)."""
+    state = node.state
+    if request.term < state.persistent.current_term and not node.rules:
+        return  # The bug that accepts a stale term takes the entries, but not their leader.
+    if state.role is not FOLLOWER:
+        node.become_follower("leader_heard")
+    node.record_leader_contact(request.leader_id)
+    node.restart_election_timer()
+    if bugs.CLEAR_VOTE_ON_APPEND in node.bugs:
+        _clear_vote(node)
+
+
+def check_previous_entry(node: Core, request: AppendEntries) -> str | None:
+    """Return the reason that a request fails the consistency check, if any (receiver 2)."""
+    previous = request.prev_log_index
+    log = node.state.persistent.log
+    term = log.term_at(previous)
+    # Entries covered by the snapshot are committed, so the logs match there.
+    covered = previous < log.snapshot.last_included_index
+    if term is None and not covered:  # No bug or changed rule may leave a gap in the log.
+        return "prev_missing"
+    matches = term == request.prev_log_term
+    if node.rules and previous:
+        matches = node.decide(
+            "logs_match", matches, myPrevTerm=term, prevLogTerm=request.prev_log_term
+        )
+    return None if matches or covered or bugs.SKIP_PREV_LOG_CHECK in node.bugs else "prev_conflict"
+
+
+def store_entries(node: Core, request: AppendEntries) -> None:
+    """Append the entries that the follower lacks, truncating its log at the first conflict.
+
+    Matching entries never cause a truncation (receiver 3 and 4).
+    """
+    entries = _truncate_early(node, request) if node.bugs or node.rules else request.entries
+    for entry in entries:
+        log = node.state.persistent.log
+        term = log.term_at(entry.index)
+        if term == entry.term or entry.index <= log.snapshot.last_included_index:
+            continue
+        if term is not None:
+            appending.truncate(node, entry.index, "conflict")  # receiver 3
+        appending.append(node, entry, "append_entries")  # receiver 4
+
+
+def follow_commit(node: Core, leader_commit: Index, last_new: Index) -> None:
+    """Raise commitIndex to leaderCommit, but not past the last new entry (receiver 5)."""
+    index = min(leader_commit, last_new)
+    if bugs.LEADER_COMMIT_WITHOUT_MIN in node.bugs:
+        index = min(leader_commit, node.state.persistent.log.last_index)
+    index = node.decide("follower_commit", index, leaderCommit=leader_commit, lastNewIndex=last_new)
+    if index > node.state.volatile.commit_index:
+        node.set_commit_index(index, "leader_commit")
+        if node.state.volatile.reads:
+            follower_reads.serve_ready_reads(node)
+
+
+def _truncate_early(node: Core, request: AppendEntries) -> tuple[LogEntry, ...]:
+    """Let an injected bug or a changed rule truncate the log, and return the entries to store."""
+    previous = request.prev_log_index
+    log = node.state.persistent.log
+    if previous < log.last_index:
+        if bugs.TRUNCATE_ALWAYS in node.bugs and previous >= log.snapshot.last_included_index:
+            appending.truncate(node, previous + 1, "always")
+        if node.rules and "truncate" in node.rules:
+            return _truncate_by_rule(node, request)
+    return request.entries
 
 
 def _truncate_by_rule(node: Core, request: AppendEntries) -> tuple[LogEntry, ...]:
@@ -133,21 +168,6 @@ def _clear_vote(node: Core) -> None:
             {"for": persistent.voted_for, "term": persistent.current_term},
             replace(node.state, persistent=replace(persistent, voted_for=None)),
         )
-
-
-def store_entries(node: Core, entries: tuple[LogEntry, ...]) -> None:
-    """Append the entries that the follower lacks, truncating its log at the first conflict.
-
-    Matching entries never cause a truncation (receiver 3 and 4).
-    """
-    for entry in entries:
-        log = node.state.persistent.log
-        term = log.term_at(entry.index)
-        if term == entry.term or entry.index <= log.snapshot.last_included_index:
-            continue
-        if term is not None:
-            appending.truncate(node, entry.index, "conflict")
-        appending.append(node, entry, "append_entries")
 
 
 def reject_append(node: Core, source: NodeId, request: AppendEntries, why: str) -> None:
