@@ -65,3 +65,15 @@ def rows(text: str) -> list[list[str]]:
     """Return the cells of each table row in `text`."""
     table = re.findall(r"(?<=^\| ).*(?= \|$)", text, re.MULTILINE)
     return [row.split(" | ") for row in table]
+
+
+def table_urls(page: Path) -> list[str]:
+    """Return the server paths that a page's tables show."""
+    tables = re.findall(r"^\|.*", page.read_text("utf-8"), re.MULTILINE)
+    return re.findall(r"`(/[^`]+)`", "\n".join(tables))
+
+
+def command_examples(manual: Path) -> list[tuple[str, str]]:
+    """Return the name and the YAML example of each cluster command in the folder `manual`."""
+    text = (manual / "commands.md").read_text("utf-8")
+    return re.findall(r"^## (\w+)\n.*?^    (.+?)$", text, re.MULTILINE | re.DOTALL)

@@ -25,7 +25,7 @@ from raftviz.cli import main
 from raftviz.variants import RULE_SETS
 from tests.campaigns import slow
 from tests.conventions.files import ROOT
-from tests.docs.pages import MANUAL, Example, examples
+from tests.docs.pages import MANUAL, Example, command_examples, examples, table_urls
 from tests.server.process import Server
 
 TESTED_SEPARATELY = {
@@ -188,9 +188,7 @@ OPTIONS: dict[str, dict[str, object]] = {
 }
 """Options that each command's example needs."""
 OTHER_PROTOCOLS = {"propose": "paxos", "sync": "zab"}
-SHOWN = re.findall(
-    r"^## (\w+)\n.*?^    (.+?)$", (ROOT / "docs" / "commands.md").read_text("utf-8"), re.M | re.S
-)
+SHOWN = command_examples(ROOT / "docs")
 
 
 @pytest.mark.parametrize(("name", "example"), SHOWN, ids=[name for name, _ in SHOWN])
@@ -293,8 +291,7 @@ def fetch(path: str, headers: dict[str, str]) -> str:
     ("name", "minimum"), [("embedding.md", 30), ("options.md", 2), ("teaching.md", 1)]
 )
 def test_every_url_in_a_table_can_be_opened(name: str, minimum: int) -> None:
-    tables = re.findall(r"^\|.*", (ROOT / "docs" / name).read_text("utf-8"), re.MULTILINE)
-    addresses = re.findall(r"`(/[^`]+)`", "\n".join(tables))
+    addresses = table_urls(ROOT / "docs" / name)
     assert len(addresses) >= minimum
     for address in addresses:
         fetch(address, {})
