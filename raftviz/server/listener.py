@@ -39,7 +39,7 @@ def listen(host: str, wanted: int) -> socket.socket:
     The port is bound immediately: checking first and binding later would race with another server
     starting up. Raises Error if `host` is not an address of this machine or no port is free.
     """
-    kind = "ports.taken"
+    denied = False
     for port in range(wanted, min(wanted + PORTS_TRIED, 65_536)):
         try:
             family, _, _, _, sockaddr = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)[0]
@@ -71,9 +71,11 @@ def listen(host: str, wanted: int) -> socket.socket:
             if error.errno not in (errno.EADDRINUSE, errno.EACCES):
                 raise
             if port == wanted and error.errno == errno.EACCES:
-                kind = "ports.denied"
+                denied = True
+    if denied:
+        raise Error(kind="ports.denied", first=str(wanted))
     last = min(wanted + PORTS_TRIED, 65_536) - 1
-    raise Error(kind=kind, where="RAFTVIZ_PORT", first=str(wanted), last=str(last))
+    raise Error(kind="ports.taken", where="RAFTVIZ_PORT", first=str(wanted), last=str(last))
 
 
 WILDCARD_HOSTS = ("0.0.0.0", "::")
