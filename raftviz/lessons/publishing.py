@@ -11,6 +11,7 @@ from raftviz.lessons.format.document import LessonDocument, document_of
 from raftviz.lessons.model import Lesson
 from raftviz.lessons.syntax.yaml_writer import dumping
 from raftviz.session.migrations import listed_fixes
+from raftviz.simulation import PROTOCOLS
 from raftviz.utils.yielding import yield_between
 
 _FIXES = "# raftviz-fixes: "
@@ -37,7 +38,9 @@ def publishing(
     # Aliases are expanded, so a short file can stand for a text that is too long even to write.
     if sum(map(len, yield_between(_strings(document)))) <= max_bytes:
         source = yield from dumping(document, prose=True)
-        fixes = [fix for fix in listed_fixes(lesson.protocol) if fix not in disabled_fixes(lesson)]
+        # List every protocol's fixes, because an edited copy keeps the line if its protocol changes.
+        known = dict.fromkeys(fix for protocol in PROTOCOLS for fix in listed_fixes(protocol))
+        fixes = [fix for fix in known if fix not in disabled_fixes(lesson)]
         source += f"{_FIXES}{', '.join(fixes)}\n"
         if len(source.encode()) <= max_bytes:
             return source

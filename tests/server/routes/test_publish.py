@@ -73,7 +73,7 @@ def test_published_source_has_no_notes() -> None:
         "id": "first-vote",
         "title": "The first vote",
         "challenge": False,
-        "source": f"{SAMPLE}# raftviz-fixes: option-switch\n",
+        "source": f"{SAMPLE}# raftviz-fixes: option-switch, ignore-client-zxid\n",
     }
 
 

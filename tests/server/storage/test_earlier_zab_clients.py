@@ -22,6 +22,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import edition_id
+from tests.server.routes.test_publish import SAMPLE as RAFT_LESSON
 from tests.server.routes.test_publish import browser, post
 from tests.server.storage_helpers import StoredRooms
 from tests.zab.runs import ELECT, SETTLE, local_read, write
@@ -130,6 +131,12 @@ def test_check_names_the_one_bug_that_a_file_needs(tmp_path, capsys):
 
 def test_link_that_lists_the_fix_has_it_even_if_its_lesson_fails():
     text = f"{lesson_text('local')}\n# raftviz-fixes: option-switch, ignore-client-zxid\n"
+    assert last_reply(drafts().start(text).branch.simulation) == REJECTED
+
+
+def test_copy_of_a_raft_lesson_has_the_fix_after_it_changes_to_zab():
+    fixes = post(browser(), "/api/publish", RAFT_LESSON)["source"].splitlines()[-1]
+    text = f"{lesson_text('local')}\n{fixes}\n"
     assert last_reply(drafts().start(text).branch.simulation) == REJECTED
 
 
