@@ -10,6 +10,7 @@ import pytest
 from playwright.sync_api import expect
 
 from raftviz import lessons
+from tests.browser.layout import measure
 from tests.browser.room import Room
 from tests.campaigns import sweep
 from tests.lessons.test_document import document_lines, missing
@@ -137,12 +138,17 @@ def test_choices_are_visible_in_a_short_window(open_room: Open) -> None:
         ("figure-8?step=6", 1280, 640),
     ),
 )
-def test_choices_of_a_long_question_are_visible(
+def test_choices_of_a_long_question_are_at_most_one_press_away(
     open_room: Open, path: str, width: int, height: int
 ) -> None:
     room = open_room(f"/lesson/{path}", viewport={"width": width, "height": height})
     room.expect_step(int(path.partition("=")[2]))
-    expect(room.page.locator(".choice").last).to_be_in_viewport(ratio=0.9)
+    expect(room.page.locator(".lesson-title")).to_be_in_viewport(ratio=0.9)
+    [step] = measure(room, "walk", [room.model("step")])
+    assert not [fault for fault in step["faults"] if "hidden choice" in fault]
+    if (hint := room.page.locator(".more-choices")).is_visible():
+        hint.click()
+    expect(room.page.locator(".choice").last).to_be_in_viewport(ratio=0.5)
 
 
 def test_answering_a_question_shows_the_explanation(open_room: Open) -> None:

@@ -138,6 +138,8 @@ def test_phone_shows_the_choices_or_says_that_they_continue(open_room: Open) -> 
     room = open_room("/lesson/log-repair?step=2", viewport=PHONE)
     choices = room.page.locator(".choice")
     hint = room.page.locator(".more-choices")
+    expect(room.page.locator(".lesson-title")).to_be_in_viewport(ratio=1)
+    hint.click()
     for each in (*choices.all(), room.page.locator(".question-text"), room.node("f")):
         expect(each).to_be_in_viewport(ratio=0.6)
     expect(hint).to_be_hidden()

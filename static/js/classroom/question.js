@@ -6,6 +6,7 @@
 import { attr, createButton, firstClickOnly, hide, html, text, toggle } from '../lib/dom.js';
 import { nextButton } from '../lib/next_button.js';
 import { t } from '../lib/i18n.js';
+import { REASON_START } from '../views/parts/answer_scroll.js';
 import { createBars } from './bars.js';
 import { answerCount, lessonQuestion, pollRows, practiceUrl, questionText } from './poll.js';
 import { createPracticeFigure } from './practice_figure.js';
@@ -93,13 +94,23 @@ export function createQuestionCard({ dispatch, richText, saveAnswers, showError,
     next: createButton([], () => dispatch({ type: isOpen ? 'next' : 'forward' }), { class: 'class-onward' }),
   };
   const { back, close, table, away, next } = buttons;
+  const ends = html('div', { class: 'class-question-ends wrap-row' }, [
+    status,
+    peekLabel,
+    back,
+    again,
+    close,
+    table,
+    away,
+    next,
+  ]);
   const root = html('section', { class: 'class-question', 'aria-labelledby': title.id, hidden: true }, [
     before,
     title,
     figure.prompt,
     figure.picture,
     list,
-    html('div', { class: 'class-question-ends wrap-row' }, [status, peekLabel, back, again, close, table, away, next]),
+    ends,
   ]);
 
   /** The choices that the keyboard can select. @type {PollRow[]} */
@@ -142,6 +153,18 @@ export function createQuestionCard({ dispatch, richText, saveAnswers, showError,
     next.classList.toggle('primary', !question.open);
   }
 
+  /** Scrolls a mistake and the correct choice between the sticky heading and the status, which has the verdict. */
+  function scrollToAnswer() {
+    const [wrong, right] = ['wrong', 'right'].map((mark) => list.querySelector(`[data-mark="${mark}"]`));
+    if (!right?.parentElement) return;
+    const boxOf = (/** @type {Element} */ element) => element.getBoundingClientRect();
+    root.scrollTop += boxOf(right.parentElement).bottom - boxOf(ends).top;
+    // The end of the reason gives way to the mistake, but its start does not.
+    const covered = boxOf(title).bottom - boxOf(wrong ?? right).top;
+    const spare = boxOf(ends).top - boxOf(right).bottom - REASON_START;
+    root.scrollTop -= Math.max(0, Math.min(covered, spare));
+  }
+
   return {
     root,
     update(model, screen) {
@@ -178,11 +201,7 @@ export function createQuestionCard({ dispatch, richText, saveAnswers, showError,
       bars.update(rows);
       drawEnds(model, question, rows);
       if (isNew || isJustRevealed) root.scrollTop = 0;
-      if (!isJustRevealed) return;
-      root.style.scrollPaddingTop = `${title.offsetHeight}px`; // The heading is sticky.
-      // If both do not fit, the student's own choice wins, because the status names the correct one.
-      for (const selector of ['[data-mark="right"]', '[data-mine]'])
-        list.querySelector(selector)?.parentElement?.scrollIntoView({ block: 'nearest' });
+      if (isJustRevealed) scrollToAnswer();
     },
   };
 }

@@ -6,11 +6,12 @@
 import { choiceOrder } from '../lib/choice_order.js';
 import { isWithheld } from '../lib/choice_verdict.js';
 import { revealedStep } from '../lib/class_activity.js';
-import { attr, hide, html, text, toggle } from '../lib/dom.js';
+import { attr, hide, html, style, text, toggle } from '../lib/dom.js';
 import { fitLessonText } from '../lib/fit_text.js';
 import { t } from '../lib/i18n.js';
 import { isPresenting } from '../lib/presenting.js';
 import { shownStep } from '../lib/shown_step.js';
+import { answerHeight, scrollToAnswer } from './parts/answer_scroll.js';
 import { lacksElectionQuorum } from './parts/election_quorum.js';
 import { createLessonButtons } from './parts/lesson_buttons.js';
 import { createGoal, createInvitation } from './parts/lesson_ends.js';
@@ -105,8 +106,14 @@ export function createLesson(root, dispatch) {
   let latest = null;
   let textKey = '';
   let extraKey = '';
+  let stepKey = '';
+  /** Whether the answer appeared during this visit to the step. A step that is revisited opens at its title. */
+  let followsAnswer = false;
 
-  const fitText = () => fitLessonText(body);
+  function fitText() {
+    fitLessonText(body);
+    if (followsAnswer) scrollToAnswer(body);
+  }
   const resizes = new ResizeObserver(fitText);
   resizes.observe(root);
   document.fonts.addEventListener('loadingdone', fitText); // Reading `fonts.ready` would force a layout.
@@ -176,16 +183,15 @@ export function createLesson(root, dispatch) {
   function questionOf(model, step, answer) {
     const question = step.ask ?? step.predict;
     if (!question) return null;
-    const element = createQuestion(
+    return createQuestion(
       question,
       step.predict ? t('lesson.predict') : '',
       answer,
       choiceOrder(question.choices, model.room, step.index),
       (choice) => dispatch({ type: 'answer', step: step.index, choice }),
       isRevealed(model, step),
+      step.predict && answer >= 0 ? createOutcome(model, step.index, step.predict, dispatch) : null,
     );
-    if (step.predict && answer >= 0) element.append(createOutcome(model, step.index, step.predict, dispatch));
-    return element;
   }
 
   /** @param {Model} model @param {LessonInfo} lesson @param {LessonStep} step @param {number} answer */
@@ -237,12 +243,10 @@ export function createLesson(root, dispatch) {
     recent.update(model);
   }
 
-  /** Focuses a part of the question, and scrolls only as far as needed to show it. @param {string} selector */
+  /** Focuses a part of the question without scrolling to it. @param {string} selector */
   function focusOn(selector) {
     const element = extra.querySelector(selector);
-    if (!(element instanceof HTMLElement)) return;
-    element.focus({ preventScroll: true });
-    element.scrollIntoView({ block: 'nearest' });
+    if (element instanceof HTMLElement) element.focus({ preventScroll: true });
   }
 
   /** @param {Model} model */
@@ -252,7 +256,7 @@ export function createLesson(root, dispatch) {
     const answer = !step || isWithheld(step) ? -1 : (model.answers[step.index] ?? -1);
     const hasQuestion = Boolean(step?.ask ?? step?.predict);
     const asking = hasQuestion && answer < 0;
-    const before = { textKey, extraKey, focus: document.activeElement };
+    const before = { stepKey, textKey, extraKey, focus: document.activeElement };
     const hadFocus = root.contains(before.focus);
 
     if (lesson && step) drawStep(model, lesson, step, answer);
@@ -263,9 +267,15 @@ export function createLesson(root, dispatch) {
     attr(root, 'data-question', hasQuestion);
 
     const isNewText = textKey !== before.textKey;
-    if (isNewText) {
-      fitText();
-      body.scrollTop = 0;
+    stepKey = `${lesson?.id} ${step?.index}`;
+    if (extraKey !== before.extraKey) {
+      const needed = stepKey === before.stepKey ? answerHeight(body) : 0;
+      followsAnswer = needed > 0;
+      // A phone's sheet rises only as far as the answer needs, because the picture is part of that answer.
+      const height = followsAnswer ? `${root.offsetHeight - body.clientHeight + needed}px` : null;
+      style(root.parentElement ?? root, '--answer-height', height);
+      if (isNewText) body.scrollTop = 0;
+      if (isNewText || followsAnswer) fitText();
     }
     if (isNewText && asking && !before.focus?.matches(KEEPS_FOCUS)) focusOn('.question-text');
     else if (hadFocus && extraKey !== before.extraKey && before.focus) {

@@ -99,3 +99,18 @@ test("only the correct choice's name says so, and only after an answer", () => {
     ).map((each) => each.textContent);
   assert.deepEqual([-1, 0, 1].map(named), [[], ['b'], ['b']]);
 });
+
+test('feedback on a mistake names the correct choice, which follows it and can take the focus', () => {
+  useHappyDom();
+  const question = { question: 'Which?', choices: ['node1', 'node2', 'node3'], answer: 'node1', why: 'Because.' };
+  const root = createQuestion(question, '', 2, [0, 1, 2], () => {});
+  const choices = all('.choice', root);
+  assert.deepEqual(
+    choices.map((each) => each.textContent),
+    ['node2', 'node3', 'node1'],
+  );
+  assert.match(root.querySelector('[role=status]').textContent, /node1/);
+  assert.equal(choices[2].disabled, false);
+  choices[2].click();
+  assert.equal(choices[2].nextElementSibling.hidden, false);
+});

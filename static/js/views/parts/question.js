@@ -1,7 +1,7 @@
 /** A lesson's multiple-choice question, with feedback once it is answered. */
 
 import { createMark, gradeChoice } from '../../lib/choice_verdict.js';
-import { createButton, html } from '../../lib/dom.js';
+import { createButton, html, style } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 
 /**
@@ -13,17 +13,24 @@ const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice multiline di
 /**
  * Renders a multiple-choice question.
  *
- * Once it is answered, the choices keep their order. The chosen and the correct one show their explanations, and the
- * others reveal theirs when clicked.
+ * Once it is answered, the chosen and the correct choice show their explanations, one directly under the other. The
+ * others keep theirs folded until they are clicked.
  * @param {import('../../types.js').Ask|import('../../types.js').Predict} question
  * @param {string} heading A label before the question; may be empty.
  * @param {number} given The index of the chosen answer in the lesson; -1 if unanswered.
  * @param {number[]} order The indices of the choices, in display order.
  * @param {(choice: number) => void} answer
  * @param {boolean} [isRevealed] Whether to show the correct choice even if the question is unanswered.
+ * @param {HTMLElement|null} [outcome] A prediction's outcome, which goes with the correct choice.
  * @returns {HTMLElement}
  */
-export function createQuestion(question, heading, given, order, answer, isRevealed = false) {
+export function createQuestion(question, heading, given, order, answer, isRevealed = false, outcome = null) {
+  const right = question.choices.findIndex((choice) => choice === question.answer);
+  const isMistaken = given >= 0 && right >= 0 && given !== right;
+  const answeredOrder = isMistaken
+    ? order.filter((index) => index !== right).flatMap((index) => (index === given ? [given, right] : index))
+    : order;
+
   /** @param {number} index */
   function openChoice(index) {
     const choice = question.choices[index];
@@ -43,9 +50,14 @@ export function createQuestion(question, heading, given, order, answer, isReveal
       hidden: mark === 'other',
       text: explanation,
     });
+    if (isChosen && isMistaken) {
+      const correction = t('lesson.right.named', { choice: question.choices[right] });
+      feedback.append(html('span', { class: 'visually-hidden', text: ` ${correction}` }));
+    }
     const button = createButton(
       [choice, createMark(mark)],
       () => {
+        if (mark !== 'other') return;
         feedback.hidden = !feedback.hidden;
         button.setAttribute('aria-expanded', String(!feedback.hidden));
       },
@@ -53,11 +65,14 @@ export function createQuestion(question, heading, given, order, answer, isReveal
         class: choiceClass(choice),
         'data-mark': mark,
         'aria-label': mark === 'right' ? `${choice}${t('comma.clause')}${t('lesson.right.choice')}` : null,
-        disabled: mark !== 'other' || explanation === '',
+        disabled: mark === 'wrong' || (mark === 'other' && explanation === ''),
+        'aria-disabled': mark === 'right' ? 'true' : null, // Tab would skip a disabled button.
         'aria-expanded': mark === 'other' && explanation ? 'false' : null,
       },
     );
-    return html('li', {}, [button, feedback]);
+    const item = html('li', {}, [button, feedback, mark === 'right' ? outcome : null]);
+    style(item, '--position', order.indexOf(index) + 1);
+    return item;
   }
 
   return html('section', { class: 'question' }, [
@@ -67,6 +82,6 @@ export function createQuestion(question, heading, given, order, answer, isReveal
     ]),
     given < 0 && !isRevealed
       ? html('div', { class: 'choices', role: 'group', 'aria-label': question.question }, order.map(openChoice))
-      : html('ul', { class: 'choices', 'aria-label': question.question }, order.map(answeredChoice)),
+      : html('ul', { class: 'choices', 'aria-label': question.question }, answeredOrder.map(answeredChoice)),
   ]);
 }
