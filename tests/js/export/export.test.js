@@ -34,7 +34,13 @@ import { isNonlinear, axisTicks } from '../../../static/js/export/figure.js';
 import { withHalo, withFixedWidths } from '../../../static/js/export/portable_text.js';
 import { VIDEO_RATES, videoRate } from '../../../static/js/export/video_speed.js';
 import { isQuiet } from '../../../static/js/geometry/message_weight.js';
-import { drawDiagram, arrowEndTime, nearestArrow, rowY } from '../../../static/js/views/parts/diagram.js';
+import {
+  drawDiagram,
+  arrowEndTime,
+  arrowPosition,
+  nearestArrow,
+  rowY,
+} from '../../../static/js/views/parts/diagram.js';
 import { createUiState, createModel } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { flightsAt } from '../../../static/js/store/queries.js';
@@ -164,6 +170,22 @@ test('merges heartbeats into one faint path below the other messages', () => {
     const x = (((arrow.p0 + arrowEndTime(arrow, now.last)) / 2) * size.width) / now.span[1];
     assert.ok(nearestArrow(now, window, size, x, (from + to) / 2), 'every arrow can be hovered');
   }
+});
+
+test('the cross of a lost message is next to its receiver, and never on the line of another node', () => {
+  const now = screen('sandbox').model();
+  const size = { width: 800, height: 160, scale: 1, dense: 1 };
+  const [top, second] = [0, 1].map((row) => rowY(row, now.nodes.length, size));
+  const crossRow = (/** @type {number} */ from, /** @type {number} */ to, /** @type {number} */ reach) => {
+    const message = { ...now.arrows[0].message, from: now.nodes[from], to: now.nodes[to] };
+    const arrow = () => ({ ...now.arrows[0], message, end: 'dropped', reach });
+    const { y1 } = arrowPosition({ ...now, arrow }, { p0: 0, p1: now.span[1] }, size, 0);
+    return Number(((y1 - top) / (second - top)).toFixed(3));
+  };
+  for (const reach of [0, 0.25, 0.5, 0.9]) {
+    assert.deepEqual([crossRow(0, 1, reach), crossRow(0, 2, reach), crossRow(2, 0, reach)], [0.5, 1.5, 0.5]);
+  }
+  assert.equal(crossRow(0, 2, 1), 2, 'a crashed receiver loses the message itself');
 });
 
 test('the exported model depends only on presentation time', () => {

@@ -97,11 +97,14 @@ function* visibleArrows(model, window, revealedSeq) {
 function arrowLocator(model, window, size, revealedSeq) {
   const nodes = nodesWithLines(model, revealedSeq);
   const rows = new Map(nodes.map((id, i) => [id, rowY(i, nodes.length, size)]));
+  const gap = rowY(1, nodes.length, size) - rowY(0, nodes.length, size);
   return (arrow) => {
     const y0 = rows.get(arrow.message.from);
     const to = rows.get(arrow.message.to);
     if (y0 === undefined || to === undefined) return null;
-    const y1 = isLost(arrow, revealedSeq) ? y0 + (to - y0) * arrow.reach : to;
+    // A cross on or near a line would blame that node, so it goes in the last gap before the receiver.
+    const fallsShort = isLost(arrow, revealedSeq) && arrow.reach < 1;
+    const y1 = fallsShort ? to - (Math.sign(to - y0) * gap) / 2 : to;
     return {
       x0: toX(window, arrow.p0, size.width),
       y0,
