@@ -1,7 +1,7 @@
 # A client gets no reply and retries. The same failure runs twice: first without sessions, then with them.
 id: the-client
 title: Client retries
-summary: A client gets no reply and retries, so its command is executed twice. Serial numbers on commands prevent this.
+summary: A request times out and the client sends it again, so it is executed twice. Serial numbers make retries safe.
 goal: You can explain why a retried command may be executed twice, and how a client session makes it take effect only once.
 level: intermediate
 layout: rows

@@ -1,6 +1,6 @@
 # The texts of the-client.yaml in Chinese.
 title: 客户端重试
-summary: 客户端没有收到回复，于是重试，命令就被执行了两次。给命令加上序列号可以防止这种情况。
+summary: 请求超时，客户端再次发送，命令就被执行了两次。给命令加上序列号，重试就安全了。
 goal: 你能解释为什么重试的命令可能执行两次，以及客户端会话如何保证它只生效一次。
 steps:
   - title: Ann 问错了节点

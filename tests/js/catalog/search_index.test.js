@@ -73,6 +73,7 @@ test('finds synonyms, step text, sources, typos and prefixes, in any case, width
     ['master-slave', ['just-a-backup']],
     ['strong consistency', ['linearizability']],
     ['选主', ['election']],
+    ['my request timed out, is it safe to send it again', ['the-client']],
     ['etcd', ['half-dead-switch']],
     ['lastApplied', ['own-write']],
     ['§5.4.2', ['figure-8']],
