@@ -39,6 +39,8 @@ class Progress:
     moves: Sequence[int]
     met: Sequence[int]
     solved: bool
+    dead_end: tuple[int, int] | None = None
+    """The event at which the attempt reached a dead end, and that dead end's index."""
 
 
 class Judge:
@@ -47,6 +49,9 @@ class Judge:
     def __init__(self, rules: Rules, protocol: str) -> None:
         self._start = rules["start"]
         self._goals = [Goal(condition) for condition in rules["goals"]]
+        self._dead_ends = [(goal, Goal(each)) for goal, each in rules.get("dead_ends", ())]
+        self._reached: dict[int, int] = {}
+        """The event at which each dead end's condition first held, earliest first."""
         self._value_types = node_schema_for(protocol).value_types
         self._view = empty_view()
         self._messages: dict[str, Callable[[], dict[str, Any]]] = {}
@@ -89,7 +94,12 @@ class Judge:
         """Return the progress after event `seq`, which the judge must have followed."""
         met = [each for each in self._met if each <= seq]
         moves = [each for each in self._moves if each <= seq]
-        return Progress(moves, met, len(met) == len(self._goals))
+        dead_ends = (
+            (at, index)
+            for index, at in self._reached.items()
+            if at <= seq and len(met) < self._dead_ends[index][0]
+        )
+        return Progress(moves, met, len(met) == len(self._goals), next(dead_ends, None))
 
     def _judge(self, step: Sequence[Event]) -> None:
         changes: list[Change] = []
@@ -119,6 +129,9 @@ class Judge:
         )
         while not self.solved and self._goals[len(self._met)].is_met(moment):
             self._met.append(self._seq)
+        for index, (_, condition) in enumerate(self._dead_ends):
+            if index not in self._reached and condition.is_met(moment):
+                self._reached[index] = self._seq
 
     def _apply(self, event: Event) -> Sequence[Change]:
         """Update the view and the messages in flight, and return the changes to the view."""

@@ -60,6 +60,7 @@ class Rules(TypedDict):
     goals: list[Condition]
     questions: list[Question]
     fixes: NotRequired[list[str]]
+    dead_ends: NotRequired[list[tuple[int, Condition]]]
 
 
 def challenge_of(lesson: Lesson) -> Challenge:
@@ -121,6 +122,7 @@ def prepare(lesson: Lesson) -> tuple[Simulation, Rules]:
         goals=list(challenge.goals),
         questions=questions,
         fixes=[fix for fix in relevant_fixes(lesson) if fix not in disabled_fixes(lesson)],
+        dead_ends=list(challenge.dead_ends),
     )
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any, cast
 
@@ -13,6 +13,7 @@ from raftviz.lessons.format.document import (
     ChallengeDocument,
     Condition,
     Expect,
+    GoalDocument,
     as_list,
     document_of,
 )
@@ -74,9 +75,16 @@ def with_challenge(
     goals = block.get("goals", [])
     for i, goal in enumerate(goals):
         _check_condition(goal["expect"], (*ROOT, "goals", i, "expect"), checker, check_expect)
+    dead_ends = []
+    for i, dead_end in enumerate(block.get("dead_ends", ())):
+        path, number = (*ROOT, "dead_ends", i), dead_end.get("goal", len(goals))
+        if not 1 <= number <= len(goals):
+            raise checker.error("challenge.dead_end.goal", path)
+        _check_condition(dead_end["expect"], (*path, "expect"), checker, check_expect)
+        dead_ends.append((number, checker.wire_expectations(dead_end["expect"])))
     challenge = Challenge(
         kind=block["kind"],
-        texts=_read_texts(block, (goal["text"] for goal in goals), checker),
+        texts=_read_texts(block, checker),
         setup=setup,
         allow=tuple(block.get("allow", ())),
         goals=tuple(checker.wire_expectations(goal["expect"]) for goal in goals),
@@ -87,6 +95,7 @@ def with_challenge(
         order=block.get("order", DEFAULT_ORDER),
         standalone=has_default_step(lesson.tree),
         best=block.get("best"),
+        dead_ends=tuple(dead_ends),
     )
     if not challenge.standalone:
         return replace(lesson, challenge=challenge)
@@ -98,7 +107,7 @@ def read_translation(checker: Checker, lesson: Lesson) -> ChallengeTexts:
     """Read a translation file's `challenge` block. Raise LessonError unless it matches `lesson`."""
     block = document_of(checker.tree)["challenge"]
     original = document_of(lesson.tree)["challenge"]
-    for key in ("goals", "hints", "decisions"):
+    for key in ("goals", "dead_ends", "hints", "decisions"):
         count, wanted = (len(as_list(each.get(key, []))) for each in (block, original))
         if count != wanted:
             params = {"key": key, "count": str(count), "wanted": str(wanted)}
@@ -109,7 +118,7 @@ def read_translation(checker: Checker, lesson: Lesson) -> ChallengeTexts:
                 line = str(lesson.line((*ROOT, "decisions", i, key)))
                 params = {"key": key, "what": "`decisions`", "place": line, "lesson": lesson.file}
                 raise checker.error("texts.missing", (*ROOT, "decisions", i), **params)
-    return _read_texts(block, cast("list[str]", block.get("goals", [])), checker)
+    return _read_texts(block, checker)
 
 
 def _check_keys(block: ChallengeDocument, checker: Checker) -> None:
@@ -160,11 +169,14 @@ def _read_decisions(
     return tuple(decisions)
 
 
-def _read_texts(block: ChallengeDocument, goals: Iterable[str], checker: Checker) -> ChallengeTexts:
+def _read_texts(block: ChallengeDocument, checker: Checker) -> ChallengeTexts:
     """Collect the texts of a challenge or its translation, and check their links and placeholders."""
 
     def markdown(text: str, *path: str | int) -> str:
         return checker.check_links(text, (*ROOT, *path)).strip()
+
+    def line(item: GoalDocument | str) -> str:
+        return template.unwrap(item if isinstance(item, str) else item["text"])
 
     def decision_texts(i: int, decision: Mapping[str, Any]) -> DecisionTexts:
         return DecisionTexts(
@@ -176,7 +188,8 @@ def _read_texts(block: ChallengeDocument, goals: Iterable[str], checker: Checker
     checker.check_placeholders(block, ("say",), ROOT)
     return ChallengeTexts(
         say=markdown(block["say"], "say"),
-        goals=tuple(map(template.unwrap, goals)),
+        goals=tuple(map(line, block.get("goals", ()))),
+        dead_ends=tuple(map(line, block.get("dead_ends", ()))),
         decisions=tuple(decision_texts(*each) for each in enumerate(block.get("decisions", ()))),
         hints=tuple(markdown(hint, "hints", i) for i, hint in enumerate(block.get("hints", ()))),
         success=markdown(block["success"], "success"),

@@ -115,13 +115,14 @@ class DecisionTexts:
 
 @dataclass(frozen=True, slots=True)
 class ChallengeTexts:
-    """The texts of a challenge in one language. All but `goals` and the questions are Markdown."""
+    """The texts of a challenge in one language. Goals, dead ends and questions are not Markdown."""
 
     say: str
     goals: tuple[str, ...]
     decisions: tuple[DecisionTexts, ...]
     hints: tuple[str, ...]
     success: str
+    dead_ends: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,6 +135,7 @@ class Challenge:
     - `order`: its rank in lists of challenges.
     - `standalone`: whether the file has no steps of its own.
     - `best`: the solution's move count, if the file has that in place of the solution.
+    - `dead_ends`: pairs of a goal's number and a condition after which that goal cannot be met.
     """
 
     kind: str
@@ -148,6 +150,7 @@ class Challenge:
     order: int
     standalone: bool
     best: int | None = None
+    dead_ends: tuple[tuple[int, Condition], ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

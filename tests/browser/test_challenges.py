@@ -195,6 +195,18 @@ def test_a_phone_solves_a_challenge_in_chinese(
     assert axe_violations(page, "#header, #lesson, #bar") == []
 
 
+def test_a_phone_shows_the_task_then_a_dead_end_and_the_way_back(open_room: OpenRoom) -> None:
+    room = open_room("/challenge/lost-write", viewport={"width": 390, "height": 664})
+    task, main = (pane(room).locator(f"{each}:visible") for each in (".lesson-text", ".primary"))
+    expect(task).to_be_in_viewport(ratio=1)
+    main.click()
+    wait_until_ready(room)
+    expect(pane(room).locator(".challenge-note")).to_be_in_viewport(ratio=1)
+    main.click()
+    expect_progress(room, goals=0, moves=0)
+    expect(task).to_be_in_viewport(ratio=1)
+
+
 def test_an_attempt_outlives_its_room_and_a_toolbar_move_closes_the_popover(
     open_room: OpenRoom,
 ) -> None:

@@ -153,6 +153,9 @@ def test_phone_shows_the_choices_or_says_that_they_continue(open_room: Open) -> 
 def test_challenge_fits_a_phone_and_reflows_when_zoomed(open_room: Open) -> None:
     room = open_room("/challenge/two-leaders", viewport=PHONE)
     goals = room.page.locator(".challenge-goals li")
+    for each in (room.node("node5"), room.page.locator(".challenge .lesson-text"), goals.first):
+        expect(each).to_be_in_viewport(ratio=1)
+    room.button("Write x=1").click()
     for each in (room.node("node5"), goals.last):
         expect(each).to_be_in_viewport(ratio=1)
     assert_reflows(room, ".challenge-goals li, .challenge-actions > button, .tool")

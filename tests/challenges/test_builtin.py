@@ -46,7 +46,7 @@ def clicks(moves: str) -> Commands:
 
 def all_texts(texts: ChallengeTexts) -> list[str]:
     decisions = [text for each in texts.decisions for text in (each.say, each.why)]
-    return [texts.say, *texts.goals, *decisions, *texts.hints, texts.success]
+    return [texts.say, *texts.goals, *texts.dead_ends, *decisions, *texts.hints, texts.success]
 
 
 @for_each("name", BUILTIN)

@@ -17,6 +17,8 @@ from raftviz.lessons.translations import with_translations
 from raftviz.utils.generators import finish
 from tests.challenges.samples import LEADERS, LEADERS_ZH, SETTLE, VOTES, source
 
+DEAD_END = "  dead_ends: [{text: Stuck, %s}]\n  hints:"
+
 
 def edited(text: str, old: str, new: str) -> lessons.Lesson:
     assert old in text
@@ -81,6 +83,8 @@ def test_published_schemas_accept_a_challenge_without_steps() -> None:
         (LEADERS, "{node1.term}", "{node1.turn}", 8, "turn"),
         (LEADERS, "- timeout: node2", "- timeot: node2", 18, "timeout"),
         (LEADERS, "  solution:", "  best: 2\n  solution:", 16, "both `best` and `solution`"),
+        (LEADERS, "  hints:", DEAD_END % "expect: {leader: node2}, goal: 3", 14, "`goal`"),
+        (LEADERS, "  hints:", DEAD_END % "expect: {node7: {term: 1}}", 14, "node7"),
         (VOTES, "  say:", "  best: 3\n  say:", 7, "cannot have `best`"),
         (VOTES, "node: node2", "node: node7", 6, "node7"),
         (VOTES, "{ask: vote,", "{ask: promise,", 10, "makes no `promise` decision"),
@@ -98,11 +102,12 @@ def test_invalid_challenge_is_reported_with_its_line(
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
+        ("  hints:", "  dead_ends: [死局]\n  hints:", "`dead_ends` has 1 item,"),
         ("发起选举, ", "", "`goals` has 1 item,"),
         ("  hints: [隔离 node1。]\n", "", "`hints` has 0 items"),
         (LEADERS_ZH[LEADERS_ZH.index("challenge") :], "steps: [{title: 一}]", "`challenge`"),
     ],
-    ids=["goals", "hints", "challenge"],
+    ids=["dead_ends", "goals", "hints", "challenge"],
 )
 def test_translation_must_match_the_challenge(old: str, new: str, message: str) -> None:
     with pytest.raises(LessonError, match=message):

@@ -21,6 +21,10 @@ challenge:
       expect: {reply: {ok: true}, count: {exactly: 3, log: []}}
     - text: Elect a new leader while node1 is down
       expect: {node1: {crashed: true}, any: {state: leader}}
+  dead_ends:
+    - text: The write has reached too many nodes. Three logs have to stay empty.
+      expect: {count: {at_most: 2, log: []}}
+      goal: 1
   hints:
     - A partition can keep the write away from three nodes.
     - Without node1, a candidate needs all four remaining votes, including that of the node with the write.

@@ -16,10 +16,16 @@ challenge:
   goals:
     - text: Get a write into node1's log in term 1
       expect: {node1: {has: 1}}
-    - text: Have a later leader store a different write
+    - text: Have a later leader store a different write at the same index
       expect: {any: {state: leader, has: {index: 1}, lacks: 1}}
     - text: Remove the first write from every log
       expect: {count: {exactly: 0, has: 1}}
+  dead_ends:
+    - text: The write has committed, and a committed write cannot disappear.
+      expect: {committed: 1}
+    - text: node1 has left term 1 without a write, and terms never go back.
+      expect: {not: {node1: {term: 1}}}
+      goal: 1
   hints:
     - Raft protects only committed entries. Keep the first write from reaching a majority.
     - A follower deletes an entry when a new leader sends a different one for the same index.

@@ -25,6 +25,9 @@ challenge:
       expect: {event: {kind: accepted, ballot: 2}}
     - text: Get tea chosen in proposal 4
       expect: {chosen: {value: tea, ballot: 4}}
+  dead_ends:
+    - text: Coffee is chosen, and that is final. Click a message to act on it before you resume.
+      expect: {chosen: coffee}
   hints:
     - P2 must adopt any value that one of its first two promises reports.
     - An acceptor can accept proposal 2 only before it promises 4.

@@ -27,6 +27,12 @@ challenge:
       expect: {committed: true}
     - text: Get a different value chosen too
       expect: {lost_write: true}
+  dead_ends:
+    - text: Coffee is chosen, and every later ballot will adopt it. Act while the Accept for tea is in flight.
+      expect:
+        chosen: coffee
+        messages: []
+        any_of: [node1: {accepted: [11, tea]}, node1: {has: {value: coffee}}]
   hints:
     - Each proposer has accepted its own value and needs only node2. Why would node2 reject tea?
     - node2 has [promised ballot 13](@node2.promised). Make it forget that before the requests arrive.

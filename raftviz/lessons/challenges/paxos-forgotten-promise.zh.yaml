@@ -5,6 +5,8 @@ challenge:
   goals:
     - 让一个值被选定
     - 让另一个值也被选定
+  dead_ends:
+    - coffee 已被选定，之后的提案都会沿用它。请趁 tea 的 Accept 还在途中时行动。
   hints:
     - 两个提议者都已接受自己的值，只差 node2。node2 为什么会拒绝茶？
     - node2 [承诺了提案编号 13](@node2.promised)。在请求到达之前让它忘掉这件事。

@@ -28,6 +28,9 @@ challenge:
       expect: {committed: "(set, drink=tea)"}
     - text: Have node1 replace coffee with tea
       expect: {node1: {has: "(set, drink=tea)"}}
+  dead_ends:
+    - text: A value other than tea is chosen, and that is final.
+      expect: {committed: true, not: {committed: "(set, drink=tea)"}}
   hints:
     - A proposer adopts the value from the highest ballot in the promises that it receives. It needs only three promises.
     - The proposer's majority must include node5 but not node1.

@@ -30,6 +30,9 @@ challenge:
       expect: {chosen: coffee}
     - text: Get tea chosen too
       expect: {lost_write: true}
+  dead_ends:
+    - text: B and C both hold coffee, so every later ballot will adopt it. Click a message to act on it before you resume.
+      expect: {A: {accepted: none}, B: {has: {value: coffee}}, C: {has: {value: coffee}}, messages: []}
   hints:
     - B never saw Prepare(2), so [its promise](@B.promised) is still 1. In which order should it get the two requests?
     - Once B has replaced coffee with tea, only C remembers coffee. P1's next ballot needs promises from just A and B.

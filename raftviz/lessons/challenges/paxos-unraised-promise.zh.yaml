@@ -5,6 +5,8 @@ challenge:
   goals:
     - 让咖啡（coffee）被选定
     - 让茶（tea）也被选定
+  dead_ends:
+    - B 和 C 都持有 coffee，之后的提案都会沿用它。请先点击消息进行操作，再继续运行。
   hints:
     - B 没见过 Prepare(2)，所以[它的承诺](@B.promised)仍是 1。它应该按什么顺序收到这两个请求？
     - B 用茶替换咖啡之后，只有 C 还记得咖啡。P1 的下一个提案只需要 A 和 B 的承诺。

@@ -19,6 +19,9 @@ challenge:
         any_of:
           - {node1: {votesGranted: [node1, node3]}, node2: {votesGranted: [node2, node4]}}
           - {node1: {votesGranted: [node1, node4]}, node2: {votesGranted: [node2, node3]}}
+  dead_ends:
+    - text: A candidate has won, so the vote in term 1 can no longer be split.
+      expect: {any: {state: leader}}
   hints:
     - Each candidate votes for itself. The other nodes vote for whichever candidate asks first.
     - Keep node1's request away from node2 and from one other node.

@@ -33,6 +33,10 @@ challenge:
       expect: {node1: {state: proposing}, event: {kind: accepted, node: node1}, not: {committed: true}}
     - text: Let a value be chosen
       expect: {committed: true}
+  dead_ends:
+    - text: A value was chosen too soon. Pause first, and then step through the messages.
+      expect: {committed: true}
+      goal: 3
   hints:
     - A proposal fails if a higher Prepare reaches node3 first.
     - Time out the other proposer while node3's promise is still on its way back.

@@ -29,7 +29,7 @@ challenge:
     - timeout: node2
     - settle: true
     - cut: [node1, node2]
-  allow: [remove_node, write, timeout, heartbeat, isolate, partition, heal]
+  allow: [partition, remove_node, write, timeout, heartbeat, isolate, heal]
   goals:
     - text: Commit a new write
       expect: {reply: {ok: true}}

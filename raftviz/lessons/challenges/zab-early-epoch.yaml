@@ -42,6 +42,9 @@ challenge:
       expect: {node1: {state: leader, has: "(set, x=1)"}}
     - text: Replace the committed write x=2
       expect: {lost_write: true}
+  dead_ends:
+    - text: No node holds x=1 anymore. Pause first, and then step through the messages.
+      expect: {count: {exactly: 0, has: "(set, x=1)"}, messages: []}
   hints:
     - node1 loses every election because of its epoch. How can it get a later one and keep its history?
     - Start an election and step through it. node1's epoch changes shortly before it deletes x=1.

@@ -37,6 +37,7 @@ _GOAL = {"$ref": "#/$defs/goal"}
 _SAY = {**TEXT, "description": Part("challenge.say")}
 _SUCCESS = {**TEXT, "description": Part("challenge.success")}
 _GOAL_TEXT = {**LINE, "description": Part("challenge.goal.text")}
+_DEAD_END_TEXT = {**LINE, "description": Part("challenge.dead_ends")}
 _HINTS = {"type": "array", "items": TEXT, "maxItems": 5, "description": Part("challenge.hints")}
 _DECISION_TEXTS = {
     "say": {**TEXT, "description": Part("challenge.decision.say")},
@@ -107,6 +108,13 @@ def challenge_schema(commands: Schema, condition: Schema) -> Schema:
         {"text": _GOAL_TEXT, "expect": condition},
         Part("challenge.goals"),
     )
+    number = {"type": "integer", "minimum": 1, "description": Part("challenge.dead_ends")}
+    dead_end = _object(
+        Part("thing.dead_end"),
+        ["text", "expect"],
+        {"text": _DEAD_END_TEXT, "expect": condition, "goal": number},
+        Part("challenge.dead_ends"),
+    )
     questions = dict.fromkeys(name for each in QUESTIONS.values() for name in each)
     decision = _object(
         Part("thing.decision"),
@@ -125,6 +133,7 @@ def challenge_schema(commands: Schema, condition: Schema) -> Schema:
         "setup": {**commands, "description": Part("challenge.setup")},
         "allow": _list({"enum": list(COMMANDS)}, len(COMMANDS), Part("challenge.allow")),
         "goals": _list(goal, 10, Part("challenge.goals")),
+        "dead_ends": _list(dead_end, 10, Part("challenge.dead_ends")),
         "solution": {**commands, "description": Part("challenge.solution")},
         "best": {**INDEX, "description": Part("challenge.best")},
         "node": {**NODE, "description": Part("challenge.node")},
@@ -145,6 +154,7 @@ def challenge_translation_schema() -> Schema:
     properties = {
         "say": _SAY,
         "goals": _list(_GOAL_TEXT, 10, Part("challenge.texts")),
+        "dead_ends": _list(_DEAD_END_TEXT, 10, Part("challenge.texts")),
         "decisions": _list(decision, 20, Part("challenge.texts")),
         "hints": _HINTS,
         "success": _SUCCESS,

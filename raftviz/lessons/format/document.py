@@ -108,6 +108,12 @@ class GoalDocument(TypedDict):
     expect: Condition
 
 
+class DeadEndDocument(GoalDocument, total=False):
+    """An item of a challenge's `dead_ends`. In a translation, it is only the text."""
+
+    goal: int
+
+
 class DecisionDocument(TypedDict, total=False):
     """An item of a challenge's `decisions`."""
 
@@ -127,6 +133,7 @@ class ChallengeDocument(TypedDict, total=False):
     setup: Command | list[Command]
     allow: list[str]
     goals: list[GoalDocument]
+    dead_ends: list[DeadEndDocument]
     solution: Command | list[Command]
     best: int
     node: str

@@ -187,6 +187,7 @@ def _withheld_texts(lesson: Lesson, language: str, rules: Rules) -> WithheldText
     written_in = language if is_known else template.language_of(texts.say)
     return {
         "success": template.html(texts.success),
+        "dead_ends": list(texts.dead_ends),
         "decisions": [
             {
                 "question": decision.question

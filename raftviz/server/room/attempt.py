@@ -93,7 +93,7 @@ class Attempt:
             commands = self._commands(branch, progress.met[-1] if progress.solved else seq)
         solution = Solution(rules["id"], commands, solution_fixes(rules))
         unmet = len(questions or rules["goals"]) - len(progress.met)
-        return {
+        response: GoalsResponse = {
             "ok": True,
             "branch": branch.id,
             "seq": seq,
@@ -120,6 +120,10 @@ class Attempt:
                 if i < len(progress.met)
             ],
         }
+        if progress.dead_end:
+            at, index = progress.dead_end
+            response["deadEnd"] = {"seq": at, "text": texts["dead_ends"][index]}
+        return response
 
     def _judge(self, branch: Branch) -> Judge:
         """Return a judge that has followed `branch` to its end."""

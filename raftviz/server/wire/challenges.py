@@ -76,6 +76,7 @@ class WithheldTexts(TypedDict):
 
     success: str
     decisions: list[QuestionTexts]
+    dead_ends: NotRequired[list[str]]
 
 
 class ChallengeKey(TypedDict):
@@ -118,6 +119,13 @@ class MadeDecision(TypedDict):
     why: str
 
 
+class DeadEnd(TypedDict):
+    """The reason why the challenge cannot be solved after event `seq`."""
+
+    seq: int
+    text: str
+
+
 class GoalsResponse(TypedDict):
     """The response to `goals`. `exhausted` means that the attempt is too long to continue."""
 
@@ -128,6 +136,7 @@ class GoalsResponse(TypedDict):
     moves: int
     moveEvents: list[int]
     exhausted: bool
+    deadEnd: NotRequired[DeadEnd]
     goals: list[MetGoal | None]
     solution: SolutionDocument
     link: str

@@ -187,6 +187,13 @@ export function createAttempt({ store, player, uiState, room, now, changed }, ch
     });
   }
 
+  /** Undoes the move that led to a dead end, and all later ones. Waiting alone can lead to one, too. @param {number} seq */
+  function leaveDeadEnd(seq) {
+    const move = status?.moveEvents.findLast((each) => each <= seq);
+    player.halt();
+    enqueue(() => rewind(move === undefined ? challenge.start : move - 1));
+  }
+
   /** Answers the open decision. @param {boolean} answer */
   function decide(answer) {
     const decision = status?.decision;
@@ -240,6 +247,7 @@ export function createAttempt({ store, player, uiState, room, now, changed }, ch
     resume,
     step,
     undo,
+    leaveDeadEnd,
     decide,
     toggle: () => (isPaused() ? resume() : pause()),
     reset() {

@@ -62,6 +62,10 @@ export function choicesFor({ kind, id, next, allow }, state, attempt, { isReplay
     });
     return [null, answer(true), answer(false)];
   }
+  if (progress.deadEnd && first === reset) {
+    const { seq } = progress.deadEnd;
+    return [first, null, { label: t('keys.undo'), icon: 'undo', run: () => attempt.leaveDeadEnd(seq), primary: true }];
+  }
   if (!isPaused) {
     const canWait = model.session.timers === 'auto' && !isReplay;
     const wait = { label: t('challenge.wait'), run: attempt.resume, disabled: model.playing };

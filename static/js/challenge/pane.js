@@ -7,7 +7,7 @@ import { createLinkedWords } from '../views/parts/linked_words.js';
 import { choicesFor, createButtons } from './buttons.js';
 import { createChecklist } from './checklist.js';
 import { decidedList, decisionParts, feedbackPart, textBlock } from './decision.js';
-import { commandName, localized } from './progress.js';
+import { awaitsHeartbeat, commandName, localized } from './progress.js';
 import { successPart } from './success.js';
 
 /** @import { Attempt } from './attempt.js' */
@@ -82,7 +82,7 @@ export function createPane(root, challenge, { attempt, changed, showHint, page }
   const linkedWords = createLinkedWords(task);
   const allowed = html('p', { class: 'lesson-facts', text: hasDecisions ? '' : allowedText(challenge) });
   const checklist = createChecklist(texts.goals);
-  const [decision, feedback, success, decided, hints] = Array.from({ length: 5 }, createSlot);
+  const [decision, feedback, success, decided, hints, advice] = Array.from({ length: 6 }, createSlot);
   const exhausted = html('p', { class: 'complaint', role: 'alert', hidden: true, text: t('challenge.exhausted') });
   const body = html('div', { class: 'lesson-body', tabindex: 0, role: 'group', 'aria-label': t('challenge.title') }, [
     html('h2', { class: 'lesson-title', text: texts.title }),
@@ -90,6 +90,7 @@ export function createPane(root, challenge, { attempt, changed, showHint, page }
     success.root,
     feedback.root,
     ...(hasDecisions ? [decision.root, task] : [task, checklist.root]),
+    html('div', { 'aria-live': 'polite' }, [advice.root]),
     decided.root,
     allowed,
     exhausted,
@@ -178,6 +179,21 @@ export function createPane(root, challenge, { attempt, changed, showHint, page }
     reveal(latest);
   }
 
+  /** Explains why the attempt is stuck, if it is. @param {PaneState} state */
+  function drawAdvice({ model, progress: { deadEnd, solved, moves: made }, isBusy }) {
+    const isIdle = made > 0 && !solved && !isBusy && model.seq === model.last;
+    const isWaiting = isIdle && model.may('heartbeat') && awaitsHeartbeat(model.view);
+    const reason = deadEnd?.text ?? (isWaiting ? t('challenge.heartbeat') : '');
+    const create = () => [
+      html('div', { class: 'challenge-note', 'data-right': deadEnd && 'false' }, [
+        deadEnd ? html('strong', { text: t('challenge.dead_end') }) : null,
+        html('p', { text: reason }),
+      ]),
+    ];
+    if (!reason && advice.root.firstElementChild) body.scrollTop = 0;
+    if (advice.show(reason, create)) reveal(advice.root);
+  }
+
   /** @param {PaneState} state */
   function drawSuccess({ status, progress }) {
     const solved = progress.solved ? status : null;
@@ -194,6 +210,7 @@ export function createPane(root, challenge, { attempt, changed, showHint, page }
       isFirstDraw = false;
       linkedWords.update(model);
       attr(pane, 'data-busy', state.isBusy || model.playing || !model.room || status?.seq !== model.last);
+      attr(pane, 'data-begun', progress.moves > 0);
       attr(pane, 'data-solved', progress.solved);
       hide(score, progress.solved || (page.isReplay ? hasDecisions : page.isProjector));
       hide(allowed, hasDecisions || progress.solved || page.isReplay || page.isProjector);
@@ -210,8 +227,9 @@ export function createPane(root, challenge, { attempt, changed, showHint, page }
       const of = challenge.count;
       text(count, open ? t('challenge.count.decision', { number: open.index + 1, of }) : t(key, { met, of }));
       checklist.update(progress.goals);
-      if (met !== (metBefore ?? met)) reveal(checklist.root.querySelector('[aria-current]'));
+      if (met !== (metBefore ?? met) && !progress.deadEnd) reveal(checklist.root.querySelector('[aria-current]'));
       metBefore = met;
+      drawAdvice(state);
       drawHints(state);
       drawSuccess(state);
     },

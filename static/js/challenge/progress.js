@@ -1,6 +1,7 @@
 /** Pure functions that describe how far an attempt at a challenge has come. */
 
 import { hasTranslation, language, t } from '../lib/i18n.js';
+import { isLeading } from '../lib/protocol.js';
 
 /** @typedef {Record<string, any>} Command */
 
@@ -34,6 +35,7 @@ import { hasTranslation, language, t } from '../lib/i18n.js';
  * @property {number} seq
  * @property {boolean} solved
  * @property {boolean} exhausted Whether the attempt is too long to be judged.
+ * @property {DeadEnd} [deadEnd]
  * @property {number} moves
  * @property {number[]} moveEvents
  * @property {Array<MetGoal|null>} goals
@@ -44,7 +46,8 @@ import { hasTranslation, language, t } from '../lib/i18n.js';
  * @property {Array<{question: string, answer: boolean, wrong: number, why: string}>} decided
  */
 
-/** @typedef {{goals: MetGoal[], moves: number, solved: boolean}} Progress `goals` holds only the met ones. */
+/** @typedef {{seq: number, text: string}} DeadEnd Why the challenge cannot be solved after event `seq`. */
+/** @typedef {{goals: MetGoal[], moves: number, solved: boolean, deadEnd?: DeadEnd}} Progress `goals` are the met ones. */
 
 /**
  * Picks the page's language from a set of translations, falling back to the original.
@@ -70,7 +73,8 @@ export function progressAt(challenge, status, { seq, branch, branches }) {
   const solved = isCurrent && status.solved && goals.length === challenge.count;
   // A wrong decision is a move without an event.
   const moves = challenge.kind === 'node' ? status.moves : status.moveEvents.filter((each) => each <= known).length;
-  return { goals, moves: Math.min(moves, status.moves), solved };
+  const progress = { goals, moves: Math.min(moves, status.moves), solved };
+  return status.deadEnd && status.deadEnd.seq <= known ? { ...progress, deadEnd: status.deadEnd } : progress;
 }
 
 /** Returns a command's name in plain words. @param {string} name */
@@ -125,3 +129,19 @@ export const canStep = ({ messages, nodes }) =>
   Object.values(nodes).some(
     ({ paused, timers }) => !paused && Object.values(timers ?? {}).some(({ due }) => due !== null),
   );
+
+/**
+ * Returns whether nothing will happen, although a leader can reach a node whose term or log differs from its own.
+ * @param {Pick<import('../types.js').View, 'messages'|'nodes'|'links'>} view
+ */
+export function awaitsHeartbeat(view) {
+  if (canStep(view)) return false;
+  const running = Object.entries(view.nodes)
+    .filter(([, { crashed, paused }]) => !crashed && !paused)
+    .map(([id, { state, term, log }]) => ({ id, state, position: `${term} ${log.at(-1)?.index} ${log.at(-1)?.term}` }));
+  return running.some(
+    (from) =>
+      isLeading(from.state) &&
+      running.some((to) => to.position !== from.position && !view.links[`${from.id}>${to.id}`]?.cut),
+  );
+}

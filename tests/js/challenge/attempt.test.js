@@ -192,3 +192,24 @@ test('a viewer cannot move', async () => {
   await run();
   assert.deepEqual(sent, []);
 });
+
+test('at a dead end, the main button undoes the move that led there and all later ones', async () => {
+  const { attempt, player, run, progress, challenge } = start();
+  for (const isolate of ['node1', 'node2', 'node3']) attempt.move([{ isolate }]);
+  await run(9000);
+  const [, second] = attempt.state().status.moveEvents;
+  for (const [seq, moves] of [
+    [second, 1],
+    [challenge.start, 0],
+  ]) {
+    attempt.state().status.deadEnd = { seq: player.seq() + 1, text: '' };
+    assert.equal(progress().deadEnd, undefined, 'the picture does not show it yet');
+    attempt.state().status.deadEnd.seq = seq;
+    const state = { ...attempt.state(), model: { role: 'presenter' }, progress: progress() };
+    choicesFor(challenge, state, attempt, {})
+      .find((choice) => choice?.primary)
+      .run();
+    await run(100);
+    assert.deepEqual([progress().moves, progress().deadEnd], [moves, undefined]);
+  }
+});

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import { startChallenge } from '../../../static/js/challenge/challenge.js';
-import { canStep } from '../../../static/js/challenge/progress.js';
+import { awaitsHeartbeat, canStep } from '../../../static/js/challenge/progress.js';
 import { createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
@@ -36,4 +36,16 @@ test('Undo is enabled again when a challenge becomes a sandbox', async () => {
   undo.setAttribute('aria-disabled', 'true');
   page.update({ session: {} });
   assert.equal(undo.hasAttribute('aria-disabled'), false);
+});
+
+test('an idle cluster waits for a heartbeat only if a leader can reach a node that differs', () => {
+  const a = { state: 'leader', term: 2, log: [{ index: 1, term: 2 }] };
+  const waits = (b, rest) =>
+    awaitsHeartbeat({ messages: {}, links: {}, nodes: { a, b: { ...a, state: 'follower', ...b } }, ...rest });
+  assert.equal(waits({}), false);
+  assert.equal(waits({ term: 1 }), true);
+  assert.equal(waits({ log: [{ index: 1, term: 1 }] }), true);
+  assert.equal(waits({ term: 1, crashed: true }), false);
+  assert.equal(waits({ term: 1 }, { links: { 'a>b': { cut: true } } }), false);
+  assert.equal(waits({ term: 1 }, { messages: { 1: {} } }), false);
 });

@@ -242,3 +242,18 @@ def test_challenge_names_a_panel_only_if_its_file_does() -> None:
         return session["challenge"].get("panel")
 
     assert (described("new-then-old"), described("old-read")) == ("clients", None)
+
+
+@pytest.mark.parametrize("is_from_0_5", [False, True])
+def test_dead_end_is_reported_from_its_event_if_the_room_has_any(is_from_0_5: bool) -> None:
+    start = start_challenge(challenges.builtin()["lost-write"], Limits())
+    session = json.loads(json.dumps(start.session))
+    if is_from_0_5:
+        for part in (session["challengeKey"]["rules"], *session["challengeKey"]["texts"].values()):
+            del part["dead_ends"]
+    harness = room_helpers.make_harness(start.branch, session, Limits())
+    harness.do({"write": {"key": "x", "value": 1}})
+    written = harness.room.active.last
+    harness.do(SETTLE)
+    assert ("deadEnd" in goals(harness.room)) != is_from_0_5
+    assert "deadEnd" not in goals(harness.room, written)
