@@ -1,5 +1,5 @@
 #!/bin/sh
-# Run the JavaScript unit tests. --quick leaves out the tests of the bundler, and --rest runs only those.
+# Run the JavaScript unit tests. --quick leaves out the slow ones, and --rest runs only those.
 set -eu
 cd "$(dirname "$0")/.."
 PATH="$PWD/.venv/bin:$PWD/.venv/Scripts:$PATH"

@@ -131,7 +131,7 @@ def _node(
     if fixed.has_term:
         yield draw_chip(pen, chip, term, term_color(node["term"], protocol), 10)
     if "log" in node:
-        committed = committed_indexes(view, name, indexes, protocol)
+        committed = committed_indexes(node, indexes)
         yield from draw_log(pen, node, log, indexes, committed, protocol)
     else:
         yield from draw_fields(pen, node, log, protocol)

@@ -232,7 +232,7 @@ class _Card:
 
     def _log(self, box: Box, numbers_y: float | None) -> Iterator[str]:
         """Yield SVG for the cells, their indexes, and the rail under the committed prefix."""
-        solid = committed_indexes(self.view, self.name, self.indexes, self.protocol)
+        solid = committed_indexes(self.node, self.indexes)
         yield from draw_log(_PEN, self.node, box, self.indexes, solid, self.protocol)
         if self.protocol and self.protocol.single_decree:
             return
@@ -241,7 +241,7 @@ class _Card:
             for column, index in enumerate(self.indexes):
                 x = box.x + (column + 0.5) * pitch - 1.5
                 yield _PEN.text(x, numbers_y, str(index), "ink-3", anchor="middle")
-        committed = sum(index <= self.node["commitIndex"] for index in self.indexes)
+        committed = len(solid)
         if committed:
             rail = f"M{point(box.x, box.bottom + 4)}h{number(committed * pitch - 1.5)}v-40"
             yield _PEN.path(rail, "ink", 1.8, part="rail")

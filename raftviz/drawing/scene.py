@@ -7,7 +7,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from raftviz.drawing.roles import fixed_roles
 from raftviz.engine.state_lines import entry_text, field_text
 from raftviz.protocols.description import Description, RoleKind, leading_roles
 from raftviz.protocols.fields import Field, ValueType
@@ -109,30 +108,9 @@ def entry_at(node: Mapping[str, Any], index: int) -> Mapping[str, Any] | None:
     return node["log"][offset] if 0 <= offset < len(node["log"]) else None
 
 
-def committed_indexes(
-    view: Mapping[str, Any], name: str, indexes: range, protocol: Description | None
-) -> set[int]:
-    """Return those of `indexes` at which the node knows its entry to be committed.
-
-    A crashed node knows nothing, so its log shows what the others know about the same entries.
-    """
-    node = view["nodes"][name]
-    if not (node["crashed"] and fixed_roles(view, name, protocol).learns):
-        return {index for index in indexes if index <= node["commitIndex"]}
-
-    def identity(holder: Mapping[str, Any], index: int) -> tuple[int, str] | None:
-        entry = entry_at(holder, index)
-        if entry is None:
-            return None
-        # In Paxos, a value stays the same in a later ballot.
-        return 0 if protocol and protocol.owned_terms else entry["term"], entry_text(entry)
-
-    return {
-        index
-        for index in indexes
-        for peer in view["nodes"].values()
-        if index <= peer["commitIndex"] and identity(peer, index) == identity(node, index)
-    }
+def committed_indexes(node: Mapping[str, Any], indexes: range) -> set[int]:
+    """Return those of `indexes` that the node knows to be committed. A crashed node knows none."""
+    return {index for index in indexes if index <= node["commitIndex"] and not node["crashed"]}
 
 
 def last_indexes(

@@ -120,7 +120,8 @@ def _log(
     view: Mapping[str, Any], name: str, indexes: range, protocol: Description | None
 ) -> Iterator[InkedText]:
     """Yield a character for each of the node's entries at `indexes`, or the one accepted value."""
-    node, committed = view["nodes"][name], committed_indexes(view, name, indexes, protocol)
+    node = view["nodes"][name]
+    committed = committed_indexes(node, indexes)
     for index in indexes:
         entry = entry_at(node, index)
         if index <= snapshot_index(node):

@@ -262,10 +262,10 @@ def test_color_option_controls_color_and_drawings(capsys: pytest.CaptureFixture[
         assert ("\x1b[" in out) == coloured == ("◉" in out)
 
 
-def test_crashed_node_shows_which_entries_the_others_know_to_be_committed() -> None:
+def test_crashed_node_shows_no_entry_as_committed() -> None:
     settle = {"settle": True}
     replicated = [*ELECT, WRITE, settle, {"heartbeat": "node1"}, settle]
     simulation = cluster(3, *replicated, {"isolate": "node1"}, WRITE, settle, {"crash": "node1"})
-    assert "■□" in "".join(lines(simulation))
+    assert "□□" in "".join(lines(simulation))
     drawn = card([Frame(1, simulation.view())], 1, "")
-    assert (drawn.count("picture-committed"), drawn.count("picture-open")) == (3, 1)
+    assert (drawn.count("picture-committed"), drawn.count("picture-open")) == (2, 2)

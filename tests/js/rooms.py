@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import sys
 
+from raftviz import lessons
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.auth import ClientRole
@@ -29,10 +30,15 @@ def respond(harness: RoomHarness, request: Do | SwitchBranch) -> dict[str, objec
 def main() -> None:
     """Open a room or run a command in the latest one, until the input ends."""
     response: object
+    library = LessonLibrary()
     for line in sys.stdin:
         match json.loads(line):
+            case "lessons":
+                response = [each.id for each in lessons.library()]
+            case {"lesson": name, "outcome": step}:
+                response = library.outcome(name, step)
             case {"lesson": name}:
-                harness = lesson(LessonLibrary(), name)
+                harness = lesson(library, name)
                 response = harness.room.welcome(ClientRole.PRESENTER, None)
             case {"sandbox": config}:
                 harness = sandbox(**config)

@@ -234,6 +234,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
       violation: violationAt(other.journal, spot.seq),
       lesson: null,
       step: -1,
+      besideStep: now.lesson?.steps[now.step],
       playing: now.playing,
     };
     cachedModel = { of: now, other, there };

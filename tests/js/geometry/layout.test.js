@@ -111,13 +111,13 @@ test('a ring of three grows to use its stage, and leaves a margin above the labe
 });
 
 test('a projector uses rows instead of the smallest cards', () => {
-  const size = { width: 921, height: 520, scale: 1.64 };
-  const shapes = [false, true].map((isProjected) => computeLayout(names(4), { ...size, isProjected }).card.shape);
+  const size = { width: 1100, height: 620, scale: 1.64 };
+  const shapes = [false, true].map((isProjected) => computeLayout(names(6), { ...size, isProjected }).card.shape);
   assert.deepEqual(shapes, ['mini', 'row']);
 });
 
-test('three nodes use rows instead of the smallest cards', () => {
-  assert.equal(computeLayout(names(3), { width: 572, height: 600 }).card.shape, 'row');
+test('up to five nodes use rows instead of the smallest cards', () => {
+  for (const count of [3, 5]) assert.equal(computeLayout(names(count), { width: 572, height: 600 }).card.shape, 'row');
 });
 
 test('nine rows fit above the drawer on a phone', () => {

@@ -8,8 +8,7 @@ import { nodeListsOf } from '../../../static/js/views/parts/cluster_setup.js';
 import { drawCard, drawRowHeadings, hasTimer } from '../../../static/js/views/stage/card/card.js';
 import { fitName } from '../../../static/js/views/stage/card/header.js';
 import { grow, measure } from '../../../static/js/views/stage/card/marks.js';
-import { regionsOf } from '../../../static/js/views/stage/card/regions.js';
-import { cardOf, columnsFor, createSceneCache, storeWidthFor } from '../../../static/js/views/stage/card/scene.js';
+import { cardOf, columnsFor, createSceneCache, regionsFor } from '../../../static/js/views/stage/card/scene.js';
 import { computeLayout } from '../../../static/js/views/stage/layout.js';
 import { accessibleName } from '../../../static/js/views/stage/node_description.js';
 import { placeBadges } from '../../../static/js/views/stage/node_icons.js';
@@ -61,7 +60,7 @@ const modelOf = (nodes, fields = {}) => ({
 
 /** @param {any} model @param {string} id */
 function cardIn(model, id, size = SIZES[0], scene = createSceneCache()(model)) {
-  const regions = regionsOf(size, storeWidthFor(model.view.nodes));
+  const regions = regionsFor(model.view.nodes, scene, { card: size });
   return cardOf(model, id, { scene, regions, columns: columnsFor(model.view.nodes, scene, regions), headroom: 40 });
 }
 
@@ -133,9 +132,9 @@ test('a crashed card shows its persistent state, and a dash for the commitIndex 
   assert.deepEqual(solidCells(model, 'node1'), []);
 });
 
-test('an entry on a crashed card is solid only if a running node knows that the same entry is committed', () => {
+test('an entry on a crashed card is not solid, whatever the running nodes know', () => {
   const crashed = follower({ crashed: true, commitIndex: 0, log: [entry(1, 1, 1), entry(2, 1, 9)] });
-  assert.deepEqual(solidCells(modelOf({ node1: crashed, node2: follower({ commitIndex: 2 }) }), 'node1'), [1]);
+  assert.deepEqual(solidCells(modelOf({ node1: crashed, node2: follower({ commitIndex: 2 }) }), 'node1'), []);
   assert.deepEqual(solidCells(modelOf({ node1: crashed, node2: follower({ commitIndex: 0 }) }), 'node1'), []);
 });
 
@@ -151,7 +150,10 @@ test("a projector's row has room for a long role next to its votes", () => {
     node1: follower({ state: 'precandidate', leader: null, votesGranted: [1] }),
     ...Object.fromEntries(['node2', 'node3'].map((id) => [id, follower()])),
   });
-  const regions = regionsOf({ shape: 'row', width: 420, height: 60 }, 0, false, true);
+  const regions = regionsFor(model.view.nodes, createSceneCache()(model), {
+    card: { shape: 'row', width: 420, height: 60 },
+    isProjected: true,
+  });
   assert.ok(
     textMarks(drawCard({ ...cardIn(model, 'node1'), regions }))
       .map(textOf)
@@ -169,28 +171,18 @@ test('a card leaves out the fields that a lesson has not introduced', () => {
   ]);
 });
 
-test('next to a poll, a card of any size has only its name, role, term and log', () => {
-  const nodes = {
-    node1: follower({ state: 'candidate', leader: null, votesGranted: [1] }),
-    node2: follower({ state: 'leader', nextIndex: { node1: 3 }, matchIndex: { node1: 2 } }),
-  };
-  const zab = { node1: follower({ phase: 'discovery' }) };
-  const sceneOf = createSceneCache();
-  for (const model of [modelOf(nodes), modelOf(zab, { protocol: protocolNamed('zab') })]) {
-    sceneOf(model);
-    const scene = sceneOf(model, true);
-    for (const size of SIZES) {
-      const regions = regionsOf(size, 0, true);
-      const context = { scene, regions, columns: columnsFor(model.view.nodes, scene, regions), headroom: 40 };
-      const cards = model.nodes.map((id) => cardOf(model, id, context));
-      const fields = flatten(cards.flatMap(drawCard)).flatMap(({ attributes }) => attributes['data-field'] ?? []);
-      assert.deepEqual(
-        [...new Set(fields)].filter((name) => !['state', 'term', 'log'].includes(name)),
-        [],
-      );
-      assert.ok(!cards.some(hasTimer));
-      assert.ok(!flatten(cards.flatMap(drawCard)).some(({ key }) => /vote/.test(key)));
-      if (size.shape === 'row') assert.deepEqual([regions.store, regions.foot], [undefined, undefined]);
+test('a card with two lines spells out its five fields in any role, also next to a poll', () => {
+  for (const state of ['follower', 'candidate', 'leader']) {
+    const model = modelOf({ node1: follower({ state, votesGranted: [1] }) });
+    const scene = createSceneCache()(model);
+    for (const card of SIZES.filter(({ shape, height }) => shape !== 'mini' && height >= 36)) {
+      const regions = regionsFor(model.view.nodes, scene, { card, isProjected: true, isPoll: true });
+      const texts = textMarks(drawCard({ ...cardIn(model, 'node1', card), regions }))
+        .map(textOf)
+        .join();
+      for (const text of [state, 't(erm )?2', 'vote(dFor)? node2', 'x=2', 'commit(Index)? 1']) {
+        assert.match(texts, RegExp(text, 'i'), `${text} on ${Object.values(card)}: ${texts}`);
+      }
     }
   }
 });
@@ -312,12 +304,9 @@ test('a lost entry becomes a block on the crashed node that had applied it', () 
     violation: { seq: 9, node: 'node2', data: { facts: [4, 9] }, say: ['invariant_violated', { message }] },
     event: (/** @type {number} */ seq) => ({ seq, node: 'node1' }),
     viewAt: (/** @type {number} */ seq) => ({ nodes: seq < 6 ? before : nodes }),
-    roles: { node1: [{ seq: 6, crashed: true }] },
-    first: 1,
-    seq: 9,
   });
   const row = /** @type {const} */ ({ shape: 'row', width: 760, height: 88 });
-  assert.match(textsOn(model, 'node1', row).join('\n'), /commitIndex 2\nx: 2\nCommitted, lost\nx=2\nindex 2 · term 2$/);
+  assert.match(textsOn(model, 'node1', row).join('\n'), /commitIndex –\nCommitted, lost\nx=2\nindex 2 · term 2$/);
   const disputed = flatten(drawCard(cardIn(model, 'node2', row))).filter(({ key }) => key === 'card-disputed');
   assert.equal(disputed.length, 2, 'the cell and the stored value');
   const card = cardIn(model, 'node2', row);
@@ -338,7 +327,6 @@ test('a conflicting Paxos value is marked on a node that holds it', () => {
       violation: { seq: 9, node, data: { facts: [4, 9] }, say: ['invariant_violated', { message }] },
       event: (/** @type {number} */ seq) => ({ seq, node: 'P' }),
       viewAt: (/** @type {number} */ seq) => ({ nodes: seq < 6 ? { ...nodes, ...before } : nodes }),
-      roles: {},
     });
     const { violation } = createSceneCache()(model);
     return [violation?.verdict, violation?.holder, violation?.entry?.set];

@@ -166,7 +166,7 @@ test('the timers are not redrawn in the frame after the cards', () => {
 
 test('cards that keep their size are rearranged when a poll opens', () => {
   const model = playLive().at(-1);
-  const rows = computeLayout(model.nodes, { width: 400, height: 700 }, { arrangement: 'rows' });
+  const rows = computeLayout(model.nodes, { width: 400, height: 700, isProjected: true }, { arrangement: 'rows' });
   const poll = { ...rows, isPoll: true };
   /** @param {object[]} layouts */
   function cellAfter(layouts) {

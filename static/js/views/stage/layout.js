@@ -6,6 +6,7 @@ import { minRowsHeight, placeRows, rowsFit } from '../../geometry/rows.js';
 import { connectedGroups, ringOrder } from '../../geometry/sides.js';
 import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
 import { hasOnlyTimePassed } from '../parts/between_events.js';
+import { SMALL_CLUSTER } from './card/priority.js';
 
 /** @import { Box } from '../../geometry/labels.js' */
 /** @import { Route } from '../../geometry/routes.js' */
@@ -84,8 +85,8 @@ export function computeLayout(ids, size, options = {}) {
   const minHeight = minRowsHeight(ids.length + vacancies, walls, width / baseScale, hasChosen);
   const wantsRing = isWide && (arrangement === 'ring' || fit < 0.8);
   const placed = wantsRing ? placeRing(ids.length + vacancies, stage(), hasChosen) : null;
-  // The smallest cards omit fields. An audience cannot click one to enlarge it, and three of them leave the stage empty.
-  const prefersRows = size.isProjected || ids.length <= 3;
+  // The smallest cards omit fields. An audience cannot click one to enlarge it, and a few rows have room for all.
+  const prefersRows = size.isProjected || ids.length <= SMALL_CLUSTER;
   const ring = prefersRows && placed?.card.shape === 'mini' && fit === 1 ? null : placed;
   if (!ring) scale *= fit;
   const { card, slots, center, clientArea, chosenArea } = ring ?? placeRows(counts, stage(), hasChosen, mayBeThin);

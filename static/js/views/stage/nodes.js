@@ -12,7 +12,7 @@ import { createDial } from './card/dial.js';
 import { round } from './card/marks.js';
 import { paint, slideFrom } from './card/paint.js';
 import { regionsOf } from './card/regions.js';
-import { cardOf, columnsFor, createSceneCache, storeWidthFor } from './card/scene.js';
+import { cardOf, columnsFor, createSceneCache, regionsFor } from './card/scene.js';
 
 /** @import { Box } from '../../geometry/labels.js' */
 /** @import { Model } from '../../types.js' */
@@ -224,13 +224,12 @@ export function createNodes(layer, dials, onSelect, nameOf = (card) => card.id) 
     const { scale } = layout;
     const moved = layout !== last?.layout;
     if (layout.ids !== last?.layout.ids) build(layout.ids);
-    const storeWidth = layout.card.shape === 'row' ? storeWidthFor(nodes) : 0;
-    const hasLongRoles = scene.hasTwoRoles || (layout.isProjected && !layout.isPoll);
-    const sized = regionsOf(layout.card, storeWidth, layout.isPoll, hasLongRoles);
+    const sized = regionsFor(nodes, scene, layout);
     const sameSize =
-      last?.layout.isPoll === layout.isPoll &&
+      last &&
       matches(layout.card, last.layout.card, []) &&
-      sized.log.width === last.regions.log.width;
+      matches(sized.log, last.regions.log, []) &&
+      sized.vote?.y === last.regions.vote?.y;
     const regions = last && sameSize ? last.regions : sized;
     const enlarged = last && sameSize ? last.enlarged : enlargedRegions(layout.card);
     const fresh = columnsFor(nodes, scene, regions);
@@ -273,7 +272,7 @@ export function createNodes(layer, dials, onSelect, nameOf = (card) => card.id) 
 
   return {
     update(model, layout) {
-      const scene = sceneOf(model, layout.isPoll);
+      const scene = sceneOf(model);
       const selected = model.selection?.kind === 'node' ? model.selection.id : null;
       const { nodes, clients } = model.view;
       const before = last?.model.view;

@@ -6,10 +6,11 @@ import { canLead, hasRole } from '../../../lib/quorums.js';
 import { showsTerm } from '../node_description.js';
 import { drawBadges, placeBadges } from '../node_icons.js';
 import { drawAlarm, drawOverwrite } from './alarm.js';
-import { drawPhases, drawStore, drawStoreRegion, drawVote, drawVotes } from './fields.js';
+import { drawLastApplied, drawPhases, drawStore, drawStoreRegion, drawVote, drawVotes } from './fields.js';
+import { MIN_PHASES_WIDTH, drawFoot } from './foot.js';
 import { drawHeader, hasCaptions } from './header.js';
 import { COMMIT_LABEL_WIDTH, columnBox, columnOf, drawCommit, drawLog, drawRuler } from './log.js';
-import { MIN_FONT_SIZE, firstFit, group, label, measure, rect } from './marks.js';
+import { firstFit, group, label, measure, rect } from './marks.js';
 import { drawPaxos, paxosRegions } from './paxos.js';
 import { drawPlain } from './plain.js';
 import { drawProgress, drawProgressKey, drawProgressValues } from './progress.js';
@@ -25,7 +26,6 @@ import { drawProgress, drawProgressKey, drawProgressValues } from './progress.js
  * @property {string} id
  * @property {NodeView} node
  * @property {NodeView|null} memory The source of the volatile state; null if a crash has erased it.
- * @property {Record<string, NodeView>|null} peers The nodes whose knowledge a crashed node's log shows.
  * @property {ReturnType<typeof import('../node_description.js').nodeStatus>} status
  * @property {boolean} replaced Whether the node is an old leader.
  * @property {import('../../parts/roles.js').Membership} member
@@ -42,8 +42,8 @@ import { drawProgress, drawProgressKey, drawProgressValues } from './progress.js
 /** The width kept free for the time left or the age of an observation, px. */
 const TIME_WIDTH = 108;
 
-/** The width kept free for votedFor next to a candidate's votes, px. */
-const VOTE_WIDTH = 110;
+/** The width kept free for votedFor next to a candidate's votes, in full and with its short name, px. */
+const VOTE_WIDTH = Object.freeze({ full: 110, short: 68 });
 
 /** The width of ZAB's phase strip in a row, px. */
 const PHASES_WIDTH = 180;
@@ -55,17 +55,16 @@ const nameOf = ({ protocol }, index) => t(protocol.owned ? 'card.slot' : 'card.i
 const endOf = (line, width) => ({ ...line, x: line.x + line.width - width, width });
 
 /** @param {Card} card @returns {boolean} Whether the card shows the votes it has collected. A program reports none. */
-const showsVotes = ({ id, node, status, scene: { protocol, options, isPoll } }) =>
+const showsVotes = ({ id, node, status, scene: { protocol, options } }) =>
   isAsking(status) &&
   hasLog(protocol) &&
   node.heard === undefined &&
-  !isPoll &&
   !protocol.program &&
   canLead(protocol, options, id);
 
 /** @param {Card} card @returns {boolean} Whether the node's election timer is running. */
 export const hasTimer = ({ node, scene }) =>
-  Boolean(node.timers?.election) && !node.crashed && !isElected(scene.protocol, node.state) && !scene.isPoll;
+  Boolean(node.timers?.election) && !node.crashed && !isElected(scene.protocol, node.state);
 
 /**
  * @param {Card} card
@@ -77,7 +76,7 @@ export function timeLine(card) {
   if (node.heard !== undefined) {
     if (scene.protocol.oneDecision && regions.ruler) return { ...log, y: height - 11 };
     const line = facts ?? foot;
-    return line ? endOf(line, Math.min(96, line.width - 88)) : null;
+    return line && line.width > 88 ? endOf(line, Math.min(96, line.width - 88)) : null;
   }
   const shown = shape === 'full' && !scene.protocol.oneDecision && !scene.hidden.includes('time');
   return shown && facts && hasTimer(card) && !showsVotes(card) ? endOf(facts, TIME_WIDTH) : null;
@@ -98,16 +97,15 @@ export function cellBox({ regions, columns, scene }, index) {
 function drawElection(card, line) {
   const { shape, fontSize: size } = card.regions;
   if (!showsVotes(card)) {
-    return [drawVote(card, { ...line, width: line.width - (timeLine(card) ? TIME_WIDTH : 0) }, size)];
+    return [drawVote(card, { ...line, width: line.width - (timeLine(card) ? TIME_WIDTH : 0) })];
   }
-  // If a row has no room for both, a candidate's own vote goes without saying.
-  const alone = shape === 'row' && line.width < VOTE_WIDTH + 24 && card.node.phase !== 'election';
-  const votes = drawVotes(card, endOf(line, alone ? line.width : Math.max(0, line.width - VOTE_WIDTH)));
+  const kept = shape === 'row' && size < 12 ? VOTE_WIDTH.short : VOTE_WIDTH.full;
+  const votes = drawVotes(card, endOf(line, Math.max(0, line.width - kept)));
   const free = line.width - votes.width - 4;
   const word = t(card.scene.protocol.agreement === 'votes' ? 'card.votes' : 'card.promises');
-  const name = firstFit([word], free - (alone ? 0 : VOTE_WIDTH + 6), size);
+  const name = firstFit([word], free - VOTE_WIDTH.full - 6, size);
   return [
-    !alone && drawVote(card, { ...line, width: free - (name ? measure(name, size) + 6 : 0) }, size),
+    drawVote(card, { ...line, width: free - (name ? measure(name, size) + 6 : 0) }),
     label('card-faint', name, line.x + free, line.y, { size, anchor: 'end' }),
     votes,
   ];
@@ -115,8 +113,8 @@ function drawElection(card, line) {
 
 /** @param {Card} card @returns {Marks} The votes on a tab at the bottom edge, for a card with no line for them. */
 function drawVotesTab(card) {
-  const { log, height } = card.regions;
-  const right = log.x + log.width - 4;
+  const { log, width, height } = card.regions;
+  const right = width - log.x - 4;
   const votes = drawVotes(card, { x: log.x, y: height + 7, width: right - log.x });
   return [
     rect('card-tab', { x: right - votes.width - 1, y: height - 4, width: votes.width + 5, height: 14 }, 7),
@@ -124,10 +122,14 @@ function drawVotesTab(card) {
   ];
 }
 
-/** @param {Card} card @returns {Marks} The store in the log's place, for a lesson that has not introduced the log. */
-function drawStoreOnly(card) {
+/**
+ * @param {Card} card
+ * @param {boolean} hasFoot Whether other fields share the body.
+ * @returns {Marks} The store in the log's place, for a lesson that has not introduced the log.
+ */
+function drawStoreOnly(card, hasFoot) {
   const { shape, ruler, log, width, height } = card.regions;
-  const area = shape === 'row' ? { x: log.x, y: 0, width: width - log.x - 9, height } : log;
+  const area = shape === 'row' && !hasFoot ? { x: log.x, y: 0, width: width - log.x - 9, height } : log;
   const size = Math.max(12, Math.min(20, Math.round(area.height * 0.56)));
   const line = { x: area.x + 8, y: area.y + area.height / 2 + size * 0.36, width: area.width - 16 };
   const values = drawStore(card, line, { size, anchor: 'middle' });
@@ -138,18 +140,16 @@ function drawStoreOnly(card) {
 /**
  * @param {Card} card
  * @param {number} taken Where the commitIndex label ends, px.
- * @returns {Line|undefined} The space for ZAB's phases or for nextIndex and matchIndex. In a row, it is next to the
- *   label under the log.
+ * @returns {Line|undefined} The space for ZAB's phases, lastApplied, or nextIndex and matchIndex. In a row, it is
+ *   next to the label under the log.
  */
-function phaseLine({ node, regions: { ruler, commit, foot }, scene }, taken) {
-  if (scene.violation?.entry || scene.isPoll) return undefined;
-  // The store has the line of a narrow row, except during a leader change.
-  const line = commit ?? (node.phase === 'broadcast' ? undefined : foot);
+function phaseLine({ regions: { ruler, commit: line }, scene }, taken) {
+  if (scene.violation?.entry) return undefined;
   if (ruler) return { ...ruler, y: ruler.y - 2 };
   if (!line) return undefined;
   const after = Math.min(PHASES_WIDTH, line.x + line.width - taken - 10);
   const before = Math.min(PHASES_WIDTH, taken - line.x - COMMIT_LABEL_WIDTH - 12);
-  if (Math.max(after, before) < 84) return undefined;
+  if (Math.max(after, before) < MIN_PHASES_WIDTH) return undefined;
   return after >= before ? endOf(line, after) : { ...line, width: before };
 }
 
@@ -162,44 +162,25 @@ function phaseLine({ node, regions: { ruler, commit, foot }, scene }, taken) {
  */
 function drawReplica(card, chipWidth, note) {
   const { regions, scene } = card;
-  const { shape, facts, ruler, log, foot, store, fontSize } = regions;
+  const { shape, facts, ruler, log, vote, store } = regions;
   const inRow = shape === 'row';
   const election = facts && inRow ? endOf(facts, facts.width - chipWidth - 5) : facts;
   const marks = election ? drawElection(card, election) : [];
   if (shape === 'mini' && showsVotes(card)) marks.push(...drawVotesTab(card));
-  if (scene.hidden.includes('logs')) return [...marks, ...drawStoreOnly(card)];
-  const commit = drawCommit(card, regions.commit ?? foot, Boolean(regions.commit), note);
-  const taken = commit?.end ?? log.x;
-  const strip = phaseLine(card, taken);
-  const phases = strip && (drawPhases(card, strip) ?? drawProgressValues(card, strip));
+  if (vote) marks.push(drawVote(card, vote));
+  const foot = regions.foot ? drawFoot(card, regions.foot) : null;
+  const shared = foot?.children ?? [];
+  if (scene.hidden.includes('logs')) return [...marks, foot, ...drawStoreOnly(card, shared.length > 0)];
+  const isLabeled = shared.some((mark) => mark && mark.attributes['data-field'] === 'commitIndex');
+  const commit = drawCommit(card, isLabeled, note);
+  const strip = phaseLine(card, commit?.end ?? log.x);
+  const values = strip && !foot ? (drawLastApplied(card, strip) ?? drawProgressValues(card, strip)) : null;
+  const phases = values ?? (strip && drawPhases(card, strip));
   const labelsOf = (/** @type {string} */ range) => (range.includes('–') ? [nameOf(scene, range), range] : [range]);
   const indexes = ruler ? drawRuler(card.columns, regions, ruler.y, labelsOf) : null;
-  marks.push(phases ?? indexes, drawLog(card), commit, drawProgress(card));
-  const spare = foot && !(inRow && phases) && endOf(foot, foot.x + foot.width - taken - 12);
-  if (store) marks.push(...drawStoreRegion(card, store));
-  else if (spare && spare.width >= 44) {
-    marks.push(drawStore(card, spare, { size: fontSize, anchor: 'end', limit: inRow || facts ? 3 : 1 }));
-  }
-  return marks;
+  marks.push(phases ?? indexes, drawLog(card), commit, drawProgress(card), foot);
+  return store ? [...marks, ...drawStoreRegion(card, store)] : marks;
 }
-
-/** @param {Card} card @param {string} name @returns {boolean} Whether the lesson step links to a field of the card. */
-const isCited = ({ id, scene }, name) => scene.links.some(({ node, field }) => node === id && field === name);
-
-/** The fields that a small card may omit, drawn on one line. @type {Record<string, import('./header.js').DrawLine>} */
-const OPTIONAL_FIELDS = {
-  commitIndex: (card, line) => drawCommit(card, line, false)?.children?.at(-1) || null,
-  votedFor: (card, line) => drawVote(card, line, MIN_FONT_SIZE),
-  stateMachine: (card, line) => drawStore(card, line, { size: MIN_FONT_SIZE }),
-};
-
-/** @param {Marks} marks @param {string} name @returns {boolean} Whether the marks spell out a field. */
-const spellsOut = (marks, name) =>
-  marks.some(
-    (mark) =>
-      mark &&
-      (mark.attributes['data-field'] === name ? mark.key !== 'labeled post' : spellsOut(mark.children ?? [], name)),
-  );
 
 /** @param {Card} card @returns {Marks} */
 export function drawCard(card) {
@@ -221,13 +202,8 @@ export function drawCard(card) {
     : oneDecision
       ? drawPaxos(card)
       : drawReplica(card, header.chipWidth, note?.box);
-  // A field that the step links to is more important than the name of the role, which the header's ink also shows.
-  const lost = Object.keys(OPTIONAL_FIELDS).find((name) => isCited(card, name) && !spellsOut(body, name));
-  const isRescued = lost && OPTIONAL_FIELDS[lost](card, regions.name);
-  const keepsChip = withChip && (regions.shape !== 'mini' || isCited(card, 'term'));
-  const top = isRescued ? drawHeader(card, keepsChip, 0, OPTIONAL_FIELDS[lost]).marks : [...header.marks, votes];
   return [
-    group('header', { class: 'card-header' }, top),
+    group('header', { class: 'card-header' }, [...header.marks, votes]),
     hasTimer(card) && group('timer', { 'data-field': 'timer' }, [rect('timer-track', regions.timer, 1.5)]),
     group('body', {}, body),
     drawBadges(card),
@@ -263,11 +239,15 @@ export function drawRowHeadings({ regions, columns, scene }, leader) {
     return [withStore && heading(t('card.store'), { ...log, width: regions.width - log.x - 9 })];
   // Either every column is named in full, or the name appears once, before the numbers.
   const named = columns.every(({ first, width }) => measure(nameOf(scene, first), size, true) + 8 <= width);
+  const ruler = drawRuler(columns, regions, -6, (range) => [named ? nameOf(scene, range) : range]);
+  // The name stays close to the first number, or it would look like a heading for the terms under it.
+  const first = ruler.children?.find((mark) => mark && mark.text);
+  const end = first ? first.attributes.x - measure(first.text ?? '', size, true) / 2 - 4 : log.x;
   return [
     leader
       ? drawProgressKey(leader, log.x - 2)
-      : !named && label('card-faint', nameOf(scene, '').trim(), log.x - 12, -6, { size, anchor: 'end' }),
-    drawRuler(columns, regions, -6, (range) => [named ? nameOf(scene, range) : range]),
+      : !named && label('card-faint', nameOf(scene, '').trim(), end, -6, { size, anchor: 'end' }),
+    ruler,
     store && withStore ? heading(t('card.store'), store) : null,
   ];
 }

@@ -12,6 +12,7 @@ import {
   centered,
   field,
   firstFit,
+  fitField,
   group,
   label,
   measure,
@@ -76,10 +77,9 @@ export function drawVotes(card, line, granted = supportersOf(card.node).length) 
  * or its vote while it is looking for a leader. Of the nodes that do not vote, only a ZAB observer has any of these.
  * @param {Card} card
  * @param {Line} line
- * @param {number} size The font size, px.
- * @returns {Mark|null}
+ * @returns {(Mark & {width: number})|null}
  */
-export function drawVote({ id, node, scene }, line, size) {
+export function drawVote({ id, node, scene, regions }, line) {
   const vote = voteOf(node);
   if (!vote && scene.protocol.agreement !== 'promises') return null;
   if (node.heard !== undefined || scene.hidden.includes(vote ? 'votedFor' : 'term')) return null;
@@ -96,16 +96,30 @@ export function drawVote({ id, node, scene }, line, size) {
     'data-field': vote ? 'votedFor' : 'promised',
     'data-ask': whyTopic('field', id, vote ? name : 'term'),
   };
-  const isLong = name === 'votedFor' && measure(`${name} ${shown}`, size) > line.width;
-  const text = name === 'promised' ? t('card.promised') : name === 'vote' || isLong ? t('card.vote') : name;
-  return group('vote', attributes, [field(text, String(shown), line.x, line.y, { size, max: line.width })]);
+  const full = name === 'promised' ? t('card.promised') : name === 'vote' ? t('card.vote') : name;
+  const short = name === 'votedFor' ? t('card.vote') : full;
+  const forms = [
+    [full, `${shown}`],
+    [short, `${shown}`],
+    [short, `${shown}`.replace(/^node(?=\d+$)/, '')],
+  ];
+  const text = fitField(forms, line, regions.fontSize);
+  return { ...group('vote', attributes, [text]), width: text.width };
+}
+
+/** @param {Card} card @param {Line} line @returns {(Mark & {width: number})|null} lastApplied, if the step cites it. */
+export function drawLastApplied({ node, memory, scene, regions }, line) {
+  if (!memory || node.heard !== undefined || !scene.fields.cited.includes('lastApplied')) return null;
+  const forms = ['lastApplied', 'applied'].map((name) => [name, String(memory.lastApplied)]);
+  const text = fitField(forms, line, regions.fontSize);
+  return { ...group('applied', { 'data-field': 'lastApplied' }, [text]), width: text.width };
 }
 
 /**
  * Draws ZAB's four phases as a strip in which the current phase is named.
  * @param {Card} card
  * @param {Line} line
- * @returns {Mark|null}
+ * @returns {(Mark & {width: number})|null} `width` is the least at which the strip keeps the same name.
  */
 export function drawPhases({ node }, line) {
   const current = PHASES.findIndex((each) => each === node.phase);
@@ -125,14 +139,14 @@ export function drawPhases({ node }, line) {
       i === current && centered('phase-name', name, box),
     ]);
   });
-  return group('phase', { 'data-field': 'phase' }, parts);
+  return { ...group('phase', { 'data-field': 'phase' }, parts), width: measure(name, MIN_FONT_SIZE) + 36 };
 }
 
 /** @param {Card} card @returns {string[]} The keys of the store, starting with the one that matters most right now. */
 function keysByInterest({ node, memory, scene }) {
   const { stateMachine, lastApplied } = memory ?? node;
   const recent = Array.from({ length: MAX_KEYS }, (_, i) => keyOf(entryAt(node, lastApplied - i)));
-  const keys = [scene.violation?.key, ...recent, ...Object.keys(stateMachine).slice(0, MAX_KEYS + 1)];
+  const keys = [scene.violation?.key, scene.askedKey, ...recent, ...Object.keys(stateMachine).slice(0, MAX_KEYS + 1)];
   return [...new Set(keys)].filter((key) => key !== undefined && Object.hasOwn(stateMachine, key)).map(String);
 }
 
@@ -142,14 +156,16 @@ function keysByInterest({ node, memory, scene }) {
  * @param {Line} line The space for the first line.
  * @param {{size?: number, lines?: number, anchor?: 'middle'|'end', limit?: number}} [options] With `lines`, each key
  *   gets its own line, and the lines are centered on `line`.
- * @returns {Mark|null}
+ * @returns {(Mark & {width: number})|null} `width` is that of a single line that shows the same keys.
  */
 export function drawStore(card, line, { size = 12, lines = 0, anchor, limit = lines || MAX_KEYS } = {}) {
   const { id, node, memory, scene } = card;
   if (!memory || node.heard !== undefined || scene.hidden.includes('key-value')) return null;
   const gap = size * 1.1;
   const keys = keysByInterest(card);
-  const max = line.width - (keys.length > 1 && !lines ? gap + 4 : 0);
+  const widthOf = (/** @type {string} */ key) => measure(`${key}: ${value(memory.stateMachine[key])}`, size, true);
+  const isWhole = keys.length <= limit && keys.reduce((sum, key) => sum + widthOf(key) + gap, -gap) <= line.width;
+  const max = line.width - (keys.length > 1 && !lines && !isWhole ? gap + 4 : 0);
   let used = -gap;
   const pairs = keys
     .slice(0, limit)
@@ -183,10 +199,9 @@ export function drawStore(card, line, { size = 12, lines = 0, anchor, limit = li
     keys.length === 0
       ? label('card-faint', empty, start(measure(empty, size, true)), y, { size, mono: true })
       : more && (lines ? label('card-faint', '…', start(9), y - 8) : label('card-faint', '…', x - gap + 4, y));
-  return group('store', { 'data-field': 'stateMachine', 'data-ask': whyTopic('field', id, 'stateMachine') }, [
-    ...marks,
-    rest,
-  ]);
+  const attributes = { 'data-field': 'stateMachine', 'data-ask': whyTopic('field', id, 'stateMachine') };
+  const width = keys.length === 0 ? measure(empty, size, true) : total + 0.1;
+  return { ...group('store', attributes, [...marks, rest]), width };
 }
 
 /**

@@ -15,8 +15,6 @@ import { path, rect, round, title, truncate } from './marks.js';
 /** @import { Box } from '../../../geometry/labels.js' */
 /** @import { Marks } from './marks.js' */
 
-/** @typedef {(card: Card, line: import('./regions.js').Line) => import('./marks.js').Mark|null} DrawLine */
-
 /** The corner radius of a card, px. */
 const RADIUS = 10;
 
@@ -114,18 +112,16 @@ export function termChip({ id, node, scene, regions }, space, align, size = spac
  * @param {Card} card
  * @param {boolean} withChip
  * @param {number} reserved Width at the end of the role's line that other marks use, px.
- * @param {DrawLine} [drawInstead] Draws something else in the role's place.
  * @returns {{marks: Marks, chipWidth: number}}
  */
-export function drawHeader(card, withChip, reserved, drawInstead) {
+export function drawHeader(card, withChip, reserved) {
   const { id, regions, status } = card;
   const { band, name, shape, width, height } = regions;
   const outline = { x: 0, y: 0, width, height };
   const roles = roleTexts(card);
   const roleSize = Math.max(MIN_FONT_SIZE, name.size - 2);
   const ownLine = shape === 'row' && regions.facts;
-  const needed =
-    measure(id, name.size) + (regions.role ? 4 : drawInstead ? width : measure(roles.at(-2) ?? '', roleSize) + 14);
+  const needed = measure(id, name.size) + (regions.role ? 4 : measure(roles.at(-2) ?? '', roleSize) + 14);
   const space = ownLine
     ? { ...regions.chip, width: hasCaptions(card.scene) ? ownLine.width : regions.chip.width }
     : { ...regions.chip, x: regions.chip.x + needed, width: regions.chip.width - needed };
@@ -140,9 +136,9 @@ export function drawHeader(card, withChip, reserved, drawInstead) {
   const hatched = roleStyle(status).endsWith('candidate');
   // In a low header, stripes above and below the text would run into its letters.
   const beside = { x: 7, y: 0, width: band.width - 11, height: band.height };
-  const end = line.x + (drawInstead ? line.width : measure(role, roleSize));
+  const end = line.x + measure(role, roleSize);
   const plate =
-    shape !== 'row' ? { ...band, x: name.x - 4, width: end - name.x + 9 } : height < 48 ? beside : grow(band, -6);
+    shape !== 'row' ? { ...band, x: name.x - 4, width: end - name.x + 9 } : name.y < 18 ? beside : grow(band, -6);
   // A tall row has room for the stripes under its text and its timer.
   const below = regions.timer.y + regions.timer.height + 1;
   const strip = { x: 2, y: below, width: band.width - 2, height: band.height - below };
@@ -155,10 +151,10 @@ export function drawHeader(card, withChip, reserved, drawInstead) {
     hatched && !hasStrip && rect('card-plate', plate, plate.y > 0 ? 6 : 0),
     rect('card-frame', outline, RADIUS),
     group('name', {}, [shown !== id && title(id), label('card-name', shown, name.x, name.y, { size: name.size })]),
-    (rest.width >= 48 && drawInstead?.(card, rest)) ||
-      group('state', { 'data-field': 'state', 'data-ask': whyTopic('node', id) }, [
-        label('card-role', role, rest.x, rest.y, { size: roleSize }),
-      ]),
+
+    group('state', { 'data-field': 'state', 'data-ask': whyTopic('node', id) }, [
+      label('card-role', role, rest.x, rest.y, { size: roleSize }),
+    ]),
     chip,
   ];
   return { marks, chipWidth: chip ? chip.width : 0 };

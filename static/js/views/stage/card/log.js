@@ -8,7 +8,7 @@ import { canLearn, quorumSize } from '../../../lib/quorums.js';
 import { whyTopic } from '../../../lib/why_topic.js';
 import { diskState } from '../../parts/disk.js';
 import { heardCommit } from '../../parts/heard_text.js';
-import { MIN_FONT_SIZE, centered, field, firstFit, group, grow, label, measure, path, rect } from './marks.js';
+import { MIN_FONT_SIZE, centered, firstFit, fitField, group, grow, label, measure, path, rect } from './marks.js';
 import { round, title, truncate } from './marks.js';
 import { TWO_LINE_CELL } from './regions.js';
 import { isSameEntry } from './violation.js';
@@ -95,6 +95,9 @@ export function termLabels({ term, counter }, protocol) {
   return term ? [termText(protocol, term), termText(protocol, term, true)] : [];
 }
 
+/** @param {Card['node']} node @param {Entry} entry @returns {boolean} Whether the entry before it has another term. */
+export const startsTerm = (node, { index, term }) => entryAt(node, index - 1)?.term !== term;
+
 /**
  * Draws an entry's box, with its command and term if they fit.
  * @param {Entry} entry
@@ -102,7 +105,7 @@ export function termLabels({ term, counter }, protocol) {
  * @param {Card} card
  * @returns {Marks}
  */
-function entryMarks(entry, box, { scene: { protocol, hidden }, regions: { fontSize } }) {
+function entryMarks(entry, box, { node, scene: { protocol, hidden }, regions: { fontSize } }) {
   const small = { size: fontSize, mono: true };
   const shape = rect('cell-box', box, box.width < 20 ? 2 : 5);
   const terms = hidden.includes('term')
@@ -110,13 +113,14 @@ function entryMarks(entry, box, { scene: { protocol, hidden }, regions: { fontSi
     : termLabels(entry, protocol).slice(box.width < 62 && !entry.counter ? 1 : 0);
   const term = firstFit(terms, box.width - 2, fontSize, true);
   if (box.width < NARROW_CELL) return [shape];
-  const largest = box.height >= 40 ? 15 : box.height >= 30 ? 13 : 12;
+  const largest = box.height >= 40 ? 15 : box.height >= 30 ? 13 : box.height >= TWO_LINE_CELL ? 12 : fontSize;
   const { lines, size, cut } = fitCommand(entry, box.width - 3, largest, box.height, fontSize);
   const hasTwoLines = box.height >= TWO_LINE_CELL;
-  const both = `${lines.join('')} ${terms.at(-1)}`;
-  // The term says more than the first letters of a command, and a low cell keeps it unless there is only one decision.
-  const onlyTerm = (cut && box.width < 44) || (!hasTwoLines && !protocol.oneDecision);
-  const single = term && (!hasTwoLines && commandWidth([both], fontSize) <= box.width - 3 ? both : onlyTerm && term);
+  const pairs = commandForms(entry, 0).map(([command]) => `${command} ${terms.at(-1)}`);
+  const both = !hasTwoLines && firstFit(pairs, box.width - 3, fontSize, true);
+  // The term says more than the first letters of a command, and low cells name it at least where it changes.
+  const onlyTerm = (cut && box.width < 44) || (!hasTwoLines && !protocol.oneDecision && startsTerm(node, entry));
+  const single = term && (both || (onlyTerm && term));
   if (single) return [shape, centered('cell-command', single, box, small)];
   const pitch = box.height >= 40 && lines.length === 1 ? 17 : Math.min(14, box.height * 0.42 + 1);
   const count = lines.length + Number(hasTwoLines && term !== '');
@@ -131,16 +135,10 @@ function entryMarks(entry, box, { scene: { protocol, hidden }, regions: { fontSi
 /**
  * @param {Card} card
  * @param {number} index
- * @returns {boolean} Whether the node knows that an entry is committed. A crashed node knows nothing, so its card shows
- *   what the others know about the same entry.
+ * @returns {boolean} Whether the node knows that an entry is committed. A crashed node knows nothing.
  */
-function isCommitted({ node, memory, peers, scene }, index) {
-  if (!memory) {
-    const entry = entryAt(node, index);
-    return Object.values(peers ?? {}).some(
-      (peer) => !peer.crashed && index <= peer.commitIndex && isSameEntry(entry, entryAt(peer, index), scene.protocol),
-    );
-  }
+function isCommitted({ memory, scene }, index) {
+  if (!memory) return false;
   if (index <= memory.commitIndex) return true;
   // A Paxos proposer knows that a slot is chosen once a quorum accepts it, even if an earlier slot is still open.
   return (memory.acceptances?.[index]?.length ?? 0) >= quorumSize(scene.options, 'commit', scene.voterCount);
@@ -204,7 +202,7 @@ function drawRange(card, first, last, box) {
     class: isSnapshot ? 'card-cell card-snapshot' : 'card-cell',
     'data-term': 0,
     'data-range': range,
-    'data-committed': isSnapshot || (memory ? last <= memory.commitIndex : isCommitted(card, last)),
+    'data-committed': isSnapshot || last <= (memory?.commitIndex ?? 0),
     'data-ask': whyTopic('field', id, 'log'),
   };
   return group(`range ${first}`, attributes, [
@@ -284,42 +282,68 @@ export function drawRuler(columns, { log, fontSize: size }, y, labelsOf) {
   return group('ruler', {}, labels);
 }
 
+/** @param {Card} card @returns {Record<string, string>|null} The attributes of commitIndex; null if the card has none. */
+const commitAttributes = ({ id, scene }) =>
+  canLearn(scene.protocol, scene.options, id) && !scene.hidden.includes('commitIndex')
+    ? { class: 'ask', 'data-field': 'commitIndex', 'data-ask': whyTopic('field', id, 'commitIndex') }
+    : null;
+
 /**
- * Draws the rail under the committed prefix, its post, and the post's label. A crashed node has lost its commitIndex,
- * so it gets only the label, with a dash.
+ * Spells out commitIndex. A crashed node has lost it, so it gets a dash.
  * @param {Card} card
- * @param {Line|undefined} line The space for the label.
- * @param {boolean} follows Whether the label follows the post.
- * @param {Box} [note] A box on the same line. The label moves out of its way.
- * @returns {(Mark & {end: number})|null} `end` is where the label ends.
+ * @param {Line} line
+ * @returns {(Mark & {width: number})|null}
  */
-export function drawCommit({ id, node, memory, regions, columns, scene }, line, follows, note) {
-  if (!canLearn(scene.protocol, scene.options, id) || scene.hidden.includes('commitIndex')) return null;
-  const { log, fontSize: size } = regions;
+export function drawCommitLabel(card, line) {
+  const { node, memory, regions, scene } = card;
+  const attributes = commitAttributes(card);
+  if (!attributes) return null;
   const index = memory?.commitIndex ?? 0;
-  const column = index > 0 ? (columnOf(columns, index) ?? columns.at(-1)) : null;
-  const next = column && columns[columns.indexOf(column) + 1];
-  const edge = column ? column.x + column.width : 0;
-  const x = round(log.x + (next ? (edge + next.x) / 2 : column ? edge + 2.5 : 0));
-  const bottom = round(log.y + log.height + 3.5);
   const entry = entryAt(node, index);
   const [name, shown] =
     entry?.counter !== undefined || (scene.protocol.disk.includes('lastCounter') && index === 0)
       ? [t('log.mark.committed'), entry ? `${entry.term}-${entry.counter}` : '–']
       : ['commitIndex', memory ? heardCommit(memory) : '–'];
-  const width = measure(`${name} ${shown}`, size);
-  let left = !line ? 0 : follows ? Math.max(line.x, x + 2 - width) : line.x;
+  const text = fitField(
+    [name, 'commit'].map((each) => [each, shown]),
+    line,
+    regions.fontSize,
+  );
+  return { ...group('label', attributes, [text]), width: text.width };
+}
+
+/**
+ * Draws the rail under the committed prefix and its post. If commitIndex has its own line, its label follows the post.
+ * @param {Card} card
+ * @param {boolean} isLabeled Whether the label is elsewhere on the card.
+ * @param {Box} [note] A box on the label's line. The label moves out of its way.
+ * @returns {(Mark & {end: number})|null} `end` is where the label ends.
+ */
+export function drawCommit(card, isLabeled, note) {
+  const { memory, regions, columns } = card;
+  const attributes = commitAttributes(card);
+  if (!attributes) return null;
+  const { log, rail, commit: line } = regions;
+  const index = memory?.commitIndex ?? 0;
+  const column = index > 0 ? (columnOf(columns, index) ?? columns.at(-1)) : null;
+  const next = column && columns[columns.indexOf(column) + 1];
+  const edge = column ? column.x + column.width : 0;
+  const x = round(log.x + (next ? (edge + next.x) / 2 : column ? edge + 2.5 : 0));
+  const width = (line && drawCommitLabel(card, line)?.width) ?? 0;
+  let left = line ? Math.max(line.x, x + 2 - width) : 0;
   if (line && note && left < note.x + note.width && left + width > note.x - 4) {
     left = note.x - 6 - width >= line.x ? note.x - 6 - width : note.x + note.width + 6;
   }
   const fits = line && (!note || left + width <= line.x + line.width);
-  const text = fits && field(width > line.width ? 'commit' : name, shown, left, line.y, { size, max: line.width });
-  const attributes = { class: 'ask', 'data-field': 'commitIndex', 'data-ask': whyTopic('field', id, 'commitIndex') };
-  const post = memory && path('card-post', `M${x} ${round(log.y - 3)}V${bottom}`);
+  const text = fits && drawCommitLabel(card, { ...line, x: left });
+  const post = memory && path('card-post', `M${x} ${round(Math.max(3, log.y - 3))}V${rail}`);
   const marks = [
-    index > 0 && path('card-rail', `M${round(log.x + 3)} ${bottom}H${x}`),
-    post && { ...group('post', text ? {} : attributes, [post]), key: text ? 'post' : 'labeled post', slide: x },
-    text ? { ...group('label', attributes, [text]), slide: left } : null,
+    index > 0 && path('card-rail', `M${round(log.x + 3)} ${rail}H${x}`),
+    post && {
+      ...(text || isLabeled ? group('post', {}, [post]) : group('labeled post', attributes, [post])),
+      slide: x,
+    },
+    text ? { ...text, slide: left } : null,
   ];
   return { ...group('commit', {}, marks), end: left + width };
 }

@@ -62,6 +62,19 @@ export function truncate(text, max, size, mono = false) {
 export const firstFit = (texts, max, size, mono = false) =>
   texts.find((each) => measure(each, size, mono) <= max) ?? '';
 
+/**
+ * Writes a field in the first of its forms that fits a line, or else in the last.
+ * @param {string[][]} forms Pairs of a name and a value.
+ * @param {import('./regions.js').Line} line
+ * @param {number} size
+ * @returns {Mark & {width: number}} `width` is what the form needs, even if it had to be cut.
+ */
+export function fitField(forms, { x, y, width: max }, size) {
+  const [name, value] = forms.find((form) => measure(form.join(' '), size) <= max) ?? forms[forms.length - 1];
+  const width = measure(`${name} ${value}`, size);
+  return { ...field(name, value, x, y, { size, max: width > max ? max : Infinity }), width };
+}
+
 /** @param {string} key @param {Record<string, any>} attributes @param {Marks} children @returns {Mark} */
 export const group = (key, attributes, children) => ({ tag: 'g', key, attributes, children });
 

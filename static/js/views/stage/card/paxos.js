@@ -11,8 +11,9 @@ import { hasRole, quorumKindOf, quorumSize } from '../../../lib/quorums.js';
 import { heardTerm } from '../../parts/heard_text.js';
 import { drawStore, drawStoreRegion, drawVotes, voterCount } from './fields.js';
 import { hasCaptions, termChip } from './header.js';
-import { drawCell, isMarked } from './log.js';
+import { drawCell, drawCommitLabel, isMarked } from './log.js';
 import { MIN_FONT_SIZE, centered, field, firstFit, group, grow, label, measure, path, rect, round } from './marks.js';
+import { shareLine } from './regions.js';
 
 /** @import { Card } from './card.js' */
 /** @import { Box } from '../../../geometry/labels.js' */
@@ -145,7 +146,9 @@ export function drawPaxos(card) {
     proposing &&
     regions.shape === 'mini' &&
     drawVotes(card, { ...accepted, y: 45, x: accepted.x + accepted.width - 34, width: 34 });
-  const cell = votes ? { ...accepted, width: accepted.width - 38 } : accepted;
+  const citesCommit = !proposing && scene.links.some((link) => link.field === 'commitIndex');
+  const shared = shareLine(accepted, citesCommit && !proposer ? 1 : 0);
+  const cell = votes ? { ...accepted, width: accepted.width - 38 } : shared.log;
   const caption = (/** @type {'promised'|'accepted'} */ name, /** @type {Box} */ box) =>
     promised && label('card-label', t(`card.${name}`), box.x, accepted.y - 6, { size: MIN_FONT_SIZE });
   const acceptor = [
@@ -165,6 +168,7 @@ export function drawPaxos(card) {
         centered('card-faint', node.heard === undefined ? t('card.nothing') : '?', cell, { size: 12 }),
     ]),
     votes,
+    shared.foot ? drawCommitLabel(card, shared.foot) : null,
   ];
   if (!proposer) return acceptor;
   if (proposing) {
@@ -174,6 +178,7 @@ export function drawPaxos(card) {
   const learned = (card.memory?.commitIndex ?? 0) > 0;
   const known = card.memory && node.heard === undefined ? t(learned ? 'card.learned' : 'card.unlearned') : '';
   const line = { ...proposer, y: proposer.y + proposer.height / 2 + 4 };
+  if (citesCommit) return [...acceptor, drawCommitLabel(card, line)];
   // Without a heading, "empty" would seem to describe the accepted value.
   if (!regions.store) {
     // A narrow row's chip has no room to say that it is a promise.

@@ -38,8 +38,8 @@ const BADGE = Object.freeze({ width: 164, height: 44, stacked: 38 });
 /** The width that fields need next to the badge, px. */
 const MIN_FIELD_WIDTH = 84;
 
-/** @param {Card} card @param {string} name @returns {boolean} Whether the lesson step links to a field of the card. */
-const isCited = ({ id, scene }, name) => scene.links.some((link) => link.node === id && link.field === name);
+/** @param {Card} card @param {string} name @returns {boolean} Whether the lesson step links to a field on any card. */
+const isCited = ({ scene }, name) => scene.links.some((link) => link.field === name);
 
 /** @param {PlainField} each @returns {PlainField} The field, with names such as node2 shortened to their numbers. */
 const abbreviate = (each) =>

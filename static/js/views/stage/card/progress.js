@@ -4,14 +4,14 @@ import { t } from '../../../lib/i18n.js';
 import { lastIndex } from '../../../lib/log.js';
 import { isLeading } from '../../../lib/protocol.js';
 import { columnOf } from './log.js';
-import { MIN_FONT_SIZE, firstFit, group, label, path, round, title } from './marks.js';
+import { MIN_FONT_SIZE, firstFit, group, label, measure, path, round, title } from './marks.js';
 
 /** @import { Card } from './card.js' */
 /** @import { Mark } from './marks.js' */
 
 /**
  * Chooses the followers whose rows get marks: those that are out of step with the newest leader, or all of them if the
- * lesson step is about these fields.
+ * lesson step is about these fields. A crashed card gets none, because they would move while its node is down.
  * @param {import('../../../types.js').Model['view']['nodes']} nodes
  * @param {Card['scene']} scene
  * @returns {{leader: string, followers: Record<string, number[]>}} Each follower's nextIndex and matchIndex.
@@ -29,7 +29,11 @@ export function progressOf(nodes, { protocol, hidden, inLesson, aboutProgress })
     // In a sandbox, an entry that is merely in flight does not count, or the marks would flash on every write.
     inLesson ? matchIndex[id] < lastIndex(nodes[leader]) : lastIndex(nodes[id]) < commitIndex;
   const shown = Object.keys(nextIndex).filter(
-    (id) => id !== leader && nodes[id] && (aboutProgress || nextIndex[id] !== matchIndex[id] + 1 || lags(id)),
+    (id) =>
+      id !== leader &&
+      nodes[id] &&
+      !nodes[id].crashed &&
+      (aboutProgress || nextIndex[id] !== matchIndex[id] + 1 || lags(id)),
   );
   return { leader, followers: Object.fromEntries(shown.map((id) => [id, [nextIndex[id], matchIndex[id]]])) };
 }
@@ -39,9 +43,9 @@ export function progressOf(nodes, { protocol, hidden, inLesson, aboutProgress })
  * @param {Card} card
  * @returns {Mark|null}
  */
-export function drawProgress({ id, trackedBy: leader, nextIndex, matchIndex, columns, regions: { log } }) {
+export function drawProgress({ id, trackedBy: leader, nextIndex, matchIndex, columns, regions: { log, rail } }) {
   if (!leader) return null;
-  const y = round(log.y + log.height);
+  const y = round(rail - 3.5);
   /** @param {string} name @param {number} index @param {string} shape A path that starts at the top center. */
   const mark = (name, index, shape) => {
     const column = columnOf(columns, index);
@@ -61,13 +65,14 @@ export function drawProgress({ id, trackedBy: leader, nextIndex, matchIndex, col
  * Spells out the two values if the lesson step is about them.
  * @param {Card} card
  * @param {import('./regions.js').Line} line
- * @returns {Mark|null}
+ * @returns {(Mark & {width: number})|null}
  */
 export function drawProgressValues({ trackedBy, nextIndex, matchIndex, scene }, { x, y, width }) {
   if (!trackedBy || !scene.aboutProgress) return null;
   const texts = ['Index', ''].map((suffix) => `next${suffix} ${nextIndex}, match${suffix} ${matchIndex}`);
-  const text = firstFit([...texts, `▲ ${nextIndex} ● ${matchIndex}`], width, MIN_FONT_SIZE);
-  return label('card-label', text, x + width, y, { size: MIN_FONT_SIZE, anchor: 'end' });
+  const text = firstFit(texts, width, MIN_FONT_SIZE) || `▲ ${nextIndex} ● ${matchIndex}`;
+  const mark = label('card-label', text, x + width, y, { size: MIN_FONT_SIZE, anchor: 'end', max: width });
+  return { ...mark, width: measure(text, MIN_FONT_SIZE) };
 }
 
 /**

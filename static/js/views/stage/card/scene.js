@@ -7,9 +7,11 @@ import { entryAt, lastIndex, snapshotIndex } from '../../../lib/log.js';
 import { canLearn, paxosRolesOf, votersOf } from '../../../lib/quorums.js';
 import { isStaleLeader, membershipOf } from '../../parts/roles.js';
 import { nodeStatus } from '../node_description.js';
-import { commandForms, commandWidth, termLabels } from './log.js';
+import { commandForms, commandWidth, startsTerm, termLabels } from './log.js';
 import { measure } from './marks.js';
+import { rankFields } from './priority.js';
 import { progressOf } from './progress.js';
+import { TWO_LINE_CELL, regionsOf } from './regions.js';
 import { explainViolation } from './violation.js';
 
 /** @import { Model } from '../../../types.js' */
@@ -19,10 +21,11 @@ import { explainViolation } from './violation.js';
  * @property {Model['protocol']} protocol
  * @property {string[]} hidden The fields that the lesson has not introduced.
  * @property {string[]} marked The nodes and entries that the lesson step highlights.
- * @property {import('../../../lib/link_target.js').LinkTarget[]} links What the step's text links to.
- * @property {boolean} isPoll Whether the cards are next to a class question on a projector.
+ * @property {import('../../../lib/link_target.js').LinkTarget[]} links What the step predicts or links to.
+ * @property {string|undefined} askedKey The key of the store that the step predicts.
+ * @property {import('./priority.js').Priorities} fields
  * @property {boolean} inLesson
- * @property {boolean} aboutProgress Whether the step's text mentions nextIndex or matchIndex.
+ * @property {boolean} aboutProgress Whether the step mentions nextIndex or matchIndex.
  * @property {Record<string, any>} options The run's options.
  * @property {number} voterCount The number of voters, unless a node's configuration says otherwise.
  * @property {boolean} hasNonVoters
@@ -36,22 +39,18 @@ const MEASURED_ENTRIES = 6;
 /** The space around a cell's text, including the gap to the next cell, px. */
 const CELL_PADDING = 8.5;
 
-/** The fields that cards leave out next to a class question on a projector. */
-const HIDDEN_IN_POLLS = ['votedFor', 'commitIndex', 'nextIndex', 'key-value'];
-
-/** @returns {(model: Model, isPoll?: boolean) => Scene} A function that reuses a scene until its inputs change. */
+/** @returns {(model: Model) => Scene} A function that reuses a scene until its inputs change. */
 export function createSceneCache() {
   /** @type {unknown[]} */
   let inputs = [];
   /** @type {Scene} */
   let scene;
-  return (model, isPoll = false) => {
+  return (model) => {
     const { protocol, nodes, screen, view } = model;
     // An observer cannot know about a violation.
     const event = model.observer ? null : model.violation;
-    const crashed = event && nodes.filter((id) => view.nodes[id]?.crashed).join();
-    const step = model.lesson?.steps[model.step];
-    const next = [protocol, view.options, screen.hidden, screen.marked, nodes.length, event, crashed, step, isPoll];
+    const step = model.lesson?.steps[model.step] ?? model.besideStep;
+    const next = [protocol, view.options, screen.hidden, screen.marked, nodes.length, event, step];
     if (next.some((each, i) => each !== inputs[i])) {
       inputs = next;
       const violation = event ? explainViolation(model, event) : null;
@@ -59,14 +58,23 @@ export function createSceneCache() {
       const hidden = violation?.entry ? screen.hidden.filter((each) => each !== 'logs') : screen.hidden;
       const text = step?.html ?? '';
       const voterCount = votersOf(model).length;
+      const predicted = step?.predict?.field ?? '';
+      const targets = [...text.matchAll(/data-link="([^"]+)"/g)].map(([, target]) => target);
+      const links = (predicted ? [predicted, ...targets] : targets).map(parseTarget);
+      const fields = rankFields(
+        { protocol, hidden, links },
+        (step?.ask ?? step?.predict)?.question ?? '',
+        nodes.length,
+      );
       scene = {
         protocol,
-        hidden: isPoll ? [...hidden, ...HIDDEN_IN_POLLS] : hidden,
-        isPoll,
+        hidden,
         marked: screen.marked,
-        links: [...text.matchAll(/data-link="([^"]+)"/g)].map(([, target]) => parseTarget(target)),
+        links,
+        askedKey: predicted.split('.stateMachine.')[1],
+        fields,
         inLesson: model.session?.kind === 'lesson',
-        aboutProgress: /nextIndex|matchIndex/.test(text),
+        aboutProgress: fields.cited.includes('nextIndex') || /nextIndex|matchIndex/.test(text),
         options: view.options,
         voterCount,
         hasNonVoters: voterCount < nodes.length,
@@ -82,19 +90,16 @@ export function createSceneCache() {
  * @param {string} id
  * @param {import('../../../types.js').NodeView} node
  * @param {Scene} scene
- * @returns {Card['memory']} The node's volatile state. A crashed node has none, unless a violation needs it. Neither
- *   has a Paxos acceptor with no other role.
+ * @returns {Card['memory']} The node's volatile state. A crashed node has none. Neither has a Paxos acceptor with no
+ *   other role.
  */
-function memoryOf(id, node, { violation, protocol, options }) {
-  if (!canLearn(protocol, options, id)) return null;
-  return node.crashed ? (violation?.entry && violation.memories[id]) || null : node;
-}
+const memoryOf = (id, node, { protocol, options }) => (!node.crashed && canLearn(protocol, options, id) ? node : null);
 
 /**
  * @param {Model['view']['nodes']} nodes
  * @returns {number} The width that a row's store needs, px. Recent entries count, so that applying one moves nothing.
  */
-export function storeWidthFor(nodes) {
+function storeWidthFor(nodes) {
   const pairs = Object.values(nodes).flatMap(({ stateMachine, log }) => [
     ...Object.keys(stateMachine)
       .slice(0, MEASURED_ENTRIES)
@@ -103,6 +108,26 @@ export function storeWidthFor(nodes) {
   ]);
   return Math.max(0, ...pairs.map(([key, each]) => measure(`${key}: ${value(each)}`, 13, true) + 18));
 }
+
+/**
+ * Chooses the regions for all cards.
+ * @param {Model['view']['nodes']} nodes
+ * @param {Scene} scene
+ * @param {Pick<import('../layout.js').Layout, 'card'|'isProjected'|'isPoll'>} layout
+ * @returns {Card['regions']}
+ */
+export function regionsFor(nodes, scene, { card, isProjected, isPoll }) {
+  // Next to a poll, width is scarce, so the header grows only for the longest role.
+  const mayGrow = !isPoll || Object.values(nodes).some(({ state }) => state === 'precandidate');
+  return regionsOf(card, {
+    ...scene.fields,
+    storeWidth: card.shape === 'row' ? storeWidthFor(nodes) : 0,
+    hasLongRoles: scene.hasTwoRoles || (isProjected && mayGrow),
+  });
+}
+
+/** @param {Scene} scene @param {string} shape @returns {boolean} Whether cards can mark nextIndex and matchIndex. */
+const showsProgress = ({ fields }, shape) => shape === 'row' || fields.cited.includes('nextIndex');
 
 /**
  * Chooses the log columns for all cards.
@@ -123,7 +148,13 @@ export function columnsFor(nodes, scene, { log, shape, fontSize }) {
   const last = Math.max(0, ...all.map(lastIndex));
   // Cells that are a little too narrow for a label each can still share one.
   const termWidth = Math.max(labeled - 4, Math.min(labeled, Math.floor(log.width / last)));
-  const progress = shape === 'row' ? Object.values(progressOf(nodes, scene).followers).flat() : [];
+  const progress = showsProgress(scene, shape) ? Object.values(progressOf(nodes, scene).followers).flat() : [];
+  /** @param {import('../../../types.js').Entry} entry @returns {number} What its term adds to a one-line cell, px. */
+  function suffixWidth(entry) {
+    const term =
+      log.height < TWO_LINE_CELL && !scene.hidden.includes('term') && termLabels(entry, scene.protocol).at(-1);
+    return term ? measure(` ${term}`, fontSize, true) : 0;
+  }
   return logColumns({
     last,
     ends: all.map(lastIndex),
@@ -138,16 +169,22 @@ export function columnsFor(nodes, scene, { log, shape, fontSize }) {
     marked: [...scene.links.map(({ index = 0 }) => index), ...scene.marked.map((each) => Number(each.split(' ')[1]))],
     featured: atStake ? [atStake] : [],
     width: log.width,
-    cellWidth: Math.max(roomy ? 60 : 44, Math.min(roomy ? 130 : 90, longest + 14)),
+    cellWidth: Math.max(
+      roomy ? 60 : 44,
+      Math.min(roomy ? 130 : 90, longest + Math.max(14, ...recent.map((each) => suffixWidth(each) + 7))),
+    ),
     maxCells: roomy ? 12 : 6,
     termWidth: scene.inLesson ? termWidth : undefined,
     widthsOf(index) {
-      // A no-op asks for no width, because its term is all that matters.
-      const entries = all.flatMap((node) => entryAt(node, index) ?? []).filter(({ noop }) => !noop);
-      const widths = entries.map((entry) =>
-        commandForms(entry, log.height).map((lines) => commandWidth(lines, fontSize) + CELL_PADDING),
-      );
-      return [Math.max(0, ...widths.map((each) => Math.min(...each))), Math.max(0, ...widths.map(([full]) => full))];
+      const widths = all.map((node) => {
+        const entry = entryAt(node, index);
+        // A no-op asks for no width, because its term is all that matters.
+        if (!entry || entry.noop) return [0, 0];
+        const forms = commandForms(entry, log.height).map((lines) => commandWidth(lines, fontSize) + CELL_PADDING);
+        const suffix = suffixWidth(entry);
+        return [Math.min(...forms) + (startsTerm(node, entry) ? suffix : 0), forms[0] + suffix];
+      });
+      return [0, 1].map((form) => Math.max(0, ...widths.map((each) => each[form])));
     },
   });
 }
@@ -165,16 +202,15 @@ export function cardOf(model, id, shared) {
     (each) => each.to === id && each.outcome === 'waiting' && 'value' in each.request,
   )?.request;
   const { leader, followers } = progressOf(model.view.nodes, shared.scene);
-  const [nextIndex = 0, matchIndex = 0] = (shared.regions.shape === 'row' && followers[id]) || [];
+  const [nextIndex = 0, matchIndex = 0] = (showsProgress(shared.scene, shared.regions.shape) && followers[id]) || [];
   return {
     ...shared,
     id,
     node,
     memory: memoryOf(id, node, shared.scene),
-    peers: node.crashed && canLearn(model.protocol, shared.scene.options, id) ? model.view.nodes : null,
     status: nodeStatus(node),
     replaced: isStaleLeader(model, id),
-    member: membershipOf(model, id),
+    member: membershipOf(node.crashed ? { ...model, nodes: [id] } : model, id), // A crashed node hears from no leader.
     trackedBy: nextIndex ? leader : '',
     nextIndex,
     matchIndex,

@@ -13,7 +13,6 @@ import { entryAt } from '../../../lib/log.js';
  * @property {string[]} holders All nodes that held it.
  * @property {'lost'|'deleted'|'conflict'|'early'|'unsafe'} verdict What is wrong with the entry.
  * @property {string|undefined} key The key that the entry writes.
- * @property {Record<string, NodeView>} memories The state of `nodes` just before their last crash, if any.
  */
 
 /** Matches the narration keys of violations in which a node lacks or contradicts an entry that another node had. */
@@ -43,11 +42,11 @@ export const keyOf = (entry) => Object.keys(entry?.set ?? {})[0] ?? entry?.cas?.
 
 /**
  * Explains a violation from the state at its two conflicting events.
- * @param {Pick<Model, 'event'|'viewAt'|'protocol'|'roles'|'seq'|'first'>} model
+ * @param {Pick<Model, 'event'|'viewAt'|'protocol'>} model
  * @param {WireEvent} event An `invariant_violated` event.
  * @returns {Violation}
  */
-export function explainViolation({ event: eventAt, viewAt, protocol, roles, seq, first }, event) {
+export function explainViolation({ event: eventAt, viewAt, protocol }, event) {
   const [kind = '', params = {}] = event.say?.[1].message?.say ?? [];
   const earlier = eventAt(event.data.facts?.[0]);
   const culprit = event.node ?? '';
@@ -78,12 +77,6 @@ export function explainViolation({ event: eventAt, viewAt, protocol, roles, seq,
   const holds = (/** @type {string} */ id) => isSameEntry(entryOf(after[id]), entry, protocol);
   // An entry that conflicts with another is marked on a node that still has it.
   const keeper = verdict === 'conflict' ? [witness, ...Object.keys(after)].find(holds) : undefined;
-  /** @type {Violation['memories']} */
-  const memories = {};
-  for (const id of nodes) {
-    const crash = roles[id]?.findLast((span) => span.crashed && span.seq <= seq);
-    if (crash && crash.seq > first) memories[id] = viewAt(crash.seq - 1).nodes[id];
-  }
   return {
     nodes,
     entry,
@@ -91,6 +84,5 @@ export function explainViolation({ event: eventAt, viewAt, protocol, roles, seq,
     holders: Object.keys(source).filter((id) => isSameEntry(entryOf(source[id]), entry, protocol)),
     verdict,
     key: keyOf(entry),
-    memories,
   };
 }

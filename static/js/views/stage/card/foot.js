@@ -1,0 +1,93 @@
+/** Fills the line that a card's fields share if they have no region of their own. */
+
+import { drawLastApplied, drawPhases, drawStore, drawVote } from './fields.js';
+import { drawCommitLabel } from './log.js';
+import { group } from './marks.js';
+import { drawProgressValues } from './progress.js';
+
+/** @import { Card } from './card.js' */
+/** @import { Mark } from './marks.js' */
+/** @import { Field } from './priority.js' */
+/** @import { Line } from './regions.js' */
+
+/** The space between two fields, px. */
+const GAP = 8;
+
+/** The least width of ZAB's phase strip, px. */
+export const MIN_PHASES_WIDTH = 84;
+
+/** The least width of a store that leaves out some keys, px. */
+const MIN_STORE_WIDTH = 44;
+
+/**
+ * Draws each field as fully as a line allows. They appear in this order.
+ * @type {Record<Field, (card: Card, line: Line) => (Mark & {width: number})|null>}
+ */
+const DRAW = {
+  commitIndex: drawCommitLabel,
+  votedFor: (card, line) => (card.regions.facts || card.regions.vote ? null : drawVote(card, line)),
+  lastApplied: drawLastApplied,
+  nextIndex: drawProgressValues,
+  phase(card, line) {
+    // In normal operation, the store says more.
+    const isRoutine = card.node.phase === 'broadcast' && !card.scene.fields.cited.includes('phase');
+    return card.regions.ruler || isRoutine ? null : drawPhases(card, line);
+  },
+  stateMachine: (card, line) =>
+    card.regions.store || card.scene.hidden.includes('logs')
+      ? null
+      : drawStore(card, line, { size: card.regions.fontSize, anchor: 'end', limit: 3 }),
+};
+
+/**
+ * Measures the forms of a field.
+ * @param {Card} card
+ * @param {Field} name
+ * @param {Line} line
+ * @returns {number[]} The width in full, with a short name, with a short value too, and as a last resort, px. Empty if
+ *   the field does not belong on this card's line.
+ */
+function widthsOf(card, name, line) {
+  const within = (/** @type {number} */ width) => Math.ceil(DRAW[name](card, { ...line, width })?.width ?? 0);
+  const full = within(Math.floor(line.width));
+  if (full === 0) return [];
+  if (name === 'stateMachine') return [full, full, full, Math.min(full, MIN_STORE_WIDTH)];
+  if (name === 'phase') return [full, full, full, Math.min(full, MIN_PHASES_WIDTH)];
+  const short = within(full - 1);
+  const shortest = within(short - 1);
+  return [full, short, shortest, shortest];
+}
+
+/**
+ * Draws as many fields as fit, by priority. Names are shortened only to make room for a required field.
+ * @param {Card} card
+ * @param {Line} line
+ * @returns {Mark}
+ */
+export function drawFoot(card, line) {
+  const { required, wanted } = card.scene.fields;
+  const fields = wanted.map((name) => ({ name, widths: widthsOf(card, name, line) })).filter(({ widths }) => widths[0]);
+  const needed = fields.filter(({ name }) => required.includes(name));
+  const fits = (/** @type {number} */ form) =>
+    needed.reduce((sum, { widths }) => sum + widths[form] + GAP, -GAP) <= line.width;
+  while (!fits(3)) needed.pop();
+  const form = [0, 1, 2].find(fits) ?? 3;
+  /** @type {Map<string, number>} */
+  const shares = new Map();
+  let free = line.width + GAP;
+  for (const { name, widths } of fields) {
+    const width = widths.slice(form).find((each) => each + GAP <= free);
+    if (!width) continue;
+    shares.set(name, width);
+    free -= width + GAP;
+  }
+  let { x } = line;
+  const shown = Object.entries(DRAW).filter(([name]) => shares.has(name));
+  const marks = shown.map(([name, draw]) => {
+    const width = Number(shares.get(name)) + (name === 'stateMachine' ? free : 0);
+    const mark = draw(card, { ...line, x, width });
+    x += width + GAP;
+    return mark;
+  });
+  return group('foot', { class: 'card-foot' }, marks);
+}
