@@ -66,10 +66,21 @@ test('announces a partition and its healing once each, in the words of the comma
     ['node1', 'node2'],
     ['node3', 'node4', 'node5'],
   ];
-  for (const command of [{ partition: sides }, { heal: true }]) {
-    const seq = room.model().seq + 1;
-    assert.deepEqual(await hear(command), [explain(room.model().event(seq)).text]);
-  }
+  const [partition, ...rest] = await hear({ partition: sides });
+  assert.deepEqual(rest, []);
+  assert.ok(partition.includes(t('announce.side.first', { nodes: 'node1 and node2' })));
+  assert.ok(partition.includes(t('announce.side.second', { nodes: 'node3, node4 and node5' })));
+  const seq = room.model().seq + 1;
+  assert.deepEqual(await hear({ heal: true }), [explain(room.model().event(seq)).text]);
+});
+
+test('names each of three sides to someone who steps onto a partition', async () => {
+  const { room, update, take } = await listen();
+  const seq = room.model().seq + 1;
+  await room.run({ partition: [['node1', 'node2', 'node3'], ['node4'], ['node5']] });
+  update({ seq, playing: false });
+  const [partition] = take();
+  for (const nodes of ['node4', 'node5']) assert.ok(partition.includes(t('announce.side.further', { nodes })));
 });
 
 test('keeps an important event that happens during the interval', async () => {
