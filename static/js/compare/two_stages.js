@@ -158,7 +158,9 @@ export function createTwoStages(stage, actions) {
   const runs = html('div', { class: 'compare-runs' }, [captionHere, there, other]);
   const frame = html('div', { class: 'compare' }, [runs, bar]);
   stage.before(frame);
+  const hadFocus = stage.contains(document.activeElement);
   captionHere.after(stage);
+  if (hadFocus) stage.focus({ preventScroll: true }); // Moving an element drops its focus.
   attr(page, 'data-compare', true);
 
   let size = { width: 0, height: 0, scale: 1, minFontSize: 0 };

@@ -53,6 +53,7 @@ import { createAnnouncer, shownSuggestion } from '../ui/announce.js';
 import { guardCharacterKeys } from '../ui/character_keys.js';
 import { listenToQuestions } from '../ui/ask_why.js';
 import { copy } from '../ui/clipboard.js';
+import { guardFocus } from '../ui/focus.js';
 import { listenToKeys } from '../ui/keys.js';
 import { createPhrases } from '../ui/phrases.js';
 import { createProgressBanner } from '../ui/progress.js';
@@ -431,6 +432,7 @@ const parts = [
 ];
 
 guardCharacterKeys();
+guardFocus();
 listenToKeys(dispatch);
 listenToQuestions(dispatch);
 addEventListener('pagehide', savePosition);

@@ -29,7 +29,6 @@ export function createProgressBanner(root) {
   root.append(banner);
 
   return (progress) => {
-    if (!progress && banner.contains(document.activeElement)) document.getElementById('stage')?.focus();
     banner.hidden = !progress;
     if (!progress) return;
     const { request, fraction } = progress;

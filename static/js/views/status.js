@@ -76,7 +76,7 @@ export function createStatus(root, dispatch) {
   const restart = createButton('', () => (lastModel?.savedRunKind ? dispatch({ type: 'resumeRun' }) : startAgain()), {
     hidden: true,
   });
-  const dismissButton = closeButton(() => dismiss(connectionBanner), t('banner.dismiss'));
+  const dismissButton = closeButton(() => hide(connectionBanner, true), t('banner.dismiss'));
   const connectionBanner = html(
     'div',
     { class: 'banner overlay row', 'data-tone': 'warn', hidden: true, role: 'status' },
@@ -90,10 +90,7 @@ export function createStatus(root, dispatch) {
   const warningText = html('p');
   const warningBar = html('div', { class: 'warning-bar row', hidden: true, role: 'alert' }, [
     warningText,
-    closeButton(() => {
-      dismiss(warningBar);
-      dispatch({ type: 'dismissWarning' });
-    }, t('banner.dismiss')),
+    closeButton(() => dispatch({ type: 'dismissWarning' }), t('banner.dismiss')),
   ]);
   root.append(connectionBanner, banner, overlay);
   document.querySelector('.desk')?.before(warningBar);
@@ -123,15 +120,8 @@ export function createStatus(root, dispatch) {
 
   /** Hides the overlay so that the user can inspect the page. A banner remains. */
   function dismissOverlay() {
-    dismiss(overlay);
+    hide(overlay, true);
     if (lastModel) drawConnectionBanner(lastModel);
-  }
-
-  /** Hides an element, moving focus to the stage if it was inside. @param {HTMLElement} box */
-  function dismiss(box) {
-    const focused = box.contains(document.activeElement);
-    box.hidden = true;
-    if (focused) document.getElementById('stage')?.focus();
   }
 
   /** Returns whether the command form is open, in which case it displays errors itself. */

@@ -107,7 +107,6 @@ export function createSuggestion(root, dispatch) {
   function dismiss() {
     isDismissed = true;
     writeStored(NO_SUGGESTIONS_KEY, 'yes', tabStorage);
-    document.getElementById('stage')?.focus();
     hide(root, true);
   }
 

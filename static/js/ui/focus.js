@@ -1,0 +1,47 @@
+/** Keeps the keyboard focus on the page when the focused control is hidden, removed or disabled. */
+
+import { afterPaint } from '../lib/frame_loop.js';
+
+/** The parts of the page that keep the focus for as long as they are shown. */
+const PANELS = 'dialog, [popover], [role=dialog], [role=tabpanel], #lesson';
+
+/** @param {Element} element */
+const isUsable = (element) =>
+  element.getClientRects().length > 0 &&
+  !element.matches(':disabled') &&
+  getComputedStyle(element).visibility === 'visible';
+
+/** Moves a lost focus to the control's panel, or else to the stage. A view that knows a better place can act first. */
+export function guardFocus() {
+  /** @type {Element|null} */
+  let control = null;
+  /** @type {HTMLElement|null} */
+  let panel = null;
+
+  function restore() {
+    if (!control || ![control, document.body].includes(document.activeElement ?? document.body)) return;
+    if (isUsable(control)) {
+      if (document.activeElement !== control) control = null; // The user has left it.
+      return;
+    }
+    const places = [panel, document.getElementById('stage'), document.querySelector('main')];
+    const place = places.find((each) => each && isUsable(each));
+    if (place && !place.hasAttribute('tabindex')) place.tabIndex = -1;
+    place?.focus({ preventScroll: true });
+  }
+
+  // Browsers do not agree on whether such a control gets a `focusout` event.
+  const check = () => afterPaint(restore);
+  const sizes = new ResizeObserver(check);
+  const attributes = new MutationObserver(check);
+  document.addEventListener('focusout', check);
+  document.addEventListener('focusin', ({ target }) => {
+    if (!(target instanceof Element)) return;
+    control = target;
+    panel = target.closest(PANELS);
+    sizes.disconnect();
+    sizes.observe(target);
+    attributes.disconnect();
+    attributes.observe(target, { attributeFilter: ['disabled'] });
+  });
+}
