@@ -16,13 +16,21 @@ SIZE = {"width": 1366, "height": 650}
 def test_banner_covers_no_header_control(open_room: Open) -> None:
     page = open_room("/sandbox?protocol=2pc&nodes=5").page
     page.set_viewport_size(SIZE)
-    page.locator("#suggestion button").first.click()
+    page.get_by_role("button", name="Play", exact=True).click()
     banner = page.locator("#status .banner:visible")
     expect(banner).to_have_count(1, timeout=20_000)
     box = banner.bounding_box()
     for control in page.locator("#header :is(a, button):visible").all():
         other = control.bounding_box()
         assert other["x"] + other["width"] <= box["x"] or box["x"] + box["width"] <= other["x"]
+
+
+def test_finished_transaction_shows_no_banner(open_room: Open) -> None:
+    room = open_room("/sandbox?protocol=2pc&nodes=3")
+    room.speed(6)
+    room.page.locator("#suggestion button").first.click()
+    room.wait_for("raftviz.store.playing().why === 'quiet'")
+    assert room.model("notice") is None
 
 
 def test_badge_of_a_liar_is_larger_than_its_name(open_room: Open) -> None:

@@ -422,3 +422,31 @@ def test_page_stays_current_between_two_events_of_a_live_run(open_room: Open) ->
     room.page.evaluate("raftviz.dispatch({ type: 'rate', value: 1 / 50 })")
     expect(speed).not_to_have_text(before)
     expect(label).not_to_have_text(label.text_content() or "")
+
+
+def test_sandbox_paused_at_its_start_stays_paused_after_a_reload(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1&play=yes")
+    room.press("Pause")
+    room.wait_until_idle()
+    room.page.evaluate("raftviz.seek(0)")
+    room.do("crash: 'node1'")
+    room.page.reload()
+    room.wait_until_open()
+    room.do("crash: 'node2'")  # Its response follows that of any command that the page sent itself.
+    assert room.model("event(raftviz.last).time") == 0
+
+
+def test_tools_of_an_experiment_fit_on_a_tablet_with_large_text(open_room: Open) -> None:
+    room = open_room("/lesson/two-sides")
+    room.resize(820, 1106)
+    room.press("Large text")
+    tools = room.tools()
+    room.do("crash: 'node3'")
+    expect(tools.locator("[data-tool=undo]")).to_be_in_viewport(ratio=1)
+
+
+def test_open_menu_stays_in_a_window_that_shrinks(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3")
+    room.press("More options")
+    room.resize(844, 240)
+    expect(room.page.get_by_role("dialog", name="More options")).to_be_in_viewport(ratio=1)

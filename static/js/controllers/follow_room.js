@@ -6,7 +6,7 @@
 import { fetchAndSeek } from './earlier_events.js';
 import { language, t } from '../lib/i18n.js';
 import { answersToRestore } from '../lib/lesson_progress.js';
-import { isExpectedViolation, protocolNamed } from '../lib/protocol.js';
+import { hasSilentLeader, isExpectedViolation, protocolNamed } from '../lib/protocol.js';
 import { violationAt } from '../store/violations.js';
 import { goToEvent, goToStep, isOutsideStep } from './start_position.js';
 
@@ -29,7 +29,7 @@ const STOP_NOTICES = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped
  * @property {ReturnType<typeof import('./run_autosave.js').createRunAutosave>} autosave
  * @property {(answer: Opened) => SavedPosition|null} entered Called when the page first joins a room. Returns the
  *   position to restore.
- * @property {(answer: Opened) => void} welcome Called when the page first displays the room.
+ * @property {(answer: Opened, isReturning: boolean) => void} welcome Called when the page first displays the room.
  * @property {(playing: Playing) => string} reason Returns a description of why the server stopped playback.
  * @property {() => void} onRunChanged Called after events or branches arrive.
  * @property {() => number|undefined} maxDuration Returns the maximum time for animating new events, ms.
@@ -45,6 +45,8 @@ const STOP_NOTICES = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped
 export function followRoom({ store, player, lessonPlayer, uiState, now, changed }, page) {
   const { asked, cursors, autosave } = page;
   let wasPlaying = false;
+  /** Unlike `wasPlaying`, this outlasts the final frame, which arrives before the reason for stopping. */
+  let hasStarted = false;
   /** The last event received before the connection was lost. */
   let lastBeforeDisconnect = 0;
   /** The server's notice that it is shutting down, if it has sent one. */
@@ -54,6 +56,12 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     const violation = violationAt(store.journal(), store.journal().last());
     return isExpectedViolation(protocolNamed(store.session()?.cluster?.protocol), String(violation?.data.property));
   }
+
+  /** Returns whether playback has run to the end of a request, in a protocol that rests after each one. */
+  const hasFinishedRequest = () =>
+    hasStarted &&
+    hasSilentLeader(protocolNamed(store.session()?.cluster?.protocol)) &&
+    Object.values(store.journal().head().clients).every((client) => client?.outcome !== 'waiting');
 
   /** @param {Playing} playing */
   function onPlaybackChange(playing) {
@@ -67,7 +75,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
       const why = /** @type {keyof typeof STOP_NOTICES} */ (playing.why);
       const both = why === 'quiet' && uiState.parallelRun?.pending === false;
       if (why === 'violation' && isLatestViolationExpected()) uiState.notice = t('stopped.expected');
-      else if (why && STOP_NOTICES[why])
+      else if (why && STOP_NOTICES[why] && !(why === 'quiet' && hasFinishedRequest()))
         uiState.notice = t(both ? 'stopped.both' : STOP_NOTICES[why], { why: page.reason(playing) });
     }
     wasPlaying = playing.on;
@@ -173,7 +181,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     if (asked.kind === 'room' && response.session.kind === 'sandbox') player.setRate(DEFAULT_RATE.sandbox, now());
     if (response.playing.on) player.setRate(response.playing.rate, now());
     onPlaybackChange(response.playing);
-    page.welcome(response);
+    page.welcome(response, Boolean(same));
   }
 
   /** The id of the room's first branch. It changes only when the user's program is reloaded. */
@@ -256,7 +264,10 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
       if (store.playing().on && !store.lesson() && player.atHead()) player.live(now());
       onEvents();
     },
-    playing: onPlaybackChange,
+    playing(playing) {
+      onPlaybackChange(playing);
+      hasStarted = playing.on;
+    },
     notice(message, lasts, kind) {
       if (kind === 'ending' || kind === 'ending.kept') shutdownNotice = message;
       if (lasts !== undefined) uiState.warning = lasts ? message : null;

@@ -259,10 +259,10 @@ const { preview, ...listeners } = followRoom(context, {
     memory = openMemory();
     return position;
   },
-  welcome({ playing, role, branches }) {
+  welcome({ playing, role, branches }, isReturning) {
     const compared = comparisonToRestore(before, queryParam('compare'), branches);
     dialogs.beginComparing(compared);
-    if (!compared && page.kind === 'sandbox' && role === 'presenter' && !playing.on && isUntouched()) {
+    if (!compared && !isReturning && page.kind === 'sandbox' && role === 'presenter' && !playing.on && isUntouched()) {
       if (!/^(no|0|false)$/i.test(queryParam('play') ?? '')) dispatch({ type: 'begin' });
     }
   },

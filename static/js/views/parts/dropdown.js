@@ -43,15 +43,7 @@ export function attachDropdown(button, name, build) {
     focusItem();
   }
 
-  menu.addEventListener('beforetoggle', (event) => {
-    const opens = /** @type {ToggleEvent} */ (event).newState === 'open';
-    attr(menu, 'data-open', opens); // Browsers that need the popover polyfill lack :popover-open.
-    // Hiding the element that has the focus could drop the focus to the body.
-    if (!opens && menu.contains(document.activeElement)) button.focus();
-    if (!opens) return;
-    const content = build();
-    if (Array.isArray(content)) fill(content);
-    else void fillLater(content);
+  function place() {
     const { left, right, top, bottom } = button.getBoundingClientRect();
     const opensUp = top > innerHeight / 2;
     const opensLeft = left > innerWidth / 2;
@@ -60,6 +52,20 @@ export function attachDropdown(button, name, build) {
     style(menu, 'max-height', `${(opensUp ? top : innerHeight - bottom) - 2 * GAP}px`);
     style(menu, '--offset', `${opensLeft ? innerWidth - right : left}px`);
     attr(menu, 'data-side', opensLeft ? 'right' : 'left');
+  }
+
+  menu.addEventListener('beforetoggle', (event) => {
+    const opens = /** @type {ToggleEvent} */ (event).newState === 'open';
+    attr(menu, 'data-open', opens); // Browsers that need the popover polyfill lack :popover-open.
+    // Hiding the element that has the focus could drop the focus to the body.
+    if (!opens && menu.contains(document.activeElement)) button.focus();
+    window.removeEventListener('resize', place);
+    if (!opens) return;
+    const content = build();
+    if (Array.isArray(content)) fill(content);
+    else void fillLater(content);
+    place();
+    window.addEventListener('resize', place);
   });
   menu.addEventListener('toggle', (event) => {
     const open = /** @type {ToggleEvent} */ (event).newState === 'open';
