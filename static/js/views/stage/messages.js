@@ -119,11 +119,14 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   let hasOnlyDots = false;
 
   /** @param {Layout} layout @param {Flight['message']} message @param {number|null} end Where to stop. */
-  function routeOf(layout, { from, to }, end) {
-    const key = `${from}>${to} ${end?.toFixed(2)}`;
+  function routeOf(layout, { from, to, reply }, end) {
+    // Next to another row, a reply would look like that node's answer.
+    const startsLevel = Boolean(reply) && layout.arrangement === 'rows';
+    const key = `${from}>${to} ${end?.toFixed(2)} ${startsLevel}`;
     let route = routes.get(key);
     if (!route) {
       route = end === null ? layout.route(from, to) : routeUpTo(layout.route(from, to), end);
+      if (startsLevel) route = { ...route, startsLevel };
       routes.set(key, route);
     }
     return route;
@@ -143,11 +146,12 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
    * Returns the forms that a message may take, largest first.
    * @param {Flight} flight
    * @param {Model} model
+   * @param {Layout} layout
    * @param {boolean} moving
    * @param {number} envelopes The number of envelopes in flight.
    * @returns {Form[]}
    */
-  function allowedForms(flight, model, moving, envelopes) {
+  function allowedForms(flight, model, layout, moving, envelopes) {
     const { message, fade, why } = flight;
     const drawing = drawingOf(flight, model);
     const selected = isSelected(flight, model);
@@ -162,7 +166,10 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     const isBusy = envelopes > MAX_NAMED.busy || model.nodes.length > MAX_NODES_WITH_NAMES;
     const isBrief =
       isRoutine || envelopes > MAX_NAMED.all || (isBusy && (message.reply || message.entries?.length > 0));
-    return [...(isBrief && brief.length > 0 && !selected ? [] : named), ...brief, DOT];
+    if (selected || brief.length === 0) return [...named, ...brief, DOT];
+    // A reply that is taller than its row would push the next one away from its sender.
+    const room = message.reply && envelopes > 1 && layout.arrangement === 'rows' ? layout.card.height : Infinity;
+    return [...(isBrief ? [] : named.filter(({ height }) => height <= room)), ...brief, DOT];
   }
 
   /** @param {Flight} flight @param {Model} model */
@@ -304,7 +311,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
         route: routeOf(layout, flight.message, flight.dies),
         progress: still ? 0.5 : progressOf(flight),
         priority: isSelected(flight, model) ? Infinity : priorityOf(flight, model),
-        forms: allowedForms(flight, model, moving, envelopes),
+        forms: allowedForms(flight, model, layout, moving, envelopes),
       }));
       placements = placeMessages(
         travelers,

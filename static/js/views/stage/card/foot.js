@@ -2,7 +2,7 @@
 
 import { drawLastApplied, drawPhases, drawStore, drawVote } from './fields.js';
 import { drawCommitLabel } from './log.js';
-import { group } from './marks.js';
+import { group, measure } from './marks.js';
 import { drawProgressValues } from './progress.js';
 
 /** @import { Card } from './card.js' */
@@ -11,7 +11,7 @@ import { drawProgressValues } from './progress.js';
 /** @import { Line } from './regions.js' */
 
 /** The space between two fields, px. */
-const GAP = 8;
+const GAP = 6;
 
 /** The least width of ZAB's phase strip, px. */
 export const MIN_PHASES_WIDTH = 84;
@@ -55,7 +55,9 @@ function widthsOf(card, name, line) {
   if (name === 'phase') return [full, full, full, Math.min(full, MIN_PHASES_WIDTH)];
   const short = within(full - 1);
   const shortest = within(short - 1);
-  return [full, short, shortest, shortest];
+  // A card without a vote keeps the room for one, so that all cards show the same fields.
+  const kept = name === 'votedFor' ? Math.ceil(measure(`${name} ${card.id}`, card.regions.fontSize)) : 0;
+  return [Math.max(full, Math.min(kept, Math.floor(line.width))), short, shortest, shortest];
 }
 
 /**
