@@ -19,11 +19,14 @@ PHONE = {"width": 390, "height": 664}
 
 PROJECTOR = {"width": 1280, "height": 720}
 
-CHECKS = Path(__file__).with_name("layout_checks.js").read_text("utf-8")
+CHECKS = "".join(
+    Path(__file__).with_name(name).read_text("utf-8")
+    for name in ("layout_checks.js", "layout_rules.js")
+)
 
 
 def measure(room: Room, check: str, argument: object = None) -> Any:
-    """Wait until the page is at rest, then call a function from layout_checks.js."""
+    """Wait until the page is at rest, then call a function of `layoutChecks`."""
     return room.page.evaluate(
         f"""async (argument) => {{
           if (!window.layoutChecks) {{ {CHECKS} }}

@@ -283,5 +283,18 @@ window.layoutChecks = (() => {
       size,
     ]);
 
-  return { settle, stageFaults, reflowFaults, projectorFaults, controls, fontSizes, visit, walk };
+  return {
+    visible,
+    fits,
+    inkOf,
+    paneFaults,
+    settle,
+    stageFaults,
+    reflowFaults,
+    projectorFaults,
+    controls,
+    fontSizes,
+    visit,
+    walk,
+  };
 })();

@@ -1,4 +1,7 @@
-"""Layout of every step of every lesson and of every cluster size, which is too slow for CI."""
+"""Layout of every step of every lesson and of every cluster size, which is too slow for CI.
+
+To run a part, name a screen or a lesson: `-k "rules and phone-zh"`, `-k "rules and figure-8"`.
+"""
 
 from __future__ import annotations
 
@@ -6,8 +9,15 @@ import pytest
 
 from raftviz import challenges, lessons
 from tests.browser.test_cards import assert_extreme_cards_fit
+from tests.browser.test_layout_rules import VIEWS, assert_rules_hold, open_lesson
 from tests.browser.test_lesson_layout import assert_every_step_fits
 from tests.browser.test_projector_layout import assert_challenge_fits, assert_every_slide_fits
+
+
+@pytest.mark.parametrize("lesson", [each.id for each in lessons.library()])
+@pytest.mark.parametrize(("screen", "language"), VIEWS)
+def test_every_step_follows_the_rules(context, server, lesson, screen, language) -> None:
+    assert_rules_hold(open_lesson(context, server, lesson, screen, language))
 
 
 @pytest.mark.parametrize("lesson", [each.id for each in lessons.library()])

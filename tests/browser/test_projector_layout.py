@@ -27,16 +27,27 @@ def expect_activity(room: Room, activity: str) -> None:
 
 def project(open_room: Open, lesson: str) -> Room:
     """Start a class on a lesson, and return its projector view."""
-    room = open_room(f"/lesson/{lesson}", viewport=PROJECTOR)
+    return present_in_class(open_room(f"/lesson/{lesson}", viewport=PROJECTOR))
+
+
+def present_in_class(room: Room) -> Room:
     # The foot has an address and a code only if students can connect.
     network = {"state": "locked", "url": "http://127.0.0.1:5000"}
-    room.page.route("**/api/network", lambda route: route.fulfill(json=network))
+    # A Playwright route would turn off the browser's cache.
+    room.page.evaluate(
+        """(network) => {
+          const { fetch } = window;
+          window.fetch = async (url, options) =>
+            String(url).endsWith('/api/network') ? Response.json(network) : fetch(url, options);
+        }""",
+        network,
+    )
     dispatch(room, "teach")
     room.wait_for("model.classroom.taught && document.querySelector('dialog[open]')")
     room.page.keyboard.press("Escape")
     dispatch(room, "project", on=True)
     room.wait_for("document.documentElement.dataset.screen === 'projector'")
-    expect(room.page.locator(".projector-address")).to_be_visible()
+    room.wait_for("document.querySelector('.projector-address')?.offsetWidth")
     return room
 
 

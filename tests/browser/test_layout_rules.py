@@ -1,0 +1,128 @@
+"""On every screen, the picture shows what the words are about. layout_rules.js has the rules."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable
+from typing import Any
+
+import pytest
+from playwright.sync_api import BrowserContext, expect
+
+from tests.browser.classroom import join
+from tests.browser.layout import LAPTOP, PHONE, measure
+from tests.browser.room import Room
+from tests.browser.test_projector_layout import dispatch, present_in_class
+from tests.server.process import Server
+
+pytestmark = pytest.mark.slow
+
+NewContext = Callable[..., BrowserContext]
+
+TOUCH = {"has_touch": True, "is_mobile": True}
+SCREENS: dict[str, dict[str, Any]] = {
+    "laptop": {"viewport": LAPTOP},
+    "phone": {"viewport": PHONE, **TOUCH},
+    "tablet": {"viewport": {"width": 820, "height": 1106}, **TOUCH},
+    "large_projector": {"viewport": {"width": 1920, "height": 1080}},
+    "small_projector": {"viewport": {"width": 1024, "height": 768}},
+}
+VIEWS = [*((screen, "en") for screen in SCREENS), ("phone", "zh"), ("small_projector", "zh")]
+
+
+def open_lesson(
+    context: NewContext, server: Server, lesson: str, screen: str, language: str = "en"
+) -> Room:
+    room = Room(context(**SCREENS[screen]).new_page())
+    room.page.goto(f"{server.url}/lesson/{lesson}?lang={language}")
+    room.wait_for("model.connection === 'open' && document.querySelector('#stage .node')")
+    assert room.page.evaluate("document.documentElement.lang").startswith(language)
+    return present_in_class(room) if screen.endswith("projector") else room
+
+
+def broken_rules(room: Room, indexes: Iterable[int]) -> list[str]:
+    """Visit the given steps, answer their questions wrongly, and return a message for each fault."""
+    wanted = list(indexes)
+    states = measure(room, "walkRules", wanted)
+    assert [each["index"] for each in states if each["state"] == "opened"] == wanted
+    return [
+        f"step {each['index'] + 1}, {each['state']}: {fault}"
+        for each in states
+        for fault in each["faults"]
+    ]
+
+
+def assert_rules_hold(room: Room) -> None:
+    faults = broken_rules(room, range(room.model("lesson.steps.length")))
+    assert not faults, "\n".join(faults)
+
+
+@pytest.mark.parametrize("lesson", ["election", "partition"])
+@pytest.mark.parametrize(("screen", "language"), VIEWS)
+def test_every_step_follows_the_rules(context, server, lesson, screen, language) -> None:
+    assert_rules_hold(open_lesson(context, server, lesson, screen, language))
+
+
+@pytest.mark.parametrize("screen", ["laptop", "phone"])
+def test_correct_prediction_offers_its_outcome_in_view(context, server, screen) -> None:
+    room = open_lesson(context, server, "what-is-consensus", screen)
+    measure(room, "visit", 10)
+    question = room.model("lesson.steps[10].predict")
+    room.button(question["answer"]).click()
+    expect(room.page.locator(".outcome button")).to_be_in_viewport(ratio=0.95)
+    assert measure(room, "answerFaults", question) == []
+
+
+def test_reveal_is_in_view_after_a_wrong_vote(context, server) -> None:
+    projector = open_lesson(context, server, "log-repair", "small_projector")
+    student = join(
+        context(**SCREENS["phone"]).new_page(), server, projector.model("classroom.code")
+    )
+    for step in projector.model("lesson.steps.filter((step) => step.ask ?? step.predict)"):
+        question = step.get("ask") or step["predict"]
+        measure(projector, "visit", step["index"])
+        student.wait_for(f"model.classroom.question?.step === {step['index']}")
+        wrong = next(each for each in question["choices"] if each != question["answer"])
+        student.page.locator(".class-choice:enabled").get_by_text(wrong, exact=True).click()
+        expect(student.page.locator("[data-state=received]")).to_be_visible()
+        dispatch(projector, "closeQuestion")
+        expect(student.page.locator("[data-mark=right] + .class-reason")).to_be_visible()
+        expect(projector.page.locator(".projector-poll [data-mark=right]")).to_be_visible()
+        for room in (projector, student):
+            assert measure(room, "answerFaults", question) == [], step["title"]
+        expect(student.node("L")).to_be_in_viewport(ratio=0.9)
+        sheet = student.page.locator(".class-question").bounding_box()
+        assert sheet is not None
+        assert sheet["width"] == PHONE["width"]
+        assert sheet["y"] > PHONE["height"] / 3
+
+
+BROKEN_STYLES = [
+    (0, "fields: no votedFor on node2", "[data-node=node2] [data-field=votedFor] { opacity: 0 }"),
+    (1, "subject: no commitIndex", "[data-field=commitIndex] text { display: none }"),
+    (2, "reading: the title", ".lesson-title { margin-top: -5rem }"),
+    (3, "reading: the sign", ".question { margin-top: 100vh } .more-choices { display: none }"),
+    (5, "subject: the outcome", ".outcome { translate: 0 100vh }"),
+    (9, "reading: the reason", ".reason { padding-top: 100vh }"),
+]
+"""Steps of leader-crash, each with a fault and a style sheet that must cause it."""
+
+
+def test_walk_detects_each_broken_rule(context, server) -> None:
+    room = open_lesson(context, server, "leader-crash", "laptop")
+    room.page.evaluate(
+        """() => {
+          window.onLayoutState = () => {
+            for (const cell of document.querySelectorAll('.card-cell')) cell.dataset.committed = 'true';
+          };
+        }"""
+    )
+    faults = "\n".join(broken_rules(room, [7, 7, 7]))
+    assert re.search("crashed: entry . of node1 changed", faults)
+    assert "crashed: node1 never knew" in faults
+    for index, fault, css in BROKEN_STYLES:
+        room.page.evaluate(
+            "(css) => void (document.adoptedStyleSheets[0] = new CSSStyleSheet()).replaceSync(css)",
+            css,
+        )
+        assert any(fault in each for each in broken_rules(room, [index])), css
