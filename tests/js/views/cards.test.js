@@ -353,6 +353,20 @@ test('a lesson shows every term and index of Figure 7 on a phone', () => {
   assert.equal(textMarks(drawRowHeadings(card, '')).map(textOf).join(' '), 'index 1 2 3 4 5 6 7 8 9 10 11 12');
 });
 
+test("a violation's block covers no cell only in part", () => {
+  const log = Array.from({ length: 9 }, (_, i) => entry(i + 1, i + 1, i));
+  const model = modelOf({ node1: follower({ log }) }, inLesson());
+  for (const each of log) {
+    const violation = { nodes: ['node1'], holder: 'node1', holders: [], entry: each, verdict: 'unsafe' };
+    const card = cardIn(model, 'node1', PHONE_ROW, { ...createSceneCache()(model), violation });
+    const block = partOf(card, 'alarm-box').attributes;
+    const covers = (/** @type {number} */ x) => block.x <= x && x <= block.x + block.width;
+    for (const { attributes: cell } of flatten(drawCard(card)).filter(({ key }) => key === 'cell-box')) {
+      assert.equal(covers(cell.x + 1), covers(cell.x + cell.width - 1), `index ${each.index}`);
+    }
+  }
+});
+
 /** @param {any} card @param {string} key @returns {any} */
 const partOf = (card, key) => flatten(drawCard(card)).find((mark) => mark.key === key);
 

@@ -35,18 +35,32 @@ export function drawOverwrite({ id, node, regions, scene: { violation, protocol 
 }
 
 /**
+ * Widens a cell enough for a verdict. Its neighbors are covered whole or not at all, so that no text is cut in half.
+ * @param {Box} cell
+ * @param {Box} log
+ * @param {Card['columns']} columns
+ * @returns {{x: number, width: number}}
+ */
+function spanOver(cell, log, columns) {
+  const width = Math.min(log.width, Math.max(cell.width + 2, 72));
+  const start = Math.max(0, Math.min(log.width - width, cell.x - log.x + (cell.width - width) / 2));
+  const touched = columns.filter((each) => each.x < start + width && each.x + each.width > start);
+  const left = Math.min(start, ...touched.map((each) => each.x));
+  const right = Math.max(start + width, ...touched.map((each) => each.x + each.width));
+  return { x: log.x + left, width: right - left };
+}
+
+/**
  * @param {Card} card
  * @param {Box} cell The box of the entry at stake.
  * @returns {import('./marks.js').Mark|null}
  */
-export function drawAlarm({ id, regions, headroom, scene: { violation, protocol } }, cell) {
+export function drawAlarm({ id, regions, columns, headroom, scene: { violation, protocol } }, cell) {
   const entry = violation?.entry;
   if (!violation || !entry || id !== violation.holder) return null;
   const top = regions.shape === 'row' ? -Math.max(4, Math.min(44, headroom - 2)) : regions.band.height + 4;
   const bottom = cell.y + cell.height + 3;
-  const { log } = regions;
-  const width = Math.min(log.width, Math.max(cell.width + 2, 72));
-  const x = Math.max(log.x, Math.min(log.x + log.width - width, cell.x + (cell.width - width) / 2));
+  const { x, width } = spanOver(cell, regions.log, protocol.oneDecision ? [] : columns);
   const height = bottom - top;
   const tag = { x: x + 4, y: top + 4, width: width - 8, height: height >= 84 ? 22 : 16 };
   const kind = protocol.owned && violation.verdict === 'lost' ? 'chosen' : violation.verdict;
