@@ -7,7 +7,10 @@ class FakeElement {
   classes = new Set();
   childNodes = [];
   parent = null;
-  style = { setProperty: (name, value) => this.styles.set(name, value) };
+  style = {
+    setProperty: (name, value) => this.styles.set(name, value),
+    removeProperty: (name) => this.styles.delete(name),
+  };
   classList = { toggle: (name, on) => (on ? this.classes.add(name) : this.classes.delete(name)) };
 
   constructor(tag) {
