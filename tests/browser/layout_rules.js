@@ -192,8 +192,10 @@
 
   /** Reveals a poll's answer, or picks the wrong choice with the most text, and skips to the end of any outcome. */
   async function answer(step, { choices, answer: right, wrong }) {
-    if (isProjected()) raftviz.dispatch({ type: 'closeQuestion' });
-    else {
+    if (isProjected()) {
+      raftviz.dispatch({ type: 'closeQuestion' });
+      await until(() => document.documentElement.dataset.activity === 'results');
+    } else {
       const length = (choice) => choice.length + (wrong?.[choices.indexOf(choice)]?.length ?? 0);
       const [worst] = choices.filter((choice) => choice !== right).sort((a, b) => length(b) - length(a));
       const button = [...document.querySelectorAll('.choice')].find(({ textContent }) => textContent === worst);
