@@ -353,6 +353,19 @@ test('a lesson shows every term and index of Figure 7 on a phone', () => {
   assert.equal(textMarks(drawRowHeadings(card, '')).map(textOf).join(' '), 'index 1 2 3 4 5 6 7 8 9 10 11 12');
 });
 
+test("a shared term label stays clear of a violation's block", () => {
+  const log = Array.from({ length: 11 }, (_, i) => entry(i + 1, 1, i));
+  const model = modelOf({ node1: follower({ log }) }, inLesson());
+  const clear = log.flatMap((each) => {
+    const violation = { nodes: ['node1'], holder: 'node1', holders: [], entry: each, verdict: 'unsafe' };
+    const card = cardIn(model, 'node1', PHONE_ROW, { ...createSceneCache()(model), violation });
+    const block = partOf(card, 'alarm-box').attributes;
+    const labels = flatten(drawCard(card)).filter(({ key }) => key === 'terms-box');
+    return labels.map(({ attributes: { x, width } }) => x + width <= block.x || x >= block.x + block.width);
+  });
+  assert.deepEqual([...new Set(clear)], [true]);
+});
+
 test("a violation's block covers no cell only in part", () => {
   const log = Array.from({ length: 9 }, (_, i) => entry(i + 1, i + 1, i));
   const model = modelOf({ node1: follower({ log }) }, inLesson());

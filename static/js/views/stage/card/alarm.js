@@ -4,7 +4,7 @@ import { entryLabel } from '../../../lib/format.js';
 import { t } from '../../../lib/i18n.js';
 import { entryAt } from '../../../lib/log.js';
 import { whyTopic } from '../../../lib/why_topic.js';
-import { fitCommand, termLabels } from './log.js';
+import { fitCommand, spanOver, termLabels } from './log.js';
 import { MIN_FONT_SIZE, centered, firstFit, group, measure, rect } from './marks.js';
 import { isSameEntry } from './violation.js';
 
@@ -32,22 +32,6 @@ export function drawOverwrite({ id, node, regions, scene: { violation, protocol 
   const x = Math.max(line.x, Math.min(line.x + line.width - width, cell.x + (cell.width - width) / 2));
   const box = { x, y: line.y - 11.5, width, height: 15 };
   return { ...group('note', {}, [rect('alarm-note', box, 5), centered('alarm-verdict', text, box)]), box };
-}
-
-/**
- * Widens a cell enough for a verdict. Its neighbors are covered whole or not at all, so that no text is cut in half.
- * @param {Box} cell
- * @param {Box} log
- * @param {Card['columns']} columns
- * @returns {{x: number, width: number}}
- */
-function spanOver(cell, log, columns) {
-  const width = Math.min(log.width, Math.max(cell.width + 2, 72));
-  const start = Math.max(0, Math.min(log.width - width, cell.x - log.x + (cell.width - width) / 2));
-  const touched = columns.filter((each) => each.x < start + width && each.x + each.width > start);
-  const left = Math.min(start, ...touched.map((each) => each.x));
-  const right = Math.max(start + width, ...touched.map((each) => each.x + each.width));
-  return { x: log.x + left, width: right - left };
 }
 
 /**

@@ -217,12 +217,40 @@ function drawRange(card, first, last, box) {
 export const isMarked = ({ id, scene: { marked, violation } }, index) =>
   marked.includes(`${id} ${index}`) && !(violation?.holder === id && violation.entry?.index === index);
 
+/**
+ * Widens a cell enough for a verdict. Its neighbors are covered whole or not at all, so that no text is cut in half.
+ * @param {Box} cell
+ * @param {Box} log
+ * @param {Card['columns']} columns
+ * @returns {{x: number, width: number}}
+ */
+export function spanOver(cell, log, columns) {
+  const width = Math.min(log.width, Math.max(cell.width + 2, 72));
+  const start = Math.max(0, Math.min(log.width - width, cell.x - log.x + (cell.width - width) / 2));
+  const touched = columns.filter((each) => each.x < start + width && each.x + each.width > start);
+  const left = Math.min(start, ...touched.map((each) => each.x));
+  const right = Math.max(start + width, ...touched.map((each) => each.x + each.width));
+  return { x: log.x + left, width: right - left };
+}
+
+/** @param {Card} card @returns {(column: Column) => boolean} A test for the columns under a violation's block. */
+function coveredByAlarm({ id, regions: { log }, columns, scene: { violation } }) {
+  const atStake = violation?.holder === id && violation.entry && columnOf(columns, violation.entry.index);
+  if (!atStake) return () => false;
+  const block = spanOver(columnBox(log, atStake), log, columns);
+  return ({ x, width }) => log.x + x < block.x + block.width && log.x + x + width > block.x;
+}
+
 /** @param {Card} card @returns {Marks} One label for each run of narrow cells from the same term. */
 function drawTermRuns(card) {
   const { node, regions, columns, scene } = card;
   const size = regions.fontSize;
   const termAt = (/** @type {number} */ index) => entryAt(node, index)?.term ?? 0;
-  const narrow = runsOf(columns, ({ kind, first, width }) => kind !== 'fold' && width < NARROW_CELL && termAt(first));
+  const isCovered = coveredByAlarm(card);
+  const narrow = runsOf(
+    columns,
+    (each) => each.kind !== 'fold' && each.width < NARROW_CELL && !isCovered(each) && termAt(each.first),
+  );
   return (scene.hidden.includes('term') ? [] : narrow).map((run) => {
     const text = termText(scene.protocol, termAt(run.first), true);
     const width = measure(text, size, true);
