@@ -231,6 +231,8 @@ window.layoutChecks = (() => {
   /** Waits until the current model is drawn, and skips to the end of all transitions. */
   async function settle() {
     await nextFrame();
+    // After a slow frame, the page draws nothing until the browser is idle.
+    while (window.raftviz?.needsDraw) await nextFrame();
     await document.fonts.ready;
     await nextFrame();
     for (const animation of document.getAnimations()) {

@@ -490,6 +490,9 @@ Object.assign(window, {
     get last() {
       return player.journal().last();
     },
+    get needsDraw() {
+      return dirty;
+    },
     get end() {
       return player.journal().end();
     },
