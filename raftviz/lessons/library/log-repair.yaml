@@ -335,8 +335,8 @@ steps:
           The three entries from term 1 have been in every log all along, so they look the safest. They may well be
           committed. But L counts replicas only for entries from its own term, which is 8.
         "10": |
-          You are right that an entry stored on every node can never be overwritten, and the paper says so too. But Raft
-          sticks to one simple rule: a leader counts replicas only for entries from its own term. The lesson on Figure 8
+          As the paper notes, an entry on every node can never be overwritten. But for simplicity,
+          a leader counts replicas only for entries from its own term. The lesson on Figure 8
           shows why a majority would not be enough.
     sources: ["Raft §5.4.2", "Figure 2: Leaders 4, commitIndex"]
     notes: |

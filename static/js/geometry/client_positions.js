@@ -20,7 +20,7 @@ import { routePoint } from './routes.js';
 const MAX_CLIENTS = 4;
 
 /** Sizes before scaling, px. */
-const PILL = Object.freeze({ width: 64, height: 28, gap: 8 });
+const PILL = Object.freeze({ width: 64, minWidth: 44, height: 28, gap: 8, fontSize: 13 });
 const STATUS_HEIGHT = 17;
 
 /** The minimum space per client, with its status beside or above the pill, in order of preference. */
@@ -58,8 +58,13 @@ export function placeClients(clients, { clientArea: area, width, scale }) {
   const slotHeight = Math.min(area.height / perColumn, (slot.height + 8) * scale);
   // The pills face the middle of the stage, so that their arrows do not cross the text.
   const isOnLeft = area.x + area.width / 2 < width * 0.4;
-  const [pillWidth, pillHeight, gap] = [Math.min(slotWidth, PILL.width * scale), PILL.height * scale, PILL.gap * scale];
+  const [fullWidth, pillHeight, gap] = [Math.min(slotWidth, PILL.width * scale), PILL.height * scale, PILL.gap * scale];
+  // In the narrowest slots, a pill shrinks to its name, which leaves room for a word such as "unknown".
+  const isCramped = slot.beside && slotWidth < SLOTS[0].width * scale;
   return ids.map((id, i) => {
+    const pillWidth = isCramped
+      ? Math.min(fullWidth, Math.max(PILL.minWidth, textWidth(id, PILL.fontSize) + PILL.gap) * scale)
+      : fullWidth;
     const x = area.x + Math.floor(i / perColumn) * slotWidth;
     const y = area.y + (i % perColumn) * slotHeight;
     const client = clients[id] ?? null;

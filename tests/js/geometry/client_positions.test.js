@@ -44,6 +44,11 @@ test("shortens or hides a client's text to avoid overlaps", () => {
   assert.deepEqual([200, 140, 70].map(textIn), ['unknown: x=1', 'unknown', undefined]);
 });
 
+test('three clients on a phone each have room for their outcome', () => {
+  const labels = placeClients(FOUR, stageOf(370, 32)).map((each) => placeClientLabel(each, ['unknown'], 12)?.text);
+  assert.deepEqual(labels, Array(3).fill('unknown'));
+});
+
 test("a client's arrow bends around a card that is in the way", () => {
   const [client, other, target] = [20, 200, 500].map((x) => ({ x, y: 200, width: 100, height: 60 }));
   const route = clientRoute(client, target, [other, target], { width: 700, height: 460 });

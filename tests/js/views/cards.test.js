@@ -353,6 +353,14 @@ test('a lesson shows every term and index of Figure 7 on a phone', () => {
   assert.equal(textMarks(drawRowHeadings(card, '')).map(textOf).join(' '), 'index 1 2 3 4 5 6 7 8 9 10 11 12');
 });
 
+test('a short log names its last term, however narrow its cells are', () => {
+  const log = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7].map((term, i) => ({ index: i + 1, term, noop: true }));
+  const model = modelOf({ b: follower({ log: log.slice(0, 4) }), d: follower({ log }) }, inLesson());
+  for (let width = 250; width <= 320; width += 5) {
+    assert.ok(textsOn(model, 'b', { ...PHONE_ROW, width }).includes('t4'), `${width} px`);
+  }
+});
+
 test("a shared term label stays clear of a violation's block", () => {
   const log = Array.from({ length: 11 }, (_, i) => entry(i + 1, 1, i));
   const model = modelOf({ node1: follower({ log }) }, inLesson());

@@ -17,6 +17,9 @@ const FOLLOW_TIME = 700;
 /** The space between an object and its outline, px. */
 const OUTLINE_GAP = 3;
 
+/** A lower object may have a line of text directly under it, so its outline is tight, px. */
+const LOW_OBJECT = 26;
+
 /** The distance from the right edge of the pane to the start of the line, px. */
 const MARGIN = 15;
 
@@ -63,10 +66,10 @@ function stateSelectorOf({ node = '', field, type }) {
 function outlineOf(stage, link) {
   for (const selector of [alarmOf(link), ...selectorsOf(link)]) {
     for (const element of stage.querySelectorAll(selector)) {
-      const { left, top, right, bottom, width } = element.getBoundingClientRect();
+      const { left, top, right, bottom, width, height } = element.getBoundingClientRect();
       if (width === 0 || getComputedStyle(element).visibility === 'hidden') continue;
-      const gap = OUTLINE_GAP;
-      return { left: left - gap, top: top - gap, right: right + gap, bottom: bottom + gap };
+      const gap = height < LOW_OBJECT ? 0.5 : OUTLINE_GAP;
+      return { left: left - OUTLINE_GAP, top: top - gap, right: right + OUTLINE_GAP, bottom: bottom + gap };
     }
   }
   return null;

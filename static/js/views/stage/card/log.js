@@ -255,14 +255,17 @@ function drawTermRuns(card) {
     const text = termText(scene.protocol, termAt(run.first), true);
     const width = measure(text, size, true);
     const { x, y, height } = columnBox(regions.log, run);
-    const box = { x: x + (run.width - width) / 2 - 1, y: y + height / 2 - 6.5, width: width + 2, height: 13 };
+    // The last term decides elections, so its label may extend over the empty cells that follow.
+    const mayExtend = run.last === lastIndex(node) && run.x + width <= regions.log.width && !scene.violation;
+    const room = mayExtend ? Math.max(run.width, width + 1) : run.width;
+    const box = { x: x + (room - width) / 2 - 1, y: y + height / 2 - 6.5, width: width + 2, height: 13 };
     const marks = [
-      run.last > run.first && rect('terms-box', box, 3),
+      (run.last > run.first || width > run.width + 1) && rect('terms-box', box, 3),
       centered('cell-run', text, box, { size, mono: true }),
     ];
     const name = isCommitted(card, run.first) ? 'card-terms solid' : 'card-terms';
     const attributes = { class: name, 'data-term': termColor(termAt(run.first), scene.protocol) };
-    return width <= run.width + 1 && group(`terms ${run.first}`, attributes, marks);
+    return width <= room + 1 && group(`terms ${run.first}`, attributes, marks);
   });
 }
 

@@ -7,6 +7,7 @@ import { entryAt, lastIndex, snapshotIndex } from '../../../lib/log.js';
 import { canLearn, paxosRolesOf, votersOf } from '../../../lib/quorums.js';
 import { isStaleLeader, membershipOf } from '../../parts/roles.js';
 import { nodeStatus } from '../node_description.js';
+import { iconDescriptions } from '../node_icons.js';
 import { commandForms, commandWidth, startsTerm, termLabels } from './log.js';
 import { measure } from './marks.js';
 import { rankFields } from './priority.js';
@@ -117,8 +118,9 @@ function storeWidthFor(nodes) {
  * @returns {Card['regions']}
  */
 export function regionsFor(nodes, scene, { card, isProjected, isPoll }) {
-  // Next to a poll, width is scarce, so the header grows only for the longest role.
-  const mayGrow = !isPoll || Object.values(nodes).some(({ state }) => state === 'precandidate');
+  // Next to a poll, width is scarce, so the header grows only for the longest role, or for an icon beside a role.
+  const mayGrow =
+    !isPoll || Object.values(nodes).some((node) => node.state === 'precandidate' || iconDescriptions(node).length > 0);
   return regionsOf(card, {
     ...scene.fields,
     storeWidth: card.shape === 'row' ? storeWidthFor(nodes) : 0,
@@ -147,7 +149,7 @@ export function columnsFor(nodes, scene, { log, shape, fontSize }) {
   const labeled = (Math.max(0, ...terms.map((each) => measure(each, fontSize, true))) + 0.4) * (7 / 6);
   const last = Math.max(0, ...all.map(lastIndex));
   // Cells that are a little too narrow for a label each can still share one.
-  const termWidth = Math.max(labeled - 4, Math.min(labeled, Math.floor(log.width / last)));
+  const termWidth = Math.max(labeled - 5, Math.min(labeled, Math.floor(log.width / last)));
   const progress = showsProgress(scene, shape) ? Object.values(progressOf(nodes, scene).followers).flat() : [];
   /** @param {import('../../../types.js').Entry} entry @returns {number} What its term adds to a one-line cell, px. */
   function suffixWidth(entry) {
