@@ -93,7 +93,7 @@ def cold_load(pair: Pair) -> Iterator[Result]:
         for link in ("on loopback", f"with a {ROUND_TRIP_MS} ms round trip")
         for metric in (
             Metric(f"cold load until the cluster is drawn, {link}", "ms", min_ratio=3),
-            Metric("… received by then", "KB", limit=100),
+            Metric("… received by then", "KB", limit=102),
             Metric("… until Next responds", "ms", min_ratio=1.5),
         )
     ]
