@@ -33,10 +33,13 @@ const DRAW = {
     const isRoutine = card.node.phase === 'broadcast' && !card.scene.fields.cited.includes('phase');
     return card.regions.ruler || isRoutine ? null : drawPhases(card, line);
   },
-  stateMachine: (card, line) =>
-    card.regions.store || card.scene.hidden.includes('logs')
-      ? null
-      : drawStore(card, line, { size: card.regions.fontSize, anchor: 'end', limit: 3 }),
+  stateMachine(card, line) {
+    const { node, regions, scene } = card;
+    // The store has no label here, so "empty" would seem to describe the log above it.
+    const isBlank = Object.keys(node.stateMachine).length === 0 && !scene.fields.cited.includes('stateMachine');
+    if (isBlank || regions.store || scene.hidden.includes('logs')) return null;
+    return drawStore(card, line, { size: regions.fontSize, anchor: 'end', limit: 3 });
+  },
 };
 
 /**
