@@ -85,5 +85,5 @@ def _choice(name: str, value: str, known: Collection[str]) -> str:
 def _integer(name: str, text: str, least: int, most: int) -> int:
     is_number = text.isascii() and text.isdigit() and len(text) < 20
     if not is_number or not least <= int(text) <= most:
-        raise invalid_parameter(name, text, "count", least=least, most=most)
+        raise invalid_parameter(name, text, "count.range", least=least, most=most)
     return int(text)
