@@ -37,7 +37,17 @@ PREVIOUS_RELEASE = "5b77526f"
 INTENDED: dict[str, str] = {}
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
-PROSE = {"description", "details", "message", "narration", "remedy", "summary", "text", "title"}
+PROSE = {
+    "description",
+    "details",
+    "message",
+    "narration",
+    "remedy",
+    "summary",
+    "text",
+    "title",
+    "topics",
+}
 """Fields whose strings may be reworded."""
 
 NOT_RUN = re.compile(r"^raftviz (serve|site|lab open)|--watch|--mit")
