@@ -18,6 +18,8 @@ from raftviz.engine.trials import Forecast, Trials
 from raftviz.protocols.bugs import OPTION as BUGS
 from raftviz.protocols.command_types import Command
 from raftviz.protocols.connections import revive_command
+from raftviz.protocols.faults import describe_faults, mentions
+from raftviz.protocols.overview import LEADERLESS, MAX_SENTENCES, NO_QUORUM
 from raftviz.protocols.waits import (
     CommandSequence,
     Reason,
@@ -25,6 +27,7 @@ from raftviz.protocols.waits import (
     Topic,
     Verdict,
     Wait,
+    WaitPhrase,
     phrase,
 )
 
@@ -71,17 +74,33 @@ def _diagnose(
     trouble: Instability | None,
 ) -> Iterator[WaitAnswer]:
     for wait in cluster.rules.waits(now):
+        is_cluster = wait.about == ("cluster",)
+        fault = next(describe_faults(now), None) if is_cluster else None
         fix = trials.find_fix(wait)
         may_pass = fix == () or (not now.manual_timers and _timers_suffice(wait, fix, trials))
-        passes = may_pass and forecast.ends(wait)
+        # An election may end by itself, but the fault that the answer names does not.
+        passes = fault is None and may_pass and forecast.ends(wait)
         helps = () if fix is None or passes else fix
-        reason = wait.reason
-        if trouble and wait.about == ("cluster",):
-            passes, (reason, helps) = False, _explain_instability(trouble, reason, helps)
-        if caveat := _caveat(wait.about, now.voided, cluster.has_bugs):
+        reason, caveat = wait.reason, _caveat(wait.about, now.voided, cluster.has_bugs)
+        if is_cluster:
+            if trouble:
+                passes, (reason, helps) = False, _explain_instability(trouble, reason, helps)
+            has_overview = cluster.protocol.has_quorums and not cluster.protocol.single_decree
+            limit = MAX_SENTENCES - bool(caveat) if has_overview else len(reason.said) + 1
+            reason = replace(reason, said=_shorten(reason.said, limit, fault))
+        if caveat:
             reason = replace(reason, said=(*reason.said, phrase(caveat)))
         yield WaitAnswer(wait.about, reason, passes, helps, wait.main, _verdict(wait, now))
     yield from _diagnose_faults(now, f"{cluster.protocol.phrase_prefix}waits")
+
+
+def _shorten(
+    said: tuple[WaitPhrase, ...], limit: int, fault: WaitPhrase | None
+) -> tuple[WaitPhrase, ...]:
+    """Return at most `limit` phrases, of which one names the most important lasting fault."""
+    if fault is None or mentions(said[:limit], fault):
+        return said[:limit]
+    return (*said[: limit - 1], fault)
 
 
 def _explain_instability(
@@ -92,10 +111,15 @@ def _explain_instability(
     The moment is misleading if its leader will not last, or if timing defeats every election.
     """
     said = (trouble.said, *(cause.said for cause in trouble.causes))
+    if present.said[0] == NO_QUORUM:
+        return (replace(present, said=(NO_QUORUM, *said)) if trouble.causes else present), helps
     repairs = tuple(cause.repair for cause in trouble.causes)
     is_timing = any("heal" not in repair for repair in repairs)
     if trouble.symptom == "failing" and not is_timing:
-        return present.with_summary(*said), helps
+        # Failing elections already imply that there is no leader.
+        details = present.said[1:] if present.said[0].key == LEADERLESS else present.said
+        new = (each for each in details if not mentions(said, each))
+        return replace(present, said=(*said, *new)), helps
     return Reason(said), () if is_timing else repairs
 
 

@@ -12,6 +12,7 @@ from typing import Protocol
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.network import Link
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.node import ELECTION
 from raftviz.protocols.waits import (
     CommittedEntry,
     LastRequest,
@@ -79,7 +80,15 @@ def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None
         queued=[flight for flight in flights if flight.id in seen.held[flight.target]],
         final_states={node_id: cluster.nodes[node_id].state for node_id in seen.shown},
         is_committed_copy=known.is_copy,
+        is_lossy=any(link.loss and _can_deliver(link) for link in seen.network.links.values()),
+        is_slow=_is_slow(seen),
     )
+
+
+def _is_slow(cluster: Cluster) -> bool:
+    """Return whether an election timer can expire within a round trip at the highest latency."""
+    trip_us = 2 * cluster.network.max_latency_us()
+    return any(each.name == ELECTION and each.low_us <= trip_us for each in cluster.timers.values())
 
 
 def _can_deliver(link: Link) -> bool:

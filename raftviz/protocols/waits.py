@@ -184,6 +184,8 @@ class Situation:
       only inside a step, which includes a blocked node.
     - `is_committed_copy`: whether the entry with a given index and term is the one committed there.
       In Paxos, entries from different ballots can hold the same value.
+    - `is_lossy`: whether a link loses messages at random.
+    - `is_slow`: whether a message can take half an election timeout or more.
     """
 
     states: Mapping[NodeId, Any]
@@ -203,3 +205,5 @@ class Situation:
     queued: Sequence[InFlight] = ()
     final_states: Mapping[NodeId, Any] = field(default_factory=dict)
     is_committed_copy: Callable[[int, int], bool] = field(default=lambda *_: False, compare=False)
+    is_lossy: bool = False
+    is_slow: bool = False

@@ -70,7 +70,7 @@ def test_stalled_cluster_is_explained_with_a_working_fix(open_room: Open) -> Non
     room.press("Do it now")
     room.wait_for("model.view.nodes.node1.state === 'leader'")
     expect(
-        room.page.get_by_text(re.compile("^node1 is the leader for term 1. It is idle until"))
+        room.page.get_by_text(re.compile("^node1 is the leader for term 1 and can commit"))
     ).to_be_visible()
 
 

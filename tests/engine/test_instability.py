@@ -112,7 +112,7 @@ def test_many_cuts_are_one_cause_beside_the_missing_quorum() -> None:
     apart = {"partition": [[f"node{number}"] for number in range(1, 5)]}
     found = answer(run("raft", apart, LATER, nodes=4))
     assert said(found) == {"failing": {}, "cuts": {"count": 6}}
-    assert "waits.leader.votes" in said(found, "")
+    assert "waits.cluster.no_quorum" in said(found, "")
 
 
 @pytest.mark.parametrize("protocol", LED)

@@ -57,7 +57,7 @@ SITUATIONS = {
     ),
     "two of three are down": (
         {}, [{"crash": "node1"}, {"crash": "node2"}], ("cluster",),
-        "No node can win.*a majority of node1, node2 and node3. node1 and node2 are down.",
+        "node1 and node2 are down. No node can win.*a majority of node1, node2 and node3.",
         [{"restart": "node1"}, {"timeout": "node1"}],
     ),
     "a vote was split": (
@@ -293,7 +293,7 @@ SITUATIONS = {
     ),
     "nothing to do": (
         {}, [*elected(), *written(), *beat()], ("cluster",),
-        "node1 is the leader for term 1. It is idle until a client sends a request or a timer " "expires.",
+        "node1 is the leader for term 1 and can commit",
         [{"write": {"key": "more", "value": 1}}],
     ),
 }  # fmt: skip
@@ -457,6 +457,8 @@ EXTRA_SCENARIOS = [
       *elected("node2"), {"heal": True}, {"advance": 200}, {"timeout": "node4"}, {"drop": "all"}]),
     ({"given": {"node1": {"term": 2, "state": "leader", "log": [1]}, "node3": {"term": 2},
                 "node2": {"term": 2, "snapshot": {"index": 1, "term": 1}}}}, []),
+    ({}, [{"crash": ["node1", "node2", "node3"]}]),
+    ({"options": {"commit_quorum": 2, "election_quorum": 3}}, [*elected(), {"isolate": "node1"}]),
     *quorum_waits.SCENARIOS,
 ]  # fmt: skip
 

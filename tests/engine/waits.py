@@ -16,6 +16,7 @@ from raftviz.narrate import Sentence, catalog, describe_resolution, describe_wai
 SETTLE = {"settle": True}
 
 COVERED_SEPARATELY = (
+    "waits.cluster.",
     "waits.voided.",
     "peer.absent.",
     "peer.queued.",

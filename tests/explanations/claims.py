@@ -188,10 +188,9 @@ SHARED: dict[str, Claim] = {
 
 def table_for(protocol: str) -> dict[str, Claim]:
     """Return the claims of every sentence that a protocol may use."""
-    try:
-        return SHARED | import_module(f"tests.explanations.{TABLES[protocol]}_claims").CLAIMS
-    except ModuleNotFoundError:
-        return SHARED
+    modules = ("cluster", TABLES[protocol]) if protocol in TABLES else ("cluster",)
+    tables = (import_module(f"tests.explanations.{name}_claims").CLAIMS for name in modules)
+    return SHARED | {key: claim for table in tables for key, claim in table.items()}
 
 
 def find_claim(table: Mapping[str, Claim], key: str) -> Claim | None:

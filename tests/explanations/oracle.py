@@ -10,7 +10,8 @@ from raftviz import Simulation
 from raftviz.engine.core import loop
 from raftviz.engine.diagnosis import WaitAnswer
 from raftviz.engine.situation import situation
-from tests.explanations.claims import Said, find_claim, table_for
+from tests.explanations.claims import FLAGS, Said, find_claim, table_for
+from tests.explanations.cluster_claims import CLAIMS, PREDICTIONS, cuts, has_new_members, is_lossy
 from tests.explanations.continuations import Future, continuations
 from tests.explanations.facts import Entry, Facts, entry_at
 from tests.explanations.scenarios import SETTLE, Command
@@ -37,6 +38,7 @@ def find_faults(sim: Simulation, seed: int = 0, futures: int = 12) -> list[Fault
         *check_futures(facts, random.Random(seed), futures),
         *check_resolutions(facts),
         *check_claims(facts),
+        *check_situation(facts),
     ]
 
 
@@ -124,6 +126,49 @@ def undecided_doubts(facts: Facts, rng: random.Random, count: int) -> Iterator[F
         if len(fates) == 1:
             fate = "applied" if True in fates else "replaced"
             yield Fault(f"open entry was always {fate}", answer, f"index {entry['index']}")
+
+
+def check_situation(facts: Facts) -> Iterator[Fault]:
+    """Check that the answer about the cluster names the main lasting fault, and predicts writes."""
+    answer = next(each for each in facts.answers if each.about == ("cluster",))
+    said = answer.reason.said
+    if words := _lasting_fault(facts):
+        if answer.passes:
+            yield Fault("lasting fault passes", answer)
+        if not any(words.intersection(each.key.split(".")) for each in said):
+            yield Fault("lasting fault is not named", answer, str(sorted(words)))
+    if facts.sim.protocol in ("raft", "multipaxos", "zab"):
+        if len(said) > 3:
+            yield Fault("too long", answer)
+        if _lacks_quorum(facts) and said[0].key != "waits.cluster.no_quorum":
+            yield Fault("missing quorum does not come first", answer)
+    for each in said:
+        claim = find_claim(CLAIMS | PREDICTIONS, each.key)
+        if claim and not claim(Said(each.key, each.params, answer, facts)):
+            yield Fault(f"false prediction {each.key}", answer)
+
+
+def _lasting_fault(facts: Facts) -> set[str]:
+    """Return the words by which a catalog key can name the simulator's most important fault."""
+    if cuts(facts):
+        return {"cut", "cuts", "back"}
+    for word, flag in FLAGS.items():
+        if any(node[flag] for node in facts.nodes.values()):
+            return {word}
+    return {"loss"} if is_lossy(facts) else set()
+
+
+def _lacks_quorum(facts: Facts) -> bool:
+    """Return whether no node is linked to a commit quorum, in a cluster with its original members."""
+    if facts.voided or has_new_members(facts):
+        return False
+    quorums = facts.sim.quorums
+    up = [name for name, node in facts.nodes.items() if not (node["crashed"] or node["paused"])]
+    voters = [node for node in up if node in quorums.voters]
+    return all(
+        sum(not (facts.is_cut(a, b) or facts.is_cut(b, a)) for b in voters) < quorums.commit
+        for a in up
+    )
 
 
 def check_resolutions(facts: Facts) -> Iterator[Fault]:

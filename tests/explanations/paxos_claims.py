@@ -279,7 +279,6 @@ WAITS: dict[str, Claim] = {
     "idle": all_of(
         leads_ballot("node"), lambda s: len(reached_by(s, s["node"])) >= commit_quorum(s)
     ),
-    "messages": lambda s: any(s.facts.can_act(each["to"]) for each in s.facts.traveling()),
     "follower": lambda s: s.node["leader"] is None and has_timer(s, "election") == proposes(s),
     "follower.stale": lambda s: s.node["leader"] == s["leader"] != s["node"],
     "follower.idle": lambda s: s.node["leader"] == s["leader"] and is_leader(s, s["leader"]),

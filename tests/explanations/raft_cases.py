@@ -77,7 +77,7 @@ CASES = {
     ),
     "messages that wait for a disk": Case(
         run(*elect("node1"), {"pause": {"disk": "node1"}}, write("node1"), *elect("node2"), {"advance": 10000}),
-        ("cluster",), None, "waits.idle",
+        ("cluster",), None, "waits.cluster.commits",
     ),
     "newer entry on a majority beside a superseded leader": Case(
         run(*SENT, SETTLE), ("entry", "node3", 1, 1), "committed", "waits.entry.safe"
@@ -90,7 +90,7 @@ CASES = {
         }),
         ("entry", "node3", 1, 1), "committed", "waits.entry.snapshot",
     ),
-    "superseded leader": Case(run(*SENT, SETTLE), ("cluster",), None, "waits.leader.superseded"),
+    "superseded leader": Case(run(*SENT, SETTLE), ("node", "node1"), None, "waits.leader.superseded"),
     "read at a superseded leader": Case(
         run(*DEPOSED, {"read": {"key": "x", "to": "node1", "client": "cat"}}),
         ("client", "cat"), None, "waits.read.superseded",
@@ -135,7 +135,7 @@ CASES = {
     "pre-vote from a node with a stalled disk": Case(
         run(*elect("node1"), {"pause": {"disk": "node1"}}, {"crash": "node1"}, {"restart": "node1"},
             options={"pre_vote": True}),
-        ("cluster",), None, "waits.leader.timer",
+        ("node", "node2"), None, "waits.leader.timer",
     ),
     "lost entry on a removed node": Case(
         run(*DEPOSED, write("node2", "bob"), SETTLE, {"remove_node": "node1"}, SETTLE),

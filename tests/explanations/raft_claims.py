@@ -291,7 +291,6 @@ CLAIMS: dict[str, Claim] = {
     "waits.leader.idle": all_of(leads("node"), lambda s: "heartbeat" in s.node["timers"]),
     "waits.leader.alone": all_of(leads("node", "term"), cannot_reach_quorum),
     "waits.idle": all_of(leads("node", "term"), lambda s: not cannot_reach_quorum(s)),
-    "waits.idle.messages": lambda s: s.facts.traveling(),
     "waits.votes": votes("candidate", "members"),
     "waits.votes.new": votes("candidate", "members"),
     "waits.votes.old": votes("candidate", "oldMembers"),

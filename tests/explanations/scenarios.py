@@ -57,6 +57,20 @@ def attempt(sim: Simulation, command: Command) -> bool:
 def moments(protocol: str, seed: int, length: int = 50) -> Iterator[tuple[Scenario, Simulation]]:
     """Yield the scenario so far and its running simulation after each of `length` commands."""
     rng = random.Random(f"{protocol} {seed}")
+    settings = settings_for(protocol, seed, rng)
+    sim = Simulation(**settings)
+    director = _Director(sim, rng, may_void=seed % 4 == 3)
+    commands: list[Command] = []
+    for command in director.moves():
+        if attempt(sim, command):
+            commands.append(command)
+            yield Scenario(settings, tuple(commands)), sim
+            if len(commands) == length:
+                return
+
+
+def settings_for(protocol: str, seed: int, rng: random.Random) -> dict[str, Any]:
+    """Return the random arguments of a run's `Simulation`."""
     settings = _settings(protocol, seed, rng)
     if protocol.endswith("paxos") and seed >= FIRST_ROLES_SEED:
         nodes = [f"node{number + 1}" for number in range(settings["nodes"])]
@@ -74,15 +88,7 @@ def moments(protocol: str, seed: int, length: int = 50) -> Iterator[tuple[Scenar
         }
     if seed >= FIRST_TIMEOUTS_SEED:
         settings["options"]["election_timeouts"] = {"node1": [70, 90], "node2": [400, 500]}
-    sim = Simulation(**settings)
-    director = _Director(sim, rng, may_void=seed % 4 == 3)
-    commands: list[Command] = []
-    for command in director.moves():
-        if attempt(sim, command):
-            commands.append(command)
-            yield Scenario(settings, tuple(commands)), sim
-            if len(commands) == length:
-                return
+    return settings
 
 
 def _settings(protocol: str, seed: int, rng: random.Random) -> dict[str, Any]:

@@ -84,7 +84,7 @@ def test_follower_still_believes_in_crashed_leader(name, node, leader):
 
 
 def test_superseded_leader_is_not_the_leader():
-    _, phrases = explain(build("newer leader crashed"), "cluster")
+    _, phrases = explain(build("newer leader crashed"), "node", "node1")
     assert phrases["leader.superseded"] == {"node": "node1", "own": 11, "term": 12}
 
 

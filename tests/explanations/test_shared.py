@@ -114,7 +114,7 @@ def test_node_with_a_stalled_disk_still_grants_a_pre_vote():
     sim = run(
         *ELECT, *deposed, *restarted, {"pause": {"disk": "node2"}}, options={"pre_vote": True}
     )
-    assert "waits.leader.timer" in keys(answer(sim, "cluster"))
+    assert "waits.leader.timer" in keys(answer(sim, "node", "node3"))
     assert find_faults(sim) == []
 
 

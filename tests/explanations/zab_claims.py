@@ -170,7 +170,6 @@ _CLAIMS: dict[str, Claim] = {
     "answers.discovery": all_of(_is_prospective, _phase("discovery"), _counted),
     "answers.synchronization": all_of(_is_prospective, _phase("synchronization"), _counted),
     "idle": _node_leads,
-    "messages": lambda s: s.facts.traveling(),
     "fresh": lambda s: s.node["leader"] is None and s.node["vote"] is None,
     "changing": _inside_step,
     "timer": lambda s: is_time(s["ms"], s.facts.due(s["node"], "election")),

@@ -19,7 +19,7 @@ PARTS = (
     "again.", "another.", "answer.", "broken", "deed.", "does.", "forced.", "found.", "goal.", "held",
     "help.", "lesson.", "listed.", "message.", "noun.", "peer.", "promise.", "role.", "selected.",
     "setting.", "span", "timer.", "value.",
-    "times.", "verdict.", "waits.unstable.", "who.",
+    "times.", "verdict.", "waits.cluster.", "waits.unstable.", "who.",
 )  # fmt: skip
 
 

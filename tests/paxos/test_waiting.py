@@ -75,7 +75,7 @@ SITUATIONS = {
     ),
     "two of three are down": (
         MULTI_PAXOS, [{"crash": "node1"}, {"crash": "node2"}], ("cluster",),
-        "would need promises from a majority of node1, node2 and node3. node1 and node2 are down.",
+        "node1 and node2 are down.*would need promises from a majority of node1, node2 and node3.",
         [{"restart": "node1"}, {"timeout": "node1"}],
     ),
     "promises are on their way": (
@@ -276,6 +276,8 @@ def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
 
 #: Extra scenarios whose final states cover the remaining phrases.
 EXTRA_SCENARIOS = [
+    (MULTI_PAXOS, [{"crash": ["node1", "node2", "node3"]}]),
+    ({**MULTI_PAXOS, "options": {"commit_quorum": 2, "election_quorum": 3}}, [*elected(), {"isolate": "node1"}]),
     (MULTI_PAXOS, [{"timeout": "node1"}, {"timeout": "node2"}]),
     (MULTI_PAXOS, [{"timeout": "node1"}, {"drop": {"to": "node2"}}, {"crash": "node3"}]),
     (MULTI_PAXOS, [{"crash": "node1"}, {"crash": "node2"}, {"pause": "node3"}]),

@@ -65,4 +65,6 @@ def test_cluster_has_an_answer_and_a_fix(commands, keys, last):
 def test_cluster_without_a_primary_names_the_next_one():
     sim = run({"crash": "node1"}, timers="auto")
     wait = sim.waiting()[0]
-    assert wait.passes and wait.reason.said[-1].params["node"] == "node2"
+    *_, successor, fault = wait.reason.said
+    assert (successor.params["node"], fault.params["peers"]) == ("node2", ["node1"])
+    assert not wait.passes

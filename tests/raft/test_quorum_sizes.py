@@ -175,7 +175,7 @@ def test_verdict_ignores_a_candidate_that_cannot_reach_the_election_quorum():
 
 def test_why_calls_a_leader_current_while_it_has_a_commit_quorum():
     sim = run(SPLIT, {"timeout": "node3"}, SETTLE, nodes=5, **FLEXIBLE)
-    assert "node1 is the leader for term 1. It is idle" in explanation(sim, "cluster")[1]
+    assert "can commit, with node1 as leader" in explanation(sim, "cluster")[1]
 
 
 def test_trace_reports_the_sizes():

@@ -57,7 +57,7 @@ SITUATIONS = {
     ),
     "two of three are down": (
         ZAB, [{"crash": "node1"}, {"crash": "node2"}], ("cluster",),
-        "a majority of node1, node2 and node3 must vote for it.*node1 and node2 are down.",
+        "node1 and node2 are down.*a majority of node1, node2 and node3 must vote for it",
         [{"restart": "node1"}, {"timeout": "node1"}],
     ),
     "only one looks, and the other still follows the leader that is gone": (
@@ -165,7 +165,8 @@ def test_suggested_fix_works_in_random_runs(seed):
                 for source in wait_sources(answer.reason.said)
             ), wording
             if not answer.helps and not answer.passes:
-                assert ".idle" in answer.reason.said[0].key, wording
+                # An election that is under way needs no help, although the fault lasts.
+                assert answer.reason.said[0].key.endswith((".idle", ".leaderless")), wording
                 continue
             assert_suggestion_helps(sim, answer)
             helped += 1

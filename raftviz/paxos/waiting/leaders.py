@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 
 from raftviz.paxos.messages import Prepare, Promise
 from raftviz.paxos.node import PaxosNode
@@ -16,7 +16,6 @@ from raftviz.paxos.waiting.cluster_view import (
 )
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.connections import (
-    all_delivered,
     heartbeat_command,
     peers_phrase,
     sent_messages,
@@ -24,6 +23,7 @@ from raftviz.protocols.connections import (
     timeout_command,
 )
 from raftviz.protocols.node import ELECTION, HEARTBEAT
+from raftviz.protocols.overview import Overview
 from raftviz.protocols.roles import Roles
 from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, WaitPhrase, phrase
 
@@ -135,32 +135,35 @@ def explain_rejected_leader(cluster: ClusterView, node: PaxosNode, leader: Paxos
     return Reason((explanation,), (fix,) if node.is_acceptor else (takeover,))
 
 
+class _PaxosOverview(Overview):
+    def __init__(self, cluster: ClusterView) -> None:
+        super().__init__(cluster, [node.id for node in cluster.leaders])
+        self._nodes, self._roles = cluster.nodes, cluster.roles
+
+    def voters(self, node: NodeId) -> Collection[NodeId]:
+        return self._roles.acceptors
+
+    def is_commit_quorum(self, node: NodeId, side: Collection[NodeId]) -> bool:
+        return len({*side} & {*self._roles.acceptors}) >= self._nodes[node].commit_quorum
+
+    def is_election_quorum(self, node: NodeId, side: Collection[NodeId]) -> bool:
+        own = self._nodes[node]
+        return own.is_proposer and len({*side} & {*self._roles.acceptors}) >= own.election_quorum
+
+    def describe_leader(self, leader: NodeId, key: str) -> WaitPhrase:
+        return phrase(f"paxos.waits.{key}", node=leader, term=str(ballot_of(self._nodes[leader])))
+
+
 def cluster_wait(cluster: ClusterView, no_leader: Reason | None) -> Wait:
-    """Return the cluster-wide diagnosis: there is no leader, or the leader is blocked or idle."""
-    if no_leader is not None:
+    """Return the cluster-wide diagnosis, which says who can commit and what holds back the rest."""
+    overview, leader = _PaxosOverview(cluster), cluster.leader
+    if leader is None:
+        assert no_leader is not None
         why = no_leader.with_summary(*explain_vacancy(cluster))
-        return Wait(("cluster",), why, _has_leader_predicate(cluster.roles), main=True)
-    leader = cluster.leader
-    assert leader is not None
-    params = {"node": leader.id, "term": str(ballot_of(leader))}
-    reconnect = cluster.majority_commands(leader.id)
-    stalled = cluster.stall_reason(leader.id)
-    arriving = not reconnect and cluster.has_in_flight
-    if stalled is not None:
-        reason = [phrase(f"paxos.waits.leader.{stalled}", **params)]
-    elif reconnect:
-        reason = [
-            phrase("paxos.waits.leader.alone", **params),
-            *cluster.explain_unreachable(leader.id),
-        ]
-    else:
-        reason = [phrase("paxos.waits.messages" if arriving else "paxos.waits.idle", **params)]
-    if not reconnect and (rejecting := cluster.higher_promises(leader)):
-        reason.append(peers_phrase("paxos.ballot", rejecting, leader.id))
-    index = max(node.state.volatile.commit_index for node in cluster.nodes.values())
-    over = all_delivered if arriving else _chooses_past_predicate(index)
-    fixes = ((*reconnect, heartbeat_command(leader.id)), (*reconnect, cluster.write_command()))
-    return Wait(("cluster",), Reason(tuple(reason), fixes), over, main=True)
+        over = _has_leader_predicate(cluster.roles)
+        return overview.without_leader(Wait(("cluster",), why, over, main=True))
+    last_index = leader.state.persistent.slots.last_index
+    return overview.with_leader(leader.id, last_index, cluster.majority_commands(leader.id))
 
 
 def is_running_leader(later: Situation, node_id: NodeId, roles: Roles) -> bool:
@@ -177,7 +180,3 @@ def is_running_leader(later: Situation, node_id: NodeId, roles: Roles) -> bool:
 
 def _has_leader_predicate(roles: Roles) -> Callable[[Situation], bool]:
     return lambda later: any(is_running_leader(later, each, roles) for each in roles.proposers)
-
-
-def _chooses_past_predicate(index: int) -> Callable[[Situation], bool]:
-    return lambda later: any(state.volatile.commit_index > index for state in later.states.values())

@@ -14,7 +14,7 @@ from raftviz.protocols.connections import with_last_resort
 from raftviz.protocols.waits import Situation, Wait
 from raftviz.raft.node import RaftNode
 from raftviz.raft.state import NodeState
-from raftviz.raft.waiting import clients, elections, entries, followers, members
+from raftviz.raft.waiting import clients, elections, entries, followers, members, overview
 from raftviz.raft.waiting.cluster_view import ClusterView
 from raftviz.raft.waiting.plain_facts import with_facts_only
 from raftviz.raft.waiting.quorum_wording import reworded
@@ -35,10 +35,7 @@ def waits(resume: Callable[[NodeId, NodeState], RaftNode], situation: Situation)
 
 def _all_waits(cluster: ClusterView) -> Iterator[Wait]:
     no_leader = elections.explain_no_leader(cluster) if cluster.leader is None else None
-    if no_leader is not None:
-        yield elections.leaderless_wait(cluster, no_leader)
-    else:
-        yield followers.cluster_wait(cluster)
+    yield overview.cluster_wait(cluster, no_leader)
     yield from clients.client_waits(cluster, no_leader)
     yield from members.membership_waits(cluster, no_leader)
     yield from members.transfer_waits(cluster)

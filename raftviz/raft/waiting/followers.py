@@ -1,17 +1,16 @@
-"""Explanations of why a follower lags behind, and of what an idle cluster is waiting for."""
+"""Explanations of why a follower lags behind, and of what an idle node is waiting for."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import all_delivered, heartbeat_command, timeout_command
+from raftviz.protocols.connections import heartbeat_command, timeout_command
 from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, phrase
-from raftviz.raft.core import TRANSFER, Core
+from raftviz.raft.core import Core
 from raftviz.raft.types import Index, Term
 from raftviz.raft.waiting.cluster_view import (
     ClusterView,
-    commit_tallies,
     current_term,
     entry_term,
     followers,
@@ -148,40 +147,3 @@ def _has_entry_predicate(node_id: NodeId, index: Index, term: int) -> Callable[[
         return log.last_index >= index and entry_term(later, log, index) in (term, None)
 
     return over
-
-
-def cluster_wait(cluster: ClusterView) -> Wait:
-    """Return the cluster-wide diagnosis that explains why the leader is blocked or idle."""
-    leader = cluster.leader
-    assert leader is not None
-    alone = commit_tallies(leader, {leader.id: "counted"})
-    reconnect = cluster.quorum_commands(leader.id, alone, "counted")
-    stalled = cluster.stall_reason(leader.id)
-    others = [each for each in leader.peers if cluster.reconnect_commands(leader.id, each)]
-    params = {"node": leader.id, "term": str(current_term(leader))}
-    fixes: tuple[CommandSequence, ...] = ((*reconnect, cluster.write_command()),)
-    if stalled is not None:
-        explanation = [phrase(f"waits.leader.{stalled}", **params)]
-    elif leader.state.leader is not None and leader.state.leader.transfer_to is not None:
-        explanation = [phrase("waits.leader.transfer", **params)]
-        fixes = (({"timer": {"node": leader.id, "name": TRANSFER}}, *fixes[0]),)
-    elif reconnect:
-        explanation = [
-            phrase("waits.leader.alone", **params),
-            *cluster.explain_obstacles(leader.id, others),
-        ]
-    elif cluster.has_in_flight:
-        explanation = [phrase("waits.idle.messages")]
-    else:
-        explanation = [phrase("waits.idle", **params)]
-    why = Reason(tuple(explanation), fixes)
-    over = _commits_past_predicate(
-        max(node.state.volatile.commit_index for node in cluster.nodes.values())
-    )
-    if not reconnect and cluster.has_in_flight:
-        over = all_delivered
-    return Wait(("cluster",), why, over, main=True)
-
-
-def _commits_past_predicate(index: Index) -> Callable[[Situation], bool]:
-    return lambda later: any(state.volatile.commit_index > index for state in later.states.values())

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from raftviz.protocols.waits import Reason, Wait
+from raftviz.protocols.waits import Reason, Wait, phrase
 
 #: The phrases that hold under any rules.
 _FACTS = frozenset((
     "waits.leader", "waits.leader.none", "waits.leader.paused", "waits.leader.disk",
-    "waits.leader.idle", "waits.idle.messages", "waits.entry", "waits.write", "waits.follower",
-    "waits.follower.other", "waits.follower.none", "waits.follower.unaware", "waits.idle",
+    "waits.leader.idle", "waits.entry", "waits.write", "waits.follower",
+    "waits.follower.other", "waits.follower.none", "waits.follower.unaware",
 ))  # fmt: skip
 _FACT_PREFIXES = (
     "waits.client.", "peer.down.", "peer.paused.", "peer.disk.", "peer.cut.", "peer.back.",
-    "peer.sent.", "peer.answered.", "peer.queued.",
+    "peer.sent.", "peer.answered.", "peer.queued.", "waits.cluster.",
 )  # fmt: skip
 
 
@@ -28,4 +28,6 @@ def with_facts_only(wait: Wait) -> Wait:
         for each in wait.reason.said
         if each.key in _FACTS or each.key.startswith(_FACT_PREFIXES)
     )
+    if wait.about == ("cluster",) and (headline := wait.reason.said[0]) not in facts:
+        facts = (phrase("waits.cluster.leads", node=headline.params["node"]), *facts)
     return replace(wait, reason=Reason(facts, wait.reason.fixes))

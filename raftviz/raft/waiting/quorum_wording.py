@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from raftviz.protocols.overview import MAX_SENTENCES, NO_QUORUM
 from raftviz.protocols.waits import Wait, WaitPhrase, phrase
 from raftviz.raft.options import Options
 
@@ -26,9 +27,12 @@ COMMIT_KEYS = frozenset(
 def reworded(wait: Wait, options: Options) -> Wait:
     """Return `wait` with its quorums named by their size, and a reminder that learners do not count."""
     said = [_with_size(each, options) for each in wait.reason.said]
-    if options.learners and any(each.key in COMMIT_KEYS for each in wait.reason.said):
+    if options.learners and any(
+        each.key in COMMIT_KEYS or each == NO_QUORUM for each in wait.reason.said
+    ):
         count = "one" if len(options.learners) == 1 else "many"
-        said.append(phrase(f"waits.learners.{count}", learners=options.learners))
+        position = MAX_SENTENCES - 1 if wait.about == ("cluster",) else len(said)
+        said.insert(position, phrase(f"waits.learners.{count}", learners=options.learners))
     return replace(wait, reason=replace(wait.reason, said=tuple(said)))
 
 

@@ -2,21 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Collection
 from dataclasses import replace
 
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.connections import (
-    all_delivered,
     count_with_status,
-    heartbeat_command,
-    peers_phrase,
 )
+from raftviz.protocols.overview import Overview
 from raftviz.protocols.waits import (
     CommandSequence,
-    PhraseParam,
     Reason,
-    Situation,
     Wait,
     WaitPhrase,
     phrase,
@@ -27,6 +23,7 @@ from raftviz.zab.waiting.cluster_view import (
     ClusterView,
     epoch_of,
     has_epoch,
+    is_leader,
     quorum_tally,
 )
 
@@ -93,42 +90,39 @@ def explain_prospective_leader(cluster: ClusterView, node: ZabNode) -> Reason:
     return Reason((explanation, *cluster.explain_missing(node.id, tally)), (), (tally,))
 
 
+class _ZabOverview(Overview):
+    def __init__(self, cluster: ClusterView) -> None:
+        self._nodes = cluster.nodes
+        super().__init__(
+            cluster, [each for each, node in self._nodes.items() if is_leader(node.state)]
+        )
+
+    def voters(self, node: NodeId) -> Collection[NodeId]:
+        return self._nodes[node].members
+
+    def is_commit_quorum(self, node: NodeId, side: Collection[NodeId]) -> bool:
+        return node in self.voters(node) and self._nodes[node].is_majority(side)
+
+    is_election_quorum = is_commit_quorum
+
+    def describe_leader(self, leader: NodeId, key: str) -> WaitPhrase:
+        return phrase(f"zab.waits.{key}", node=leader, epoch=epoch_of(self._nodes[leader]))
+
+
 def cluster_wait(cluster: ClusterView, no_leader: Reason | None) -> Wait:
-    """Return the cluster-wide diagnosis: there is no leader, or the leader is blocked or idle."""
-    leader = cluster.leader
+    """Return the cluster-wide diagnosis, which says who can commit and what holds back the rest."""
+    overview, leader = _ZabOverview(cluster), cluster.leader
     if leader is None:
         assert no_leader is not None
         explanation = no_leader.said
         if not cluster.superseded:
             explanation = (phrase("zab.waits.leader"), *explanation)
-        return Wait(
+        election = Wait(
             ("cluster",),
             Reason(explanation, no_leader.fixes),
             lambda later: any(cluster.is_running_leader(later, each) for each in cluster.voters),
             main=True,
         )
-    params: dict[str, PhraseParam] = {"node": leader.id, "epoch": epoch_of(leader)}
-    reconnect, stalled = cluster.majority_commands(leader.id), cluster.stall_reason(leader.id)
-    unreachable = [peer for peer in leader.peers if cluster.reconnect_commands(leader.id, peer)]
-    ahead = cluster.ahead_of(epoch_of(leader))
-    rejecting = [peer for peer in leader.peers if peer in ahead and peer not in unreachable]
-    arriving = not reconnect and cluster.has_in_flight
-    if stalled is not None:
-        reason = [phrase(f"zab.waits.leader.{stalled}", **params)]
-    elif len(unreachable) + len(rejecting) > len(leader.members) - leader.quorum_size:
-        others = (peers_phrase("zab.epoch", rejecting, leader.id),) if rejecting else ()
-        reason = [
-            phrase("zab.waits.leader.alone", **params),
-            *cluster.explain_unreachable(leader.id),
-            *others,
-        ]
-    else:
-        reason = [phrase("zab.waits.messages" if arriving else "zab.waits.idle", **params)]
-    index = max(node.state.volatile.commit_index for node in cluster.nodes.values())
-    over = all_delivered if arriving else _commits_past_predicate(index)
-    fixes = ((*reconnect, heartbeat_command(leader.id)), (*reconnect, cluster.write_command()))
-    return Wait(("cluster",), Reason(tuple(reason), fixes), over, main=True)
-
-
-def _commits_past_predicate(index: int) -> Callable[[Situation], bool]:
-    return lambda later: any(state.volatile.commit_index > index for state in later.states.values())
+        return overview.without_leader(election)
+    last_index = leader.state.persistent.history.last_index
+    return overview.with_leader(leader.id, last_index, cluster.majority_commands(leader.id))

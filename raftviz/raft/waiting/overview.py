@@ -1,0 +1,46 @@
+"""The answer about a Raft cluster as a whole."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from raftviz.protocols.base import NodeId
+from raftviz.protocols.overview import Overview
+from raftviz.protocols.waits import Reason, Wait, WaitPhrase, phrase
+from raftviz.raft.core import TRANSFER
+from raftviz.raft.membership import may_campaign
+from raftviz.raft.waiting.cluster_view import ClusterView, commit_tallies, current_term
+from raftviz.raft.waiting.elections import leaderless_wait
+
+
+class _RaftOverview(Overview):
+    def __init__(self, cluster: ClusterView) -> None:
+        self._nodes = cluster.nodes
+        leaders = (node.id for node in cluster.nodes.values() if node.state.leader)
+        super().__init__(cluster, list(filter(cluster.is_up, leaders)))
+
+    def voters(self, node: NodeId) -> Collection[NodeId]:
+        return self._nodes[node].configuration.voters
+
+    def is_commit_quorum(self, node: NodeId, side: Collection[NodeId]) -> bool:
+        return self._nodes[node].is_commit_quorum(side)
+
+    def is_election_quorum(self, node: NodeId, side: Collection[NodeId]) -> bool:
+        return may_campaign(self._nodes[node]) and self._nodes[node].is_election_quorum(side)
+
+    def describe_leader(self, leader: NodeId, key: str) -> WaitPhrase:
+        return phrase(f"waits.{key}", node=leader, term=str(current_term(self._nodes[leader])))
+
+
+def cluster_wait(cluster: ClusterView, no_leader: Reason | None) -> Wait:
+    """Return the cluster-wide diagnosis, which says who can commit and what holds back the rest."""
+    overview, leader = _RaftOverview(cluster), cluster.leader
+    if leader is None:
+        assert no_leader is not None
+        return overview.without_leader(leaderless_wait(cluster, no_leader))
+    alone = commit_tallies(leader, {leader.id: "counted"})
+    unblock, busy = cluster.quorum_commands(leader.id, alone, "counted"), None
+    if leader.state.leader is not None and leader.state.leader.transfer_to is not None:
+        unblock = (*unblock, {"timer": {"node": leader.id, "name": TRANSFER}})
+        busy = "leader.transfer"
+    return overview.with_leader(leader.id, leader.state.persistent.log.last_index, unblock, busy)

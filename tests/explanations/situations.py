@@ -1,0 +1,64 @@
+"""Seeded states with the sandbox's faults, on which the answer about the cluster is checked."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Iterator
+from itertools import islice
+
+from raftviz import Simulation
+from tests.explanations.campaign import Finding
+from tests.explanations.facts import Facts
+from tests.explanations.oracle import check_situation
+from tests.explanations.scenarios import (
+    PROTOCOLS,
+    Command,
+    Scenario,
+    attempt,
+    leaders,
+    settings_for,
+)
+
+STATES_PER_RUN = 10
+
+
+def states(protocol: str, seed: int) -> Iterator[tuple[Scenario, Simulation]]:
+    """Yield the states of one run, each after a random action and a random wait."""
+    rng = random.Random(f"situation {protocol} {seed}")
+    settings = {"protocol": protocol, "seed": seed, "nodes": 5}
+    if seed % 2 and protocol in PROTOCOLS:
+        settings = settings_for(protocol, seed + rng.choice((0, 1000)), rng)
+    settings["timers"] = "manual" if seed % 5 == 4 else "auto"
+    commands: list[Command] = [{"timeout": "node1"}, {"advance": 400}]
+    sim = Scenario(settings, tuple(commands)).run()
+    while True:
+        if attempt(sim, action := _action(sim, rng)):
+            wait = {"advance": rng.choice((1, 15, 60, 250, 700))}
+            sim.do(wait)
+            commands += [action, wait]
+            yield Scenario(settings, tuple(commands)), sim
+
+
+def _action(sim: Simulation, rng: random.Random) -> Command:
+    nodes = rng.sample(sim.node_ids, len(sim.node_ids))
+    a, b = nodes[:2]
+    leader = rng.choice(leaders(sim) or nodes)
+    target = rng.choice((a, a, leader))
+    write = {"write": {"key": "x", "value": rng.randrange(100), "to": leader}}
+    repairs = ({"restart": a}, {"resume": a}, {"resume": {"disk": a}})
+    return rng.choice((
+        *(write, {"heal": True}) * 3, *repairs * 6, {"timeout": a},
+        *({"partition": [nodes[:2], nodes[2:]]}, {"crash": target}) * 2,
+        {"isolate": target}, {"cut": [target, b]}, {"cut": {"from": a, "to": b}},
+        {"pause": target}, {"pause": {"disk": target}}, {"reconfigure": nodes[:3]},
+        {"network": rng.choice(({"loss": 0.3}, {"latency": [40, 60]}, {"latency": [100, 200]}))},
+    ))  # fmt: skip
+
+
+def false_claims(protocol: str, seed: int) -> list[str]:
+    """Return a description of each false claim about the cluster in one run."""
+    return [
+        str(Finding(scenario, fault))
+        for scenario, sim in islice(states(protocol, seed), STATES_PER_RUN)
+        for fault in check_situation(Facts(sim, sim.waiting()))
+    ]
