@@ -6,7 +6,6 @@ lasting faults, and not on the messages that happen to be in flight.
 
 from __future__ import annotations
 
-import json
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
@@ -194,7 +193,7 @@ class Overview(ABC):
 
 def _label(write: LastRequest) -> str:
     value = write.operation.get("value")
-    return f"{write.operation['key']}={value if isinstance(value, str) else json.dumps(value)}"
+    return f"{write.operation['key']}={str(value).lower() if isinstance(value, bool) else value}"
 
 
 def _commits_past_predicate(index: int) -> Callable[[Situation], bool]:
