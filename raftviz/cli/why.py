@@ -11,8 +11,10 @@ from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_max_events
 from raftviz.cli.saved_session import open_session
+from raftviz.engine.changes import View
 from raftviz.engine.diagnosis import WaitAnswer
 from raftviz.errors import Error
+from raftviz.narrate.waits import describe_verdict
 from raftviz.simulation import Simulation
 
 
@@ -39,18 +41,29 @@ def _why(arguments: argparse.Namespace) -> int:
         if title:
             print(f"\n{title}")
         everything = arguments.step is not None or arguments.event is not None
-        for answer in simulation.waiting(seq):
+        answers = simulation.waiting(seq)
+        view = simulation.view() if seq is None else simulation.view_at(seq)
+        for answer in answers:
             if answer.main or (everything and answer.about[0] != "link"):
                 print(_heading(answer, lang))
                 plain_output.print_paragraph(
-                    plain_output.explain_wait(
-                        answer, lang, prefix=simulation.description.phrase_prefix
-                    ),
+                    explain(simulation, answer, view, lang),
                     narrate.wait_sources(
                         answer.reason.said, prefix=simulation.description.cited_prefix
                     ),
                 )
     return OK
+
+
+def explain(simulation: Simulation, answer: WaitAnswer, view: View, lang: str) -> str:
+    """Return the paragraph for a wait in the state `view`, starting with its verdict, if any."""
+    prefix = simulation.description.phrase_prefix
+    reasons = plain_output.explain_wait(answer, lang, prefix=prefix)
+    if answer.verdict is None:
+        return reasons
+    log = view["nodes"][str(answer.about[1])]["log"]
+    verdict = describe_verdict(answer.about, answer.verdict, log, prefix=prefix)
+    return narrate.text(narrate.sentence("help.sentences", a=verdict, b=reasons), lang)
 
 
 def _moments(arguments: argparse.Namespace) -> Iterator[tuple[str, Simulation, int | None]]:

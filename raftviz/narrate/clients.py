@@ -6,7 +6,7 @@ from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, first_known_key, sentence
 from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
-from raftviz.narrate.formatting import clip, format_stored_value, format_value
+from raftviz.narrate.formatting import clip, format_stored_value, format_value, format_write
 from raftviz.protocols import event_data as ev
 
 
@@ -29,6 +29,8 @@ def request(event: Event, data: ev.ClientRequest, lookup: Lookup) -> Sentence:
 
 def reply(event: Event, data: ev.ClientReply, lookup: Lookup) -> Sentence:
     """Narrate a node's reply to a client."""
+    if confirmation := committed_write(event, data, lookup):
+        return confirmation
     outcome, why, value = data["outcome"], data["why"], data["value"]
     hint = data["hint"]
     if outcome == "ok":
@@ -46,6 +48,25 @@ def reply(event: Event, data: ev.ClientReply, lookup: Lookup) -> Sentence:
         hint=clip(hint),
         index=data.get("index") or 0,
         why=clip(why).replace("_", " "),
+    )
+
+
+def committed_write(event: Event, data: ev.ClientReply, lookup: Lookup) -> Sentence | None:
+    """Narrate the reply to a plain write that the node has just applied, or else return None.
+
+    With an injected bug or a changed rule, an applied entry is not necessarily committed.
+    """
+    if data["outcome"] != "ok" or data["why"] or event.mistaken or not event.cause:
+        return None
+    applied = lookup(event.cause).data_if(ev.APPLIED)
+    if applied is None or applied.get("duplicate") or "set" not in applied["entry"]:
+        return None
+    return sentence(
+        "client_reply.ok.committed",
+        node=clip(event.node),
+        client=clip(data["client"]),
+        entry=format_write(applied["entry"]),
+        index=applied["index"],
     )
 
 

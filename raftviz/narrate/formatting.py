@@ -91,6 +91,14 @@ def format_entry(value: ev.EntryCommand) -> str:
     return clip(value["other"]) if "other" in value else "(no-op)"
 
 
+def format_write(value: ev.EntryCommand) -> str:
+    """Format a plain write as its log cell shows it, such as x=1, and other entries in full."""
+    if "set" not in value:
+        return format_entry(value)
+    ((key, new),) = value["set"].items()
+    return clip(f"{key}={format_value(new)}")
+
+
 def format_names(names: Sequence[object]) -> list[str]:
     """Return the names as a list of short strings, which the renderer joins as "a, b and c"."""
     return [clip(name) for name in names]

@@ -7,9 +7,10 @@ from functools import reduce
 from typing import Any
 
 from raftviz.i18n.narration import Sentence, Value, catalog, chained, sentence, sources
-from raftviz.narrate.formatting import clip, format_names, milliseconds
+from raftviz.narrate.formatting import clip, format_names, format_write, milliseconds
 from raftviz.protocols import command_types as ct
-from raftviz.protocols.waits import CommandSequence, Topic, WaitPhrase
+from raftviz.protocols import event_data as ev
+from raftviz.protocols.waits import CommandSequence, Topic, Verdict, WaitPhrase
 
 
 def describe_wait(told: Sequence[WaitPhrase]) -> Sentence:
@@ -42,9 +43,12 @@ def describe_fix(command: ct.Command, *, prefix: str = "") -> Sentence:
     A catalog key that also exists with `prefix`, the protocol's own, is replaced by that one.
     """
     ((name, argument),) = command.items()
-    advice = _ADVICE[name](argument)
-    own = prefix + advice.key
-    return sentence(own, **advice.params) if own in catalog() else advice
+    return _in_own_words(_ADVICE[name](argument), prefix)
+
+
+def _in_own_words(shared: Sentence, prefix: str) -> Sentence:
+    own = prefix + shared.key
+    return sentence(own, **shared.params) if own in catalog() else shared
 
 
 def describe_resolution(
@@ -79,6 +83,22 @@ def describe_topic(about: Topic) -> Sentence | None:
         return sentence(key, node=clip(node), first=first, last=last)
     ends = dict(zip("ab", map(clip, parts), strict=False))
     return sentence(f"lesson.about.{kind}", **ends)
+
+
+def describe_verdict(
+    about: Topic, verdict: Verdict, log: Sequence[ev.Entry], *, prefix: str = ""
+) -> Sentence:
+    """State the verdict on a range of entries in `log`, naming the first and the last."""
+    first, last = (_in_own_words(_name_entry(log, int(index)), prefix) for index in about[2:])
+    subject = first if first == last else sentence("help.subject.range", first=first, last=last)
+    return sentence(f"help.verdict.{verdict}", subject=subject)
+
+
+def _name_entry(log: Sequence[ev.Entry], index: int) -> Sentence:
+    entry = next((each for each in log if each["index"] == index), None)
+    if entry is None or "gap" in entry:
+        return sentence("help.subject.empty", index=index)
+    return sentence("help.subject", entry=format_write(entry), index=index)
 
 
 def _of_node(name: str) -> Callable[[str | ct.DiskArgs], Sentence]:

@@ -27,7 +27,7 @@ def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> N
     )
     expect(lacks).to_contain_text("A message from node1 to node2 is in flight.")
     expect(page.locator(".why-verdict[data-verdict=open]")).to_have_text(
-        "Pending: the outcome is not yet certain"
+        "Pending: key=value at index 1"
     )
     dots = room.page.get_by_role("list", name="Stored on 1 of 3 members (2 needed)")
     expect(dots).to_contain_text(re.compile("● node1.*○ node2.*majority.*○ node3"))

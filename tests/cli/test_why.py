@@ -30,7 +30,8 @@ def test_why_lists_all_waits_at_a_step_or_event(capsys: Capture) -> None:
     step = why_output(capsys, "partition", "--step", "9")
     assert step.startswith("9. ")
     assert (
-        "node1, index 1 It is not yet known to be committed. To mark it committed, "
+        "node1, index 1 Pending: key=value at index 1. "
+        "It is not yet known to be committed. To mark it committed, "
         "the leader must replicate it to a majority. So far it has 1 of the 2 required replicas."
         in step
     )

@@ -481,4 +481,5 @@ def test_every_diagnosis_phrase_is_used():
     # test_instability.py covers these.
     others += ("waits.unstable.", "timer.retry", "timer.election.quorum")
     others += ("timer.election.only", "timer.election.winner")
+    others += ("help.subject", "help.verdict.")  # See tests/explanations/test_subjects.py.
     assert [key for key in missing if not key.startswith(others)] == []

@@ -28,6 +28,15 @@ SNAPSHOT = {"index": 2, "term": 1, "stateMachine": {"k": 1}}
 A_MAJORITY_LESS_ONE = {"bugs": ["majority-minus-one"]}
 
 STORIES: dict[str, Story] = {
+    "conflict hints": (
+        {"nodes": 4, "options": {"conflict_hints": True}, "given": {
+            node: {"term": 3, "log": [{"term": term, "noop": True} for term in terms]}
+            for node, terms in {
+                "node1": (1, 1, 3, 3, 3), "node2": (1,), "node3": (1, 1, 2, 2, 2), "node4": (1,) * 5,
+            }.items()
+        }},
+        ELECT,
+    ),
     # Disks and clocks.
     "a disk that stalls": (
         {},

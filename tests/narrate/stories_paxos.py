@@ -17,6 +17,10 @@ SHORT = {**FLEXIBLE, "bugs": ["majority-minus-one"]}
 
 
 STORIES: dict[str, Story] = {
+    "promises for an old ballot": (
+        {"protocol": "multipaxos"},
+        [{"timeout": "node1"}, {"deliver": "all"}, {"timeout": "node1"}, {"settle": True}],
+    ),
     "paxos: separate roles and typed ballots": (
         exam(),
         [{"run_until": {"state": {"P1": "idle"}}}, write("A", 0),

@@ -172,6 +172,7 @@ COVERED_SEPARATELY = [
     "goal.none", "selected.id", "selected.requests", "setting.duplicate", "span.one",
     "role.follower", "role.candidate", "role.precandidate", "listed.more", "listed.last",
     "command.start.etcd",  # See tests/lab_tests/test_trace_etcd.py.
+    "paxos.help.subject",  # See tests/explanations/test_subjects.py.
     *(key for key in catalog() if key.startswith("lesson.")),
 ]  # fmt: skip
 
@@ -284,7 +285,7 @@ def test_election() -> None:
         "node1 receives node2's vote for term 1.",
         "node1 has votes from a majority and becomes the leader for term 1.",
         "node1 commits through index 1: that entry is replicated on a majority and is from node1's current term.",
-        "node1 replies to client: OK. The result is 1.",
+        "node1 replies to client: OK. k=1 is committed at index 1.",
     )
 
 

@@ -48,7 +48,7 @@ def test_empty_value_is_shown_in_quotes() -> None:
             'A client asks to set y = "".',
             'client asks node1 to set y = "".',
             'node1 applies entry 1 to its state machine: y = "".',
-            'node1 replies to client: OK. The result is "".',
+            'node1 replies to client: OK. y="" is committed at index 1.',
         },
         "zh": {'node1 把索引 1 应用到状态机：y = ""。'},
     }.items():

@@ -51,7 +51,7 @@ def test_lesson_chain_ends_at_step_command() -> None:
     events = done.simulation.events
     answered = next(event for event in events if event.kind == "client_reply")
     chain = [text(phrase) for _, phrase in why(answered, lambda seq: events[seq - 1])]
-    assert chain[0] == "node1 replies to client: OK. The result is value."
+    assert chain[0] == "node1 replies to client: OK. key=value is committed at index 1."
     assert "client asks node1 to set key = value." in chain
     assert chain[-1] == "A client asks node1 to set key = value."
 

@@ -121,7 +121,7 @@ SITUATIONS = {
     ),
     "an old leader's client": (
         MULTI_PAXOS, [*OLD_LEADER, *written("y", to="node2")], ("client", "ann"),
-        "node1 can no longer commit slot 1.*tells ann that the outcome is unknown.",
+        "node1 can no longer commit x=1 in slot 1.*tells ann that the outcome is unknown.",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "an old leader": (

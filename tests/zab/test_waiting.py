@@ -99,7 +99,7 @@ SITUATIONS = {
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "an old leader's client": (
-        ZAB, OLD_LEADER, ("client", "ann"), "ann gets a reply once node1 learns that it is no longer the leader.",
+        ZAB, OLD_LEADER, ("client", "ann"), "Once node1 learns that it is no longer the leader, it tells ann",
         [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
     ),
     "a follower behind a cut": (

@@ -16,6 +16,7 @@ from raftviz.narrate.context import (
     protocol,
     start_nodes,
     start_of,
+    surviving_events,
 )
 from raftviz.narrate.formatting import (
     clip,
@@ -88,8 +89,22 @@ def _sent_key(data: ev.Message) -> str:
 
 
 def _delivered(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
-    key = "paxos.delivered.answer" if data["reply"] else "paxos.delivered"
-    return sentence(key, **_message_params(event, data))
+    params = _message_params(event, data)
+    is_promise = data["type"] == "Prepare" and data["reply"] and data["promised"]
+    if is_promise and not event.mistaken and (now := _current_ballot(event, lookup)) > data["term"]:
+        return sentence("paxos.delivered.old_promise", **params, now=now)
+    return sentence("paxos.delivered.answer" if data["reply"] else "paxos.delivered", **params)
+
+
+def _current_ballot(event: Event, lookup: Lookup) -> int:
+    """Return the last ballot that `event.node` started or promised, or 0 if it is too far back."""
+    for earlier in surviving_events(event, lookup):
+        if promise := earlier.data_if(ev.PROMISED):
+            return promise["to"]
+        # A node that is only a proposer keeps its ballot when it sees another node's.
+        if (seen := earlier.data_if(ev.BALLOT_SEEN)) and seen["by"] == event.node:
+            return seen["to"]
+    return 0
 
 
 def _fate(key: str, event: Event, data: ev.Message, **params: Value) -> Sentence:
@@ -273,6 +288,9 @@ def _client_reply(event: Event, data: ev.ClientReply, lookup: Lookup) -> Sentenc
     outcome, why = data["outcome"], data["why"]
     if why == "crashed":
         return clients.reply(event, data, lookup)
+    # Single-decree Paxos replies with the chosen value, which may be another client's.
+    if protocol(lookup) != "paxos" and (write := clients.committed_write(event, data, lookup)):
+        return write
     key = f"paxos.client_reply.{outcome}"
     if outcome != "ok":
         key += f".{why}.hint" if data["hint"] else f".{why}"

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
+from raftviz.narrate.formatting import format_write
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import NodeState
 from raftviz.paxos.state import PendingRequest as PendingRequest
@@ -33,13 +34,18 @@ def multi_paxos_waits(resume: Resume, situation: Situation) -> Iterator[Wait]:
 
     def explain_pending(node: PaxosNode, waiting: Pending) -> Reason:
         index, is_read = waiting.index, waiting.key is not None
+        if (held := node.entry(index)) is None:  # The node is about to propose the request.
+            return Reason(
+                (phrase("paxos.waits.client.arrived", client=waiting.client, node=node.id),)
+            )
         if log.can_commit(cluster, node, index):
             key = "paxos.waits.read" if is_read else "paxos.waits.write"
         else:
             key = "paxos.waits.unknown.read" if is_read else "paxos.waits.unknown"
-        summary = phrase(key, client=waiting.client, node=node.id, index=index)
-        if knows_chosen(node, index) or node.entry(index) is None:
-            return Reason((summary,))  # The node is about to reply, or to propose the request.
+        entry = format_write(held.wire)
+        summary = phrase(key, client=waiting.client, node=node.id, index=index, entry=entry)
+        if knows_chosen(node, index):
+            return Reason((summary,))  # The node is about to reply.
         decided = not is_read and cluster.verdict(node, index) != "open"
         fate = explain_verdict(cluster, node, index) if decided else ()
         return log.explain_slot(cluster, node, index, no_leader).with_summary(summary, *fate)

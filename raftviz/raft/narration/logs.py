@@ -46,9 +46,24 @@ def index_changed(event: Event, data: ev.IndexChanged, lookup: Lookup) -> Senten
         "from": data["from"],
         "to": data["to"],
     }
+    if key == "index_changed.nextIndex.refused" and (
+        reply := context.causing_message(event, lookup)
+    ):
+        key += _hint_suffix(reply, data["to"])
+        params["term"] = reply.get("conflictTerm") or 0
     if "stopsAt" in data:
         return sentence("index_changed.matchIndex.stopped", **params, index=data["stopsAt"])
     return sentence(key, **params)
+
+
+def _hint_suffix(reply: ev.Message, next_index: int) -> str:
+    """Return the narration key suffix for the conflict hint that led to `next_index`, if one did."""
+    hint = reply.get("conflictIndex")
+    if hint is None or next_index >= reply["prevLogIndex"]:
+        return ""
+    if next_index != hint:
+        return ".shared"
+    return ".short" if reply.get("conflictTerm") is None else ".term"
 
 
 def _past_new_entries(event: Event, index: int, lookup: Lookup) -> str:

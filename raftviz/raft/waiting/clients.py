@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
+from raftviz.narrate.formatting import format_write
 from raftviz.protocols.connections import heartbeat_command
 from raftviz.protocols.waits import CommandSequence, LastRequest, Reason, Wait, phrase
 from raftviz.raft import commitment, reading
@@ -49,9 +50,14 @@ def _explain_request(
     for own in node.state.volatile.reads:
         if (own.id.client, own.id.serial) == (name, request.serial):
             return _explain_follower_read(cluster, node, own, no_leader)
+    log = node.state.persistent.log
     for write in leader.writes if leader else ():
-        if (write.client, write.serial) == (name, request.serial):
-            summary = phrase("waits.write", client=name, node=node_id, index=write.index)
+        is_in_log = log.snapshot.last_included_index < write.index <= log.last_index
+        if is_in_log and (write.client, write.serial) == (name, request.serial):
+            entry = format_write(log.entry(write.index).wire)
+            summary = phrase(
+                "waits.write", client=name, node=node_id, index=write.index, entry=entry
+            )
             why = entries.explain_entry(cluster, node, write.index, no_leader)
             return why.with_summary(summary)
     return Reason((phrase("waits.client.arrived", client=name, node=node_id),))

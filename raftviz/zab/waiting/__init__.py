@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
+from raftviz.narrate.formatting import format_write
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.connections import with_last_resort
 from raftviz.protocols.replica import Pending
@@ -34,7 +35,8 @@ def waits(resume: Callable[[NodeId, NodeState], ZabNode], situation: Situation) 
             return Reason((phrase("zab.waits.client.reply", client=waiting.client, node=node.id),))
         if cluster.verdicts.of(transaction) == "lost":
             key = "zab.waits.unknown"
-        summary = phrase(key, client=waiting.client, node=node.id, index=waiting.index)
+        entry = format_write(transaction.wire)
+        summary = phrase(key, client=waiting.client, node=node.id, index=waiting.index, entry=entry)
         why = history.explain_transaction(cluster, node, transaction, no_leader)
         return why.with_summary(summary)
 

@@ -42,6 +42,9 @@ const NODE_WAIT_FIELDS = new Set([
  */
 export const questionSeq = (question) => (question.kind === 'event' ? null : question.at);
 
+/** Ranks the cluster first, then the waits that need intervention. @param {Wait} wait */
+const rank = ({ about, helps }) => (about[0] === 'cluster' ? 0 : helps ? 1 : 2);
+
 /**
  * Selects, from the server's diagnoses of what is blocked, those that answer a "why?" question.
  * @param {Question} question
@@ -53,15 +56,20 @@ export const questionSeq = (question) => (question.kind === 'event' ? null : que
 export function waitsFor(question, waits, view, hasLog = true) {
   /** @param {Array<string|number>} topic */
   const about = (...topic) => waits.filter((wait) => topic.every((part, index) => wait.about[index] === part));
-  /** @param {string} node @param {number} index */
+  /** Narrows a range to the entry that was asked about. @param {string} node @param {number} index */
   const entry = (node, index) =>
-    about('entry', node).filter((wait) => Number(wait.about[2]) <= index && index <= Number(wait.about[3]));
+    about('entry', node)
+      .filter((wait) => Number(wait.about[2]) <= index && index <= Number(wait.about[3]))
+      .map((wait) => ({ ...wait, about: ['entry', node, index, index] }));
   if (question.kind === 'entry') return entry(question.node, question.index);
   if (question.kind === 'client') return about('client', question.id);
   if (question.kind === 'link') return about('link', ...question.id.split('>'));
-  if (question.kind === 'all') return waits.filter(({ main }) => main);
+  if (question.kind === 'all') return waits.filter(({ main }) => main).sort((a, b) => rank(a) - rank(b));
   if (question.kind !== 'field') return [];
-  if (question.field === 'commitIndex') return entry(question.node, (view.nodes[question.node]?.commitIndex ?? 0) + 1);
+  if (question.field === 'commitIndex') {
+    const next = entry(question.node, (view.nodes[question.node]?.commitIndex ?? 0) + 1);
+    return next.length > 0 ? next : about('node', question.node);
+  }
   const members = question.field === 'members' || question.field === 'oldMembers';
   return [
     ...(!hasLog || NODE_WAIT_FIELDS.has(question.field) ? about('node', question.node) : []),

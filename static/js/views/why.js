@@ -13,7 +13,8 @@ import { programOutput } from './parts/program_output.js';
 import { explainRejection } from './parts/rejections.js';
 import { requestText } from './parts/request_text.js';
 import { revealLimit } from './parts/reveal_limit.js';
-import { reasonsOf, sayText, waitingSection } from './parts/waiting.js';
+import { commitLimitText } from './parts/verdicts.js';
+import { reasonsOf, sayText, waitingSection, withoutRepeats } from './parts/waiting.js';
 import { whenVisible } from './parts/when_visible.js';
 
 /** @import { Model, Question, WireEvent } from '../types.js' */
@@ -110,24 +111,34 @@ export function createWhy(root, dispatch) {
     else if (answer?.steps.length) sentence = model.explain(answer.steps[answer.steps.length - 1])?.text ?? '';
     else if (question.kind !== 'all') sentence = t(origin ? 'why.start' : 'why.before');
     const faults = wait && waitSummary ? faultsAround(model, String(wait.about[1]), at) : [];
+    const distinct = found.length > 1 ? withoutRepeats(found, model.viewAt(at).clients) : found;
     const waiting = [
       ...(timing === 'elsewhere' && found.length > 0 ? [staleNotice(model, question, at)] : []),
-      ...found.map((each) => waitingSection(model, each, at, dispatch, each === wait && !waitSummary ? 1 : 0)),
+      ...distinct.map((each) => waitingSection(model, each, at, dispatch, each === wait && !waitSummary ? 1 : 0)),
       ...(problem ? [html('p', { class: 'empty', text: problem })] : []),
     ];
+    const limit = commitLimitText(model, question, found[0]?.verdict);
+    const isWaitFirst = wait || limit || question.kind === 'entry';
+    const isUnchanged = (limit || (wait && hasNoPast)) && origin?.seq === 1;
+    // Under a verdict, the usual heading would seem to introduce the story of that verdict.
+    const intro = { heading: t(question.kind === 'entry' ? 'why.how.entry' : 'why.how'), summary: '' };
+    if (limit && question.kind === 'field') {
+      intro.heading = t('why.how.limit', { node: question.node });
+      if (answer?.summary) intro.summary = sentence;
+    }
     const { scrollTop } = body;
     links = new Map();
     setContent(
       html('h3', {
         text: wait && hasNoPast ? t('why.node.waiting', { node: question.node }) : questionText(model, question),
       }),
-      html('p', { class: 'why-answer', text: sentence }),
+      html('p', { class: 'why-answer', text: limit || sentence }),
       ...(diagnosis?.consequence ? [html('p', { text: diagnosis.consequence })] : []),
-      ...(wait ? waiting : []),
-      ...(origin && answer?.steps.length && !(wait && hasNoPast)
-        ? history(model, question, origin, answer.steps, faults)
+      ...(isWaitFirst ? waiting : []),
+      ...(origin && answer?.steps.length && !isUnchanged
+        ? history(model, question, origin, answer.steps, faults, intro)
         : []),
-      ...(wait ? [] : waiting),
+      ...(isWaitFirst ? [] : waiting),
       ...(question.kind === 'all' ? [] : [suggestion]),
     );
     body.scrollTop = lastQuestion === question ? scrollTop : 0;
@@ -140,9 +151,10 @@ export function createWhy(root, dispatch) {
    * @param {WireEvent} origin
    * @param {WireEvent[]} steps The short chain of causes.
    * @param {WireEvent[]} faults The commands that block a request.
+   * @param {{heading: string, summary: string}} intro The text above the events. The summary may be empty.
    * @returns {HTMLElement[]}
    */
-  function history(model, question, origin, steps, faults) {
+  function history(model, question, origin, steps, faults, { heading, summary }) {
     const causes = causesOf(model, origin);
     const all = inOrder(withRuleUses(model, [...causes, ...steps]));
     const isRoot = isFromOutside(origin, steps);
@@ -166,7 +178,8 @@ export function createWhy(root, dispatch) {
     };
     return [
       rejection && comparisonTable(rejection),
-      html('h4', { text: t(isRoot && faults.length === 0 ? 'why.followed' : 'why.how') }),
+      html('h4', { text: isRoot && faults.length === 0 ? t('why.followed') : heading }),
+      summary && html('p', { text: summary }),
       isTruncated && html('p', { class: 'empty', text: t('why.before') }),
       html('ol', { class: 'why-chain' }, items),
       // A diagnosis cites its own rule, and the paper does not describe a changed one.

@@ -51,6 +51,22 @@ test('selects the waits that are relevant to a question', () => {
   }
 });
 
+test('a range is narrowed to the entry that was asked about', () => {
+  const [{ about }] = waitsFor({ kind: 'field', node: 'a', field: 'commitIndex', at: 9 }, waits, view);
+  assert.deepEqual(about, ['entry', 'a', 3, 3]);
+});
+
+test('without a next entry, commitIndex is explained by what the node is waiting for', () => {
+  const question = { kind: 'field', node: 'a', field: 'commitIndex', at: 9 };
+  assert.deepEqual(waitsFor(question, waits, { nodes: { a: { commitIndex: 4 } } }), [waits[3]]);
+});
+
+test('the cluster comes first, followed by the waits that need intervention', () => {
+  const [cluster, client, , node] = waits;
+  const down = { ...node, helps: [{ restart: 'a' }] };
+  assert.deepEqual(waitsFor({ kind: 'all', at: 9 }, [client, down, cluster], view), [cluster, down, client]);
+});
+
 test('an offline page looks up precomputed waits by event', () => {
   /** @type {import('../../../static/js/net/offline_link.js').RecordedWaits} */
   const baked = {

@@ -4,6 +4,7 @@ import { firstClickOnly, html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { COUNTING_EVENTS } from './causes.js';
 import { comparisonTable, quorumDots, sourceCitations } from './comparison_table.js';
+import { subjectText } from './verdicts.js';
 
 /** @import { Model, Say } from '../../types.js' */
 /** @import { Wait } from '../../store/waits.js' */
@@ -97,6 +98,21 @@ export function reasonsOf(say) {
 }
 
 /**
+ * Leaves out each client whose write has a diagnosis of its own, which gives the same reasons and a verdict.
+ * @param {Wait[]} waits
+ * @param {Model['view']['clients']} clients
+ * @returns {Wait[]}
+ */
+export function withoutRepeats(waits, clients) {
+  const ranges = waits.filter(({ verdict }) => verdict).map(({ about }) => about);
+  return waits.filter(({ about: [kind, id], say }) => {
+    const [[, { entry, index }]] = reasonsOf(say);
+    if (kind !== 'client' || !entry) return true;
+    return !ranges.some(([, node, first, last]) => node === clients[id].to && first <= index && index <= last);
+  });
+}
+
+/**
  * Renders the section that explains why an operation is blocked and what would unblock it.
  * @param {Model} model
  * @param {Wait} wait
@@ -118,7 +134,11 @@ export function waitingSection(model, wait, at, dispatch, omitted = 0) {
   const canResolve = helps && at === model.seq && model.role === 'presenter' && !('recorded' in document.body.dataset);
   return html('section', { class: 'why-not' }, [
     verdict
-      ? html('strong', { class: 'why-verdict', 'data-verdict': verdict, text: t(`why.verdict.${verdict}`) })
+      ? html('strong', {
+          class: 'why-verdict',
+          'data-verdict': verdict,
+          text: t(`why.verdict.${verdict}`, { subject: subjectText(model, wait.about, at) }),
+        })
       : null,
     html('p', {}, [reasons.trim(), sourceCitations(wait.sources ?? [])]),
     ends
