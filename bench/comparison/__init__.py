@@ -11,7 +11,7 @@ import tempfile
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
-from bench.comparison import browser, lab, processes, rooms
+from bench.comparison import browser, classroom, lab, processes, rooms
 from bench.comparison.results import Result, markdown_table
 from bench.comparison.versions import Pair, Version, unpack
 from bench.server import ROOT
@@ -23,6 +23,7 @@ PARTS: dict[str, Callable[[Pair], Iterator[Result]]] = {
     "help": processes.cli_help,
     "start": processes.server_start,
     "reopen": rooms.reopen,
+    "class": classroom.playing_class,
     "messages": processes.messages,
     "memory": processes.memory,
     "explore": processes.explore,

@@ -19,7 +19,7 @@ from raftviz.engine.diagnosis import IncrementalDiagnosis, WaitAnswer, diagnose
 from raftviz.engine.event_log import EventLog
 from raftviz.engine.journal import CommandLogItem, Journal
 from raftviz.engine.past import cluster_at, walk
-from raftviz.engine.situation import situation
+from raftviz.engine.situation import CommitLookup, situation
 from raftviz.engine.state_lines import document_lines, entry_text
 from raftviz.engine.stats import Counts, count
 from raftviz.errors import CommandError, format_user_value, suggestion_params, translatable_name
@@ -29,6 +29,7 @@ from raftviz.protocols.base import NodeId, Value
 from raftviz.protocols.description import Description, leading_roles
 from raftviz.protocols.quorums import Quorums
 from raftviz.protocols.rules import Rules
+from raftviz.protocols.waits import WaitPhrase
 from raftviz.raft.node import RaftNode
 from raftviz.raft.waiting.outlook import Outlook, find_outlook
 from raftviz.utils import files
@@ -271,6 +272,22 @@ class SimulationQueries:
 
         They are computed one at a time, because each can take a few milliseconds.
         """
+        cluster, known, then = self._moment_to_diagnose(at)
+        yield from diagnose(cluster, known, then, self._events)
+
+    def situation_phrase(self, at: int | None = None) -> WaitPhrase | None:
+        """Return the protocol's first phrase about the cluster after event `at`, if it has one.
+
+        Unlike `waiting`, this runs no trials. It is not a public interface.
+        """
+        cluster, known, then = self._moment_to_diagnose(at)
+        for wait in cluster.rules.waits(situation(cluster, known, then)):
+            if wait.about == ("cluster",):
+                return next(iter(wait.reason.said), None)
+        return None
+
+    def _moment_to_diagnose(self, at: int | None) -> tuple[Cluster, CommitLookup, Cluster | None]:
+        """Return the arguments of `situation` for event `at`. Raise CommandError if it is invalid."""
         last, at = len(self._events), to_builtin(at)
         if at is not None and (type(at) is not int or not 1 <= at <= last):
             raise CommandError(
@@ -285,7 +302,7 @@ class SimulationQueries:
         if self._events.withheld or seq < last:
             cluster, then = cluster_at(self._journal, seq)
         self._require_diagnosis()
-        yield from diagnose(cluster, self._monitor.committed(seq), then, self._events)
+        return cluster, self._monitor.committed(seq), then
 
     def outlook(self) -> Outlook:
         """Return which Raft nodes could win the next election, and which entries are safe.

@@ -307,6 +307,7 @@
 
 /**
  * @typedef {object} Frame
+ * @property {{seq: number, say: Say|null}} [situation] The sentence for an event at which the cluster became steady.
  * @property {Coverage} [coverage]
  * @property {string} branch
  * @property {number} first
@@ -494,6 +495,8 @@
  * @property {string|null} error The latest error message for the user.
  * @property {string|null} notice An informational message for the user.
  * @property {string|null} warning A problem that lasts, such as an unsaved room or stalled rooms.
+ * @property {WeakMap<WireEvent, Say|null>} situations The first sentence about the cluster, for the events at which it
+ *   became steady. It is missing until it has arrived, and null if there is none.
  * @property {Mark[]} marks The timeline marks, sorted by p. The array grows in place, so also compare `last` to detect
  *   changes.
  * @property {number} reveal The furthest event shown so far.
@@ -555,7 +558,8 @@
  *   | {type: 'back'}
  *   | {type: 'select', selection: Selection|null}
  *   | {type: 'why', question: Question}
- *   | {type: 'ask', about: string|null}
+ *   | {type: 'ask', about: string|null, fallback?: string|null}
+ *   | {type: 'fetchSituation', event: WireEvent}
  *   | {type: 'askAgain'}
  *   | {type: 'applyHint', commands: Array<Record<string, any>>}
  *   | {type: 'observe', id: NodeId|null}

@@ -130,3 +130,23 @@ def test_election_and_waiting_write_are_answered_in_one_sentence(open_room: Open
     page.evaluate(f"raftviz.dispatch({{type: 'why', question: {{kind: 'event', seq: {write}}}}})")
     expect(chain(room)).to_contain_text(["y = 2", "node2 appends"])
     expect(answer).not_to_contain_text("y = 2")
+
+
+def test_w_asks_about_the_captions_event_and_then_about_the_cluster(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1&play=no")
+    caption = room.page.locator(".caption-event")
+    for command in ("advance: 1000", "crash: 'leader'", "advance: 1000"):
+        room.do(command)
+    room.page.evaluate("raftviz.seekSeq(raftviz.last)")
+    expect(caption).to_have_attribute("data-ask", '["all"]')
+    situation = caption.text_content() or ""
+    room.page.reload()
+    expect(caption).to_have_text(situation)
+    room.page.keyboard.press("w")
+    assert room.model("question.kind") == "all"
+
+    elected = room.model("events.findLast((each) => each.data.to === 'leader').seq")
+    room.page.evaluate("(seq) => raftviz.seekSeq(seq)", elected + 10)
+    expect(caption).not_to_have_text(situation)
+    room.page.keyboard.press("w")
+    assert room.model("question") == {"kind": "event", "seq": elected}

@@ -9,6 +9,7 @@ from raftviz import lessons
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.auth import ClientRole
+from raftviz.server.room.diagnosis import DiagnosisCache
 from raftviz.server.wire.requests import Do, HistoryPoint, SwitchBranch
 from raftviz.server.wire.serialize import Json
 from tests.server.room_helpers import RoomHarness, lesson, sandbox
@@ -47,6 +48,9 @@ def main() -> None:
                 response = respond(harness, Do(command, HistoryPoint(at["branch"], at["seq"])))
             case {"command": command}:
                 response = respond(harness, Do(command))
+            case {"branch": branch, "seq": seq, "brief": brief}:
+                diagnoses = DiagnosisCache(lambda: 0, lambda _: None)
+                response = diagnoses.explain(harness.room.branches.get(branch), seq, brief)
             case {"branch": branch, "have": have}:
                 response = respond(harness, SwitchBranch(branch, have))
         print(Json.dumps(response), flush=True)

@@ -85,6 +85,18 @@ def cancel_a_long_command(room: Room, command: object) -> None:
     wait_for_room(room, unlike=old)
 
 
+def test_caption_describes_the_situation_before_and_after_a_reload(visit: Visit) -> None:
+    room = visit(SANDBOX)
+    caption = room.page.locator(".caption-event:visible")
+    room.do("advance: 1000")
+    room.page.evaluate("raftviz.seekSeq(raftviz.last)")
+    expect(caption).to_have_attribute("data-ask", '["all"]')
+    situation = caption.text_content() or ""
+    room.page.reload()
+    wait_for_room(room)
+    expect(caption).to_have_text(situation)
+
+
 def test_sandbox_survives_a_reload_and_opens_from_its_link(visit: Visit, site: HostedSite) -> None:
     room = visit(SANDBOX)
     expect(room.nodes()).to_have_count(3)

@@ -14,6 +14,7 @@ from raftviz.narrate import describe_resolution, describe_wait, sentence, wait_s
 from raftviz.server.core.errors import internal_error
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.room.branches import Branch
+from raftviz.server.room.situations import describe_situation
 from raftviz.server.wire.responses import Wait, WhyResponse
 from raftviz.server.wire.serialize import Encoded, Say
 from raftviz.simulation import Simulation
@@ -72,24 +73,24 @@ class DiagnosisCache:
     def __init__(self, clock: Callable[[], float], sleep: Callable[[float], None]) -> None:
         self._clock = clock
         self._sleep = sleep
-        self._cache: OrderedDict[tuple[weakref.ref[Simulation], int, int], list[Wait]] = (
+        self._cache: OrderedDict[tuple[weakref.ref[Simulation], int, int, bool], list[Wait]] = (
             OrderedDict()
         )
 
-    def explain(self, branch: Branch, seq: int) -> WhyResponse:
+    def explain(self, branch: Branch, seq: int, brief: bool = False) -> WhyResponse:
         """Return a response that explains what is blocked in the cluster after event `seq`.
 
-        Raises Error if `branch` has no such event.
+        A `brief` one has only the caption's sentence. Raises Error if `branch` has no such event.
         """
         simulation = branch.simulation
         if not simulation.description.explains_waits:
             return {"ok": True, "branch": branch.id, "seq": seq, "waits": []}
         at_head = seq == len(simulation.event_log)
-        key = (weakref.ref(simulation), seq, simulation.now_us if at_head else 0)
+        key = (weakref.ref(simulation), seq, simulation.now_us if at_head else 0, brief)
         found = self._cache.get(key)
         if found is None:
             found = run_sliced(
-                _diagnose(branch, seq), math.inf, self._clock, self._sleep, internal_error
+                _diagnose(branch, seq, brief), math.inf, self._clock, self._sleep, internal_error
             )
             self._cache[key] = found
             if len(self._cache) > CACHE_SIZE:
@@ -125,7 +126,10 @@ def precompute_waits(branch: Branch) -> PrecomputedWaits:
     return {"last": last, "waits": Encoded(list(indexes)), "changes": changes}
 
 
-def _diagnose(branch: Branch, seq: int) -> Generator[None, None, list[Wait]]:
+def _diagnose(branch: Branch, seq: int, brief: bool) -> Generator[None, None, list[Wait]]:
+    if brief:
+        say = describe_situation(branch.simulation, seq)
+        return [{"about": ["cluster"], "say": say}] if say else []
     found = []
     for answer in branch.simulation.iter_waiting(seq):
         found.append(serialize_wait(answer, branch.simulation.description.cited_prefix))

@@ -9,6 +9,7 @@ from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.room.branches import Branch, Branches
 from raftviz.server.room.playback import Playback
 from raftviz.server.room.programs import coverage
+from raftviz.server.room.situations import SituationTracker
 from raftviz.server.wire.broadcasts import (
     BranchUpdate,
     Broadcast,
@@ -55,6 +56,7 @@ class Outbox:
         self._branches = branches
         self._playback = playback
         self._frames = TokenBucket(FRAMES_PER_SECOND, 3.0)
+        self._situations = SituationTracker()
         self._pending: list[RoomMessage] = []
         self._unsent_since: float | None = None
         self.time_passed = False
@@ -128,6 +130,8 @@ class Outbox:
         }
         if found := coverage(simulation):
             payload["coverage"] = found
+        if situation := self._situations.update(branch, last):
+            payload["situation"] = situation
         branch.sent = last
         self.time_passed = False
         self._pending.append(FrameMessage("frame", payload))

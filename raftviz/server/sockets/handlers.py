@@ -161,7 +161,8 @@ class Handlers:
                 raise RequestError(ErrorCode.COMMAND, kind="lab.page.variant")
             return self._variants.compare(branch, request)
         if isinstance(request, Why):
-            return self._waits.explain(room.branches.get(request.branch), request.seq)
+            branch = room.branches.get(request.branch)
+            return self._waits.explain(branch, request.seq, request.brief)
         if isinstance(request, FindFailure):
             return self._searches.advance(client.sid, request.rules, job)
         if isinstance(request, Goals):

@@ -45,6 +45,13 @@ class Coverage(TypedDict):
     logs: bool
 
 
+class SituationUpdate(TypedDict):
+    """The first sentence about a cluster in which only heartbeats remain from event `seq` on."""
+
+    seq: int
+    say: Say | None
+
+
 class Frame(TypedDict):
     """The events of a branch from `first` to `last`. There are none if only time has passed."""
 
@@ -56,6 +63,7 @@ class Frame(TypedDict):
     playing: PlaybackState
     log: LogUpdate
     coverage: NotRequired[Coverage]
+    situation: NotRequired[SituationUpdate]
 
 
 class BranchInfo(TypedDict):

@@ -602,10 +602,14 @@ class Compare(Immutable):
 
 @message("why", "anyone", cost=4)
 class Why(Immutable):
-    """Request for a diagnosis of everything that is blocked on a branch after event `seq`."""
+    """Request for a diagnosis of everything that is blocked on a branch after event `seq`.
+
+    With `brief`, the response has only the first sentence about the cluster, which needs no trials.
+    """
 
     branch: Annotated[str, _BRANCH]
     seq: Annotated[int, _SEQ]
+    brief: Annotated[bool, _FLAG] = False
 
 
 @message("find_failure", "anyone", cost=2)

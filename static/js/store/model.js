@@ -296,6 +296,7 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     arrows: journal.presentation.arrows,
     flight: journal.presentation.maxFlightTime(),
     roles: journal.roles,
+    situations: store.situations,
     marks: journal.marks,
     session,
     nodes: nodesAt(view, session),

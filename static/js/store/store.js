@@ -24,6 +24,7 @@ import { savedRun } from './saved_run.js';
  * @property {() => Playing} playing Returns the server's playback state.
  * @property {() => Journal} journal Returns the journal of the active branch.
  * @property {() => LessonInfo|null} lesson Returns the lesson if the active branch is the lesson's own run.
+ * @property {import('../types.js').Model['situations']} situations
  * @property {(id: string) => number} last Returns the last stored event of a branch; 0 if there is none.
  * @property {(answer: Opened) => void} opened Stores the response to `open`.
  * @property {(run: Preview, role: Opened['role']) => void} preview Stores a run without a room. If a room then opens
@@ -60,6 +61,8 @@ export function createStore(texts = null) {
   let branches = [];
   /** @type {Map<string, Journal>} */
   const journals = new Map();
+  /** @type {Store['situations']} */
+  const situations = new WeakMap();
   const emptyJournal = createJournal();
   let active = '';
   /** @type {'presenter'|'viewer'} */
@@ -152,13 +155,15 @@ export function createStore(texts = null) {
   }
 
   /** @type {Store['frame']} */
-  function frame({ branch, events, now, last: reached, playing: state, log, coverage }) {
+  function frame({ branch, events, now, last: reached, playing: state, log, coverage, situation }) {
     let journal = journals.get(branch);
     if (!journal) {
       journal = createJournal();
       journals.set(branch, journal);
     }
     journal.append(events, now);
+    const steady = situation && journal.event(situation.seq);
+    if (steady) situations.set(steady, situation.say);
     updateBranch(branch, { last: events.length ? reached : journal.last(), now, ...(coverage && { coverage }) });
     mergeLog(branch, log);
     if (branch === active && state) playing = state;
@@ -197,6 +202,7 @@ export function createStore(texts = null) {
     playing: () => playing,
     journal: () => journals.get(active) ?? emptyJournal,
     lesson: () => (branchOf(active)?.lesson ? (session?.lesson ?? null) : null),
+    situations,
     last,
     opened,
     preview,

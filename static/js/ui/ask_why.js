@@ -28,6 +28,12 @@ export function topicAt(target) {
 }
 
 /**
+ * Returns the encoded subject of the caption; null if it has none.
+ * @param {ParentNode} page
+ */
+export const captionTopic = (page) => topicAt(page.querySelector('.caption-event:not([hidden])'));
+
+/**
  * Installs the page-wide listeners and the context menu for "why?" questions.
  * @param {Dispatch} dispatch
  */

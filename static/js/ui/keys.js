@@ -1,6 +1,6 @@
 /** The keyboard shortcuts. One table defines both the bindings and the list in the help dialog. */
 
-import { topicAt } from './ask_why.js';
+import { captionTopic, topicAt } from './ask_why.js';
 import { TEXT_FIELDS } from './character_keys.js';
 
 /** @import { Action, Dispatch } from '../types.js' */
@@ -142,6 +142,8 @@ export function listenToKeys(dispatch, page = document) {
     const isRepeatPress = event.key === ' ' && pressed !== null && event.target === pressed;
     if (!action || (event.target instanceof Element && !isRepeatPress && isReservedBy(event.target, event))) return;
     event.preventDefault();
-    dispatch(action.type === 'ask' ? { ...action, about: topicAt(event.target) } : action);
+    dispatch(
+      action.type === 'ask' ? { ...action, about: topicAt(event.target), fallback: captionTopic(page) } : action,
+    );
   });
 }

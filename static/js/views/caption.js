@@ -1,16 +1,27 @@
 /**
- * The line below the stage. In a sandbox or on a branch, it narrates the latest notable event. It also says when the
- * cluster is in joint consensus.
+ * The line below the stage. In a sandbox or on a branch, it narrates the latest notable event and then, once only
+ * heartbeats remain, describes the situation. It also says when the cluster is in joint consensus.
  */
 
 import { attr, hide, html, text } from '../lib/dom.js';
 import { withOutput } from '../lib/program.js';
 import { isRefused } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
+import { whyTopic } from '../lib/why_topic.js';
 import { createHeadlines } from './parts/narration.js';
 import { currentConfiguration } from './parts/roles.js';
+import { createSteadyFinder } from './parts/steady.js';
 
-/** @import { Model } from '../types.js' */
+/** @import { Model, Say, WireEvent } from '../types.js' */
+
+/** How long a notable event stays during playback, unless another follows, µs of wall time. */
+const READING_TIME = 5_000_000;
+
+/**
+ * @param {Say} say A diagnosis. An offline page has only whole ones.
+ * @returns {Say}
+ */
+const firstSentence = (say) => (say[0] === 'help.sentences' ? firstSentence(say[1].a.say) : say);
 
 /**
  * @param {Model} model
@@ -40,10 +51,16 @@ const withBoldNames = (sentence, nodes) =>
  * @returns {import('../types.js').ViewPart}
  */
 export function createCaption(root, dispatch) {
-  /** @type {import('../types.js').WireEvent|undefined} */
-  let event;
+  /** The latest notable event. @type {WireEvent|undefined} */
+  let headline;
+  /** The event whose situation replaces the headline. @type {WireEvent|undefined} */
+  let steady;
+  /** The event whose situation has been requested. @type {WireEvent|undefined} */
+  let awaited;
+  let topic = '';
   let shownText = '';
   const headlines = createHeadlines();
+  const findSteady = createSteadyFinder();
   const joint = html('span', { class: 'stage-joint', hidden: true }, [
     t('stage.joint'),
     'C',
@@ -58,7 +75,7 @@ export function createCaption(root, dispatch) {
       class: 'caption-event',
       type: 'button',
       hidden: true,
-      onclick: () => event && dispatch({ type: 'why', question: { kind: 'event', seq: event.seq } }),
+      onclick: () => dispatch({ type: 'ask', about: topic }),
     },
     [
       html('span', { class: 'caption-lines' }, [sentence, output]),
@@ -76,15 +93,46 @@ export function createCaption(root, dispatch) {
     attr(joint, 'title', t('stage.joint.hint', { old: old.join(comma), members: members.join(comma) }));
   }
 
+  /**
+   * Returns the event whose situation is due to replace the headline, if any.
+   * @param {Model} model
+   */
+  function dueSituation(model) {
+    const { timers, program, challenge } = model.session;
+    if (model.lesson || timers === 'manual' || program || challenge) return undefined;
+    // A long run opens without its earliest events, which may include the last notable one.
+    const start = headline ?? (model.first > model.origin.seq + 1 ? model.event(model.first) : undefined);
+    if (!start) return undefined;
+    const isReading = !steady && model.playing && (model.p - model.pOf(start.seq)) / model.rate < READING_TIME;
+    return isReading ? undefined : findSteady(model, start);
+  }
+
+  /** @param {Model} model */
+  function updateSituation(model) {
+    const due = dueSituation(model);
+    awaited = due && !model.situations.has(due) ? due : undefined;
+    if (!awaited) steady = due;
+    // A fast run can be steady for less than a frame. A whole class must not ask about each such moment.
+    else if (!(steady && model.live) && model.connection === 'open')
+      dispatch({ type: 'fetchSituation', event: awaited });
+  }
+
   /** @param {Model} model */
   function drawEvent(model) {
     const isFree = model.lesson === null && model.nodes.length > 0;
     // A violation has its own banner, and a challenge sends `settle` without the student asking for it.
-    const isQuiet = (/** @type {NonNullable<typeof event>} */ { kind, data }) =>
+    const isQuiet = (/** @type {WireEvent} */ { kind, data }) =>
       kind === 'invariant_violated' || (kind === 'command' && 'settle' in data.command && model.session.challenge);
     const latest = isFree ? headlines(model).find((each) => each.seq > model.origin.seq && !isQuiet(each)) : undefined;
-    const shown = latest && withOutput(model, latest);
-    event = shown?.event;
+    if (latest !== headline) steady = undefined;
+    headline = latest;
+    updateSituation(model);
+    // Without a connection, the hint replaces a headline that is out of date.
+    const shown = awaited && model.connection !== 'open' ? undefined : latest && withOutput(model, latest);
+    const situation = steady && model.situations.get(steady);
+    const event = steady && situation ? { ...steady, say: firstSentence(situation) } : shown?.event;
+    topic = event && !situation ? whyTopic('event', event.seq) : whyTopic('all');
+    attr(button, 'data-ask', topic);
     const quoted = shown?.output ?? '';
     hide(output, !quoted);
     text(output, quoted.replaceAll('\n', ' ⏎ '));
@@ -101,8 +149,9 @@ export function createCaption(root, dispatch) {
   return {
     update(model, previous) {
       if (previous?.view.nodes !== model.view.nodes) drawJoint(model);
-      const inputs = /** @type {const} */ (['seq', 'branch', 'lesson', 'role', 'session', 'explain']);
-      if (inputs.some((name) => previous?.[name] !== model[name])) drawEvent(model);
+      const inputs = /** @type {const} */ (['seq', 'branch', 'lesson', 'role', 'session', 'explain', 'connection']);
+      const hasArrived = awaited && model.situations.has(awaited);
+      if (hasArrived || inputs.some((name) => previous?.[name] !== model[name])) drawEvent(model);
     },
   };
 }
