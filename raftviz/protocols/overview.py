@@ -135,6 +135,8 @@ class Overview(ABC):
         if rejecting := self._rejecting(leader):
             reason = self._links.rejection_reason(leader, rejecting[0])
             said.append(peers_phrase(reason, rejecting, leader))
+            if not why:  # It may reach enough nodes, but too few of them accept it.
+                said[0] = phrase("waits.cluster.stale", node=leader)
         is_heard = self._links.can_act(leader) and any(
             self._links.can_reach(leader, node) for node in electors
         )

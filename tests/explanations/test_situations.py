@@ -94,6 +94,19 @@ def test_quorums_follow_the_configuration():
     assert names(led("raft", *change, options={"membership": "joint"})).startswith("no_quorum")
 
 
+@pytest.mark.parametrize("protocol", ["raft", "multipaxos"])
+def test_leader_that_is_rejected_is_not_called_unreachable(protocol):
+    sim = led(protocol, {"crash": ["node4", "node5"]}, {"timeout": "node3"})
+    assert names(sim).startswith("stale peer.down.many peer.")
+
+
+def test_only_lost_entries_are_described_with_never():
+    lost = {"lost", "unelectable", "outvoted"}
+    for key, entry in catalog().items():
+        if ("waits." in key or key.startswith("peer.")) and "never" in entry["text"].split():
+            assert lost.intersection(key.split(".")), key
+
+
 def test_changed_rule_leaves_only_facts():
     rules = {"follower_commit": "min(leaderCommit, myLastIndex)"}
     assert names(led("raft", SPLIT, options={"rules": rules})) == "leads cut.off.many voided.rules"

@@ -137,7 +137,7 @@ SITUATIONS = {
     "all have forgotten what is chosen": (
         MULTI_PAXOS, [*elected(), *written(), *beat(), *crash_all("node1", "node2", "node3")],
         ("entry", "node2", 1, 1),
-        "a majority accepted it in ballot 11. It can never be lost.*No running node currently knows that.",
+        "a majority accepted it in ballot 11. It cannot be lost.*No running node currently knows that.",
         [{"timeout": "node1"}, {"heartbeat": "node1"}],
     ),
     "a read that waits for its slot": (
