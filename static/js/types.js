@@ -531,7 +531,7 @@
  * @typedef {(
  *   | {type: 'command', command: Record<string, any>}
  *   | {type: 'gesture', commands: Array<Record<string, any>>}
- *   | {type: 'move', commands: Array<Record<string, any>>, from?: number}
+ *   | {type: 'move', commands: Array<Record<string, any>>, from?: number, pauses?: boolean}
  *   | {type: 'play'}
  *   | {type: 'begin'}
  *   | {type: 'pause'}

@@ -152,6 +152,16 @@ def test_command_in_the_past_forks_and_keeps_the_old_branch(open_room: Open) -> 
     expect(room.node("node1", "crashed")).to_have_count(0)
 
 
+def test_suggested_partition_pauses_before_a_zab_leader_steps_down(open_room: Open) -> None:
+    room = open_room("/sandbox?protocol=zab&nodes=3&seed=1")
+    room.page.evaluate("raftviz.dispatch({type: 'rate', value: 5})")
+    room.press("Send a write")
+    room.press("Split the network")
+    room.wait_for("!model.playing && model.marks.some(mark => mark.kind === 'cut')")
+    room.page.locator("#suggestion[data-move='stranded'] button").first.click()
+    expect(room.page.locator("#suggestion[data-move='quorum'] strong")).to_contain_text("y=2")
+
+
 def test_paxos_starts_over_once_a_value_is_chosen(open_room: Open) -> None:
     room = open_room("/sandbox?protocol=paxos&nodes=3&seed=1")
     room.page.evaluate("raftviz.dispatch({type: 'rate', value: 5})")

@@ -345,16 +345,18 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
    * Sends commands and plays the run, so that their outcome shows.
    * @param {Array<Record<string, any>>} commands
    * @param {number} [from] The event at which to start a new branch first.
+   * @param {boolean} [pauses] Whether to pause the run instead.
    */
-  async function makeMove(commands, from) {
+  async function makeMove(commands, from, pauses) {
     if (from !== undefined) {
       stopPlayback();
       await undoHistory.startOver(from);
       changed();
     }
     if (commands.length === 0) return;
+    if (pauses && store.playing().on) pause();
     await gesture(commands);
-    playOutcome();
+    if (!pauses) playOutcome();
   }
 
   function pause() {
@@ -485,7 +487,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
   const handlers = {
     command: ({ command }) => void gesture([command]),
     gesture: ({ commands }) => void gesture(commands),
-    move: ({ commands, from }) => void makeMove(commands, from).catch(showError),
+    move: ({ commands, from, pauses }) => void makeMove(commands, from, pauses).catch(showError),
     play,
     begin: () => void begin(),
     pause,

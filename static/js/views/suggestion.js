@@ -1,11 +1,11 @@
-/** "Try next": a question about the sandbox's displayed state, and the one move that answers it. */
+/** "Try next": the answer to the last question, a new one about the displayed state, and the move that answers it. */
 
 import { createChosenValue } from '../lib/chosen_value.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { readStored, tabStorage, writeStored } from '../lib/storage.js';
 import { iconButton } from './parts/icons.js';
-import { isWatching, moveTexts, nextMove } from './parts/next_move.js';
+import { answerText, isWatching, moveTexts, nextMove } from './parts/next_move.js';
 import { requestCount } from './parts/quick_commands.js';
 import { requestText } from './parts/request_text.js';
 
@@ -51,11 +51,12 @@ export function createSuggestion(root, dispatch) {
   let shown;
   const chosenValue = createChosenValue();
 
+  const answer = html('strong');
   const question = html('p');
   const ballots = html('small', { hidden: true });
   const button = createButton('', firstClickOnly(makeMove));
   const close = iconButton(t('suggest.dismiss'), 'close', dismiss, { class: 'icon plain' });
-  root.append(html('b', { text: t('suggest.title') }), question, ballots, button, close);
+  root.append(html('b', { text: t('suggest.title') }), answer, question, ballots, button, close);
 
   function makeMove() {
     if (!move || isSent) return;
@@ -67,7 +68,7 @@ export function createSuggestion(root, dispatch) {
       draw(shown);
     } else {
       isSent = true;
-      dispatch({ type: 'move', commands: move.commands, from: move.from });
+      dispatch({ type: 'move', commands: move.commands, from: move.from, pauses: move.pauses });
     }
   }
 
@@ -80,7 +81,7 @@ export function createSuggestion(root, dispatch) {
   function draw(model) {
     const { oneDecision, owned } = model.protocol;
     shown = model;
-    move = nextMove(model, Boolean(oneDecision && chosenValue(model)), dismissedEnding);
+    move = nextMove(model, oneDecision ? chosenValue(model) : null, dismissedEnding);
     const key = [model.branch, move?.name, move?.node, requestCount(model)].join();
     if (key !== moveKey) {
       moveKey = key;
@@ -94,13 +95,16 @@ export function createSuggestion(root, dispatch) {
       return;
     }
     const texts = moveTexts(move, model);
-    attr(root, 'data-announce', [...(move.name === 'heal' ? waitingLines(model) : []), texts.question].join('\n'));
+    const outcome = answerText(move, model);
+    const lines = [...(move.name === 'heal' ? waitingLines(model) : []), outcome, texts.question];
+    attr(root, 'data-announce', lines.filter(Boolean).join('\n'));
     attr(root, 'data-move', move.name);
+    text(answer, outcome);
     text(question, texts.question);
     text(button, texts.label);
     // Unlike `disabled`, this keeps the keyboard focus for the next move.
     attr(button, 'aria-disabled', isWatching(move) && model.playing ? 'true' : null);
-    hide(ballots, !(oneDecision && owned));
+    hide(ballots, !(oneDecision && owned) || outcome !== '');
     text(ballots, t('suggest.ballots'));
   }
 
@@ -118,7 +122,9 @@ export function createSuggestion(root, dispatch) {
       const isRewound = model.seq < (previous?.seq ?? 0);
       if (model.error || isRewound) isSent = false;
       if (isRewound) dismissedEnding = 0;
-      if (appears || previous?.view !== model.view || previous.playing !== model.playing) draw(model);
+      const isSame =
+        previous?.view === model.view && previous.playing === model.playing && previous.live === model.live;
+      if (appears || !isSame) draw(model);
     },
   };
 }

@@ -9,7 +9,7 @@ import { all, openRoom, texts } from '../room_page.js';
 /** Returns the suggested move for the state that a room displays. */
 function suggested(room) {
   const model = room.model();
-  return nextMove(model, Boolean(model.protocol.oneDecision && createChosenValue()(model)));
+  return nextMove(model, model.protocol.oneDecision ? createChosenValue()(model) : null);
 }
 
 const TOUR = ['write', 'partition', 'stranded', 'quorum', 'heal', 'lost', 'crash', 'restart', 'partition'];
@@ -43,6 +43,8 @@ for (const [protocol, tour] of Object.entries(TOURS)) {
         click();
         assert.equal(shownMove(), name, 'a click that was meant for the previous suggestion is ignored');
       }
+      const isAnswered = tour === TOUR && !['write', 'lost'].includes(name);
+      assert.equal(texts('#suggestion > strong')[0] !== '', isAnswered, name);
       mock.timers.tick(ENDING_GUARD_TIME);
       click();
       await room.run({ advance: name === 'crash' ? 600 : 1 });
@@ -67,6 +69,7 @@ test('an ending that the user has moved on from returns after rewinding, until t
   await room.run();
   assert.equal(shownMove(), 'lost');
   await room.run({ advance: 100 }, { crash: 'node1' });
+  await watch(room);
   assert.equal(shownMove(), 'restart');
 });
 
@@ -119,6 +122,7 @@ test('the suggestion follows the displayed state, not the latest one', async () 
   assert.equal(name, 'crash');
   const { p } = room.model();
   await room.run({ advance: 5 }, { crash: node });
+  await watch(room);
   assert.deepEqual(suggested(room).commands, [{ restart: node }]);
   assert.equal(all('#past').length, 0);
   room.seek(p);
@@ -128,8 +132,8 @@ test('the suggestion follows the displayed state, not the latest one', async () 
 
 test('a move that the user may not make is not suggested', async () => {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
-  await room.run({ crash: 'node1' });
-  const allowing = (...allowed) => nextMove({ ...room.model(), may: (name) => allowed.includes(name) }, false);
+  await room.run({ crash: 'node1' }, { run_until: { leader: true } });
+  const allowing = (...allowed) => nextMove({ ...room.model(), may: (name) => allowed.includes(name) }, null);
   assert.equal(allowing('restart').name, 'restart');
   assert.equal(allowing(), null);
 });
@@ -140,7 +144,12 @@ test('a chosen value leads to Start over, and to a duel between the proposers at
   const from = room.model().seq;
   assert.deepEqual([suggested(room).name, ...main()], ['propose', 'write']);
   await room.run(...suggested(room).commands, { settle: true }, { crash: 'node1' });
-  assert.deepEqual(suggested(room), { name: 'duel', from, commands: [{ duel: ['node1', 'node2'] }] });
+  assert.deepEqual(suggested(room), {
+    name: 'duel',
+    from,
+    params: { value: 'x=1', ballot: '11' },
+    commands: [{ duel: ['node1', 'node2'] }],
+  });
   assert.deepEqual(main(), ['start-over']);
 });
 

@@ -114,7 +114,7 @@ test('faults are injected and healed from the toolbar', async () => {
   const [isSlow, isUsual] = [({ latency }) => latency?.[0] === 50_000, ({ latency }) => latency === null];
   await room.press('Partition');
   assert.equal(links(isCut), 12);
-  await room.tool('Drop messages');
+  await room.tool('Lossy network');
   assert.equal(links(isLossy), 20);
   await room.tool('Slow network');
   assert.equal(links(isSlow), 20);

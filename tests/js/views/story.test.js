@@ -1,18 +1,23 @@
-// The story that "Try next" tells in the Raft sandbox. tests/explanations/test_story.py runs it with more seeds.
+// The story that "Try next" tells in the sandbox. tests/explanations/test_story.py runs it with more seeds.
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
+import { createChosenValue } from '../../../static/js/lib/chosen_value.js';
 import { entryLabel } from '../../../static/js/lib/format.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
+import { lastAnswer } from '../../../static/js/views/parts/last_answer.js';
 import { isWatching, moveTexts, nextMove } from '../../../static/js/views/parts/next_move.js';
 import { leaderOf } from '../../../static/js/views/parts/roles.js';
 import { request } from '../room_page.js';
 
 const SEEDS = Number(process.env.STORY_SEEDS ?? 4);
+
+/** For the longer stories, which run once per protocol. */
+const FEWER_SEEDS = Math.max(2, SEEDS / 5);
 
 /** How long the user takes to notice each suggestion, ms of virtual time. The seeds take turns. */
 const DELAYS = [0, 0, 30, 200];
@@ -36,12 +41,12 @@ async function openSandbox(sandbox) {
   }
 
   /** Returns the next suggestion that is not to watch, at the very event at which it appears. */
-  async function next() {
+  async function next(dismissed) {
     for (let seq = player.seq(); ; seq += 1) {
       while (seq > journal.last()) await run({ advance: 40 });
       if (journal.event(seq + 1)?.time === journal.event(seq).time) continue;
       player.seekSeq(seq);
-      const move = nextMove(model(), false);
+      const move = nextMove(model(), sandbox.protocol === 'paxos' ? createChosenValue()(model()) : null, dismissed);
       if (!isWatching(move)) return move;
     }
   }
@@ -56,6 +61,13 @@ function outcomesOf({ events }, key) {
   const { client, serial } = events.find(({ data }) => data.request?.key === key).data;
   const replies = events.filter(({ kind }) => kind === 'client_reply').map(({ data }) => data);
   return replies.filter((each) => each.client === client && each.serial === serial).map(({ outcome }) => outcome);
+}
+
+/** Runs `check` with each seed, and names the one that fails. */
+async function forEachSeed(check, count = FEWER_SEEDS) {
+  for (let seed = 0; seed < count; seed += 1) {
+    await check(seed).catch((cause) => assert.fail(new Error(`seed ${seed}`, { cause })));
+  }
 }
 
 async function tellStory(nodes, seed) {
@@ -91,9 +103,7 @@ async function tellStory(nodes, seed) {
 
 for (const nodes of [3, 5]) {
   test(`five clicks tell the whole story with ${nodes} nodes`, async () => {
-    for (let seed = 0; seed < SEEDS; seed += 1) {
-      await tellStory(nodes, seed).catch((cause) => assert.fail(new Error(`seed ${seed}`, { cause })));
-    }
+    await forEachSeed((seed) => tellStory(nodes, seed), SEEDS);
   });
 }
 
@@ -129,6 +139,7 @@ test('one more write commits an old entry that the new leader holds, and nothing
   await run(...move.commands);
   assert.equal((await next()).name, 'partition');
   assert.equal(model().view.nodes[to].stateMachine.w, 0);
+  assert.equal(lastAnswer(model()).params.earlier, 'w=0');
 });
 
 test('a write that its client retries is not reported as lost', async () => {
@@ -144,3 +155,104 @@ test('a write that its client retries is not reported as lost', async () => {
     assert.ok(outcomesOf(model(), 'w').includes('ok'));
   }
 });
+
+/** Opens a sandbox with a leader. `follow` expects an answer and a move, makes the move, and returns both. */
+async function openDialogue(protocol, seed, nodes = 5) {
+  const sandbox = await openSandbox({ protocol, nodes, seed });
+  await sandbox.run({ run_until: { leader: true } }, { advance: 100 });
+
+  async function follow(answers, name, dismissed) {
+    const move = await sandbox.next(dismissed);
+    const answer = lastAnswer(sandbox.model());
+    assert.equal(move.name, name);
+    if (answers) assert.ok(answers.includes(answer?.name), `${answer?.name} before ${name}`);
+    await sandbox.run(...move.commands);
+    return { move, ...answer?.params };
+  }
+
+  await follow(null, 'write');
+  return { ...sandbox, follow };
+}
+
+for (const protocol of ['raft', 'multipaxos', 'zab']) {
+  test(`each question is answered when the next one appears in ${protocol}`, () =>
+    forEachSeed(async (seed) => {
+      const nodes = seed % 2 === 0 ? 5 : 3;
+      const { model, follow } = await openDialogue(protocol, seed, nodes);
+      const first = await follow(['ok'], 'partition');
+      assert.deepEqual([first.entry, first.move.pauses], ['x=1', protocol === 'zab']);
+      const side = await follow(['side'], 'stranded');
+      assert.ok(model().view.links[`${side.move.node}>${side.node}`].cut);
+      assert.equal(side.count, (nodes + 1) / 2);
+      const stranded = await follow(['waiting', 'uncommitted'], 'quorum');
+      assert.deepEqual([stranded.entry, stranded.count, stranded.of], ['y=2', (nodes - 1) / 2, nodes]);
+      assert.equal((await follow(['ok', 'both'], 'heal')).entry, 'z=3');
+      assert.deepEqual(outcomesOf(model(), 'z'), ['ok']);
+      const { move: ending } = await follow(null, 'lost');
+      assert.deepEqual(ending.params, { entry: 'y=2', replacement: 'z=3' });
+      const { move: crash } = await follow(['agreed'], 'crash', ending.request);
+      assert.equal((await follow(['successor'], 'restart')).node, leaderOf(model()));
+      // The crashed leader may have been the only node to know that z=3 is committed.
+      const isKnown = protocol !== 'raft' || model().view.nodes[leaderOf(model())].commitIndex === 2;
+      const kept = await follow(['kept'], isKnown ? 'partition' : 'resolve');
+      assert.deepEqual([kept.node, kept.count], [crash.node, 2]);
+      assert.ok(!outcomesOf(model(), 'y').includes('ok'));
+    }));
+
+  test(`dropping a crashed leader's messages loses its last write in ${protocol}`, () =>
+    forEachSeed(async (seed) => {
+      const { model, run, follow } = await openDialogue(protocol, seed);
+      const crash = leaderOf(model());
+      await run({ advance: 200 }, { write: { key: 'y', value: 2 } }, { crash });
+      assert.equal(nextMove({ ...model(), live: true }, null).name, 'watch.election');
+      const sent = await follow(['in_flight'], 'drop');
+      assert.deepEqual([sent.node, sent.entry], [crash, 'y=2']);
+      await run({ run_until: { leader: true } }, { advance: 50 });
+      assert.equal(lastAnswer(model()).name, 'lacks');
+      await run({ write: { key: 'z', value: 3 } });
+      await follow(['ok'], 'restart');
+      assert.deepEqual((await follow(null, 'lost')).move.params, { entry: 'y=2', replacement: 'z=3' });
+    }));
+}
+
+test('messages that cannot arrive are not offered for dropping', async () => {
+  const { model, run } = await openDialogue('raft', 1);
+  const crash = leaderOf(model());
+  await run({ advance: 100 }, { isolate: crash }, { write: { key: 'y', value: 2 } }, { crash });
+  assert.equal(lastAnswer(model()), null);
+});
+
+test('a restarted node is not said to have kept an entry that never reached its disk', async () => {
+  const { model, run } = await openDialogue('raft', 1);
+  const node = leaderOf(model());
+  await run({ advance: 100 }, { pause: { disk: node } }, { write: { key: 'y', value: 2 } });
+  await run({ crash: node }, { restart: node });
+  assert.equal(lastAnswer(model()).params.count, 1);
+});
+
+test('an even split has no quorum, and logs that still differ are not said to agree', async () => {
+  const { model, run } = await openDialogue('raft', 1, 4);
+  await run({ advance: 100 }, { split: [2, 2] });
+  assert.equal(lastAnswer(model()).name, 'no_side');
+  await run({ write: { key: 'y', value: 2 } }, { heal: true });
+  assert.equal(lastAnswer(model()), null);
+});
+
+test('no side is said to lack a quorum when a bug changes its size', async () => {
+  const { model, run } = await openDialogue('raft', 1);
+  await run({ option: { bugs: ['majority-minus-one'] } }, { split: [2, 3] });
+  assert.equal(lastAnswer(model()), null);
+});
+
+test('a duel is followed by its winner, which a later proposal does not change', () =>
+  forEachSeed(async (seed) => {
+    const { model, run, next } = await openSandbox({ protocol: 'paxos', nodes: seed % 2 === 0 ? 5 : 3, seed });
+    await run({ duel: ['node1', 'node2'] });
+    const move = await next();
+    assert.equal(move.name, 'overrule');
+    await run(...move.commands);
+    const { name, params } = await next();
+    assert.deepEqual([name, params], ['final', move.params]);
+    await run({ advance: 1000 });
+    assert.deepEqual(new Set(logsOf(model())), new Set([params.value]));
+  }));

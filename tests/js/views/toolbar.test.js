@@ -56,6 +56,19 @@ test('without a leader, each key is written by its own retrying client', () => {
   assert.deepEqual(writeCommands(cluster({ allowed: ['write'] }), 0), plain, 'a student may not set up a client');
 });
 
+test('a write leaves the clients that are waiting alone, as long as another is free', () => {
+  const sender = (/** @type {string[]} */ waiting, changes = {}) => {
+    const clients = Object.fromEntries(waiting.map((id) => [id, { outcome: 'waiting' }]));
+    return writeCommands(cluster({ nodes: { a: { state: 'leader', term: 1 } }, clients, ...changes }), 1)[0].write
+      .client;
+  };
+  assert.equal(sender(['client']), 'client2');
+  assert.equal(sender(['client', 'client2']), 'client3');
+  assert.equal(sender(['client', 'client2', 'client3', 'client4']), 'client4');
+  assert.equal(sender(['client2']), undefined);
+  assert.equal(sender(['client'], { allowed: ['write'] }), undefined, 'a student may not choose a client');
+});
+
 test('the first partition leaves the leader in a minority', () => {
   const sizes = [1, 2, 3, 4, 5, 6].map((count) => splitSizes(count).map((each) => each.join('|')));
   assert.deepEqual(sizes, [[], ['1|1'], ['1|2'], ['1|3', '2|2'], ['2|3', '1|4'], ['2|4', '3|3', '1|5']]);

@@ -1,4 +1,4 @@
-/** Finds the write that a partition cost, for the sentence that ends the sandbox's experiment. */
+/** Finds the write that a partition or a crash cost, for the sentence that ends the sandbox's experiment. */
 
 import { entryLabel } from '../../lib/format.js';
 import { entryAt } from '../../lib/log.js';
@@ -17,7 +17,7 @@ import { entryAt } from '../../lib/log.js';
 const MAX_APPEND_DISTANCE = 5;
 
 /** @param {Model} model @param {WireEvent} request @returns {Entry|null} The entry that the request added to a log. */
-function entryFor({ event }, request) {
+export function entryFor({ event }, request) {
   for (let seq = request.seq + 1; seq <= request.seq + MAX_APPEND_DISTANCE; seq += 1) {
     const each = event(seq);
     if (each?.cause === request.seq && each.data.why === 'client' && each.data.entry) return each.data.entry;

@@ -3,13 +3,12 @@
  * outcome of a move is on its way, the suggestion is to watch, so that fast clicks and slow ones tell the same story.
  */
 
-import { partitionSides } from '../../geometry/sides.js';
-import { changesRule } from '../../lib/changed_rules.js';
 import { entryLabel } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { entryAt } from '../../lib/log.js';
 import { hasLeaders, hasLog, isLeading, protocolText, termText } from '../../lib/protocol.js';
-import { votersOf } from '../../lib/quorums.js';
+import { hasElectionQuorum } from './election_quorum.js';
+import { lastAnswer } from './last_answer.js';
 import { findLostWrite } from './lost_write.js';
 import {
   canStartOver,
@@ -18,40 +17,39 @@ import {
   idleClient,
   nextWrite,
   requestCount,
+  runningNodes,
   splitCommand,
   splitSizes,
   startOfRun,
   writeCommands,
 } from './quick_commands.js';
 import { requestText } from './request_text.js';
-import { currentConfiguration, leaderOf } from './roles.js';
+import { leaderOf } from './roles.js';
+import { entryInFlight, latestAction, latestMark, sidesOf, writeBeforeCrash } from './sandbox_state.js';
 
 /** @import { Mark, Model, NodeView } from '../../types.js' */
+/** @import { Chosen } from '../../lib/chosen_value.js' */
 /** @import { Command } from './quick_commands.js' */
 
 /**
  * @typedef {object} Move
  * @property {(
  *   | 'duel' | 'propose' | 'write' | 'stranded' | 'quorum' | 'heal' | 'resolve' | 'restart' | 'crash' | 'partition'
- *   | 'block' | 'unblock' | 'lost' | `watch.${'reply'|'election'|'repair'|'decision'|'blocked'}`
+ *   | 'block' | 'unblock' | 'lost' | 'drop' | 'overrule' | 'final'
+ *   | `watch.${'reply'|'election'|'repair'|'decision'|'blocked'}`
  * )} name
  * @property {Command[]} commands Empty if there is only something to watch or to read.
  * @property {string} [node] The node that the move is about.
  * @property {Record<string, string>} [params] The other values in its text.
  * @property {number} [from] The event to go back to first.
+ * @property {boolean} [pauses] Whether to pause the run, because the next question would expire while it is read.
  * @property {number} [request] The event in which a lost write was sent.
  */
 
 /** @typedef {Array<Move|false|null|undefined|''>} Candidates The moves that apply, best first, among falsy values. */
 
-/** The kinds of timeline mark that record what the user did. */
-const ACTIONS = ['write', 'cut', 'heal', 'crash', 'restart'];
-
 /** How many election timeouts an outcome may take. After that, it probably needs the user's help. */
 const MAX_WAIT = 12;
-
-/** @param {Model} model @param {string[]} kinds @returns {Mark|undefined} The last such mark up to the cursor. */
-const latestMark = ({ marks, seq }, kinds) => marks.findLast((mark) => mark.seq <= seq && kinds.includes(mark.kind));
 
 /** @param {Model} model @returns {Mark[]} The marks of the writes since links were last cut. */
 function writesSinceCut(model) {
@@ -61,15 +59,19 @@ function writesSinceCut(model) {
 
 /** @param {Model} model @returns {number} The time since the user's last action, in maximum election timeouts. */
 function timeoutsSinceAction(model) {
-  const since = model.event(latestMark(model, ACTIONS)?.from ?? 0)?.time ?? 0;
+  const since = model.event(latestAction(model)?.from ?? 0)?.time ?? 0;
   return (model.view.time - since) / model.session.timing.election_timeout[1];
 }
+
+/** Returns whether enough nodes are running to elect a leader. @param {Model} model */
+const canElect = (model) => model.protocol.hasQuorums && runningNodes(model).some((id) => hasElectionQuorum(model, id));
 
 /** Returns whether the cluster can be expected to make progress by itself, at least on one side. @param {Model} model */
 const isWorthWatching = (model) =>
   model.session.timers === 'auto' &&
   timeoutsSinceAction(model) < MAX_WAIT &&
-  !Object.values(model.view.nodes).some(({ crashed, paused, stalled }) => crashed || paused || stalled) &&
+  !Object.values(model.view.nodes).some(({ paused, stalled }) => paused || stalled) &&
+  (model.nodes.every((id) => !model.view.nodes[id].crashed) || canElect(model)) &&
   !Object.values(model.view.links).some(({ loss, latency }) => loss || latency);
 
 /** @param {Model} model @param {string} [node] @returns {Move|undefined} Watching a request to `node`, or to any. */
@@ -84,11 +86,8 @@ function watchReply({ view }, node) {
  * @returns {Candidates}
  */
 function partitionMoves(model) {
-  const { nodes, view, protocol } = model;
-  if (changesRule(view.options, 'wins', 'commit')) return []; // The side with a majority need not have a quorum.
-  const stopped = nodes.filter((id) => view.nodes[id].crashed || view.nodes[id].paused);
-  const voting = currentConfiguration(model) ?? { members: votersOf(model), old: [] };
-  const sides = partitionSides(nodes, view.links, voting, stopped, view.options);
+  const { view, protocol } = model;
+  const sides = sidesOf(model);
   const quorum = sides.find(({ hasQuorum }) => hasQuorum && protocol.hasQuorums);
   const stranded = sides.flatMap((side) => (side === quorum ? [] : side.ids));
   const cutOff = stranded.find((id) => isLeading(view.nodes[id].state) && !view.nodes[id].crashed);
@@ -124,7 +123,9 @@ function outcomesToWatch(model) {
   const isRepairing =
     protocol.hasQuorums &&
     leader &&
-    model.nodes.some((id) => id !== leader && conflictsWith(view.nodes[id], view.nodes[leader]));
+    model.nodes.some(
+      (id) => id !== leader && !view.nodes[id].crashed && conflictsWith(view.nodes[id], view.nodes[leader]),
+    );
   const isDeciding =
     canBlock(model) && (Object.keys(view.messages).length > 0 || nodes.some(({ phase }) => phase === 'uncertain'));
   return [
@@ -150,7 +151,7 @@ function resolveOldEntry(model) {
     .find(({ term, gap }) => term < leader.term && !gap);
   if (!entry) return null;
   const params = { entry: entryLabel(entry), term: termText(model.protocol, entry.term) };
-  return { name: 'resolve', params, commands: writeCommands(model, requestCount(model)) };
+  return { name: 'resolve', node: id, params, commands: writeCommands(model, requestCount(model)) };
 }
 
 /** Returns whether the protocol's nodes prepare a transaction, and then depend on its coordinator. @param {Model} model */
@@ -181,20 +182,49 @@ function blockingMoves(model) {
   ];
 }
 
-/** Reports the write that the latest partition cost, until the next fault. @param {Model} model @returns {Move|null} */
+/** Reports the write that the latest fault cost, until the next one. @param {Model} model @returns {Move|null} */
 function ending(model) {
-  const isHealed = latestMark(model, ['cut', 'crash', 'heal'])?.kind === 'heal';
-  const lost = isHealed && hasLog(model.protocol) && findLostWrite(model, writesSinceCut(model));
+  const repair = latestMark(model, ['cut', 'crash', 'heal', 'restart'])?.kind;
+  const writes = repair === 'heal' ? writesSinceCut(model) : repair === 'restart' ? writeBeforeCrash(model) : [];
+  const lost = hasLog(model.protocol) && findLostWrite(model, writes);
   if (!lost) return null;
   const { request, node, ...params } = lost;
   return { name: 'lost', commands: [], request, node, params };
 }
 
-/** @param {Model} model @returns {Move|null} */
-function replayAsDuel(model) {
+/**
+ * Lists the moves once a single value is chosen: a duel, a later proposal, and a new start.
+ * @param {Model} model
+ * @param {Chosen} chosen
+ * @returns {Candidates}
+ */
+function decidedMoves(model, { value, ballot, rival }) {
   const from = startOfRun(model);
-  const duel = canStartOver(model) && from >= model.first - 1 && duelCommand({ ...model, view: model.viewAt(from) });
-  return duel ? { name: 'duel', commands: [duel], from } : null;
+  if (rival || !canStartOver(model) || from < model.first - 1) return [];
+  const params = { value, ballot: String(ballot) };
+  const commands = model.events.filter(({ kind, seq }) => kind === 'command' && seq <= model.seq);
+  const duelAt = commands.findLastIndex(({ data }) => data.command?.duel);
+  if (duelAt < 0) {
+    const duel = duelCommand({ ...model, view: model.viewAt(from) });
+    return [duel && { name: 'duel', params, commands: [duel], from }];
+  }
+  const writes = writeCommands(model, requestCount(model));
+  const isAsked = commands.slice(duelAt).some(({ data }) => data.command?.write);
+  return [
+    isWorthWatching(model) && watchReply(model),
+    isAsked && { name: 'final', params, commands: [], from },
+    writes.length > 0 && { name: 'overrule', params, commands: writes },
+  ];
+}
+
+/**
+ * Offers to drop the entries that a crashed node sent. In a live run, they would arrive before the command does.
+ * @param {Model} model
+ * @returns {Move|null}
+ */
+function dropInFlight(model) {
+  const sent = !model.live && entryInFlight(model);
+  return sent ? { name: 'drop', node: sent.node, commands: [{ drop: { from: sent.node } }] } : null;
 }
 
 /** Lists the moves that the displayed state calls for. @param {Model} model @returns {Candidates} */
@@ -209,7 +239,10 @@ function situations(model) {
   const writes = writeCommands(model, count);
   /** @type {Move|false} */
   const write = writes.length > 0 && { name: protocol.oneDecision ? 'propose' : 'write', commands: writes };
+  // A leader with this timer steps down soon after it is cut off.
+  const pauses = Boolean(leader && view.nodes[leader].timers.check_quorum);
   return [
+    dropInFlight(model),
     ...(heal.length > 0 ? partitionMoves(model) : []),
     count === 0 && write,
     heal.length > 0 && { name: 'heal', commands: heal },
@@ -219,7 +252,7 @@ function situations(model) {
     crashed && { name: 'restart', node: crashed, commands: [{ restart: crashed }] },
     resolveOldEntry(model),
     leader && lastFault === 'cut' && { name: 'crash', node: leader, commands: [{ crash: leader }] },
-    sizes && (leader || !hasLeaders(protocol)) && { name: 'partition', commands: [splitCommand(model, sizes)] },
+    sizes && (leader || !hasLeaders(protocol)) && { name: 'partition', commands: [splitCommand(model, sizes)], pauses },
     write,
   ];
 }
@@ -227,18 +260,28 @@ function situations(model) {
 /**
  * Returns a move that the user may make in the displayed state; null if there is none.
  * @param {Model} model
- * @param {boolean} isDecided Whether the protocol's single value is chosen.
+ * @param {Chosen|null} chosen The protocol's single value, once it is chosen.
  * @param {number} [dismissed] The `request` of an ending that the user has moved on from.
  * @returns {Move|null}
  */
-export function nextMove(model, isDecided, dismissed = 0) {
-  const moves = isDecided ? [replayAsDuel(model)] : situations(model);
+export function nextMove(model, chosen, dismissed = 0) {
+  const moves = chosen ? decidedMoves(model, chosen) : situations(model);
   const isAllowed = (/** @type {Command} */ command) => Object.keys(command).every(model.may);
   return moves.find((move) => move && move.request !== dismissed && move.commands.every(isAllowed)) || null;
 }
 
 /** Returns whether a move only asks the user to watch the run. @param {Move} move */
 export const isWatching = ({ name }) => name.startsWith('watch.');
+
+/**
+ * Returns the answer to show before a move's question; empty if the move is the answer, or is to watch for it.
+ * @param {Move} move
+ * @param {Model} model
+ */
+export function answerText({ name }, model) {
+  const answer = name !== 'lost' && name !== 'watch.reply' && lastAnswer(model);
+  return answer ? t(`suggest.answer.${answer.name}`, answer.params) : '';
+}
 
 /**
  * Returns a move's question and the label of its button.

@@ -10,6 +10,9 @@ import { leaderOf } from './roles.js';
 /** The keys that one-click writes cycle through. */
 const KEYS = ['x', 'y', 'z'];
 
+/** The clients that one-click writes use, the default one first. The stage has room for four. */
+const CLIENTS = ['client', 'client2', 'client3', 'client4'];
+
 /** Values wrap around after this one, so that they fit the button and a log cell. */
 const MAX_VALUE = 999;
 
@@ -64,17 +67,22 @@ export function writeCommand(model, count) {
 export function writeCommands(model, count) {
   const command = writeCommand(model, count);
   if (!command) return [];
-  if (!hasLeaders(model.protocol) || leaderOf(model) || !model.may('client')) return [command];
+  if (!model.may('client')) return [command];
+  if (!hasLeaders(model.protocol) || leaderOf(model)) {
+    const client = idleClient(model);
+    return [client === CLIENTS[0] ? command : { write: { ...command.write, client } }];
+  }
   const client = `client${(count % KEYS.length) + 1}`;
   return [{ client: { client, tries: MAX_TRIES } }, { write: { ...command.write, client } }];
 }
 
 /**
  * @param {Model} model
- * @returns {string} The default client, or a second one while that is waiting, because a client abandons its request
- *   when it sends another.
+ * @returns {string} The first client that is not waiting, because a client abandons its request when it sends another.
+ *   If all are waiting, the last one.
  */
-export const idleClient = ({ view }) => (view.clients.client?.outcome === 'waiting' ? 'client2' : 'client');
+export const idleClient = ({ view }) =>
+  CLIENTS.find((id) => view.clients[id]?.outcome !== 'waiting') ?? CLIENTS[CLIENTS.length - 1];
 
 /**
  * Lists the partition sizes to offer: the largest minority, an even split, and the leader alone.
