@@ -34,7 +34,13 @@ from tests.server.process import DEADLINE, Client, Server
 
 PREVIOUS_RELEASE = "5b77526f"
 
-INTENDED: dict[str, str] = {}
+INTENDED: dict[str, str] = {
+    r"\[say\]\[0\] was .*ok\.committed'": "The reply to a write says that it is committed.",
+    r"\[say\]\[1\]\[value\] is missing": "That reply names the write instead of its result.",
+    r"\[say\]\[0\] was .*refused\.(short|term|shared)'": "A jump of nextIndex cites its hint.",
+    r"\[say\]\[0\] was .*old_promise'": "Paxos says that it ignores an old promise.",
+    r"\[say\]\[1\]\[type\] is missing": "That sentence needs no message type.",
+}
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
 PROSE = {
