@@ -88,7 +88,8 @@ def cancel_a_long_command(room: Room, command: object) -> None:
 def test_caption_describes_the_situation_before_and_after_a_reload(visit: Visit) -> None:
     room = visit(SANDBOX)
     caption = room.page.locator(".caption-event:visible")
-    room.do("advance: 1000")
+    send(room, {"advance": 1000})
+    room.wait_for("model.last > 100")
     room.page.evaluate("raftviz.seekSeq(raftviz.last)")
     expect(caption).to_have_attribute("data-ask", '["all"]')
     situation = caption.text_content() or ""
