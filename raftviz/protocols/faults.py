@@ -42,11 +42,13 @@ def _describe_cuts(situation: Situation, center: NodeId | None) -> Iterator[Wait
     if outside := [node for node in situation.states if node not in side]:
         yield phrase(f"waits.cluster.cut.off.{'many' if outside[1:] else 'one'}", peers=outside)
     if inside := [(a, b) for a, b in situation.cuts if a in side and b in side]:
-        a, b = min(inside, key=lambda link: center not in link)
-        if any({*link} != {a, b} for link in inside):
-            yield phrase("waits.cluster.cut.links", a=a, b=b)
+        sources, targets = (list(dict.fromkeys(ends)) for ends in zip(*inside, strict=True))
+        if len(sources) == 1 or len(targets) == 1:
+            yield phrase("waits.cluster.cut.one_way", sources=sources, targets=targets)
         else:
-            yield phrase(f"waits.cluster.cut.{'link' if (b, a) in inside else 'one_way'}", a=a, b=b)
+            a, b = min(inside, key=lambda link: center not in link)
+            kind = "link" if {*inside} == {(a, b), (b, a)} else "links"
+            yield phrase(f"waits.cluster.cut.{kind}", a=a, b=b)
 
 
 def _component(situation: Situation, start: NodeId) -> list[NodeId]:

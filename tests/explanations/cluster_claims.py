@@ -114,7 +114,11 @@ _OWN: dict[str, Claim] = {
     "electors": _is_quorum,
     "cut.off": each_peer(_is_cut_off),
     "cut.link": lambda s: s.facts.is_cut(s["a"], s["b"]) and s.facts.is_cut(s["b"], s["a"]),
-    "cut.one_way": lambda s: s.facts.is_cut(s["a"], s["b"]) and not s.facts.is_cut(s["b"], s["a"]),
+    "cut.one_way": lambda s: all(
+        s.facts.is_cut(a, b) and not s.facts.is_cut(b, a)
+        for a in s["sources"]
+        for b in s["targets"]
+    ),
     "cut.links": lambda s: s.facts.is_cut(s["a"], s["b"]) and len(cuts(s.facts)) > 1,
     "loss": lambda s: is_lossy(s.facts),
     "slow": _is_slow,

@@ -39,6 +39,7 @@ CASES = {
     "two leaders": ([SPLIT, WRITE, *REELECT], "commits cut.off.many stale.write"),
     "no quorum": ([{"crash": MAJORITY}], "no_quorum peer.down.many stale"),
     "one way": ([{"cut": {"from": "node1", "to": "node2"}}], "leads.cut cut.one_way"),
+    "deaf": ([{"cut": {"from": n, "to": "node2"}} for n in MAJORITY], "commits cut.one_way"),
     "bridge": ([{"cut": ["node1", "node2"]}, {"cut": ["node1", "node3"]}], "leads.cut cut.links"),
     "slow": ([SLOW], "leads.slow"),
     "wiped": ([{"wipe": "node2"}, {"restart": "node2"}], "leads"),
