@@ -186,6 +186,7 @@ class Situation:
       In Paxos, entries from different ballots can hold the same value.
     - `is_lossy`: whether a link loses messages at random.
     - `is_slow`: whether a message can take half an election timeout or more.
+    - `headline_only`: whether only the first phrase about the cluster is needed, as for a caption.
     """
 
     states: Mapping[NodeId, Any]
@@ -207,3 +208,4 @@ class Situation:
     is_committed_copy: Callable[[int, int], bool] = field(default=lambda *_: False, compare=False)
     is_lossy: bool = False
     is_slow: bool = False
+    headline_only: bool = False

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Generator, Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import chain, takewhile
 from pathlib import Path
 from typing import Any
@@ -281,7 +282,8 @@ class SimulationQueries:
         Unlike `waiting`, this runs no trials. It is not a public interface.
         """
         cluster, known, then = self._moment_to_diagnose(at)
-        for wait in cluster.rules.waits(situation(cluster, known, then)):
+        now = replace(situation(cluster, known, then), headline_only=True)
+        for wait in cluster.rules.waits(now):
             if wait.about == ("cluster",):
                 return next(iter(wait.reason.said), None)
         return None

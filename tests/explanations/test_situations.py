@@ -127,3 +127,12 @@ def test_oracle_finds_false_answers(protocol):
         "lasting fault is not named",
         *(f"false prediction {each.key}" for each in lies),
     ]
+
+
+@pytest.mark.parametrize("protocol", LED)
+def test_caption_without_a_leader_simulates_no_election(protocol, monkeypatch):
+    sim = led(protocol, {"crash": "node1"})
+    (answer,) = (each for each in sim.waiting() if each.about == ("cluster",))
+    for module in ("raft.waiting.elections", "paxos.waiting.leaders"):
+        monkeypatch.delattr(f"raftviz.{module}.simulate_exchange")
+    assert sim.situation_phrase() == answer.reason.said[0]

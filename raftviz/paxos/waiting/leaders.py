@@ -52,6 +52,8 @@ def timeouts_to_lead(cluster: ClusterView, node_id: NodeId) -> int | None:
 
 def explain_no_leader(cluster: ClusterView) -> Reason:
     """Explain, for a cluster without a leader, which node could become one and what that requires."""
+    if cluster.situation.headline_only:
+        return Reason(())
     proposers = cluster.roles.proposers
     running = [node_id for node_id in proposers if node_id not in cluster.situation.stalled]
     found = {node_id: timeouts_to_lead(cluster, node_id) for node_id in running}

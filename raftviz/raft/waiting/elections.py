@@ -98,6 +98,8 @@ def simulate_election(cluster: ClusterView, node_id: NodeId) -> ElectionResult:
 
 def explain_no_leader(cluster: ClusterView) -> Reason:
     """Explain, for a cluster without a leader, which node could be elected and what that requires."""
+    if cluster.situation.headline_only:
+        return Reason(())
     found = [
         simulate_election(cluster, node_id)
         for node_id, node in cluster.nodes.items()
