@@ -99,6 +99,7 @@ MESSAGES: dict[str, list[object]] = {
     "pause": [{}],
     "teach": [{"on": True}],
     "show": [{"place": {"seq": 1, "more": [0] * 500}}],
+    "press": [{"button": "forward", "version": 0, "device": "laptop", "number": 1}],
     "allow": [{"acts": ["crash", "restart"]}],
     "ask": [{"question": QUESTION}],
     "reply": [{"question": 1, "choice": 0}],

@@ -8,17 +8,21 @@ clock.
 from __future__ import annotations
 
 import secrets
-from typing import TypedDict
+from collections.abc import Mapping, Sequence
+from typing import TypedDict, cast
 
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.rate_limit import TokenBucket
-from raftviz.server.room.assignments import Assignments
+from raftviz.server.room.assignments import Assignment, Assignments
+from raftviz.server.room.branches import Branch
 from raftviz.server.room.lecture import Lecture, SavedLecture
 from raftviz.server.room.outbox import Outbox, RoomMessage
 from raftviz.server.room.pairing import Pairing, PairingCode
-from raftviz.server.room.polls import Question, Questions
+from raftviz.server.room.polls import Question, Questions, step_poll
+from raftviz.server.room.progress import Progress, SavedProgress
 from raftviz.server.wire.broadcasts import ClassState, StudentCommand
+from raftviz.server.wire.lessons import WireStep
 from raftviz.server.wire.requests import (
     Allow,
     Ask,
@@ -36,6 +40,7 @@ from raftviz.server.wire.requests import (
     PlannedLesson,
     PollDefinition,
     Position,
+    Press,
     Redeem,
     Reply,
     Show,
@@ -55,6 +60,12 @@ AWAY_SECONDS = 3.0
 UPDATE_SECONDS = 0.25
 """Minimum interval between class updates, because a whole class votes at once."""
 
+LESSON_RATE = 1 / 50
+"""The playback rate of a position until the teacher's page sends one."""
+
+PLAIN_VIEW = {"selection": None, "why": None, "compare": None}
+"""The details of a position at which the class has just arrived."""
+
 
 def new_code() -> str:
     """Generate a random numeric join code."""
@@ -70,6 +81,7 @@ class SavedClassroom(TypedDict, total=False):
     remotes: dict[str, bool]
     pairing: PairingCode | None
     place: Position | None
+    progress: SavedProgress
     lecture: SavedLecture
     ended: bool
 
@@ -94,12 +106,15 @@ class Classroom:
         """Hashes of the helper keys."""
         self.pairing = Pairing(saved.get("pairing"), saved.get("remotes", {}))
         self.position: Position | None = saved.get("place")
-        """The teacher's current position, as reported by the browser."""
+        """The teacher's position: the details of the view, and a copy of the progress's screen."""
         self.lecture = Lecture(**saved.get("lecture", {}))
         self.ended = saved.get("ended", False)
         """Whether the class is over. Only the teacher may then enter the room."""
         self.questions = questions or Questions()
         self.assignments = assignments or Assignments()
+        self.progress = Progress(self.questions, saved.get("progress"))
+        if "progress" not in saved:
+            self._infer_progress()
         self.acted: StudentCommand | None = None
         """The latest command from a student. It is not persisted."""
         self.away = False
@@ -115,6 +130,15 @@ class Classroom:
         }
         self._next_update = 0.0
 
+    def _infer_progress(self) -> None:
+        """Rebuild the progress of a class that was stored with only its position and polls."""
+        for poll in self.questions:
+            if self.lecture.is_current(poll.id):
+                self.progress.record(poll)
+                self.progress.follow({"step": poll.step})
+        if self.progress.follow(self.position or {}) or self.questions.shown:
+            self.progress.commit()
+
     def saved_state(self) -> SavedClassroom:
         """Return the classroom state to persist, excluding the questions and assignments."""
         return {
@@ -124,6 +148,7 @@ class Classroom:
             "remotes": dict(self.pairing.remotes),
             "pairing": self.pairing.code,
             "place": self.position,
+            "progress": self.progress.saved_state(),
             "lecture": {"lessons": self.lecture.lessons, "ends": self.lecture.ends},
             "ended": self.ended,
         }
@@ -146,20 +171,91 @@ class Classroom:
         self._stop_activities()
         self.lecture = lecture
         self.position = self.acted = None
+        self.progress.start_lesson()
+        self._commit()
+
+    def suspend_lesson(self) -> None:
+        """Set the lesson's poll aside, and park its step and question states for a detour."""
+        self.position = self.acted = None
+        self.progress.suspend()
+        self._commit()
+
+    def resume_lesson(self) -> None:
+        """Return to the step and the poll that `suspend_lesson` parked."""
+        self.position = self.acted = None
+        self.progress.resume(self.assignments.current is not None)
+        self._commit()
+
+    def press(self, press: Press, steps: Sequence[WireStep], branch: Branch) -> bool:
+        """Apply a press unless it is repeated or out of date, and return whether it was applied.
+
+        `steps` are the lesson's, and `branch` is the active one. Raises RequestError.
+        """
+        if not self.progress.accepts(press):
+            return False
+        if press.button == "again":
+            self._check_question_limit()
+        may_ask = self.code is not None and not self._has_max_questions
+        texts = enumerate(press.translated or steps)
+        polls = [step_poll(index, step) if may_ask else None for index, step in texts]
+        before = self.progress.json
+        self.progress.press(press, polls, self.assignments.current is not None)
+        self._commit(press)
+        after, view = self.progress.json, dict(self.position or {})
+        moved = (before["step"], before["ended"]) != (after["step"], after["ended"])
+        if moved or press.button == "go" or view.get("branch") != branch.id:
+            seq = steps[after["step"] or 0]["end"] if steps and branch.lesson else None
+            view = {
+                **PLAIN_VIEW,
+                "rate": view.get("rate", LESSON_RATE),
+                "branch": branch.id,
+                "seq": seq,
+            }
+        view.pop("by", None)
+        self._set_view({**view, "outcome": after["outcome"]})
+        return True
+
+    def show(self, place: Position, version: int | None) -> None:
+        """Set the teacher's position or, given the current `version`, only the view's details."""
+        if version is None:
+            self.position = None
+            if self.progress.follow(place):
+                self._commit()
+            self.position = place
+        elif version == self.progress.version:
+            self._set_view(place)
+
+    def _set_view(self, view: Mapping[str, object]) -> None:
+        """Set the position to the current progress, with the details in `view`."""
+        screen = self.progress.screen
+        place = {**view, **screen, "lesson": self.lecture.current, "version": self.progress.version}
+        poll = self.progress.poll_at(screen["step"])
+        place["revealed"] = poll is not None and not poll.open
+        if "outcome" in view and (place["revealed"] or self.code is None):
+            place["outcome"] = view["outcome"]  # The teacher may replay or leave a known outcome.
+        self.position = cast(Position, place)
+
+    def _commit(self, press: Press | None = None) -> None:
+        """Give the progress a new version, to be persisted and then broadcast without delay."""
+        self.progress.commit(press)
+        self.version += 1
+        self._next_update = 0.0
+        if self.position and "version" in self.position:
+            self._set_view(self.position)
 
     def end(self) -> None:
         """End the class, which revokes its join code and helper keys."""
         self._stop_activities()
         self.revoke_helpers()
         self.code, self.ended = None, True
+        self._commit()
 
     def _stop_activities(self) -> None:
-        if self.questions.latest:
-            self.close(self.questions.latest.id)
+        for question in self.questions:
+            question.open = False
         if self.assignments.current:
             self.assignments.current.end()
         self.allow(())
-        self._next_update = 0.0  # The clients' screens are now out of date.
 
     def allow(self, commands: tuple[str, ...]) -> None:
         """Set the commands that students may run. An empty tuple revokes them all."""
@@ -181,22 +277,32 @@ class Classroom:
         self.helpers.clear()
         self.version += 1
 
-    def ask(self, definition: PollDefinition) -> Question:
-        """Open a new poll question. Raises RequestError if there are too many."""
+    def ask(self, definition: PollDefinition, aside: bool = False) -> Question:
+        """Open a new poll question. With `aside`, the lesson's poll waits instead of closing.
+
+        Raises RequestError if there are too many questions.
+        """
         self._check_question_limit()
-        self.version += 1
-        return self.questions.ask(definition)
+        if aside:
+            self.progress.show_step_poll(False)
+        return self._record(self.questions.ask(definition))
 
     def ask_again(self, question: int) -> Question:
-        """Open the next round of the latest question. Raises RequestError."""
+        """Open the next round of the question that is shown. Raises RequestError."""
         self._check_question_limit()
-        if not self.lecture.is_current(question):
-            raise RequestError(ErrorCode.COMMAND, kind="question.none", where="again.question")
-        self.version += 1
-        return self.questions.ask_again(question)
+        return self._record(self.questions.ask_again(question))
+
+    def _record(self, question: Question) -> Question:
+        self.progress.record(question)
+        self._commit()
+        return question
+
+    @property
+    def _has_max_questions(self) -> bool:
+        return sum(1 for _ in self.questions) >= self._limits.questions
 
     def _check_question_limit(self) -> None:
-        if sum(1 for _ in self.questions) >= self._limits.questions:
+        if self._has_max_questions:
             raise RequestError(
                 ErrorCode.LIMIT, kind="questions.many", most=str(self._limits.questions)
             )
@@ -210,9 +316,23 @@ class Classroom:
         self.version += 1
 
     def close(self, question: int) -> Question:
-        """Close a poll question and return it. Raises RequestError unless it is the latest one."""
-        self.version += 1
-        return self.questions.close(question)
+        """Close a poll question and return it. Raises RequestError if it is an earlier one."""
+        closed = self.questions.close(question)
+        self._commit()
+        return closed
+
+    def assign(self, request: Assign) -> Assignment:
+        """Set a challenge, and close or set aside the poll that would cover it."""
+        self.progress.start_challenge(request.aside)
+        self._commit()
+        return self.assignments.start(request.challenge, request.title)
+
+    def unassign(self, assignment: Assignment) -> None:
+        """End a challenge, and return to the poll that it set aside."""
+        assignment.end()
+        if self.questions.shown is None:
+            self.progress.show_step_poll(True)
+        self._commit()
 
     # Answers to the lesson's questions
 
@@ -222,30 +342,25 @@ class Classroom:
         return self.code is not None or self.questions.latest is not None
 
     def is_polling(self, step: int) -> bool:
-        """Return whether the class is voting on the question of a 0-based lesson step."""
-        question = self.questions.latest
-        return question is not None and question.open and question.definition.get("step") == step
+        """Return whether the poll of a 0-based lesson step is open or set aside."""
+        return any(question.open and question.step == step for question in self.questions)
 
     def has_revealed(self, step: int) -> bool:
         """Return whether the teacher has closed a step's question, or is showing its outcome."""
         return not self.is_polling(step) and (
-            (self.position or {}).get("outcome") == step
-            or any(
-                question.definition.get("step") == step and self.lecture.is_current(question.id)
-                for question in self.questions
-            )
+            (self.position or {}).get("outcome") == step or self.progress.poll_at(step) is not None
         )
 
     def withholds(self, step: int) -> bool:
         """Return whether students must wait for a step's answer: its poll is open or still to come."""
         if self.is_polling(step):
             return True
-        position = self.position or {}
-        current = position.get("step")
-        if not self.in_progress or type(current) is not int or self.has_revealed(step):
+        screen = self.progress.screen
+        current = screen["step"]
+        if not self.in_progress or current is None or self.has_revealed(step):
             return False
-        # The poll opens when the step has finished playing.
-        return step > current or (step == current and bool(position.get("goes")))
+        # The current step's poll may be waiting for its animation or for the join screen.
+        return step > current or (step == current and (screen["goes"] or screen["joining"]))
 
     # Presence
 
@@ -273,15 +388,17 @@ class Classroom:
         otherwise for a viewer.
         """
         assignment = self.assignments.current
-        question = self.questions.latest_json(results=can_control)
+        question = self.questions.shown
         state: ClassState = {
             "taught": self.code is not None,
             "away": self.away,
             "acts": list(self.allowed_commands),
-            "question": question if question and self.lecture.is_current(question["id"]) else None,
+            "question": question.to_json(results=can_control) if question else None,
             "challenge": assignment.to_json(can_control) if assignment else None,
             "acted": self.acted,
         }
+        if self.progress.version:
+            state["progress"] = self.progress.json
         if lesson := self.lecture.current:
             state["lesson"] = lesson
         if can_control:
@@ -331,6 +448,7 @@ def apply_class_request(
     `active` is the active branch's id. Raises RequestError.
     """
     response: ClassResponse = {"ok": True}
+    position = classroom.position
     if isinstance(request, Teach):
         classroom.set_code(request.code)
         response["code"] = request.code
@@ -346,8 +464,7 @@ def apply_class_request(
         place, lesson = request.place, classroom.lecture.current
         is_stale = lesson is not None and place.get("lesson", lesson) != lesson
         if place.get("branch", active) == active and not is_stale:
-            classroom.position = place
-            messages.queue_position(place)
+            classroom.show(place, request.version)
     elif isinstance(request, Allow):
         classroom.allow(request.commands)
     elif isinstance(request, Ask):
@@ -357,14 +474,13 @@ def apply_class_request(
             raise RequestError(
                 ErrorCode.BAD_REQUEST, kind="question.right", where="ask.question.right"
             )
-        response["question"] = classroom.ask(request.question).id
+        response["question"] = classroom.ask(request.question, request.aside).id
     elif isinstance(request, AskAgain):
         response["question"] = classroom.ask_again(request.question).id
     elif isinstance(request, Reply):
         classroom.vote(request.question, request.voter, request.choice)
     elif isinstance(request, Close):
-        classroom.close(request.question)
-        response["question"] = classroom.questions.latest_json(results=True)
+        response["question"] = classroom.close(request.question).to_json(results=True)
     elif isinstance(request, Invite):
         classroom.invite(request.hashed)
         response["key"] = request.key
@@ -376,6 +492,8 @@ def apply_class_request(
     elif isinstance(request, AssignmentRequest):
         response = _apply_assignment_request(request, classroom, limits)
         classroom.version += 1
+    if classroom.position is not None and classroom.position is not position:
+        messages.queue_position(classroom.position)
     return response
 
 
@@ -407,9 +525,7 @@ def _apply_assignment_request(
             raise RequestError(
                 ErrorCode.LIMIT, kind="assignment.many", most=str(limits.assignments)
             )
-        if question := classroom.questions.latest:  # An open one would cover the challenge.
-            classroom.close(question.id)
-        return {"ok": True, "assignment": assignments.start(request.challenge, request.title).id}
+        return {"ok": True, "assignment": classroom.assign(request).id}
     if isinstance(request, Submit):
         moves = assignments.final_moves(request.assignment, request.voter)
         if moves is None:
@@ -418,7 +534,7 @@ def _apply_assignment_request(
         return {"ok": True, "moves": moves}
     assignment = assignments.require_open(request.assignment)
     if isinstance(request, Unassign):
-        assignment.end()
+        classroom.unassign(assignment)
     elif request.authored is not None:
         assignment.replay_authored(*request.authored)
     else:

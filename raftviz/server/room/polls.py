@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.wire.broadcasts import Poll, PollResults
+from raftviz.server.wire.lessons import StepTexts
 from raftviz.server.wire.requests import PollDefinition
 
 MAX_ROUNDS = 5
@@ -22,11 +23,23 @@ class Question:
     open: bool = True
     votes: dict[str, int] = field(default_factory=dict)
     round: int = 1
-    """The round, from 1. The rounds of a question have consecutive ids."""
+    """The round, from 1."""
     changes: int = 0
     """Number of votes cast, including changed votes."""
     unsaved_voters: set[str] = field(default_factory=set)
     """Voters whose votes have not been persisted yet."""
+    earlier: tuple[Question, ...] = ()
+    """The earlier rounds, oldest first. Other questions may have come between them."""
+
+    @property
+    def rounds(self) -> tuple[Question, ...]:
+        """The rounds of the question, up to this one."""
+        return (*self.earlier, self)
+
+    @property
+    def step(self) -> int | None:
+        """The 0-based lesson step that asks the question, or None for a side question."""
+        return self.definition.get("step")
 
     @property
     def counts(self) -> list[int]:
@@ -36,66 +49,87 @@ class Question:
             counts[choice] += 1
         return counts
 
-
-class Questions:
-    """All poll questions of a room, oldest first. At most one is open."""
-
-    def __init__(self, questions: list[Question] | None = None) -> None:
-        self._questions = questions or []
-
-    def __iter__(self) -> Iterator[Question]:
-        return iter(self._questions)
-
-    @property
-    def latest(self) -> Question | None:
-        """The most recent question, which is the one displayed."""
-        return self._questions[-1] if self._questions else None
-
-    def by_question(self) -> list[list[Question]]:
-        """Return the rounds grouped by question."""
-        groups: list[list[Question]] = []
-        for each in self._questions:
-            if each.round == 1:
-                groups.append([])
-            groups[-1].append(each)
-        return groups
-
-    def latest_json(self, results: bool) -> Poll | None:
-        """Serialize the latest question for the browser.
+    def to_json(self, results: bool) -> Poll:
+        """Serialize the question for the browser.
 
         While it is open, include the counts, the correct choice and its explanation only if
         `results` is true, and never a practice question's solution.
         """
-        question = self.latest
-        if question is None:
-            return None
         payload: Poll = {
-            "id": question.id,
-            "open": question.open,
-            "round": question.round,
-            "answers": len(question.votes),
-            **question.definition,
+            "id": self.id,
+            "open": self.open,
+            "round": self.round,
+            "answers": len(self.votes),
+            **self.definition,
         }
-        if question.open:
+        if self.open:
             payload.pop("solution", None)
-        if question.open and not results:
+        if self.open and not results:
             if "practice" in payload:  # Each vote would resend the picture to the whole class.
                 del payload["answers"]
             payload.pop("right", None)
             payload.pop("why", None)
             return payload
-        *earlier, counts = (each.counts for each in self._questions[-question.round :])
-        return PollResults({**payload, "counts": counts, "earlier": earlier})
+        earlier = [each.counts for each in self.earlier]
+        return PollResults({**payload, "counts": self.counts, "earlier": earlier})
+
+
+def step_poll(index: int, step: StepTexts) -> PollDefinition | None:
+    """Return the poll for a lesson's step, or None if the step has no question."""
+    question = step["ask"] or step["predict"]
+    if not question:
+        return None
+    choices = question["choices"]
+    poll = PollDefinition(text=question["question"], choices=choices, step=index)
+    poll["kind"] = "ask" if step["ask"] else "predict"
+    if question.get("answer") in choices:
+        poll["right"] = choices.index(question["answer"])
+    return poll
+
+
+class Questions:
+    """All poll questions of a room, oldest first. An open one that is not `shown` is set aside."""
+
+    def __init__(self, questions: Iterable[Question] = ()) -> None:
+        self._questions: dict[int, Question] = {}
+        self.shown: Question | None = None
+        for each in questions:
+            self._append(each)
+
+    def __iter__(self) -> Iterator[Question]:
+        return iter(self._questions.values())
+
+    @property
+    def latest(self) -> Question | None:
+        """The most recent question."""
+        return next(reversed(self._questions.values()), None)
+
+    def find(self, number: int | None) -> Question | None:
+        """Return the question with an id, if there is one."""
+        return None if number is None else self._questions.get(number)
+
+    def by_question(self) -> list[list[Question]]:
+        """Return the rounds grouped by question."""
+        return list({each.rounds[0].id: list(each.rounds) for each in self}.values())
+
+    def add(self, definition: PollDefinition, round_number: int = 1) -> Question:
+        """Open a new question or round without showing it."""
+        number = self.latest.id + 1 if self.latest else 1
+        return self._append(Question(number, definition, round=round_number))
+
+    def _append(self, question: Question) -> Question:
+        if question.round > 1:
+            same = (each for each in reversed(list(self)) if each.definition == question.definition)
+            question.earlier = next((each.rounds for each in same), ())
+        self._questions[question.id] = question
+        return question
 
     def ask(self, definition: PollDefinition, round_number: int = 1) -> Question:
-        """Open a new question or round, closing the previous one."""
-        if self.latest:
-            self.latest.open = False
-        question = Question(
-            self.latest.id + 1 if self.latest else 1, definition, round=round_number
-        )
-        self._questions.append(question)
-        return question
+        """Open and show a new question or round, closing the one that was shown."""
+        if self.shown:
+            self.shown.open = False
+        self.shown = self.add(definition, round_number)
+        return self.shown
 
     def vote(self, number: int, voter: str, choice: int) -> Question:
         """Record a vote, replacing the voter's earlier one.
@@ -104,11 +138,10 @@ class Questions:
         resend a vote whose acknowledgment was lost. Otherwise, raises RequestError if the question
         is not open or the choice is invalid.
         """
-        for earlier in self._questions:
-            if earlier.id == number and earlier.votes.get(voter) == choice:
-                return earlier
-        question = self.latest
-        if question is None or question.id != number or not question.open:
+        question = self.find(number)
+        if question and question.votes.get(voter) == choice:
+            return question
+        if question is None or not question.open:
             raise RequestError(ErrorCode.COMMAND, kind="question.closed", where="reply.question")
         if choice >= len(question.definition["choices"]):
             raise RequestError(
@@ -123,12 +156,12 @@ class Questions:
         return question
 
     def ask_again(self, number: int) -> Question:
-        """Open the next round of the latest question.
+        """Open the next round of the question that is shown.
 
-        The earlier round stops being the latest as it closes, so its results are not revealed.
-        Raises RequestError if the question is not the latest or has too many rounds.
+        The earlier round is hidden as it closes, so its results are not revealed.
+        Raises RequestError if the question is not shown or has too many rounds.
         """
-        question = self._require_latest(number, "again.question")
+        question = _require(number, [self.shown], "again.question")
         if question.round >= MAX_ROUNDS:
             raise RequestError(ErrorCode.LIMIT, kind="question.rounds", most=str(MAX_ROUNDS))
         return self.ask(question.definition, question.round + 1)
@@ -136,14 +169,15 @@ class Questions:
     def close(self, number: int) -> Question:
         """Close a question to further votes, which reveals its results.
 
-        Raises RequestError unless it is the latest.
+        Raises RequestError unless it is shown or the latest.
         """
-        question = self._require_latest(number, "close.question")
+        question = _require(number, [self.shown, self.latest], "close.question")
         question.open = False
         return question
 
-    def _require_latest(self, number: int, where: str) -> Question:
-        question = self.latest
-        if question is None or question.id != number:
-            raise RequestError(ErrorCode.COMMAND, kind="question.none", where=where)
-        return question
+
+def _require(number: int, candidates: Iterable[Question | None], where: str) -> Question:
+    for question in candidates:
+        if question and question.id == number:
+            return question
+    raise RequestError(ErrorCode.COMMAND, kind="question.none", where=where)

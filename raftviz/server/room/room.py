@@ -43,6 +43,7 @@ from raftviz.server.wire.requests import (
     Pause,
     PlannedLesson,
     Play,
+    Press,
     Rename,
     Reply,
     Submit,
@@ -52,6 +53,7 @@ from raftviz.server.wire.responses import (
     BranchResponse,
     Identity,
     Ok,
+    PressResponse,
     Response,
     ResyncResponse,
     SaveResponse,
@@ -348,11 +350,20 @@ class Room:
             return BranchResponse(ok=True, branch=branch.id, name=branch.name)
         if isinstance(request, Drop):
             return self._drop(request.branch, now)
+        if isinstance(request, Press):
+            return self._press(request)
         if isinstance(request, ClassRequest):
             return apply_class_request(
                 request, self.classroom, self._outbox, self._limits, self.active.id
             )
         raise TypeError(request)
+
+    def _press(self, request: Press) -> PressResponse:
+        classroom, lesson = self.classroom, self.session.get("lesson")
+        applied = classroom.press(request, lesson["steps"] if lesson else [], self.active)
+        if applied and classroom.position:
+            self._outbox.queue_position(classroom.position)
+        return {"ok": True, "applied": applied, "class": classroom.to_json(True, self.viewers)}
 
     def _reload(self, request: Reload, now: float) -> BranchResponse:
         """Replace all branches with a replay of the active one on the reloaded program."""

@@ -23,7 +23,7 @@ from raftviz.server.core.rate_limit import failed_attempt_limiter
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.programs import live_program
 from raftviz.server.room.room import Room, StartLesson
-from raftviz.server.room.start import library_lesson_id
+from raftviz.server.room.start import edition_id, library_lesson_id
 from raftviz.server.sockets.client import ConnectedClient
 from raftviz.server.sockets.permissions import has_teacher_access_in
 from raftviz.server.wire.requests import (
@@ -37,6 +37,7 @@ from raftviz.server.wire.requests import (
     Pair,
     Plan,
     PlannedLesson,
+    Press,
     Redeem,
     Replay,
     Reply,
@@ -71,11 +72,14 @@ class ClassRequests:
         """Return `request` with the fields that the server fills in. Raises Error."""
         if isinstance(request, Show):
             return replace(request, place={**request.place, "by": client.name})
+        if isinstance(request, Press):
+            return self._translate(room, request)
         if isinstance(request, Reply):
             return replace(request, voter=client.voter_id(room.id))
         if isinstance(request, Ask) and request.practice is not None:
             asked = [each.definition for each in room.classroom.questions]
-            return Ask(fresh_poll(KINDS[request.practice], request.language, asked))
+            poll = fresh_poll(KINDS[request.practice], request.language, asked)
+            return Ask(poll, aside=request.aside)
         if isinstance(request, Invite):
             return Invite(*client.new_key())
         if isinstance(request, Teach):
@@ -124,6 +128,16 @@ class ClassRequests:
             PlannedLesson(id=shown, title=titles.get(shown, room.session["title"])),
             PlannedLesson(id=name, title=titles[name]),
         )
+
+    def _translate(self, room: Room, press: Press) -> Press:
+        """Fill in the lesson's steps in the teacher's language, if it has that translation."""
+        library = self._lesson_library
+        if not library.offers(library_lesson_id(room.session)):
+            return press
+        edition = edition_id(room.session)
+        if press.language not in library.find(edition).texts:
+            return press
+        return replace(press, translated=library.texts(edition, press.language)["steps"])
 
     def _remaining_lessons(self, room: Room, request: Plan) -> tuple[PlannedLesson, ...]:
         """Return a plan's lessons from the room's own on, each once.

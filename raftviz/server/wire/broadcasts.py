@@ -141,6 +141,35 @@ class StudentCommand(TypedDict):
     command: Mapping[str, object]
 
 
+class ClassScreen(TypedDict):
+    """What a class's screens show. `step` is 0-based, and None without a lesson."""
+
+    step: int | None
+    ended: bool
+    """Whether the lesson's summary is shown."""
+    goes: bool
+    """Whether the class arrived by going forward, so that the step is animated."""
+    joining: bool
+    outcome: int | None
+    """The step whose prediction's outcome is shown."""
+    dismissed: int
+    """The class's poll is hidden unless its id is greater."""
+
+
+class StepPoll(TypedDict):
+    """The state of a step's question, and the id of its latest round."""
+
+    state: Literal["open", "aside", "revealed"]
+    id: int
+
+
+class ClassProgress(ClassScreen):
+    """A class's position, with the question of each step that has been asked."""
+
+    version: int
+    questions: dict[str, StepPoll]
+
+
 class ClassState(TypedDict):
     """A room's classroom state. Only presenters and helpers receive the fields from `code` on."""
 
@@ -150,6 +179,7 @@ class ClassState(TypedDict):
     question: Poll | PollResults | None
     challenge: ClassChallenge | None
     acted: StudentCommand | None
+    progress: NotRequired[ClassProgress]
     lesson: NotRequired[str]
     """The id of a lecture's current lesson. When it changes, a client must open the room again."""
     code: NotRequired[str | None]

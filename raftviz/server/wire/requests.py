@@ -7,7 +7,7 @@ default. Only the server fills in the other fields.
 from __future__ import annotations
 
 import inspect
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import (
     Annotated,
     Any,
@@ -16,6 +16,7 @@ from typing import (
     NotRequired,
     TypedDict,
     TypeVar,
+    get_args,
     get_type_hints,
 )
 
@@ -26,6 +27,7 @@ from raftviz.practice.catalog import KINDS
 from raftviz.protocols.command_types import Command
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
+from raftviz.server.wire.lessons import StepTexts
 from raftviz.utils.immutable import Immutable
 from raftviz.validation import (
     Schema,
@@ -57,6 +59,7 @@ AUTHORS_SOLUTION = 0
 """The number that stands for the author's solution to a class's challenge. Students' start at 1."""
 
 Role = Literal["anyone", "presenter", "teacher", "owner"]
+Button = Literal["forward", "back", "go", "reveal", "skip", "dismiss", "again", "join", "unjoin"]
 R = TypeVar("R", bound="Request")
 
 
@@ -115,6 +118,18 @@ class Position(TypedDict, total=False):
     branch: object
     seq: object
     lesson: object
+    version: object
+    step: object
+    ended: object
+    goes: object
+    joining: object
+    outcome: object
+    dismissed: object
+    revealed: object
+    rate: object
+    selection: object
+    why: object
+    compare: object
     by: str
     """Public id of the client that sent it."""
 
@@ -425,9 +440,39 @@ class EndClass(Immutable):
 
 @message("show", "presenter", cost=0.5)
 class Show(Immutable):
-    """Request to broadcast the teacher's position."""
+    """Request to broadcast the teacher's position.
+
+    With the `version` of the class's progress, it sets only details of the view, and not the step.
+    """
 
     place: Annotated[Position, WireField(any_fields(Part("message.place"), min_fields=0))]
+    version: Annotated[int | None, _NUMBER] = None
+
+
+@message("press", "presenter", cost=0.5)
+class Press(Immutable):
+    """The `number`th press on a device, which was showing a `version` of the class's progress.
+
+    `question` is the poll that it was showing. The server fills in the `translated` steps.
+    """
+
+    button: Annotated[Button, WireField(choice(*get_args(Button)))]
+    version: Annotated[int, _NUMBER]
+    device: Annotated[str, WireField(text(Part("message.device"), 64))]
+    number: Annotated[int, _NUMBER]
+    step: Annotated[int | None, _NUMBER] = None
+    question: Annotated[int | None, _NUMBER] = None
+    language: Annotated[str, _LANGUAGE] = "en"
+    translated: Sequence[StepTexts] = ()
+
+    def __post_init__(self) -> None:
+        if self.button == "go" and self.step is None:
+            raise RequestError(
+                ErrorCode.BAD_REQUEST,
+                kind="message.missing",
+                where="press.step",
+                wanted=expected_text(_NUMBER.schema),
+            )
 
 
 @message("allow", "presenter", cost=1)
@@ -442,11 +487,13 @@ class Ask(Immutable):
     """Request to open a poll question.
 
     If `practice` names a kind of practice question, the server fills in a fresh `question`.
+    With `aside`, an open lesson poll waits instead of closing.
     """
 
     question: Annotated[PollDefinition | None, WireField(_QUESTION)] = None
     practice: Annotated[str | None, WireField(choice(*KINDS))] = None
     language: Annotated[str, _LANGUAGE] = "en"
+    aside: Annotated[bool, _FLAG] = False
 
     def __post_init__(self) -> None:
         if self.question is None and self.practice is None:
@@ -490,11 +537,15 @@ class AskAgain(Immutable):
 
 @message("assign", "presenter", cost=2)
 class Assign(Immutable):
-    """Request to set a challenge for the class. The server fills in `title`."""
+    """Request to set a challenge for the class. The server fills in `title`.
+
+    With `aside`, an open lesson poll waits instead of closing.
+    """
 
     challenge: Annotated[str, _LESSON]
     language: Annotated[str, _LANGUAGE] = "en"
     title: str = ""
+    aside: Annotated[bool, _FLAG] = False
 
 
 @message("unassign", "presenter", cost=1)
@@ -659,6 +710,7 @@ Request = (
     | GoToLesson
     | EndClass
     | Show
+    | Press
     | Allow
     | Ask
     | Reply
@@ -678,6 +730,7 @@ ClassRequest = (
     | Plan
     | EndClass
     | Show
+    | Press
     | Allow
     | Ask
     | AskAgain

@@ -228,6 +228,12 @@ class ClassResponse(Ok, total=False):
     solutions: list[ListedSolution]
 
 
+PressResponse = TypedDict(
+    "PressResponse", {"ok": Literal[True], "applied": bool, "class": ClassState}
+)
+"""The response to `press`. A press that is repeated or out of date is not applied."""
+
+
 class QuestionReport(PollDefinition):
     """A question with the number of votes for each choice in each round."""
 

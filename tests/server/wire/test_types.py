@@ -44,6 +44,11 @@ CONVERSATION = [
     ("branch", {"id": "main"}, responses.ResyncResponse),
     ("save", {}, responses.SaveResponse),
     ("teach", {"on": True}, responses.ClassResponse),
+    (
+        "press",
+        {"button": "join", "version": 0, "device": "a", "number": 1},
+        responses.PressResponse,
+    ),
     ("show", {"place": POINT}, responses.Ok),
     ("ask", {"question": {"text": "Who?", "choices": ["a", "b"]}}, responses.ClassResponse),
     ("reply", {"question": 1, "choice": 0}, responses.ClassResponse),
