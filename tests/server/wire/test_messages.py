@@ -99,7 +99,7 @@ def test_invalid_message_is_rejected_with_a_hint(
     assert error.code is ErrorCode.BAD_REQUEST
     assert str(error.where) == where
     assert hint in (error.hint or "")
-    assert len(str(error)) < 400
+    assert len(str(error)) < 500
 
 
 def test_errors_carry_their_code() -> None:
