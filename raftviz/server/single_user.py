@@ -54,6 +54,8 @@ _CLASS_REQUESTS = (
     *get_args(requests.ClassRequest),
     requests.NextLesson,
     requests.GoToLesson,
+    requests.Detour,
+    requests.EndDetour,
     requests.Report,
     requests.Results,
     requests.Solutions,

@@ -99,6 +99,7 @@ def test_sandbox_runs_the_program_and_survives_one_that_hangs(server: Server, fo
     assert client.error("record", {"branch": "main"})["kind"] == "lab.page.record"
     variant = {"branch": "main", "rules": "protocol:zab"}
     assert client.error("variant", variant)["kind"] == "lab.page.variant"
+    assert client.error("detour", {"number": 1, "sandbox": {}})["kind"] == "lecture.fixed"
     assert client.error("goto", {"lesson": "election"})["kind"] == "lecture.fixed"
 
     with socket.create_server(("127.0.0.1", 0)) as listener:

@@ -15,6 +15,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.registry import RoomRegistry
+from raftviz.server.room.detour import StartDetour
 from raftviz.server.room.report import class_report
 from raftviz.server.room.room import Change, Room, StartLesson
 from raftviz.server.storage import Database, RoomStore
@@ -24,6 +25,7 @@ from raftviz.server.wire.requests import (
     AskAgain,
     Assign,
     Close,
+    Detour,
     Do,
     Drop,
     EndClass,
@@ -152,6 +154,12 @@ def lesson_change(stored: StoredRooms, shown: str, target: str) -> StartLesson:
     return StartLesson(
         stored.served.start(target), {"id": shown, "title": shown}, {"id": target, "title": target}
     )
+
+
+def detour(number: int) -> StartDetour:
+    """Return the change that takes a class to a new sandbox."""
+    sandbox = {"nodes": 3, "seed": number}
+    return StartDetour(Detour(number, sandbox), start_sandbox(sandbox, Limits()))
 
 
 def check_sandbox_class_moves(

@@ -132,6 +132,8 @@ MESSAGES: dict[str, list[object]] = {
     "plan": [{"lessons": ["long", "election"] * 30}],
     "next": [{"lesson": "election"}],
     "goto": [{"lesson": "election"}],
+    "detour": [{"number": 1, "sandbox": {"nodes": 9}}],
+    "return": [{"number": 1}],
     "goals": [{"branch": "main", "seq": 15_000}],
     "decide": [{"decision": 0, "answer": True}],
 }

@@ -136,6 +136,7 @@ class RoomRegistry:
             fork_count=stored.fork_count,
             key=stored.key,
             classroom=stored.classroom,
+            waiting=stored.waiting,
             persist=self._save,
         )
         room.resumes = stored.playing.get("on", False)
@@ -217,9 +218,9 @@ class RoomRegistry:
         return sum(entry.room.queued for entry in self._entries.values())
 
     def with_lesson(self, lesson_id: str) -> list[Room]:
-        """Return the rooms that were created from the given lesson, excluding drafts."""
+        """Return the rooms in which the given lesson is shown or waits, excluding drafts."""
         rooms = [entry.room for entry in self._entries.values()]
-        return [room for room in rooms if library_lesson_id(room.session) == lesson_id]
+        return [room for room in rooms if library_lesson_id(room.home) == lesson_id]
 
     def new_code(self) -> str:
         """Generate a class join code that no other room uses."""

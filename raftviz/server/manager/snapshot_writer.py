@@ -12,6 +12,7 @@ from raftviz.server.room.branches import Branch
 from raftviz.server.room.event_store import EventStore
 from raftviz.server.room.room import Room
 from raftviz.server.storage import snapshots
+from raftviz.server.storage.changes import branch_prefix, stored_branches
 
 _log = logging.getLogger("raftviz.rooms")
 
@@ -53,14 +54,14 @@ class SnapshotWriter:
             branch = _due_branch(room)
             if branch is None:
                 return
-            last = branch.last
+            last, session = branch.last, room.session
             branch.snapshot_due = 2 * last  # In case it fails.
             copy = replace(branch, simulation=branch.simulation.fork(), encoded=EventStore())
             job.release_lock()
             try:
-                data = snapshots.pack(copy, room.session["cluster"])
-                ids = [each.id for each in room.branches]
-                self._store.write(room.id, copy.id, last - (copy.at or 0), data, ids)
+                data = snapshots.pack(copy, session["cluster"])
+                name, ids = branch_prefix(session) + copy.id, list(stored_branches(room))
+                self._store.write(room.id, name, last - (copy.at or 0), data, ids)
             except Exception as error:  # The room works without a snapshot.
                 message = "cannot store a snapshot of branch %s: %s"
                 _log.warning(message, copy.id, one_line(error), extra=room_extra(room.id))

@@ -361,10 +361,12 @@ class Branches:
         self.fork_count += 1
         self._all[branch.id] = branch
 
-    def replace(self, root: Branch) -> list[Branch]:
-        """Make `root` the only branch, and return the removed ones."""
-        removed, self._all, self.active = list(self), {}, root
-        self.add(root)
+    def replace(self, branches: Sequence[Branch], active: str | None = None) -> list[Branch]:
+        """Replace all branches, and return the removed ones. By default, the first is active."""
+        removed, self._all = list(self), {}
+        for branch in branches:
+            self.add(branch)
+        self.active = branches[0] if active is None else self._all[active]
         return removed
 
     def activate(self, branch: Branch) -> Branch | None:

@@ -21,7 +21,7 @@ from raftviz.server.room.outbox import Outbox, RoomMessage
 from raftviz.server.room.pairing import Pairing, PairingCode
 from raftviz.server.room.polls import Question, Questions, step_poll
 from raftviz.server.room.progress import Progress, SavedProgress
-from raftviz.server.wire.broadcasts import ClassState, StudentCommand
+from raftviz.server.wire.broadcasts import ClassDetour, ClassState, StudentCommand
 from raftviz.server.wire.lessons import WireStep
 from raftviz.server.wire.requests import (
     Allow,
@@ -83,6 +83,8 @@ class SavedClassroom(TypedDict, total=False):
     place: Position | None
     progress: SavedProgress
     lecture: SavedLecture
+    detour: ClassDetour | None
+    detours: int
     ended: bool
 
 
@@ -108,6 +110,9 @@ class Classroom:
         self.position: Position | None = saved.get("place")
         """The teacher's position: the details of the view, and a copy of the progress's screen."""
         self.lecture = Lecture(**saved.get("lecture", {}))
+        self.detour = saved.get("detour")
+        self.detours = saved.get("detours", 0)
+        """The number of detours so far."""
         self.ended = saved.get("ended", False)
         """Whether the class is over. Only the teacher may then enter the room."""
         self.questions = questions or Questions()
@@ -150,6 +155,8 @@ class Classroom:
             "place": self.position,
             "progress": self.progress.saved_state(),
             "lecture": {"lessons": self.lecture.lessons, "ends": self.lecture.ends},
+            "detour": self.detour,
+            "detours": self.detours,
             "ended": self.ended,
         }
 
@@ -173,6 +180,21 @@ class Classroom:
         self.position = self.acted = None
         self.progress.start_lesson()
         self._commit()
+
+    def start_detour(self, detour: ClassDetour) -> None:
+        """Suspend the lesson for a detour, or replace the current detour."""
+        self.detour, self.detours = detour, detour["number"]
+        self.suspend_lesson()
+
+    def end_detour(self, steps: Sequence[WireStep], branch: Branch) -> None:
+        """Resume the lesson with `steps`, at the end of the step that it had reached."""
+        self.detour = None
+        self.resume_lesson()
+        step = self.progress.screen["step"] or 0
+        if step < len(steps):
+            self._set_view(
+                {**PLAIN_VIEW, "rate": LESSON_RATE, "branch": branch.id, "seq": steps[step]["end"]}
+            )
 
     def suspend_lesson(self) -> None:
         """Set the lesson's poll aside, and park its step and question states for a detour."""
@@ -401,6 +423,10 @@ class Classroom:
             state["progress"] = self.progress.json
         if lesson := self.lecture.current:
             state["lesson"] = lesson
+        if self.detour:
+            state["detour"] = self.detour if can_control else {**self.detour, "query": ""}
+        if can_control and self.detours:
+            state["detours"] = self.detours
         if can_control:
             state |= {"upcoming": self.lecture.upcoming, "ended": self.ended}
             state |= {"code": self.code, "people": viewers, "helpers": len(self.helpers)}

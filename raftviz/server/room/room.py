@@ -11,7 +11,7 @@ import logging
 from collections import deque
 from collections.abc import Callable, Sequence
 from contextlib import nullcontext
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from raftviz.engine.suggestions import parse_commands
 from raftviz.errors import Error
@@ -23,6 +23,7 @@ from raftviz.server.core.logs import room_extra
 from raftviz.server.room.attempt import Attempt
 from raftviz.server.room.branches import Branch, Branches
 from raftviz.server.room.classroom import Classroom, apply_class_request
+from raftviz.server.room.detour import StartDetour, Waiting
 from raftviz.server.room.outbox import Outbox, RoomMessage
 from raftviz.server.room.playback import Playback
 from raftviz.server.room.player import SECONDS_PER_SLICE, RoomPlayer
@@ -37,6 +38,7 @@ from raftviz.server.wire.requests import (
     Decide,
     Do,
     Drop,
+    EndDetour,
     Fork,
     Goals,
     HistoryPoint,
@@ -75,9 +77,11 @@ class StartLesson:
     """The current lesson. It becomes the first entry of a lecture that has no plan."""
     target: PlannedLesson
     """The lesson that `start` opens."""
+    returns: bool = False
+    """Whether a detour ends if `target` is the lesson that waits."""
 
 
-Change = ControlRequest | Reload | StartLesson
+Change = ControlRequest | Reload | StartLesson | StartDetour
 """A request that goes through a room's queue."""
 
 RequestResult = Response | Error
@@ -110,6 +114,7 @@ class Room:
         fork_count: int = 0,
         key: str = "",
         classroom: Classroom | None = None,
+        waiting: Waiting | None = None,
         persist: Callable[[Room], None] = lambda _: None,
     ) -> None:
         self.id = room_id
@@ -122,8 +127,9 @@ class Room:
         self.resumes = False
         """Whether playback resumes as soon as a presenter or helper connects."""
         self.session = session
-        self.attempt = Attempt(session["challengeKey"]) if "challengeKey" in session else None
+        self.attempt = _new_attempt(session)
         """The attempt at the room's challenge, if it has one."""
+        self.waiting = waiting
         self.members: dict[str, ClientRole] = {}
         self.playback = Playback()
         self.branches = Branches(first, limits, others, active, fork_count)
@@ -146,7 +152,11 @@ class Room:
             self.members,
             stopwatch,
         )
-        for branch in self.branches:
+        self._adopt([*self.branches, *self.waiting_branches])
+
+    def _adopt(self, branches: Sequence[Branch]) -> None:
+        """Charge branches to the quota. Their events so far are sent on request, not broadcast."""
+        for branch in branches:
             self.quota.collect(branch)
             branch.sent = branch.last
             branch.take_log_update()
@@ -157,6 +167,16 @@ class Room:
     def active(self) -> Branch:
         """The branch that plays and receives commands."""
         return self.branches.active
+
+    @property
+    def home(self) -> SessionInfo:
+        """The room's session or, during a detour, the one that waits."""
+        return self.waiting.start.session if self.waiting else self.session
+
+    @property
+    def waiting_branches(self) -> Sequence[Branch]:
+        """The branches that wait during a detour."""
+        return self.waiting.start.branches if self.waiting else ()
 
     def welcome(self, role: ClientRole, have: HistoryPoint | None) -> Welcome:
         """Return the response for a client that joins, or that reconnects with the events up to `have`."""
@@ -327,8 +347,8 @@ class Room:
             require_writable(self.active.simulation)
         if isinstance(request, Reload):
             return self._reload(request, now)
-        if isinstance(request, StartLesson):
-            return self._start_lesson(request)
+        if isinstance(request, StartLesson | StartDetour | EndDetour):
+            return self._move_class(request, now)
         if isinstance(request, Do):
             return self._evict_branches(self._do(request, now))
         if isinstance(request, Decide):
@@ -368,36 +388,82 @@ class Room:
     def _reload(self, request: Reload, now: float) -> BranchResponse:
         """Replace all branches with a replay of the active one on the reloaded program."""
         branch, message = request.replay(self.branches)
-        # Children first, so that the page never has an orphan.
-        for each in reversed(self._replace_branches(branch)):
+        removed = self._replace_branches([branch])
+        for each in reversed(removed):  # Children first, so that the page never has an orphan.
             self._outbox.queue_branch(branch, each)
-            each.release()
+        self._release(removed)
         if problems(branch.simulation):
             self._player.pause()
         self._player.after_command(branch, False, now)
         self._outbox.queue_notice("info", message)
         return {"ok": True, "branch": branch.id}
 
-    def _start_lesson(self, request: StartLesson) -> Ok:
-        """Show another lesson. Clients see it in the class state, and open the room again."""
-        if request.target["id"] != library_lesson_id(self.session):  # or else done already
-            lecture = self.classroom.lecture_after(request.shown, request.target)
-            self._player.pause()
-            for each in self._replace_branches(request.start.branch):
-                each.release()
-            self.session, self.attempt = request.start.session, None
-            self.classroom.finish_lesson(lecture)
+    def _move_class(self, request: StartLesson | StartDetour | EndDetour, now: float) -> Ok:
+        """Show another session. Clients see that in the class state, and open the room again."""
+        if isinstance(request, StartLesson):
+            self._start_lesson(request)
+        elif isinstance(request, StartDetour):
+            self._start_detour(request, now)
+        elif request.number == self.classroom.detours:
+            self._end_detour()
         return Ok(ok=True)
 
-    def _replace_branches(self, root: Branch) -> list[Branch]:
-        """Make `root` the only branch. Return the removed ones, which the caller must release."""
+    def _start_lesson(self, request: StartLesson) -> None:
+        if request.target["id"] != library_lesson_id(self.home):
+            lecture = self.classroom.lecture_after(request.shown, request.target)
+            self._end_detour()
+            self._release(self._show(request.start))
+            self.classroom.finish_lesson(lecture)
+        elif request.returns:
+            self._end_detour()
+
+    def _start_detour(self, change: StartDetour, now: float) -> None:
+        start, number = change.start, change.request.number
+        if number != self.classroom.detours + 1:
+            self._release(start.branches)
+            return
+        if "lesson" in self.session:  # The class returns to its step, not to an experiment.
+            self._player.switch_to(next(iter(self.branches)), now)
+        session, active = self.session, self.active.id
+        wrong = self.attempt.wrong if self.attempt else ()
+        left = self._show(replace(start, session={**start.session, "detour": number}))
+        if self.waiting:
+            self._release(left)
+        else:
+            self.waiting = Waiting(RoomStart(session, left[0], tuple(left[1:]), active), wrong)
+        self.classroom.start_detour(
+            {"number": number, "query": change.request.query, "lesson": "lesson" in self.home}
+        )
+
+    def _end_detour(self) -> None:
+        waiting, self.waiting = self.waiting, None
+        if waiting is None:
+            return
+        self._release(self._show(waiting.start))
+        if self.attempt:
+            self.attempt.wrong = waiting.wrong
+        lesson = self.session.get("lesson")
+        self.classroom.end_detour(lesson["steps"] if lesson else [], self.active)
+
+    def _show(self, start: RoomStart) -> list[Branch]:
+        """Replace the session and its branches, and return the previous branches."""
+        self._player.pause()
+        self.session, self.attempt = start.session, _new_attempt(start.session)
+        return self._replace_branches(start.branches, start.active)
+
+    def _replace_branches(
+        self, branches: Sequence[Branch], active: str | None = None
+    ) -> list[Branch]:
+        """Replace all branches. Return the removed ones, which the caller must release or keep."""
         self._outbox.flush()
-        removed = self.branches.replace(root)
-        for each in removed:
-            self.quota.release_branch(each)
-        root.sent = root.last
-        root.take_log_update()
+        removed = self.branches.replace(branches, active)
+        self._adopt(branches)
         return removed
+
+    def _release(self, branches: Sequence[Branch]) -> None:
+        for branch in branches:
+            self.quota.release_branch(branch)
+            branch.release()
 
     def _drop(self, branch_id: str, now: float) -> BranchResponse:
         """Remove a branch, first switching to its parent if it is active."""
@@ -415,8 +481,7 @@ class Room:
         for child in self.branches.remove(branch):
             self._outbox.queue_branch(child)
         self._outbox.queue_branch(self.active, branch)
-        self.quota.release_branch(branch)
-        branch.release()
+        self._release([branch])
 
     def _evict_branches(self, response: BranchResponse) -> BranchResponse:
         """Evict unnamed branches while there are too many, and return `response` unchanged."""
@@ -503,5 +568,9 @@ class Room:
         """Stop playback and release the room's quota and memory."""
         self.playback.stop()
         self.quota.release_all()
-        for branch in self.branches:
+        for branch in (*self.branches, *self.waiting_branches):
             branch.release()
+
+
+def _new_attempt(session: SessionInfo) -> Attempt | None:
+    return Attempt(session["challengeKey"]) if "challengeKey" in session else None

@@ -32,7 +32,7 @@ class SituationTracker:
     """Observer of a room's frames, which describes the cluster each time it becomes steady."""
 
     def __init__(self) -> None:
-        self._branch_id = ""
+        self._branch: Branch | None = None
         self._changed_us: int | None = None
         """The time of the last change, until the cluster is steady."""
 
@@ -40,8 +40,8 @@ class SituationTracker:
         """Read the unsent events up to `last`. Return the situation if they end newly steady."""
         simulation = branch.simulation
         needs_replay = branch.last - branch.sent > RETAINED_EVENTS
-        if needs_replay or branch.id != self._branch_id:
-            self._branch_id, self._changed_us = branch.id, None
+        if needs_replay or branch is not self._branch:
+            self._branch, self._changed_us = branch, None
         if needs_replay or not simulation.description.explains_waits:
             return None
         steady = None

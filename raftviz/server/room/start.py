@@ -34,6 +34,11 @@ class RoomStart:
             said = serialize_error(warning, with_location=False)["said"]
             object.__setattr__(self, "session", {**self.session, "warning": said})
 
+    @property
+    def branches(self) -> tuple[Branch, ...]:
+        """All branches, parents first."""
+        return self.branch, *self.others
+
 
 def library_lesson_id(session: SessionInfo) -> str | None:
     """Return the id of the library lesson that a session shows, or None for a sandbox or a draft."""

@@ -220,7 +220,10 @@ def _add_room_pages(
         lesson_id = library_lesson_id(session)
         title = lesson_library.title(session, locale.request_language())
         lesson = lesson_library.find(lesson_id) if lesson_id else None
-        return _render_room("room", title, room=room_id, lesson=lesson_id, texts=_texts_url(lesson))
+        texts, detour = _texts_url(lesson), session.get("detour")
+        return _render_room(
+            "room", title, room=room_id, lesson=lesson_id, texts=texts, detour=detour
+        )
 
     @pages.get("/run")
     def run() -> str:

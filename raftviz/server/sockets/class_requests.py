@@ -122,11 +122,12 @@ class ClassRequests:
         if name not in outlines:
             raise UnknownLessonError(name, outlines)
         titles = {each.id: lesson_title(each, language) for each in outlines.values()}
-        shown = library_lesson_id(room.session) or ""
+        shown = library_lesson_id(room.home) or ""
         return StartLesson(
             self._lesson_library.start(name),
-            PlannedLesson(id=shown, title=titles.get(shown, room.session["title"])),
+            PlannedLesson(id=shown, title=titles.get(shown, room.home["title"])),
             PlannedLesson(id=name, title=titles[name]),
+            returns=isinstance(request, GoToLesson),
         )
 
     def _translate(self, room: Room, press: Press) -> Press:
@@ -145,7 +146,7 @@ class ClassRequests:
         Raises RequestError if one is unknown, or if the room's lesson is not among them.
         """
         outlines = {each.id: each for each in self._lesson_library.outlines()}
-        names, current = list(dict.fromkeys(request.lessons)), library_lesson_id(room.session)
+        names, current = list(dict.fromkeys(request.lessons)), library_lesson_id(room.home)
         for name in names:
             if name not in outlines:
                 raise UnknownLessonError(name, outlines)

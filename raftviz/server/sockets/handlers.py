@@ -21,7 +21,9 @@ from raftviz.server.manager.loader import RoomLoader
 from raftviz.server.manager.program_rooms import ProgramRooms
 from raftviz.server.manager.registry import RoomRegistry, class_ended_error
 from raftviz.server.room.branches import sanitize_name
+from raftviz.server.room.detour import StartDetour
 from raftviz.server.room.diagnosis import DiagnosisCache
+from raftviz.server.room.programs import live_program
 from raftviz.server.room.report import class_csv, class_report
 from raftviz.server.room.room import Change, RequestResult, Room
 from raftviz.server.room.rule_searches import RuleSearches
@@ -40,6 +42,7 @@ from raftviz.server.wire.requests import (
     ControlRequest,
     Copy,
     Delete,
+    Detour,
     Dismiss,
     Earlier,
     EndClass,
@@ -200,6 +203,8 @@ class Handlers:
             return Ok(ok=True)
         if isinstance(request, NextLesson | GoToLesson):
             return self._submit(room, self._class_requests.lesson_change(room, request), job)
+        if isinstance(request, Detour):
+            return self._submit(room, StartDetour(request, self._detour_start(room, request)), job)
         if isinstance(request, ClassRequest):
             request = self._class_requests.complete(room, client, request, job)
         if isinstance(request, ControlRequest):
@@ -237,9 +242,7 @@ class Handlers:
         if request.challenge is not None:
             library = self._lesson_library
             return library.start_challenge(request.challenge, self._limits, request.solution)
-        session = request.session
-        if request.deflated is not None:
-            session = inflate_json(request.deflated, self._limits.session_bytes)
+        session = self._saved_session(request)
         if session is not None and request.draft is not None:
             saved = self.start_saved(session)
             draft = self._drafts.start(request.draft, None, missing_fixes(saved.session["cluster"]))
@@ -252,6 +255,20 @@ class Handlers:
         if self._program_rooms and "protocol" not in config:
             return self._program_rooms.start(config)
         return start_sandbox(config, self._limits)
+
+    def _detour_start(self, room: Room, request: Detour) -> RoomStart:
+        """Build the cluster of a detour. A saved lesson opens as a plain run, without its steps."""
+        if live_program(room.active.simulation):
+            raise RequestError(ErrorCode.COMMAND, kind="lecture.fixed")
+        session = self._saved_session(request)
+        if session is None:
+            return start_sandbox(expand_query(request.sandbox or {}), self._limits)
+        return self.start_saved({key: value for key, value in session.items() if key != "lesson"})
+
+    def _saved_session(self, request: Open | Detour) -> Mapping[str, object] | None:
+        if request.deflated is None:
+            return request.session
+        return inflate_json(request.deflated, self._limits.session_bytes)
 
     def start_saved(self, session: Mapping[str, object]) -> RoomStart:
         """Replay a saved session in time slices, and return the initial room state."""

@@ -10,6 +10,7 @@ from typing import Literal, NotRequired, TypedDict
 from raftviz.engine.journal import CommandLogItem
 from raftviz.server.room.assignments import Assignment, AssignmentState
 from raftviz.server.room.branches import Branch
+from raftviz.server.room.detour import Waiting
 from raftviz.server.room.polls import Question
 from raftviz.server.room.room import Room
 from raftviz.server.wire.requests import PollDefinition, Position
@@ -20,6 +21,8 @@ Row = (
     | tuple[Literal["room.begins"], str, str]
     | tuple[Literal["new"], str, str, str, str, float]
     | tuple[Literal["room"], str | None, str, int, str, str, str]
+    | tuple[Literal["waiting"], str, str, str | None, str | None, str]
+    | tuple[Literal["waiting.gone"], str]
     | tuple[Literal["branch"], str, str, int, str, str | None, int | None, int]
     | tuple[Literal["branch.gone"], str, str]
     | tuple[Literal["done"], str, str, int, str]
@@ -52,6 +55,7 @@ class SavedState:
     """Summary of a room's last saved state, used to write only the changes."""
 
     session: SessionInfo | None = None
+    waiting: Waiting | None = None
     room: tuple[object, ...] = ()
     position: Position | None = None
     branches: Mapping[str, tuple[object, ...]] = field(default_factory=dict)
@@ -59,6 +63,27 @@ class SavedState:
     """Length of each branch's saved command log."""
     questions: dict[int, tuple[bool, int]] = field(default_factory=dict)
     assignments: dict[int, AssignmentState] = field(default_factory=dict)
+
+
+def branch_prefix(session: SessionInfo) -> str:
+    """Return the prefix of the ids under which a session's branches are stored.
+
+    Only a detour has one, so the logs and snapshots of the waiting branches stay where they are.
+    """
+    return f"{session['detour']}:" if "detour" in session else ""
+
+
+def stored_branches(room: Room) -> dict[str, Branch]:
+    """Return all of a room's branches, including the waiting ones, by their ids in storage."""
+    prefix = branch_prefix(room.session)
+    waiting = {branch.id: branch for branch in room.waiting_branches}
+    return waiting | {prefix + branch.id: branch for branch in room.branches}
+
+
+def serialize_initial_state(session: SessionInfo, first: Branch) -> tuple[str, str | None]:
+    """Serialize an initial state as JSON: the session description and, for a lesson, its command log."""
+    log = json.dumps(first.simulation.command_log) if first.lesson else None
+    return json.dumps(session, separators=(",", ":")), log
 
 
 class Changes:
@@ -78,21 +103,18 @@ class Changes:
             room.attempt.wrong if room.attempt else None,
             classroom.version,
         )
+        branches = stored_branches(room)
         self._branches = {
-            branch.id: (
+            key: (
                 branch.last,
                 branch.simulation.now_us,
                 branch.name,
                 branch.parent,
                 branch.at,
             )
-            for branch in room.branches
+            for key, branch in branches.items()
         }
-        self._changed = [
-            branch
-            for branch in room.branches
-            if saved.branches.get(branch.id) != self._branches[branch.id]
-        ]
+        self._changed = [key for key in branches if saved.branches.get(key) != self._branches[key]]
         self._removed = [name for name in saved.branches if name not in self._branches]
         self._moved = saved.position != classroom.position
         self.any = bool(
@@ -101,31 +123,33 @@ class Changes:
         self.user_initiated = bool(self._removed) or saved.room != self._room_state
         self._entries: dict[str, int] = {}
         self._logs: list[tuple[str, int, list[CommandLogItem]]] = []
-        for branch in self._changed:
-            self._diff_log(branch)
+        for key in self._changed:
+            self._diff_log(key, branches[key])
 
-    def _diff_log(self, branch: Branch) -> None:
+    def _diff_log(self, key: str, branch: Branch) -> None:
         """Collect a branch's new command log entries, plus the last saved one, whose duration may have grown."""
         if branch.lesson:
             return
-        before = self._saved.branches.get(branch.id)
-        now = self._branches[branch.id]
-        entries = self._saved.entries.get(branch.id, 0) if before and before[3:] == now[3:] else 0
+        before = self._saved.branches.get(key)
+        now = self._branches[key]
+        entries = self._saved.entries.get(key, 0) if before and before[3:] == now[3:] else 0
         position = max(0, entries - 1)
         done = branch.commands_after(position)
-        self._logs.append((branch.id, position, done))
-        self._entries[branch.id] = position + len(done)
-        self.user_initiated |= self._entries[branch.id] != entries
+        self._logs.append((key, position, done))
+        self._entries[key] = position + len(done)
+        self.user_initiated |= self._entries[key] != entries
 
     def rows(self) -> Iterator[Row]:
         """Yield the changed rows in the order in which they must be written."""
         room, classroom = self._room, self._room.classroom
+        if room.waiting is not self._saved.waiting:
+            yield self._waiting()
         for name in self._removed:
             yield "branch.gone", room.id, name
-        positions = {branch.id: position for position, branch in enumerate(room.branches)}
-        for branch in self._changed:
-            events, _, name, parent, at = self._branches[branch.id]
-            yield "branch", room.id, branch.id, positions[branch.id], name, parent, at, events
+        positions = {key: position for position, key in enumerate(self._branches)}
+        for key in self._changed:
+            events, _, name, parent, at = self._branches[key]
+            yield "branch", room.id, key, positions[key], name, parent, at, events
         for name, position, done in self._logs:
             yield "done.until", room.id, name, position + len(done)
             for number, each in enumerate(done, position):
@@ -143,6 +167,14 @@ class Changes:
             yield from self._question(question)
         for assignment in classroom.assignments:
             yield from self._assignment(assignment)
+
+    def _waiting(self) -> Row:
+        room = self._room
+        if room.waiting is None:
+            return "waiting.gone", room.id
+        start = room.waiting.start
+        session, log = serialize_initial_state(start.session, start.branch)
+        return "waiting", room.id, session, log, start.active, json.dumps(room.waiting.wrong)
 
     def _question(self, question: Question) -> Iterator[Row]:
         known = self._saved.questions.get(question.id)
@@ -167,6 +199,7 @@ class Changes:
         """Mark the changes as saved."""
         saved = self._saved
         saved.session = self._room.session
+        saved.waiting = self._room.waiting
         saved.room = self._room_state
         saved.position = self._room.classroom.position
         saved.branches = self._branches

@@ -21,7 +21,7 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import room_extra
 from raftviz.server.room.room import Room
 from raftviz.server.storage import Database, RoomStore, StoredRoom, redis_scripts
-from raftviz.server.storage.changes import Changes, Row, SavedState
+from raftviz.server.storage.changes import Changes, Row, SavedState, stored_branches
 from raftviz.server.storage.redis import RETRY_SECONDS, RedisClient
 from raftviz.server.storage.redis_connections import TIMEOUT_SECONDS
 from raftviz.server.storage.redis_scripts import CODE, FORMAT, INITIAL_STATE, LOG, ROOM
@@ -213,7 +213,7 @@ class RedisRoomStore(RoomStore):
         owned.progress_rows, owned.entries = "", 0
 
     def _write(self, room: Room, owned: _Owned, rows: str, changes: Changes, staged: int) -> bool:
-        events = sum(branch.last - (branch.at or 0) for branch in room.branches)
+        events = sum(branch.last - (branch.at or 0) for branch in stored_branches(room).values())
         seconds = self._seconds if changes.user_initiated else ""
         digest, new = self._beginning(room) if changes.new_lesson else ("", "")
         metadata = [room.classroom.code or "", room.id, owned.entries, staged, digest, new]

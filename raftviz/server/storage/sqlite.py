@@ -19,7 +19,7 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.logs import one_line
 from raftviz.utils.yielding import yield_point
 
-SCHEMA_VERSION = 3
+SCHEMA_VERSION = 4
 
 MIN_SQLITE = (3, 24)
 """The first version with upserts. Before 3.35, an upsert must name its conflict target."""
@@ -108,7 +108,20 @@ _SCHEMA_3 = """
 -- would drop them, and admit students to a class that has ended.
 """
 
-MIGRATIONS = {1: _SCHEMA_1, 2: _SCHEMA_2, 3: _SCHEMA_3}
+_SCHEMA_4 = """
+-- What a class returns to after a detour. Its branches keep their ids, and those of the detour have
+-- a prefix. rooms.class gains optional keys for the detour and the progress, and several questions
+-- may be open at once.
+CREATE TABLE waiting (
+    room TEXT PRIMARY KEY REFERENCES rooms (id) ON DELETE CASCADE,
+    session TEXT NOT NULL,   -- as in beginnings, but not deflated, because Redis logs hold only text
+    log TEXT,
+    active TEXT,             -- id of the active branch
+    wrong TEXT NOT NULL      -- JSON: the decisions in a challenge that got a wrong answer
+) WITHOUT ROWID;
+"""
+
+MIGRATIONS = {1: _SCHEMA_1, 2: _SCHEMA_2, 3: _SCHEMA_3, 4: _SCHEMA_4}
 """Migration script for each schema version, applied to the previous version.
 
 An empty file has version 0.
@@ -121,6 +134,8 @@ ROWS = {
         "UPDATE rooms SET code = ?, active = ?, branches = ?, playing = ?, class = ? WHERE id = ?"
     ),
     "room.begins": "UPDATE rooms SET beginning = ? WHERE id = ?",
+    "waiting": "INSERT OR REPLACE INTO waiting VALUES (?, ?, ?, ?, ?)",
+    "waiting.gone": "DELETE FROM waiting WHERE room = ?",
     "branch": (
         "INSERT INTO branches VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (room, id) DO UPDATE SET"
         " place = excluded.place, name = excluded.name, parent = excluded.parent,"

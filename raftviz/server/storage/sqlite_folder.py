@@ -26,6 +26,7 @@ FILE_NAME = "rooms-{port}.sqlite3"
 _ROOM_ROWS = {
     "beginnings": "digest = (SELECT beginning FROM rooms WHERE id = ?)",
     "rooms": "id = ?",
+    "waiting": "room = ?",
     "branches": "room = ?",
     "log": "room = ?",
     "questions": "room = ?",

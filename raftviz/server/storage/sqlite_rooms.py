@@ -26,10 +26,19 @@ from raftviz.server.core.logs import room_extra
 from raftviz.server.room.assignments import Assignment, Assignments
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.classroom import Classroom, SavedClassroom
+from raftviz.server.room.detour import Waiting
 from raftviz.server.room.polls import Question, Questions
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
-from raftviz.server.storage.changes import Changes, Row, SavedPlayback, SavedQuestion, SavedState
+from raftviz.server.storage.changes import (
+    Changes,
+    Row,
+    SavedPlayback,
+    SavedQuestion,
+    SavedState,
+    branch_prefix,
+    serialize_initial_state,
+)
 from raftviz.server.storage.replay import RoomReplay
 from raftviz.server.storage.snapshots import SnapshotStore, engine_version
 from raftviz.server.storage.sqlite import Database
@@ -69,6 +78,7 @@ class StoredRoom:
     fork_count: int
     """Number of forks ever created in the room."""
     playing: SavedPlayback
+    waiting: Waiting | None
 
 
 class RoomStore:
@@ -133,8 +143,7 @@ class RoomStore:
         known = self._digests.get(id(session))
         if known is not None:
             return known[1]
-        session_json, log = _serialize_initial_state(session, first)
-        digest = hashlib.sha256(session_json + b"\n" + (log or b"")).hexdigest()
+        digest = _hash(*serialize_initial_state(session, first))
         if first.lesson:
             self._digests[id(session)] = session, digest
             if len(self._digests) > DIGEST_CACHE_SIZE:
@@ -283,10 +292,39 @@ class RoomStore:
         packed, log = self.database.read(
             "SELECT session, log FROM beginnings WHERE digest = ?", initial_digest
         )[0]
-        session: SessionInfo = decompress_json(packed)
+        initial = zlib.decompress(packed).decode(), log and zlib.decompress(log).decode()
+        start = yield from self._replay(room_id, initial, active, lesson_library)
+        if start is None:
+            return None
+        waiting = None
+        for session, log, active, wrong in self.database.read(
+            "SELECT session, log, active, wrong FROM waiting WHERE room = ?", room_id
+        ):
+            if left := (yield from self._replay(room_id, (session, log), active, lesson_library)):
+                waiting = Waiting(left, tuple(json.loads(wrong)))
+        class_state: SavedClassroom = json.loads(class_json)
+        classroom = Classroom(
+            self._limits,
+            {**class_state, "code": code},
+            self._questions(room_id),
+            self._assignments(room_id),
+        )
+        return StoredRoom(room_id, key, start, classroom, fork_count, json.loads(playing), waiting)
+
+    def _replay(
+        self,
+        room_id: str,
+        initial: tuple[str, str | None],
+        active: str,
+        lesson_library: LessonLibrary,
+    ) -> Generator[None, None, RoomStart | None]:
+        """Rebuild the branches of a serialized initial state. Return None if there are none."""
+        session: SessionInfo = json.loads(initial[0])
+        log, prefix = initial[1], branch_prefix(session)
+        # Ids grow with each fork, so parents come first. `place` is outdated once a branch is removed.
         saved: list[BranchDocument] = [
             {
-                "id": name,
+                "id": name.removeprefix(prefix),
                 "name": title,
                 "parent": parent,
                 "at": None if parent is None else at,
@@ -294,24 +332,26 @@ class RoomStore:
                 "events": events,
             }
             for name, title, parent, at, events in self.database.read(
-                "SELECT id, name, parent, at, events FROM branches WHERE room = ? ORDER BY place",
+                "SELECT id, name, parent, at, events FROM branches WHERE room = ?"
+                " ORDER BY parent IS NOT NULL, length(id), id",
                 room_id,
             )
+            if name == prefix + name.rpartition(":")[2]
         ]
         if not saved:  # Its deletion, or its creation by an earlier version, was interrupted.
             return None
         replay = RoomReplay(room_id, session["cluster"], self._limits)
         branches, shared = replay.branches, None
         if log is not None:
-            shared = self._shared_lesson_start(session, initial_digest, lesson_library)
+            shared = self._shared_lesson_start(session, _hash(*initial), lesson_library)
             if shared is not None:
                 session, branches["main"] = shared.session, shared.branch
                 shared.branch.name = saved[0]["name"]
                 saved = saved[1:]
             else:
-                saved[0]["log"] = decompress_json(log)
+                saved[0]["log"] = json.loads(log)
         for each in saved:
-            yield from replay.add(each, self.snapshots.read(room_id, each["id"]))
+            yield from replay.add(each, self.snapshots.read(room_id, prefix + each["id"]))
         if replay.differs:
             _log.error(
                 "replay differs from the saved run on these branches: %s",
@@ -322,15 +362,7 @@ class RoomStore:
         first.lesson = log is not None
         if first.lesson and shared is None:
             session = lesson_library.with_edition(session, first.simulation)
-        start = RoomStart(session, first, tuple(others), active if active in branches else None)
-        class_state: SavedClassroom = json.loads(class_json)
-        classroom = Classroom(
-            self._limits,
-            {**class_state, "code": code},
-            self._questions(room_id),
-            self._assignments(room_id),
-        )
-        return StoredRoom(room_id, key, start, classroom, fork_count, json.loads(playing))
+        return RoomStart(session, first, tuple(others), active if active in branches else None)
 
     def mark_loaded(self, room: Room) -> None:
         """Start tracking changes for a room that has just been loaded, treating its current state as saved."""
@@ -396,17 +428,14 @@ class RoomStore:
         return Assignments(found)
 
 
-def _serialize_initial_state(session: SessionInfo, first: Branch) -> tuple[bytes, bytes | None]:
-    """Serialize a room's initial state as JSON: the session description and, for a lesson, its command log."""
-    session_json = json.dumps(session, separators=(",", ":")).encode()
-    log = json.dumps(first.simulation.command_log).encode() if first.lesson else None
-    return session_json, log
+def _hash(session_json: str, log: str | None) -> str:
+    return hashlib.sha256(f"{session_json}\n{log or ''}".encode()).hexdigest()
 
 
 def compress_initial_state(session: SessionInfo, first: Branch) -> tuple[bytes, bytes | None]:
     """Return a room's session description and lesson command log as compressed JSON, ready to store."""
-    session_json, log = _serialize_initial_state(session, first)
-    return zlib.compress(session_json, 6), log and zlib.compress(log, 6)
+    session_json, log = serialize_initial_state(session, first)
+    return zlib.compress(session_json.encode(), 6), zlib.compress(log.encode(), 6) if log else None
 
 
 def decompress_json(packed: bytes) -> Any:

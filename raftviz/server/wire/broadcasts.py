@@ -141,6 +141,16 @@ class StudentCommand(TypedDict):
     command: Mapping[str, object]
 
 
+class ClassDetour(TypedDict):
+    """The detour that a class is on, with the fields of its request."""
+
+    number: int
+    query: str
+    """Empty for students."""
+    lesson: bool
+    """Whether a lesson waits, and not the sandbox, challenge or file in which the class began."""
+
+
 class ClassScreen(TypedDict):
     """What a class's screens show. `step` is 0-based, and None without a lesson."""
 
@@ -182,7 +192,11 @@ class ClassState(TypedDict):
     progress: NotRequired[ClassProgress]
     lesson: NotRequired[str]
     """The id of a lecture's current lesson. When it changes, a client must open the room again."""
+    detour: NotRequired[ClassDetour]
+    """When it changes, a client must open the room again."""
     code: NotRequired[str | None]
+    detours: NotRequired[int]
+    """The number of detours so far, if there were any."""
     upcoming: NotRequired[PlannedLesson | None]
     """A lecture's next lesson."""
     plan: NotRequired[list[str]]

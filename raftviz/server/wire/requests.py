@@ -54,6 +54,7 @@ MAX_DRAFT_CHARACTERS = 60_000
 """Maximum length of a draft lesson, in characters."""
 
 MAX_LECTURE_LESSONS = 60
+MAX_QUERY_CHARACTERS = 20_000
 
 AUTHORS_SOLUTION = 0
 """The number that stands for the author's solution to a class's challenge. Students' start at 1."""
@@ -433,6 +434,32 @@ class GoToLesson(Immutable):
     language: Annotated[str, _LANGUAGE] = "en"
 
 
+@message("detour", "presenter", cost=4)
+class Detour(Immutable):
+    """Request to take the class to a sandbox or a saved session, given as for `open`.
+
+    It does nothing unless `number` is one more than the class's `detours`.
+    """
+
+    number: Annotated[int, _NUMBER]
+    sandbox: Annotated[dict[str, object] | None, _any_object(Part("message.sandbox"))] = None
+    session: Annotated[dict[str, object] | None, _any_object(Part("message.session"))] = None
+    deflated: Annotated[str | None, _DEFLATED] = None
+    query: Annotated[str, WireField(long_text(Part("message.query"), MAX_QUERY_CHARACTERS))] = ""
+    """The query and fragment of the cluster's own URL, which tell the pages what to open beside it."""
+
+    def __post_init__(self) -> None:
+        if sum(each is not None for each in (self.sandbox, self.session, self.deflated)) != 1:
+            raise RequestError(ErrorCode.BAD_REQUEST, kind="message.detour", where="detour")
+
+
+@message("return", "presenter", cost=4)
+class EndDetour(Immutable):
+    """Request to return the class to what it left, if it is still on the detour with `number`."""
+
+    number: Annotated[int, _NUMBER]
+
+
 @message("end", "teacher", cost=2)
 class EndClass(Immutable):
     """Request to end the class. The room and its report stay, for the teacher only."""
@@ -708,6 +735,8 @@ Request = (
     | Plan
     | NextLesson
     | GoToLesson
+    | Detour
+    | EndDetour
     | EndClass
     | Show
     | Press
@@ -742,5 +771,7 @@ ClassRequest = (
     | PairingRequest
 )
 """Requests that change a room's classroom state."""
-ControlRequest = Do | Decide | Play | Pause | Fork | SwitchBranch | Rename | Drop | ClassRequest
+ControlRequest = (
+    Do | Decide | Play | Pause | Fork | SwitchBranch | Rename | Drop | EndDetour | ClassRequest
+)
 """Requests that change a room and therefore go through its queue."""

@@ -73,6 +73,8 @@ class SessionInfo(TypedDict):
     challengeKey: NotRequired[ChallengeKey]
     """Stored with the room, and removed by `public_session` before a client sees it."""
     draft: NotRequired[bool]
+    detour: NotRequired[int]
+    """The number of the class's detour that this session is."""
     program: NotRequired[ProgramInfo]
     diagnosis: NotRequired[Diagnosis]
     replayed: NotRequired[Replayed]

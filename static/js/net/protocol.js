@@ -44,6 +44,8 @@ export const REQUEST = Object.freeze({
   solutions: 'solutions',
   replay: 'replay',
   goto: 'goto',
+  detour: 'detour',
+  return: 'return',
   report: 'report',
   pair: 'pair',
   redeem: 'redeem',

@@ -110,6 +110,8 @@ def test_late_joiner_receives_the_teacher_position(
         ("dismiss", {}),
         ("plan", {"lessons": ["election"]}),
         ("next", {"lesson": "election"}),
+        ("detour", {"number": 1, "sandbox": {}}),
+        ("return", {"number": 1}),
         ("goto", {"lesson": "election"}),
         ("end", {}),
         ("delete", {}),

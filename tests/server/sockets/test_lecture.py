@@ -207,3 +207,28 @@ def test_new_code_resumes_an_ended_class(lecture: Lecture, join: Join) -> None:
     assert join().error("open", {"protocol": 1, "room": lecture.room})["kind"] == "gone.class"
     lecture.teacher.request_ok("teach", {"on": True})
     assert join().open(room=lecture.room)["role"] == "viewer"
+
+
+def test_detour_keeps_the_lessons_answers_from_students(lecture: Lecture, join: Join) -> None:
+    teacher, student = lecture.teacher, lecture.student
+    steps = join().open(lesson=LESSONS[0])["session"]["lesson"]["steps"]
+    step = next(each["index"] for each in steps if each["ask"] or each["predict"])
+    poll(teacher, student, step=step)
+    saved = teacher.request_ok("save", {})["session"]
+    lecture.remote.request_ok("detour", {"number": 1, "session": saved, "query": "?edit=wins"})
+
+    seen = student.open(room=lecture.room)
+    assert "lesson" not in seen["session"]
+    assert (seen["class"]["question"], seen["class"]["detour"]["query"]) == (None, "")
+    assert student.error("answer", {"step": step, "choice": 0})["kind"] == "answer.step"
+    teacher.request_ok("goto", {"lesson": LESSONS[0]})
+    assert student.error("answer", {"step": step, "choice": 0})["kind"] == "answer.withheld"
+
+
+def test_invalid_detour_leaves_the_class_in_its_lesson(lecture: Lecture) -> None:
+    for cluster, kind in (
+        ({}, "message.detour"),
+        ({"sandbox": {"query": "nodes=99"}}, "value.nodes"),
+    ):
+        assert lecture.teacher.error("detour", {"number": 1, **cluster})["kind"] == kind
+    assert "detour" not in lecture.student.open(room=lecture.room)["class"]

@@ -36,7 +36,16 @@ from raftviz.server.storage import (
     snapshots,
     sqlite_snapshots,
 )
-from raftviz.server.wire.requests import Compare, Do, Drop, Fork, HistoryPoint, Pause, Play
+from raftviz.server.wire.requests import (
+    Compare,
+    Do,
+    Drop,
+    EndDetour,
+    Fork,
+    HistoryPoint,
+    Pause,
+    Play,
+)
 from raftviz.server.wire.serialize import Json
 from raftviz.simulation import CORRECTED, snapshot
 from tests.campaigns import campaign
@@ -45,7 +54,13 @@ from tests.explanations.scenarios import PROTOCOLS
 from tests.server.metered import CALLS_PER_SLICE, MeteredClient, MeteredServer
 from tests.server.redis_helpers import RedisServer
 from tests.server.storage.test_redis_rooms import Process
-from tests.server.storage_helpers import WRITE, StoredRooms, observable_state, random_request
+from tests.server.storage_helpers import (
+    WRITE,
+    StoredRooms,
+    detour,
+    observable_state,
+    random_request,
+)
 
 INTERVAL = 60
 
@@ -502,3 +517,16 @@ def test_server_writes_and_reads_snapshots_in_slices(
         assert server.meter.longest < 2 * CALLS_PER_SLICE < written / 2
     finally:
         server.close()
+
+
+def test_detour_and_waiting_run_each_keep_their_snapshot(
+    server: Server, room: Room, tmp_path: Path, caplog: pytest.LogCaptureFixture
+) -> None:
+    data, covered = stored_data(server, room), server.covered(room)
+    server.request(room, detour(1), {"advance": 1000})
+    assert server.covered(room) > covered
+    loaded = server.stored.restart_after_kill(tmp_path / "second").load(room.id)
+    assert all(each.snapshot_due for each in (loaded.active, *loaded.waiting_branches))
+    assert "unusable" not in caplog.text
+    server.request(room, EndDetour(1))
+    assert (stored_data(server, room), server.covered(room)) == (data, covered)

@@ -20,7 +20,7 @@ from raftviz.server.room import branches, event_store
 from raftviz.server.room.room import Room
 from raftviz.server.storage import Database
 from raftviz.server.storage.sqlite import SCHEMA_VERSION
-from raftviz.server.wire.requests import Assign, Do, Fork, HistoryPoint
+from raftviz.server.wire.requests import Assign, Do, EndDetour, Fork, HistoryPoint
 from raftviz.server.wire.serialize import encode_event
 from tests.campaigns import campaign
 from tests.cleanup import close_later
@@ -257,6 +257,7 @@ def test_rooms_in_every_format_can_be_loaded(
     assert stored.disk.database.read("PRAGMA user_version") == [(SCHEMA_VERSION,)]
     ((room_id,),) = stored.disk.database.read("SELECT id FROM rooms")
     room = stored.load(room_id)
+    stored.request(room, EndDetour(1))  # The samples from format 4 on are on a detour.
     assert {branch.name: branch.last for branch in room.branches} == {"Main": 53, "a cut": 24}
     assert room.active.name == "a cut"
     assert (room.classroom.code, room.classroom.allowed_commands) == ("1234567", ("cut", "heal"))

@@ -1,0 +1,186 @@
+"""A lesson waits whole during a detour, in memory and in storage."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Callable
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.content.sandbox import start_sandbox
+from raftviz.server.core.limits import Limits
+from raftviz.server.room.room import Room
+from raftviz.server.wire.requests import (
+    Do,
+    Drop,
+    EndClass,
+    EndDetour,
+    Fork,
+    HistoryPoint,
+    Press,
+    Reply,
+    Teach,
+)
+from tests.campaigns import campaign
+from tests.server.storage_helpers import (
+    StoredRooms,
+    detour,
+    lesson_change,
+    observable_state,
+    random_request,
+)
+
+Restart = Callable[[StoredRooms], StoredRooms]
+LIBRARY = LessonLibrary()
+CRASH = Do({"crash": "node1"})
+
+
+@pytest.fixture
+def stored(tmp_path: Path) -> StoredRooms:
+    return StoredRooms(tmp_path / "first", LIBRARY)
+
+
+def restart(old: StoredRooms) -> StoredRooms:
+    return old.restart_after_kill(old.folder.with_name(f"{old.folder.name}+"))
+
+
+def send(stored: StoredRooms, room: Room, *requests: Any) -> None:
+    for request in requests:
+        assert isinstance(stored.request(room, request), dict), request
+
+
+def polling_class(stored: StoredRooms) -> Room:
+    """Return a class with a vote in its lesson's first poll, and an experiment on screen."""
+    room = stored.rooms.create(stored.served.start("election"), "a", 0.0)
+    step = next(
+        each["index"] for each in room.session["lesson"]["steps"] if each["ask"] or each["predict"]
+    )
+    send(
+        stored,
+        room,
+        Teach(True, "1234567"),
+        Press("go", 0, "laptop", 1, step),
+        Reply(1, 0, "Ann"),
+        CRASH,
+    )
+    return room
+
+
+def check_lesson_waits(stored: StoredRooms, restart: Restart) -> None:
+    """Take two detours in a row and return, with a restart after each request."""
+    room = polling_class(stored)
+    before, events = observable_state(room), room.quota.events
+    for request in (
+        detour(1),
+        CRASH,
+        Fork(HistoryPoint("main", 1)),
+        detour(2),
+        CRASH,
+        EndDetour(2),
+    ):
+        send(stored, room, request)
+        expected, used = observable_state(room), room.quota.events
+        stored = restart(stored)
+        room = stored.load(room.id)
+        assert (observable_state(room), room.quota.events) == (expected, used)
+    after = observable_state(room)
+    for key in ("session", "branches", "votes"):
+        assert after[key] == before[key]
+    for key in ("branch", "step", "seq"):
+        assert after["place"][key] == before["place"][key]
+    assert after["class"]["question"] == before["class"]["question"]
+    assert (room.active.lesson, room.quota.events) == (True, events)
+    send(stored, room, CRASH)
+    assert room.active.id not in before["branches"]
+
+
+def check_random_detours(stored: StoredRooms, restart: Restart, seed: int) -> None:
+    """Mix detours with other requests in a class that began in a sandbox."""
+    rng = random.Random(seed)
+    room = stored.rooms.create(start_sandbox({"nodes": 3, "seed": seed}, Limits()), "a", 0.0)
+    for number in (1, 2):
+        states = []
+        for move in (detour(number), EndDetour(number)):
+            for _ in range(15):
+                stored.request(room, random_request(rng, room))
+            states.append(observable_state(room))
+            send(stored, room, move)
+            stored = restart(stored)
+            room = stored.load(room.id)
+        after = observable_state(room)
+        assert all(after[key] == states[0][key] for key in ("session", "branches", "active"))
+
+
+def test_lesson_waits_through_restarts(stored: StoredRooms) -> None:
+    check_lesson_waits(stored, restart)
+
+
+@pytest.mark.parametrize("seed", campaign(range(8)))
+def test_first_sandbox_waits_like_a_lesson(stored: StoredRooms, seed: int) -> None:
+    check_random_detours(stored, restart, seed)
+
+
+def test_challenge_waits_with_its_attempt(stored: StoredRooms) -> None:
+    room = stored.rooms.create(LIBRARY.start_challenge("two-leaders", Limits()), "a", 0.0)
+    room.attempt.wrong = (1,)
+    send(stored, room, detour(1))
+    stored = restart(stored)
+    room = stored.load(room.id)
+    assert room.attempt is None
+    send(stored, room, EndDetour(1))
+    assert room.attempt.wrong == (1,)
+
+
+def test_repeated_and_late_requests_do_nothing(stored: StoredRooms) -> None:
+    room = polling_class(stored)
+    late_next = lesson_change(stored, "election", "election")
+    for request, stale in (
+        (detour(1), [detour(1), late_next]),
+        (detour(2), [detour(1), EndDetour(1)]),
+        (EndDetour(2), [detour(2), EndDetour(2)]),
+    ):
+        send(stored, room, request, CRASH)
+        expected = observable_state(room)
+        send(stored, room, *stale)
+        assert observable_state(room) == expected
+
+
+def test_moving_to_the_waiting_lesson_returns_to_it(stored: StoredRooms) -> None:
+    room = polling_class(stored)
+    send(
+        stored,
+        room,
+        detour(1),
+        replace(lesson_change(stored, "election", "election"), returns=True),
+    )
+    assert room.classroom.to_json(True, 0)["question"]["answers"] == 1
+
+
+def test_moving_to_another_lesson_frees_both_clusters(stored: StoredRooms) -> None:
+    room = polling_class(stored)
+    send(
+        stored, room, detour(1), CRASH, lesson_change(stored, "election", "partition"), EndDetour(1)
+    )
+    assert (room.session["lesson"]["id"], stored.rooms.server_quota.used) == ("partition", 0)
+    assert stored.disk.database.read("SELECT id FROM branches") == [("main",)]
+    assert observable_state(restart(stored).load(room.id)) == observable_state(room)
+
+
+def test_ending_the_class_closes_the_waiting_poll(stored: StoredRooms) -> None:
+    room = polling_class(stored)
+    send(stored, room, detour(1), EndClass())
+    assert [(each.open, each.votes) for each in room.classroom.questions] == [(False, {"Ann": 0})]
+    stored.rooms.delete(room)
+    assert stored.disk.database.read("SELECT room FROM waiting") == []
+
+
+def test_branch_loads_after_its_parent_when_older_ones_were_removed(stored: StoredRooms) -> None:
+    room = polling_class(stored)
+    experiment = Do({"advance": 500}, HistoryPoint("main", 20))
+    send(stored, room, experiment, experiment, CRASH, Drop("b1"), Drop("b2"))
+    send(stored, room, Fork(HistoryPoint("b3", room.active.last)))
+    assert observable_state(restart(stored).load(room.id)) == observable_state(room)
