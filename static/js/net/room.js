@@ -329,10 +329,10 @@ export function createRoom(
   /**
    * @template Message
    * @param {(message: Message) => void} handler
-   * @returns {(message: Message) => void} A handler that buffers messages until the room is first joined.
+   * @returns {(message: Message) => void} A handler that buffers messages during a join, whose response is older.
    */
   const afterJoin = (handler) => (message) => {
-    if (hasJoined) handler(message);
+    if (joined) handler(message);
     else buffered.push(() => handler(message));
   };
   link.on(

@@ -50,6 +50,7 @@ function openRoom(
       switched: () => calls.push(`switched to ${store.active()}`),
       playing: ({ on }) => calls.push(`playing ${on}`),
       notice: (message) => calls.push(message),
+      classChanged: ({ people }) => calls.push(`class of ${people}`),
       leaves: (_, state) => state.lesson === 'another',
     },
     (callback) => void later.push(callback),
@@ -356,4 +357,15 @@ test('a page that rejoins a class in another lesson stops, and keeps its own run
   listeners.connect(null);
   await settle();
   assert.deepEqual([calls.at(-1), store.session()?.lesson?.id], ['stopped', 'election']);
+});
+
+test('applies a class update that overtakes the response to a rejoin after that response', async () => {
+  const { room, listeners, calls, settle } = openRoom();
+  room.start();
+  await settle();
+  listeners.disconnect(null);
+  listeners.connect(null);
+  listeners.class({ people: 2 });
+  await settle();
+  assert.deepEqual(calls.slice(-3), ['opened again', `grew from ${LAST}`, 'class of 2']);
 });
