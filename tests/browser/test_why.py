@@ -150,3 +150,15 @@ def test_w_asks_about_the_captions_event_and_then_about_the_cluster(open_room: O
     expect(caption).not_to_have_text(situation)
     room.page.keyboard.press("w")
     assert room.model("question") == {"kind": "event", "seq": elected}
+
+
+def test_projected_answer_closes_without_ending_the_presentation(open_room: Open) -> None:
+    room = open_room("/lesson/partition?step=7&screen=projector")
+    close = room.page.locator(".projector-close")
+    for dismiss in (close.click, lambda: room.page.keyboard.press("Escape")):
+        room.do_to_node("node3", "Why this state?")
+        expect(close).to_be_visible()
+        dismiss()
+        room.wait_for("!model.inspect && model.classroom.projecting")
+    room.page.keyboard.press("Escape")
+    room.wait_for("!model.classroom.projecting")

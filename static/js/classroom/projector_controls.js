@@ -62,6 +62,12 @@ export function createProjectorControls(dispatch) {
   const root = html('nav', { class: 'projector-controls overlay', 'aria-label': t('talk.present') }, buttons);
   // A clicked button would keep the focus, and with it the strip on screen, during the next key presses.
   root.addEventListener('mousedown', (event) => event.preventDefault());
+  const closeInspect = createButton(
+    [t('keys.close'), html('kbd', { 'aria-hidden': 'true', text: 'Esc' })],
+    () => run({ type: 'inspect', open: false }),
+    { class: 'plain projector-close', hidden: true },
+  );
+  document.getElementById('tabs')?.append(closeInspect);
   /** @type {Model|null} */
   let latest = null;
   let timer = 0;
@@ -92,6 +98,7 @@ export function createProjectorControls(dispatch) {
     const isStep = type === 'forward' || type === 'back';
     const command = COMMANDS.find((each) => (isStep ? each.action.type === type : each.key === key));
     if (key === '.') blankScreen();
+    else if (key === 'escape' && closeInspect.offsetParent) closeInspect.click();
     else if (!command || command.when?.(latest) === false) return;
     else if (!event.repeat) run(command.action); // A held key would reveal an answer.
     event.preventDefault();
@@ -103,6 +110,8 @@ export function createProjectorControls(dispatch) {
     update(model) {
       latest = model;
       hide(root, !model);
+      // A panel that the step itself shows is part of the slide.
+      hide(closeInspect, !model || model.tab === model.screen.panel);
       if (model) COMMANDS.forEach(({ when }, i) => hide(buttons[i], when?.(model) === false));
     },
   };
