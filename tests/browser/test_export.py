@@ -15,6 +15,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import BrowserContext, Locator, Page, expect
 
+from raftviz import lessons
 from raftviz.server.wire.requests import Do
 from tests.browser.room import Room
 from tests.server.process import Server
@@ -449,3 +450,23 @@ def test_damaged_link_shows_an_error(
     page = context().new_page()
     page.goto(f"{server.url}/run#s=abc")
     expect(page.get_by_role("alertdialog")).to_contain_text("is corrupted")
+
+
+def test_sandbox_exports_its_last_action_without_the_idle_time(
+    open_room: Callable[..., Room], tmp_path: Path
+) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1&play=no")
+    room.do("run_until: {leader: true}", "write: {key: 'x', value: 1}", "advance: 3000")
+    room.page.keyboard.press("End")
+    room.wait_for("model.time > 3e6")
+    sheet = dialog(room)
+    sheet.get_by_role("radio", name="GIF").check()
+    expect(sheet.get_by_role("radio", name="Last action")).to_be_checked()
+    expect(sheet.locator(".takeaway-length")).to_contain_text(re.compile(r"\b4(\.\d)? s"))
+
+    sheet.get_by_role("radio", name="Lesson").check()
+    run = lessons.run(lessons.loads(save(sheet, "Lesson", tmp_path).read_text("utf-8"), "a.yaml"))
+    assert run.ok
+    assert run.simulation.now_us < 1_000_000
+    nodes = run.simulation.view()["nodes"].values()
+    assert [node["stateMachine"] for node in nodes] == [{"x": 1}] * 3

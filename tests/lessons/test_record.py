@@ -81,6 +81,15 @@ def test_branch_from_the_middle_of_a_wait_ends_the_wait_there() -> None:
     record(branch)
 
 
+def test_branch_that_ends_inside_a_step_records_the_whole_step() -> None:
+    simulation = Simulation(seed=1, timers="auto")
+    simulation.run_to(900_000)
+    win = next(filter(waits.is_election_win, simulation.events))
+    run = lessons.run(lessons.loads(lessons.recorded(simulation.fork(at=win.seq), "a"), "a.yaml"))
+    assert run.ok
+    assert run.simulation.now_us == win.time
+
+
 def test_many_time_commands_fit_in_a_lesson() -> None:
     simulation = Simulation(seed=1, timers="auto")
     for _ in range(30):

@@ -154,7 +154,11 @@ def _planning(
         elif command is None or ("stop" in item and _passes_time(command)):
             while len(plan) > fixed and _passes_time(plan[-1]):
                 plan.pop()
-            plan.append(Wait(events[item["stop"] - 1].time if "stop" in item else item["run_to"]))
+            if "stop" in item:
+                # A new fork withholds the last events of its step, which all have the same time.
+                plan.append(Wait(events[min(item["stop"], len(events)) - 1].time))
+            else:
+                plan.append(Wait(item["run_to"]))
         elif len(plan) > fixed and (steps := _merged_steps(plan[-1], command)):
             plan[-1] = {"step": steps}
         else:

@@ -292,8 +292,11 @@ class Handlers:
         name = lessons.id_of(title)
         lang = narrate.require_language(request.lang)
         seconds = self._limits.replay_seconds
+        simulation = branch.simulation
+        if 0 < request.seq < branch.last:
+            simulation = simulation.fork(at=request.seq)
         text = run_sliced(
-            lessons.recording(branch.simulation, name, title, lang, self._source_lesson(room)),
+            lessons.recording(simulation, name, title, lang, self._source_lesson(room)),
             seconds,
             self._clock,
             self._io.sleep,

@@ -331,11 +331,12 @@ class Save(Immutable):
 
 @message("record", "anyone", cost=10)
 class Record(Immutable):
-    """Request to export a branch as a lesson in the given language."""
+    """Request to export a branch as a lesson, up to event `seq` unless that is 0."""
 
     branch: Annotated[str, _BRANCH]
     title: Annotated[str, WireField(text(Part("message.title", most=120), 120))] = ""
     lang: Annotated[str, _LANGUAGE] = "en"
+    seq: Annotated[int, _SEQ] = 0
 
 
 @message("notes", "teacher", cost=2)

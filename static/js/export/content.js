@@ -11,6 +11,7 @@ import { bothRuns } from './compared_run.js';
 import { createFigureRenderer, describeFigure, drawSideBySide } from './figure.js';
 import { FRAMES_PER_SECOND, LAST_FRAME_DURATION, MAX_FRAMES, encodeGif, frameCount, frameTime } from './video.js';
 import { videoRate } from './video_speed.js';
+import { actionSpan } from './action_span.js';
 import { videoWindow, modelAt, toPresentationTime, stepSpan, trimEmptyEnd } from './model_at.js';
 import { CLIP_SECONDS, chosen, isFigure, isVideo } from './options.js';
 import { pngOf } from './raster.js';
@@ -67,12 +68,20 @@ export function createExportContent(source, model, typedRange) {
     return p1 > model.p ? until({ p0: model.p, p1 }) : t('takeaway.wrong.end');
   }
 
+  /** @returns {Range|string} The range of the last action, cut to the longest video, or an error message. */
+  function rangeOfAction() {
+    const { p0, p1 } = actionSpan(journal, model.seq, model.span[1]);
+    const longest = ((MAX_FRAMES - 1) / FRAMES_PER_SECOND) * 1e6 * model.rate;
+    return p1 > p0 ? until({ p0, p1: Math.min(p1, p0 + longest) }) : t('takeaway.wrong.end');
+  }
+
   /** @returns {Range|string} The range of the diagram or video, or an error message. */
   function range() {
     const kind = isVideo() ? chosen.take : chosen.span;
     const step = kind === 'step' ? stepSpan(model, journal) : null;
     if (step) return until(step);
     if (kind === 'between') return rangeBetween();
+    if (kind === 'action') return rangeOfAction();
     if (kind === 'here') return rangeFromHere();
     if (kind === 'whole')
       return { span: { p0: model.span[0], p1: Math.max(model.span[0] + 1, model.span[1]) }, seen: model.last };
@@ -150,7 +159,10 @@ export function createExportContent(source, model, typedRange) {
    * @returns {Promise<string>} The displayed branch as the YAML source of a lesson.
    */
   async function recordLesson(signal, progress) {
-    const request = { branch: model.branch, title: model.session.title, lang: language() };
+    // With automatic timers, a sandbox sends heartbeats until the user stops it.
+    const hasIdleEnd = !model.lesson && model.session.timers !== 'manual';
+    const seq = hasIdleEnd ? journal.seqAt(actionSpan(journal, model.last, model.span[1]).p1) : undefined;
+    const request = { branch: model.branch, seq, title: model.session.title, lang: language() };
     return (await source.ask('record', request, { signal, progress })).lesson;
   }
 

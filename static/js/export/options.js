@@ -90,6 +90,7 @@ export function createOptions(changed) {
   ]);
   const take = choices('take', t('takeaway.take'), [
     ['step', t('takeaway.span.step')],
+    ['action', t('takeaway.take.action')],
     ['here', t('takeaway.take.here', { count: CLIP_SECONDS })],
     ['between', t('takeaway.span.between')],
   ]);
@@ -147,12 +148,14 @@ export function createOptions(changed) {
      * @param {boolean} hasStep Whether the model is at a lesson step that has events.
      */
     update(model, hasStep) {
-      if (!hasStep && chosen.take === 'step') chosen.take = 'here';
+      if (!hasStep && chosen.take === 'step') chosen.take = model.lesson ? 'here' : 'action';
       if (!hasStep && chosen.span === 'step') chosen.span = 'screen';
       for (const radio of radios()) {
         radio.disabled = radio.value === 'step' && !hasStep;
         if (radio.value === 'lesson' && radio.parentElement)
           radio.parentElement.hidden = Boolean(model.session.program);
+        if (choiceOf(radio) === 'take' && radio.parentElement)
+          radio.parentElement.hidden = radio.value === (model.lesson ? 'action' : 'step');
         radio.checked = chosen[choiceOf(radio)] === radio.value;
       }
       withLegend.checked = chosen.legend;
