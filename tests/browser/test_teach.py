@@ -135,6 +135,8 @@ def test_teacher_signs_in_and_starts_a_later_lecture(personal: Server, context: 
     # The same choice returns to the same class, whose report stays within reach.
     page.keyboard.press("Escape")
     press(page, "Start a class")
+    press(page, "Continue that class")
+    expect(page.get_by_role("dialog")).to_be_visible()
     page.keyboard.press("Escape")
     classes = page.locator("#class-list li")
     expect(classes).to_have_count(1)
@@ -218,3 +220,20 @@ def test_unchecked_lessons_leave_the_plan_and_its_length(server: Server, context
     expect(page.locator("[data-length]:visible")).to_contain_text(re.compile(rf"^{minutes} "))
     press(page, "Start a class")
     assert open_projector(page).model("classroom.plan") == [last.input_value()]
+
+
+def test_second_section_gets_a_class_of_its_own(server: Server, context: Context) -> None:
+    page = context().new_page()
+    page.goto(f"{server.url}/teach")
+    press(page, "Start a class")
+    first = open_projector(page).model("classroom.code")
+    page.keyboard.press("Escape")
+    press(page, "Start a class")
+    expect(page.get_by_role("alertdialog")).to_be_visible()
+    page.keyboard.press("Escape")
+    expect(page.locator("#start[aria-busy], dialog[open]")).to_have_count(0)
+
+    press(page, "Start a class")
+    press(page, "Start a new class")
+    expect(page.locator("#class-list li")).to_have_count(2)
+    assert open_projector(page).model("classroom.code") != first

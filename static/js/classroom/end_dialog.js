@@ -18,7 +18,12 @@ export function createEndDialog({ model, ask, showError }) {
   /** @type {HTMLDialogElement} */
   const root = html(
     'dialog',
-    { class: 'end-class overlay', role: 'alertdialog', 'aria-labelledby': title.id, 'aria-describedby': warning.id },
+    {
+      class: 'class-confirm overlay',
+      role: 'alertdialog',
+      'aria-labelledby': title.id,
+      'aria-describedby': warning.id,
+    },
     [title, warning, html('div', { class: 'wrap-row' }, [cancel, confirm])],
   );
   /** Fixed while the dialog is open, so that End never turns into Delete when another device ends the class. */

@@ -1,6 +1,7 @@
 /** Opens a class's room from the Teach page, which has no stage, and shows the "Start a class" dialog for it. */
 
 import { createTeachPanel } from '../classroom/panel.js';
+import { createButton, firstClickOnly, html } from '../lib/dom.js';
 import { language, t } from '../lib/i18n.js';
 import { rememberEnded, rememberTaught } from '../lib/taught_rooms.js';
 import { urlOf } from '../lib/urls.js';
@@ -107,15 +108,46 @@ async function openClass(choice) {
 }
 
 /**
- * Shows the dialog for a new class, or for the last one if the choice is the same. Rejects with a user-facing message.
+ * Asks whether to continue the open class.
+ * @returns {Promise<string>} "continue" or "new", or '' if the teacher dismisses the question.
+ */
+function askToContinue() {
+  const title = html('h2', { id: 'open-class-title', text: t('teach.open') });
+  const hint = html('p', { id: 'open-class-hint', text: t('teach.open.hint') });
+  const buttons = /** @type {const} */ (['continue', 'new']).map((answer) =>
+    createButton(
+      t(`teach.open.${answer}`),
+      firstClickOnly(() => dialog.close(answer)),
+    ),
+  );
+  /** @type {HTMLDialogElement} */
+  const dialog = html(
+    'dialog',
+    { class: 'class-confirm overlay', role: 'alertdialog', 'aria-labelledby': title.id, 'aria-describedby': hint.id },
+    [title, hint, html('div', { class: 'wrap-row' }, buttons)],
+  );
+  document.body.append(dialog);
+  dialog.showModal();
+  return new Promise((resolve) => {
+    dialog.addEventListener('close', () => {
+      dialog.remove();
+      resolve(dialog.returnValue);
+    });
+  });
+}
+
+/**
+ * Shows the dialog for a new class. If the last one has the same choice and is still open, offers to continue it.
+ * Rejects with a user-facing message.
  * @param {ClassChoice} choice
  */
 export async function startClass(choice) {
-  if (
-    current?.choice !== JSON.stringify(choice) ||
-    current.model.classroom.ended ||
-    current.model.connection === 'gone'
-  ) {
+  const canContinue = () =>
+    current?.choice === JSON.stringify(choice) && !current.model.classroom.ended && current.model.connection !== 'gone';
+  const answer = canContinue() ? await askToContinue() : 'new';
+  if (!answer) return;
+  // Another device may have ended the class in the meantime.
+  if (answer === 'new' || !canContinue()) {
     const opened = await openClass(choice);
     current?.leave();
     current = opened;
