@@ -105,6 +105,31 @@ def test_presenting_reveals_an_answer_before_it_moves_on(
     room.expect_step(7)
 
 
+def test_presenting_a_plan_follows_its_checked_lessons(room: Room, built_site: HostedSite) -> None:
+    page = room.page
+    page.goto(f"{built_site.url}/teach/")
+    boxes = page.locator(".plan-lessons:visible input").all()
+    for box in boxes:
+        box.uncheck()
+    page.locator("#present").click()
+    expect(page.locator("#start-problem")).not_to_be_empty()
+    names = ("election", "partition")
+    for name in names:
+        page.locator(f"[value={name}]:visible").check()
+    page.locator("#present").click()
+    for name in names:
+        page.wait_for_url(f"**/lesson/{name}/*")
+        room.wait_for("model.classroom.projecting")
+        page.evaluate(
+            "raftviz.dispatch({type: 'lessonStep', index: raftviz.model().lesson.steps.length - 1})"
+        )
+        page.evaluate("raftviz.dispatch({type: 'next'})")
+        room.wait_for("model.ended")
+        page.keyboard.press("PageDown")
+    page.keyboard.press("PageUp")
+    room.wait_for(f"model.lesson.id === '{names[-1]}' && !model.ended")
+
+
 def test_practice_question_and_its_proof_need_no_python(room: Room, built_site: HostedSite) -> None:
     page = room.page
     page.goto(f"{built_site.url}/practice/vote/?v=2&seed=0")

@@ -9,7 +9,7 @@ import pytest
 from raftviz.site.build import build_site
 from tests.site_tests.hosting import BASE, HostedSite, host
 
-RENDERED_IDS = ("partition", "elect-node3", "two-leaders", "grant-the-vote")
+RENDERED_IDS = ("election", "partition", "elect-node3", "two-leaders", "grant-the-vote")
 """The lessons and challenges that get pages. prove_build.py builds all of them."""
 
 

@@ -13,6 +13,7 @@ import { DEFAULT_RATE, followRoom } from '../controllers/follow_room.js';
 import { createLastPicture } from '../controllers/last_picture.js';
 import { withLessonActions } from '../controllers/lesson_actions.js';
 import { createLessonUrlSync } from '../controllers/lesson_url.js';
+import { openNextLesson } from '../controllers/next_lesson.js';
 import { createDispatch } from '../lib/dispatch.js';
 import { presentedDraft } from '../lib/draft.js';
 import { prefetchEngine } from '../lib/engine.js';
@@ -332,17 +333,6 @@ function showProjector() {
   if (uiState.classroom.taught) dispatch({ type: 'showJoin', on: true });
 }
 
-/** Follows the summary's link to the next lesson, and keeps presenting there. */
-function openNextLesson() {
-  const onward = /** @type {HTMLAnchorElement|null} */ (document.querySelector('.lesson-onward'));
-  if (onward?.href && uiState.classroom.projecting) {
-    const url = new URL(onward.href);
-    url.searchParams.set('screen', 'projector');
-    if (document.fullscreenElement) replacePage(url.href);
-    else location.assign(url);
-  } else onward?.click();
-}
-
 /** @returns {string[]} The cluster state at the cursor, as lines of text. */
 function stateLines() {
   const now = model();
@@ -389,7 +379,7 @@ const classroom = withClassActions(
     saveToken: (id, token) => memory.saveToken(id, token),
     compareWith: (what) => (what ? dialogs.compareWith(what) : dialogs.handlers.leaveCompare()),
     showDialog: classView.showDialog,
-    openNextLesson,
+    openNextLesson: () => openNextLesson(uiState.classroom.projecting),
     wantsRemote: classParam('screen') === 'remote',
     wantsReport: classParam('screen') === 'report',
     lessons: classParam('lessons')?.match(/[^\s,]+/g) ?? undefined,

@@ -134,10 +134,7 @@ function showSingleLesson() {
 function setUpClasses() {
   const loadStarter = fetchWhenIdle(() => import('../controllers/start_class.js'));
   lesson.addEventListener('change', () => (file.value = ''));
-  form.addEventListener('change', () => {
-    text(byId('start-problem'), '');
-    showSingleLesson();
-  });
+  form.addEventListener('change', showSingleLesson);
   form.addEventListener('submit', (event) => void startChosenClass(event, loadStarter));
   addEventListener('pageshow', showSingleLesson);
   onTaughtRoomsChanged(listClasses);
@@ -153,7 +150,20 @@ function chooseLinkedPlan() {
   if (radio instanceof HTMLInputElement) radio.checked = true;
 }
 
+/** Activates a website's form, which presents the checked lessons without a class. */
+function setUpPresenting() {
+  chooseLinkedPlan();
+  form.addEventListener('submit', (event) => {
+    event.preventDefault();
+    const lessons = checkedLessons().map(({ value }) => value);
+    if (lessons.length === 0) text(byId('start-problem'), t('teach.lessons.none'));
+    else location.assign(urlOf(`/lesson/${lessons[0]}?lessons=${lessons}&screen=projector`));
+  });
+  byId('present').removeAttribute('disabled');
+}
+
 form.addEventListener('change', () => {
+  text(byId('start-problem'), '');
   showChoice();
   const url = new URL(location.href);
   url.searchParams.set('plan', String(new FormData(form).get('plan')));
@@ -178,7 +188,7 @@ for (const link of all('[data-print]')) {
 
 // The browser restores the form's values just before this event.
 addEventListener('pageshow', showChoice);
-if (isSite()) chooseLinkedPlan();
+if (isSite()) setUpPresenting();
 else setUpClasses();
 showChoice();
 setUpQuestionBank();

@@ -1,0 +1,26 @@
+/** Leaves a lesson's summary for the next lesson, when there is no class to take along. */
+
+import { urlOf } from '../lib/urls.js';
+import { replacePage } from './class_page.js';
+
+/**
+ * Opens the course's next lesson. A presentation continues there, and follows the URL's `lessons` if they include
+ * this one. It ends on the summary of the last of them.
+ * @param {boolean} isPresenting
+ */
+export function openNextLesson(isPresenting) {
+  const onward = /** @type {HTMLAnchorElement|null} */ (document.querySelector('.lesson-onward'));
+  if (!isPresenting) {
+    onward?.click();
+    return;
+  }
+  const plan = [...new Set(new URLSearchParams(location.search).get('lessons')?.match(/[^\s,]+/g))];
+  const index = plan.indexOf(document.body.dataset.lesson ?? '');
+  const next = plan[index + 1];
+  const href = index < 0 ? onward?.href : next && urlOf(`/lesson/${encodeURIComponent(next)}?lessons=${plan}`);
+  if (!href) return;
+  const url = new URL(href, location.href);
+  url.searchParams.set('screen', 'projector');
+  if (document.fullscreenElement) replacePage(url.href);
+  else location.assign(url);
+}
