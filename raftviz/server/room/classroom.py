@@ -119,7 +119,8 @@ class Classroom:
         self.assignments = assignments or Assignments()
         self.progress = Progress(self.questions, saved.get("progress"))
         if "progress" not in saved:
-            self._infer_progress()
+            polls = [each for each in self.questions if self.lecture.is_current(each.id)]
+            self.progress.infer(polls, self.position or {})
         self.acted: StudentCommand | None = None
         """The latest command from a student. It is not persisted."""
         self.away = False
@@ -134,15 +135,6 @@ class Classroom:
             can_control: self.to_json(can_control, 0) for can_control in (True, False)
         }
         self._next_update = 0.0
-
-    def _infer_progress(self) -> None:
-        """Rebuild the progress of a class that was stored with only its position and polls."""
-        for poll in self.questions:
-            if self.lecture.is_current(poll.id):
-                self.progress.record(poll)
-                self.progress.follow({"step": poll.step})
-        if self.progress.follow(self.position or {}) or self.questions.shown:
-            self.progress.commit()
 
     def saved_state(self) -> SavedClassroom:
         """Return the classroom state to persist, excluding the questions and assignments."""
@@ -184,29 +176,20 @@ class Classroom:
     def start_detour(self, detour: ClassDetour) -> None:
         """Suspend the lesson for a detour, or replace the current detour."""
         self.detour, self.detours = detour, detour["number"]
-        self.suspend_lesson()
+        self.position = self.acted = None
+        self.progress.suspend()
+        self._commit()
 
     def end_detour(self, steps: Sequence[WireStep], branch: Branch) -> None:
         """Resume the lesson with `steps`, at the end of the step that it had reached."""
-        self.detour = None
-        self.resume_lesson()
+        self.detour = self.position = self.acted = None
+        self.progress.resume(self.assignments.current is not None)
+        self._commit()
         step = self.progress.screen["step"] or 0
         if step < len(steps):
             self._set_view(
                 {**PLAIN_VIEW, "rate": LESSON_RATE, "branch": branch.id, "seq": steps[step]["end"]}
             )
-
-    def suspend_lesson(self) -> None:
-        """Set the lesson's poll aside, and park its step and question states for a detour."""
-        self.position = self.acted = None
-        self.progress.suspend()
-        self._commit()
-
-    def resume_lesson(self) -> None:
-        """Return to the step and the poll that `suspend_lesson` parked."""
-        self.position = self.acted = None
-        self.progress.resume(self.assignments.current is not None)
-        self._commit()
 
     def press(self, press: Press, steps: Sequence[WireStep], branch: Branch) -> bool:
         """Apply a press unless it is repeated or out of date, and return whether it was applied.
@@ -253,8 +236,10 @@ class Classroom:
         place = {**view, **screen, "lesson": self.lecture.current, "version": self.progress.version}
         poll = self.progress.poll_at(screen["step"])
         place["revealed"] = poll is not None and not poll.open
-        if "outcome" in view and (place["revealed"] or self.code is None):
-            place["outcome"] = view["outcome"]  # The teacher may replay or leave a known outcome.
+        # The teacher may replay or leave the step's outcome, once it is no secret.
+        outcome = view.get("outcome", screen["outcome"])
+        if outcome in (None, screen["step"]) and (place["revealed"] or self.code is None):
+            place["outcome"] = outcome
         self.position = cast(Position, place)
 
     def _commit(self, press: Press | None = None) -> None:
@@ -381,8 +366,8 @@ class Classroom:
         current = screen["step"]
         if not self.in_progress or current is None or self.has_revealed(step):
             return False
-        # The current step's poll may be waiting for its animation or for the join screen.
-        return step > current or (step == current and (screen["goes"] or screen["joining"]))
+        # A client that sends `ask` itself waits until the step has finished playing.
+        return step > current or (step == current and screen["goes"])
 
     # Presence
 

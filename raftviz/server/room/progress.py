@@ -72,6 +72,17 @@ class Progress:
             "parked": self._parked,
         }
 
+    def infer(self, polls: Sequence[Question], place: Position) -> None:
+        """Rebuild the progress of a class that was stored with only its polls and position."""
+        for poll in polls:
+            self.record(poll)
+            self.follow({"step": poll.step})
+        if self.follow(place) or polls:
+            for poll in polls:
+                if not poll.open and poll.id <= self.screen["dismissed"]:
+                    self._forget_if_unanswered(poll)
+            self.commit()
+
     def poll_at(self, step: int | None) -> Question | None:
         """Return the latest round of a step's question, or None if it is unasked."""
         return self._questions.find(self._polls.get(str(step)))
@@ -125,7 +136,7 @@ class Progress:
             self._move(self._index - 1, steps)
         elif poll and press.question in (None, poll.id):
             self._press_on_poll(press, poll, steps)
-        if (definition := self._unasked(steps)) and not screen["joining"]:
+        if definition := self._unasked(steps):
             self._polls[str(screen["step"])] = self._questions.add(definition).id
         self.show_step_poll(not in_challenge)
 
@@ -135,7 +146,7 @@ class Progress:
             self.screen["goes"] = False
             if seen == poll.id:  # Otherwise a double click would give the answer away.
                 self._reveal(poll)
-        elif poll and poll.step is None and poll.id > self.screen["dismissed"]:
+        elif poll and self._shows_side_question:
             self._dismiss(poll)
         elif not in_challenge and not self._unasked(steps):
             self._move(self._index + 1, steps, animate=True)
@@ -151,9 +162,13 @@ class Progress:
             poll.open = False
             self._dismiss(poll)
             if poll.step is not None:
-                if not any(each.votes for each in poll.rounds):  # Ask it if the class returns.
-                    self._polls.pop(str(poll.step), None)
+                self._forget_if_unanswered(poll)
                 self._move(self._index + 1, steps, animate=True)
+
+    def _forget_if_unanswered(self, skipped: Question) -> None:
+        """Mark a question without votes as unasked, so that it is asked if the class returns."""
+        if skipped is self.poll_at(skipped.step) and not any(each.votes for each in skipped.rounds):
+            del self._polls[str(skipped.step)]
 
     def _reveal(self, poll: Question) -> None:
         poll.open = self.screen["goes"] = False
@@ -181,6 +196,13 @@ class Progress:
         """The current step, where the summary counts as one past the last."""
         return (self.screen["step"] or 0) + self.screen["ended"]
 
+    @property
+    def _shows_side_question(self) -> bool:
+        poll = self._questions.shown
+        return bool(
+            poll and poll.step is None and (poll.open or poll.id > self.screen["dismissed"])
+        )
+
     def _unasked(self, steps: StepPolls) -> PollDefinition | None:
         index = self._index
         return steps[index] if index < len(steps) and not self.poll_at(index) else None
@@ -193,9 +215,11 @@ class Progress:
 
     def show_step_poll(self, visible: bool) -> None:
         """Show the current step's poll or set it aside. A side question stays in front."""
-        shown = self._questions.shown
-        if shown is None or shown.step is not None:
-            self._questions.shown = self.poll_at(self._index) if visible else None
+        if not self._shows_side_question:
+            poll = self.poll_at(self._index)
+            # The join screen delays a poll, but does not interrupt one.
+            is_delayed = self.screen["joining"] and poll is not self._questions.shown
+            self._questions.shown = poll if visible and not is_delayed else None
 
     def record(self, poll: Question) -> None:
         """Show a poll that has just been asked. It replaces any earlier poll of its step."""

@@ -1,0 +1,192 @@
+"""What each button does to a class. The lesson asks at step 2, and has a prediction at step 3."""
+
+from __future__ import annotations
+
+import csv
+
+import pytest
+
+from raftviz import lessons
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.core.limits import Limits
+from raftviz.server.room.report import class_csv, class_report
+from raftviz.server.wire.requests import Ask, Assign, Close, Press, Reply, Show, Teach, Unassign
+from tests.server.room_helpers import lesson
+
+LIBRARY = LessonLibrary([lessons.find("election")])
+SIDE = {"text": "Which?", "choices": ["a", "b"]}
+
+
+class Teacher:
+    """A teacher who has taken a class to `step`, and whose page is always up to date."""
+
+    def __init__(self, step=2, code="1234567", **limits):
+        self.harness = lesson(LIBRARY, "election", Limits(**limits))
+        self.request, self.classroom = self.harness.request, self.harness.room.classroom
+        self.request(Teach(bool(code), code))
+        self.request(Press("go", 0, "laptop", 0, step))
+
+    @property
+    def progress(self):
+        return self.classroom.to_json(True, 0)["progress"]
+
+    @property
+    def poll(self):
+        return self.classroom.to_json(True, 0)["question"]
+
+    @property
+    def states(self):
+        return {int(step): each["state"] for step, each in self.progress["questions"].items()}
+
+    def press(self, *buttons, step=None):
+        for button in buttons:
+            version, shown = self.progress["version"], self.poll and self.poll["id"]
+            assert self.request(Press(button, version, "laptop", version, step, shown))["applied"]
+
+
+def test_quick_presses_count_once_each_and_a_stale_one_not_at_all():
+    teacher = Teacher(step=4)
+    presses = [("phone", 1), ("phone", 1), ("phone", 2), ("laptop", 1), ("phone", 1)]
+    applied = [teacher.request(Press("forward", 1, *each))["applied"] for each in presses]
+    assert applied == [True, False, True, False, False]
+    assert teacher.progress["step"] == 6
+
+
+def test_double_click_neither_reveals_nor_skips_an_unseen_question():
+    teacher = Teacher(step=1)
+    for number in (1, 2):
+        teacher.request(Press("forward", 1, "laptop", number))
+    assert (teacher.states, teacher.progress["goes"]) == ({2: "open"}, False)
+    for number in (3, 4):
+        teacher.request(Press("skip", 3, "laptop", number, question=1))
+    assert teacher.states == {3: "open"}
+
+
+def test_forward_alone_runs_a_lesson_and_back_leaves_its_summary():
+    teacher = Teacher(step=0)
+    teacher.press(*["forward"] * 5)
+    assert (teacher.states, teacher.progress["outcome"]) == ({2: "revealed", 3: "revealed"}, 3)
+    teacher.press(*["forward"] * 6)
+    assert (teacher.progress["step"], teacher.progress["ended"]) == (7, True)
+    teacher.press("back")
+    assert (teacher.progress["step"], teacher.progress["ended"]) == (7, False)
+
+
+@pytest.mark.parametrize("step", [1, 5])
+def test_poll_that_is_set_aside_takes_late_votes_and_withholds_its_answer(step):
+    teacher = Teacher()
+    teacher.press("go", step=step)
+    assert (teacher.poll, teacher.states) == (None, {2: "aside"})
+    assert teacher.classroom.withholds(2)
+    teacher.request(Reply(1, 0, "ann"))
+    teacher.press("go", step=2)
+    assert (teacher.poll["open"], teacher.poll["answers"]) == (True, 1)
+
+
+@pytest.mark.parametrize(("voters", "state"), [([], "open"), (["ann"], "revealed")])
+def test_skipped_question_is_asked_again_only_if_nobody_voted(voters, state):
+    teacher = Teacher()
+    for voter in voters:
+        teacher.request(Reply(1, 0, voter))
+    teacher.press("skip", "back")
+    assert teacher.states[2] == state
+
+
+def test_rounds_stay_together_around_a_side_question():
+    teacher = Teacher()
+    for request in (Reply(1, 0, "ann"), Ask(SIDE, aside=True), Reply(2, 1, "ann")):
+        teacher.request(request)
+    teacher.press("forward", "forward", "again")
+    teacher.request(Reply(3, 1, "ann"))
+    (first,), second = teacher.poll["earlier"], teacher.poll["counts"]
+    assert (first[:2], second[:2]) == ([1, 0], [0, 1])
+    report = class_report(teacher.classroom)["questions"]
+    assert [each["rounds"] for each in report] == [[first, second], [[0, 1]]]
+    rows = csv.reader(class_csv(teacher.classroom, "abcdef").splitlines())
+    assert [(row[0], row[5]) for row in rows if row[3] == "1"] == [
+        ("1", "1"),
+        ("1", "2"),
+        ("2", "1"),
+    ]
+
+
+def test_lesson_waits_behind_a_challenge():
+    teacher = Teacher()
+    teacher.request(Assign("two-leaders", aside=True))
+    teacher.press("forward", "back", "back")
+    assert teacher.states == {2: "aside"}
+    teacher.request(Unassign(1))
+    assert teacher.states == {2: "open"}
+
+
+@pytest.mark.parametrize("message", [Ask(SIDE), Assign("two-leaders"), Close(1)])
+def test_messages_without_aside_close_the_poll(message):
+    teacher = Teacher()
+    teacher.request(message)
+    assert teacher.states == {2: "revealed"}
+
+
+def test_show_without_a_version_moves_the_class_and_leaves_the_poll_to_a_press():
+    teacher = Teacher(step=0)
+    for request in (Ask(SIDE), Close(1), Show({"step": 2, "dismissed": 1})):
+        teacher.request(request)
+    assert (teacher.progress["step"], teacher.states) == (2, {})
+    teacher.press("forward")
+    assert teacher.states == {2: "open"}
+
+
+@pytest.mark.parametrize("step", [-1, 99, "2", [], True])
+def test_press_recovers_from_a_step_that_the_lesson_lacks(step):
+    teacher = Teacher(step=0)
+    teacher.request(Show({"step": step, "dismissed": step, "outcome": step}))
+    teacher.press("back")
+    assert teacher.progress["step"] in range(8)
+
+
+def test_show_with_a_version_sets_only_details_until_the_class_moves():
+    teacher = Teacher()
+    teacher.request(Show({"branch": "main", "step": 5, "outcome": 3, "why": "new"}, 1))
+    teacher.request(Show({"branch": "main", "why": "old"}, 0))
+    place = teacher.harness.sent("place")[-1]
+    assert (place["step"], place["outcome"], place["why"]) == (2, None, "new")
+    teacher.press("back")
+    assert teacher.harness.sent("place")[-1]["why"] is None
+
+
+def test_revealed_step_cannot_show_the_outcome_of_another():
+    teacher = Teacher()
+    teacher.press("reveal")
+    teacher.request(Show({"outcome": 3}, teacher.progress["version"]))
+    assert teacher.classroom.position["outcome"] is None
+
+
+def test_challenge_from_the_join_screen_keeps_the_steps_question():
+    teacher = Teacher(step=0)
+    teacher.press("join", step=2)
+    teacher.request(Assign("two-leaders", aside=True))
+    assert teacher.classroom.withholds(2)
+    teacher.request(Unassign(1))
+    assert teacher.states == {2: "open"}
+
+
+def test_poll_waits_for_the_join_screen_but_is_not_interrupted_by_it():
+    teacher = Teacher(step=0)
+    teacher.press("join", step=2)
+    assert teacher.poll is None and teacher.classroom.withholds(2)
+    teacher.press("forward", "join")
+    assert teacher.states == {2: "open"}
+
+
+@pytest.mark.parametrize("options", [{"code": None}, {"questions": 0}])
+def test_room_that_cannot_ask_still_moves(options):
+    teacher = Teacher(**options)
+    teacher.press("forward")
+    assert (teacher.progress["step"], teacher.poll) == (3, None)
+
+
+def test_presses_are_broadcast_at_once_and_votes_are_throttled():
+    harness = Teacher().harness
+    harness.room.submit(Reply(1, 0, "ann"), lambda _: None)
+    assert harness.update() == []
+    harness.room.submit(Press("back", 1, "laptop", 1), lambda _: None)
+    assert sorted(each.name for each in harness.update()) == ["class", "class", "place"]
