@@ -153,12 +153,26 @@ def test_w_asks_about_the_captions_event_and_then_about_the_cluster(open_room: O
 
 
 def test_projected_answer_closes_without_ending_the_presentation(open_room: Open) -> None:
-    room = open_room("/lesson/partition?step=7&screen=projector")
+    room = open_room("/lesson/partition?step=7")
+    room.press("Present")
+    room.wait_for("document.fullscreenElement !== null")
     close = room.page.locator(".projector-close")
-    for dismiss in (close.click, lambda: room.page.keyboard.press("Escape")):
+    for dismiss in (
+        close.click,
+        lambda: room.page.evaluate("document.exitFullscreen()"),  # As a real Escape does.
+        lambda: room.page.keyboard.press("Escape"),
+    ):
         room.do_to_node("node3", "Why this state?")
         expect(close).to_be_visible()
         dismiss()
         room.wait_for("!model.inspect && model.classroom.projecting")
     room.page.keyboard.press("Escape")
     room.wait_for("!model.classroom.projecting")
+
+
+def test_upright_presentation_keeps_its_text_after_a_question(open_room: Open) -> None:
+    room = open_room("/lesson/partition?step=7&screen=projector")
+    room.do_to_node("node3", "Why this state?")
+    room.wait_for("model.inspect")
+    room.resize(390, 664)
+    expect(room.page.locator(".lesson-body")).to_be_visible()

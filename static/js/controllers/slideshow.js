@@ -82,7 +82,12 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
     if (document.fullscreenElement) return;
     // Browsers also end full screen when the notes open, and when Escape was meant for a dialog or a node's menu.
     const isIncidental = open || model?.selection || document.querySelector('dialog[open]');
-    if (endsWithFullScreen && !isIncidental) leave();
+    if (endsWithFullScreen && !isIncidental) {
+      // The page never sees the Escape that ends full screen.
+      const closeInspect = /** @type {HTMLElement|null} */ (document.querySelector('.projector-close'));
+      if (closeInspect?.offsetParent) closeInspect.click();
+      else leave();
+    }
     endsWithFullScreen = false;
   });
 
