@@ -613,6 +613,7 @@
  *   | {type: 'askPractice', kind: string}
  *   | {type: 'askClass', question: {text: string, choices: string[], kind?: string, right?: number, why?: string}}
  *   | {type: 'closeQuestion'}
+ *   | {type: 'skipQuestion'}
  *   | {type: 'replyClass', choice: number}
  *   | {type: 'dismissQuestion'}
  *   | {type: 'allowClass', acts: string[]}

@@ -49,8 +49,9 @@ def test_lecture_from_join_code_to_summary(
     expect(teacher.page.locator(".class-bar").get_by_text("3 connected")).to_be_visible()
 
     asking = int(teacher.model("lesson.steps.findIndex(step => step.ask || step.predict)"))
-    while int(teacher.model("step")) < asking:
+    for step in range(2, asking + 1):
         teacher.press("Next step")
+        teacher.wait_for(f"model.step === {step}")
     for index, student in enumerate(students):
         student.page.locator(".class-choice").nth(index % 2).click()
     expect(teacher.page.get_by_text("3 of 3 answered")).to_be_visible()

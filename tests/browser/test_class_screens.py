@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import signal
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -30,6 +31,7 @@ pytestmark = pytest.mark.slow
 Context = Callable[..., BrowserContext]
 LESSON = "/lesson/leader-crash"
 FIRST_QUESTION = "lesson.steps.findIndex((step) => step.ask || step.predict)"
+RIGHT_CHOICE = ".class-choice[data-mark=right]:visible"
 CLIPBOARD = ["clipboard-read", "clipboard-write"]
 
 
@@ -70,6 +72,7 @@ def solve(student: Room) -> None:
 def test_class_runs_on_three_screens_and_survives_a_killed_server(
     context: Context, start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
+    context = partial(context, reduced_motion="no-preference")  # Presses then interrupt animations.
     server = start_server(port=5520, RAFTVIZ_DATA=str(tmp_path))
     laptop = context(viewport={"width": 1280, "height": 720}, permissions=CLIPBOARD)
     projector, code = start_class(laptop, server, LESSON)
@@ -382,7 +385,7 @@ def test_phone_shows_its_own_choice_and_a_skipped_poll_is_answered_on_every_scre
     )
 
     press_forward(remote, "Next step")
-    student.wait_for("model.classroom.question.step === 3")
+    student.wait_for("model.classroom.question?.step === 3")
     vote(student, "A")
     expect(status(projector)).to_have_text("1 of 1 answered")
     remote.page.evaluate("raftviz.dispatch({type: 'next'})")
@@ -390,7 +393,7 @@ def test_phone_shows_its_own_choice_and_a_skipped_poll_is_answered_on_every_scre
     remote.page.evaluate("raftviz.dispatch({type: 'back'})")
     for screen in (projector, student):
         screen.wait_for("model.step === 3")
-        expect(screen.page.locator(".lesson .feedback")).to_be_visible()
+        expect(screen.page.locator(RIGHT_CHOICE)).to_be_visible()
 
 
 @pytest.mark.parametrize("revealer", ["remote", "projector"])
@@ -412,18 +415,18 @@ def test_student_who_did_not_vote_sees_only_revealed_answers_on_return(
     for screen in (projector, remote):
         screen.wait_for("2 in model.answers")
     press_forward(remote, "Next step")
-    student.wait_for("model.classroom.question.step === 3")
+    student.wait_for("model.classroom.question?.step === 3")
     remote.press("Back")
 
-    answer = student.page.locator(".lesson [data-mark=right]")
+    answer = student.page.locator(RIGHT_CHOICE)
     expect(answer).to_be_visible()
-    expect(projector.page.locator(".lesson [data-mark=right]")).to_be_visible()
+    expect(projector.page.locator(RIGHT_CHOICE)).to_be_visible()
     student.page.reload()
     expect(answer).to_be_visible()
     expect(student.page.locator(".lesson .feedback")).to_have_count(0)
     assert student.model("answers") == {}
 
-    # Going back closed the next question without revealing it.
+    # Going back set the next question aside without revealing it.
     press_forward(remote, "Next step")
-    student.wait_for("model.step === 3 && model.classroom.question.open")
+    student.wait_for("model.step === 3 && model.classroom.question?.open")
     expect(answer).to_have_count(0)

@@ -5,17 +5,28 @@ from __future__ import annotations
 import json
 import sys
 
+from msgspec.structs import replace
+
 from raftviz import lessons
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.room.diagnosis import DiagnosisCache
-from raftviz.server.wire.requests import Do, HistoryPoint, SwitchBranch
+from raftviz.server.wire.messages import parse
+from raftviz.server.wire.requests import (
+    ControlRequest,
+    Do,
+    HistoryPoint,
+    Reply,
+    Show,
+    SwitchBranch,
+    Teach,
+)
 from raftviz.server.wire.serialize import Json
 from tests.server.room_helpers import RoomHarness, lesson, sandbox
 
 
-def respond(harness: RoomHarness, request: Do | SwitchBranch) -> dict[str, object]:
+def respond(harness: RoomHarness, request: ControlRequest) -> dict[str, object]:
     """Run a request, and return its result or error with the messages that it caused."""
     harness.messages.clear()
     result = harness.request(request)
@@ -26,6 +37,23 @@ def respond(harness: RoomHarness, request: Do | SwitchBranch) -> dict[str, objec
         "result": None if error else result,
         "error": error,
     }
+
+
+def respond_to_page(harness: RoomHarness, name: str, body: object, page: str) -> dict[str, object]:
+    """Run a socket message from a class's page, and return its result with the broadcasts."""
+    request = parse(name, (body,))
+    if isinstance(request, Show):
+        request = replace(request, place={**request.place, "by": page})
+    elif isinstance(request, Reply):
+        request = replace(request, voter=page)
+    elif isinstance(request, Teach):
+        request = replace(request, code="1234567")
+    elif isinstance(request, Do):
+        request = replace(request, by_student=page.startswith("viewer"))
+    response = respond(harness, request)
+    harness.update(after=1)  # Votes are broadcast after a delay.
+    pushes = [(each.name, each.payload, each.for_controllers) for each in harness.messages]
+    return {"result": response["result"], "error": response["error"], "pushes": pushes}
 
 
 def main() -> None:
@@ -44,6 +72,10 @@ def main() -> None:
             case {"sandbox": config}:
                 harness = sandbox(**config)
                 response = harness.room.welcome(ClientRole.PRESENTER, None)
+            case {"join": role}:
+                response = harness.room.welcome(ClientRole(role), None)
+            case {"send": name, "body": body, "page": page}:
+                response = respond_to_page(harness, name, body, page)
             case {"command": command, "at": at}:
                 response = respond(harness, Do(command, HistoryPoint(at["branch"], at["seq"])))
             case {"command": command}:

@@ -63,7 +63,7 @@ UPDATE_SECONDS = 0.25
 LESSON_RATE = 1 / 50
 """The playback rate of a position until the teacher's page sends one."""
 
-PLAIN_VIEW = {"selection": None, "why": None, "compare": None}
+PLAIN_VIEW = {"selection": None, "why": None, "inspect": False, "compare": None}
 """The details of a position at which the class has just arrived."""
 
 
@@ -215,7 +215,10 @@ class Classroom:
                 "rate": view.get("rate", LESSON_RATE),
                 "branch": branch.id,
                 "seq": seq,
+                "override": view.get("override"),
             }
+        elif press.button == "forward" and steps:
+            view |= {"why": None, "inspect": False}
         view.pop("by", None)
         self._set_view({**view, "outcome": after["outcome"]})
         return True
@@ -229,6 +232,12 @@ class Classroom:
             self.position = place
         elif version == self.progress.version:
             self._set_view(place)
+
+    def record_act(self, acted: StudentCommand) -> None:
+        """Record a student's command, and move the class to the branch that it may have started."""
+        self.acted = acted
+        if self.position and self.position.get("branch") != acted["branch"]:
+            self.position = {**self.position, "branch": acted["branch"], "seq": None}
 
     def _set_view(self, view: Mapping[str, object]) -> None:
         """Set the position to the current progress, with the details in `view`."""

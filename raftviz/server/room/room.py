@@ -518,11 +518,12 @@ class Room:
             branch, len(branch.simulation.violations) > violations_before, now
         )
         if request.by_student:
-            self.classroom.acted = {
-                "branch": branch.id,
-                "seq": events[0].seq,
-                "command": command,
-            }
+            position = self.classroom.position
+            self.classroom.record_act(
+                {"branch": branch.id, "seq": events[0].seq, "command": command}
+            )
+            if self.classroom.position and self.classroom.position is not position:
+                self._outbox.queue_position(self.classroom.position)
         return {"ok": True, "branch": branch.id, "first": events[0].seq, "last": events[-1].seq}
 
     def _decide(self, request: Decide) -> DecideResponse:

@@ -50,9 +50,7 @@ function questionControls(model) {
     forward(step !== undefined && !isInLesson ? 'remote.resume' : reveal),
     before,
     { ...control('remote.again', { type: 'newRound' }), disabled: !answers },
-    isInLesson
-      ? control('remote.skip', { type: 'next' })
-      : control('remote.skip', { type: 'dismissQuestion' }, { type: 'closeQuestion' }),
+    control('remote.skip', { type: 'skipQuestion' }),
   ];
 }
 

@@ -12,6 +12,7 @@ import { hasLeaders, hasSilentLeader, supportsAction, protocolNamed } from '../l
 import { t } from '../lib/i18n.js';
 import { RequestError } from '../net/protocol.js';
 import { explainNoMoment, advanceCommand } from './next_moment.js';
+import { shownAnswers } from '../store/classroom.js';
 import { MAX_EVENT_TIME } from '../store/lesson_player.js';
 import { isPresenting } from '../lib/presenting.js';
 import { respondsByItself } from '../store/lesson_texts.js';
@@ -567,7 +568,9 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
       else uiState.tool = 'select';
     },
     answer({ step, choice }) {
-      uiState.answers = { ...uiState.answers, [step]: choice };
+      const answers = { ...shownAnswers(uiState), [step]: choice };
+      if (uiState.classroom.answers) uiState.classroom = { ...uiState.classroom, answers };
+      else uiState.answers = answers;
       lessonPlayer.answered(step, now());
     },
     dismissWarning() {

@@ -17,10 +17,10 @@ import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js
  */
 
 /** Error codes that leave a request pending: it may or may not have been recorded, or may succeed later. */
-const RETRY_CODES = new Set(['offline', 'unsent', 'timeout', 'busy', 'limit']);
+export const RETRY_CODES = new Set(['offline', 'unsent', 'timeout', 'busy', 'limit']);
 
 /** The delay before a pending request is resent, ms. */
-const RETRY_DELAY = 2000;
+export const RETRY_DELAY = 2000;
 
 /** The storage key prefix for each field of the classroom state that survives a reload. */
 const STORAGE_KEYS = Object.freeze({

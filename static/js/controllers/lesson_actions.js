@@ -10,6 +10,7 @@ import { fetchOrExplain } from '../lib/fetch_or_explain.js';
 import { protocolNamed } from '../lib/protocol.js';
 import { isSite, lessonRunUrl, urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
+import { shownAnswers } from '../store/classroom.js';
 import { wallNow } from '../store/clock.js';
 import { isPresenting } from '../lib/presenting.js';
 import { nextTurn } from '../store/prediction.js';
@@ -89,7 +90,7 @@ export function withLessonActions(
       answerKeys
         .load(action.step, action.choice)
         .then(() => {
-          showFeedback({ ...action, choice: uiState.answers[action.step] ?? action.choice }); // The first click counts.
+          showFeedback({ ...action, choice: shownAnswers(uiState)[action.step] ?? action.choice }); // The first click counts.
           changed();
         })
         .catch(showError);

@@ -19,8 +19,22 @@ export function classActivity({ joining, question, dismissed, challenge, acts },
  * Returns the teacher's current step if its answer is shown to the class, or else null.
  * @param {Classroom} classroom
  */
-export const revealedStep = ({ taught, following, teacherPosition: position }) =>
-  taught && following && position?.revealed ? (position.step ?? null) : null;
+export const revealedStep = ({ taught, progress }) =>
+  taught && progress?.questions[progress.step ?? -1]?.state === 'revealed' ? progress.step : null;
+
+/**
+ * Returns the last step that a student may view while a poll is open or waits for the class; null if there is no limit.
+ * @param {{classroom?: Classroom, role: string}} model
+ */
+export function stepLimit({ classroom, role }) {
+  const { step = null, questions = {} } = classroom?.progress ?? {};
+  if (role !== 'viewer' || step === null || classroom?.over) return null;
+  if (classroom?.poll?.open) return step;
+  const waiting = Object.keys(questions)
+    .map(Number)
+    .find((each) => each >= step && questions[each].state !== 'revealed');
+  return waiting ?? null;
+}
 
 /** The number that stands for the author's solution to the class's challenge. */
 export const AUTHORS_SOLUTION = 0;

@@ -23,7 +23,7 @@
  * @typedef {(
  *   | 'teach' | 'endClass' | 'followClass' | 'tryHere' | 'composeQuestion' | 'askClass' | 'askPractice'
  *   | 'replyClass' | 'dismissQuestion' | 'allowClass' | 'dropBranch' | 'forward' | 'newRound' | 'chooseChallenge'
- *   | 'closeQuestion' | 'chooseLesson'
+ *   | 'closeQuestion' | 'skipQuestion' | 'chooseLesson'
  *   | 'setChallenge' | 'showSolution' | 'submitSolution' | 'showJoin' | 'showReport' | 'project' | 'lookAround'
  * )} ClassAction The classroom actions; see controllers/class_actions.js.
  */

@@ -203,10 +203,15 @@ export function currentProgress({ step, ended, answers: given, session }, lesson
 export function createProgress(now, storage = browserStorage) {
   /** @type {unknown[]} */
   let saved = [];
+  let wasPresenting = false;
   return {
     update(model) {
       const { lesson, step, ended, answers, session } = model;
       const inputs = [lesson, step, ended, answers];
+      const isPresenting = Boolean(model.classroom?.answers);
+      // Presenting is not studying, and neither is the step at which it ends.
+      if (isPresenting || wasPresenting) saved = inputs;
+      wasPresenting = isPresenting;
       if (!lesson || step < 0 || session.draft || inputs.every((each, index) => each === saved[index])) return;
       saved = inputs;
       const progress = { ...currentProgress(model, lesson, storage), at: now() };

@@ -32,6 +32,7 @@ export const REQUEST = Object.freeze({
   next: 'next',
   end: 'end',
   show: 'show',
+  press: 'press',
   allow: 'allow',
   ask: 'ask',
   reply: 'reply',

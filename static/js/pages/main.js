@@ -7,6 +7,7 @@ import { createHandlers } from '../controllers/actions.js';
 import { preloadChallenge, solutionToOpen, withChallenge } from '../controllers/challenge_page.js';
 import { withClassActions } from '../controllers/class_actions.js';
 import { replacePage, replacementUrl } from '../controllers/class_page.js';
+import { wasProjecting } from '../controllers/class_requests.js';
 import { createClassView } from '../controllers/class_view.js';
 import { createDialogs } from '../controllers/dialogs.js';
 import { DEFAULT_RATE, followRoom } from '../controllers/follow_room.js';
@@ -42,6 +43,7 @@ import { createRulesSlot } from '../controllers/rules_slot.js';
 import { createRunAutosave } from '../controllers/run_autosave.js';
 import { createRunHistory } from '../controllers/run_history.js';
 import { comparisonToRestore } from '../controllers/start_position.js';
+import { shownAnswers } from '../store/classroom.js';
 import { createPageTime, dateNow, wallNow } from '../store/clock.js';
 import { createCursors } from '../store/cursors.js';
 import { createLessonPlayer } from '../store/lesson_player.js';
@@ -124,6 +126,8 @@ uiState.notice = describeBadValues(badValues);
 const phone = matchMedia('(width <= 760px), (height <= 500px)');
 uiState.phone = phone.matches;
 uiState.inspect = page.kind === 'sandbox' && !phone.matches && readStored(INSPECT_KEY) === 'open';
+// The picture that is shown before the room opens must not have the teacher's own answers either.
+if (queryParam('screen') === 'projector' || (before && wasProjecting(before.room))) uiState.classroom.answers = {};
 uiState.editing = queryParam('edit');
 phone.addEventListener('change', () => {
   uiState.phone = phone.matches;
@@ -134,7 +138,7 @@ const player = createPlayer(
   before?.rate ?? (page.kind === 'sandbox' ? DEFAULT_RATE.sandbox : DEFAULT_RATE.lesson),
   prefersReducedMotion,
 );
-const lessonPlayer = createLessonPlayer(player, store.lesson, (step) => String(step) in uiState.answers);
+const lessonPlayer = createLessonPlayer(player, store.lesson, (step) => String(step) in shownAnswers(uiState));
 const cursors = createCursors(player, lessonPlayer, store);
 const createLiveLink = isSite() ? createWorkerLink : createLink;
 const link = isOfflinePage() ? createOfflineLink() : createLiveLink(createProgressBanner(document.body));
@@ -176,6 +180,7 @@ function draw(wall) {
   const now = pageTime.at(wall);
   const stepped = lessonPlayer.tick(now);
   const moved = player.tick(now);
+  classroom.prepare();
   if (dirty || moved || stepped) {
     built = (built && !dirty && !stepped && advanceModel(built, store, player, lessonPlayer, uiState)) || model();
     dirty = false;

@@ -56,7 +56,6 @@
  * @property {number} [step] The lesson step.
  * @property {boolean} [ended] Whether the lesson summary is shown.
  * @property {boolean} [goes] Whether the step is playing.
- * @property {boolean} [revealed] Whether the answer to the step's question is shown.
  * @property {number} rate
  * @property {number|null} outcome The step whose outcome is shown.
  * @property {Selection|null} selection
@@ -65,9 +64,20 @@
  * @property {boolean} [inspect] Whether the teacher opened the Inspect drawer.
  * @property {import('./lesson_screen.js').Override|null} [override]
  * @property {string|null} compare
- * @property {number} [dismissed] The id of the last question that the teacher dismissed.
- * @property {boolean} [joining] Whether the projector shows the join screen.
- * @property {number} [handovers] How often the lead has passed between presenters.
+ * @property {number} [version] The version of the class's progress that the position belongs to.
+ */
+
+/**
+ * Where the class is. Only the room changes it; see raftviz/server/room/progress.py.
+ * @typedef {object} ClassProgress
+ * @property {number} version
+ * @property {number|null} step
+ * @property {boolean} ended
+ * @property {boolean} goes
+ * @property {number|null} outcome
+ * @property {boolean} joining Whether the projector shows the join screen.
+ * @property {number} dismissed The id of the last question that the teacher dismissed.
+ * @property {Record<number, {state: 'open'|'aside'|'revealed', id: number}>} questions The asked ones, by step.
  */
 
 /**
@@ -76,6 +86,7 @@
  * @property {boolean} away Whether the teacher is away.
  * @property {string[]} acts The commands that students may send.
  * @property {ClassQuestion|null} question
+ * @property {ClassProgress} [progress]
  * @property {ClassChallenge|null} [challenge]
  * @property {{branch: string, seq: number, command: Record<string, any>}|null} [acted] The latest student command.
  * @property {string} [lesson] The id of a lecture's current lesson.
@@ -92,6 +103,8 @@
 /**
  * @typedef {ClassState & {
  *   teacherPosition: TeacherPosition|null,
+ *   poll: ClassQuestion|null,
+ *   answers: Record<number, number>|null,
  *   following: boolean,
  *   helper: boolean,
  *   votes: Record<number, number>,
@@ -111,7 +124,8 @@
  *   the last dismissed question, and `from` is the class room that this room was copied from. `over` is true once the
  *   teacher has ended the class. `solutions` holds the user's fewest moves by assignment, and `pendingSolution` is the
  *   counterpart of `pendingVote`. `remote` and `projecting` select the teacher's screen. `selecting` is true while the
- *   selection on the stage is the student's own.
+ *   selection on the stage is the student's own. `poll` is the room's question, which becomes `question` once its step has
+ *   played. While the page presents, `answers` holds the revealed answers, which are shown instead of the teacher's own.
  */
 
 /** @returns {Classroom} */
@@ -120,6 +134,8 @@ export const emptyClassroom = () => ({
   away: false,
   acts: [],
   question: null,
+  poll: null,
+  answers: null,
   teacherPosition: null,
   following: false,
   helper: false,
@@ -142,6 +158,9 @@ export const emptyClassroom = () => ({
  * @returns {boolean} Whether the page shows the classroom UI.
  */
 export const hasClass = (classroom, role) => role === 'viewer' || classroom.taught || classroom.from !== null;
+
+/** Returns the answers on screen. @param {Pick<import('../types.js').Model, 'classroom'|'answers'>} uiState */
+export const shownAnswers = ({ classroom, answers }) => classroom.answers ?? answers;
 
 /** @typedef {import('../types.js').ClassScreen} ClassScreen */
 

@@ -8,7 +8,7 @@ import { isRefused, protocolNamed, protocolOf } from '../lib/protocol.js';
 import { readStored } from '../lib/storage.js';
 import { positionAt } from './bisect.js';
 import { branchOrigin } from './branch_origin.js';
-import { maySendCommand, emptyClassroom } from './classroom.js';
+import { maySendCommand, emptyClassroom, shownAnswers } from './classroom.js';
 import { shownRound } from './prediction_round.js';
 import { flightsAt, nodesAt } from './queries.js';
 import { PANELS, createScreenCache } from './lesson_screen.js';
@@ -284,6 +284,7 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
   const playing = lessonPlayer.playing() || (player.moving() && !(player.following() && !store.playing().on));
   return {
     ...chosen,
+    answers: shownAnswers(uiState),
     ...timeFields(store, player, lessonPlayer, timeWindows, { view, session, playing }),
     protocol,
     coverage,

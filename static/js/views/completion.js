@@ -173,7 +173,7 @@ export function createCompletion(desk, dispatch) {
   function draw(model, lesson) {
     const { course } = lesson;
     const { upcoming, taught } = model.classroom;
-    const review = [createRecap(lesson), createAnswers(model, lesson, dispatch)];
+    const review = [createRecap(lesson), model.classroom.answers ? null : createAnswers(model, lesson, dispatch)];
     const parts = [
       createHead(lesson, dispatch, { hasSandbox, inClass: taught }),
       course && createChapterStrip(lesson, course),

@@ -36,13 +36,13 @@ test('an open question covers a challenge, which covers the results', () => {
 
 test('a lesson question can be revealed or skipped, and asked again once it has answers', () => {
   const question = { ...QUESTION, step: 1 };
-  assert.deepEqual(offered(state({ question })), ['forward', 'back', 'newRound', 'next']);
-  assert.deepEqual(offered(state({ question: { ...question, answers: 0 } })), ['forward', 'back', 'next']);
+  assert.deepEqual(offered(state({ question })), ['forward', 'back', 'newRound', 'skipQuestion']);
+  assert.deepEqual(offered(state({ question: { ...question, answers: 0 } })), ['forward', 'back', 'skipQuestion']);
   assert.deepEqual(offered(state({ question: { ...question, open: false } })), ['forward', 'back', ...EXTRAS]);
 });
 
 test("the teacher's own question never moves the lesson", () => {
-  const expected = ['forward', 'newRound', 'dismissQuestion closeQuestion'];
+  const expected = ['forward', 'newRound', 'skipQuestion'];
   assert.deepEqual(offered(state({ question: QUESTION })), expected);
   assert.deepEqual(offered(state({ question: { ...QUESTION, open: false } })), ['forward', ...EXTRAS]);
 });

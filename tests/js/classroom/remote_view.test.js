@@ -99,7 +99,7 @@ test('a double tap on a small button does not press the one that replaces it', (
   button('Skip').click();
   show();
   button('Challenge').click(2);
-  assert.deepEqual(actions, [{ type: 'next' }]);
+  assert.deepEqual(actions, [{ type: 'skipQuestion' }]);
 });
 
 test('Report and End class are separate items of the menu', () => {

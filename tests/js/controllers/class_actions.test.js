@@ -140,11 +140,10 @@ test("the teacher's page sends throttled position updates once students are pres
   classroom.part.update(model());
   assert.equal(asked.length, 0);
   classroom.onClassChanged({
-    taught: true,
+    taught: false,
     away: false,
     acts: [],
     question: null,
-    code: '1234567',
     people: 1,
     helpers: 0,
   });
@@ -159,161 +158,6 @@ test("the teacher's page sends throttled position updates once students are pres
   assert.equal(asked[1][1].place.step, 1);
 });
 
-test('with two presenter devices, the most recently used one leads', async () => {
-  const { classroom, dispatch, asked, lessonPlayer, store, model, settle, later } = page('lesson', 'presenter');
-  const steps = /** @type {any} */ (store.lesson()).steps;
-  classroom.onClassChanged({ taught: true, away: false, acts: [], question: null, code: '1', people: 1, helpers: 1 });
-  classroom.onTeacherMoved({ ...POSITION, step: 2, seq: steps[2].end });
-  await settle();
-  classroom.part.update(model());
-  assert.equal(lessonPlayer.step(), 2);
-  assert.equal(asked.length, 0);
-  dispatch({ type: 'next' });
-  classroom.part.update(model());
-  for (const call of later.splice(0)) call();
-  assert.equal(asked.find(([name]) => name === 'show')?.[1].place.step, 3);
-});
-
-/** Returns a projector that leads and its remote, whose requests stay in flight until they are delivered. */
-function projectorAndRemote() {
-  const projector = page('lesson', 'presenter', { self: 'projector', class: CLASS });
-  projector.classroom.part.update(projector.model());
-  const [[, { place }]] = projector.asked.splice(0);
-  const pages = {
-    projector,
-    remote: page('lesson', 'presenter', { self: 'remote', remote: true, class: CLASS, place }),
-  };
-  function draw() {
-    for (const { classroom, later, model } of Object.values(pages)) {
-      for (const call of later.splice(0)) call();
-      classroom.part.update(model());
-    }
-  }
-  /** Delivers one page's requests to both pages, with a frame after each. @param {'projector'|'remote'} by */
-  function deliver(by) {
-    for (const [name, request] of pages[by].asked.splice(0)) {
-      for (const { classroom } of Object.values(pages)) {
-        if (name === 'show') classroom.onTeacherMoved({ ...request.place, by });
-        if (name === 'ask')
-          classroom.onClassChanged({ ...CLASS, question: { ...request.question, id: 1, open: true } });
-      }
-      draw();
-    }
-  }
-  return { ...pages, draw, deliver };
-}
-
-test('the projector leaves a question open if the remote asks it while taking the lead', () => {
-  const { projector, remote, draw, deliver } = projectorAndRemote();
-  const index = remote.store.lesson().steps.findIndex(({ predict }) => predict);
-  remote.dispatch({ type: 'lookAround' });
-  remote.lessonPlayer.go(index);
-  draw();
-  deliver('remote');
-  assert.deepEqual(projector.asked, []);
-  assert.equal(projector.uiState.classroom.question.step, index);
-  assert.equal(projector.uiState.classroom.dismissed, 0);
-});
-
-test("a step's question does not overtake its throttled position", () => {
-  const { classroom, asked, lessonPlayer, store, model } = page('lesson', 'presenter', { class: CLASS });
-  const index = store.lesson().steps.findIndex(({ predict }) => predict);
-  classroom.part.update(model());
-  lessonPlayer.go(index);
-  classroom.part.update(model());
-  const sent = asked.map(([name, { place, question }]) => `${name} ${(place ?? question).step}`);
-  assert.deepEqual(sent, ['show 0', `show ${index}`, `ask ${index}`]);
-});
-
-for (const order of [
-  ['projector', 'remote'],
-  ['remote', 'projector'],
-]) {
-  test(`an outdated position does not undo the remote's move if the ${order[0]}'s arrives first`, () => {
-    const { projector, remote, draw, deliver } = projectorAndRemote();
-    projector.uiState.tab = 'panel-events';
-    remote.dispatch({ type: 'next' });
-    draw();
-    for (const by of [...order, ...order]) deliver(by);
-    for (const { lessonPlayer, uiState, asked } of [projector, remote]) {
-      assert.equal(lessonPlayer.step(), 1);
-      assert.equal(uiState.classroom.teacherPosition.step, 1);
-      assert.deepEqual(asked, []);
-    }
-  });
-}
-
-test('if two presenters take the lead at once, the last position that the room receives wins', () => {
-  const { projector, remote, draw, deliver } = projectorAndRemote();
-  projector.classroom.onTeacherMoved({ ...remote.uiState.classroom.teacherPosition, by: 'helper' });
-  projector.dispatch({ type: 'lookAround' });
-  remote.dispatch({ type: 'next' });
-  draw();
-  deliver('projector');
-  deliver('remote');
-  assert.deepEqual([projector.lessonPlayer.step(), remote.lessonPlayer.step()], [1, 1]);
-});
-
-test('a lesson question is sent to the class once and closes when the step ends', async () => {
-  const { classroom, dispatch, asked, lessonPlayer, store, model, settle } = page('lesson', 'presenter');
-  const steps = /** @type {any} */ (store.lesson()).steps;
-  const at = steps.findIndex((/** @type {any} */ { ask, predict }) => ask || predict);
-  const state = { taught: true, away: false, acts: [], code: '1', people: 3, helpers: 0 };
-  classroom.onClassChanged({ ...state, question: null });
-  lessonPlayer.go(at);
-  classroom.part.update(model());
-  classroom.part.update(model());
-  const questions = () => asked.filter(([name]) => name === 'ask');
-  assert.equal(questions().length, 1);
-  const { question } = questions()[0][1];
-  assert.equal(question.step, at);
-  assert.equal(question.choices[question.right], (steps[at].ask ?? steps[at].predict).answer);
-  classroom.onClassChanged({ ...state, question: { id: 1, open: true, ...question } });
-  dispatch({ type: 'next' });
-  await settle();
-  classroom.part.update(model());
-  assert.deepEqual(asked.find(([name]) => name === 'close')?.[1], { question: 1 });
-
-  const ended = { id: 1, open: false, ...question };
-  classroom.onClassChanged({ ...state, question: { ...ended, counts: question.choices.map(() => 0) } });
-  lessonPlayer.go(at);
-  classroom.part.update(model());
-  assert.equal(questions().length, 2, 'an unanswered question is sent again');
-
-  dispatch({ type: 'next' });
-  await settle();
-  classroom.part.update(model());
-  classroom.onClassChanged({ ...state, question: { id: 2, open: true, ...question } });
-  classroom.part.update(model());
-  classroom.part.update(model());
-  const closed = asked.filter(([name]) => name === 'close').map(([, request]) => request);
-  assert.deepEqual(
-    closed,
-    [{ question: 1 }, { question: 2 }],
-    'closes a question that arrives after the teacher moved on',
-  );
-});
-
-test('dismisses the results for all students once the teacher moves on', async () => {
-  const question = { id: 3, open: false, text: '?', choices: ['a'], counts: [1] };
-  const state = { taught: true, away: false, acts: [], question, code: '1', people: 1, helpers: 0 };
-  const teacher = page('lesson', 'presenter');
-  teacher.classroom.onClassChanged(state);
-  teacher.classroom.part.update(teacher.model());
-  assert.equal(teacher.uiState.classroom.dismissed, 0);
-  teacher.lessonPlayer.go(2);
-  teacher.classroom.part.update(teacher.model());
-  teacher.classroom.part.update(teacher.model());
-  for (const call of teacher.later.splice(0)) call();
-  const { place: position } = teacher.asked.filter(([name]) => name === 'show').at(-1)?.[1] ?? {};
-  assert.equal(position.dismissed, 3);
-  const late = page('lesson', 'viewer', { place: position });
-  assert.equal(late.uiState.classroom.dismissed, 3);
-  const there = page('lesson', 'viewer');
-  there.classroom.onTeacherMoved(position);
-  assert.equal(there.uiState.classroom.dismissed, 3);
-});
-
 test('a student resumes following after deselecting, unless they also moved the cursor', async () => {
   const { dispatch, uiState } = page('lesson', 'viewer');
   const look = () => dispatch({ type: 'select', selection: { kind: 'node', id: 'node2' } });
@@ -325,23 +169,6 @@ test('a student resumes following after deselecting, unless they also moved the 
   dispatch({ type: 'seekSeq', seq: 3 });
   dispatch({ type: 'select', selection: null });
   assert.ok(!uiState.classroom.following);
-});
-
-test("records a student's answer only after the question closes", async () => {
-  const { classroom, dispatch, asked, uiState, settle } = page('lesson', 'viewer');
-  const question = { id: 4, open: true, text: '?', choices: ['a', 'b'], kind: /** @type {const} */ ('ask'), step: 2 };
-  classroom.onClassChanged({ taught: true, away: false, acts: [], question });
-  dispatch({ type: 'replyClass', choice: 1 });
-  await settle();
-  assert.deepEqual(asked, [['reply', { question: 4, choice: 1 }]]);
-  assert.deepEqual(uiState.answers, {});
-  classroom.onClassChanged({
-    taught: true,
-    away: false,
-    acts: [],
-    question: { ...question, open: false, counts: [0, 1] },
-  });
-  assert.deepEqual(uiState.answers, { 2: 1 });
 });
 
 test('clicking a node answers a question about nodes instead of selecting it', async () => {
@@ -363,16 +190,16 @@ test('a viewer who tries something out gets a copy of the room', async () => {
 });
 
 test('dismisses an open question when the room is gone, but not while reconnecting', () => {
-  const { classroom, uiState, model } = page('lesson', 'viewer');
+  const { classroom, uiState } = page('lesson', 'viewer');
   const question = { id: 5, open: true, text: '?', choices: ['a', 'b'] };
   classroom.onClassChanged({ taught: true, away: false, acts: [], question });
-  for (const { connection, dismissed } of /** @type {const} */ ([
-    { connection: 'reconnecting', dismissed: 0 },
-    { connection: 'gone', dismissed: 5 },
+  for (const { connection, shown } of /** @type {const} */ ([
+    { connection: 'reconnecting', shown: question },
+    { connection: 'gone', shown: null },
   ])) {
     uiState.connection = connection;
-    classroom.part.update(model());
-    assert.equal(uiState.classroom.dismissed, dismissed, connection);
+    classroom.prepare();
+    assert.equal(uiState.classroom.question, shown, connection);
   }
 });
 
@@ -402,57 +229,6 @@ test("a student follows the teacher's drawer and arrangement, and accepts positi
 
 const CLASS = { taught: true, away: false, acts: [], question: null, code: '1', people: 3 };
 const CHALLENGE = { id: 1, challenge: 'two-leaders', title: '', solved: 0, best: null };
-
-test('the join screen is shown once, reaches the students, and is left without moving the lesson', async () => {
-  const { classroom, dispatch, uiState, asked, done, model, settle } = page('lesson', 'presenter');
-  dispatch({ type: 'teach' });
-  await settle();
-  dispatch({ type: 'project', on: true, greet: true });
-  classroom.part.update(model());
-  const student = page('lesson', 'viewer', { place: asked.at(-1)?.[1].place });
-  assert.ok(student.uiState.classroom.joining);
-  dispatch({ type: 'next' });
-  assert.deepEqual([uiState.classroom.joining, done], [false, ['dialog teach']]);
-  dispatch({ type: 'project', on: true, greet: true });
-  assert.ok(!uiState.classroom.joining);
-});
-
-test("the join screen stays if the step's question arrives after Present, and ends for any other question", async () => {
-  const { classroom, dispatch, uiState, asked, lessonPlayer, store, model, settle } = page('lesson', 'presenter');
-  lessonPlayer.go(/** @type {any} */ (store.lesson()).steps.findIndex((/** @type {any} */ { predict }) => predict));
-  dispatch({ type: 'teach' });
-  await settle();
-  classroom.onClassChanged(CLASS);
-  classroom.part.update(model());
-  const question = { ...asked.find(([name]) => name === 'ask')?.[1].question, id: 1, open: true };
-  dispatch({ type: 'project', on: true, greet: true });
-  classroom.onClassChanged({ ...CLASS, question });
-  assert.ok(uiState.classroom.joining);
-  classroom.onClassChanged({ ...CLASS, question: { text: 'Why?', choices: ['a', 'b'], id: 2, open: true } });
-  assert.ok(!uiState.classroom.joining);
-});
-
-test('a clicker opens and reveals a question before it moves past it', async () => {
-  const { classroom, dispatch, asked, done, lessonPlayer, store, model, settle } = page('lesson', 'presenter');
-  const at = /** @type {any} */ (store.lesson()).steps.findIndex(
-    (/** @type {any} */ { ask, predict }) => ask || predict,
-  );
-  classroom.onClassChanged(CLASS);
-  lessonPlayer.go(at);
-  dispatch({ type: 'forward' }); // The question has not been sent yet.
-  classroom.part.update(model());
-  dispatch({ type: 'forward' }); // It has not opened yet.
-  assert.equal(lessonPlayer.step(), at);
-  const question = { id: 1, ...asked.find(([name]) => name === 'ask')?.[1].question };
-  classroom.onClassChanged({ ...CLASS, question: { ...question, open: true } });
-  dispatch({ type: 'forward' });
-  await settle();
-  assert.deepEqual(asked.at(-1), ['close', { question: 1 }]);
-  assert.ok(!done.includes('next'));
-  classroom.onClassChanged({ ...CLASS, question: { ...question, open: false } });
-  dispatch({ type: 'forward' });
-  assert.equal(lessonPlayer.step(), at + 1);
-});
 
 test('a clicker replays the shortest solution and then ends the challenge, without moving the lesson', async () => {
   const { classroom, dispatch, asked, done, settle } = page('lesson', 'presenter');
@@ -487,19 +263,6 @@ test("without the teacher key, a clicker ends the challenge instead of replaying
   assert.deepEqual(asked.at(-1), ['unassign', { assignment: 1 }]);
 });
 
-test('the page that reveals an answer takes the lead, so that the others follow it to the outcome', async () => {
-  const { classroom, dispatch, asked, model, settle } = page('sandbox', 'presenter');
-  classroom.onClassChanged({ ...CLASS, question: { id: 1, open: true, text: '?', choices: ['a', 'b'] } });
-  classroom.onTeacherMoved(POSITION);
-  await settle();
-  dispatch({ type: 'closeQuestion' });
-  classroom.part.update(model());
-  assert.deepEqual(
-    asked.map(([name]) => name),
-    ['close', 'show'],
-  );
-});
-
 test('a student who is asked to act gets the tools, and keeps following and their selection', async () => {
   const { classroom, dispatch, uiState, settle } = page('lesson', 'viewer');
   const selection = /** @type {const} */ ({ kind: 'node', id: 'node2' });
@@ -512,34 +275,14 @@ test('a student who is asked to act gets the tools, and keeps following and thei
   assert.ok(!uiState.trying);
 });
 
-test('a new challenge brings a student back to the class and replaces the last results', () => {
+test('a new challenge brings a student back to the class', () => {
   const { classroom, dispatch, uiState } = page('lesson', 'viewer');
   const question = { id: 4, open: false, text: '?', choices: ['a', 'b'] };
   classroom.onClassChanged({ ...CLASS, question });
   dispatch({ type: 'lookAround' });
   assert.ok(!uiState.classroom.following);
   classroom.onClassChanged({ ...CLASS, question, challenge: CHALLENGE });
-  assert.deepEqual([uiState.classroom.following, uiState.classroom.dismissed], [true, 4]);
-});
-
-test('opening or waking a remote does not move the class, but it keeps the lead across a restart', async () => {
-  const { steps } = /** @type {any} */ (recorded('partition')).session.lesson;
-  /** @param {number} step @param {number} handovers */
-  const place = (step, handovers) => ({ ...POSITION, step, seq: steps[step].end, handovers });
-  const remote = page('lesson', 'presenter', { remote: true, class: CLASS, place: place(1, 1) });
-  /** Returns the remote's step and whether it broadcasts its position. @param {any} [stored] */
-  async function stateAfter(stored) {
-    if (stored)
-      remote.classroom.opened(/** @type {any} */ ({ room: 'r', role: 'presenter', place: stored }), true, false, null);
-    await remote.settle();
-    for (const call of remote.later.splice(0)) call();
-    remote.classroom.part.update(remote.model());
-    return [remote.lessonPlayer.step(), remote.asked.splice(0).some(([name]) => name === 'show')];
-  }
-  assert.deepEqual(await stateAfter(), [1, false]);
-  remote.dispatch({ type: 'next' });
-  assert.deepEqual(await stateAfter(place(1, 1)), [2, true], 'the server stored an older position');
-  assert.deepEqual(await stateAfter(place(3, 3)), [3, false], 'the teacher used the clicker meanwhile');
+  assert.ok(uiState.classroom.following);
 });
 
 test("forward at the end of a lesson opens the lecture's next lesson, and after the last one the report", () => {
@@ -551,19 +294,4 @@ test("forward at the end of a lesson opens the lecture's next lesson, and after 
     dispatch({ type: 'forward' });
   }
   assert.deepEqual([asked, done], [[['next', { lesson: 'two-sides' }]], ['dialog report']]);
-});
-
-test('after another page skips a poll with votes, a presenter shows its answer as the phones do', () => {
-  const poll = { id: 1, open: true, kind: 'ask', step: 3, choices: ['a', 'b'], right: 1, counts: [1, 0] };
-  for (const [next, answers] of [
-    [{ ...poll, open: false }, { 3: 1 }],
-    [{ ...poll, id: 2, step: 4 }, { 3: 1 }],
-    [{ ...poll, id: 2, round: 2 }, {}],
-    [{ ...poll, id: 2, step: undefined }, {}],
-    [{ ...poll, open: false, counts: [0, 0] }, {}],
-  ]) {
-    const { classroom, uiState } = page('lesson', 'presenter');
-    for (const question of [poll, next]) classroom.onClassChanged({ taught: true, acts: [], question });
-    assert.deepEqual(uiState.answers, answers, JSON.stringify(next));
-  }
 });

@@ -10,6 +10,7 @@ import { classActivity } from '../../../static/js/lib/class_activity.js';
 import { createDispatch } from '../../../static/js/lib/dispatch.js';
 import { nextButton } from '../../../static/js/lib/next_button.js';
 import { shownStep } from '../../../static/js/lib/shown_step.js';
+import { shownAnswers } from '../../../static/js/store/classroom.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
@@ -32,7 +33,7 @@ function page(opened, role = 'presenter') {
   store.opened({ ...opened, role });
   const player = createPlayer(store.journal(), 1 / 50);
   const uiState = createUiState();
-  const lessonPlayer = createLessonPlayer(player, store.lesson, (step) => step in uiState.answers);
+  const lessonPlayer = createLessonPlayer(player, store.lesson, (step) => step in shownAnswers(uiState));
   const sent = [];
   const room = { ask: async (name) => void sent.push(name) };
   const dispatch = (action) => createDispatch(all)(action);
@@ -186,7 +187,7 @@ function presentQuestion({ withheld = false } = {}) {
   const { dispatch, model, classroom, key, rest } = opened;
   const step = model().lesson.steps.find(({ ask }) => ask);
   if (withheld) step.ask = { ...step.ask, answer: undefined };
-  const draw = () => (rest(), classroom.part.update(model()));
+  const draw = () => (rest(), classroom.prepare());
   dispatch({ type: 'project', on: true });
   dispatch({ type: 'lessonStep', index: step.index });
   draw();
@@ -214,17 +215,6 @@ test('a question whose answer the server withholds is not presented as a poll', 
   assert.equal(presentQuestion({ withheld: true }).model().classroom.question, null);
 });
 
-test('a revealed question without votes is not asked again by another page', () => {
-  useHappyDom();
-  const { classroom, dispatch, model, sent } = page(recorded('partition'));
-  const step = model().lesson.steps.findIndex(({ ask }) => ask);
-  dispatch({ type: 'lessonStep', index: step });
-  const question = { id: 1, kind: 'ask', step, open: false, choices: [], counts: [] };
-  classroom.onClassChanged({ taught: true, people: 0, acts: [], question });
-  classroom.part.update(model());
-  assert.deepEqual(sent, []);
-});
-
 test('a question without a class survives a visitor and going back, and ends with presenting', async () => {
   const { press, model, classroom, dispatch, draw } = presentQuestion();
   classroom.onClassChanged({ taught: false, people: 1, question: null });
@@ -234,15 +224,6 @@ test('a question without a class survives a visitor and going back, and ends wit
   dispatch({ type: 'project', on: false });
   draw();
   assert.deepEqual([model().classroom.question, model().classroom.dismissed], [null, 0]);
-});
-
-test('a class gets its question while no student is connected', () => {
-  useHappyDom();
-  const { classroom, dispatch, model, sent } = page(recorded('partition'));
-  classroom.onClassChanged({ taught: true, people: 0, acts: [], question: null });
-  dispatch({ type: 'lessonStep', index: model().lesson.steps.findIndex(({ ask }) => ask) });
-  classroom.part.update(model());
-  assert.deepEqual(sent, ['ask']);
 });
 
 test('in a sandbox, the arrows and the page keys move by one event', () => {

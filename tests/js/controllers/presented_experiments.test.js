@@ -52,7 +52,7 @@ async function openLesson(lesson, { presenting = true, skips = true } = {}) {
   const room = { ask: send, switchTo: (branch) => send('branch', { branch, have: store.last(branch) }) };
   const context = { store, player, lessonPlayer, uiState, room, now: () => 0, changed() {} };
   const actions = withLessonActions(context, createHandlers(context, {}));
-  const { handlers, part } = withClassActions(context, actions.handlers);
+  const { handlers, prepare } = withClassActions(context, actions.handlers);
   const dispatch = createDispatch(handlers);
   cursors.take(store.journal());
   uiState.classroom = { ...uiState.classroom, projecting: presenting };
@@ -61,7 +61,7 @@ async function openLesson(lesson, { presenting = true, skips = true } = {}) {
   async function act(action) {
     dispatch(action);
     for (let before; before !== queue; await flush()) await (before = queue);
-    part.update(model());
+    prepare();
     assert.deepEqual([uiState.error, uiState.notice], [null, null], JSON.stringify(action));
     return model();
   }
@@ -174,15 +174,6 @@ test('Play continues an experiment although its timers are manual', async () => 
   const { seq } = await run({ crash: 'node2' });
   assert.ok((await act({ type: 'toggle' })).seq > seq);
   assert.ok(!sent.includes('play'));
-});
-
-test("forward ends an experiment before it reveals the answer to a lesson's poll", async () => {
-  const { act, run, sent, uiState } = await openLesson('partition');
-  await act({ type: 'lessonStep', index: 5 });
-  uiState.classroom = { ...uiState.classroom, question: { id: 1, open: true, step: 5 } };
-  await run({ crash: 'node2' });
-  assert.equal((await act({ type: 'forward' })).step, 5);
-  assert.ok(!sent.includes('close'));
 });
 
 test('an experiment sets aside a question that is presented without a class', async () => {

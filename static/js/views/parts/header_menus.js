@@ -1,5 +1,6 @@
 /** The contents of the header's menus: the lesson menu, the cluster menu and the overflow menu. */
 
+import { stepLimit } from '../../lib/class_activity.js';
 import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { languageLinks } from '../../lib/languages.js';
@@ -54,7 +55,7 @@ const siteLinks = () =>
  */
 export function lessonMenu(model, lesson, dispatch) {
   const steps = dropdownGroup(
-    lesson.steps.map(({ title, index }) =>
+    lesson.steps.slice(0, (stepLimit(model) ?? Infinity) + 1).map(({ title, index }) =>
       dropdownItem(title, () => dispatch({ type: 'lessonStep', index }), String(index + 1), {
         'aria-current': index === model.step && 'step',
       }),

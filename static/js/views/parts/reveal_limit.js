@@ -1,5 +1,7 @@
 /** Limits the timeline so that it does not reveal the rest of a lesson. */
 
+import { stepLimit } from '../../lib/class_activity.js';
+
 /** @import { Model } from '../../types.js' */
 
 /**
@@ -13,7 +15,7 @@ const furthest = new WeakMap();
 
 /**
  * Returns the sequence number of the last event that the timeline may show. In a lesson, this is the furthest event
- * that the user has reached.
+ * that the user has reached, but not beyond an open poll.
  * @param {Model} model
  * @returns {number}
  */
@@ -22,7 +24,8 @@ export function revealLimit(model) {
   if (!model.lesson) return Math.max(model.reveal, model.seq);
   const limit = Math.max(furthest.get(model.events) ?? 0, model.seq);
   furthest.set(model.events, limit);
-  return limit;
+  const allowed = model.lesson.steps[stepLimit(model) ?? -1]?.end ?? limit;
+  return Math.min(limit, Math.max(allowed, model.seq));
 }
 
 /**

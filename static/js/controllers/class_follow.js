@@ -1,0 +1,81 @@
+/** Moves this page to the class's position. */
+
+import { fetchAndSeek } from './earlier_events.js';
+
+/** The maximum time that a page takes to catch up with the teacher, ms. */
+const MAX_CATCH_UP_TIME = 900;
+
+/**
+ * Creates the function that moves the cursor, the selection and Inspect to the class's position.
+ * @param {import('./class_actions.js').ClassContext} context
+ */
+export function createFollower(context) {
+  const { store, player, lessonPlayer, uiState, room, now, changed, classroom, handlers } = context;
+
+  /** @param {import('../store/classroom.js').TeacherPosition} position */
+  function followInLesson(position) {
+    const lesson = store.lesson();
+    const step = position.step ?? 0;
+    if (!lesson) return;
+    const end = lesson.steps[step]?.end;
+    if (position.outcome !== null) {
+      if (lessonPlayer.aside()?.step === position.outcome) return;
+      lessonPlayer.go(position.outcome);
+      handlers.outcome({ type: 'outcome', step: position.outcome });
+      return;
+    }
+    if (lessonPlayer.aside()) lessonPlayer.rejoin();
+    if (position.ended) {
+      if (lessonPlayer.ended()) return;
+      lessonPlayer.go(lesson.steps.length - 1);
+      lessonPlayer.next(now());
+    } else if (position.seq !== end) {
+      player.seekSeq(position.seq ?? lesson.steps[step].end);
+      lessonPlayer.locate(step);
+    } else if (lessonPlayer.step() === step && (player.target() === end || player.seq() === end)) {
+      if (lessonPlayer.ended() || (!position.goes && player.moving())) lessonPlayer.go(step);
+    } else if (position.goes && lessonPlayer.step() === step - 1 && !lessonPlayer.partway()) {
+      lessonPlayer.next(now());
+    } else {
+      lessonPlayer.go(step);
+    }
+  }
+
+  async function follow() {
+    const { teacherPosition: position, progress } = classroom();
+    if (!position) {
+      lessonPlayer.go(progress?.step ?? -1);
+      return;
+    }
+    if (position.branch !== store.active()) {
+      // The branch has not arrived yet, or was deleted.
+      if (!store.branches().some(({ id }) => id === position.branch)) return;
+      await room.visit(position.branch);
+      if (classroom().teacherPosition !== position) {
+        await follow(); // The teacher moved in the meantime.
+        return;
+      }
+    }
+    if (position.rate !== player.rate()) player.setRate(position.rate, now());
+    if (store.lesson()) followInLesson(position);
+    else if (position.seq !== null) void fetchAndSeek(context, position.seq);
+    else if (store.playing().on) player.live(now());
+    else if (player.seq() < player.journal().last())
+      player.moveTo(player.journal().last(), now(), { maxDuration: MAX_CATCH_UP_TIME });
+    if (!classroom().selecting) uiState.selection = position.selection;
+    if (JSON.stringify(position.why) !== JSON.stringify(uiState.question)) {
+      uiState.inspect ||= Boolean(position.why); // Set here, so that it is not stored as the student's preference.
+      if (position.why) handlers.why({ type: 'why', question: position.why });
+      else uiState.question = null;
+    }
+    if (position.tab) uiState.tab = position.tab;
+    uiState.inspect = position.inspect ?? uiState.inspect;
+    uiState.override = position.override ?? null;
+    // Only a page can close a comparison: the room does not know about the one that a step opens by itself.
+    if ((position.compare || position.by) && position.compare !== uiState.compare)
+      context.compareWith(position.compare);
+    changed();
+  }
+
+  return () => void follow().catch(context.showError);
+}

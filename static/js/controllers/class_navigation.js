@@ -1,0 +1,112 @@
+/** Handles the buttons that move a lesson. In a class, the teacher's become presses, and the room decides the rest. */
+
+import { AUTHORS_SOLUTION, classActivity } from '../lib/class_activity.js';
+import { isPresenting } from '../lib/presenting.js';
+
+/** @import { Handlers } from '../lib/dispatch.js' */
+
+/**
+ * Creates the handlers for forward, Back and a poll's buttons.
+ * @param {import('./class_actions.js').ClassContext} context
+ * @param {Pick<import('./class_actions.js').Presses, 'press'|'isPending'>} presses
+ * @param {ReturnType<typeof import('./class_requests.js').createClassRequests>} requests
+ * @param {() => void} revealLocally
+ */
+export function createClassNavigation(context, { press, isPending }, requests, revealLocally) {
+  const { store, player, lessonPlayer, uiState, room, classroom, update, showError, handlers } = context;
+  const isTeaching = () => classroom().taught && store.role() === 'presenter';
+
+  /** Moves this page on. From an experiment, it returns to the class's step, which Skip may have changed. */
+  function next() {
+    const index = isTeaching() && !store.lesson() ? classroom().progress?.step : null;
+    if (typeof index === 'number' && index !== lessonPlayer.lastStep())
+      handlers.lessonStep({ type: 'lessonStep', index });
+    else handlers.next({ type: 'next' });
+  }
+
+  /**
+   * Replays the best solution, and then ends the challenge.
+   * @param {import('../store/classroom.js').ClassChallenge} challenge
+   */
+  async function forwardInChallenge({ id: assignment, solved, replay }) {
+    const end = () => requests.setChallenge({ type: 'setChallenge', id: null });
+    if (replay) {
+      end();
+      return;
+    }
+    const solution = solved ? (await room.ask('solutions', { assignment })).solutions[0].number : AUTHORS_SOLUTION;
+    // Without the teacher key there may be nothing to replay, and the clicker must still get past the challenge.
+    await room
+      .ask('replay', { assignment, solution })
+      .catch((error) => (error.code === 'forbidden' ? end() : showError(error)));
+  }
+
+  /** @param {ReturnType<typeof classActivity>} activity */
+  function forwardInClass(activity) {
+    const { challenge, question, upcoming } = classroom();
+    const lesson = store.lesson();
+    const step = lessonPlayer.step();
+    const isCovered = activity === 'join' || activity === 'vote' || activity === 'results';
+    // The answer describes the lesson's run, so an experiment ends first.
+    if (!lesson && activity !== 'join' && !challenge && question?.step !== undefined) next();
+    else if (isCovered) press('forward');
+    else if (challenge) forwardInChallenge(challenge).catch(showError);
+    else if (!lesson || lessonPlayer.partway()) next();
+    else if (isPending()) press('forward');
+    else if (lessonPlayer.ended() && upcoming) room.ask('next', { lesson: upcoming.id }).catch(showError);
+    else if (lessonPlayer.ended()) context.showDialog('report');
+    else if (step === lesson.steps.length - 1 && player.seq() < lesson.steps[step].end) press('go', step);
+    else press('forward');
+  }
+
+  function forwardAlone() {
+    const { question, projecting } = classroom();
+    if (projecting && question?.open) revealLocally();
+    else if (lessonPlayer.ended()) context.openNextLesson?.();
+    else if (projecting && !question && player.moving() && lessonPlayer.needsReader())
+      lessonPlayer.go(lessonPlayer.step()); // Finishing the step shows its question.
+    else next();
+  }
+
+  /**
+   * Handles Next or Back, which first leave the join screen, and do not move the lesson behind a challenge.
+   * @param {'skip'|'forward'|'back'} button
+   * @param {() => void} moveLocally
+   */
+  function move(button, moveLocally) {
+    const { joining, challenge, projecting } = classroom();
+    if (!isTeaching()) moveLocally();
+    else if (joining) press('unjoin');
+    else if (projecting && challenge) {
+      if (challenge.replay) requests.showSolution({ type: 'showSolution', number: null });
+    } else if (store.lesson()) press(button);
+    else moveLocally();
+  }
+
+  return /** @satisfies {Partial<Handlers>} */ ({
+    // The Next button, the Right arrow, Page Down and the remote all call this, so one button can run a whole class.
+    forward({ held = false }) {
+      const activity = classActivity(classroom(), 'projector');
+      // A held key stops before it skips a question, reveals an answer or leaves the lesson.
+      if (held && (isPending() || lessonPlayer.needsReader() || (activity !== 'watch' && activity !== 'act'))) return;
+      if (store.role() !== 'presenter') {
+        next();
+        return;
+      }
+      if (isPresenting(uiState) && store.session()?.lesson) Object.assign(uiState, { question: null, inspect: false });
+      if (isTeaching()) forwardInClass(activity);
+      else forwardAlone();
+    },
+    next: () => move(classroom().question?.open ? 'skip' : 'forward', next),
+    back: (action) => move('back', () => handlers.back(action)),
+    lessonStep: (action) => (isTeaching() && store.lesson() ? press('go', action.index) : handlers.lessonStep(action)),
+    answer(action) {
+      if (!isTeaching()) handlers.answer(action); // Only the reveal shows a class the answer.
+    },
+    closeQuestion: () => (isTeaching() ? press('reveal') : revealLocally()),
+    skipQuestion: () => press('skip'),
+    dismissQuestion: () => (isTeaching() ? press('dismiss') : update({ dismissed: classroom().question?.id ?? 0 })),
+    newRound: () => press('again'),
+    showJoin: ({ on = !classroom().joining }) => press(on ? 'join' : 'unjoin'),
+  });
+}

@@ -1,0 +1,52 @@
+/** Delivers the teacher's presses to the room, in order. Resending is safe because the room handles each one once. */
+
+import { language } from '../lib/i18n.js';
+import { RETRY_CODES, RETRY_DELAY } from './class_votes.js';
+
+/** @typedef {'forward'|'back'|'go'|'reveal'|'skip'|'dismiss'|'again'|'join'|'unjoin'} Button */
+
+/**
+ * Creates the sender of this page's presses.
+ * @param {import('./class_actions.js').ClassContext} context
+ * @param {(applied: boolean, state?: import('../store/classroom.js').ClassState) => void} onAnswered
+ */
+export function createPressSender({ room, classroom, showError, schedule }, onAnswered) {
+  const device = crypto.getRandomValues(new Uint32Array(2)).join('-');
+  let number = 0;
+  /** @type {Record<string, unknown>[]} */
+  const pending = [];
+  let sending = false;
+
+  async function send() {
+    if (sending || pending.length === 0) return;
+    sending = true;
+    try {
+      const response = await room.ask('press', pending[0]);
+      onAnswered(response.applied, response.class);
+    } catch (error) {
+      if (RETRY_CODES.has(/** @type {{code: string}} */ (error).code)) {
+        schedule(() => void send(), RETRY_DELAY);
+        return;
+      }
+      showError(error);
+      onAnswered(false);
+    } finally {
+      sending = false;
+    }
+    pending.shift();
+    await send();
+  }
+
+  return {
+    /** Sends a press, with the version and the poll on screen. @param {Button} button @param {number} [step] */
+    press(button, step) {
+      const { progress, question } = classroom();
+      const seen = { version: progress?.version ?? 0, question: question?.id };
+      number += 1;
+      pending.push({ button, step, ...seen, device, number, language: language() });
+      void send();
+    },
+    isPending: () => pending.length > 0,
+    resend: () => void send(),
+  };
+}

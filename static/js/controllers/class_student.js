@@ -1,0 +1,119 @@
+/** Handles a student's actions: voting, leaving and rejoining the class's position, and copying the room. */
+
+import { stepLimit } from '../lib/class_activity.js';
+import { t } from '../lib/i18n.js';
+import { urlOf } from '../lib/urls.js';
+
+/** @import { Handlers } from '../lib/dispatch.js' */
+
+/**
+ * Creates the student's handlers, and the checks that keep their page with the class.
+ * @param {import('./class_actions.js').ClassContext} context
+ * @param {ReturnType<typeof import('./class_votes.js').createVoteSender>} voteSender
+ * @param {() => void} follow
+ */
+export function createStudent(context, voteSender, follow) {
+  const { store, player, lessonPlayer, uiState, room, classroom, update, showError, handlers } = context;
+  const navigate = context.leave ?? ((address) => location.assign(address));
+  const isStudent = () => store.role() === 'viewer';
+  const limit = () => stepLimit({ classroom: classroom(), role: store.role() });
+  /** Whether this page stopped following only because the student selected something on the stage. */
+  let onlyInspecting = false;
+  /** Whether the student's tools were shown because the teacher let the class act. */
+  let mayAct = false;
+
+  function stopFollowing(inspecting = false) {
+    const { following } = classroom();
+    onlyInspecting = inspecting && (following || onlyInspecting);
+    if (following) update({ following: false });
+  }
+
+  function followClass() {
+    onlyInspecting = false;
+    update({ following: true, selecting: false });
+    follow();
+  }
+
+  function resumeAfterInspecting() {
+    if (classroom().selecting) update({ selecting: false });
+    if (onlyInspecting) followClass();
+  }
+
+  function tryHere() {
+    const seq = lessonPlayer.aside()?.from ?? player.seq();
+    room
+      .ask('copy', { at: { branch: store.active(), seq: Math.max(1, seq) } })
+      .then(({ room: copy, token }) => {
+        context.saveToken(copy, token);
+        navigate(urlOf(`/room/${encodeURIComponent(copy)}?class=${encodeURIComponent(String(uiState.room))}`));
+      })
+      .catch(showError);
+  }
+
+  /**
+   * Wraps a handler that could show later steps, so that it waits for the vote to end.
+   * @template A
+   * @param {(action: A) => void} handler
+   * @returns {(action: A) => void}
+   */
+  const afterVote = (handler) => (action) => {
+    if (limit() === null) handler(action);
+    else uiState.notice = t('class.ahead');
+  };
+
+  return {
+    stopFollowing,
+    /** Brings a student who is ahead of an open poll back to the class, whichever way they got there. */
+    confine() {
+      const step = store.lesson()?.steps[limit() ?? -1];
+      if (!step) return;
+      uiState.round = null; // A scored guess names the next event.
+      const isAhead = lessonPlayer.step() > step.index || lessonPlayer.ended() || (player.target() ?? 0) > step.end;
+      if (!isAhead || classroom().following) return;
+      lessonPlayer.go(step.index);
+      uiState.notice = t('class.ahead');
+      followClass();
+    },
+    /** Shows a student the tools while the class may act. A lesson would otherwise hide them behind "Try it". */
+    offerTools() {
+      if (mayAct === (isStudent() && classroom().acts.length > 0)) return;
+      mayAct = !mayAct;
+      Object.assign(uiState, { trying: mayAct, tool: 'select' });
+    },
+    handlers: /** @satisfies {Partial<Handlers>} */ ({
+      followClass,
+      lookAround: () => stopFollowing(),
+      tryHere,
+      tryOut: (action) => (isStudent() ? tryHere() : handlers.tryOut(action)),
+      predict: afterVote(handlers.predict),
+      compare: afterVote(handlers.compare),
+      openExport: afterVote(handlers.openExport),
+      print: afterVote(handlers.print),
+      replyClass({ choice }) {
+        const { question } = classroom();
+        if (question?.open) voteSender.vote(question.id, choice);
+      },
+      submitSolution({ solution }) {
+        const { challenge } = classroom();
+        if (challenge && isStudent()) voteSender.submit(challenge.id, solution);
+      },
+      select(action) {
+        const { question, taught } = classroom();
+        const choice = question?.choices.indexOf(action.selection?.id ?? '') ?? -1;
+        if (isStudent() && question?.open && question.kind === 'nodes' && choice >= 0) {
+          voteSender.vote(question.id, choice);
+          return;
+        }
+        // In a class, selecting never stops a student from following, because it is how they act.
+        if (isStudent() && taught) update({ selecting: action.selection !== null });
+        else if (action.selection !== null) stopFollowing(true);
+        handlers.select(action);
+        if (action.selection === null) resumeAfterInspecting();
+      },
+      escape(action) {
+        handlers.escape(action);
+        if (uiState.selection === null) resumeAfterInspecting();
+      },
+    }),
+  };
+}

@@ -1,0 +1,272 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { PROGRESS_KEY, createProgress } from '../../../static/js/lib/lesson_progress.js';
+import { lessonMenu } from '../../../static/js/views/parts/header_menus.js';
+import { revealLimit } from '../../../static/js/views/parts/reveal_limit.js';
+import { openClassRoom } from '../class_pages.js';
+
+const SIDE_QUESTION = { question: { text: 'Why?', choices: ['a', 'b'] } };
+
+/** Starts a class at a step. In the election lesson, step 2 has a prediction. */
+async function startClass(index = 0, lesson = 'election') {
+  const room = await openClassRoom(lesson);
+  const teacher = await room.join('presenter');
+  await teacher.act('lessonStep', { index });
+  await teacher.act('teach');
+  const remote = await room.join('presenter', { wantsRemote: true });
+  return { ...room, teacher, remote, student: await room.join('viewer') };
+}
+
+async function startPoll() {
+  const started = await startClass(2);
+  assert.equal(await started.student.act('replyClass', { choice: 1 }), '2 vote');
+  return started;
+}
+
+const shownPoll = ({ uiState }) => uiState.classroom.question;
+
+test('a poll appears once its step has played, and its reveal takes every screen to the outcome', async () => {
+  const { teacher, remote, student, settle } = await startClass(0, 'predict-it');
+  const step = 1;
+  remote.dispatch('next');
+  assert.equal(await settle({ animating: true }), `${step} watch`);
+  assert.equal(await settle(), `${step} vote`);
+  assert.equal(await remote.act('forward'), `${step} results`);
+  for (const page of [teacher, remote, student]) assert.equal(page.model().aside.step, step);
+});
+
+test('quick presses all count, but never reveal a question that was not on screen', async () => {
+  const { teacher, settle } = await startClass();
+  for (let i = 0; i < 4; i += 1) teacher.dispatch('forward');
+  assert.equal(await settle({ animating: true }), '2 vote');
+  assert.equal(await teacher.act('forward', { held: true }), '2 vote');
+  assert.equal(await teacher.act('forward'), '2 results');
+  assert.match(await teacher.act('forward'), /^3 \w+$/);
+});
+
+test('either presenter moves the class, and two presses at once move it once', async () => {
+  const { teacher, remote } = await startClass();
+  teacher.dispatch('forward');
+  assert.equal(await remote.act('forward'), '1 watch');
+  assert.equal(await remote.act('forward'), '2 vote');
+  assert.equal(await teacher.act('back'), '1 watch');
+});
+
+for (const first of ['teacher', 'remote']) {
+  test(`an outdated view does not undo the remote's move if the ${first}'s message arrives first`, async () => {
+    const pages = await startClass();
+    pages.teacher.dispatch('tab', { id: 'panel-events' });
+    pages.teacher.draw();
+    pages.remote.dispatch('forward');
+    await pages.deliver(pages[first]);
+    assert.equal(await pages.settle(), '1 watch');
+  });
+}
+
+test('a selection right after a press does not take the class back', async () => {
+  const { teacher } = await startClass();
+  teacher.dispatch('forward');
+  assert.equal(await teacher.act('select', { selection: { kind: 'node', id: 'node1' } }), '1 watch');
+});
+
+test('a press is resent after an outage, and counts once even if it had arrived', async () => {
+  for (const hadArrived of [false, true]) {
+    const { remote, settle } = await startClass();
+    remote.dispatch('forward');
+    remote.outbox[0].reject({ code: 'offline' });
+    if (!hadArrived) remote.outbox.shift();
+    assert.equal(await settle(), '1 watch');
+  }
+});
+
+test('opening or waking a page sends nothing, and shows a revealed question with its votes', async () => {
+  const { teacher, join } = await startPoll();
+  await teacher.act('forward');
+  const moved = await teacher.act('forward');
+  for (const page of [await join('presenter', { wantsRemote: true }), await join('presenter'), await join('viewer')]) {
+    await page.rejoin();
+    page.draw();
+    assert.deepEqual([page.screen(), page.outbox], [moved, []]);
+  }
+  const late = await join('presenter');
+  assert.equal(await late.act('back'), '2 results');
+  assert.deepEqual([shownPoll(late).id, shownPoll(late).answers], [1, 1]);
+});
+
+for (const [name, actions] of Object.entries({
+  'going back': [['back'], ['forward']],
+  'jumping ahead': [['toEnd'], ['lessonStep', { index: 2 }]],
+  'a side question': [['askClass', SIDE_QUESTION], ['forward'], ['forward']],
+  'a skipped side question': [['askClass', SIDE_QUESTION], ['skipQuestion']],
+  'a challenge': [
+    ['setChallenge', { id: 'two-leaders' }],
+    ['setChallenge', { id: null }],
+  ],
+  'an experiment': [['command', { command: { crash: 'node2' } }], ['forward']],
+  'the join screen': [['showJoin'], ['forward']],
+})) {
+  test(`a poll keeps its votes and its secret after ${name}`, async () => {
+    const { teacher, student, settle } = await startPoll();
+    for (const action of actions) await teacher.act(...action);
+    assert.equal(await settle(), '2 vote');
+    assert.deepEqual([shownPoll(teacher).id, shownPoll(teacher).answers], [1, 1]);
+    assert.deepEqual([teacher.model().answers, student.model().answers], [{}, {}]);
+  });
+}
+
+test('skipping a poll with votes shows the teacher the answer, and the student their vote', async () => {
+  const { teacher, remote, student } = await startPoll();
+  const { right } = shownPoll(teacher);
+  await remote.act('skipQuestion');
+  assert.deepEqual([teacher.model().answers, student.model().answers], [{ 2: right }, { 2: 1 }]);
+});
+
+test('a second round shows no answer', async () => {
+  const { teacher, student } = await startPoll();
+  assert.equal(await teacher.act('newRound'), '2 vote');
+  assert.deepEqual([shownPoll(student).round, teacher.model().answers, student.model().answers], [2, {}, {}]);
+});
+
+test('a question without votes is asked again after a skip, but not after a reveal', async () => {
+  const { teacher, remote } = await startClass(2);
+  await teacher.act('next');
+  assert.deepEqual(teacher.model().answers, {});
+  assert.equal(await remote.act('back'), '2 vote');
+  await teacher.act('closeQuestion');
+  await teacher.act('forward');
+  assert.equal(await remote.act('back'), '2 results');
+});
+
+test('results leave every screen when the teacher dismisses them, moves on or sets a challenge', async () => {
+  for (const [action, screen] of [
+    [['dismissQuestion'], '0 watch'],
+    [['lessonStep', { index: 1 }], '1 watch'],
+    [['setChallenge', { id: 'two-leaders' }], '0 challenge'],
+  ]) {
+    const { teacher, join } = await startClass();
+    await teacher.act('askClass', SIDE_QUESTION);
+    assert.equal(await teacher.act('closeQuestion'), '0 results');
+    assert.equal(await teacher.act(...action), screen);
+    assert.equal((await join('viewer')).screen(), screen);
+  }
+});
+
+test("the join screen is shown once, covers the step's question, and is left without moving the lesson", async () => {
+  const { teacher } = await startClass(2);
+  assert.equal(await teacher.act('project', { on: true, greet: true }), '2 join');
+  assert.equal(await teacher.act('next'), '2 vote');
+  assert.equal(await teacher.act('project', { on: true, greet: true }), '2 vote');
+  await teacher.act('showJoin');
+  assert.equal(await teacher.act('askClass', SIDE_QUESTION), '2 vote');
+  await teacher.act('project', { on: false });
+});
+
+test('the timeline takes the class partway into another step, and forward finishes that step', async () => {
+  const { teacher, student } = await startClass();
+  const { start, end } = teacher.model().lesson.steps[4];
+  await teacher.act('seekSeq', { seq: start + 1 });
+  assert.deepEqual([teacher.model().seq, student.model().seq], [start + 1, start + 1]);
+  await teacher.act('forward');
+  assert.deepEqual([teacher.model().seq, student.model().seq], [end, end]);
+});
+
+test('forward closes Inspect on every screen, and keeps the arrangement', async () => {
+  const { teacher, remote, student } = await startClass(1);
+  await teacher.act('arrange', { arrangement: 'rows' });
+  for (const screen of ['2 vote', '2 results']) {
+    await teacher.act('inspect', { open: true });
+    assert.ok(student.model().inspect);
+    assert.equal(await remote.act('forward'), screen);
+    assert.deepEqual([teacher.model().inspect, student.model().inspect], [false, false]);
+    assert.equal(student.uiState.override.arrangement, 'rows');
+  }
+});
+
+test('a move leaves the comparison that a step has opened, and the teacher can close it', async () => {
+  const { teacher, join } = await startClass();
+  const requested = [];
+  const student = await join('viewer', { compareWith: (what) => requested.push(what) });
+  student.uiState.compare = 'paxos';
+  await teacher.act('forward');
+  assert.deepEqual(requested, []);
+  await teacher.act('leaveCompare');
+  assert.deepEqual(requested, [null]);
+});
+
+test("the class stays on the branch that a student's command has started", async () => {
+  const { teacher, student, join } = await startClass(1);
+  await teacher.act('allowClass', { acts: ['crash'] });
+  await teacher.act('back');
+  await student.act('command', { command: { crash: 'node2' } });
+  await join('viewer');
+  assert.equal(await teacher.act('askClass', SIDE_QUESTION), '-1 vote');
+});
+
+test('a student can look back during a poll, but ahead only after it', async () => {
+  const { teacher, student, join } = await startPoll();
+  const { steps } = student.model().lesson;
+  for (const action of [
+    ['lessonStep', { index: 3 }],
+    ['seekSeq', { seq: steps[4].end }],
+    ...['forward', 'step', 'play', 'toEnd', 'nextElection', 'redo', 'predict', 'openExport', 'print', 'compare'].map(
+      (type) => [type],
+    ),
+  ]) {
+    student.dispatch(...action);
+    student.player.finish();
+    const { step, seq, guess } = student.model();
+    assert.deepEqual([step, seq, guess], [2, steps[2].end, null], action[0]);
+  }
+  const linked = await join('viewer', { urlHasMoment: true });
+  linked.lessonPlayer.go(4);
+  linked.draw();
+  assert.equal(linked.screen(), '2 vote');
+  assert.equal(await student.act('back'), '2 vote, 1 vote');
+  await teacher.act('back');
+  assert.equal(await student.act('toEnd'), '1 watch', 'the poll is only set aside');
+  await teacher.act('forward');
+  await teacher.act('forward');
+  await student.act('lessonStep', { index: 4 });
+  assert.equal(student.model().step, 4);
+});
+
+test('a poll brings back a student who was ahead, and hides the later events and titles', async () => {
+  const { teacher, student } = await startClass(1);
+  const { steps } = student.model().lesson;
+  await student.act('lessonStep', { index: 4 });
+  assert.equal(revealLimit(student.model()), steps[4].end);
+  assert.equal(await teacher.act('forward'), '2 vote');
+  assert.equal(revealLimit(student.model()), steps[2].end);
+  const menu = lessonMenu(student.model(), student.model().lesson, () => {})
+    .map((group) => group?.textContent)
+    .join();
+  assert.deepEqual(
+    [2, 3].map((index) => menu.includes(steps[index].title)),
+    [true, false],
+  );
+});
+
+for (const start of [['teach'], ['project', { on: true }]]) {
+  test(`${start[0]} asks a previewed question, and leaves the teacher's own progress alone`, async () => {
+    const teacher = await (await openClassRoom('election')).join('presenter');
+    await teacher.act('lessonStep', { index: 2 });
+    teacher.uiState.answers = { 2: 9 };
+    await teacher.act('outcome', { step: 2 });
+    assert.equal(await teacher.act(...start), '2 vote');
+    assert.deepEqual([teacher.model().answers, teacher.model().aside], [{}, null]);
+    assert.equal(await teacher.act('forward'), '2 results');
+    const stored = new Map();
+    const storage = () => ({ getItem: (key) => stored.get(key) ?? null, setItem: (...entry) => stored.set(...entry) });
+    const progress = createProgress(() => 0, storage);
+    progress.update(teacher.model());
+    assert.deepEqual([stored.size, teacher.uiState.answers], [0, { 2: 9 }]);
+    if (start[0] === 'teach') return;
+    await teacher.act('project', { on: false });
+    progress.update(teacher.model());
+    assert.deepEqual([stored.size, teacher.model().answers], [0, { 2: 9 }]);
+    progress.update({ ...teacher.model(), step: 3 });
+    assert.ok(stored.has(PROGRESS_KEY));
+    assert.equal(await teacher.act(...start), '2 vote');
+    await teacher.act('project', { on: false });
+  });
+}
