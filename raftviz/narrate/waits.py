@@ -63,10 +63,11 @@ def describe_resolution(
         return sentence("help.passes")
     if not helps:
         return None
-    return sentence(
-        "help.these",
-        steps=chained("help.then", [describe_fix(each, prefix=prefix) for each in helps]),
-    )
+    steps = [
+        sentence("help.again") if each == previous else describe_fix(each, prefix=prefix)
+        for previous, each in zip((None, *helps), helps, strict=False)
+    ]
+    return sentence("help.these", steps=chained("help.then", steps))
 
 
 def describe_topic(about: Topic) -> Sentence | None:

@@ -32,6 +32,7 @@ MAX_SENTENCES = 3
 
 LEADERLESS = "waits.cluster.leaderless"
 NO_QUORUM = phrase("waits.cluster.no_quorum")
+_BY_CHANCE = (".loss", ".slow")
 
 
 class Overview(ABC):
@@ -66,7 +67,7 @@ class Overview(ABC):
     def without_leader(self, election: Wait) -> Wait:
         """Return the wait for an election, with any lasting faults before its details."""
         electors = self._electors()
-        faults = list(describe_faults(self._now, electors[0] if electors else None))
+        faults = self._describe_faults(electors)
         headline, *details = election.reason.said
         details = [each for each in details if not mentions(faults, each)]
         if faults and self._lacks_quorum():
@@ -95,7 +96,7 @@ class Overview(ABC):
         else:
             headline = self.describe_leader(leader, busy) if busy else self._describe_side(leader)
             faults = list(describe_faults(self._now, leader))
-            if headline.key.endswith((".loss", ".slow")):
+            if headline.key.endswith(_BY_CHANCE):
                 faults = [each for each in faults if not mentions([headline], each)]
             said = [headline, *faults[:1], *self._describe_stale(), *faults[1:]]
             if repairs := self._links.heal_all_commands():
@@ -116,7 +117,7 @@ class Overview(ABC):
         # A node that has lost touch with the leader, but is still heard, may depose it.
         outside = [node for node in self._working if self._links.reconnect_commands(leader, node)]
         if any(self._links.can_reach(node, each) for node in outside for each in side):
-            return phrase("waits.cluster.leads.cut", node=leader)
+            return phrase("waits.cluster.leads.cut", node=leader, peers=outside)
         if now.cuts or now.stalled:
             return phrase("waits.cluster.commits", node=leader, nodes=side)
         if request := self._pending_write(leader):
@@ -126,7 +127,7 @@ class Overview(ABC):
     def _explain_blocked(self, leader: NodeId) -> list[WaitPhrase]:
         """Explain a leader that is stalled or lacks a quorum, and say who could replace it."""
         electors = self._electors()
-        faults = list(describe_faults(self._now, electors[0] if electors else None))
+        faults = self._describe_faults(electors)
         if self._lacks_quorum():
             return [NO_QUORUM, *faults, *self._describe_stale()]
         why = self._links.stall_reason(leader)
@@ -143,6 +144,12 @@ class Overview(ABC):
         if electors and not is_heard:
             said.append(phrase("waits.cluster.electors", nodes=electors))
         return said
+
+    def _describe_faults(self, electors: Sequence[NodeId]) -> list[WaitPhrase]:
+        """Describe the faults as `electors` see them. Without a quorum, luck makes no difference."""
+        faults = list(describe_faults(self._now, electors[0] if electors else None))
+        certain = [each for each in faults if not each.key.endswith(_BY_CHANCE)]
+        return certain if certain and self._lacks_quorum() else faults
 
     def _describe_stale(self) -> Iterator[WaitPhrase]:
         """Yield a phrase for each node that acts as a leader without a quorum."""

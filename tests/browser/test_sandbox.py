@@ -115,9 +115,9 @@ def test_writes_before_the_first_election_can_be_undone_or_succeed(
     room = open_room(f"/sandbox?nodes=3&seed=1&protocol={protocol}")
     before = room.model("seq")
     room.press("Write x=1")
-    room.wait_for("model.view.clients.client1?.outcome === 'waiting'")
+    room.wait_for("model.view.clients.client2?.outcome === 'waiting'")
     room.press("Undo")
-    room.wait_for("model.branches.length === 2 && !model.view.clients.client1")
+    room.wait_for("model.branches.length === 2 && !model.view.clients.client2")
     assert room.model("seq") == before
 
     for write in ("x=1", "y=2"):

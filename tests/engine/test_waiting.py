@@ -83,7 +83,7 @@ SITUATIONS = {
     ),
     "a leader that nobody hears": (
         {}, [*elected(), {"isolate": "node1"}, *written(client="ann")], ("client", "ann"),
-        "ann gets a reply once.*1 of the 2 required replicas. The links from node1 to node2 and node3 are cut.",
+        "ann is waiting for.*1 of the 2 required replicas. The links from node1 to node2 and node3 are cut.",
         [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
     ),
     "an entry whose copies are down": (

@@ -84,6 +84,10 @@ def _is_cut_off(s: Said, peer: str) -> bool:
     return all(s.facts.is_cut(peer, other) and s.facts.is_cut(other, peer) for other in others)
 
 
+def _is_cut_from_leader(s: Said, peer: str) -> bool:
+    return s.facts.is_cut(s["node"], peer) or s.facts.is_cut(peer, s["node"])
+
+
 def _is_quorum(s: Said) -> bool:
     """Return whether the nodes all work, and one of them is linked to the others, who are enough."""
     nodes, quorums = s["nodes"], s.sim.quorums
@@ -104,7 +108,7 @@ _OWN: dict[str, Claim] = {
     "commits": all_of(_leads, _can_commit),
     "writing": all_of(_leads, _holds_write),
     "leads": _leads,
-    "leads.cut": all_of(_leads, lambda s: cuts(s.facts)),
+    "leads.cut": all_of(_leads, each_peer(_is_cut_from_leader)),
     "leads.loss": all_of(_leads, lambda s: is_lossy(s.facts)),
     "leads.slow": all_of(_leads, _is_slow),
     "leads.rejected": all_of(_leads, each_peer(lambda s, peer: s.facts.can_act(peer))),

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 import pytest
 
-from raftviz.narrate import catalog
+from raftviz.narrate import catalog, describe_resolution, text
 from raftviz.protocols.waits import Reason, phrase
 from raftviz.simulation import PROTOCOLS
 from tests.engine.waits import SETTLE, run
@@ -38,6 +39,7 @@ CASES = {
     "leader in a minority": ([SPLIT], "leader.alone cut.off.many electors"),
     "two leaders": ([SPLIT, WRITE, *REELECT], "commits cut.off.many stale.write"),
     "no quorum": ([{"crash": MAJORITY}], "no_quorum peer.down.many stale"),
+    "no quorum and loss": ([{"crash": MAJORITY}, LOSS, SLOW], "no_quorum peer.down.many stale"),
     "one way": ([{"cut": {"from": "node1", "to": "node2"}}], "leads.cut cut.one_way"),
     "deaf": ([{"cut": {"from": n, "to": "node2"}} for n in MAJORITY], "commits cut.one_way"),
     "bridge": ([{"cut": ["node1", "node2"]}, {"cut": ["node1", "node3"]}], "leads.cut cut.links"),
@@ -106,6 +108,24 @@ def test_only_lost_entries_are_described_with_never():
     for key, entry in catalog().items():
         if ("waits." in key or key.startswith("peer.")) and "never" in entry["text"].split():
             assert lost.intersection(key.split(".")), key
+
+
+@pytest.mark.parametrize("language", ["en", "zh"])
+def test_phrase_about_the_cluster_is_one_sentence(language):
+    for key, entry in catalog(language).items():
+        if key.startswith(("waits.cluster.", "waits.unstable.", "peer.")):
+            assert not re.search(r"\. |。.", entry["text"]), key
+
+
+@pytest.mark.parametrize("protocol", LED)
+def test_election_without_a_quorum_is_not_a_matter_of_chance(protocol):
+    assert "loss" not in names(led(protocol, {"crash": ["node1", "node2", "node3"]}, LOSS))
+
+
+def test_advice_does_not_spell_out_a_repeated_step():
+    once, twice = (text(describe_resolution(False, ({"timeout": "node1"},) * n)) for n in (1, 2))
+    assert twice != once
+    assert twice.count("node1") == 1
 
 
 def test_changed_rule_leaves_only_facts():

@@ -68,3 +68,23 @@ test('the second click of a double-click does not run the fix that appears under
   findButton(section, 'Do it now').click(1);
   assert.deepEqual(actions, [{ type: 'applyHint', commands: wait.helps }]);
 });
+
+/** Returns whether a wait with a tally of replicas shows a part that matches. */
+function showsPart(protocol, wait, matches) {
+  const model = { protocol: PROTOCOLS[protocol], explain: () => null };
+  const counts = [{ needed: 2, members: { node1: 'counted', node2: 'none' } }];
+  return visible(waitingSection(model, { say: ['x', {}], counts, ...wait }, 1, () => {})).some(matches);
+}
+
+test('the supporters of a ZAB node are not shown as replicas of an entry', () => {
+  const isTally = (each) => each.getAttribute('class') === 'why-count';
+  assert.ok(showsPart('zab', { about: ['client', 'ann'] }, isTally));
+  assert.ok(!showsPart('zab', { about: ['node', 'node1'] }, isTally));
+});
+
+test("Raft's rule about the current term is not shown for Multi-Paxos", () => {
+  const wait = { about: ['client', 'ann'], terms: [1, 1] };
+  const isTable = (each) => each.getAttribute('scope') === 'row';
+  assert.ok(showsPart('raft', wait, isTable));
+  assert.ok(!showsPart('multipaxos', wait, isTable));
+});

@@ -57,3 +57,9 @@ test('a write is explained once, under its verdict', () => {
   const clients = { ann: { to: 'node1' }, bob: { to: 'node2' }, cat: { to: 'node1' } };
   assert.deepEqual(withoutRepeats([client('ann', 2), ...others], clients), others);
 });
+
+test('a restart that the answer about the cluster offers is not offered again', () => {
+  const down = (node) => ({ about: ['node', node], say: ['zab.waits.down', { node }], helps: [{ restart: node }] });
+  const cluster = { about: ['cluster'], say: ['peer.down.many', {}], helps: [{ restart: 'a' }] };
+  assert.deepEqual(withoutRepeats([cluster, down('a'), down('b')], {}), [cluster, down('b')]);
+});

@@ -72,7 +72,7 @@ export function writeCommands(model, count) {
     const client = idleClient(model);
     return [client === CLIENTS[0] ? command : { write: { ...command.write, client } }];
   }
-  const client = `client${(count % KEYS.length) + 1}`;
+  const client = CLIENTS[(count % KEYS.length) + 1];
   return [{ client: { client, tries: MAX_TRIES } }, { write: { ...command.write, client } }];
 }
 

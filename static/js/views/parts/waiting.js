@@ -2,6 +2,7 @@
 
 import { firstClickOnly, html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { hasLog } from '../../lib/protocol.js';
 import { COUNTING_EVENTS } from './causes.js';
 import { comparisonTable, quorumDots, sourceCitations } from './comparison_table.js';
 import { subjectText } from './verdicts.js';
@@ -12,6 +13,9 @@ import { subjectText } from './verdicts.js';
 
 /** Dot statuses that refer to replicas of an entry. */
 const REPLICA_DOTS = new Set(['counted', 'there', 'none']);
+
+/** The reasons that say no more than that a node is down. */
+const ONLY_DOWN = new Set(['waits.down', 'paxos.waits.down', 'zab.waits.down']);
 
 /** The order of the dots. @type {Record<string, number>} */
 const ORDER = { counted: 0, there: 1, none: 2, granted: 0, refused: 1, open: 2 };
@@ -98,14 +102,17 @@ export function reasonsOf(say) {
 }
 
 /**
- * Leaves out each client whose write has a diagnosis of its own, which gives the same reasons and a verdict.
+ * Leaves out each client whose write has a diagnosis of its own, which gives the same reasons and a verdict,
+ * and a crashed node whose restart is all that the answer about the cluster offers.
  * @param {Wait[]} waits
  * @param {Model['view']['clients']} clients
  * @returns {Wait[]}
  */
 export function withoutRepeats(waits, clients) {
   const ranges = waits.filter(({ verdict }) => verdict).map(({ about }) => about);
+  const offered = waits.find(({ about }) => about[0] === 'cluster')?.helps ?? [];
   return waits.filter(({ about: [kind, id], say }) => {
+    if (ONLY_DOWN.has(say[0])) return offered.length !== 1 || offered[0].restart !== id;
     const [[, { entry, index }]] = reasonsOf(say);
     if (kind !== 'client' || !entry) return true;
     return !ranges.some(([, node, first, last]) => node === clients[id].to && first <= index && index <= last);
@@ -131,6 +138,9 @@ export function waitingSection(model, wait, at, dispatch, omitted = 0) {
   const copies = wait.terms || counts.some(({ dots }) => dots.some(({ dot }) => REPLICA_DOTS.has(dot)));
   const kind = copies ? 'copies' : model.protocol.agreement;
   const { helps, ends, terms, verdict } = wait;
+  // ZAB tallies a node's supporters like replicas, but there is no entry that they could be said to store.
+  const lacksEntry = copies && !terms && wait.about[0] === 'node' && hasLog(model.protocol);
+  const hasTermRule = terms && model.protocol.agreement === 'votes';
   const canResolve = helps && at === model.seq && model.role === 'presenter' && !('recorded' in document.body.dataset);
   return html('section', { class: 'why-not' }, [
     verdict
@@ -155,9 +165,9 @@ export function waitingSection(model, wait, at, dispatch, omitted = 0) {
             : null,
         ])
       : null,
-    ...counts.map((each) =>
+    ...(lacksEntry ? [] : counts).map((each) =>
       quorumDots(each, kind, (seq) => dispatch({ type: 'why', question: { kind: 'event', seq } })),
     ),
-    terms && verdict !== 'lost' ? commitRuleTable(counts, terms, verdict === 'committed') : null,
+    hasTermRule && verdict !== 'lost' ? commitRuleTable(counts, terms, verdict === 'committed') : null,
   ]);
 }
