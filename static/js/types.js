@@ -627,6 +627,8 @@
  *   | {type: 'showJoin', on?: boolean}
  *   | {type: 'showReport'}
  *   | {type: 'chooseLesson'}
+ *   | {type: 'detour', url: string}
+ *   | {type: 'endDetour'}
  *   | {type: 'project', on: boolean, greet?: boolean}
  *   | {type: 'lookAround'}
  * )} Action

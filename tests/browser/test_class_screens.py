@@ -311,7 +311,7 @@ def test_projector_survives_a_write_during_a_question_and_a_change_of_lesson(
 
     # In full screen, the next lesson is in a frame.
     frame = page.frame_locator(".next-page iframe")
-    expect(frame.locator(".projector-controls")).to_contain_text("Lessons")
+    expect(frame.locator(".projector-controls")).to_contain_text("Move class")
     page.keyboard.press("u")
     frame.get_by_role("dialog").get_by_role("button", name="A network partition").first.click()
     student.wait_for("model.session.lesson?.id === 'partition'")

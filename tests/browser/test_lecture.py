@@ -119,7 +119,7 @@ def test_class_follows_the_picker_and_links_and_stays_in_full_screen(
 
     page.evaluate("document.documentElement.requestFullscreen()")
     page.locator("#lesson-button").click()
-    teacher.press("Move the class to a lesson")
+    teacher.press("Move the class")
     page.get_by_role("button", name="When the leader crashes").click()
     expect_lesson(student, "leader-crash")
     expect(page.frame_locator(".next-page iframe").locator("g.node").first).to_be_visible()

@@ -3,6 +3,7 @@
  * what to do now, or how to resume following the teacher.
  */
 
+import { returnLabel } from '../lib/detour.js';
 import { attr, createButton, hide, html, text } from '../lib/dom.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
@@ -66,8 +67,9 @@ export function createClassBar(root, dispatch) {
   const back = button('class.back', { type: 'followClass' }, { class: 'primary', title: t('class.back.hint') });
   const own = button('class.try', { type: 'tryHere' }, { class: 'class-own', title: t('class.try.hint') });
   const home = html('a', { class: 'button primary', text: t('class.return') });
+  const resume = createButton([], () => dispatch({ type: 'endDetour' }), { class: 'primary' });
   const space = html('span', { class: 'header-space' });
-  root.append(statusText, code, people, space, ask, challenge, project, own, home, back);
+  root.append(statusText, code, people, space, resume, ask, challenge, project, own, home, back);
 
   return {
     update(model, screen) {
@@ -89,6 +91,8 @@ export function createClassBar(root, dispatch) {
       const isTeacher = status === 'teacher';
       hide(code, !isTeacher || !classroom.code);
       for (const each of [people, ask, challenge, project]) hide(each, !isTeacher);
+      text(resume, t(returnLabel(classroom)));
+      hide(resume, !isTeacher || !classroom.detour);
       hide(back, status !== 'alone');
       hide(own, closed || model.role === 'presenter' || model.last === 0 || screen === 'student');
       hide(home, status !== 'own');

@@ -1,26 +1,30 @@
-/** The dialog in which the teacher moves the class to another lesson. */
+/** The dialog in which the teacher moves the class to another lesson, or takes it on a detour. */
 
+import { returnLabel, startDetour } from '../lib/detour.js';
 import { createButton, firstClickOnly, html, text } from '../lib/dom.js';
 import { messageOf } from '../lib/error_text.js';
 import { fetchOrExplain } from '../lib/fetch_or_explain.js';
 import { language, t } from '../lib/i18n.js';
+import { ruleSandboxUrl } from '../lib/rule_editing.js';
 import { urlOf } from '../lib/urls.js';
 
 /** @typedef {{id: string, title: string, courseNumber: number|null, minutes: number|null}} LessonCard */
 
 /**
- * Creates the dialog, which lists the class's own lessons and then the whole course.
- * @param {Pick<import('../controllers/class_parts.js').ClassSource, 'model'|'ask'>} source
+ * Creates the dialog, which lists the detours, the class's own lessons and then the whole course.
+ * @param {Pick<import('../controllers/class_parts.js').ClassSource, 'model'|'ask'|'dispatch'>} source
  * @returns {{root: HTMLElement, show: () => void}}
  */
-export function createLessonPicker({ model, ask }) {
+export function createLessonPicker({ model, ask, dispatch }) {
   const title = html('h2', { id: 'lesson-picker-title', text: t('class.goto') });
+  const detours = html('section', { class: 'stack' });
   const hint = html('p', { class: 'hint' });
   const list = html('div', { class: 'class-picks stack' });
   const problem = html('p', { class: 'complaint', role: 'alert' });
   /** @type {HTMLDialogElement} */
   const root = html('dialog', { class: 'compose class-picker overlay', 'aria-labelledby': title.id }, [
     title,
+    detours,
     hint,
     list,
     problem,
@@ -55,6 +59,21 @@ export function createLessonPicker({ model, ask }) {
   const group = (heading, cards) =>
     cards.length > 0 ? [html('section', { class: 'stack' }, [html('h3', { text: heading }), ...cards.map(item)])] : [];
 
+  function drawDetours() {
+    const { classroom, session, protocol } = model();
+    /** @param {import('../lib/i18n.js').TranslationKey} label @param {string} url */
+    const offer = (label, url) => createButton(t(label), () => startDetour(ask, classroom, url).catch(showProblem));
+    const resume = createButton(t(returnLabel(classroom)), () => dispatch({ type: 'endDetour' }), { class: 'primary' });
+    detours.replaceChildren(
+      html('p', { class: 'hint', text: t('class.detour.hint') }),
+      html('div', { class: 'wrap-row' }, [
+        ...(classroom.detour ? [resume] : []),
+        offer('class.detour.sandbox', urlOf(session.program ? '/sandbox' : `/sandbox?protocol=${protocol.name}`)),
+        offer('rulebook.open', ruleSandboxUrl(session.lesson?.id)),
+      ]),
+    );
+  }
+
   async function load() {
     const response = await fetchOrExplain(urlOf(`/api/lessons.json?lang=${language()}`));
     if (!response.ok) throw new Error(t('error.unreached'));
@@ -62,12 +81,13 @@ export function createLessonPicker({ model, ask }) {
     const { lessons } = await response.json();
     const planned = (model().classroom.plan ?? []).flatMap((id) => lessons.filter((each) => each.id === id));
     list.replaceChildren(...group(t('class.goto.plan'), planned), ...group(t('header.home'), lessons));
-    /** @type {HTMLElement|null} */ (list.querySelector('[aria-current]') ?? list.querySelector('button'))?.focus();
+    /** @type {HTMLElement|null} */ (root.querySelector('.primary') ?? list.querySelector('button'))?.focus();
   }
 
   return {
     root,
     show() {
+      drawDetours();
       text(hint, [t('class.goto.hint'), ...(currentId() ? [] : [t('class.goto.own')])].join(' '));
       text(problem, '');
       list.replaceChildren();

@@ -4,7 +4,8 @@
  */
 
 import { AUTHORS_SOLUTION } from '../lib/class_activity.js';
-import { attr, hide, html, text, toggle } from '../lib/dom.js';
+import { returnLabel } from '../lib/detour.js';
+import { attr, createButton, hide, html, text, toggle } from '../lib/dom.js';
 import { keepTextFitted } from '../lib/fit_text.js';
 import { t } from '../lib/i18n.js';
 import { isLocalOnly } from '../lib/urls.js';
@@ -84,7 +85,9 @@ export function createProjector({ dispatch, richText }, desk) {
     ' ',
     html('span', {}, [t('class.projector.code'), ' ', code]),
   ]);
+  const resume = createButton([], () => dispatch({ type: 'endDetour' }), { class: 'projector-return' });
   const foot = html('div', { class: 'projector-foot' }, [
+    resume,
     html('p', { class: 'projector-status', role: 'status' }, [headline, ' ', detail]),
     invitation,
   ]);
@@ -104,18 +107,20 @@ export function createProjector({ dispatch, richText }, desk) {
       poll.update(model, shown && (activity === 'vote' || activity === 'results'));
       hide(join, !shown || activity !== 'join');
       const status = projectorStatus(model, activity);
-      const { taught, people = 0 } = model.classroom;
+      const { taught, detour, people = 0 } = model.classroom;
       wasJoinedFromNetwork ||= people > 0 && !isLocalOnly();
       // A class without phones needs neither a code nor a warning. A class that has lost its phones needs both.
       const expectsPhones = !isLocalOnly() || wasJoinedFromNetwork;
       const showsCode = taught && (expectsPhones || people > 0);
-      hide(foot, !shown || activity === 'join' || !(showsCode || status.headline || status.detail));
+      hide(foot, !shown || activity === 'join' || !(showsCode || detour || status.headline || status.detail));
+      hide(resume, !detour || activity === 'vote' || activity === 'results');
       hide(invitation, !showsCode);
       hide(address, !expectsPhones);
       hide(heading, !shown);
       if (!shown) return;
       if (activity === 'join') joinCard.update(model);
       text(title, model.session.lesson ? model.session.title : t('teach.join'));
+      text(resume, t(returnLabel(model.classroom)));
       text(headline, status.headline);
       text(detail, status.detail);
       attr(foot, 'data-busy', Boolean(status.headline));

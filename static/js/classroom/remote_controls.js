@@ -1,5 +1,6 @@
 /** Decides what the teacher's remote shows and which buttons it offers. */
 
+import { returnLabel } from '../lib/detour.js';
 import { t } from '../lib/i18n.js';
 import { nextButton } from '../lib/next_button.js';
 import { answerCount } from './poll.js';
@@ -82,6 +83,9 @@ export function remoteControls(model) {
       return [forward(nextButton(model)), back(model), ASK, CHALLENGE];
     default: {
       const play = control(model.playing ? 'transport.pause.name' : 'transport.play.name', { type: 'toggle' });
+      // Returning discards the cluster, so it does not take the place of the button that was just pressed to continue.
+      if (model.classroom.detour)
+        return [play, control(returnLabel(model.classroom), { type: 'endDetour' }), ASK, CHALLENGE];
       return [...(model.session.lesson ? [forward('remote.resume')] : []), play, ASK, CHALLENGE];
     }
   }

@@ -1,11 +1,12 @@
 /** Keeps a teacher's links from leaving the class behind. */
 
+import { isSandboxUrl, startDetour } from '../lib/detour.js';
 import { language } from '../lib/i18n.js';
 import { isTeaching, openPage } from '../lib/teaching.js';
 import { urlOf } from '../lib/urls.js';
 
 /**
- * Makes a link to a lesson move the whole class, and opens any other page in a new tab, while this page teaches.
+ * While this page teaches, makes a link to a lesson or a sandbox move the whole class, and opens other pages in a new tab.
  * @param {Pick<import('./class_parts.js').ClassSource, 'model'|'ask'|'showError'>} source
  */
 export function keepClassOnLinks({ model, ask, showError }) {
@@ -14,6 +15,9 @@ export function keepClassOnLinks({ model, ask, showError }) {
     const id = pathname.split('/').pop() ?? '';
     return origin === location.origin && !search && pathname === urlOf(`/lesson/${id}`) ? decodeURIComponent(id) : null;
   }
+
+  /** @param {string} url */
+  const detour = (url) => void startDetour(ask, model().classroom, url).catch(showError);
 
   document.addEventListener('click', (event) => {
     const link = event.target instanceof Element && event.target.closest('a[href]:not([target], [download])');
@@ -24,10 +28,18 @@ export function keepClassOnLinks({ model, ask, showError }) {
     event.preventDefault();
     const lesson = linkedLesson(link);
     if (lesson) ask('goto', { lesson, language: language() }).catch(showError);
+    else if (isSandboxUrl(link)) detour(link.href);
     else openPage(link.href, model());
   });
 
-  document.addEventListener('submit', ({ target: form }) => {
-    if (form instanceof HTMLFormElement && form.hasAttribute('action') && isTeaching(model())) form.target = '_blank';
+  document.addEventListener('submit', (event) => {
+    const form = event.target;
+    if (!(form instanceof HTMLFormElement) || !form.hasAttribute('action') || !isTeaching(model())) return;
+    if (isSandboxUrl(new URL(form.action))) {
+      event.preventDefault();
+      detour(`${form.action}?${new URLSearchParams(/** @type {any} */ (new FormData(form)))}`);
+    } else {
+      form.target = '_blank';
+    }
   });
 }

@@ -13,7 +13,7 @@ import { lazyParts } from '../lib/idle.js';
  * @property {() => import('../store/journal.js').Journal} journal Returns the journal of the displayed branch.
  * @property {() => import('../export/model_at.js').Span|null} window Returns the time window of the space-time diagram.
  * @property {() => string[]} lines Returns the cluster state as lines of text.
- * @property {(name: 'save'|'record'|'variant'|'resync'|'earlier', request: Record<string, any>) => Promise<any>} ask
+ * @property {(name: 'save'|'record'|'detour'|'variant'|'resync'|'earlier', request: Record<string, any>) => Promise<any>} ask
  * @property {import('../store/model.js').UiState} uiState
  * @property {string} [draft] The source of the draft or published lesson from which the page opened its room.
  * @property {() => void} changed Requests a redraw.

@@ -176,7 +176,7 @@ export function createRunAutosave({ store, player, lessonPlayer, uiState, change
     /**
      * Sends a request to the room. If the room is unreachable, a `save` request is answered from the page's copy of the
      * run.
-     * @param {'save'|'record'|'variant'|'resync'|'earlier'} name
+     * @param {'save'|'record'|'detour'|'variant'|'resync'|'earlier'} name
      * @param {Record<string, any>} request
      * @param {import('../types.js').RequestWatcher} [watcher]
      * @returns {Promise<any>}

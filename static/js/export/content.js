@@ -27,7 +27,7 @@ import { encodeWebm } from './webm.js';
  * @property {() => Model} model
  * @property {() => Journal} journal
  * @property {() => Span|null} window Returns the displayed time window of the space-time diagram.
- * @property {(name: 'save'|'record', request: Record<string, any>, watcher: RequestWatcher) => Promise<any>} ask
+ * @property {(name: 'save'|'record'|'detour', request: Record<string, any>, watcher?: RequestWatcher) => Promise<any>} ask
  * @property {() => void} print
  * @property {() => import('./compared_run.js').ComparedRun|null} comparedRun
  */

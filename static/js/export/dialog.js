@@ -50,7 +50,7 @@ export function createExportDialog(source) {
   const saveButton = html('button', { type: 'button', class: 'primary', onclick: () => void whileBusy(save) });
   const opener = html('section', { class: 'takeaway-in', 'aria-labelledby': 'takeaway-in-title' }, [
     html('h3', { id: 'takeaway-in-title', text: t('takeaway.open.title') }),
-    createSessionPicker(),
+    createSessionPicker(undefined, source),
   ]);
   const form = html(
     'form',

@@ -1,5 +1,7 @@
 /** Saves runs to session files and opens them. */
 
+import { startDetour } from '../lib/detour.js';
+import { isTeaching, openPage } from '../lib/teaching.js';
 import { html } from '../lib/dom.js';
 import { readText } from '../lib/text_file.js';
 import { urlOf } from '../lib/urls.js';
@@ -85,22 +87,30 @@ export async function readSession(file) {
   return session;
 }
 
+/** @typedef {Pick<import('./content.js').Source, 'model'|'ask'>} RoomPage */
+
 /**
- * Opens a session file by navigating to a URL that embeds the run.
+ * Opens a session file by navigating to a URL that embeds the run. A teacher's class comes along.
  * @param {Blob} file
+ * @param {RoomPage} [page]
  * @returns {Promise<void>} Rejects with a user-facing message.
  */
-async function openFile(file) {
+async function openFile(file, page) {
   const session = await readSession(file);
-  location.assign(isSolution(session) ? await solutionPath(session) : runLink(urlOf(''), await pack(session)));
+  const model = page?.model();
+  if (!page || !model || !isTeaching(model))
+    location.assign(isSolution(session) ? await solutionPath(session) : runLink(urlOf(''), await pack(session)));
+  else if (isSolution(session)) openPage(await solutionPath(session), model);
+  else await startDetour(page.ask, model.classroom, urlOf(`/run?event=${session.moment?.event ?? ''}`), session);
 }
 
 /**
  * Creates a file picker and drop zone for session files.
  * @param {HTMLElement} [surface] The drop target; defaults to the picker itself.
+ * @param {RoomPage} [page]
  * @returns {HTMLElement}
  */
-export function createSessionPicker(surface) {
+export function createSessionPicker(surface, page) {
   const input = html('input', {
     type: 'file',
     accept: '.json,application/json',
@@ -119,7 +129,7 @@ export function createSessionPicker(surface) {
     if (!file) return;
     errorMessage.textContent = '';
     try {
-      await openFile(file);
+      await openFile(file, page);
     } catch (error) {
       errorMessage.textContent = messageOf(error);
       // A file can be dropped anywhere on the page, even while the picker is collapsed or out of view.

@@ -7,7 +7,10 @@
  *   of action, so that the type checker reports a missing one.
  */
 
-/** @typedef {'resumeRun'|'saveRun'|'discardRun'} RunAction The actions handled in controllers/run_autosave.js. */
+/**
+ * @typedef {'resumeRun'|'saveRun'|'discardRun'|'detour'|'endDetour'} RunAction The actions handled in
+ *   controllers/run_autosave.js and controllers/class_detour.js.
+ */
 
 /**
  * @typedef {'outcome'|'rejoin'|'tryOut'|'predict'|'guess'|'draftGuess'|'slides'|'notes'|'replay'|ScreenAction}

@@ -1,5 +1,9 @@
 /** Decides where the rules pane is offered and shown. The pane itself is in `rules/`. */
 
+import { LESSON_RULES } from './lesson_rules.js';
+import { isTeaching } from './teaching.js';
+import { urlOf } from './urls.js';
+
 /** @import { Model } from '../types.js' */
 
 /** The value of the URL's `edit` parameter that opens the list of rules. */
@@ -16,6 +20,23 @@ export const hasRulesPane = ({ protocol, session }) =>
   !session.challenge &&
   !session.program &&
   !('recorded' in (globalThis.document?.body?.dataset ?? {}));
+
+/** Returns the URL of a sandbox that opens the rule that a lesson teaches, or else all rules. @param {string} lesson */
+export const ruleSandboxUrl = (lesson = '') =>
+  urlOf(`/sandbox?edit=${Object.hasOwn(LESSON_RULES, lesson) ? LESSON_RULES[lesson] : RULE_LIST}`);
+
+/**
+ * Returns the action of *Change a rule*, if it is offered. A lesson's run is fixed, so its class takes a detour.
+ * @param {Model} model
+ * @returns {import('../types.js').Action|null}
+ */
+export function changeRuleAction(model) {
+  if (hasRulesPane(model)) return { type: 'editRule', rule: model.editing ?? RULE_LIST };
+  const { lesson } = model.session;
+  return lesson && model.protocol.rulebook && isTeaching(model)
+    ? { type: 'detour', url: ruleSandboxUrl(lesson.id) }
+    : null;
+}
 
 /** Returns whether the rules pane is visible. @param {Model} model */
 export const showsRules = (model) => model.editing !== null && hasRulesPane(model);

@@ -61,7 +61,7 @@ async function compressSession({ session, ...request }) {
  * @returns {Promise<Record<string, any>>} The request as one message. Rejects with a RequestError if it is too large.
  */
 export async function fitRequest(name, given) {
-  const message = name === 'open' && given.session ? await compressSession(given) : given;
+  const message = (name === 'open' || name === 'detour') && given.session ? await compressSession(given) : given;
   const size = new TextEncoder().encode(JSON.stringify(message)).length;
   if (size > MAX_REQUEST_BYTES) {
     throw new RequestError({

@@ -6,6 +6,7 @@
 import { createHandlers } from '../controllers/actions.js';
 import { preloadChallenge, solutionToOpen, withChallenge } from '../controllers/challenge_page.js';
 import { withClassActions } from '../controllers/class_actions.js';
+import { createDetourActions } from '../controllers/class_detour.js';
 import { replacePage, replacementUrl } from '../controllers/class_page.js';
 import { wasProjecting } from '../controllers/class_requests.js';
 import { createClassView } from '../controllers/class_view.js';
@@ -295,6 +296,7 @@ const room = createRoom(
       listeners.opened(answer, again);
       classroom.opened(answer, again, Boolean(page.event || page.branch), classParam('class'));
       if (queryParam('screen') === 'projector') showProjector();
+      if (!again) detours.arrive();
       lastPicture.release();
     },
     leaves(id, state) {
@@ -376,6 +378,7 @@ const {
   { ...context, room, dispatch: (action) => dispatch(action), prepareRoom: lessonLink?.goLive },
   createHandlers({ ...context, room, copyState }, { ...dialogs.handlers, theme: theme.flip }),
 );
+const detours = createDetourActions({ ...context, room }, (action) => dispatch(action));
 const classView = createClassView({ model, ask: room.ask, uiState, changed }, (action) => dispatch(action));
 const classroom = withClassActions(
   {
@@ -389,7 +392,7 @@ const classroom = withClassActions(
     wantsReport: classParam('screen') === 'report',
     lessons: classParam('lessons')?.match(/[^\s,]+/g) ?? undefined,
   },
-  { ...lessonHandlers, ...autosave.handlers },
+  { ...lessonHandlers, ...autosave.handlers, ...detours.handlers },
 );
 const {
   handlers,

@@ -1,5 +1,6 @@
 /** Describes the sandbox that is like the displayed one, but has other rules. */
 
+import { clusterAddress } from '../lib/detour.js';
 import { urlOf } from '../lib/urls.js';
 
 /** @import { Rulebook } from '../lib/protocol.js' */
@@ -45,10 +46,11 @@ function parametersOf({ cluster, options }) {
  * Returns the query of a sandbox with the same nodes, seed and settings, without rules or options that conflict with them.
  * @param {Session} session
  * @param {Rulebook} rulebook
+ * @param {import('../store/classroom.js').ClassDetour} [detour]
  */
-export function plainQuery(session, rulebook) {
-  const isSandboxUrl = document.body.dataset.kind === 'sandbox';
-  const given = isSandboxUrl ? [...new URLSearchParams(location.search)] : parametersOf(session);
+export function plainQuery(session, rulebook, detour) {
+  const isSandboxUrl = detour ? !session.replayed : document.body.dataset.kind === 'sandbox';
+  const given = isSandboxUrl ? [...new URLSearchParams(clusterAddress({ detour }).search)] : parametersOf(session);
   const dropped = [...REPLACED_PARAMETERS, ...Object.keys(rulebook.fixedOptions)].map(bareName);
   const query = new URLSearchParams([
     ['nodes', String(session.nodes.length)],

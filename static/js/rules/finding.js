@@ -1,6 +1,7 @@
 /** Searches for a failure under the rules being edited, shows the verdict, and offers to replay it. */
 
 import { unpack } from '../export/links.js';
+import { clusterAddress, startDetour } from '../lib/detour.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
 import { errorReporter, messageOf } from '../lib/error_text.js';
 import { language, t } from '../lib/i18n.js';
@@ -132,19 +133,21 @@ export function createFinding(context) {
   /** Returns whether the page shows a verdict's run. @param {Verdict|null} verdict */
   const isReplayed = (verdict) => linked !== null && verdict?.failure?.run === linked.failure.run;
 
-  /** Shows the failure's run. The current run stays behind the Back button. @param {'watch'|'compare'} how */
+  /** Shows the failure's run. Outside a class, Back returns to this one. @param {'watch'|'compare'} how */
   async function open(how) {
     const verdict = currentVerdict();
     if (!verdict?.failure || isOpening) return;
     const url = replayUrl(verdict, model.editing ?? RULE_LIST, how === 'compare');
-    if (model.role === 'viewer' || isTeaching(model)) {
+    if (model.role === 'viewer') {
       window.open(url, '_blank', 'noopener'); // This page stays with its class.
     } else if (isReplayed(verdict)) {
       replay?.[how]();
     } else {
       isOpening = true;
       await unpack(verdict.failure.run)
-        .then((session) => runHistory.open(session, url))
+        .then((session) =>
+          isTeaching(model) ? startDetour(room.ask, model.classroom, url, session) : runHistory.open(session, url),
+        )
         .catch(errorReporter(uiState, changed));
       isOpening = false;
     }
@@ -154,7 +157,7 @@ export function createFinding(context) {
   /** Guides the replay if the room that the page has just entered holds one. */
   function enterRoom() {
     replay?.root.remove();
-    linked = linkedVerdict(location);
+    linked = linkedVerdict(clusterAddress(uiState.classroom));
     replay = linked && createReplay(context, linked);
     if (replay) root.append(replay.root);
   }

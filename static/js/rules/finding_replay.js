@@ -1,5 +1,6 @@
 /** Guides the replay of a failure. It stops at the first decision that differs from Raft's, and then at the harm. */
 
+import { claimDetour, clusterAddress } from '../lib/detour.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { UNCHANGED_RAFT } from './finding_link.js';
@@ -54,9 +55,10 @@ export function createReplay({ uiState, dispatch }, { kind, failure: { harm, dif
   }
 
   // After a reload, the page returns to its position instead.
-  if (!history.state?.replayed) {
+  const { detour } = uiState.classroom;
+  if (detour ? claimDetour(detour) : !history.state?.replayed) {
     history.replaceState({ ...history.state, replayed: true }, '');
-    (new URLSearchParams(location.search).has('compare') ? compare : watch)();
+    (new URLSearchParams(clusterAddress({ detour }).search).has('compare') ? compare : watch)();
   }
 
   /** @param {Model} model */

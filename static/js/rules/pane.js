@@ -1,5 +1,6 @@
 /** The pane in which a user rewrites the protocol's rules. It takes the place of a lesson's text. Loaded on first use. */
 
+import { startDetour } from '../lib/detour.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
 import { errorReporter } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
@@ -23,11 +24,8 @@ import { createRuleList } from './list.js';
  * }} PaneContext
  */
 
-/**
- * Returns whether other people depend on the cluster. Applying a rule would take this page away from them.
- * @param {Model} model
- */
-const isShared = ({ role, classroom }) => role === 'viewer' || classroom.taught;
+/** Returns whether the cluster belongs to somebody else. @param {Model} model */
+const isShared = ({ role }) => role === 'viewer';
 
 /**
  * Creates the rules pane.
@@ -63,12 +61,7 @@ export function createRulesPane(parent, rulebook, context, isOpenedByUrl) {
   const conflictButton = createButton('', resetAll);
   const conflict = html('div', { class: 'rules-note stack rules-conflict' }, [conflictText, conflictButton]);
   const ownSandbox = html('a', { target: '_blank', rel: 'noopener', text: t('rulebook.shared.leave') });
-  const howToPresent = html('p', { class: 'rules-presenting', text: t('rulebook.shared.present') });
-  const shared = html('div', { class: 'rules-note stack' }, [
-    html('p', { text: t('rulebook.shared') }),
-    ownSandbox,
-    howToPresent,
-  ]);
+  const shared = html('div', { class: 'rules-note stack' }, [html('p', { text: t('rulebook.shared') }), ownSandbox]);
   const body = html('div', { class: 'lesson-body dense' }, [conflict, shared, list.root, editor.root]);
   const back = createButton(
     [icon('undo'), t('rulebook.back')],
@@ -126,7 +119,11 @@ export function createRulesPane(parent, rulebook, context, isOpenedByUrl) {
       const [rules, current] = [wanted(), changedRules(session())];
       const isSame = Object.keys({ ...rules, ...current }).every((name) => rules[name] === current[name]);
       if (isSame && conflictingOptions(session(), rulebook).length === 0) return;
-      const query = sandboxQuery ?? plainQuery(session(), rulebook);
+      const query = sandboxQuery ?? plainQuery(session(), rulebook, uiState.classroom.detour);
+      if (uiState.classroom.taught) {
+        await startDetour(context.room.ask, uiState.classroom, sandboxUrl(query, rules, uiState.editing));
+        return;
+      }
       text(announcement, '');
       await runHistory.start({ query: String(query), options: { rules } }, (started) =>
         sandboxUrl(query, changedRules(started), uiState.editing),
@@ -161,10 +158,9 @@ export function createRulesPane(parent, rulebook, context, isOpenedByUrl) {
     text(conflictText, t('rulebook.conflict', { options: options.join(t('comma.list')), count: options.length }));
     text(conflictButton, t('rulebook.conflict.leave', { count: options.length }));
     hide(shared, !isShared(model) || !model.room);
-    hide(howToPresent, !isTeaching(model));
     if (!shared.hidden)
       attr(ownSandbox, 'href', sandboxUrl(plainQuery(model.session, rulebook), changedRules(model.session), shown));
-    hide(back, !runHistory.hasPrevious() || isShared(model));
+    hide(back, !runHistory.hasPrevious() || isShared(model) || isTeaching(model));
   }
 
   /** @param {Model} model @param {Model|null} previous */

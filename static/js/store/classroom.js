@@ -47,6 +47,14 @@
  */
 
 /**
+ * A class's visit to another cluster.
+ * @typedef {object} ClassDetour
+ * @property {number} number
+ * @property {string} query The query and fragment of the cluster's own URL; empty for students.
+ * @property {boolean} lesson Whether a lesson waits, and not the sandbox, challenge or file in which the class began.
+ */
+
+/**
  * The teacher's position. A null `seq` means the current end of the branch.
  * @typedef {object} TeacherPosition
  * @property {string} [by] The id of the page that sent the position.
@@ -90,8 +98,10 @@
  * @property {ClassChallenge|null} [challenge]
  * @property {{branch: string, seq: number, command: Record<string, any>}|null} [acted] The latest student command.
  * @property {string} [lesson] The id of a lecture's current lesson.
+ * @property {ClassDetour} [detour]
  * @property {string|null} [code] The join code. Like the remaining fields, it is sent only to the teacher.
  * @property {import('./lesson_texts.js').LessonLink|null} [upcoming] A lecture's next lesson.
+ * @property {number} [detours] The number of detours so far.
  * @property {string[]} [plan] The ids of a lecture's lessons, each once.
  * @property {boolean} [ended] Whether the class has ended, which leaves the room to the teacher.
  * @property {number} [people] The number of viewers.

@@ -6,6 +6,7 @@ import { keepTextFitted } from '../lib/fit_text.js';
 import { t } from '../lib/i18n.js';
 import { currentProgress, gradeAnswers, scoreOf, unansweredText } from '../lib/lesson_progress.js';
 import { LESSON_RULES } from '../lib/lesson_rules.js';
+import { ruleSandboxUrl } from '../lib/rule_editing.js';
 import { hasEngine, isSite, urlOf } from '../lib/urls.js';
 import { icon } from './parts/icons.js';
 import { createExperiments } from './parts/lesson_ends.js';
@@ -116,8 +117,7 @@ function createAnswers(model, lesson, dispatch) {
 /** @param {string} id @returns {HTMLElement|null} A link to change the rule that a course lesson teaches, if any. */
 function createRuleLink(id) {
   if (!Object.hasOwn(LESSON_RULES, id) || (isSite() && !hasEngine())) return null;
-  const href = urlOf(`/sandbox?edit=${LESSON_RULES[id]}`);
-  return html('a', { class: 'button completion-rule', href, text: t('rulebook.title') });
+  return html('a', { class: 'button completion-rule', href: ruleSandboxUrl(id), text: t('rulebook.title') });
 }
 
 /**

@@ -18,6 +18,18 @@ test("a page gives way to the room's own when the lecture moves on or the class 
   }
 });
 
+test('a page is replaced when a detour starts, changes or ends, and only then', () => {
+  for (const [page, number, expected] of [
+    [{ lesson: 'a' }, 1, '/room/r'],
+    [{ lesson: '', detour: '1' }, 1, null],
+    [{ lesson: '', detour: '1' }, 2, '/room/r'],
+    [{ lesson: '', detour: '1' }, undefined, '/room/r'],
+  ]) {
+    for (const lesson of ['a', undefined])
+      assert.equal(replacementUrl(page, 'r', { lesson, detour: number && { number } }, ''), expected);
+  }
+});
+
 test('the new page keeps the screen and the language, but not the position', () => {
   const url = replacementUrl({ lesson: 'a' }, 'r', { lesson: 'b' }, '?event=9&screen=remote&lang=zh');
   assert.equal(url, '/room/r?screen=remote&lang=zh');

@@ -29,6 +29,7 @@ function mount({ url = '/sandbox', state = null, stored = new Map(), ...fields }
     explain: ({ say }) => ({ text: say[0] }),
     ...fields,
   };
+  page.uiState.classroom = model.classroom;
   page.show = (changes) => finding.update({ ...Object.assign(model, changes) });
   const finding = createFinding({
     rules: () => page.rules,
@@ -148,11 +149,11 @@ test('a failed request is explained, and the search can be started again', async
   assert.equal(page.requests.length, 1);
 });
 
-test('Watch opens the run once, and in a new tab if the page belongs to a class', async () => {
-  for (const [fields, isShared] of [
-    [{}, false],
-    [{ role: 'viewer' }, true],
-    [{ classroom: { taught: true } }, true],
+test('Watch opens the run once: in place, in a new tab for a student, or as a detour for a teacher', async () => {
+  for (const [fields, expected] of [
+    [{}, [1, 0, 0]],
+    [{ role: 'viewer' }, [0, 1, 0]],
+    [{ classroom: { taught: true } }, [0, 0, 1]],
   ]) {
     const page = mount(fields);
     const tabs = [];
@@ -161,9 +162,17 @@ test('Watch opens the run once, and in a new tab if the page belongs to a class'
     await page.answer(UNSAFE);
     await until(verdict);
     void press('Watch');
-    if (!isShared) void press('Watch');
-    await until(() => page.opened.length + tabs.length > 0);
-    assert.deepEqual([page.opened.length, tabs.length], isShared ? [0, 1] : [1, 0]);
+    if (!fields.role) void press('Watch');
+    await until(() => page.opened.length + tabs.length + page.requests.length > 0);
+    assert.deepEqual([page.opened.length, tabs.length, page.requests.length], expected);
+  }
+});
+
+test("only the tab that asked for a class's replay starts it", () => {
+  const detour = { number: 2, query: replayUrl(VERDICT, 'wins', false).replace('/run', '') };
+  for (const requested of ['1', '2']) {
+    const page = mount({ url: '/room/a', classroom: { detour }, stored: new Map([['raftviz:detour', requested]]) });
+    assert.deepEqual([page.uiState.stops.events, page.actions.length > 0], [[5, 20], requested === '2']);
   }
 });
 

@@ -3,7 +3,7 @@ import test from 'node:test';
 import { hasTranslation, t } from '../../../static/js/lib/i18n.js';
 import { LESSON_RULES } from '../../../static/js/lib/lesson_rules.js';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
-import { hasRulesPane } from '../../../static/js/lib/rule_editing.js';
+import { changeRuleAction, hasRulesPane } from '../../../static/js/lib/rule_editing.js';
 import { RequestError } from '../../../static/js/net/protocol.js';
 import { splitAt } from '../../../static/js/rules/field.js';
 import { createRulesPane } from '../../../static/js/rules/pane.js';
@@ -15,8 +15,8 @@ const { rulebook } = protocolNamed('raft');
 /** Opens the pane beside a real room. `started` collects the sandboxes that it asks for, unless `refusal` is set. */
 async function openPane(editing, options = {}, overrides = {}) {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1, options } });
-  const page = { room, started: [], refusal: null };
-  const uiState = { editing };
+  const page = { room, started: [], detours: [], refusal: null };
+  const uiState = { editing, classroom: overrides.classroom ?? room.model().classroom };
   /** The request that the room has not answered yet. */
   let opening = null;
   const runHistory = {
@@ -30,7 +30,8 @@ async function openPane(editing, options = {}, overrides = {}) {
     },
   };
   const dispatch = ({ rule }) => (uiState.editing = rule);
-  const context = { store: room.store, uiState, room: {}, dispatch, runHistory, changed() {} };
+  const ask = async (name, message) => page.detours.push(message);
+  const context = { store: room.store, uiState, room: { ask }, dispatch, runHistory, changed() {} };
   const pane = createRulesPane(document.body, rulebook, context, false);
   const draw = () => pane.update({ ...room.model(), ...uiState, room: 'room', ...overrides }, null);
   draw();
@@ -188,15 +189,28 @@ test('a conflicting option is named, and the new cluster drops only that one', a
   assert.deepEqual(all('.rules-conflict'), []);
 });
 
-test('a viewer or a teacher cannot replace a shared cluster, and gets a link to a copy', async () => {
-  for (const overrides of [{ role: 'viewer' }, { classroom: { taught: true } }]) {
-    const page = await openPane('wins', { rules: { wins: 'votes >= 2' } }, overrides);
-    await page.enter('True');
-    assert.deepEqual([page.started, all('.rule-suggestions')], [[], []]);
-    assert.equal(all('.rules-presenting').length, overrides.classroom ? 1 : 0);
-    assert.equal(
-      new URL(all('.rules-pane a')[0].href, 'http://localhost').searchParams.get('rules'),
-      'wins=votes >= 2',
-    );
-  }
+test('a lesson offers to change its rule only to the teacher of a class', async () => {
+  const model = (await openRoom({ lesson: 'why-majority' })).model();
+  const inClass = { ...model, classroom: { taught: true } };
+  assert.deepEqual([model, { ...inClass, role: 'viewer' }, inClass].map(changeRuleAction), [
+    null,
+    null,
+    { type: 'detour', url: '/sandbox?edit=wins' },
+  ]);
+});
+
+test('a viewer cannot replace a shared cluster, and gets a link to a copy', async () => {
+  const page = await openPane('wins', { rules: { wins: 'votes >= 2' } }, { role: 'viewer' });
+  await page.enter('True');
+  assert.deepEqual([page.started, all('.rule-suggestions')], [[], []]);
+  assert.equal(new URL(all('.rules-pane a')[0].href, 'http://localhost').searchParams.get('rules'), 'wins=votes >= 2');
+});
+
+test("a teacher's rule takes the class to a cluster with the same settings", async () => {
+  const classroom = { taught: true, detours: 1, detour: { number: 1, query: '?latency=7' } };
+  const page = await openPane('wins', {}, { classroom });
+  await page.enter('True');
+  const [{ number, sandbox }] = page.detours;
+  const query = new URLSearchParams(sandbox.query);
+  assert.deepEqual([page.started, number, query.get('rules'), query.get('latency')], [[], 2, 'wins=True', '7']);
 });

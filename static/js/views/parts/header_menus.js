@@ -4,7 +4,8 @@ import { stepLimit } from '../../lib/class_activity.js';
 import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { languageLinks } from '../../lib/languages.js';
-import { RULE_LIST, hasRulesPane } from '../../lib/rule_editing.js';
+import { changeRuleAction } from '../../lib/rule_editing.js';
+import { isTeaching } from '../../lib/teaching.js';
 import { isSite, urlOf } from '../../lib/urls.js';
 import { dropdownGroup, dropdownItem } from './dropdown.js';
 import { activeRules, describeNodeOverrides, describeRules } from './rules.js';
@@ -122,6 +123,7 @@ export function overflowMenu(model, dispatch, { isPhone, isProjecting, hasNav, t
   const isOpen = Boolean(model.room);
   const isLive = isOpen && !isRecorded();
   const presents = model.role === 'presenter';
+  const changeRule = changeRuleAction(model);
   const { gradual, hidden } = model.screen;
   return [
     dropdownGroup([
@@ -135,7 +137,8 @@ export function overflowMenu(model, dispatch, { isPhone, isProjecting, hasNav, t
       presents && inLesson && item('talk.notes', { type: 'notes' }, 'V'),
     ]),
     dropdownGroup([
-      hasRulesPane(model) && item('rulebook.open', { type: 'editRule', rule: model.editing ?? RULE_LIST }),
+      isTeaching(model) && item('class.goto', { type: 'chooseLesson' }),
+      changeRule && item('rulebook.open', changeRule),
       !model.session.challenge &&
         !model.session.program &&
         item('guess.toggle', { type: 'predict' }, 'P', model.guess !== null),

@@ -4,7 +4,7 @@ import { attr, html, style } from '../../lib/dom.js';
 import { propertyName } from '../../lib/property_names.js';
 import { t } from '../../lib/i18n.js';
 import { protocolText } from '../../lib/protocol.js';
-import { RULE_LIST, hasRulesPane } from '../../lib/rule_editing.js';
+import { changeRuleAction } from '../../lib/rule_editing.js';
 import { createCommandForm } from './command_form.js';
 import { closeButton, icon } from './icons.js';
 import {
@@ -95,6 +95,7 @@ export function moreGroups(model) {
   const bugs = canInjectBugs(model) ? [{ label: t('tool.bugs.open'), menu: 'bugs' }] : [];
   if (model.session.challenge) return [{ title: t('trouble.title'), items: bugs }];
   const isPresenter = model.role === 'presenter';
+  const changeRule = isPresenter && changeRuleAction(model);
   const tools = POINTER_TOOLS.filter((tool) => tool === 'select' || model.may(tool));
   const toolItems = tools.map((tool) => ({ label: t(`tool.${tool}`), checked: tool === model.tool, tool }));
   const forms = [
@@ -102,10 +103,7 @@ export function moreGroups(model) {
     { label: t('tool.act'), form: '' },
   ];
   /** @type {Item[]} */
-  const rules =
-    isPresenter && hasRulesPane(model)
-      ? [{ label: t('rulebook.open'), action: { type: 'editRule', rule: model.editing ?? RULE_LIST } }]
-      : [];
+  const rules = changeRule ? [{ label: t('rulebook.open'), action: changeRule }] : [];
   return [
     { title: t('tool.pointer'), items: tools.length > 1 ? toolItems : [] },
     { title: t('trouble.title'), items: [...(isPresenter ? faultItems(model) : []), ...bugs, ...rules] },

@@ -1,0 +1,101 @@
+"""A class leaves a poll for a sandbox, a changed rule and its failure, and comes back to it."""
+
+from __future__ import annotations
+
+import json
+import signal
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import BrowserContext, expect
+
+from raftviz import Simulation, session
+from tests.browser.classroom import PHONE, close_dialog, start_class
+from tests.browser.room import Room
+from tests.browser.test_lecture import dispatch
+from tests.server.process import Server
+
+pytestmark = pytest.mark.slow
+
+
+def test_class_returns_to_its_poll_after_detours_and_a_restart(
+    context: Callable[..., BrowserContext], start_server: Callable[..., Server], tmp_path: Path
+) -> None:
+    server = start_server(port=5547, RAFTVIZ_DATA=str(tmp_path))
+    laptop = context(viewport={"width": 1366, "height": 650}, reduced_motion="reduce")
+    teacher, code = start_class(laptop, server, "/lesson/why-majority")
+    close_dialog(teacher)
+    remote, student = Room(laptop.new_page()), Room(context(**PHONE).new_page())
+    step = teacher.model("lesson.steps.findIndex((each) => each.ask || each.predict)")
+    dispatch(teacher, type="lessonStep", index=step)
+    student.page.goto(f"{server.url}/join?code={code}")
+    student.page.locator("button.class-choice").first.tap()
+    remote.page.set_viewport_size(PHONE["viewport"])
+    remote.page.goto(f"{server.url}/room/{teacher.model('room')}?screen=remote")
+
+    def expect_everywhere(attribute: str, value: str) -> None:
+        for screen in (teacher, remote, student):
+            expect(screen.page.locator("body")).to_have_attribute(attribute, value)
+            screen.wait_until_open()
+
+    def expect_poll() -> None:
+        expect_everywhere("data-lesson", "why-majority")
+        expect(remote.page.get_by_text("1 of 1 answered")).to_be_visible()
+        for screen in (teacher, student):
+            screen.wait_for(f"model.step === {step} && model.classroom.question?.open")
+
+    expect_poll()
+    teacher.page.locator("#more-button").click()
+    teacher.press("Change a rule…")
+    expect_everywhere("data-detour", "1")
+    teacher.page.locator(".rules-pane textarea").fill("votes >= 2")
+    teacher.page.keyboard.press("Enter")
+    expect_everywhere("data-detour", "2")
+    student.wait_for("model.session.options.rules.wins === 'votes >= 2' && model.seq > 1")
+    teacher.press("Find a failure")
+    teacher.page.get_by_role("button", name="Watch it").click()
+    expect_everywhere("data-detour", "3")
+    expect(teacher.page.locator(".finding-replay")).to_contain_text("2 >= 2")
+    expect(student.nodes("leader")).not_to_have_count(2)
+    teacher.press("Continue")
+    expect(student.nodes("leader")).to_have_count(2)
+    dispatch(teacher, type="project", on=True)
+
+    server.stop(signal.SIGKILL)
+    start_server(port=server.port, RAFTVIZ_DATA=str(tmp_path))
+    for screen in (teacher, remote, student):
+        screen.page.reload()
+    teacher.page.locator(".projector-return").click()
+    expect_poll()
+
+    dispatch(teacher, type="project", on=False)
+    remote.press("More options")
+    remote.press("Move the class")
+    remote.press("Open a sandbox")
+    expect_everywhere("data-detour", "4")
+    student.wait_for("model.seq > 1")
+    teacher.page.locator("#cluster-button").click()
+    teacher.page.get_by_role("radio", name="7").check()
+    teacher.page.locator(".sandbox-submit button").click()
+    expect_everywhere("data-detour", "5")
+    student.wait_for("model.nodes.length === 7")
+    remote.press("Back to the lesson")
+    expect_poll()
+
+
+def test_class_that_began_in_a_sandbox_follows_a_file_and_returns(
+    context: Callable[..., BrowserContext], server: Server, tmp_path: Path
+) -> None:
+    teacher, code = start_class(context(), server, "/sandbox?nodes=3&play=no")
+    close_dialog(teacher)
+    dispatch(teacher, type="openExport")
+    simulation, file = Simulation(nodes=4), tmp_path / "run.json"
+    simulation.do({"crash": "node4"})
+    file.write_text(json.dumps(session.save(session.Session.of(simulation))), "utf-8")
+    teacher.page.locator("#session-file").set_input_files(file)
+    expect(teacher.page.locator("g.node")).to_have_count(4)
+    teacher.wait_for("model.seq > 1 && model.seq === model.last")
+    teacher.press("Back to the first cluster")
+    expect(teacher.page.locator("g.node")).to_have_count(3)
+    assert teacher.model("classroom.code") == code.replace(" ", "")
