@@ -58,6 +58,7 @@ export function createFollower(context) {
     }
     if (position.rate !== player.rate()) player.setRate(position.rate, now());
     if (store.lesson()) followInLesson(position);
+    else if (position.replays && Number(position.seq) > player.seq()) player.moveTo(Number(position.seq), now());
     else if (position.seq !== null) void fetchAndSeek(context, position.seq);
     else if (store.playing().on) player.live(now());
     else if (player.seq() < player.journal().last())

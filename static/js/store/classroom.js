@@ -64,6 +64,7 @@
  * @property {number} [step] The lesson step.
  * @property {boolean} [ended] Whether the lesson summary is shown.
  * @property {boolean} [goes] Whether the step is playing.
+ * @property {boolean} [replays] Whether the replay of a failure is playing up to `seq`.
  * @property {number} rate
  * @property {number|null} outcome The step whose outcome is shown.
  * @property {Selection|null} selection
