@@ -47,7 +47,7 @@ def test_class_returns_to_its_poll_after_detours_and_a_restart(
 
     expect_poll()
     teacher.page.locator("#more-button").click()
-    teacher.press("Change a rule…")
+    teacher.button("Change a rule…").click()
     expect_everywhere("data-detour", "1")
     teacher.page.locator(".rules-pane textarea").fill("votes >= 2")
     teacher.page.keyboard.press("Enter")
@@ -72,7 +72,7 @@ def test_class_returns_to_its_poll_after_detours_and_a_restart(
     dispatch(teacher, type="project", on=False)
     remote.press("More options")
     remote.press("Move the class")
-    remote.press("Open a sandbox")
+    remote.button("Open a sandbox").click()
     expect_everywhere("data-detour", "4")
     student.wait_for("model.seq > 1")
     teacher.page.locator("#cluster-button").click()
@@ -80,7 +80,7 @@ def test_class_returns_to_its_poll_after_detours_and_a_restart(
     teacher.page.locator(".sandbox-submit button").click()
     expect_everywhere("data-detour", "5")
     student.wait_for("model.nodes.length === 7")
-    remote.press("Back to the lesson")
+    remote.button("Back to the lesson").click()
     expect_poll()
 
 
@@ -96,6 +96,6 @@ def test_class_that_began_in_a_sandbox_follows_a_file_and_returns(
     teacher.page.locator("#session-file").set_input_files(file)
     expect(teacher.page.locator("g.node")).to_have_count(4)
     teacher.wait_for("model.seq > 1 && model.seq === model.last")
-    teacher.press("Back to the first cluster")
+    teacher.button("Back to the first cluster").click()
     expect(teacher.page.locator("g.node")).to_have_count(3)
     assert teacher.model("classroom.code") == code.replace(" ", "")
