@@ -80,6 +80,19 @@ const isIdle = ({ messages, nodes }) =>
   !Object.values(nodes).some(({ timers }) => Object.values(timers ?? {}).some(Boolean));
 
 /**
+ * Plays a replay up to its next stop, slowly enough to follow each command.
+ * @param {Pick<Context, 'player'|'now'>} context
+ * @param {number} stop
+ */
+export function playToStop({ player, now }, stop) {
+  const commands = player
+    .journal()
+    .events.filter(({ kind, seq }) => kind === 'command' && seq > player.seq() && seq <= stop);
+  const minDuration = (Math.max(1, commands.length) * COMMAND_TIME) / player.rate();
+  player.moveTo(stop, now(), { minDuration, maxDuration: MAX_ANIMATION_TIME.stop, replay: true });
+}
+
+/**
  * Creates the handlers for the user's actions on the page, such as playback and cluster commands.
  * @param {Context} context
  * @param {Pick<Handlers, PageAction>} pageHandlers
@@ -305,18 +318,9 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     const violation = nextMark(journal.marks, player.seq(), ['violation']);
     const { stops } = uiState;
     const stop = stops?.branch === store.active() && stops.events.find((seq) => seq > player.seq());
-    if (stop) playToStop(stop);
+    if (stop) playToStop({ player, now }, stop);
     else if (violation) player.moveTo(Math.max(violation.seq, journal.seqAt(violation.p)), now());
     else player.moveTo(journal.last(), now(), { arrived: requestPlay, replay: player.inPast() });
-  }
-
-  /** Plays a replay up to its next stop, slowly enough to follow each command. @param {number} stop */
-  function playToStop(stop) {
-    const commands = player
-      .journal()
-      .events.filter(({ kind, seq }) => kind === 'command' && seq > player.seq() && seq <= stop);
-    const minDuration = (Math.max(1, commands.length) * COMMAND_TIME) / player.rate();
-    player.moveTo(stop, now(), { minDuration, maxDuration: MAX_ANIMATION_TIME.stop, replay: true });
   }
 
   /**

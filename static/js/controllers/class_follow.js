@@ -1,5 +1,6 @@
 /** Moves this page to the class's position. */
 
+import { playToStop } from './actions.js';
 import { fetchAndSeek } from './earlier_events.js';
 
 /** The maximum time that a page takes to catch up with the teacher, ms. */
@@ -58,7 +59,7 @@ export function createFollower(context) {
     }
     if (position.rate !== player.rate()) player.setRate(position.rate, now());
     if (store.lesson()) followInLesson(position);
-    else if (position.replays && Number(position.seq) > player.seq()) player.moveTo(Number(position.seq), now());
+    else if (position.replays && Number(position.seq) > player.seq()) playToStop(context, Number(position.seq));
     else if (position.seq !== null) void fetchAndSeek(context, position.seq);
     else if (store.playing().on) player.live(now());
     else if (player.seq() < player.journal().last())
