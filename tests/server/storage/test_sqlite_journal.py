@@ -204,7 +204,7 @@ def test_long_room_is_deleted_in_slices_and_never_opens_in_part(
 def test_deletion_reaches_redis_in_parts_and_takes_effect_at_once(
     stored: StoredRooms, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, right: str
 ) -> None:
-    monkeypatch.setattr(redis_rooms, "ENTRY_BYTES", 500)
+    monkeypatch.setattr(redis_rooms, "ENTRY_BYTES", 1000)  # More than any one row.
     room = long_room(stored)
     with ExitStack() as stack:
         redis = RedisServer(tmp_path)
