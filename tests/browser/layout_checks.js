@@ -255,6 +255,8 @@ window.layoutChecks = (() => {
   /** Shows a step of the open lesson, counted from 0, and returns the arrangement of its cards. */
   async function visit(index) {
     raftviz.dispatch({ type: 'lessonStep', index });
+    // In a class, the room moves the page.
+    for (let frames = 0; frames < 3600 && raftviz.model().step !== index; frames += 2) await settle();
     await settle();
     for (let frames = 0; frames < 600 && !isComparisonReady(); frames += 2) await settle();
     if (raftviz.model().screen.beside) await settle();

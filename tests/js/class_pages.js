@@ -78,6 +78,7 @@ export async function openClassRoom(lesson) {
     assert.equal(error, null);
     resolve(result);
     await flush();
+    page.draw();
     for (const [push, payload, forTeachers] of pushes) {
       for (const each of pages) {
         if (forTeachers === null || forTeachers === (each.role === 'presenter')) each.receive(push, payload);
