@@ -26,7 +26,7 @@ function createPage(welcome, options) {
   const [outbox, timers] = [[], []];
   const room = {
     ask: (name, body) => new Promise((resolve, reject) => outbox.push({ name, body, resolve, reject })),
-    switchTo: (id) => room.ask('branch', { id, have: store.last(id) }),
+    switchTo: (id) => room.ask('branch', { id, have: store.last(id) }).then(() => room.visit(id)),
     async visit(id) {
       store.activate(id);
       cursors.take(store.journal());

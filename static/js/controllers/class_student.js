@@ -65,10 +65,12 @@ export function createStudent(context, voteSender, follow) {
     stopFollowing,
     /** Brings a student who is ahead of an open poll back to the class, whichever way they got there. */
     confine() {
-      const step = store.lesson()?.steps[limit() ?? -1];
+      const step = store.session()?.lesson?.steps[limit() ?? -1];
       if (!step) return;
       uiState.round = null; // A scored guess names the next event.
-      const isAhead = lessonPlayer.step() > step.index || lessonPlayer.ended() || (player.target() ?? 0) > step.end;
+      const isAhead = store.lesson()
+        ? lessonPlayer.step() > step.index || lessonPlayer.ended() || (player.target() ?? 0) > step.end
+        : store.active() !== classroom().teacherPosition?.branch; // Another experiment may start at a later step.
       if (!isAhead || classroom().following) return;
       lessonPlayer.go(step.index);
       uiState.notice = t('class.ahead');
@@ -86,6 +88,7 @@ export function createStudent(context, voteSender, follow) {
       tryHere,
       tryOut: (action) => (isStudent() ? tryHere() : handlers.tryOut(action)),
       predict: afterVote(handlers.predict),
+      branch: afterVote(handlers.branch),
       compare: afterVote(handlers.compare),
       openExport: afterVote(handlers.openExport),
       print: afterVote(handlers.print),

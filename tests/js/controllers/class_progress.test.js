@@ -7,7 +7,7 @@ import { openClassRoom } from '../class_pages.js';
 
 const SIDE_QUESTION = { question: { text: 'Why?', choices: ['a', 'b'] } };
 
-/** Starts a class at a step. In the election lesson, step 2 has a prediction. */
+/** Starts a class at a step. In the election lesson, step 2 has a question. */
 async function startClass(index = 0, lesson = 'election') {
   const room = await openClassRoom(lesson);
   const teacher = await room.join('presenter');
@@ -228,6 +228,17 @@ test('a student can look back during a poll, but ahead only after it', async () 
   await teacher.act('forward');
   await student.act('lessonStep', { index: 4 });
   assert.equal(student.model().step, 4);
+});
+
+test("during a poll, a student cannot visit the teacher's experiment on a later step", async () => {
+  const { teacher, student } = await startClass(5);
+  await teacher.act('command', { command: { crash: 'node2' } });
+  const { branch: id } = teacher.model();
+  await teacher.act('lessonStep', { index: 1 });
+  assert.equal(await student.act('branch', { id }), '1 watch, -1 watch');
+  assert.equal(await teacher.act('forward'), '2 vote');
+  student.dispatch('branch', { id });
+  assert.equal(student.screen(), '2 vote');
 });
 
 test('a poll brings back a student who was ahead, and hides the later events and titles', async () => {
