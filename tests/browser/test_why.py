@@ -166,6 +166,7 @@ def test_projected_answer_closes_without_ending_the_presentation(open_room: Open
         expect(close).to_be_visible()
         dismiss()
         room.wait_for("!model.inspect && model.classroom.projecting")
+        expect(close).to_be_hidden()
     room.page.keyboard.press("Escape")
     room.wait_for("!model.classroom.projecting")
 
