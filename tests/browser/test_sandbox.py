@@ -124,6 +124,8 @@ def test_writes_before_the_first_election_can_be_undone_or_succeed(
         room.press(f"Write {write}")
     room.wait_for("Object.keys(model.view.clients).length === 2")
     room.do("advance: 1500")
+    room.wait_for("Object.keys(model.view.nodes.node1.stateMachine).length === 2")
+    room.wait_for("Object.values(model.view.clients).every((each) => each.outcome === 'ok')")
     assert room.model("view.nodes.node1.stateMachine") == {"x": 1, "y": 2}
     outcomes = [client["outcome"] for client in room.model("view.clients").values()]
     assert outcomes == ["ok", "ok"]
