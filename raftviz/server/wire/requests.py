@@ -130,6 +130,8 @@ class Position(TypedDict, total=False):
     rate: object
     selection: object
     why: object
+    inspect: object
+    override: object
     compare: object
     by: str
     """Public id of the client that sent it."""
