@@ -106,7 +106,9 @@ def test_room_stays_usable_when_the_connection_drops_during_playback(
     proxy.heal()
     expect(room.page.get_by_text("Connection lost")).to_be_hidden()
     expect(offline).to_be_hidden()
-    expect(room.page.locator(".why-answer").first).to_contain_text("leader")
+    expect(room.page.locator(".why-answer").first).to_have_text(
+        re.compile("^(node. is the|There is no) leader")
+    )
     room.wait_for(f"model.last > {held + 20} && model.live")
 
 

@@ -70,7 +70,9 @@ def test_stalled_cluster_is_explained_with_a_working_fix(open_room: Open) -> Non
     room.press("Do it now")
     room.wait_for("model.view.nodes.node1.state === 'leader'")
     expect(
-        room.page.get_by_text(re.compile("^node1 is the leader for term 1 and can commit"))
+        room.page.locator(
+            ".why-answer", has_text=re.compile("^node1 is the leader for term 1 and can commit")
+        )
     ).to_be_visible()
 
 
@@ -86,7 +88,7 @@ def test_diagnosis_follows_the_displayed_event(open_room: Open) -> None:
     page.evaluate("raftviz.dispatch({type: 'command', command: {restart: 'node1'}})")
     room.wait_for("!model.view.nodes.node1.crashed")
     expect(page.get_by_text(down)).to_have_count(0)
-    expect(page.get_by_text(re.compile("^There is no leader."))).to_be_visible()
+    expect(page.locator(".why-answer", has_text=re.compile("^There is no leader."))).to_be_visible()
     assert len(room.model("branches")) == 1
 
 

@@ -140,4 +140,4 @@ PREDICTIONS: dict[str, Claim] = {
         "leader.superseded": _cannot_commit,
     }.items()
 }
-"""What the protocols' own sentences predict, besides the facts that their tables check."""
+"""The predictions of the protocols' own sentences, besides the facts that their tables check."""
