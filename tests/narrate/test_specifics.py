@@ -59,3 +59,10 @@ def test_promise_that_is_called_ignored_has_no_effect(protocol: str) -> None:
             assert sim.view_at(seq)["nodes"][each.params["node"]]["term"] == each.params["now"]
         count += len(ignored)
     assert count
+
+
+def test_reply_to_a_duplicate_does_not_claim_a_second_commit() -> None:
+    settings, commands = STORIES["a command that comes twice"]
+    sim = Scenario(settings, tuple(commands)).run()
+    assert any(each.data.get("duplicate") for each in sim.events if each.kind == "applied")
+    assert all(each.params["index"] == 1 for each in narrated(sim, "ok.committed").values())

@@ -88,3 +88,23 @@ test('scrubbing over missed sentences fetches only the first and the last', asyn
   assert.deepEqual(show(steady[3].seq), { topic: 'all', say: waits[0].say });
   assert.equal(responses.length, 2);
 });
+
+test('the caption keeps its event where the situation would be a hint or a guess', async () => {
+  const { store, show } = await afterRestart();
+  for (const kind of [{ timers: 'manual' }, { program: {} }, { challenge: 'two-leaders' }]) {
+    assert.equal(show(undefined, { session: { ...store.session(), ...kind } }).topic, 'event');
+  }
+});
+
+test('a live page that shows a situation does not ask for each later one that it missed', async () => {
+  const { store, show, steady, actions } = await afterRestart();
+  const { event: eventAt } = store.journal();
+  const { seq } = steady[3];
+  const quietChange = { ...eventAt(seq + 1), kind: 'persisted' };
+  const event = (each) => (each === seq + 1 ? quietChange : eventAt(each));
+  show(seq, { event, live: true });
+  show(store.journal().last() - 1, { event, live: true });
+  assert.equal(actions.length, 0);
+  show(undefined, { event, live: false });
+  assert.equal(actions.length, 1);
+});

@@ -256,3 +256,12 @@ test('a duel is followed by its winner, which a later proposal does not change',
     await run({ advance: 1000 });
     assert.deepEqual(new Set(logsOf(model())), new Set([params.value]));
   }));
+
+test('copies are not counted after a violation, or once a snapshot hides one', async () => {
+  const { model, run } = await openDialogue('raft', 1);
+  await run({ advance: 200 });
+  assert.equal(lastAnswer(model()).params.count, 5);
+  assert.equal(lastAnswer({ ...model(), violation: {} }), null);
+  await run({ snapshot: model().nodes.find((id) => id !== leaderOf(model())) });
+  assert.equal(lastAnswer(model()), null);
+});

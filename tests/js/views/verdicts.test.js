@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
+import { commitLimitText } from '../../../static/js/views/parts/verdicts.js';
 import { withoutRepeats } from '../../../static/js/views/parts/waiting.js';
 import { createWhy } from '../../../static/js/views/why.js';
 import { all, openRoom, texts } from '../room_page.js';
@@ -62,4 +63,11 @@ test('a restart that the answer about the cluster offers is not offered again', 
   const down = (node) => ({ about: ['node', node], say: ['zab.waits.down', { node }], helps: [{ restart: node }] });
   const cluster = { about: ['cluster'], say: ['peer.down.many', {}], helps: [{ restart: 'a' }] };
   assert.deepEqual(withoutRepeats([cluster, down('a'), down('b')], {}), [cluster, down('b')]);
+});
+
+test("no reason is guessed for the commitIndex of a user's program", async () => {
+  const model = (await openRoom({ sandbox: { nodes: 3, seed: 1 } })).model();
+  const question = { kind: 'field', node: 'node1', field: 'commitIndex', at: model.seq };
+  assert.notEqual(commitLimitText(model, question), '');
+  assert.equal(commitLimitText({ ...model, session: { ...model.session, program: {} } }, question), '');
 });

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
 
 from raftviz.engine.core.cluster import Cluster
 from raftviz.server.room.diagnosis import DiagnosisCache
-from raftviz.server.room.situations import describe_situation
+from raftviz.server.room.situations import SituationTracker, describe_situation
 from raftviz.server.wire.requests import Play
 from raftviz.simulation import Simulation
 from tests.server.room_helpers import RoomHarness, sandbox
@@ -88,3 +89,26 @@ def test_failed_diagnosis_does_not_stop_the_room(monkeypatch: pytest.MonkeyPatch
     harness = sandbox()
     harness.do({"advance": 1000})
     assert [each["say"] for each in situations(harness)] == [None]
+
+
+@pytest.mark.parametrize("reason", ["long backlog", "no diagnosis"])
+def test_tracker_skips_a_branch_that_it_cannot_describe_cheaply(reason, monkeypatch) -> None:
+    harness = sandbox()
+    harness.do({"advance": 1000})
+    branch = replace(harness.room.active, sent=0)
+    assert SituationTracker().update(branch, branch.last)
+    if reason == "long backlog":
+        monkeypatch.setattr("raftviz.server.room.situations.RETAINED_EVENTS", 10)
+    else:
+        silent = replace(branch.simulation.description, explains_waits=False)
+        monkeypatch.setattr(Simulation, "description", silent)
+    assert SituationTracker().update(branch, branch.last) is None
+
+
+def test_change_on_one_branch_does_not_make_another_steady() -> None:
+    harness, tracker = sandbox(), SituationTracker()
+    harness.do({"advance": 1000})
+    quiet = replace(harness.room.active, sent=harness.room.active.last - 1)
+    first_change = next(each for each in quiet.simulation.events if each.kind == "role_changed")
+    tracker.update(replace(quiet, sent=0), first_change.seq)
+    assert tracker.update(quiet, quiet.last) is None
