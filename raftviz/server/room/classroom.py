@@ -319,9 +319,18 @@ class Classroom:
 
     def _check_question_limit(self) -> None:
         if self._has_max_questions:
-            raise RequestError(
-                ErrorCode.LIMIT, kind="questions.many", most=str(self._limits.questions)
-            )
+            raise self.question_limit_error()
+
+    def question_limit_error(self) -> RequestError:
+        """Return the error for a room that can ask no more questions."""
+        return RequestError(
+            ErrorCode.LIMIT, kind="questions.many", most=str(self._limits.questions)
+        )
+
+    def lacks_poll(self, steps: Sequence[WireStep]) -> bool:
+        """Return whether the class is at a question that has no poll."""
+        polls = [step_poll(index, step) for index, step in enumerate(steps)]
+        return self.code is not None and self.progress.unasked(polls) is not None
 
     def vote(self, question: int, voter: str, choice: int) -> None:
         """Record a student's vote.

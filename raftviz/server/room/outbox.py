@@ -103,9 +103,11 @@ class Outbox:
         self._pending = [each for each in self._pending if each.name != "place"]
         self._pending.append(RoomMessage("place", position))
 
-    def queue_notice(self, level: NoticeLevel, error: Error) -> None:
-        """Queue a notice to display to everyone in the room."""
-        self._pending.append(RoomMessage("notice", notice(level, error)))
+    def queue_notice(
+        self, level: NoticeLevel, error: Error, for_controllers: bool | None = None
+    ) -> None:
+        """Queue a notice to display, by default to everyone in the room."""
+        self._pending.append(RoomMessage("notice", notice(level, error), for_controllers))
 
     @property
     def _has_updates(self) -> bool:

@@ -136,7 +136,7 @@ class Progress:
             self._move(self._index - 1, steps)
         elif poll and press.question in (None, poll.id):
             self._press_on_poll(press, poll, steps)
-        if definition := self._unasked(steps):
+        if definition := self.unasked(steps):
             self._polls[str(screen["step"])] = self._questions.add(definition).id
         self.show_step_poll(not in_challenge)
 
@@ -148,7 +148,7 @@ class Progress:
                 self._reveal(poll)
         elif poll and self._shows_side_question:
             self._dismiss(poll)
-        elif not in_challenge and not self._unasked(steps):
+        elif not in_challenge and not self.unasked(steps):
             self._move(self._index + 1, steps, animate=True)
 
     def _press_on_poll(self, press: Press, poll: Question, steps: StepPolls) -> None:
@@ -203,7 +203,8 @@ class Progress:
             poll and poll.step is None and (poll.open or poll.id > self.screen["dismissed"])
         )
 
-    def _unasked(self, steps: StepPolls) -> PollDefinition | None:
+    def unasked(self, steps: StepPolls) -> PollDefinition | None:
+        """Return the current step's question, if it has one that is unasked."""
         index = self._index
         return steps[index] if index < len(steps) and not self.poll_at(index) else None
 

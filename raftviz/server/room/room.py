@@ -380,9 +380,13 @@ class Room:
 
     def _press(self, request: Press) -> PressResponse:
         classroom, lesson = self.classroom, self.session.get("lesson")
-        applied = classroom.press(request, lesson["steps"] if lesson else [], self.active)
+        steps = lesson["steps"] if lesson else []
+        applied = classroom.press(request, steps, self.active)
         if applied and classroom.position:
             self._outbox.queue_position(classroom.position)
+            if classroom.lacks_poll(steps):  # Only the limit keeps a press from opening it.
+                error = classroom.question_limit_error()
+                self._outbox.queue_notice("warn", error, for_controllers=True)
         return {"ok": True, "applied": applied, "class": classroom.to_json(True, self.viewers)}
 
     def _reload(self, request: Reload, now: float) -> BranchResponse:

@@ -1,4 +1,4 @@
-"""What each button does to a class. The lesson asks at step 2, and has a prediction at step 3."""
+"""The effect of each button on a class. Step 2 has a question, and step 3 a prediction."""
 
 from __future__ import annotations
 
@@ -190,3 +190,14 @@ def test_presses_are_broadcast_at_once_and_votes_are_throttled():
     assert harness.update() == []
     harness.room.submit(Press("back", 1, "laptop", 1), lambda _: None)
     assert sorted(each.name for each in harness.update()) == ["class", "class", "place"]
+
+
+@pytest.mark.parametrize(
+    ("code", "expected"), [("1234567", [("questions.many", True)]), (None, [])]
+)
+def test_presenter_is_told_once_of_each_question_beyond_the_limit(code, expected):
+    teacher = Teacher(code=code, questions=1)
+    for number, step in ((1, 3), (1, 3), (2, 4), (3, 2)):
+        teacher.request(Press("go", 1, "laptop", number, step))
+    notices = [each for each in teacher.harness.messages if each.name == "notice"]
+    assert [(each.payload["kind"], each.for_controllers) for each in notices] == expected
