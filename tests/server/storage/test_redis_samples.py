@@ -1,8 +1,8 @@
 """Rooms that an earlier version wrote to Redis load with the same events and final state.
 
 `fixtures/rooms/redis.json` holds each room's keys, and digests of the branches as that version
-served them. `redis-format-2.json` adds a class with a remote, two rounds and a challenge. Never
-regenerate either.
+served them. `redis-format-2.json` adds a class with a remote, two rounds and a challenge. Despite
+its name, it is in Redis format 1. Never regenerate either.
 """
 
 from __future__ import annotations
