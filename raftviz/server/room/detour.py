@@ -1,7 +1,7 @@
 """A class's visit to another cluster, while its lesson waits.
 
 A class numbers its detours, and `detour` and `return` name one, so a repeated or late message does
-nothing. Whatever the class left first is what waits, even a sandbox. A further detour replaces only
+nothing. The session that the class left first waits, even a sandbox. A further detour replaces only
 the cluster of the previous one.
 """
 
@@ -23,7 +23,7 @@ class StartDetour:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Waiting:
-    """What a class returns to after a detour. Its branches still count against the room's quota."""
+    """The session that resumes after a detour. Its branches count against the room's quota."""
 
     start: RoomStart
     wrong: tuple[int, ...]

@@ -109,7 +109,7 @@ _SCHEMA_3 = """
 """
 
 _SCHEMA_4 = """
--- What a class returns to after a detour. Its branches keep their ids, and those of the detour have
+-- The session that resumes after a detour. Its branches keep their ids, and those of the detour have
 -- a prefix. rooms.class gains optional keys for the detour and the progress, and several questions
 -- may be open at once.
 CREATE TABLE waiting (

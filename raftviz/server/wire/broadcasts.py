@@ -152,7 +152,7 @@ class ClassDetour(TypedDict):
 
 
 class ClassScreen(TypedDict):
-    """What a class's screens show. `step` is 0-based, and None without a lesson."""
+    """The state of a class's screens. `step` is 0-based, and None without a lesson."""
 
     step: int | None
     ended: bool

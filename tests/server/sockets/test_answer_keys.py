@@ -299,3 +299,24 @@ def test_answers_stay_withheld_while_the_teacher_is_away(join, teacher):
     student.wait_for(lambda: any(each["away"] for each in student.received("class")))
     assert second_tab.error("answer", GUESS)["code"] == "forbidden"
     assert student.error("answer", {**GUESS, "step": later.index})["code"] == "forbidden"
+
+
+@pytest.mark.integration
+def test_answer_stays_withheld_while_its_poll_is_open_or_set_aside(join, teacher):
+    room = teacher.open(lesson=LESSON)["room"]
+    teacher.request_ok("teach", {"on": True})
+    student, second_tab = join(), join()
+    second_tab.open(lesson=LESSON)
+    go = {"button": "go", "version": 0, "device": "laptop"}
+    for request in (
+        ("press", {**go, "number": 1, "step": PREDICT.index}),
+        ("press", {**go, "number": 2, "step": PREDICT.index + 1}),
+        ("detour", {"number": 1, "sandbox": {"nodes": 3}}),
+    ):
+        teacher.request_ok(*request)
+        welcome = student.open(room=room)
+        assert not leaks([welcome, student.request_ok("save", {})])
+        assert '"right":' not in json.dumps([welcome["class"], student.received("class")])
+        assert student.error("answer", GUESS)
+        assert second_tab.error("answer", GUESS)["kind"] == "answer.withheld"
+    teacher.request_ok("end", {})
