@@ -230,6 +230,8 @@ def test_run_can_be_recorded_as_a_lesson(join: Join) -> None:
     assert result["id"] == "what-i-did"
     assert yaml.safe_load(result["lesson"])["title"] == "What I did"
     assert lessons.run(lessons.loads(result["lesson"], "x.yaml")).ok
+    assert "write" in result["lesson"]
+    assert "write" not in author.request_ok("record", {"branch": "main", "seq": 10})["lesson"]
     assert "branch 'b9' does not exist" in author.error("record", {"branch": "b9"})["message"]
 
 

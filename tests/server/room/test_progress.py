@@ -9,9 +9,12 @@ import pytest
 from raftviz import lessons
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits
+from raftviz.server.room.classroom import Classroom
+from raftviz.server.room.polls import Question, Questions, step_poll
 from raftviz.server.room.report import class_csv, class_report
-from raftviz.server.wire.requests import Ask, Assign, Close, Press, Reply, Show, Teach, Unassign
-from tests.server.room_helpers import lesson
+from raftviz.server.wire.requests import Ask, Assign, Close, Do, Press, Reply, Show, Teach, Unassign
+from tests.server.room_helpers import lesson, sandbox
+from tests.server.storage_helpers import detour
 
 LIBRARY = LessonLibrary([lessons.find("election")])
 SIDE = {"text": "Which?", "choices": ["a", "b"]}
@@ -201,3 +204,153 @@ def test_presenter_is_told_once_of_each_question_beyond_the_limit(code, expected
         teacher.request(Press("go", 1, "laptop", number, step))
     notices = [each for each in teacher.harness.messages if each.name == "notice"]
     assert [(each.payload["kind"], each.for_controllers) for each in notices] == expected
+
+
+def test_device_may_miss_only_its_own_changes():
+    teacher = Teacher(step=4)
+    presses = [(1, "phone", 1), (0, "phone", 2), (9, "phone", 3), (1, "laptop", 9)]
+    applied = [teacher.request(Press("forward", *each, step=0))["applied"] for each in presses]
+    assert (applied, teacher.progress["step"]) == ([True, False, False, False], 5)
+
+
+@pytest.mark.parametrize(
+    ("step", "buttons", "expected"),
+    [
+        (1, "back", {"goes": False}),
+        (7, "forward", {"ended": True, "goes": False}),
+        (2, "join unjoin", {"joining": False}),
+        (2, "join reveal", {"joining": True, "revealed": True}),
+        (2, "dismiss", {"dismissed": 0, "revealed": False}),
+        (2, "reveal skip", {"step": 2, "dismissed": 0}),
+        (3, "reveal back forward forward reveal", {"step": 3, "outcome": None}),
+    ],
+)
+def test_buttons_lead_to_a_position(step, buttons, expected):
+    teacher = Teacher(step)
+    teacher.press(*buttons.split())
+    assert expected.items() <= teacher.classroom.position.items()
+
+
+@pytest.mark.parametrize(
+    ("button", "expected"),
+    [("go", (None, None)), ("forward", ("node1", None)), ("reveal", ("node1", "vote"))],
+)
+def test_press_that_stays_at_a_step_clears_only_its_own_details(button, expected):
+    teacher = Teacher()
+    teacher.request(Show({"branch": "main", "selection": "node1", "why": "vote"}, 1))
+    teacher.press(button, step=2)
+    assert (teacher.classroom.position["selection"], teacher.classroom.position["why"]) == expected
+
+
+@pytest.mark.parametrize("code", ["1234567", None])
+def test_teacher_can_leave_and_replay_an_outcome_that_is_not_secret(code):
+    teacher = Teacher(3, code)
+    teacher.press("reveal")
+    for outcome in (None, 3):
+        teacher.request(Show({"outcome": outcome}, 2))
+        assert teacher.classroom.position["outcome"] == outcome
+
+
+@pytest.mark.parametrize("by_student", [False, True])
+def test_class_follows_an_experiment_after_a_press_or_a_students_command(by_student):
+    teacher = Teacher()
+    teacher.request(Do({"crash": "node1"}, by_student=by_student))
+    if not by_student:
+        teacher.press("reveal")
+    teacher.request(Do({"crash": "node2"}, by_student=True))
+    _, place = teacher.harness.sent("place")
+    assert (place["branch"], place["seq"]) == ("b1", None)
+
+
+def test_sandbox_has_no_step_to_move_to():
+    harness = sandbox()
+    assert harness.request(Do({"crash": "node1"}, by_student=True))["ok"]
+    harness.request(Show({"branch": "main", "why": "vote"}, 0))
+    harness.request(Press("forward", 0, "laptop", 1))
+    assert {"step": None, "why": "vote"}.items() <= harness.sent("place")[-1].items()
+
+
+def test_open_side_question_stays_in_front_and_skipping_it_keeps_the_step():
+    teacher = Teacher()
+    teacher.request(Ask(SIDE, aside=True))
+    teacher.request(Show({"step": 2, "dismissed": 9}))
+    teacher.press("unjoin", "back")
+    assert teacher.poll["text"] == SIDE["text"]
+    teacher.press("skip")
+    assert (teacher.progress["step"], teacher.progress["dismissed"], teacher.poll) == (1, 0, None)
+
+
+@pytest.mark.parametrize("aside", [False, True])
+def test_challenge_returns_to_the_lessons_poll_only_with_aside(aside):
+    teacher = Teacher()
+    teacher.request(Ask(SIDE, aside=True))
+    teacher.press("reveal")
+    assert teacher.poll["text"] == SIDE["text"]
+    teacher.request(Assign("two-leaders", aside=aside))
+    teacher.request(Unassign(1))
+    assert teacher.states == {2: "open" if aside else "aside"}
+
+
+def test_position_without_a_version_is_kept_as_sent():
+    teacher = Teacher(step=3)
+    teacher.request(Show({"step": 4, "outcome": -1}))
+    teacher.request(Ask({**SIDE, "kind": "predict", "step": 3}))
+    assert teacher.classroom.position == {"step": 4, "outcome": -1}
+    teacher.request(Show({"step": -1}))
+    teacher.press("reveal")
+    assert (teacher.progress["step"], teacher.progress["outcome"]) == (4, None)
+
+
+@pytest.mark.parametrize(
+    ("code", "place", "withheld"),
+    [
+        ("1234567", {"step": 1, "goes": True}, [1, 3]),
+        ("1234567", {"step": 1, "outcome": 3}, []),
+        (None, {"step": 1}, []),
+    ],
+)
+def test_only_answers_that_are_still_to_come_are_withheld(code, place, withheld):
+    teacher = Teacher(code=code)
+    teacher.press("reveal")
+    if code:
+        teacher.request(Ask(SIDE))
+    teacher.request(Show(place))
+    assert [step for step in range(4) if teacher.classroom.withholds(step)] == withheld
+
+
+def test_unknown_closed_and_excess_questions_are_rejected():
+    teacher = Teacher(questions=1)
+    assert teacher.request(Press("again", 1, "laptop", 1)).kind == "questions.many"
+    teacher.press("reveal", "back")
+    kinds = [teacher.request(each).kind for each in (Close(9), Reply(9, 0, "a"), Reply(1, 0, "a"))]
+    assert kinds == ["question.none", "question.closed", "question.closed"]
+
+
+def test_same_text_is_a_new_question_whose_solution_waits_until_it_closes():
+    teacher = Teacher()
+    for _ in range(2):
+        teacher.request(Ask({**SIDE, "solution": {}}))
+    assert teacher.poll["earlier"] == [] and "solution" not in teacher.poll
+    teacher.press("reveal")
+    assert teacher.classroom.to_json(False, 0)["question"].keys() >= {"solution", "counts"}
+
+
+def test_optional_fields_appear_only_when_needed():
+    teacher = Teacher()
+    teacher.request(detour(1))
+    assert "detours" not in teacher.classroom.to_json(False, 0)
+    assert not teacher.classroom.withholds(3)
+    assert not Classroom(Limits()).to_json(True, 0).keys() & {"progress", "detours"}
+
+
+@pytest.mark.parametrize(("is_open", "dismissed"), [(True, 0), (True, 2), (False, 1)])
+def test_class_stored_without_progress_keeps_a_poll_that_was_not_skipped(is_open, dismissed):
+    poll = {**SIDE, "step": 2}
+    questions = Questions([Question(1, poll, False), Question(2, poll, is_open)])
+    classroom = Classroom(Limits(), {"place": {"dismissed": dismissed}}, questions)
+    assert classroom.to_json(True, 0)["progress"]["questions"]["2"]["id"] == 2
+
+
+def test_prediction_whose_outcome_is_not_a_choice_has_no_correct_one():
+    prediction = {"question": "Who leads?", "choices": ["node1", "node2"], "answer": "node3"}
+    assert "right" not in step_poll(0, {"ask": None, "predict": prediction})

@@ -10,7 +10,7 @@ import pytest
 from raftviz.engine.core.cluster import Cluster
 from raftviz.server.room.diagnosis import DiagnosisCache
 from raftviz.server.room.situations import SituationTracker, describe_situation
-from raftviz.server.wire.requests import Play
+from raftviz.server.wire.requests import Do, Fork, HistoryPoint, Play
 from raftviz.simulation import Simulation
 from tests.server.room_helpers import RoomHarness, sandbox
 
@@ -112,3 +112,17 @@ def test_change_on_one_branch_does_not_make_another_steady() -> None:
     first_change = next(each for each in quiet.simulation.events if each.kind == "role_changed")
     tracker.update(replace(quiet, sent=0), first_change.seq)
     assert tracker.update(quiet, quiet.last) is None
+
+
+@pytest.mark.parametrize("gap", [Do({"advance": 9000}), Fork(HistoryPoint("main", 60))])
+def test_change_is_forgotten_after_a_long_run_or_on_another_branch(
+    gap: Do | Fork, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("raftviz.server.room.situations.RETAINED_EVENTS", 1000)
+    harness = sandbox()
+    harness.do({"advance": 1000})
+    harness.do({"crash": "leader"})
+    harness.messages.clear()
+    assert harness.request(gap)["ok"]
+    harness.do({"advance": 1500})
+    assert situations(harness) == []

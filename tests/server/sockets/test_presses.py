@@ -41,3 +41,9 @@ def test_student_acts_at_the_current_step_after_a_detour(people):
     teacher.request_ok("return", {"number": 1})
     teacher.request_ok("allow", {"acts": ["crash"]})
     assert student.request_ok("do", {"command": {"crash": "node3"}})["first"] == steps[2]["end"] + 1
+
+
+def test_press_works_in_a_room_without_a_lesson(join):
+    teacher = join()
+    teacher.open(sandbox={})
+    assert teacher.request_ok("press", {**GO, "button": "join", "language": "zh"})["applied"]

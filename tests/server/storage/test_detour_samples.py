@@ -51,3 +51,7 @@ def test_class_in_redis_returns(number, redis_server, caplog):  # noqa: F811
     write_keys(sample, redis_server)
     check_class_returns(Process(redis_server.url, LIBRARY), sample["id"])
     assert caplog.text == "", "the replay must not diverge"
+
+
+def test_no_sample_is_newer_than_its_format():
+    assert not (FOLDER / f"redis-{FORMAT + 1}.json").exists()

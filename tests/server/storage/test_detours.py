@@ -14,6 +14,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.room import Room
+from raftviz.server.storage.changes import Changes, SavedState
 from raftviz.server.wire.requests import (
     Do,
     Drop,
@@ -25,6 +26,7 @@ from raftviz.server.wire.requests import (
     Reply,
     Teach,
 )
+from raftviz.utils.generators import finish
 from tests.campaigns import campaign
 from tests.server.storage_helpers import (
     StoredRooms,
@@ -184,3 +186,17 @@ def test_branch_loads_after_its_parent_when_older_ones_were_removed(stored: Stor
     send(stored, room, experiment, experiment, CRASH, Drop("b1"), Drop("b2"))
     send(stored, room, Fork(HistoryPoint("b3", room.active.last)))
     assert observable_state(restart(stored).load(room.id)) == observable_state(room)
+
+
+def test_waiting_lesson_is_found_but_not_written_again(stored: StoredRooms) -> None:
+    room, saved = polling_class(stored), SavedState()
+    send(stored, room, detour(1))
+    assert [stored.rooms.with_lesson(each) for each in ("election", "partition")] == [[room], []]
+    Changes(room, saved).mark_saved()
+    assert not {row[0] for row in Changes(room, saved).rows()} & {"waiting", "branch"}
+
+
+def test_half_deleted_room_is_not_loaded(stored: StoredRooms) -> None:
+    room = polling_class(stored)
+    stored.disk.database._connection.execute("DELETE FROM branches")
+    assert finish(stored.disk.load(room.id, LIBRARY)) is None
