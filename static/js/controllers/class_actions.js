@@ -163,9 +163,12 @@ export function withClassActions(page, handlers) {
   /** @param {ClassState} state */
   function onClassChanged(state) {
     if (state.progress && state.progress.version < version()) return; // A press's response overtook it.
-    const { challenge } = classroom();
+    const { challenge, poll } = classroom();
     storeClass(state);
     if (!isTeacher() && state.challenge && state.challenge.id !== challenge?.id) student.handlers.followClass();
+    // On a phone, the details of the student's selection would cover the choices.
+    if (classroom().selecting && state.question?.open && state.question.id !== poll?.id)
+      student.handlers.select({ type: 'select', selection: null });
     prepare();
   }
 

@@ -10,7 +10,7 @@ import { RETRY_CODES, RETRY_DELAY } from './class_votes.js';
  * @param {import('./class_actions.js').ClassContext} context
  * @param {(applied: boolean, state?: import('../store/classroom.js').ClassState) => void} onAnswered
  */
-export function createPressSender({ room, classroom, showError, schedule }, onAnswered) {
+export function createPressSender({ room, uiState, classroom, showError, schedule }, onAnswered) {
   const device = crypto.getRandomValues(new Uint32Array(2)).join('-');
   let number = 0;
   /** @type {Record<string, unknown>[]} */
@@ -40,6 +40,9 @@ export function createPressSender({ room, classroom, showError, schedule }, onAn
   return {
     /** Sends a press, with the version and the poll on screen. @param {Button} button @param {number} [step] */
     press(button, step) {
+      // Offline, nothing seems to happen, so the teacher tries again. The class must not race ahead on reconnecting.
+      const last = pending.at(-1);
+      if (uiState.connection !== 'open' && last?.button === button && last.step === step) return;
       const { progress, question } = classroom();
       const seen = { version: progress?.version ?? 0, question: question?.id };
       number += 1;

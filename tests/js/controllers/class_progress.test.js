@@ -79,6 +79,29 @@ test('a press is resent after an outage, and counts once even if it had arrived'
   }
 });
 
+test('a press that is repeated during an outage counts once, and a different one still counts', async () => {
+  const { remote, settle } = await startPoll();
+  remote.uiState.connection = 'reconnecting';
+  for (let i = 0; i < 3; i += 1) remote.dispatch('forward');
+  assert.equal(await settle(), '2 results');
+  for (const index of [0, 1]) remote.dispatch('lessonStep', { index });
+  assert.equal(await settle(), '1 watch');
+  for (const type of ['back', 'forward']) remote.dispatch(type);
+  assert.equal(await settle(), '1 watch');
+});
+
+test("a new poll closes a student's selection, but a vote or the reveal does not", async () => {
+  const { teacher, student } = await startClass(1);
+  const selection = { kind: 'node', id: 'node1' };
+  await student.act('select', { selection });
+  await teacher.act('forward');
+  assert.equal(student.uiState.selection, null);
+  await student.act('select', { selection });
+  await student.act('replyClass', { choice: 1 });
+  await teacher.act('forward');
+  assert.deepEqual(student.uiState.selection, selection);
+});
+
 test('opening or waking a page sends nothing, and shows a revealed question with its votes', async () => {
   const { teacher, join } = await startPoll();
   await teacher.act('forward');
