@@ -127,8 +127,9 @@ export function createQuestionForm({ model, dispatch }) {
   /** @param {string[]|null} labels */
   function askPreset(labels) {
     const { lesson, step, origin, nodes: names } = model();
-    // The step's title tells the spoken questions apart in the report.
-    const title = (lesson?.steps[step] ?? origin.step)?.title;
+    // The step's title tells the spoken questions apart in the report, but a question's title would seem to be asked.
+    const at = lesson?.steps[step] ?? origin.step;
+    const title = at?.ask || at?.predict ? t('compose.spoken.side', { step: at.index + 1 }) : at?.title;
     const spoken = title ? t('compose.spoken.at', { step: title }) : t('compose.spoken');
     send({ text: question.value.trim() || spoken, choices: labels ?? names }, labels === null);
   }

@@ -5,6 +5,7 @@ import { createButton, firstClickOnly, html, text } from '../lib/dom.js';
 import { messageOf } from '../lib/error_text.js';
 import { fetchOrExplain } from '../lib/fetch_or_explain.js';
 import { language, t } from '../lib/i18n.js';
+import { DEFAULT_NODE_COUNT, NODE_COUNTS } from '../lib/node_counts.js';
 import { ruleSandboxUrl } from '../lib/rule_editing.js';
 import { urlOf } from '../lib/urls.js';
 
@@ -18,6 +19,12 @@ import { urlOf } from '../lib/urls.js';
 export function createLessonPicker({ model, ask, dispatch }) {
   const title = html('h2', { id: 'lesson-picker-title', text: t('class.goto') });
   const detours = html('section', { class: 'stack' });
+  const nodes = html(
+    'select',
+    {},
+    NODE_COUNTS.map((count) => html('option', { value: count, text: count })),
+  );
+  nodes.value = String(DEFAULT_NODE_COUNT);
   const hint = html('p', { class: 'hint' });
   const list = html('div', { class: 'class-picks stack' });
   const problem = html('p', { class: 'complaint', role: 'alert' });
@@ -62,14 +69,16 @@ export function createLessonPicker({ model, ask, dispatch }) {
   function drawDetours() {
     const { classroom, session, protocol } = model();
     /** @param {import('../lib/i18n.js').TranslationKey} label @param {string} url */
-    const offer = (label, url) => createButton(t(label), () => startDetour(ask, classroom, url).catch(showProblem));
+    const offer = (label, url) =>
+      createButton(t(label), () => startDetour(ask, classroom, `${url}&nodes=${nodes.value}`).catch(showProblem));
     const resume = createButton(t(returnLabel(classroom)), () => dispatch({ type: 'endDetour' }), { class: 'primary' });
     detours.replaceChildren(
       html('p', { class: 'hint', text: t('class.detour.hint') }),
       html('div', { class: 'wrap-row' }, [
         ...(classroom.detour ? [resume] : []),
-        offer('class.detour.sandbox', urlOf(session.program ? '/sandbox' : `/sandbox?protocol=${protocol.name}`)),
+        offer('class.detour.sandbox', urlOf(`/sandbox?protocol=${session.program ? 'raft' : protocol.name}`)),
         offer('rulebook.open', ruleSandboxUrl(session.lesson?.id)),
+        html('label', { class: 'row' }, [t('header.new.nodes'), nodes]),
       ]),
     );
   }
@@ -81,7 +90,7 @@ export function createLessonPicker({ model, ask, dispatch }) {
     const { lessons } = await response.json();
     const planned = (model().classroom.plan ?? []).flatMap((id) => lessons.filter((each) => each.id === id));
     list.replaceChildren(...group(t('class.goto.plan'), planned), ...group(t('header.home'), lessons));
-    /** @type {HTMLElement|null} */ (root.querySelector('.primary') ?? list.querySelector('button'))?.focus();
+    list.querySelector('.primary')?.scrollIntoView({ block: 'nearest' });
   }
 
   return {

@@ -12,7 +12,7 @@ import { createBars } from './bars.js';
 import { answerCount, lessonQuestion, pollRows, practiceReasons, questionText } from './poll.js';
 import { createPracticeFigure } from './practice_figure.js';
 import { studentAction } from './projector.js';
-import { mainDetail, remoteControls, remoteMode } from './remote_controls.js';
+import { mainDetail, remoteControls, remoteMode, waitingText } from './remote_controls.js';
 import { createRemoteMenu } from './remote_menu.js';
 import { createSolutionList } from './remote_solutions.js';
 import { createRemoteStart } from './remote_start.js';
@@ -118,7 +118,8 @@ export function createRemote(source) {
   const start = createRemoteStart();
   const notes = createTextBox('remote-notes', richText, [html('h2', { text: t('remote.notes') })]);
   const script = createTextBox('remote-script', richText);
-  const experimentHint = html('p', { class: 'hint', text: t('remote.experiment') });
+  const experimentHint = html('p', { class: 'hint' });
+  const waiting = html('p', { role: 'status' });
   const classes = html('a', { href: urlOf('/teach'), text: t('remote.classes') });
   const acting = html('p', { class: 'remote-acting row' }, [
     html('span', { class: 'header-space', text: t('remote.acting') }),
@@ -128,6 +129,7 @@ export function createRemote(source) {
     title,
     counts,
     bars.root,
+    waiting,
     explanation,
     figure.prompt,
     figure.picture,
@@ -235,6 +237,9 @@ export function createRemote(source) {
     const isAtStep = lesson !== null && (mode === 'step' || question?.step === step);
     notes.show((isAtStep && stepNotes?.[step]?.html) || '');
     script.show((mode === 'step' ? lesson?.steps[step]?.html : mode === 'summary' && lesson?.recap) || '');
+    text(waiting, waitingText(model));
+    hide(waiting, !waiting.textContent);
+    text(experimentHint, t(model.editing ? 'remote.rules' : 'remote.experiment'));
     hide(experimentHint, mode !== 'step' && mode !== 'sandbox');
     hide(start.root, mode !== 'joining');
     if (mode === 'joining') start.update(model);

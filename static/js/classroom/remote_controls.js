@@ -104,3 +104,11 @@ export function mainDetail({ classroom: { question, upcoming, people = 0 }, less
   const count = question?.open ? people - answerCount(question) : 0;
   return count > 0 ? t('remote.waiting', { count }) : '';
 }
+
+/** Returns the line that says what the class has left and can return to, if anything. @param {State} model */
+export function waitingText({ classroom: { detour, progress, joining, ended } }) {
+  if (joining || ended) return '';
+  if (detour?.lesson) return t('remote.aside.lesson');
+  const aside = Object.entries(progress?.questions ?? {}).findLast(([, { state }]) => state === 'aside');
+  return aside ? t('remote.aside.poll', { step: Number(aside[0]) + 1 }) : '';
+}

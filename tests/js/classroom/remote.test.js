@@ -113,3 +113,13 @@ test('a preset opens a poll with one tap', () => {
     ['Typed?', ...Array(3).fill(t('compose.spoken.at', { step: 'A vote' }))],
   );
 });
+
+test("a spoken side question does not take the title of the lesson's question", () => {
+  useHappyDom();
+  const asked = [];
+  const lesson = { steps: [{ index: 0, title: 'How many votes?', ask: {} }] };
+  const model = () => ({ ...state({}), lesson, step: 0 });
+  createQuestionForm({ model, dispatch: ({ question }) => asked.push(question.text) });
+  document.querySelector('.compose-presets button').click();
+  assert.deepEqual(asked, [t('compose.spoken.at', { step: t('compose.spoken.side', { step: 1 }) })]);
+});

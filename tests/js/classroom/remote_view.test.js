@@ -285,3 +285,23 @@ test("the author's solution is offered while nobody has solved the challenge", (
   button('Replay on projector').click();
   assert.deepEqual(actions, [{ type: 'showSolution', number: 0 }]);
 });
+
+test('the remote says which poll or lesson is waiting', () => {
+  const progress = { questions: { 1: { state: 'aside' }, 2: { state: 'revealed' } } };
+  const { show, shows } = setUp({ progress });
+  const poll = t('remote.aside.poll', { step: 2 });
+  assert.ok(shows(poll));
+  for (const cover of ['joining', 'ended']) {
+    show({ progress, [cover]: true });
+    assert.ok(!shows(poll));
+  }
+  for (const lesson of [true, false]) {
+    show({ detour: { lesson } }, SANDBOX);
+    assert.equal(shows(t('remote.aside.lesson')), lesson);
+  }
+});
+
+test('the remote says where to change a rule', () => {
+  for (const editing of ['wins', null])
+    assert.equal(setUp({}, { ...SANDBOX, editing }).shows(t('remote.rules')), editing !== null);
+});

@@ -2,6 +2,7 @@
 
 import { html, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { NODE_COUNTS } from '../../lib/node_counts.js';
 import { protocolNamed, usablePart } from '../../lib/protocol.js';
 import { PROTOCOLS } from '../../lib/protocols.js';
 import { urlOf } from '../../lib/urls.js';
@@ -9,8 +10,6 @@ import { field, numberInput } from './forms.js';
 import { bugFields, linkLeaseRules, ruleField } from './rule_fields.js';
 import { rulesOf } from './rules.js';
 import { setupFields } from './setup_fields.js';
-
-const NODE_COUNTS = [3, 4, 5, 6, 7, 8, 9];
 
 const MAX_SEED = 999_999_999;
 
