@@ -244,7 +244,11 @@ def test_documented_urls_respond_alike(pair: Pair, tmp_path: Path) -> None:
     def visit(version: Version, folder: Path) -> Results:
         with serving(version, folder) as server:
             responses = {path: get(server, path) for path in paths}
-        return {path: [each.status_code, parse(each.content)] for path, each in responses.items()}
+        found = {path: [each.status_code, parse(each.content)] for path, each in responses.items()}
+        # The socket messages are a set of names, to which a release may add.
+        commands = found["/api/commands.json"][1]
+        commands["messages"] = dict.fromkeys(commands["messages"])
+        return found
 
     assert_compatible(*under_both(pair, tmp_path, visit))
 
