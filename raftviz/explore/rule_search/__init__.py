@@ -7,6 +7,7 @@ process, is bounded by work rather than time, and gives the same verdict for the
 
 from __future__ import annotations
 
-from raftviz.explore.rule_search.search import DEFAULT_RUNS, Verdict, search_rules
+from raftviz.explore.rule_search.search import DEFAULT_RUNS, search_rules
+from raftviz.explore.rule_search.verdict import StoryLine, Verdict
 
-__all__ = ["DEFAULT_RUNS", "Verdict", "search_rules"]
+__all__ = ["DEFAULT_RUNS", "StoryLine", "Verdict", "search_rules"]

@@ -6,7 +6,6 @@ from collections.abc import Generator, Mapping
 from contextlib import closing
 from dataclasses import dataclass, field
 from itertools import chain, cycle, islice, product
-from typing import Literal
 
 from raftviz.engine.core import rng
 from raftviz.explore.rule_search import stalls
@@ -16,6 +15,7 @@ from raftviz.explore.rule_search.random_runs import RandomRuns
 from raftviz.explore.rule_search.run import Run, Work, cluster_of, differs
 from raftviz.explore.rule_search.scenes import SCENES, UNFINISHED_SCENES, Cast, Scene, warm_up
 from raftviz.explore.rule_search.shrinking import shrink_stall, shrink_unsafe
+from raftviz.explore.rule_search.verdict import Verdict
 from raftviz.explore.schedule import Schedule
 from raftviz.i18n.narration import Sentence
 from raftviz.protocols.cluster_options import RULES
@@ -50,21 +50,6 @@ _PLAIN = _Staging()
 _LIMITED = _Staging(options={"max_entries_per_append": 1}, is_mirrored=True)
 _LATE = (_Staging(terms=1, gap=2), _Staging(terms=6, gap=3))
 """Stagings for rules that differ from Raft's only at higher terms and indexes."""
-
-
-@dataclass(frozen=True, slots=True)
-class Verdict:
-    """The result of a search. The kind "none" means that no failure was found, and has no run."""
-
-    kind: Literal["unsafe", "stall", "none"]
-    runs: int
-    harm: Sentence | None = None
-    schedule: Schedule | None = None
-    """A short run that shows the harm. `Simulation(**schedule.cluster)` accepts all its commands."""
-    difference: int | None = None
-    """The event number of the first decision that differs from Raft's, if one comes before the harm."""
-    event: int | None = None
-    """The event number of the harm. For a stall, it is the last event."""
 
 
 def search_rules(
@@ -186,5 +171,11 @@ class _Search:
         difference = next((event.seq for event in events[: end.seq] if differs(event)), None)
         said = stall or describe_harm(end, events)
         return Verdict(
-            "stall" if stall else "unsafe", self.runs, said, schedule, difference, end.seq
+            "stall" if stall else "unsafe",
+            self.runs,
+            said,
+            schedule,
+            difference,
+            end.seq,
+            rules=tuple(schedule.cluster["options"][RULES]),
         )

@@ -167,6 +167,10 @@ def _search(rules: Mapping[str, str]) -> Generator[int, None, FindFailureRespons
 
     verdict = yield from search_rules(rules)
     response: FindFailureResponse = {"ok": True, "state": verdict.kind, "runs": verdict.runs}
+    if verdict.notes:
+        response["notes"] = [wire(note) for note in verdict.notes]
+    if verdict.rewrites:
+        response["rewrites"] = dict(verdict.rewrites)
     return response if verdict.kind == "none" else {**response, "failure": _serialize(verdict)}
 
 
@@ -185,4 +189,7 @@ def _serialize(verdict: Verdict) -> Failure:
         "difference": verdict.difference,
         "event": verdict.event,
         "session": saved,
+        "rules": list(verdict.rules),
+        "story": [{"event": line.event, "say": wire(line.said)} for line in verdict.story],
+        "headline": wire(verdict.headline or verdict.harm),
     }

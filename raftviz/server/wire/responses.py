@@ -341,11 +341,18 @@ class WhyResponse(Ok):
     waits: list[Wait]
 
 
+class StoryLine(TypedDict):
+    """One outcome in a failure's run, with the event that shows it."""
+
+    event: int
+    say: Say
+
+
 class Failure(TypedDict):
     """A run that shows the harm of changed rules, in `steps` commands on `nodes` nodes.
 
     `difference` is the event of the first decision that differs from Raft's, and `event` that of
-    the harm.
+    the harm. `rules` names the changed rules that the failure needs.
     """
 
     harm: Say
@@ -354,6 +361,9 @@ class Failure(TypedDict):
     difference: int | None
     event: int
     session: SessionDocument
+    rules: list[str]
+    story: list[StoryLine]
+    headline: Say
 
 
 class FindFailureResponse(Ok):
@@ -364,6 +374,10 @@ class FindFailureResponse(Ok):
     ahead: NotRequired[int]
     """The number of searches that go before a waiting one."""
     failure: NotRequired[Failure]
+    notes: NotRequired[list[Say]]
+    """Caveats and hints to show beside the verdict, if it has any."""
+    rewrites: NotRequired[dict[str, str]]
+    """The expression that the notes offer for a rule."""
 
 
 class PackedResponse(Ok):
