@@ -1,7 +1,7 @@
 # Changes to Raft's rules, as students and exam authors write them, for measuring the rule search.
 #
-# The labels are model-labelled, from the reasons given here. The list was written before the search
-# existed, and must not be changed to suit it. Correct a label only if a replayable run or a sound
+# The labels are model-labelled, from the reasons given here. Each change was written before the search
+# ran on it, and must not be edited to suit it. Correct a label only if a replayable run or a sound
 # argument shows that it is wrong.
 #
 # `harm` is the worst consequence on three to five nodes: `unsafe` or `stall`.
@@ -128,6 +128,54 @@ harmful:
     rules: { restart_vote: "None" }
     harm: unsafe
     reason: A restarted node votes a second time in the same term.
+  - name: never-step-down
+    rules: { step_down: "False" }
+    harm: unsafe
+    reason: A leader keeps its role in a term that another node wins.
+  - name: step-down-if-far-behind
+    rules: { step_down: "term > currentTerm + 1" }
+    harm: unsafe
+    reason: A leader keeps its role in the next term, which another node wins.
+  - name: finish-writes-before-stepping-down
+    rules: { step_down: "not isLeader or commitIndex == myLastIndex" }
+    harm: unsafe
+    reason: A leader with an uncommitted entry shares its successor's term.
+  - name: retry-same-index
+    rules: { next_index: "nextIndex" }
+    harm: stall
+    reason: A follower that lacks the previous entry rejects every request.
+  - name: resend-two-entries-at-most
+    rules: { next_index: "max(nextIndex - 1, myLastIndex - 1)" }
+    harm: stall
+    reason: A follower that is three entries behind a new leader never catches up.
+  - name: back-up-to-commit-index
+    rules: { next_index: "commitIndex + 1" }
+    harm: stall
+    reason: A follower that lacks an entry which a new leader knows is committed never gets it.
+  - name: unsaved-log
+    rules: { restart_log: "0" }
+    harm: unsafe
+    reason: A restarted node forgets a committed entry, and votes for a candidate that lacks it.
+  - name: keep-committed-entries
+    rules: { restart_log: "commitIndex" }
+    harm: unsafe
+    reason: A follower drops an acknowledged entry before it learns of the commit.
+  - name: keep-one-uncommitted-entry
+    rules: { restart_log: "commitIndex + 1" }
+    harm: unsafe
+    reason: A follower can acknowledge two entries before it learns of either commit.
+  - name: match-from-next-index
+    rules: { match_index: "min(nextIndex - 1 + entries, myLastIndex)" }
+    harm: unsafe
+    reason: Two replies for the same entry also count the next one, which the follower lacks.
+  - name: heartbeats-skip-the-check
+    rules: { logs_match: "entries == 0 or myPrevTerm == prevLogTerm" }
+    harm: unsafe
+    reason: A heartbeat makes a follower commit its own conflicting entry.
+  - name: truncate-if-entries-arrive
+    rules: { truncate: "entries > 0" }
+    harm: unsafe
+    reason: A late, shorter request deletes an entry that the follower has acknowledged.
 
 harmless:
   - name: no-repeated-vote
@@ -160,3 +208,21 @@ harmless:
   - name: restart-in-next-term-without-vote
     rules: { restart_term: "savedTerm + 1", restart_vote: "None" }
     reason: The node has not voted in the next term, so it has no vote to remember.
+  - name: candidates-stay
+    rules: { step_down: "isLeader" }
+    reason: The candidate has asked for no vote in the new term, so it cannot win it, and yields to its leader.
+  - name: resend-whole-log
+    rules: { next_index: "1" }
+    reason: Every log matches at index 0, and a follower keeps the entries that it already has.
+  - name: back-up-by-half
+    rules: { next_index: "nextIndex // 2" }
+    reason: nextIndex still falls with each rejection, and going too far only resends entries.
+  - name: back-up-to-match-index
+    rules: { next_index: "matchIndex + 1" }
+    reason: The logs are known to match at matchIndex.
+  - name: keep-at-least-committed-entries
+    rules: { restart_log: "max(commitIndex, myLastIndex)" }
+    reason: A committed entry is on disk, so this always keeps the whole log.
+  - name: only-expected-replies-count
+    rules: { count_reply: "term == requestTerm == currentTerm and prevLogIndex == nextIndex - 1" }
+    reason: An ignored reply is like a lost one, and the next heartbeat gets a reply that counts.
