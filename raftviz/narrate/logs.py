@@ -16,6 +16,8 @@ Params = dict[str, Value]
 
 def log_truncated(event: Event, data: ev.LogTruncated, lookup: Lookup) -> Sentence:
     """Narrate a node truncating its log."""
+    if data["why"] == "restart":
+        return sentence("log_truncated.restart", node=clip(event.node), index=data["from"])
     stem = "log_truncated.always" if data["why"] == "always" else "log_truncated"
     key = f"{stem}.one" if data["from"] == data["to"] else f"{stem}.many"
     params: Params = {"node": clip(event.node), "from": data["from"], "to": data["to"]}

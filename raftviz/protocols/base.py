@@ -186,6 +186,14 @@ class ClientRequest(Immutable):
     """The highest `Reply.position` that the client has received."""
 
 
+class NodeWithChangedRules(Protocol):
+    """A node whose changed rules can ask about the commit index that it lost in a crash."""
+
+    def restart(self, lost_commit_index: int) -> list[Effect]:
+        """Start the node's process after a crash, and return the effects."""
+        ...
+
+
 class Node(Protocol):
     """A protocol node as a sans-IO state machine. `state` is immutable and replaced as a whole."""
 

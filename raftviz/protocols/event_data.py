@@ -891,6 +891,7 @@ Values of `why`:
 - `conflict` (Raft): The leader sent an entry with the same index and another term.
 - `always` (Raft): An injected bug deleted them without checking for a conflict.
 - `rule` (Raft): A changed rule deleted them.
+- `restart` (Raft): A changed rule dropped them after a restart.
 - `trunc` (ZAB): The new leader's history does not contain them.
 - `reported`: See [Codes](#codes).
 """

@@ -31,15 +31,15 @@ def receive_rejection(
     if suspicion is not None and suspicion.matched is not None:
         matched = suspicion.matched
     if rejected > matched:
-        _back_up(node, leader, peer, reply, matched + 1)
-        sending.replicate(node, peer)
+        if _back_up(node, leader, peer, reply, matched + 1):
+            sending.replicate(node, peer)
     elif rejected == next_index - 1 and bugs.NEVER_REFILL not in node.bugs:
         if suspicion is None or suspicion.matched is not None:
             _probe_again(node, leader, peer)
         else:
             lost = {**leader.suspicions, peer: LogLossSuspicion(suspicion.since_round, matched=0)}
-            _back_up(node, replace(leader, suspicions=lost), peer, reply, 1)
-            if node.rules and reply.reason == "prev_conflict":
+            may_retry = _back_up(node, replace(leader, suspicions=lost), peer, reply, 1)
+            if not may_retry or (node.rules and reply.reason == "prev_conflict"):
                 # A changed rule can make a follower acknowledge and reject the same entry forever.
                 return  # The next heartbeat continues.
             sending.replicate(node, peer)
@@ -55,10 +55,11 @@ def _probe_again(node: Core, leader: LeaderState, peer: NodeId) -> None:
 
 def _back_up(
     node: Core, leader: LeaderState, peer: NodeId, reply: AppendEntriesReply, min_index: Index
-) -> None:
+) -> bool:
     """Move nextIndex back to the rejected index or to the follower's conflict hint.
 
-    nextIndex never drops below `min_index`.
+    nextIndex never drops below `min_index`, unless a changed rule decides. Return whether to retry
+    at once. Unless that rule lowers nextIndex, such an exchange would never end.
     """
     new = reply.prev_log_index
     if reply.conflict_index is not None:
@@ -68,14 +69,18 @@ def _back_up(
             if last is not None:
                 new = last + 1
         new = min(new, reply.prev_log_index)
-    new = max(new, min_index)
+    new = node.decide("next_index", max(new, min_index), message=reply, peer=peer)
     old = leader.next_index[peer]
+    if new == old and node.is_changed("next_index"):
+        node.state = replace(node.state, leader=leader)
+        return False
     node.note(
         ev.INDEX_CHANGED,
         {"what": "nextIndex", "peer": peer, "from": old, "to": new, "why": "refused"},
         replace(node.state, leader=replace(leader, next_index={**leader.next_index, peer: new})),
     )
     sending.reset_to_probing(node, peer)
+    return new < old or not node.is_changed("next_index")
 
 
 def receive_suspect_ack(
@@ -96,6 +101,11 @@ def receive_suspect_ack(
             suspicions={**leader.suspicions, peer: LogLossSuspicion(suspicion.since_round, index)},
         )
     node.state = replace(node.state, leader=leader)
+    return advance_next_index(node, leader, peer, index)
+
+
+def advance_next_index(node: Core, leader: LeaderState, peer: NodeId, index: Index) -> bool:
+    """Move nextIndex past an index that a follower acknowledges again. Return whether it moved."""
     old = leader.next_index[peer]
     if index < old:
         return False

@@ -20,6 +20,9 @@ T = TypeVar("T")
 
 MAX_TERM = 1_000_000
 
+_CLAMPED = ("next_index", "restart_log")
+"""The rules whose result is kept within the log."""
+
 
 class _NodeNumber(int):
     """A node's position in the cluster, from 1, which is shown as the node's name."""
@@ -93,8 +96,11 @@ class ChangedRules:
         if result == "condition":
             value = bool(value)
         elif result == "number":
-            most = MAX_TERM if name == "restart_term" else state.persistent.log.last_index
-            problem = "term" if name == "restart_term" else "index"
+            last_index = state.persistent.log.last_index
+            value, filled = self._clamp(name, value, filled, last_index)
+            problem, most = ("term", MAX_TERM) if name == "restart_term" else ("index", last_index)
+            if name in _CLAMPED:
+                problem, most = "whole", last_index + 1
             if not _is_whole(value, 0, most):
                 return raft, stop(problem, value=str(value), most=most)
             value = int(value)
@@ -106,6 +112,17 @@ class ChangedRules:
         if "index" in inputs:
             used["index"] = inputs["index"]
         return value, Remark(ev.RULE_USED, used)
+
+    def _clamp(self, name: str, value: Any, filled: str, last_index: int) -> tuple[Any, str]:
+        """Keep a number in its rule's range, if it has one, and show that in the expression."""
+        if value is None or type(value) is bool:
+            return value, filled
+        least, most = (1, last_index + 1) if name == "next_index" else (0, last_index)
+        if value < least and name in _CLAMPED:
+            return least, f"max({filled}, {least})"
+        if value > most and name in _CLAMPED:
+            return most, f"min({filled}, {most})"
+        return value, filled
 
     def _values(self, state: NodeState, inputs: Values) -> Values:
         """Return the value of every name that a rule can use."""

@@ -10,9 +10,10 @@ from raftviz.protocols.base import CancelTimer, NodeId, Send, SetTimer, Value
 from raftviz.protocols.node import HEARTBEAT, BaseNode
 from raftviz.raft import bugs
 from raftviz.raft.changed_rules import ChangedRules
-from raftviz.raft.messages import ReadIndexReply
+from raftviz.raft.messages import RaftMessage, ReadIndexReply
 from raftviz.raft.options import Options, Timing
 from raftviz.raft.quorum import Configuration
+from raftviz.raft.rule_inputs import follower_inputs, message_inputs
 from raftviz.raft.state import LeaderState, NodeState, PersistentState, VolatileState
 from raftviz.raft.types import ClientSession, Index, LogEntry, RequestId, Role, Term, execute
 from raftviz.utils.immutable import replace
@@ -68,13 +69,30 @@ class Core(BaseNode[NodeState]):
         low = own.election_timeout_us_min
         self._leader_contact_timer = SetTimer(LEADER_CONTACT, low, low, passive=True)
 
-    def decide(self, rule: str, raft: T, **inputs: object) -> T:
+    def is_changed(self, rule: str) -> bool:
+        """Return whether the option `rules` changes a rule of Figure 2."""
+        return self.rules is not None and rule in self.rules
+
+    def decide(
+        self,
+        rule: str,
+        raft: T,
+        *,
+        message: RaftMessage | None = None,
+        peer: NodeId | None = None,
+        **inputs: object,
+    ) -> T:
         """Return the answer of a rule of Figure 2: `raft`, unless the option `rules` changes it.
 
+        The rule can use `inputs`, the fields of `message`, and a leader's indexes for `peer`.
         Handlers of frequent messages test `self.rules` first, to avoid the call.
         """
         if self.rules is None or rule not in self.rules:
             return raft
+        if message is not None:
+            inputs |= message_inputs(message)
+        if peer is not None and self.state.leader is not None:
+            inputs |= follower_inputs(self.state.leader, peer)
         answer, effect = self.rules.decide(rule, raft, self.state, inputs)
         self.effects.append(effect)
         return answer
@@ -212,6 +230,10 @@ class Core(BaseNode[NodeState]):
             replace(state, persistent=persistent),
         )
         if state.role is not Role.FOLLOWER:
+            # The rule sees the old term, so that Figure 2's "term > currentTerm" holds.
+            is_leader, old = state.role is Role.LEADER, state.persistent.current_term
+            if not self.decide("step_down", True, isLeader=is_leader, term=term, currentTerm=old):
+                return
             self.become_follower("higher_term")
         self.forget_leader(honor_lease=self.options.uses_lease)
 

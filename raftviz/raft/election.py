@@ -92,7 +92,7 @@ def receive_request_vote(node: Core, source: NodeId, request: RequestVote) -> No
         why = "refused_learner"
     elif rejects_for_stickiness(node, request):
         why = "refused_leader_stickiness"
-    elif not may_vote(node, request.candidate_id):
+    elif not may_vote(node, request):
         why = "refused_already_voted"
     elif not is_up_to_date(node, request):
         why = "refused_log_behind"
@@ -108,18 +108,22 @@ def receive_request_vote(node: Core, source: NodeId, request: RequestVote) -> No
         state,
     )
     is_leader = node.state.role is Role.LEADER  # A leader has no election timer.
-    if not is_leader and node.decide("vote_resets_timer", granted, granted=granted):
+    if not is_leader and node.decide(
+        "vote_resets_timer", granted, message=request, granted=granted
+    ):
         node.restart_election_timer()
     node.send(source, RequestVoteReply(persistent.current_term, granted, why))
 
 
-def may_vote(node: Core, candidate: NodeId) -> bool:
+def may_vote(node: Core, request: RequestVote) -> bool:
     """Return whether the node's vote in the current term is available to a candidate."""
     voted_for = node.state.persistent.voted_for
-    is_free = voted_for in (None, candidate) or bugs.VOTE_TWICE in node.bugs
+    is_free = voted_for in (None, request.candidate_id) or bugs.VOTE_TWICE in node.bugs
     # A candidate or leader keeps its own vote, even if a forged request names it as the candidate.
-    is_free = is_free and node.state.role not in (Role.CANDIDATE, Role.LEADER)
-    return node.decide("may_vote", is_free, votedFor=voted_for, candidateId=candidate)
+    # One that did not step down has not voted for itself in its new term.
+    if voted_for == node.id or not node.is_changed("step_down"):
+        is_free = is_free and node.state.role not in (Role.CANDIDATE, Role.LEADER)
+    return node.decide("may_vote", is_free, message=request, votedFor=voted_for)
 
 
 def is_up_to_date(node: Core, request: RequestVote | PreVote) -> bool:
@@ -135,7 +139,8 @@ def is_up_to_date(node: Core, request: RequestVote | PreVote) -> bool:
             return request.last_log_index >= log.last_index
     term, index = request.last_log_term, request.last_log_index
     is_current = (term, index) >= (log.last_term, log.last_index)
-    return node.decide("up_to_date", is_current, lastLogTerm=term, lastLogIndex=index)
+    # The outlook asks voters that have not adopted the term yet.
+    return node.decide("up_to_date", is_current, message=request, currentTerm=request.term)
 
 
 def receive_vote(node: Core, source: NodeId, reply: RequestVoteReply) -> None:
@@ -147,7 +152,7 @@ def receive_vote(node: Core, source: NodeId, reply: RequestVoteReply) -> None:
     candidate = state.candidate
     if candidate is None or state.role is not Role.CANDIDATE:
         return
-    if not node.decide("count_vote", reply.term == state.persistent.current_term, term=reply.term):
+    if not node.decide("count_vote", reply.term == state.persistent.current_term, message=reply):
         return
     if count_vote(node, candidate, source, reply.vote_granted):
         become_leader_with_quorum(node)

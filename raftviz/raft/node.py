@@ -115,10 +115,10 @@ class RaftNode(Core):
             self.suppress_voting()
         return self.take_effects()
 
-    def restart(self) -> list[Effect]:
-        """Start the node after a crash, with the term and vote that the rules restore."""
+    def restart(self, lost_commit_index: int = 0) -> list[Effect]:
+        """Start the node after a crash, with the term, vote and log that the rules restore."""
         if self.rules:
-            restoring.restore_by_rules(self)
+            restoring.restore_by_rules(self, lost_commit_index)
         return self.start()
 
     def take_over(self, old: Self, elapsed_us: Mapping[str, int]) -> list[Effect]:

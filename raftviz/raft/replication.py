@@ -55,7 +55,7 @@ def receive_append_entries(node: Core, source: NodeId, request: AppendEntries) -
     previous = request.prev_log_index
     last_new = previous + len(request.entries)
     if request.leader_commit > node.state.volatile.commit_index:  # receiver 5
-        follow_commit(node, request.leader_commit, last_new)
+        follow_commit(node, request, last_new)
     term = node.state.persistent.current_term
     node.send(source, success_reply(term, True, last_new, request.term, previous, request.round))
 
@@ -65,12 +65,12 @@ def check_term(node: Core, request: AppendEntries) -> str | None:
     state = node.state
     is_stale = request.term < state.persistent.current_term
     if node.rules:
-        if not node.decide("accept_term", not is_stale, term=request.term):
+        if not node.decide("accept_term", not is_stale, message=request):
             return "stale_term" if is_stale else "rule"
     elif is_stale:
         return None if bugs.ACCEPT_STALE_TERM in node.bugs else "stale_term"
-    # Election Safety (Raft §5.2) rules out two leaders in one term, so only a forged message
-    # reaches a leader here. A leader never overwrites its log (Leader Append-Only, §5.3).
+    # Election Safety (Raft §5.2) rules out two leaders in one term, so only a forged message or a
+    # changed rule brings a leader here. It never overwrites its log (Leader Append-Only, §5.3).
     return "is_leader" if state.role is LEADER else None
 
 
@@ -98,9 +98,7 @@ def check_previous_entry(node: Core, request: AppendEntries) -> str | None:
         return "prev_missing"
     matches = term == request.prev_log_term
     if node.rules and previous:
-        matches = node.decide(
-            "logs_match", matches, myPrevTerm=term, prevLogTerm=request.prev_log_term
-        )
+        matches = node.decide("logs_match", matches, message=request, myPrevTerm=term)
     return None if matches or covered or bugs.SKIP_PREV_LOG_CHECK in node.bugs else "prev_conflict"
 
 
@@ -120,12 +118,12 @@ def store_entries(node: Core, request: AppendEntries) -> None:
         appending.append(node, entry, "append_entries")  # receiver 4
 
 
-def follow_commit(node: Core, leader_commit: Index, last_new: Index) -> None:
+def follow_commit(node: Core, request: AppendEntries, last_new: Index) -> None:
     """Raise commitIndex to leaderCommit, but not past the last new entry (receiver 5)."""
-    index = min(leader_commit, last_new)
+    index = min(request.leader_commit, last_new)
     if bugs.LEADER_COMMIT_WITHOUT_MIN in node.bugs:
-        index = min(leader_commit, node.state.persistent.log.last_index)
-    index = node.decide("follower_commit", index, leaderCommit=leader_commit, lastNewIndex=last_new)
+        index = min(request.leader_commit, node.state.persistent.log.last_index)
+    index = node.decide("follower_commit", index, message=request, lastNewIndex=last_new)
     if index > node.state.volatile.commit_index:
         node.set_commit_index(index, "leader_commit")
         if node.state.volatile.reads:
@@ -139,7 +137,7 @@ def _truncate_early(node: Core, request: AppendEntries) -> tuple[LogEntry, ...]:
     if previous < log.last_index:
         if bugs.TRUNCATE_ALWAYS in node.bugs and previous >= log.snapshot.last_included_index:
             appending.truncate(node, previous + 1, "always")
-        if node.rules and "truncate" in node.rules:
+        if node.is_changed("truncate"):
             return _truncate_by_rule(node, request)
     return request.entries
 
@@ -152,7 +150,7 @@ def _truncate_by_rule(node: Core, request: AppendEntries) -> tuple[LogEntry, ...
         for entry in request.entries
         if log.term_at(entry.index) not in (None, entry.term)
     ]
-    if node.decide("truncate", bool(conflicts), conflict=bool(conflicts)):
+    if node.decide("truncate", bool(conflicts), message=request, conflict=bool(conflicts)):
         first = conflicts[0] if conflicts else request.prev_log_index + 1
         appending.truncate(node, first, "conflict" if conflicts else "rule")
     last_index = node.state.persistent.log.last_index
@@ -214,9 +212,7 @@ def receive_append_reply(node: Core, source: NodeId, reply: AppendEntriesReply) 
     if reply.success:
         index, previous = reply.match_index, reply.prev_log_index
         if node.rules:
-            index = node.decide(
-                "match_index", index, prevLogIndex=previous, entries=index - previous
-            )
+            index = node.decide("match_index", index, message=reply, peer=source)
         advanced = receive_ack(node, leader, source, index, reply.round)
         limit = node.options.max_entries_per_append
         complete = limit is None or reply.match_index - previous < limit
@@ -239,7 +235,7 @@ def record_reply(
         return None
     is_current = reply.term == reply.request_term == node.state.persistent.current_term
     if node.rules:
-        is_current = node.decide("count_reply", is_current, requestTerm=reply.request_term)
+        is_current = node.decide("count_reply", is_current, message=reply, peer=source)
     if not is_current:
         return None
     if node.options.check_quorum:
@@ -270,6 +266,9 @@ def receive_ack(node: Core, leader: LeaderState, peer: NodeId, index: Index, rou
     moved = peer in leader.suspicions and backtracking.receive_suspect_ack(
         node, leader, peer, index, round_
     )
+    if node.rules and "next_index" in node.rules and peer not in leader.suspicions:
+        # The rule can put nextIndex below matchIndex. The next heartbeat continues from here.
+        backtracking.advance_next_index(node, leader, peer, index)
     if node.options.max_inflight is not None:
         sending.acknowledge(node, peer, index)
     if leader.change and peer in leader.learners and bugs.EMPTY_LOG_NEVER_JOINS not in node.bugs:

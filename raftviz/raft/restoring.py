@@ -1,14 +1,16 @@
-"""Restoring the term and vote after a restart, if their rules are changed (Fig. 2, State)."""
+"""Restoring the term, vote and log after a restart, if their rules are changed (Fig. 2, State)."""
 
 from __future__ import annotations
 
 from raftviz.protocols import event_data as ev
+from raftviz.raft import appending
 from raftviz.raft.core import Core
+from raftviz.raft.types import Index
 from raftviz.utils.immutable import replace
 
 
-def restore_by_rules(node: Core) -> None:
-    """Replace the term and vote that a node has read from its disk with those that its rules give."""
+def restore_by_rules(node: Core, lost_commit_index: Index) -> None:
+    """Replace the state that a node has read from its disk with what its rules give."""
     saved = node.state.persistent
     term = node.decide("restart_term", saved.current_term, savedTerm=saved.current_term)
     if term != saved.current_term:
@@ -23,3 +25,6 @@ def restore_by_rules(node: Core) -> None:
         node.note(ev.VOTE_CLEARED, {"for": saved.voted_for, "term": term}, state)
     elif vote is not None and vote != saved.voted_for:
         node.note(ev.VOTED, {"for": vote, "granted": True, "term": term, "why": "rule"}, state)
+    kept = node.decide("restart_log", saved.log.last_index, commitIndex=lost_commit_index)
+    if kept < saved.log.last_index:
+        appending.truncate(node, kept + 1, "restart")

@@ -24,6 +24,7 @@ SUGGESTIONS: Mapping[str, Mapping[str, str]] = {
         "previous": "term >= currentTerm - 1",
     },
     "wins": {"two": "votes >= 2", "half": "votes >= nodes // 2", "all": "votes == nodes"},
+    "step_down": {"never": "False", "leaders": "isLeader", "far": "term > currentTerm + 1"},
     "accept_term": {
         "always": "True",
         "equal": "term == currentTerm",
@@ -41,6 +42,7 @@ SUGGESTIONS: Mapping[str, Mapping[str, str]] = {
     },
     "count_reply": {"earlier": "requestTerm <= currentTerm", "later": "requestTerm >= currentTerm"},
     "match_index": {"log": "myLastIndex", "previous": "prevLogIndex"},
+    "next_index": {"same": "nextIndex", "start": "1", "committed": "commitIndex + 1"},
     "commit": {
         "term": "replicas > nodes / 2",
         "two": "replicas >= 2 and entryTerm == currentTerm",
@@ -48,5 +50,6 @@ SUGGESTIONS: Mapping[str, Mapping[str, str]] = {
     },
     "restart_term": {"zero": "0", "next": "savedTerm + 1", "log": "myLastTerm"},
     "restart_vote": {"forget": "None", "first": "savedVote or 1"},
+    "restart_log": {"none": "0", "committed": "commitIndex", "last": "myLastIndex - 1"},
 }
 """The expressions by rule and id. The UI catalog labels each as `rulebook.try.RULE.ID`."""

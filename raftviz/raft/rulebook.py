@@ -20,7 +20,12 @@ RuleTexts = tuple[tuple[str, str], ...]
 COMMON_NAMES = ("nodes", "currentTerm", "commitIndex", "myLastIndex", "myLastTerm")
 """The names that every rule can use."""
 
-_CONDITION_NAMES = ("granted", "conflict")
+_CONDITION_NAMES = ("granted", "conflict", "isLeader")
+
+# The names that the rules about each message share (see `raft.rule_inputs`).
+_REQUEST_VOTE = ("candidateId", "lastLogTerm", "lastLogIndex", "term")
+_APPEND = ("term", "prevLogIndex", "prevLogTerm", "entries", "leaderCommit")
+_REPLY = ("term", "requestTerm", "prevLogIndex", "nextIndex", "matchIndex")
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,26 +40,26 @@ class Rule:
 
 RULES: Mapping[str, Rule] = {
     "may_vote": Rule(
-        "voting", ("votedFor", "candidateId"), "votedFor == None or votedFor == candidateId"
+        "voting", ("votedFor", *_REQUEST_VOTE), "votedFor == None or votedFor == candidateId"
     ),
     "up_to_date": Rule(
         "voting",
-        ("lastLogTerm", "lastLogIndex"),
+        _REQUEST_VOTE,
         "lastLogTerm > myLastTerm or (lastLogTerm == myLastTerm and lastLogIndex >= myLastIndex)",
     ),
-    "vote_resets_timer": Rule("voting", ("granted",), "granted"),
+    "vote_resets_timer": Rule("voting", ("granted", *_REQUEST_VOTE), "granted"),
     "count_vote": Rule("voting", ("term",), "term == currentTerm"),
     "wins": Rule("voting", ("votes",), "votes > nodes / 2"),
-    "accept_term": Rule("replication", ("term",), "term >= currentTerm"),
-    "logs_match": Rule("replication", ("myPrevTerm", "prevLogTerm"), "myPrevTerm == prevLogTerm"),
-    "truncate": Rule("replication", ("conflict",), "conflict"),
+    "step_down": Rule("voting", ("isLeader", "term"), "True"),
+    "accept_term": Rule("replication", _APPEND, "term >= currentTerm"),
+    "logs_match": Rule("replication", ("myPrevTerm", *_APPEND), "myPrevTerm == prevLogTerm"),
+    "truncate": Rule("replication", ("conflict", *_APPEND), "conflict"),
     "follower_commit": Rule(
-        "replication", ("leaderCommit", "lastNewIndex"), "min(leaderCommit, lastNewIndex)", "number"
+        "replication", ("lastNewIndex", *_APPEND), "min(leaderCommit, lastNewIndex)", "number"
     ),
-    "count_reply": Rule("replication", ("requestTerm",), "requestTerm == currentTerm"),
-    "match_index": Rule(
-        "replication", ("prevLogIndex", "entries"), "prevLogIndex + entries", "number"
-    ),
+    "count_reply": Rule("replication", (*_REPLY, "entries"), "requestTerm == currentTerm"),
+    "match_index": Rule("replication", (*_REPLY, "entries"), "prevLogIndex + entries", "number"),
+    "next_index": Rule("replication", _REPLY, "nextIndex - 1", "number"),
     "commit": Rule(
         "replication",
         ("replicas", "entryTerm"),
@@ -62,6 +67,7 @@ RULES: Mapping[str, Rule] = {
     ),
     "restart_term": Rule("restart", ("savedTerm",), "savedTerm", "number"),
     "restart_vote": Rule("restart", ("savedVote",), "savedVote", "node"),
+    "restart_log": Rule("restart", (), "myLastIndex", "number"),
 }
 
 

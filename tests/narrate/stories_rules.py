@@ -59,6 +59,14 @@ STORIES: dict[str, Story] = {
     "rule count_reply": changed("count_reply=True", LATE_REPLY),
     "rule match_index": changed("match_index=myLastIndex", [*ELECT, *WRITE]),
     "rule commit": changed("commit=replicas >= 1", [*ELECT, *WRITE]),
+    "rule step_down: before the election": changed("step_down=False", [*ELECT, {"timeout": "node2"}, SETTLE]),
+    "rule step_down: after the election": changed(
+        "step_down=False",
+        [*ELECT, {"timeout": "node2"}, {"drop": {"to": "node1"}}, SETTLE],
+    ),
+    "rule next_index": changed("next_index=1", ELECT, **CONFLICT),
+    "rule restart_log": changed("restart_log=0; truncate=False", [*ELECT, *WRITE, *RESTART]),
+    "rule restart_log: impossible": changed("restart_log=None", RESTART),
     "rule restart_term": changed("restart_term=0", [*ELECT, *RESTART]),
     "rule restart_vote: forgotten": changed(
         "restart_vote=None",

@@ -20,6 +20,7 @@ EQUIVALENT = {
     "vote_resets_timer": "granted == true",
     "count_vote": "currentTerm <= term <= currentTerm",
     "wins": "votes >= nodes // 2 + 1",
+    "step_down": "term > currentTerm",
     "accept_term": "not term < currentTerm",
     "logs_match": "myPrevTerm - prevLogTerm == 0",
     "truncate": "conflict or false",
@@ -29,8 +30,9 @@ EQUIVALENT = {
     "commit": "entryTerm == currentTerm && 2 * replicas > nodes",
     "restart_term": "savedTerm * 2 / 2",
     "restart_vote": "savedVote or None",
+    "restart_log": "myLastIndex + 1",
 }
-"""Each of Raft's rules in another form."""
+"""Each of Raft's rules in another form, except `next_index`, which would replace conflict hints."""
 
 
 def random_number(rng: random.Random, names: Sequence[str], depth: int) -> str:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import cast
+
 from raftviz.engine.actions import clients
 from raftviz.engine.actions.guards import require_admin_command, require_node, require_running
 from raftviz.engine.core import settings
@@ -14,7 +16,7 @@ from raftviz.engine.core.effects import perform, unblock
 from raftviz.engine.core.scheduler import Key
 from raftviz.errors import CommandError, LimitError, format_user_value
 from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import Change, NodeId
+from raftviz.protocols.base import Change, NodeId, NodeWithChangedRules
 from raftviz.protocols.command_types import ClockArgs, DiskArgs, TransferArgs
 
 
@@ -55,7 +57,9 @@ def start(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     if node_id in cluster.faults:
         changes.append((("nodes", node_id, "fault"), cluster.faults.pop(node_id), None))
     seq = cluster.emit(ev.RESTARTED, node_id, cause, {}, tuple(changes))
-    perform(cluster, node_id, cluster.nodes[node_id].restart(), seq)
+    node, lost = cluster.nodes[node_id], cluster.lost_commit_indexes.pop(node_id, None)
+    effects = node.restart() if lost is None else cast(NodeWithChangedRules, node).restart(lost)
+    perform(cluster, node_id, effects, seq)
 
 
 def pause(cluster: Cluster, argument: NodeId | DiskArgs, cause: int) -> None:

@@ -109,6 +109,8 @@ class Cluster:
     faults: dict[NodeId, str] = field(default_factory=dict)
     """The reason for each node that is down because its program is at fault."""
     alarms: dict[NodeId, Alarm] = field(default_factory=dict)
+    lost_commit_indexes: dict[NodeId, int] = field(default_factory=dict)
+    """Each crashed node's commit index at the crash. Only a changed rule can see it."""
 
     events: list[Event] = field(init=False, default_factory=list)
     """The events since the last keyframe. Earlier ones are in the journal."""

@@ -21,6 +21,8 @@ def stop_node(cluster: Cluster, node_id: NodeId, cause: int, wiped: bool = False
     cluster.blocked.pop(node_id, None)
     cancel_alarm(cluster, node_id)
     old, timers = cluster.shown[node_id], visible.node_view(cluster, node_id)["timers"]
+    if cluster.has_changed_rules:
+        cluster.lost_commit_indexes[node_id] = 0 if wiped else cluster.rules.commit_index(old)
     node = cluster.nodes[node_id] = cluster.rules_of(node_id).node(
         node_id, cluster.disks.get(node_id)
     )

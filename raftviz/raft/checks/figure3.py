@@ -69,9 +69,25 @@ def one_leader_per_term(history: History, event: Event, data: ev.RoleChanged) ->
     first = history.elected.get(term)
     if data["to"] != "leader" or first is None or first.node == event.node:
         return None
-    return violation_of(
-        ELECTION_SAFETY, event, first.seq, "broken.election_safety", term=term, other=first.node
-    )
+    key = "broken.election_safety" if first.has_won else "broken.election_safety.kept"
+    return violation_of(ELECTION_SAFETY, event, first.seq, key, term=term, other=first.node)
+
+
+def stays_leader(history: History, event: Event, data: ev.RuleUsed) -> bool:
+    """Return whether a changed rule lets a leader keep its role in the term that it just adopted."""
+    return data["rule"] == "step_down" and not data["value"] and history.node_of(event).is_leader
+
+
+def staying_leader_is_alone(history: History, event: Event, data: ev.RuleUsed) -> Violation | None:
+    """Check that a leader that does not step down is its new term's only one (Election Safety)."""
+    if not stays_leader(history, event, data):
+        return None
+    term = history.node_of(event).term
+    first = history.elected.get(term)
+    if first is None or first.node == event.node:
+        return None
+    key = "broken.election_safety.stays"
+    return violation_of(ELECTION_SAFETY, event, first.seq, key, term=term, other=first.node)
 
 
 def leader_has_what_is_committed(
@@ -114,6 +130,8 @@ def later_leaders_have_what_is_committed(
     prefix = history.prefix(node, index)
     for term in sorted(later for later in history.elected if later > node.term):
         leader = history.elected[term]
+        if not leader.has_won:
+            continue
         if leader.last_index < index or history.prefixes.at(leader.prefix, index) != prefix:
             return violation_of(
                 LEADER_COMPLETENESS,
@@ -273,6 +291,7 @@ def committed_entries_stay(
 RULES: RuleTable[History] = dict(
     [
         rules_for(ev.ROLE_CHANGED, one_leader_per_term, leader_has_what_is_committed),
+        rules_for(ev.RULE_USED, staying_leader_is_alone),
         rules_for(ev.LOG_APPENDED, leader_only_appends, logs_match, committed_entries_stay),
         rules_for(ev.LOG_TRUNCATED, leader_only_appends, committed_entries_stay),
         rules_for(ev.SNAPSHOT_TAKEN, snapshot_is_of_what_is_committed),

@@ -35,6 +35,8 @@ class Elected(NamedTuple):
     node: str
     prefix: int
     last_index: int
+    has_won: bool = True
+    """False if a changed rule let the leader of an earlier term keep its role."""
 
 
 class Committed(NamedTuple):

@@ -8,6 +8,7 @@ from raftviz.engine.core.events import Event, on
 from raftviz.protocols import event_data as ev
 from raftviz.raft.checks.clients import carries_result
 from raftviz.raft.checks.durability import RaftMessage
+from raftviz.raft.checks.figure3 import stays_leader
 from raftviz.raft.checks.history import (
     Answered,
     Applied,
@@ -48,6 +49,14 @@ def _role_changed(history: History, event: Event, data: ev.RoleChanged) -> None:
         history.latest_term = max(history.latest_term, term)
     else:
         node.lease_seq = 0
+
+
+def _rule_used(history: History, event: Event, data: ev.RuleUsed) -> None:
+    if stays_leader(history, event, data):
+        node = history.node_of(event)
+        kept = Elected(event.seq, str(event.node), node.last_prefix, node.last_index, has_won=False)
+        history.elected.setdefault(node.term, kept)
+        history.latest_term = max(history.latest_term, node.term)
 
 
 def _term_changed(history: History, event: Event, data: ev.TermChanged) -> None:
@@ -280,6 +289,7 @@ RECORDERS: RecorderTable[History] = dict(
     [
         on(ev.COMMAND, _command),
         on(ev.ROLE_CHANGED, _role_changed),
+        on(ev.RULE_USED, _rule_used),
         on(ev.TERM_CHANGED, _term_changed),
         on(ev.VOTED, _voted),
         on(ev.LOG_APPENDED, _log_appended),

@@ -26,10 +26,12 @@ _REPLACEMENTS: Mapping[str, tuple[tuple[str, ...], str]] = {
     "role_changed.leader_heard": (("accept_term",), "role_changed.rule.follower"),
     "term_changed.higher_term": (("may_vote",), "term_changed.higher_term.learner"),
     "log_truncated": (("truncate",), "log_truncated.rule"),
+    "log_truncated.restart": ((), ""),
     "index_changed.commitIndex.majority": (("commit",), "index_changed.rule.commit"),
     "index_changed.commitIndex.leader_commit": (("follower_commit",), "index_changed.rule.commit"),
     "index_changed.matchIndex": (("match_index", "count_reply"), "index_changed.rule.match"),
-    "restarted": (("restart_term", "restart_vote"), "restarted.rule"),
+    "index_changed.nextIndex.refused": (("next_index",), "index_changed.rule.next"),
+    "restarted": (("restart_term", "restart_vote", "restart_log"), "restarted.rule"),
     "message_sent.AppendEntriesReply.success": (
         ("logs_match", "truncate"), "message_sent.rule.success"
     ),
