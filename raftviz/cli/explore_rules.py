@@ -28,17 +28,14 @@ def find_rule_failure(arguments: argparse.Namespace, lang: str) -> str | None:
     rules = _parse_rules(arguments.rule)
     stream = files.status_stream(arguments.output)
     verdict = _search(rules, arguments.seed, arguments.runs or DEFAULT_RUNS, lang)
+    for line in _verdict_lines(verdict, lang):
+        print(line, file=stream)
     if verdict.schedule is None or verdict.harm is None:
-        print(console_text("explore.rule.none", lang, runs=verdict.runs), file=stream)
         return None
     simulation = Simulation(**verdict.schedule.cluster)
     for command in verdict.schedule.commands:
         simulation.do(command)
-    harm = narrate.text(verdict.harm, lang)
-    print(console_text(f"explore.rule.{verdict.kind}", lang, harm=harm), file=stream)
-    for line in _evidence_lines(verdict, simulation, lang):
-        print(line, file=stream)
-    return _lesson_text(simulation, verdict.kind, harm, lang)
+    return _lesson_text(simulation, verdict.kind, narrate.text(verdict.harm, lang), lang)
 
 
 def _parse_rules(texts: Sequence[str]) -> Mapping[str, str]:
@@ -75,21 +72,27 @@ def _search(rules: Mapping[str, str], seed: int, runs: int, lang: str) -> Verdic
         progress.end()
 
 
-def _evidence_lines(verdict: Verdict, simulation: Simulation, lang: str) -> Iterator[str]:
-    """Yield the first decision that differs from Raft's, and the steps of the failing run."""
-    assert verdict.schedule is not None
-    events, commands = simulation.events, verdict.schedule.commands
-    if verdict.difference is not None:
-        sentence = narrate.describe_event(
-            events[verdict.difference - 1], lambda seq: events[seq - 1]
-        )
-        assert sentence is not None
-        yield console_text("explore.rule.difference", lang, decision=narrate.text(sentence, lang))
-    yield ""
-    yield console_text("explore.rule.steps", lang, runs=verdict.runs, steps=len(commands))
-    yield f"    {_describe_cluster(verdict.schedule.cluster, lang)}"
-    for number, command in enumerate(commands, 1):
-        yield f"{number:>6}. {narrate.text(narrate.describe_command(command), lang)}"
+def _verdict_lines(verdict: Verdict, lang: str) -> Iterator[str]:
+    """Yield the headline, the rules that a failure needs, its story, and any notes and rewrites."""
+    if verdict.schedule is None or verdict.headline is None:
+        yield console_text("explore.rule.none", lang, runs=verdict.runs)
+    else:
+        cluster, steps = verdict.schedule.cluster, len(verdict.schedule.commands)
+        headline = narrate.text(verdict.headline, lang)
+        yield console_text(f"explore.rule.{verdict.kind}", lang, harm=headline)
+        options: Mapping[str, Any] = cluster["options"]
+        for name in verdict.rules:
+            yield console_text("explore.rule.needs", lang, rule=f"{name} = {options[RULES][name]}")
+        yield ""
+        for number, line in enumerate(verdict.story, 1):
+            yield f"{number}  {narrate.text(line.said, lang)}"
+        yield ""
+        yield _describe_cluster(cluster, lang)
+        yield console_text("explore.rule.steps", lang, runs=verdict.runs, steps=steps)
+    for note in verdict.notes:
+        yield narrate.text(note, lang)
+    for name, text in verdict.rewrites.items():
+        yield console_text("explore.rule.rewrite", lang, flag=f'--rule "{name}={text}"')
 
 
 def _describe_cluster(cluster: Mapping[str, Any], lang: str) -> str:

@@ -7,10 +7,10 @@ scan is bounded, so narrating an event costs about the same anywhere in a run.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Any, TypedDict
+from typing import Any, Protocol, TypedDict, runtime_checkable
 
 from raftviz.engine.core.events import Event
-from raftviz.i18n.narration import Sentence
+from raftviz.i18n.narration import Sentence, Value
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.quorums import Quorums
 
@@ -124,6 +124,17 @@ def changed_rules(lookup: Lookup) -> Mapping[str, str]:
     """Return the expression of each rule that the run changes."""
     rules: Mapping[str, str] = start_of(lookup).get("options", {}).get("rules", {})
     return rules
+
+
+@runtime_checkable
+class Decision(Protocol):
+    """The payload of an event in which a changed rule differs from Raft's, or stops a node."""
+
+    raft: object
+    inputs: Mapping[str, Any]
+
+    def explain(self) -> Value | None:
+        """Return the reason for Raft's answer, if one is known."""
 
 
 def protocol(lookup: Lookup) -> str:

@@ -14,12 +14,14 @@ from raftviz.protocols import event_data as ev
 #: Maximum length of a chain, far above that of any run that a user could follow.
 MAX_CHAIN_LENGTH = 500
 
+_HARMS = (ev.INVARIANT_VIOLATED, ev.PROGRAM_FAILED)
+
 
 def why(event: Event, lookup: Lookup) -> list[tuple[Event, Sentence]]:
     """Return (event, sentence) pairs for the chain of causes from `event` back to a command.
 
     Events without a sentence, such as setting a timer, are skipped. Each event is followed by the
-    uses of changed rules that led to it.
+    uses of changed rules that led to it. The chains of the decisions behind a violation are merged in.
     """
     chain: list[tuple[Event, Sentence]] = []
     link: Event | None = event
@@ -28,7 +30,37 @@ def why(event: Event, lookup: Lookup) -> list[tuple[Event, Sentence]]:
             if sentence := describe_event(each, lookup):
                 chain.append((each, sentence))
         link = lookup(link.cause) if link.cause is not None else None
-    return chain
+    for decision in decisions_behind(event, lookup):
+        chain += [pair for pair in why(decision, lookup) if pair not in chain]
+    return sorted(chain, key=lambda pair: -pair[0].seq)
+
+
+def decisions_behind(event: Event, lookup: Lookup) -> list[Event]:
+    """Return the decisions that differ from Raft's and lead to a violation or a stop, oldest first.
+
+    A decision often acts through a node's state, which a chain of causes does not follow. For each
+    node and rule, take the last one that happened before the earliest fact of the violation.
+    """
+    if event.kind not in _HARMS or not context.changed_rules(lookup):
+        return []
+    found: dict[tuple[str | None, str], Event] = {}
+    for fact in sorted([*event.data.get("facts", ()), event.seq]):
+        for earlier in _happened_before(lookup(fact), lookup):
+            use = earlier.data_if(ev.RULE_USED)
+            if use and use["value"] != use["raft"]:
+                found.setdefault((earlier.node, use["rule"]), earlier)
+    return sorted(found.values(), key=lambda each: each.seq)
+
+
+def _happened_before(event: Event, lookup: Lookup) -> Iterator[Event]:
+    """Yield the events that can have influenced `event`, in Lamport's sense, most recent first."""
+    nodes, causes = {event.node}, {event.cause}
+    for earlier in context.preceding_events(event, lookup):
+        is_reached = earlier.node in nodes or earlier.seq in causes
+        if is_reached and earlier.kind != ev.MESSAGE_DROPPED:
+            nodes.add(earlier.node)
+            causes.add(earlier.cause)
+            yield earlier
 
 
 def _rule_uses(event: Event, lookup: Lookup) -> Iterator[Event]:

@@ -6,13 +6,14 @@ changed rule is an event. A value that the node cannot act on stops the node.
 
 from __future__ import annotations
 
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from raftviz.errors import Error
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Effect, Fail, NodeId, Remark
 from raftviz.protocols.expression import Values
 from raftviz.raft import rulebook
+from raftviz.raft.rule_reasons import RaftDecision
 from raftviz.raft.state import NodeState
 from raftviz.utils.immutable import Immutable
 
@@ -38,11 +39,13 @@ class ImpossibleValue(Immutable):
 
     key: str
     params: dict[str, str | int]
+    raft: object
+    values: Values
 
     def __call__(self) -> ev.ProgramFailed:
         """Return the data of the `program_failed` event."""
         params: dict[str, Any] = self.params
-        return {
+        data = {
             "reason": "rule",
             "message": Error(kind=self.key, **params).message,
             "key": self.key,
@@ -52,6 +55,7 @@ class ImpossibleValue(Immutable):
             "answer": None,
             "output": "",
         }
+        return cast("ev.ProgramFailed", RaftDecision(data, params["rule"], self.raft, self.values))
 
 
 class ChangedRules:
@@ -84,7 +88,7 @@ class ChangedRules:
 
         def stop(problem: str, **params: str | int) -> Fail:
             params = {"rule": name, "filled": filled, **params}
-            return Fail(ImpossibleValue(f"rule.impossible.{problem}", params))
+            return Fail(ImpossibleValue(f"rule.impossible.{problem}", params, raft, values))
 
         try:
             value: Any = expression.evaluate(values)
@@ -109,6 +113,8 @@ class ChangedRules:
                 return raft, stop("node", value=str(value), most=len(self._members))
             value = self._members[int(value) - 1]
         used: Any = {"rule": name, "filled": filled, "value": value, "raft": raft}
+        if value != raft:
+            used = RaftDecision(used, name, raft, values)
         if "index" in inputs:
             used["index"] = inputs["index"]
         return value, Remark(ev.RULE_USED, used)

@@ -11,6 +11,9 @@ import pytest
 
 from raftviz import lessons
 from raftviz.cli import main
+from raftviz.explore.rule_search import search_rules
+from raftviz.narrate import text
+from raftviz.utils.generators import finish
 
 Capture = pytest.CaptureFixture[str]
 
@@ -27,8 +30,8 @@ def _empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.mark.parametrize(
     ("rule", "verdict", "decision"),
     [
-        (UNSAFE, "Unsafe", "2 >= 2"),
-        ("wins=votes > nodes", "Can stall", "2 > 3"),
+        (UNSAFE, "Unsafe", "votes (2)"),
+        ("wins=votes > nodes", "Can stall", "nodes / 2 (1.5)"),
         ("match_index=myLastIndex + 1", "Unsafe", " + 1"),
     ],
 )
@@ -39,7 +42,13 @@ def test_failure_is_explained_and_saved_as_a_lesson_that_passes(
     out = capsys.readouterr().out
     assert out.startswith(verdict) and decision in out
     assert main(["check", str(FOUND)]) == 0
-    assert lessons.load(FOUND).summary in out.partition("\n")[0]
+    found = finish(search_rules(dict([rule.split("=", 1)])))
+    assert lessons.load(FOUND).summary == text(found.harm)
+    headline, needed, *rest = out.splitlines()
+    assert text(found.headline) in headline and rule.partition("=")[2] in needed
+    assert [line[3:] for line in rest if line[:1].isdigit()] == [
+        text(line.said) for line in found.story
+    ]
 
 
 def test_saved_run_has_every_rule_and_reproduces_the_harm(capsys: Capture) -> None:

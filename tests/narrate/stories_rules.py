@@ -28,7 +28,7 @@ CONFLICT = {
 
 def quotes_rule(phrase: Sentence) -> bool:
     """Return whether a sentence has a rule's name or expression, which are code in any language."""
-    return "rules" in phrase.params or "filled" in phrase.params
+    return not {"rules", "filled", "raft"}.isdisjoint(phrase.params)
 
 
 def changed(rules: str, commands: list[Command], **cluster: Any) -> Story:

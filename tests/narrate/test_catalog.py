@@ -47,7 +47,7 @@ def test_phrases_about_rules_cite_sources() -> None:
         if not phrase["sources"]
         and not key.startswith(ours)
         # No paper describes a changed rule.
-        and not {"harm", "rule", "rule_used"} & set(key.split("."))
+        and not {"harm", "rule", "rule_used", "story"} & set(key.split("."))
         and not key.endswith(("other", "given", "reply", "peer"))
     ]
     assert silent == []

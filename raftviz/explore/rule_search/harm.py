@@ -6,7 +6,8 @@ a committed entry from one follower, because the leader may send it again.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 from raftviz.checks import LINEARIZABILITY
 from raftviz.engine.core.events import CheckResult, Event
@@ -85,6 +86,10 @@ def _describe_stale_read(events: Sequence[Event]) -> Sentence:
 
 
 def _written(applied: Event) -> str:
-    """Format the write in an `applied` event, such as x=1. The search appends nothing else."""
-    ((key, value),) = applied.data["entry"]["set"].items()
+    return format_write(applied.data["entry"])
+
+
+def format_write(entry: Mapping[str, Any]) -> str:
+    """Format the write in a log entry, such as x=1. The search appends nothing else."""
+    ((key, value),) = entry["set"].items()
     return f"{key}={format_value(value)}"

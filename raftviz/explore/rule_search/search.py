@@ -15,6 +15,7 @@ from raftviz.explore.rule_search.random_runs import RandomRuns
 from raftviz.explore.rule_search.run import Run, Work, cluster_of, differs
 from raftviz.explore.rule_search.scenes import SCENES, UNFINISHED_SCENES, Cast, Scene, warm_up
 from raftviz.explore.rule_search.shrinking import shrink_stall, shrink_unsafe
+from raftviz.explore.rule_search.story import headline_of, tell_story
 from raftviz.explore.rule_search.verdict import Verdict
 from raftviz.explore.schedule import Schedule
 from raftviz.i18n.narration import Sentence
@@ -178,4 +179,6 @@ class _Search:
             difference,
             end.seq,
             rules=tuple(schedule.cluster["options"][RULES]),
+            story=tell_story(events, end, stall),
+            headline=headline_of(said),
         )

@@ -55,13 +55,16 @@ def used(event: Event, data: ev.RuleUsed, lookup: Lookup) -> Sentence:
         key += ".constant"
     elif written.isidentifier():  # Its value alone would read "1 → 1".
         filled = written
+    raft = _answer(data["raft"])
+    if isinstance(event.payload, context.Decision) and (reason := event.payload.explain()):
+        raft = sentence("rule_used.because", answer=raft, reason=reason)
     return sentence(
         key,
         node=clip(event.node),
         question=sentence(f"rule_used.question.{data['rule']}", index=data.get("index", 0)),
         filled=clip(filled, MAX_RULE_LENGTH),
         value=_answer(data["value"]),
-        raft=_answer(data["raft"]),
+        raft=raft,
     )
 
 

@@ -62,3 +62,22 @@ test("a cluster's description names its changed rules", () => {
   assert.match(activeRules({ rules: { wins: 'True' } }).join(), /wins/);
   assert.deepEqual(activeRules({}), []);
 });
+
+test('Why? on a violation has the decisions that can have influenced it', () => {
+  const events = [
+    { kind: 'command', node: null, cause: null },
+    { ...use('commit', false), node: 'a' },
+    { ...use('commit', false), node: 'a' },
+    { kind: 'index_changed', node: 'a', cause: 1 },
+    { ...use('commit', false), node: 'a' },
+    { ...use('truncate', false), node: 'a' },
+    { kind: 'message_sent', node: 'a', cause: 1 },
+    { ...use('commit', false), node: 'c' },
+    { kind: 'message_sent', node: 'c', cause: 1 },
+    { kind: 'message_dropped', node: 'b', cause: 9 },
+    { kind: 'message_delivered', node: 'b', cause: 7 },
+    { kind: 'invariant_violated', node: 'b', cause: 1, data: { facts: [4] } },
+  ].map((each, i) => event(i + 1, { data: {}, ...each, say: ['other', {}] }));
+  const { steps } = answerFor({ ...RUN, event: (/** @type {number} */ seq) => events[seq - 1] }, events[11]);
+  assert.deepEqual(numbers(steps.filter(({ kind }) => kind === 'rule_used')), [3, 6]);
+});

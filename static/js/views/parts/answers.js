@@ -8,7 +8,7 @@ import { entryLabel } from '../../lib/format.js';
 import { language } from '../../lib/i18n.js';
 import { isAsking, kindOf, supportersOf } from '../../lib/protocol.js';
 import { quorumSize } from '../../lib/quorums.js';
-import { COUNTING_EVENTS, causesOf, inOrder, withRuleUses } from './causes.js';
+import { COUNTING_EVENTS, causesOf, decisionsBehind, inOrder, withRuleUses } from './causes.js';
 import { explainCommit } from './commit_answer.js';
 import { requestText } from './request_text.js';
 import { electorateOf, faultBehind, isSilenced } from './run_facts.js';
@@ -156,6 +156,7 @@ export function answerFor(run, event) {
   const uses = withRuleUses(run, [...answer.steps, ...recentCauses(run, event).slice(0, MAX_STEPS)]).filter(
     ({ kind }) => kind === 'rule_used',
   );
+  uses.push(...decisionsBehind(run, event));
   return uses.length > 0 ? { ...answer, summary: null, steps: inOrder([...answer.steps, ...uses]) } : answer;
 }
 

@@ -1,6 +1,6 @@
 /** Traces a value to the event that produced it, and from there along the chain of causes to a command. */
 
-import { ruleUsesBefore } from '../../lib/changed_rules.js';
+import { differsFromRaft, ruleUsesBefore } from '../../lib/changed_rules.js';
 import { entryLabel, value as printed } from '../../lib/format.js';
 import { entryAt } from '../../lib/log.js';
 import { fieldLabel, kindOf } from '../../lib/protocol.js';
@@ -17,6 +17,9 @@ export const COUNTING_EVENTS = new Set(['vote_counted', 'promise_counted']);
 
 /** Maximum length of a causal chain. Real chains are shorter. */
 const MAX_CHAIN_LENGTH = 200;
+
+/** How many events are searched for the decisions behind a violation. */
+const MAX_LOOKBACK = 3000;
 
 /**
  * @param {WireEvent} event
@@ -119,6 +122,31 @@ export function causesOf(model, event) {
  * @returns {WireEvent[]} The chain, with each event followed by the uses of changed rules that led to it.
  */
 export const withRuleUses = (model, chain) => chain.flatMap((each) => [each, ...ruleUsesBefore(model, each)]);
+
+/**
+ * Lists the decisions that differ from Raft's and lead to a violation or a stop, as `raftviz.narrate.why` does.
+ * @param {Pick<Model, 'event'>} model
+ * @param {WireEvent} event
+ * @returns {WireEvent[]} For each node and rule, the last one that happened before the earliest fact.
+ */
+export function decisionsBehind(model, { kind, seq, data }) {
+  if (kind !== 'invariant_violated' && kind !== 'program_failed') return [];
+  const found = new Map();
+  for (const fact of [...(data.facts ?? []), seq].sort((a, b) => a - b)) {
+    const nodes = new Set();
+    const causes = new Set([fact]);
+    for (let at = fact; at >= fact - MAX_LOOKBACK; at -= 1) {
+      const each = model.event(at);
+      if (!each) break;
+      if (each.kind === 'message_dropped' || !(nodes.has(each.node) || causes.has(at))) continue;
+      nodes.add(each.node);
+      causes.add(each.cause);
+      const key = `${each.node} ${each.data.rule}`;
+      if (differsFromRaft(each) && !found.has(key)) found.set(key, each);
+    }
+  }
+  return [...found.values()];
+}
 
 /**
  * @param {Pick<Model, 'viewAt'|'event'|'explain'|'protocol'>} model

@@ -1,0 +1,175 @@
+"""A finding as a short story: what the nodes did, the changed decisions that matter, and the harm."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from raftviz.engine.core.events import Event
+from raftviz.explore.rule_search.harm import describe_harm, format_write, violation_in
+from raftviz.explore.rule_search.run import differs
+from raftviz.explore.rule_search.story_turns import Turns
+from raftviz.explore.rule_search.verdict import StoryLine
+from raftviz.i18n.narration import Sentence, Value, sentence
+from raftviz.narrate import context
+from raftviz.narrate.why import decisions_behind
+from raftviz.protocols import event_data as ev
+
+MAX_LINES = 8
+"""The length above which a story leaves out the turns that do not involve the harmed writes."""
+
+
+def headline_of(harm: Sentence) -> Sentence:
+    """Return a harm in a few words."""
+    return sentence(harm.key.replace("harm.", "story.headline."))
+
+
+def tell_story(
+    events: Sequence[Event], end: Event, stall: Sentence | None = None
+) -> tuple[StoryLine, ...]:
+    """Tell how a run's `events` lead to the harm at `end`, or to the `stall` that lasts until it."""
+    story = _Story(events, end, stall or describe_harm(end, events))
+    return story.tell_stall() if stall else story.tell_unsafe()
+
+
+class _Story:
+    """The story of one finding."""
+
+    def __init__(self, events: Sequence[Event], end: Event, harm: Sentence) -> None:
+        self._events = events
+        self._end = end
+        self._harm = harm
+        self._reader = Turns(events, names_voters=harm.key == "harm.two_leaders")
+        self._lines: list[StoryLine] = []
+        """The lines other than turns."""
+
+    def tell_unsafe(self) -> tuple[StoryLine, ...]:
+        """Return the lines that lead to the harm."""
+        end = self._end
+        assert end.cause is not None
+        is_stop = end.kind == ev.PROGRAM_FAILED
+        # The last line tells the event that breaks a property.
+        self._read(end.seq if is_stop else end.cause - 1, decisions_behind(end, self._event))
+        return self._finish(self._describe_stop() if is_stop else self._describe_violation())
+
+    def tell_stall(self) -> tuple[StoryLine, ...]:
+        """Return the lines up to each rule's first decision in the wait, and a summary of the rest."""
+        start = max(event.seq for event in self._events if event.kind == ev.COMMAND)
+        waited = self._events[start:]
+        stored = (event.seq for event in waited if event.kind == ev.LOG_APPENDED)
+        since = next(stored, start)
+        by_rule: dict[str, Event] = {}
+        for event in filter(differs, self._events):
+            earlier = by_rule.get(event.data["rule"])
+            if earlier is None or earlier.seq < since:
+                by_rule[event.data["rule"]] = event
+        last = max((event.seq for event in by_rule.values()), default=start)
+        self._read(max(last, start), list(by_rule.values()))
+        self._lines += _summarize(self._events[last:])
+        return self._finish(self._retell_harm())
+
+    def _event(self, seq: int) -> Event:
+        return self._events[seq - 1]
+
+    def _read(self, last: int, decisions: Sequence[Event]) -> None:
+        """Tell the events up to number `last`, including the given decisions."""
+        for event in self._events[:last]:
+            if event in decisions:
+                self._tell_decision(event)
+            self._reader.read(event)
+
+    def _tell_decision(self, event: Event) -> None:
+        """Add the line for a decision, after that of a denied vote which prompted it."""
+        before = self._event(event.seq - 1)
+        if before.kind == ev.VOTED and before.data["why"] == "refused_log_behind":
+            said = sentence("story.denies", node=str(before.node), peer=before.data["for"])
+            self._lines.append(StoryLine(before.seq, said))
+        decision = event.payload
+        assert isinstance(decision, context.Decision)
+        key, value = f"story.rule.{event.data['rule']}", event.data["value"]
+        if value is None or isinstance(value, bool):
+            key += ".yes" if value else ".no"
+        facts = {**decision.inputs, **self._facts_of(event)}
+        choice = sentence(key, **facts, value=str(value), raft=str(decision.raft))
+        self._lines.append(StoryLine(event.seq, _with_reason(choice, decision)))
+        self._reader.interrupt()
+
+    def _facts_of(self, decision: Event) -> dict[str, Value]:
+        """Return what a decision is about. Its line replaces the turn for a commit or a deletion."""
+        node, reader = str(decision.node), self._reader
+        log = tuple(reader.logs[node])
+        facts: dict[str, Value] = {"node": node, "log": log}
+        facts["role"] = sentence(f"role.{reader.roles.get(node, 'follower')}")
+        trigger = context.triggering_input(decision, self._event)
+        if trigger.kind == ev.MESSAGE_DELIVERED:
+            facts |= {"peer": trigger.data["from"], "message": self._describe_message(trigger)}
+        if index := decision.data.get("index"):
+            facts["entry"] = log[index - 1]
+            if decision.data["value"]:
+                reader.told_commits.add(index)
+        if decision.data["rule"] in ("truncate", "restart_log"):
+            cut = self._event(min(decision.seq + 1, len(self._events)))
+            if cut.kind == ev.LOG_TRUNCATED:
+                facts["deleted"] = reader.truncate(cut)
+        return facts
+
+    def _describe_message(self, delivery: Event) -> Sentence:
+        """Name a delivered message, as delayed if one that was sent later has already arrived."""
+        data = delivery.data
+        assert delivery.cause is not None
+        entries = [format_write(entry) for entry in data.get("entries", ())]
+        if data["reply"]:
+            noun = "vote" if data.get("voteGranted") else "reply"
+        else:
+            noun = "request" if "entries" not in data else "entries" if entries else "heartbeat"
+        sent = self._event(delivery.cause)
+        is_late = any(
+            each.kind == ev.MESSAGE_DELIVERED and self._event(each.cause or 1).time > sent.time
+            for each in self._events[sent.seq : delivery.seq]
+        )
+        what = sentence(f"story.message.{noun}", entries=entries)
+        key = "story.message.late" if is_late else "story.message"
+        return sentence(key, peer=data["from"], what=what)
+
+    def _describe_stop(self) -> Sentence:
+        decision = self._end.payload
+        assert isinstance(decision, context.Decision)
+        return _with_reason(self._retell_harm(raft=str(decision.raft)), decision)
+
+    def _describe_violation(self) -> Sentence:
+        end = self._end
+        cause = self._event(end.cause or end.seq)
+        facts = {**violation_in(end).params, "votes": self._reader.describe_votes(str(end.node))}
+        return self._retell_harm(".wins" if cause.kind == ev.ROLE_CHANGED else "", **facts)
+
+    def _retell_harm(self, suffix: str = "", /, **facts: Value) -> Sentence:
+        return sentence(f"story.{self._harm.key}{suffix}", **{**facts, **self._harm.params})
+
+    def _finish(self, ending: Sentence) -> tuple[StoryLine, ...]:
+        """Merge the turns with the other lines, leaving out the oldest unneeded ones."""
+        turns = self._reader.turns
+        excess = max(0, len(turns) + len(self._lines) + 1 - MAX_LINES)
+        harmed = {self._harm.params.get("entry"), self._harm.params.get("first")}
+        omitted = [turn for turn in turns if harmed.isdisjoint(turn.copies)][:excess]
+        lines = [StoryLine(turn.event, turn.describe()) for turn in turns if turn not in omitted]
+        lines = sorted([*lines, *self._lines], key=lambda line: line.event)
+        return (*lines, StoryLine(self._end.seq, ending))
+
+
+def _with_reason(choice: Sentence, decision: context.Decision) -> Sentence:
+    if reason := decision.explain():
+        return sentence("story.decision", choice=choice, reason=reason)
+    return sentence("story.decision.plain", choice=choice)
+
+
+def _summarize(events: Sequence[Event]) -> Iterator[StoryLine]:
+    """Yield a line for the rest of a stall, if the rules keep differing from Raft's."""
+    repeats = list(filter(differs, events))
+    if not repeats:
+        return
+    events = [event for event in events if event.seq <= repeats[-1].seq]
+    elections = [each for each in events if each.kind == ev.VOTED and each.data["why"] == "self"]
+    wins = sum(each.kind == ev.ROLE_CHANGED and each.data["to"] == "leader" for each in events)
+    key = "story.repeats" + ("" if not elections else ".elections" if wins else ".lost")
+    nodes = sorted({str(each.node) for each in elections})
+    said = sentence(key, count=len(repeats), elections=len(elections), nodes=nodes)
+    yield StoryLine(repeats[-1].seq, said)

@@ -1,0 +1,123 @@
+"""What the nodes did in a run, grouped into turns: consecutive outcomes of the same node."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+
+from raftviz.engine.core.events import Event
+from raftviz.explore.rule_search.harm import format_write
+from raftviz.i18n.narration import Sentence, chained, sentence
+from raftviz.narrate import context
+from raftviz.protocols import event_data as ev
+
+
+@dataclass(slots=True)
+class Turn:
+    """One node's outcomes up to `event`: `opening` ones, such as a win, and then its writes."""
+
+    node: str
+    event: int = 0
+    opening: list[Sentence] = field(default_factory=list)
+    copies: dict[str, list[str]] = field(default_factory=dict)
+    """Each write that it stored or sent, and the other nodes that stored it."""
+    commits: list[str] = field(default_factory=list)
+
+    def describe(self) -> Sentence:
+        """Return a sentence such as "node1 wins term 3 and copies x=1 to node2"."""
+        *before, last = self._clauses()
+        if before:
+            key = "story.and.last" if before[1:] else "story.and"
+            last = sentence(key, a=chained("story.and.more", before), b=last)
+        return sentence("story.turn", node=self.node, did=last)
+
+    def _clauses(self) -> Iterator[Sentence]:
+        yield from self.opening
+        by_peers = defaultdict(list)
+        for entry, peers in self.copies.items():
+            by_peers[tuple(sorted(set(peers)))].append(entry)
+        for group, entries in by_peers.items():
+            key = "story.copies" if group else "story.stores"
+            yield sentence(key, entries=entries, peers=group)
+        if self.commits:
+            yield sentence("story.commits", entries=self.commits)
+
+
+class Turns:
+    """A reader of a run's events, which must be given to `read` in order."""
+
+    def __init__(self, events: Sequence[Event], names_voters: bool) -> None:
+        self.turns: list[Turn] = []
+        self.logs: dict[str, list[str]] = defaultdict(list)
+        self.roles: dict[str, str] = {}
+        self.told_commits: set[int] = set()
+        self._voters: dict[str, set[str]] = defaultdict(set)
+        """The other nodes whose votes each node has counted in its latest election."""
+        self._events = events
+        self._names_voters = names_voters
+        self._current: Turn | None = None
+
+    def interrupt(self) -> None:
+        """End the current turn, because another line of the story comes next."""
+        self._current = None
+
+    def describe_votes(self, node: str) -> Sentence:
+        """Say who elected a node."""
+        peers = sorted(self._voters[node])
+        key = "story.votes" if peers else "story.votes.own"
+        return sentence(key, peers=peers, count=len(peers))
+
+    def truncate(self, event: Event) -> list[str]:
+        """Apply a `log_truncated` event, and return the deleted writes: none the second time."""
+        log, kept = self.logs[str(event.node)], event.data["from"] - 1
+        self.logs[str(event.node)] = log[:kept]
+        return log[kept:]
+
+    def read(self, event: Event) -> None:
+        """Add an event's outcome, if it has one."""
+        node, data = str(event.node), event.data
+        if event.kind == ev.ROLE_CHANGED:
+            self.roles[node] = data["to"]
+        match event.kind:
+            case ev.VOTED if data["why"] == "self":
+                self._voters[node].clear()
+            case ev.VOTE_COUNTED if data["granted"]:
+                self._voters[node].add(data["from"])
+            case ev.ROLE_CHANGED if data["to"] == "leader":
+                key = "story.wins.votes" if self._names_voters else "story.wins"
+                self._open(event, sentence(key, term=data["term"], votes=self.describe_votes(node)))
+            case ev.LOG_APPENDED:
+                self._read_append(event)
+            case ev.LOG_TRUNCATED if deleted := self.truncate(event):
+                self._open(event, sentence("story.deletes", entries=deleted))
+            case ev.APPLIED if data["index"] not in self.told_commits:
+                self.told_commits.add(data["index"])
+                self._turn(node, event).commits.append(format_write(data["entry"]))
+            case ev.CRASHED:
+                self._open(event, sentence("story.crashes"))
+            case ev.RESTARTED:
+                self._open(event, sentence("story.restarts"))
+            case ev.CLOCK_CHANGED:
+                self._open(event, sentence("story.clock", rate=data["rate"]))
+
+    def _read_append(self, event: Event) -> None:
+        node, entry = str(event.node), format_write(event.data["entry"])
+        self.logs[node][event.data["index"] - 1 :] = [entry]
+        trigger = context.triggering_input(event, lambda seq: self._events[seq - 1])
+        if message := trigger.data_if(ev.MESSAGE_DELIVERED):
+            self._turn(message["from"], event).copies.setdefault(entry, []).append(node)
+        else:
+            self._turn(node, event).copies.setdefault(entry, [])
+
+    def _open(self, event: Event, did: Sentence) -> None:
+        if self._current and (self._current.copies or self._current.commits):
+            self.interrupt()
+        self._turn(str(event.node), event).opening.append(did)
+
+    def _turn(self, node: str, event: Event) -> Turn:
+        if self._current is None or self._current.node != node:
+            self._current = Turn(node)
+            self.turns.append(self._current)
+        self._current.event = event.seq
+        return self._current

@@ -1,0 +1,89 @@
+"""The reason for Raft's answer to a rule: the clause of its expression that decides."""
+
+from __future__ import annotations
+
+import ast
+import re
+from typing import Any
+
+from raftviz.i18n.narration import Sentence, Value, chained, sentence
+from raftviz.protocols import expression
+from raftviz.protocols.expression import Values
+from raftviz.raft import rulebook
+
+
+class RaftDecision(dict[str, Any]):
+    """Event data that can give Raft's reason. Its attributes are not part of a saved event."""
+
+    def __init__(self, data: Values, rule: str, raft: object, inputs: Values) -> None:
+        super().__init__(data)
+        self._rule = rule
+        self.raft = raft
+        self.inputs = inputs
+
+    def explain(self) -> Value | None:
+        """Return the reason for Raft's answer, if one is known."""
+        return explain_raft(self._rule, self.raft, self.inputs)
+
+
+def explain_raft(rule: str, answer: object, values: Values) -> Value | None:
+    """Return why Raft gives `answer`, such as "entryTerm (1) is not currentTerm (3)".
+
+    Return None if its expression is a constant, or if the handler had a reason beyond it.
+    """
+    raft = rulebook.parse_rule(rule, rulebook.RULES[rule].raft)
+    # A node is a name in an answer, and a number that prints as its name in an expression.
+    if isinstance(raft.tree, ast.Constant) or str(raft.evaluate(values)) != str(answer):
+        return None
+    if rulebook.RULES[rule].result != "condition":
+        return sentence("rule_used.clause.uses", formula=_label_names(raft.text, values))
+    clauses = _deciding_clauses(raft.tree, values)
+    # One relation between two values explains all the clauses that compare them.
+    reasons: dict[str, Sentence] = {}
+    for clause in clauses:
+        said = _describe(clause, values, is_alone=len(clauses) == 1)
+        reasons.setdefault(str(said.params), said)
+    return chained("rule_used.clause.and", list(reasons.values()))
+
+
+def _deciding_clauses(tree: ast.expr, values: Values) -> list[ast.expr]:
+    """Return the operand that settles an `and` or `or`, or every operand if none does alone."""
+    if not isinstance(tree, ast.BoolOp):
+        return [tree]
+    settles = isinstance(tree.op, ast.Or)
+    settling = [each for each in tree.values if _evaluate(each, values) == settles]
+    operands = settling[:1] or tree.values
+    return [clause for each in operands for clause in _deciding_clauses(each, values)]
+
+
+def _describe(clause: ast.expr, values: Values, is_alone: bool) -> Sentence:
+    """State what is true of the values in a comparison, or of a named condition."""
+    if isinstance(clause, ast.Name):
+        return sentence(f"rule_used.clause.{clause.id}.{'yes' if values[clause.id] else 'no'}")
+    assert isinstance(clause, ast.Compare)
+    sides, sign = (clause.left, clause.comparators[0]), clause.ops[0]
+    left, right = (_evaluate(side, values) for side in sides)
+    if left == right:
+        relation = "not_greater" if is_alone and isinstance(sign, ast.Gt) else "equal"
+    elif isinstance(sign, ast.Eq):
+        relation = "unequal"
+    else:
+        relation = "less" if left < right else "greater"
+    return sentence(
+        f"rule_used.clause.{relation}", left=_label(sides[0], left), right=_label(sides[1], right)
+    )
+
+
+def _evaluate(tree: ast.expr, values: Values) -> Any:
+    return expression.parse(ast.unparse(tree), tuple(values), rulebook.OPTION).evaluate(values)
+
+
+def _label(tree: ast.expr, value: object) -> str:
+    """Format an operand with its value, such as "nodes / 2 (1.5)"."""
+    shown = str(value).removesuffix(".0")
+    return shown if isinstance(tree, ast.Constant) else f"{ast.unparse(tree)} ({shown})"
+
+
+def _label_names(text: str, values: Values) -> str:
+    labels = {name: f"{name} ({value})" for name, value in values.items()}
+    return re.sub(r"\w+", lambda word: labels.get(word[0], word[0]), text)
