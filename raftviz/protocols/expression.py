@@ -55,6 +55,10 @@ _CORRECTIONS = {
     "null": "None",
 }
 _NODE_NAME = re.compile(r"node([0-9]+)", re.IGNORECASE)
+#: The end of an operand that another one follows, in a source with a space after each token.
+_MISSING_OPERATOR = re.compile(
+    r"(?:\b(?!(?:and|or|not) )\w+|\)) (?!(?:and|or) )(?=\w)|[0-9)] (?=\()"
+)
 _WORDS = ("and", "or", "not", "True", "False", "None", "min", "max")
 _SYMBOLS = ("<", "<=", ">", ">=", "==", "!=", "+", "-", "*", "/", "//", "(", ")", ",")
 _FUNCTIONS: Mapping[str, Callable[..., Any]] = {"min": min, "max": max}
@@ -172,6 +176,9 @@ class _Parser:
                 raise self._error("deep", self._tokens[offset].start() + 1, most=MAX_DEPTH)
         if unclosed:
             raise self._error("unclosed", self._tokens[unclosed[-1]].start() + 1)
+        # Inside parentheses, `ast` would blame the start of the first operand.
+        if gap := _MISSING_OPERATOR.search(self._source):
+            raise self._unexpected(gap.end())
         try:
             return ast.parse(self._source, mode="eval").body
         except SyntaxError as error:

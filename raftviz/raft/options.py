@@ -32,6 +32,7 @@ COMPATIBLE_WITH_RULES = (
     "conflict_hints",
     "client_sessions",
     "max_entries_per_append",
+    "empty_heartbeats",
     "election_timeouts",
     rulebook.OPTION,
 )
@@ -68,6 +69,8 @@ class Options:
     commit_quorum: the number of replicas that commit an entry; None for a majority.
     election_timeouts: the nodes that have their own election timeout.
     rules: the rules of Figure 2 that are replaced by expressions (see `raft.rulebook`).
+    empty_heartbeats: a heartbeat carries no entries, and any that the follower lacks are sent
+        after its reply (Fig. 2, Leaders 1 and 3).
     """
 
     leader_stickiness: bool = False
@@ -87,6 +90,7 @@ class Options:
     commit_quorum: int | None = None
     election_timeouts: NodeTimeouts = ()
     rules: rulebook.RuleTexts = ()
+    empty_heartbeats: bool = False
 
     @classmethod
     def parse(cls, options: Mapping[str, object]) -> Options:
@@ -148,9 +152,10 @@ class Options:
 
     def view(self) -> dict[str, Any]:
         """Return the options and their values in wire format."""
-        return cluster_options.to_wire(
-            {each.name: getattr(self, each.name) for each in fields(self)}, "raft"
-        )
+        values = {each.name: getattr(self, each.name) for each in fields(self)}
+        if not self.empty_heartbeats:  # The events of runs that predate it must not change.
+            del values["empty_heartbeats"]
+        return cluster_options.to_wire(values, "raft")
 
 
 def _validate_option(name: str, value: object) -> Any:

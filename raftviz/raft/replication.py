@@ -36,7 +36,8 @@ def heartbeat_timeout(node: Core) -> None:
     if node.state.role is LEADER:
         node.restart_heartbeat_timer()
         lease.begin_round(node)
-        sending.send_to_all(node, empty=bugs.LEADER_COMMIT_WITHOUT_MIN in node.bugs)
+        empty = node.options.empty_heartbeats or bugs.LEADER_COMMIT_WITHOUT_MIN in node.bugs
+        sending.send_to_all(node, empty)
 
 
 def receive_append_entries(node: Core, source: NodeId, request: AppendEntries) -> None:
@@ -216,11 +217,22 @@ def receive_append_reply(node: Core, source: NodeId, reply: AppendEntriesReply) 
         advanced = receive_ack(node, leader, source, index, reply.round)
         limit = node.options.max_entries_per_append
         complete = limit is None or reply.match_index - previous < limit
-        if index <= reply.match_index:  # After a changed rule's overcount, resending could loop.
+        if node.options.empty_heartbeats and _answers_heartbeat(leader, source, reply):
+            continue_replication(node, source, rest_in_flight=False)  # Nothing else resends.
+        elif index <= reply.match_index:  # After a changed rule's overcount, resending could loop.
             continue_replication(node, source, rest_in_flight=complete or not advanced)
     elif reply.reason not in ("is_leader", "rule"):  # These say nothing about the log.
         backtracking.receive_rejection(node, leader, source, reply)
     finish_round(node)
+
+
+def _answers_heartbeat(leader: LeaderState, peer: NodeId, reply: AppendEntriesReply) -> bool:
+    """Return whether a reply acknowledges an empty request other than a probe for a lost log.
+
+    A probe follows a rejection, so under a changed rule, resending after it could loop.
+    """
+    is_probe = peer in leader.suspicions and leader.suspicions[peer].matched is None
+    return reply.match_index == reply.prev_log_index and not is_probe
 
 
 def record_reply(

@@ -51,10 +51,10 @@ def test_failure_is_explained_and_saved_as_a_lesson_that_passes(
     ]
 
 
-def test_saved_run_has_every_rule_and_reproduces_the_harm(capsys: Capture) -> None:
+def test_saved_run_has_the_needed_rule_and_reproduces_the_harm(capsys: Capture) -> None:
     assert main(["explore", "--rule", UNSAFE, "--rule", HARMLESS, "-o", "-"]) == 1
     simulation = lessons.run(lessons.loads(capsys.readouterr().out, FOUND.name)).simulation
-    assert simulation.options["rules"] == dict(each.split("=", 1) for each in (UNSAFE, HARMLESS))
+    assert simulation.options["rules"] == dict([UNSAFE.split("=", 1)])
     assert simulation.records("invariant_violated")
 
 

@@ -17,7 +17,7 @@ from raftviz.engine.core.events import KINDS, DropReason
 from raftviz.lab.faults import REASONS
 from raftviz.lessons.chapters import chapters, number_of
 from raftviz.protocols import event_data
-from raftviz.raft.options import COMPATIBLE_WITH_RULES
+from raftviz.raft.options import COMPATIBLE_WITH_RULES, Options
 from raftviz.raft.rulebook import RULES
 from raftviz.simulation import PROTOCOLS
 from tests.conventions.files import ROOT
@@ -122,6 +122,7 @@ def test_every_property_is_listed_by_label_and_name() -> None:
 
 def test_options_have_their_protocols_and_defaults() -> None:
     defaults = {title: Simulation(protocol=name).options for name, title in TITLES.items()}
+    defaults["Raft"]["empty_heartbeats"] = Options().empty_heartbeats  # listed only while it is on
     for cell, protocols, _, default, _ in rows(section(DOCS / "options.md", "Options"))[1:]:
         name = cell.strip("`")
         titles = defaults if protocols == "all" else protocols.split(", ")

@@ -37,6 +37,7 @@ VALUES: dict[str, list[Any]] = {
 def switches(protocol: str) -> Iterator[tuple[Options, Options]]:
     """Yield the off and on settings of everything that can change during a run."""
     description, defaults = PROTOCOLS[protocol], Simulation(protocol=protocol).options
+    defaults = {"empty_heartbeats": False, **defaults}  # It is listed only while it is on.
     for name in description.options:
         if name == "bugs":
             yield from (({name: []}, {name: [bug]}) for bug in description.bugs)

@@ -14,7 +14,7 @@ from raftviz.explore.rule_search import search_rules, stalls
 from raftviz.explore.rule_search.director import Director
 from raftviz.explore.rule_search.random_runs import RandomRuns
 from raftviz.explore.rule_search.run import Run, cluster_of
-from raftviz.explore.rule_search.scenes import SCENES, Cast
+from raftviz.explore.rule_search.scenes import SCENES, Cast, late_votes_for_both
 from raftviz.utils.generators import finish
 from tests.explore.rule_findings import assert_evidence
 
@@ -40,8 +40,45 @@ def test_unsafe_rule_gets_a_short_run_on_few_nodes(rules, nodes, key, params):
     assert_evidence(verdict)
 
 
+@pytest.mark.parametrize(
+    ("rules", "key", "notes"),
+    [
+        ({"follower_commit": "min(leaderCommit, myLastIndex)"}, "applied", ["empty_heartbeats"]),
+        ({"commit": "replicas > nodes / 2 + 1"}, "leader_lacks", []),
+        ({"count_vote": "term != currentTerm"}, "two_leaders", []),
+        ({"restart_term": "savedTerm - 1"}, "two_leaders", []),
+        ({"count_reply": "True"}, "leader_lacks", []),
+        ({"wins": "votes // (nodes - 4) == -3"}, "no_leader", ["stall", "stopped"]),
+    ],
+)
+@pytest.mark.integration
+def test_verdict_shows_the_most_instructive_failure(rules, key, notes):
+    verdict = finish(search_rules(rules, runs=160))
+    assert verdict.harm.key == f"harm.{key}"
+    assert [note.key.removeprefix("harm.note.") for note in verdict.notes] == notes
+    assert_evidence(verdict)
+
+
+@pytest.mark.parametrize(
+    ("needed", "harmless"),
+    [
+        ({"may_vote": "True"}, {"vote_resets_timer": "False"}),
+        ({"wins": "votes == nodes"}, {"vote_resets_timer": "False"}),
+        (
+            {"up_to_date": "lastLogIndex >= myLastIndex"},
+            {"may_vote": "votedFor == None", **EQUIVALENT},
+        ),
+    ],
+)
+def test_finding_has_only_the_rules_that_it_needs(needed, harmless):
+    verdict = finish(search_rules(needed | harmless, runs=110))
+    assert verdict.rules == tuple(needed)
+    assert verdict.schedule.cluster["options"] == {"rules": needed}
+    assert_evidence(verdict)
+
+
 def test_counting_old_replies_is_shown_as_a_stale_read():
-    verdict = finish(search_rules({"count_reply": "True"}))
+    verdict = finish(search_rules({"count_reply": "True"}, runs=len(SCENES)))  # on three nodes
     assert (verdict.kind, verdict.harm.key) == ("unsafe", "harm.stale_read")
     assert_evidence(verdict)
 
@@ -50,6 +87,7 @@ def test_unanimous_election_can_stall():
     verdict = finish(search_rules({"wins": "votes == nodes"}, runs=110))
     assert (verdict.kind, verdict.harm.key) == ("stall", "harm.no_leader")
     assert len(verdict.schedule.commands) == 2
+    assert [note.key for note in verdict.notes] == ["harm.note.stall"]
     assert_evidence(verdict)
 
 
@@ -83,7 +121,7 @@ def test_departure_from_figure_2_is_not_harm():
 
 @pytest.mark.parametrize("nodes", [3, 5])
 def test_scenes_do_not_harm_raft(nodes):
-    for scene in SCENES:
+    for scene in (*SCENES, late_votes_for_both):
         do = Director(Run(cluster_of(EQUIVALENT, nodes)))
         finish(do.run.play(scene(do, Cast.of(do.nodes))))
         assert do.run.commands and not do.run.symptoms and not do.run.is_over, scene.__name__

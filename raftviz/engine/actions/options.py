@@ -101,7 +101,8 @@ def _set_for_cluster(cluster: Cluster, options: Mapping[str, object], cause: int
         for node_id, overrides in current.items():
             changes += _changes(node_id, overrides, _without(overrides, (name,)))
             current[node_id] = _without(overrides, (name,))
-        data: ev.OptionChanged = {"name": name, "value": after.get(name)}
+        omitted = False if options[name] is False else None  # A flag that is off may be left out.
+        data: ev.OptionChanged = {"name": name, "value": after.get(name, omitted)}
         cluster.emit(ev.OPTION_CHANGED, None, cause, data, tuple(changes))
 
 
@@ -114,9 +115,9 @@ def _set_for_node(
     _install(cluster, cluster.rules, {**cluster.node_rules, node_id: changed})
     after, shared = changed.options(), cluster.rules.options()
     for name in options:
-        value = after[name]
+        value = after.get(name, False)
         overrides = _without(current, (name,))
-        if value != shared[name]:
+        if value != shared.get(name, False):
             overrides[name] = value
         data: ev.OptionChanged = {"name": name, "value": value}
         changes = tuple(_changes(node_id, current, overrides))
@@ -126,7 +127,7 @@ def _set_for_node(
     everywhere = {
         name: value
         for name, value in current.items()
-        if all(each[name] == value for each in all_options)
+        if all(each.get(name, False) == value for each in all_options)
     }
     if everywhere:
         _set_for_cluster(cluster, everywhere, cause)

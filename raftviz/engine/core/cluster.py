@@ -191,7 +191,8 @@ class Cluster:
         if node_id not in self.node_rules:
             return {}
         shared, own = self.rules.options(), self.node_rules[node_id].options()
-        return {name: value for name, value in own.items() if value != shared[name]}
+        own = dict.fromkeys(shared, False) | own  # A flag that is off may be left out.
+        return {name: value for name, value in own.items() if value != shared.get(name)}
 
     def add(self, node_id: NodeId) -> None:
         """Create a node that is not yet a member of any configuration."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Mapping
+from collections.abc import Hashable, Iterable, Mapping, Sequence
 
 from raftviz.engine.core.rng import Stream
 from raftviz.explore.rule_search.director import MAX_GAP, Director, Group, Move
@@ -16,6 +16,13 @@ MAX_KEPT = 20
 
 MAX_BUCKETS = 24
 MAX_KEPT_COMMANDS = 60
+
+_OPTIONS: Sequence[tuple[Mapping[str, object], int]] = (
+    ({"max_entries_per_append": 1}, 5),
+    ({"empty_heartbeats": True}, 3),
+    ({}, 12),
+)
+"""The options of a new run, with their weights."""
 
 _Bucket = tuple[int, frozenset[str]]
 
@@ -51,7 +58,7 @@ class RandomRuns:
             run = Run(kept.cluster)
             commands = _disturbed(Director(run), rng, kept.commands)
         else:
-            options = {"max_entries_per_append": 1} if rng.chance(0.25) else {}
+            options = weighted(rng, _OPTIONS)
             run = Run(cluster_of(self._rules, one_of(rng, (3, 3, 4, 5, 5)), **options))
             commands = _opening(Director(run), rng)
         yield from self.play(run, commands)

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import copy
 from collections.abc import Generator, Iterable, Mapping
+from enum import IntEnum
 from typing import Any, TypeVar
 
+from raftviz.checks import LINEARIZABILITY
 from raftviz.engine.core.events import Event
 from raftviz.explore.execution import execute_generated
 from raftviz.explore.rule_search.harm import is_harm, violation_in
@@ -27,6 +29,17 @@ MAX_RUN_EVENTS = 12_000
 
 COMMAND_COST = 5
 """The overhead of a command, in events."""
+
+
+class Evidence(IntEnum):
+    """The kinds of failure, from the least to the most instructive."""
+
+    NONE = 0
+    STOPPED_NODE = 1
+    STALL = 2
+    WRONG_REPLY = 3
+    """This depends on how reads are served, which Figure 2 leaves open."""
+    BROKEN_SAFETY = 4
 
 
 def cluster_of(rules: Mapping[str, str], nodes: int, **options: object) -> ScheduleCluster:
@@ -59,6 +72,8 @@ class Run:
         self.harm: Event | None = None
         self.symptoms: frozenset[str] = frozenset()
         """The rules that have disagreed with Raft's, and the catalog keys of the violations."""
+        self.divisions: frozenset[tuple[str, str]] = frozenset()
+        """The rule and the filled-in expression of each decision that divides."""
         self.is_storming = False
         """Whether the nodes have exchanged messages without end."""
 
@@ -71,6 +86,16 @@ class Run:
     def is_over(self) -> bool:
         """Whether the run has shown harm or grown too long."""
         return self.harm is not None or self.simulation.live_cluster.last_seq > MAX_RUN_EVENTS
+
+    @property
+    def evidence(self) -> Evidence:
+        """The kind of harm that the run has shown."""
+        if self.harm is None:
+            return Evidence.NONE
+        if self.harm.kind == ev.PROGRAM_FAILED:
+            return Evidence.STOPPED_NODE
+        is_reply = self.harm.data["property"] == LINEARIZABILITY.name
+        return Evidence.WRONG_REPLY if is_reply else Evidence.BROKEN_SAFETY
 
     def fork(self) -> Run:
         """Return an independent copy of the run."""
@@ -101,6 +126,10 @@ class Run:
         for event in events:
             if event.kind not in (ev.RULE_USED, ev.INVARIANT_VIOLATED, ev.PROGRAM_FAILED):
                 continue
+            if event.kind != ev.INVARIANT_VIOLATED:
+                use: Any = event.payload if event.kind == ev.RULE_USED else event.data["params"]
+                if "/" in use["filled"]:
+                    self.divisions |= {(use["rule"], use["filled"])}
             if is_harm(event):
                 self.harm = event
                 return

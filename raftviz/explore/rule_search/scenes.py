@@ -28,9 +28,12 @@ class Cast:
     gap: int
 
     @classmethod
-    def of(cls, nodes: Group, gap: int = 1) -> Cast:
-        """Cast the first node as `a` and the last one as `b`."""
-        majority = len(nodes) // 2 + 1
+    def of(cls, nodes: Group, gap: int = 1, is_wide: bool = False) -> Cast:
+        """Cast the first node as `a` and the last one as `b`.
+
+        If `is_wide`, each majority has every node but the rival.
+        """
+        majority = len(nodes) - 1 if is_wide else len(nodes) // 2 + 1
         side_a, side_b = nodes[:majority], nodes[-majority:]
         return cls(nodes[0], nodes[-1], side_a, side_b, nodes[-majority:majority], gap)
 
@@ -87,6 +90,18 @@ def late_votes(do: Director, cast: Cast) -> Move:
     yield from do.release(votes)
 
 
+def late_votes_for_both(do: Director, cast: Cast) -> Move:
+    """Deliver votes from two earlier terms to two candidates in the same term."""
+    for node in (cast.a, cast.b):
+        yield {"timeout": node}
+        yield {"deliver": {"type": "RequestVote", "from": node}}
+        yield from do.hold({"to": node, "reply": True})
+    term = do.term(cast.b) + cast.gap
+    for node in (cast.a, cast.b):
+        yield from do.raise_term(node, term)
+    yield from do.release({"type": "RequestVote", "reply": True})
+
+
 def shorter_log(do: Director, cast: Cast) -> Move:
     """Let a node campaign that has missed the last committed entries of a term."""
     yield from do.elect(cast.a, do.nodes)
@@ -105,13 +120,15 @@ def longer_stale_log(do: Director, cast: Cast) -> Move:
 
 
 def leader_in_minority(do: Director, cast: Cast) -> Move:
-    """Cut off a leader with a minority right after a commit, and replace it."""
+    """Cut off a leader with a minority right after a commit, replace it, and reconnect it."""
     yield from do.elect(cast.a, do.nodes)
     yield from do.write(cast.a, do.nodes)
     yield from do.write(cast.a, cast.minority, cast.gap)
     yield from do.heartbeat(cast.a)
     yield from do.lead(cast.b, cast.side_b)
     yield from do.read(cast.a)
+    yield from do.connect(do.nodes)
+    yield from do.heartbeat(cast.b)
 
 
 def conflicting_tail(do: Director, cast: Cast) -> Move:

@@ -2,23 +2,31 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Mapping
+from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
 from contextlib import closing
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import chain, cycle, islice, product
 
 from raftviz.engine.core import rng
 from raftviz.explore.rule_search import stalls
 from raftviz.explore.rule_search.director import Director
 from raftviz.explore.rule_search.harm import describe_harm, is_harm
+from raftviz.explore.rule_search.hints import find_hints
 from raftviz.explore.rule_search.random_runs import RandomRuns
-from raftviz.explore.rule_search.run import Run, Work, cluster_of, differs
-from raftviz.explore.rule_search.scenes import SCENES, UNFINISHED_SCENES, Cast, Scene, warm_up
+from raftviz.explore.rule_search.run import Evidence, Run, Work, cluster_of, differs
+from raftviz.explore.rule_search.scenes import (
+    SCENES,
+    UNFINISHED_SCENES,
+    Cast,
+    Scene,
+    late_votes_for_both,
+    warm_up,
+)
 from raftviz.explore.rule_search.shrinking import shrink_stall, shrink_unsafe
 from raftviz.explore.rule_search.story import headline_of, tell_story
 from raftviz.explore.rule_search.verdict import Verdict
 from raftviz.explore.schedule import Schedule
-from raftviz.i18n.narration import Sentence
+from raftviz.i18n.narration import Sentence, sentence
 from raftviz.protocols.cluster_options import RULES
 from raftviz.simulation import Simulation
 
@@ -26,8 +34,8 @@ DEFAULT_RUNS = 1_000
 EVENTS_PER_RUN = 550
 """The average cost at which a search uses all of its runs. With costlier runs, it ends earlier."""
 
-RUNS_AFTER_STALL = 150
-"""The number of runs that still look for harm once a stall is confirmed."""
+RUNS_AFTER_STALL = 190
+"""The number of runs that still look for better evidence after a stall or other weak evidence."""
 
 STALL_INTERVAL = 4
 """Every Nth random run probes for a stall."""
@@ -45,25 +53,33 @@ class _Staging:
     options: Mapping[str, object] = field(default_factory=dict)
     is_mirrored: bool = False
     """Whether the rivals swap places, because a rule can compare node numbers."""
+    is_wide: bool = False
+    """Whether the majorities are as large as possible, because a rule can demand more than Raft."""
 
 
 _PLAIN = _Staging()
 _LIMITED = _Staging(options={"max_entries_per_append": 1}, is_mirrored=True)
+_EMPTY = _Staging(options={"empty_heartbeats": True})
+_WIDE = _Staging(is_wide=True)
 _LATE = (_Staging(terms=1, gap=2), _Staging(terms=6, gap=3))
 """Stagings for rules that differ from Raft's only at higher terms and indexes."""
 
 
 def search_rules(
-    rules: Mapping[str, str], seed: int = 1, runs: int = DEFAULT_RUNS
+    rules: Mapping[str, str],
+    seed: int = 1,
+    runs: int = DEFAULT_RUNS,
+    is_late: Callable[[], bool] = lambda: False,
 ) -> Generator[int, None, Verdict]:
     """Search for a failure of Raft with the changed `rules`, in at most `runs` runs.
 
     Yield the number of runs so far every few milliseconds. Raise OptionError if a rule is invalid.
+    Once `is_late` returns true, start no more runs, and return the best finding so far.
     """
     changed = Simulation(options={RULES: rules}).options.get(RULES)
     if not changed:
         return Verdict("none", 0)
-    search = _Search(changed, seed, runs)
+    search = _Search(changed, seed, runs, is_late)
     reported = (0, 0)
     with closing(search.decide()) as work:
         while True:
@@ -80,15 +96,19 @@ def search_rules(
 class _Search:
     """The state of one search."""
 
-    def __init__(self, rules: Mapping[str, str], seed: int, max_runs: int) -> None:
+    def __init__(
+        self, rules: Mapping[str, str], seed: int, max_runs: int, is_late: Callable[[], bool]
+    ) -> None:
         self.runs = 0
         self.cost = 0
         self._rules = rules
-        self._max_runs = max_runs
+        self._allowed_runs = self._max_runs = max_runs
         self._rng = rng.stream(seed, "rules")
         self._random = RandomRuns(rules, self._rng)
-        self._unsafe: Schedule | None = None
-        self._stall: Schedule | None = None
+        self._is_late = is_late
+        self._found: dict[Evidence, Schedule] = {}
+        """The first run with each kind of failure. For a stall, it is the setup."""
+        self._divisions: set[tuple[str, str]] = set()
 
     def decide(self) -> Work[Verdict]:
         """Search until harm is found or the budget is spent, and return the shrunk finding."""
@@ -96,25 +116,49 @@ class _Search:
             yield from self._play_scenes(_PLAIN)
             yield from self._play_scenes(_LIMITED)
             yield from self._probe_scenes()
+            yield from self._play_scenes(_EMPTY, sizes=SIZES[:1])
+            yield from self._play_scenes(_WIDE, sizes=SIZES[-1:])
+            yield from self._play_scenes(_PLAIN, scenes=[late_votes_for_both])
             yield from self._play_scenes(*_LATE)
             yield from self._play_random_runs()
         finally:
             self._random.release()
-        if self._unsafe is not None:
-            return (yield from self._verdict((yield from shrink_unsafe(self._unsafe))))
-        if self._stall is not None:
-            setup = yield from shrink_stall(self._stall)
+        verdict = yield from self._shrink_best()
+        needed = {name: self._rules[name] for name in verdict.rules or self._rules}
+        hints, rewrites = yield from find_hints(needed, self._divisions)
+        return replace(verdict, notes=(*hints, *self._caveats(verdict)), rewrites=rewrites)
+
+    def _shrink_best(self) -> Work[Verdict]:
+        best = self._best
+        if best is Evidence.NONE:
+            return Verdict("none", self.runs)
+        if best is Evidence.STALL:
+            setup = yield from shrink_stall(self._found[best])
             return (yield from self._verdict(*(yield from stalls.demonstrate(setup))))
-        return Verdict("none", self.runs)
+        return (yield from self._verdict((yield from shrink_unsafe(self._found[best], best))))
+
+    def _caveats(self, verdict: Verdict) -> Iterator[Sentence]:
+        if verdict.schedule and verdict.schedule.cluster["options"].get("empty_heartbeats"):
+            yield sentence("harm.note.empty_heartbeats")
+        if verdict.kind == "stall":
+            yield sentence("harm.note.stall")
+            if Evidence.STOPPED_NODE in self._found:
+                yield sentence("harm.note.stopped")
+
+    @property
+    def _best(self) -> Evidence:
+        return max(self._found, default=Evidence.NONE)
 
     @property
     def _is_done(self) -> bool:
         is_spent = self.runs >= self._max_runs or self.cost >= self._max_runs * EVENTS_PER_RUN
-        return is_spent or self._unsafe is not None
+        return is_spent or self._best is Evidence.BROKEN_SAFETY or self._is_late()
 
-    def _play_scenes(self, *stagings: _Staging) -> Work[None]:
+    def _play_scenes(
+        self, *stagings: _Staging, sizes: Sequence[int] = SIZES, scenes: Sequence[Scene] = SCENES
+    ) -> Work[None]:
         """Play every scene in each staging, on small clusters first."""
-        for nodes, staging, scene in product(SIZES, stagings, SCENES):
+        for nodes, staging, scene in product(sizes, stagings, scenes):
             if self._is_done:
                 return
             self._record((yield from self._play(scene, nodes, staging)))
@@ -134,7 +178,8 @@ class _Search:
 
     def _play(self, scene: Scene, nodes: int, staging: _Staging) -> Work[Run]:
         do = Director(Run(cluster_of(self._rules, nodes, **staging.options)))
-        cast = Cast.of(do.nodes[::-1] if staging.is_mirrored else do.nodes, staging.gap)
+        order = do.nodes[::-1] if staging.is_mirrored else do.nodes
+        cast = Cast.of(order, staging.gap, staging.is_wide)
         # A voter leads last, so that both rivals start the scene as followers.
         leaders = list(islice(cycle((cast.voters[0], cast.a)), staging.terms))[::-1]
         return self._random.play(do.run, chain(warm_up(do, leaders, 1), scene(do, cast)))
@@ -147,18 +192,23 @@ class _Search:
                 yield from self._probe(stalls.random_setup(run.schedule, self._rng))
 
     def _probe(self, setup: Schedule) -> Work[None]:
-        if self._is_done or self._stall is not None:
+        if self._is_done or self._best >= Evidence.STALL:
             return
         run, committed = yield from stalls.probe(setup)
         self._record(run)
         if committed is False and (yield from stalls.confirm(setup)):
-            self._stall = setup
-            self._max_runs = min(self._max_runs, self.runs + RUNS_AFTER_STALL)
+            self._keep(Evidence.STALL, setup)
+
+    def _keep(self, evidence: Evidence, schedule: Schedule) -> None:
+        if evidence > self._best:
+            self._max_runs = min(self._allowed_runs, self.runs + RUNS_AFTER_STALL)
+        self._found.setdefault(evidence, schedule)
 
     def _record(self, run: Run) -> None:
         self.runs += 1
         if run.harm is not None:
-            self._unsafe = run.schedule
+            self._keep(run.evidence, run.schedule)
+        self._divisions |= run.divisions
         run.simulation.release()
 
     def _verdict(self, schedule: Schedule, stall: Sentence | None = None) -> Work[Verdict]:

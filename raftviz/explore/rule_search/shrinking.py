@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from functools import partial
 
 from raftviz.explore import simplify
 from raftviz.explore.rule_search import stalls
-from raftviz.explore.rule_search.run import Run, Work
+from raftviz.explore.rule_search.run import Evidence, Run, Work
 from raftviz.explore.schedule import Schedule, ScheduleViolation, Trial
 from raftviz.explore.shrink import minimizing
 from raftviz.protocols.cluster_options import RULES
@@ -17,36 +18,39 @@ MAX_COST = 120_000
 """The number of events after which the shrinker stops with its best result so far."""
 
 _FAILED = ScheduleViolation("", "", 0)
-"""The shrinker needs to know only that a schedule fails. Any harm will do."""
+"""The shrinker needs to know only that a schedule fails."""
 
 _Attempt = Callable[[Schedule], Work[Trial]]
 
 
-def shrink_unsafe(schedule: Schedule) -> Work[Schedule]:
-    """Return a short schedule that ends in harm, as `schedule` does."""
+def shrink_unsafe(schedule: Schedule, evidence: Evidence) -> Work[Schedule]:
+    """Return a short schedule that ends in harm, with `evidence` as good as that of `schedule`."""
+    attempt = partial(_try_for_harm, evidence)
     if schedule.cluster["timers"] == "auto":  # A probe for stalls has found it.
         manual = Schedule({**schedule.cluster, "timers": "manual"}, schedule.commands)
-        trial = yield from _try_for_harm(manual)
+        trial = yield from attempt(manual)
         schedule = trial.schedule if trial.found else schedule
-    return (yield from _shrink(schedule, _try_for_harm))
+    schedule = yield from _drop_unneeded(schedule, attempt)
+    return (yield from _shrink(schedule, attempt))
 
 
 def shrink_stall(setup: Schedule) -> Work[Schedule]:
     """Return a short setup that leads to a confirmed stall, as `setup` does."""
-    best = yield from _shrink(setup, _try_for_stall)
+    setup = yield from _drop_unneeded(setup, partial(_try_for_stall, stalls.WAIT_MS))
+    # A shorter wait than a verdict requires makes the many attempts cheaper.
+    best = yield from _shrink(setup, partial(_try_for_stall, stalls.RAFT_WAIT_MS))
     return best if (yield from stalls.confirm(best)) else setup
 
 
-def _try_for_harm(schedule: Schedule) -> Work[Trial]:
+def _try_for_harm(least: Evidence, schedule: Schedule) -> Work[Trial]:
     run = Run(schedule.cluster)
     yield from run.play(schedule.commands)
     run.simulation.release()
-    return _trial(run.schedule, run.harm is not None)
+    return _trial(run.schedule, run.evidence >= least)
 
 
-def _try_for_stall(setup: Schedule) -> Work[Trial]:
-    """Test a setup for a stall, with a shorter wait than a verdict requires."""
-    return _trial(setup, (yield from stalls.confirm(setup, stalls.RAFT_WAIT_MS)))
+def _try_for_stall(wait_ms: int, setup: Schedule) -> Work[Trial]:
+    return _trial(setup, (yield from stalls.confirm(setup, wait_ms)))
 
 
 def _trial(schedule: Schedule, fails: bool) -> Trial:
@@ -74,12 +78,33 @@ def _minimize(schedule: Schedule, attempt: _Attempt) -> Work[Schedule]:
 
 
 def _cluster_variants(schedule: Schedule) -> Iterator[Schedule]:
-    """Yield variants of `schedule` with one node fewer, or with no option but the rules."""
+    """Yield variants of `schedule` with one node, option or changed rule fewer."""
     cluster = schedule.cluster
     if cluster["nodes"] > MIN_NODES:
         for number in range(cluster["nodes"], 0, -1):
             yield simplify.without_node(schedule, number)
-    yield Schedule({**cluster, "options": {RULES: cluster["options"][RULES]}}, schedule.commands)
+    yield from _option_variants(schedule)
+
+
+def _option_variants(schedule: Schedule) -> Iterator[Schedule]:
+    """Yield variants of `schedule` with no option but the rules, or with one changed rule fewer."""
+    options = schedule.cluster["options"]
+    rules = options[RULES]
+    if len(options) > 1:
+        yield Schedule({**schedule.cluster, "options": {RULES: rules}}, schedule.commands)
+    for dropped in rules:
+        if rest := {name: text for name, text in rules.items() if name != dropped}:
+            fewer = {**options, RULES: rest}
+            yield Schedule({**schedule.cluster, "options": fewer}, schedule.commands)
+
+
+def _drop_unneeded(schedule: Schedule, attempt: _Attempt) -> Work[Schedule]:
+    """Drop the rules and options that a failure does not need, before a shorter run relies on them."""
+    for variant in _option_variants(schedule):
+        trial = yield from attempt(variant)
+        if trial.found:
+            return (yield from _drop_unneeded(trial.schedule, attempt))
+    return schedule
 
 
 def _prefer_settling(schedule: Schedule, attempt: _Attempt) -> Work[Schedule]:

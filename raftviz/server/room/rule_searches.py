@@ -42,34 +42,29 @@ _Rules = tuple[tuple[str, str], ...]
 
 
 class _Search:
-    """A resumable search, with its response once it has ended."""
+    """A resumable search that starts no run after `max_seconds`, with its response once it ends."""
 
-    def __init__(self, rules: _Rules, number: int) -> None:
+    def __init__(self, rules: _Rules, number: int, max_seconds: float) -> None:
         self.runs = 0
         self.is_running = False
         self.result: FindFailureResponse | None = None
         self._number = number
         self._spent = 0.0
-        self._work = _search(dict(rules))
+        self._work = _search(dict(rules), lambda: self._spent > max_seconds)
 
     @property
     def rank(self) -> tuple[int, int]:
         """The search's priority. The lowest goes first."""
         return bisect(DEMOTION_SECONDS, self._spent), self._number
 
-    def advance(self, job: Job, max_seconds: float) -> None:
-        """Search for `STEP_SECONDS`. End without a failure after `max_seconds` in all."""
+    def advance(self, job: Job) -> None:
+        """Search for `STEP_SECONDS`."""
         started, spent_before = job.spent, self._spent
         self.is_running = True
         try:
             while self._spent - spent_before < STEP_SECONDS:
-                runs_before, self.runs = self.runs, next(self._work)
+                self.runs = next(self._work)
                 self._spent = spent_before + job.spent - started
-                # While the count stands still, a failure has been found and is being shrunk.
-                if self._spent > max_seconds and self.runs > runs_before:
-                    self._work.close()
-                    self.result = {"ok": True, "state": "none", "runs": self.runs}
-                    return
                 yield_point()
         except StopIteration as end:
             self.result = end.value
@@ -108,7 +103,7 @@ class RuleSearches:
     def _step(self, rules: _Rules, search: _Search, job: Job) -> None:
         try:
             with interruptible(False):  # That would end the search for the other clients too.
-                search.advance(job, self._limits.search_seconds)
+                search.advance(job)
         except BaseException:
             # A generator that has raised cannot be resumed.
             del self._searches[rules]
@@ -148,7 +143,8 @@ class RuleSearches:
             if not unused:
                 raise RequestError(ErrorCode.BUSY, kind="finding.busy")
             del searches[unused[0]]
-        search = searches.pop(rules) if rules in searches else _Search(rules, next(self._numbers))
+        max_seconds = self._limits.search_seconds
+        search = searches.pop(rules, None) or _Search(rules, next(self._numbers), max_seconds)
         searches[rules] = search
         return search
 
@@ -161,11 +157,13 @@ def _parse_rules(given: Mapping[str, object]) -> _Rules:
     return tuple(changed.items())
 
 
-def _search(rules: Mapping[str, str]) -> Generator[int, None, FindFailureResponse]:
+def _search(
+    rules: Mapping[str, str], is_late: Callable[[], bool]
+) -> Generator[int, None, FindFailureResponse]:
     """Search under `rules`, yielding the number of runs so far, and return the final response."""
     from raftviz.explore.rule_search import search_rules  # Most visits never search.
 
-    verdict = yield from search_rules(rules)
+    verdict = yield from search_rules(rules, is_late=is_late)
     response: FindFailureResponse = {"ok": True, "state": verdict.kind, "runs": verdict.runs}
     if verdict.notes:
         response["notes"] = [wire(note) for note in verdict.notes]

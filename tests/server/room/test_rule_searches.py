@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-import itertools
 import json
-from collections.abc import Callable, Generator, Iterable, Mapping
+from collections.abc import Callable, Generator, Mapping
 from typing import Any
 
 import pytest
@@ -32,8 +31,6 @@ class Harness:
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, **limits: Any) -> None:
         self.now = 0.0
-        self.counts: Callable[[], Iterable[int]] = lambda: range(1, 41)
-        """Return what a search yields."""
         self.during_run: Callable[[], object] = lambda: None
         self.started: list[Mapping[str, str]] = []
         self.room_lock = TaskLock()
@@ -41,9 +38,11 @@ class Harness:
         self._searches = RuleSearches(Limits(**limits), lambda: self.now)
         monkeypatch.setattr(rule_searches, "_search", self._search)
 
-    def _search(self, rules: Mapping[str, str]) -> Generator[int, None, dict[str, object]]:
+    def _search(
+        self, rules: Mapping[str, str], is_late: Callable[[], bool]
+    ) -> Generator[int, None, dict[str, object]]:
         self.started.append(rules)
-        for runs in self.counts():
+        for runs in range(1, 41):
             self.now += RUN_SECONDS
             self.during_run()
             yield runs
@@ -142,15 +141,29 @@ def test_new_search_replaces_the_clients_earlier_one(start: Start) -> None:
     assert harness.ask("ann", 2)["runs"] == 2
 
 
-def test_search_that_takes_too_long_reports_the_runs_that_it_did(start: Start) -> None:
-    harness = start(search_seconds=1.0)
-    assert harness.finish("ann", 1) == {"ok": True, "state": "none", "runs": 9}
+def _search_with_time_for(runs: int, rules: Mapping[str, str]) -> FindFailureResponse:
+    """Finish a real search, on a clock that passes the time limit after `runs` runs."""
+    search = rule_searches._Search(tuple(rules.items()), 0, (runs - 0.5) * RUN_SECONDS)
+    scheduler = Scheduler(Limits(), lambda: search.runs * RUN_SECONDS, lambda _: None)
+    while search.result is None:
+        with scheduler.run(Visitor("school")) as job:
+            search.advance(job)
+    return search.result
 
 
-def test_time_limit_does_not_discard_a_failure_that_is_being_shrunk(start: Start) -> None:
-    harness = start(search_seconds=1.0)
-    harness.counts = lambda: itertools.repeat(1, 20)
-    assert harness.finish("ann", 1)["state"] == "unsafe"
+def test_search_that_takes_too_long_reports_the_runs_that_it_did() -> None:
+    response = _search_with_time_for(8, {"wins": "2 * votes > nodes"})
+    assert response == {"ok": True, "state": "none", "runs": 9}
+
+
+def test_time_limit_does_not_discard_a_failure_that_is_being_shrunk() -> None:
+    assert _search_with_time_for(1, UNSAFE)["state"] == "unsafe"
+
+
+def test_time_limit_does_not_discard_a_stall_or_its_notes() -> None:
+    response = _search_with_time_for(110, {"wins": "votes >= nodes / 2 + 1"})
+    assert (response["state"], response["runs"], len(response["notes"])) == ("stall", 111, 2)
+    assert response["rewrites"] == {"wins": "votes >= nodes // 2 + 1"}
 
 
 def test_full_cache_evicts_only_searches_that_nobody_waits_for(start: Start) -> None:

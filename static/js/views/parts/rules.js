@@ -14,7 +14,7 @@ import { CLUSTER_OPTIONS } from '../../lib/quorums.js';
  * @typedef {(
  *   | 'pre_vote' | 'check_quorum' | 'leader_stickiness' | 'noop_on_election' | 'conflict_hints'
  *   | 'client_sessions' | 'read_mode' | 'membership' | 'snapshot_threshold' | 'max_inflight'
- *   | 'max_entries_per_append'
+ *   | 'max_entries_per_append' | 'empty_heartbeats'
  * )} RuleName
  */
 
@@ -36,6 +36,7 @@ const RAFT_RULES = Object.freeze([
   { name: 'leader_stickiness' },
   { name: 'noop_on_election' },
   { name: 'conflict_hints' },
+  { name: 'empty_heartbeats' },
   { name: 'client_sessions', shared: true },
   {
     name: 'read_mode',
