@@ -144,3 +144,10 @@ def percent(fraction: float) -> str:
 def milliseconds(ms: float) -> str:
     """Format milliseconds without a unit or trailing zeros, such as "150" or "12.5"."""
     return f"{ms:g}"
+
+
+def format_rule_answer(value: object) -> Value:
+    """Format the answer of a rule: yes, no, a number, a node or no vote."""
+    if isinstance(value, bool):
+        return sentence("rule_used.yes" if value else "rule_used.no")
+    return sentence("rule_used.nobody") if value is None else clip(value)

@@ -53,7 +53,8 @@ def decisions_behind(event: Event, lookup: Lookup) -> list[Event]:
 
 
 def _happened_before(event: Event, lookup: Lookup) -> Iterator[Event]:
-    """Yield the events that can have influenced `event`, in Lamport's sense, most recent first."""
+    """Yield `event` and those that happened before it in Lamport's sense, most recent first."""
+    yield event
     nodes, causes = {event.node}, {event.cause}
     for earlier in context.preceding_events(event, lookup):
         is_reached = earlier.node in nodes or earlier.seq in causes

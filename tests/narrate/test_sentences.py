@@ -230,7 +230,7 @@ def test_every_phrase_is_used_by_story_or_lesson() -> None:
     others = (*FROM_CHECKS, *DIAGNOSIS_PREFIXES, *PROGRAM_PREFIXES)  # See test_lab.py for the last.
     others += ("plain.",)  # See tests/toy/cases.py.
     others += ("harm.",)  # See tests/explore/test_rule_search.py.
-    others += ("story.", "rule_used.clause.")  # See tests/explore/test_rule_stories.py.
+    others += ("story.", "rule_used.clause.")  # See test_rule_stories.py, test_rule_reasons.py.
     missing = [key for key in catalog() if key not in keys and not key.startswith(others)]
     assert missing == []
 

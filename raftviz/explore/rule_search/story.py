@@ -7,15 +7,16 @@ from collections.abc import Iterator, Sequence
 from raftviz.engine.core.events import Event
 from raftviz.explore.rule_search.harm import describe_harm, format_write, violation_in
 from raftviz.explore.rule_search.run import differs
-from raftviz.explore.rule_search.story_turns import Turns
+from raftviz.explore.rule_search.story_turns import Turn, Turns
 from raftviz.explore.rule_search.verdict import StoryLine
 from raftviz.i18n.narration import Sentence, Value, sentence
 from raftviz.narrate import context
+from raftviz.narrate.formatting import format_rule_answer
 from raftviz.narrate.why import decisions_behind
 from raftviz.protocols import event_data as ev
 
 MAX_LINES = 8
-"""The length above which a story leaves out the turns that do not involve the harmed writes."""
+"""The length above which a story leaves out turns, first those that do not involve the harm."""
 
 
 def headline_of(harm: Sentence) -> Sentence:
@@ -45,11 +46,17 @@ class _Story:
     def tell_unsafe(self) -> tuple[StoryLine, ...]:
         """Return the lines that lead to the harm."""
         end = self._end
+        decisions = decisions_behind(end, self._event)
+        if end.kind == ev.PROGRAM_FAILED:
+            self._read(end.seq, decisions)
+            return self._finish(self._describe_stop())
         assert end.cause is not None
-        is_stop = end.kind == ev.PROGRAM_FAILED
-        # The last line tells the event that breaks a property.
-        self._read(end.seq if is_stop else end.cause - 1, decisions_behind(end, self._event))
-        return self._finish(self._describe_stop() if is_stop else self._describe_violation())
+        cause = self._event(end.cause)
+        # The last line tells the outcome that breaks the property.
+        self._read(end.seq if cause in decisions else cause.seq - 1, decisions)
+        facts = {**violation_in(end).params, "votes": self._reader.describe_votes(str(end.node))}
+        suffix = ".wins" if cause.kind == ev.ROLE_CHANGED else ""
+        return self._finish(self._retell_harm(suffix, **facts))
 
     def tell_stall(self) -> tuple[StoryLine, ...]:
         """Return the lines up to each rule's first decision in the wait, and a summary of the rest."""
@@ -89,7 +96,7 @@ class _Story:
         if value is None or isinstance(value, bool):
             key += ".yes" if value else ".no"
         facts = {**decision.inputs, **self._facts_of(event)}
-        choice = sentence(key, **facts, value=str(value), raft=str(decision.raft))
+        choice = sentence(key, **facts, value=str(value), raft=format_rule_answer(decision.raft))
         self._lines.append(StoryLine(event.seq, _with_reason(choice, decision)))
         self._reader.interrupt()
 
@@ -133,13 +140,7 @@ class _Story:
     def _describe_stop(self) -> Sentence:
         decision = self._end.payload
         assert isinstance(decision, context.Decision)
-        return _with_reason(self._retell_harm(raft=str(decision.raft)), decision)
-
-    def _describe_violation(self) -> Sentence:
-        end = self._end
-        cause = self._event(end.cause or end.seq)
-        facts = {**violation_in(end).params, "votes": self._reader.describe_votes(str(end.node))}
-        return self._retell_harm(".wins" if cause.kind == ev.ROLE_CHANGED else "", **facts)
+        return _with_reason(self._retell_harm(raft=format_rule_answer(decision.raft)), decision)
 
     def _retell_harm(self, suffix: str = "", /, **facts: Value) -> Sentence:
         return sentence(f"story.{self._harm.key}{suffix}", **{**facts, **self._harm.params})
@@ -148,11 +149,17 @@ class _Story:
         """Merge the turns with the other lines, leaving out the oldest unneeded ones."""
         turns = self._reader.turns
         excess = max(0, len(turns) + len(self._lines) + 1 - MAX_LINES)
-        harmed = {self._harm.params.get("entry"), self._harm.params.get("first")}
-        omitted = [turn for turn in turns if harmed.isdisjoint(turn.copies)][:excess]
+        omitted = sorted(turns, key=self._involves_harm)[:excess]
         lines = [StoryLine(turn.event, turn.describe()) for turn in turns if turn not in omitted]
         lines = sorted([*lines, *self._lines], key=lambda line: line.event)
         return (*lines, StoryLine(self._end.seq, ending))
+
+    def _involves_harm(self, turn: Turn) -> bool:
+        """Return whether a turn has a write or a term that the harm names."""
+        harm = self._harm.params
+        if "term" in harm:
+            return any(did.params.get("term") == harm["term"] for did in turn.opening)
+        return not {harm.get("entry"), harm.get("first")}.isdisjoint([*turn.copies, *turn.commits])
 
 
 def _with_reason(choice: Sentence, decision: context.Decision) -> Sentence:
@@ -166,7 +173,6 @@ def _summarize(events: Sequence[Event]) -> Iterator[StoryLine]:
     repeats = list(filter(differs, events))
     if not repeats:
         return
-    events = [event for event in events if event.seq <= repeats[-1].seq]
     elections = [each for each in events if each.kind == ev.VOTED and each.data["why"] == "self"]
     wins = sum(each.kind == ev.ROLE_CHANGED and each.data["to"] == "leader" for each in events)
     key = "story.repeats" + ("" if not elections else ".elections" if wins else ".lost")

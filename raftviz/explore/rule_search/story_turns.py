@@ -54,6 +54,7 @@ class Turns:
         self.told_commits: set[int] = set()
         self._voters: dict[str, set[str]] = defaultdict(set)
         """The other nodes whose votes each node has counted in its latest election."""
+        self._votes_cast: set[tuple[str, int]] = set()
         self._events = events
         self._names_voters = names_voters
         self._current: Turn | None = None
@@ -79,6 +80,8 @@ class Turns:
         node, data = str(event.node), event.data
         if event.kind == ev.ROLE_CHANGED:
             self.roles[node] = data["to"]
+        if event.kind == ev.VOTED and data["granted"]:
+            self._votes_cast.add((node, data["term"]))
         match event.kind:
             case ev.VOTED if data["why"] == "self":
                 self._voters[node].clear()
@@ -87,6 +90,10 @@ class Turns:
             case ev.ROLE_CHANGED if data["to"] == "leader":
                 key = "story.wins.votes" if self._names_voters else "story.wins"
                 self._open(event, sentence(key, term=data["term"], votes=self.describe_votes(node)))
+            case ev.TERM_CHANGED if (
+                data["why"] != "rule" and (node, data["to"]) in self._votes_cast
+            ):
+                self._open(event, sentence("story.reenters", term=data["to"]))
             case ev.LOG_APPENDED:
                 self._read_append(event)
             case ev.LOG_TRUNCATED if deleted := self.truncate(event):

@@ -8,7 +8,7 @@ from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, sentence
 from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
-from raftviz.narrate.formatting import MAX_RULE_LENGTH, clip
+from raftviz.narrate.formatting import MAX_RULE_LENGTH, clip, format_rule_answer
 from raftviz.protocols import event_data as ev
 
 #: For each key of a sentence that relies on some of Raft's rules: those rules, and the key to use
@@ -55,7 +55,7 @@ def used(event: Event, data: ev.RuleUsed, lookup: Lookup) -> Sentence:
         key += ".constant"
     elif written.isidentifier():  # Its value alone would read "1 → 1".
         filled = written
-    raft = _answer(data["raft"])
+    raft = format_rule_answer(data["raft"])
     if isinstance(event.payload, context.Decision) and (reason := event.payload.explain()):
         raft = sentence("rule_used.because", answer=raft, reason=reason)
     return sentence(
@@ -63,15 +63,9 @@ def used(event: Event, data: ev.RuleUsed, lookup: Lookup) -> Sentence:
         node=clip(event.node),
         question=sentence(f"rule_used.question.{data['rule']}", index=data.get("index", 0)),
         filled=clip(filled, MAX_RULE_LENGTH),
-        value=_answer(data["value"]),
+        value=format_rule_answer(data["value"]),
         raft=raft,
     )
-
-
-def _answer(value: bool | int | str | None) -> Value:
-    if isinstance(value, bool):
-        return sentence("rule_used.yes" if value else "rule_used.no")
-    return sentence("rule_used.nobody") if value is None else clip(value)
 
 
 def stopped(event: Event, data: ev.ProgramFailed, lookup: Lookup) -> Sentence:

@@ -1,0 +1,197 @@
+"""Each line of a finding's story is true of its event, judged by the cluster's visible state."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Any
+
+import pytest
+
+from raftviz import Error, Simulation
+from raftviz.engine.core.events import Event
+from raftviz.explore.rule_search import StoryLine, Verdict, search_rules
+from raftviz.explore.rule_search.harm import is_harm
+from raftviz.explore.rule_search.run import differs
+from raftviz.explore.rule_search.story import MAX_LINES, tell_story
+from raftviz.narrate import Sentence, context, languages, text, why
+from raftviz.raft.core import Core
+from raftviz.raft.rule_suggestions import SUGGESTIONS
+from raftviz.utils.generators import finish
+from tests.explore.rule_findings import replay
+
+QUICK = {("commit", "term"), ("restart_term", "zero"), ("truncate", "always")}
+HARMLESS = {
+    "may_vote.once",
+    "vote_resets_timer.never",
+    "count_vote.later",
+    "step_down.leaders",
+    "accept_term.equal",
+    "count_reply.later",
+    "next_index.start",
+    "next_index.committed",
+    "restart_term.next",
+    "restart_vote.first",
+}
+CHANGES = [
+    pytest.param(rule, version, marks=() if (rule, name) in QUICK else pytest.mark.slow)
+    for rule, versions in SUGGESTIONS.items()
+    for name, version in versions.items()
+    if f"{rule}.{name}" not in HARMLESS
+]
+
+
+def parts_of(said: Sentence) -> Iterator[Sentence]:
+    yield said
+    for value in said.params.values():
+        if isinstance(value, Sentence):
+            yield from parts_of(value)
+
+
+def writes(entries: list[Any]) -> list[str]:
+    return [f"x={entry['set']['x']}" for entry in entries]
+
+
+def assert_turn(simulation: Simulation, line: StoryLine, since: int) -> None:
+    nodes, name = simulation.view_at(line.event)["nodes"], line.said.params["node"]
+    logs = {each: writes(node["log"]) for each, node in nodes.items()}
+    own = [event.row() for event in simulation.events[since : line.event] if event.node == name]
+
+    def did(**fields: object) -> bool:
+        return any(fields.items() <= row.items() for row in own)
+
+    for part in parts_of(line.said):
+        said = part.params
+        entries = set(said.get("entries", ()))
+        match part.key.split(".")[1]:
+            case "wins":
+                assert did(to="leader", term=said["term"])
+            case "votes":
+                assert all(did(granted=True, **{"from": peer}) for peer in said.get("peers", ()))
+            case "stores":
+                assert [each for each in logs if entries <= set(logs[each])] == [name]
+            case "copies":
+                assert all(entries <= set(logs[each]) for each in (name, *said["peers"]))
+            case "commits":
+                assert entries <= set(logs[name][: nodes[name]["commitIndex"]])
+            case "deletes":
+                assert did(kind="log_truncated") and entries.isdisjoint(logs[name])
+            case "reenters":
+                assert (nodes[name]["term"], nodes[name]["votedFor"]) == (said["term"], None)
+            case "crashes":
+                assert did(kind="crashed")
+            case "restarts":
+                assert did(kind="restarted")
+            case "clock":
+                assert did(rate=said["rate"])
+            case other:
+                assert other in ("turn", "and")
+
+
+def assert_decision(simulation: Simulation, event: Event, choice: Sentence) -> None:
+    assert differs(event) and choice.key.split(".")[2] == event.data["rule"]
+    assert choice.key.endswith(".yes") == (event.data["value"] is True)
+    node, after = (simulation.view_at(event.seq + n)["nodes"][event.node] for n in (0, 1))
+    message = context.triggering_input(event, lambda seq: simulation.events[seq - 1]).data
+    log = writes(node["log"])
+    truth = {
+        "node": event.node,
+        "peer": message.get("from"),
+        "term": message.get("term"),
+        "currentTerm": node["term"],
+        "value": str(event.data["value"]),
+        "raft": str(event.data["raft"]),
+        "log": tuple(log),
+        "deleted": log[len(after["log"]) :],
+        "entry": log and log[event.data.get("index", 0) - 1],
+    }
+    for part in parts_of(choice):
+        assert all(truth.get(name, value) == value for name, value in part.params.items())
+        assert not part.key.startswith("role.") or part.key == f"role.{node['state']}"
+        assert part.key != "story.message.heartbeat" or message["entries"] == []
+
+
+def assert_story(verdict: Verdict, simulation: Simulation) -> None:
+    events, since = simulation.events, 0
+    *lines, ending = verdict.story
+    for line in lines:
+        event, said = events[line.event - 1], line.said.params
+        assert since < line.event <= ending.event
+        match line.said.key.split(".")[1]:
+            case "turn":
+                assert_turn(simulation, line, since)
+            case "decision":
+                assert_decision(simulation, event, said["choice"])
+            case "denies":
+                assert (event.node, event.data["for"]) == (said["node"], said["peer"])
+                assert not event.data["granted"]
+            case _:
+                rest = [each.row() for each in events[since:]]
+                assert said.get("count") in (None, sum(map(differs, events[since:])))
+                assert said.get("elections", 0) == sum(row.get("why") == "election" for row in rest)
+                assert "count" in said or all(row.get("to") != "leader" for row in rest)
+        since = line.event
+    assert ending.event == verdict.event and len(verdict.story) <= MAX_LINES
+    harm = ending.said.params.get("choice", ending.said)
+    assert all(verdict.harm.params.get(name, each) == each for name, each in harm.params.items())
+    if harm.key.endswith(".wins"):
+        winner = simulation.view_at(ending.event)["nodes"][harm.params["node"]]
+        assert (winner["state"], winner["term"]) == ("leader", harm.params["term"])
+        assert harm.params.get("entry") not in writes(winner["log"])
+
+
+def is_harmed_by(decisions: list[Event], verdict: Verdict) -> bool:
+    """Return whether a finding's run does harm if Raft makes all the other decisions."""
+    kept, decide = [(each.node, each.payload.inputs) for each in decisions], Core.decide
+
+    def decide_if_kept(node: Core, rule: str, raft: object, **inputs: Any) -> object:
+        answer = decide(node, rule, raft, **inputs)
+        if answer == raft or (node.id, node.effects[-1].data.inputs) in kept:
+            return answer
+        node.effects.pop()
+        return raft
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Core, "decide", decide_if_kept)
+        simulation = Simulation(**verdict.schedule.cluster)
+        for command in verdict.schedule.commands:
+            with suppress(Error):
+                simulation.do(command)
+    return any(map(is_harm, simulation.event_log))
+
+
+@pytest.mark.parametrize(("rule", "version"), CHANGES)
+def test_story_is_true_and_cites_decisions_that_cause_the_harm(rule: str, version: str) -> None:
+    verdict = finish(search_rules({rule: version}))
+    simulation = replay(verdict.schedule)
+    assert_story(verdict, simulation)
+    for said in (verdict.headline, *(line.said for line in verdict.story)):
+        assert all("{" not in text(said, lang) for lang in languages())
+    events = simulation.events
+    cited = [events[line.event - 1] for line in verdict.story if "choice" in line.said.params]
+    assert cited
+    if verdict.kind == "unsafe":
+        chain = why(events[verdict.event - 1], lambda seq: events[seq - 1])
+        assert set(cited) <= {event for event, _ in chain}
+        assert is_harmed_by(cited, verdict)
+
+
+def test_long_story_keeps_the_harmed_write_and_only_its_decision() -> None:
+    simulation = Simulation(nodes=5, options={"rules": "commit=True"})
+
+    def do(*commands: Any) -> None:
+        for command in commands:
+            simulation.do(command)
+            simulation.do({"settle": True})
+
+    do({"timeout": "node1"}, {"partition": [["node1"], ["node2", "node3", "node4", "node5"]]})
+    do(*({"write": {"key": "x", "value": n, "client": f"c{n}"}} for n in (1, 2)))
+    for node in ("node3", "node4") * MAX_LINES:
+        do({"crash": node}, {"restart": node})
+    do({"timeout": "node2"})
+    story = tell_story(simulation.events, next(filter(is_harm, simulation.events)))
+    parts = [part for line in story for part in parts_of(line.said)]
+    lost = story[-1].said.params["entry"]
+    assert len(story) == MAX_LINES
+    assert any(part.key == "story.stores" and lost in part.params["entries"] for part in parts)
+    assert [part.params["entry"] for part in parts if ".rule." in part.key] == [lost]
