@@ -39,6 +39,10 @@ CHANGES = [
     for name, version in versions.items()
     if f"{rule}.{name}" not in HARMLESS
 ]
+# The follower differs twice here, and only the second decision matters.
+CHANGES.append(pytest.param("logs_match", "entries == 0 or myPrevTerm == prevLogTerm"))
+# Here the decision itself breaks the property.
+CHANGES.append(pytest.param("step_down", "not isLeader or commitIndex == myLastIndex"))
 
 
 def parts_of(said: Sentence) -> Iterator[Sentence]:
@@ -67,7 +71,12 @@ def assert_turn(simulation: Simulation, line: StoryLine, since: int) -> None:
             case "wins":
                 assert did(to="leader", term=said["term"])
             case "votes":
-                assert all(did(granted=True, **{"from": peer}) for peer in said.get("peers", ()))
+                counted = simulation.records("vote_counted")
+                assert set(said.get("peers", ())) <= {
+                    row["from"]
+                    for row in counted
+                    if row["granted"] and row["node"] == name and row["seq"] < line.event
+                }
             case "stores":
                 assert [each for each in logs if entries <= set(logs[each])] == [name]
             case "copies":

@@ -6,7 +6,7 @@ import { t } from './i18n.js';
 /** @typedef {Record<string, any>|undefined} Options */
 
 /** The kinds of event that give a node an input. A node uses rules only after one. */
-const INPUTS = new Set(['message_delivered', 'client_request', 'timer_fired', 'command']);
+export const INPUTS = new Set(['message_delivered', 'client_request', 'timer_fired', 'command']);
 
 /**
  * @param {Options} options

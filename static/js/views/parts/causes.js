@@ -1,6 +1,6 @@
 /** Traces a value to the event that produced it, and from there along the chain of causes to a command. */
 
-import { differsFromRaft, ruleUsesBefore } from '../../lib/changed_rules.js';
+import { INPUTS, differsFromRaft, ruleUsesBefore } from '../../lib/changed_rules.js';
 import { entryLabel, value as printed } from '../../lib/format.js';
 import { entryAt } from '../../lib/log.js';
 import { fieldLabel, kindOf } from '../../lib/protocol.js';
@@ -127,11 +127,13 @@ export const withRuleUses = (model, chain) => chain.flatMap((each) => [each, ...
  * Lists the decisions that differ from Raft's and lead to a violation or a stop, as `raftviz.narrate.why` does.
  * @param {Pick<Model, 'event'>} model
  * @param {WireEvent} event
- * @returns {WireEvent[]} For each node and rule, the last one that happened before the earliest fact.
+ * @returns {WireEvent[]} For each node and rule, one from the event's own step, or else the last before the earliest fact.
  */
-export function decisionsBehind(model, { kind, seq, data }) {
+export function decisionsBehind(model, event) {
+  const { kind, seq, data } = event;
   if (kind !== 'invariant_violated' && kind !== 'program_failed') return [];
   const found = new Map();
+  const step = causesOf(model, event).find((each) => INPUTS.has(each.kind))?.seq ?? seq;
   for (const fact of [...(data.facts ?? []), seq].sort((a, b) => a - b)) {
     const nodes = new Set();
     const causes = new Set([fact]);
@@ -142,7 +144,8 @@ export function decisionsBehind(model, { kind, seq, data }) {
       nodes.add(each.node);
       causes.add(each.cause);
       const key = `${each.node} ${each.data.rule}`;
-      if (differsFromRaft(each) && !found.has(key)) found.set(key, each);
+      const isBetter = !found.has(key) || (found.get(key).seq < step && step < at);
+      if (isBetter && differsFromRaft(each)) found.set(key, each);
     }
   }
   return [...found.values()];
