@@ -22,7 +22,7 @@ STALE_READ = "broken.stale"
 _HARM_KEYS = {
     "broken.election_safety": "harm.two_leaders",
     "broken.election_safety.kept": "harm.two_leaders",
-    "broken.election_safety.stays": "harm.two_leaders",
+    "broken.election_safety.entered": "harm.two_leaders",
     "broken.completeness.lacks": "harm.leader_lacks",
     "broken.completeness.elected": "harm.committed_late",
     "broken.applied": "harm.applied",

@@ -86,7 +86,7 @@ def staying_leader_is_alone(history: History, event: Event, data: ev.RuleUsed) -
     first = history.elected.get(term)
     if first is None or first.node == event.node:
         return None
-    key = "broken.election_safety.stays"
+    key = "broken.election_safety.entered"
     return violation_of(ELECTION_SAFETY, event, first.seq, key, term=term, other=first.node)
 
 
