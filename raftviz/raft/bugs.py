@@ -34,6 +34,7 @@ WAIT_FOR_LOST_PROBE: Final = "wait-for-lost-probe"
 NEVER_REFILL: Final = "never-refill"
 REFUSAL_HIDES_VOTE: Final = "refusal-hides-vote"
 EMPTY_LOG_NEVER_JOINS: Final = "empty-log-never-joins"
+STOP_AT_NEGATIVE_INDEX: Final = "stop-at-negative-index"
 
 BUGS: Final[BugTable] = {
     COMMIT_OLD_TERMS: (
@@ -141,6 +142,11 @@ BUGS: Final[BugTable] = {
         "A node that joins while the log is still empty is never considered caught up "
         "(dissertation §4.2.1).",
     ),
+    STOP_AT_NEGATIVE_INDEX: (
+        "Writes go through",
+        "A node stops if a changed rule gives a negative matchIndex or commitIndex. "
+        "This has no effect under Raft's own rules.",
+    ),
 }
 """All injectable Raft bugs.
 
@@ -157,7 +163,7 @@ FIXED_IN_0_2: Final = (
     REFUSAL_HIDES_VOTE,
     EMPTY_LOG_NEVER_JOINS,
 )
-FIXED_BUGS: Final = (*FIXED_IN_0_2,)
+FIXED_BUGS: Final = (*FIXED_IN_0_2, STOP_AT_NEGATIVE_INDEX)
 """Bugs that earlier versions had unintentionally, oldest first.
 
 A saved session lists those that were already fixed when it was saved. It is replayed with the

@@ -12,7 +12,8 @@ from raftviz.errors import Error
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Effect, Fail, NodeId, Remark
 from raftviz.protocols.expression import Values
-from raftviz.raft import rulebook
+from raftviz.raft import bugs, rulebook
+from raftviz.raft.options import Options
 from raftviz.raft.rule_reasons import RaftDecision
 from raftviz.raft.state import NodeState
 from raftviz.utils.immutable import Immutable
@@ -23,6 +24,8 @@ MAX_TERM = 1_000_000
 
 _CLAMPED = ("next_index", "restart_log")
 """The rules whose result is kept within the log."""
+_RAISING = ("follower_commit", "match_index")
+"""The rules that can only raise an index, so that a negative result is as good as 0."""
 
 
 class _NodeNumber(int):
@@ -61,11 +64,13 @@ class ImpossibleValue(Immutable):
 class ChangedRules:
     """The changed rules of a cluster with fixed `members`."""
 
-    __slots__ = ("_expressions", "_members")
+    __slots__ = ("_expressions", "_floored", "_members")
 
-    def __init__(self, rules: rulebook.RuleTexts, members: tuple[NodeId, ...]) -> None:
-        self._expressions = {name: rulebook.parse_rule(name, text) for name, text in rules}
+    def __init__(self, options: Options, members: tuple[NodeId, ...]) -> None:
+        self._expressions = {name: rulebook.parse_rule(name, text) for name, text in options.rules}
         self._members = members
+        is_strict = bugs.STOP_AT_NEGATIVE_INDEX in options.bugs
+        self._floored = _CLAMPED if is_strict else (*_CLAMPED, *_RAISING)
 
     def __contains__(self, name: str) -> bool:
         return name in self._expressions
@@ -124,7 +129,7 @@ class ChangedRules:
         if value is None or type(value) is bool:
             return value, filled
         least, most = (1, last_index + 1) if name == "next_index" else (0, last_index)
-        if value < least and name in _CLAMPED:
+        if value < least and name in self._floored:
             return least, f"max({filled}, {least})"
         if value > most and name in _CLAMPED:
             return most, f"min({filled}, {most})"

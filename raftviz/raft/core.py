@@ -62,7 +62,7 @@ class Core(BaseNode[NodeState]):
         super().__init__(node_id, state, own, options.bugs)
         self.bootstrap = Configuration(members)
         self.options = options
-        self.rules = ChangedRules(options.rules, members) if options.rules else None
+        self.rules = ChangedRules(options, members) if options.rules else None
         self._tracks_leader_contact = options.tracks_leader_contact
         self.missing = 1 if bugs.MAJORITY_MINUS_ONE in options.bugs else 0
         self._timing = timing

@@ -25,8 +25,10 @@ LEGAL_VARIATIONS = "legal-variations"
 """The fix that accepts a program's harmless values of votedFor, and its `apply` without a term."""
 CLIENT_ZXID = "ignore-client-zxid"
 """The fixed ZAB bug that served a client from a state older than it had seen."""
+NEGATIVE_INDEX = "stop-at-negative-index"
+"""The fixed Raft bug that stopped a node whose changed rule gave a negative index."""
 
-SCOPES = {OPTION_SWITCH: {"option"}, CLIENT_ZXID: {"read", "sync"}}
+SCOPES = {OPTION_SWITCH: {"option"}, CLIENT_ZXID: {"read", "sync"}, NEGATIVE_INDEX: {"rules"}}
 """The commands and options through which a fix can change a run. Other fixes can change any run."""
 
 # These three describe released files, so a new fix never belongs in them.
@@ -80,7 +82,8 @@ def active_fixes(cluster: SavedCluster) -> list[str]:
 
 def missing_fixes(cluster: SavedCluster) -> set[str]:
     """Return the fixes that a saved run lacks."""
-    return set(all_fixes(cluster["protocol"])).difference(active_fixes(cluster))
+    fixes = applicable(all_fixes(cluster["protocol"]), cluster["options"])
+    return set(fixes).difference(active_fixes(cluster))
 
 
 def start_built_in(cluster: SavedCluster, max_events: int) -> Simulation:
@@ -110,7 +113,13 @@ def unfixed_bugs(cluster: SavedCluster) -> tuple[str, ...]:
     if "program" in cluster:  # None of the built-in rules take part in its run.
         return ()
     known = cluster.get("corrected", ())
-    return tuple(name for name in CORRECTED[cluster["protocol"]] if name not in known)
+    bugs = applicable(CORRECTED[cluster["protocol"]], cluster["options"])
+    return tuple(name for name in bugs if name not in known)
+
+
+def applicable(fixes: Iterable[str], options: Mapping[str, object]) -> list[str]:
+    """Return the fixes that can ever matter to a cluster. No command can change its `rules`."""
+    return [fix for fix in fixes if fix != NEGATIVE_INDEX or options.get("rules")]
 
 
 def fork_point(cluster: SavedCluster, parent: Simulation, at: int | None) -> int | None:

@@ -26,7 +26,7 @@ from raftviz.explore.fairness import is_fair
 from raftviz.explore.recovery import LIVENESS_PROPERTIES, check_liveness
 from raftviz.explore.schedule import TREE_INTERVAL, explore
 from raftviz.explore.shrink import shrink, size
-from raftviz.raft.bugs import FIXED_BUGS
+from raftviz.raft.bugs import FIXED_IN_0_2
 from raftviz.simulation import PROTOCOLS
 from tests.campaigns import campaign
 from tests.explore.stories import without_bugs
@@ -57,7 +57,7 @@ def test_bug_is_found_and_exported_as_passing_lesson(bug: str) -> None:
     assert finding.found.property in last["expect"]["violations"]
 
 
-@pytest.mark.parametrize("bug", campaign([*FIXED_BUGS, "stop-at-older-term"]))
+@pytest.mark.parametrize("bug", campaign([*FIXED_IN_0_2, "stop-at-older-term"]))
 def test_liveness_bug_is_found_and_named(bug: str) -> None:
     finding = hunt(bug, events=100_000).finding
     assert finding is not None and finding.ending is not None

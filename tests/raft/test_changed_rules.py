@@ -97,7 +97,6 @@ def test_changed_rule_decides_and_reports_that_raft_differs(name: str) -> None:
         ("wins", "votes / commitIndex > 1", "division"),
         ("may_vote", "min(votedFor, None) > 1", "none"),
         ("follower_commit", "myLastIndex + 1", "index"),
-        ("follower_commit", "-1", "index"),
         ("match_index", "entries / 2", "index"),
         ("match_index", "None", "index"),
         ("restart_term", "savedTerm - 3", "term"),
@@ -114,6 +113,16 @@ def test_impossible_value_stops_the_node(name: str, text: str, problem: str) -> 
     SCENES[name][1](lab)
     fault = lab.all(Fail)[0].describe()
     assert (fault["key"], fault["params"]["rule"]) == (f"rule.impossible.{problem}", name)
+
+
+@for_each("name", ["follower_commit", "match_index"])
+@for_each("text", ["-1", "-1 / 2"])
+@for_each("bugs", [[], ["stop-at-negative-index"]])
+def test_negative_index_raises_nothing_and_stops_only_an_earlier_node(name, text, bugs) -> None:
+    lab = Lab(term=2, log=[1, 2], rules={name: text}, bugs=bugs)
+    index = SCENES[name][1](lab)
+    faults = [each.describe()["key"] for each in lab.all(Fail)]
+    assert faults == ["rule.impossible.index"] if bugs else (index, faults) == (0, [])
 
 
 def test_commit_rule_without_a_value_below_rafts_index_stops_the_node() -> None:

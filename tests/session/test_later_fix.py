@@ -1,6 +1,6 @@
-"""What version 0.5.0 wrote replays without a later fix that only Raft and the migration know of.
+"""What version 0.5.0 wrote replays without the later fix for negative indexes.
 
-Never regenerate `fixtures/fixes-0.5.0`. In each sample, a negative matchIndex stops the leader.
+Never regenerate `fixtures/fixes-0.5.0`. In its samples, a negative index stops a node.
 """
 
 from __future__ import annotations
@@ -16,11 +16,8 @@ import pytest
 from raftviz import Simulation, lessons, session
 from raftviz.challenges.grading import Grade, grade
 from raftviz.challenges.submissions import Submission
-from raftviz.raft.bugs import BUGS
-from raftviz.raft.core import Core
 from raftviz.server.content.library import LessonLibrary
-from raftviz.session import migrations
-from raftviz.simulation import CORRECTED
+from raftviz.session.migrations import missing_fixes
 from tests.lessons.test_publishing import publish
 from tests.server.room.test_attempt import goals, open_room
 from tests.server.storage.test_earlier_zab_clients import drafts
@@ -30,24 +27,8 @@ FIXTURES = Path(__file__).parents[1] / "fixtures"
 SAMPLES = FIXTURES / "fixes-0.5.0"
 CHALLENGE = lessons.load(SAMPLES / "challenge.yaml")
 SOURCE = (SAMPLES / "published.yaml").read_text("utf-8")
-PUBLISHED_BEFORE_THE_FIX = publish(SOURCE)
-FIX = "obey-match-index"
-
-
-@pytest.fixture(autouse=True)
-def later_fix(monkeypatch):
-    """Make Raft ignore a changed `match_index`."""
-    decide = Core.decide
-
-    def fixed(core, rule, raft, **inputs):
-        is_ignored = rule == "match_index" and FIX not in core.options.bugs
-        return raft if is_ignored else decide(core, rule, raft, **inputs)
-
-    monkeypatch.setattr(Core, "decide", fixed)
-    monkeypatch.setitem(BUGS, FIX, ("Writes go through", "A leader obeys the changed rule."))
-    monkeypatch.setitem(CORRECTED, "raft", (*CORRECTED["raft"], FIX))
-    monkeypatch.setitem(migrations.SCOPES, FIX, {"rules"})
-    monkeypatch.setattr("raftviz.raft.options.FIXED_BUGS", CORRECTED["raft"])
+PUBLISHED_BEFORE_THE_FIX = f"{SOURCE}# raftviz-fixes: option-switch, ignore-client-zxid\n"
+FIX = "stop-at-negative-index"
 
 
 def has_stopped(sim: Simulation) -> bool:
@@ -76,6 +57,7 @@ def test_run_of_an_earlier_release_replays(name):
 def test_run_outside_the_scope_continues_with_the_fix():
     saved = session.save(session.Session.of(Simulation()))
     saved["cluster"]["corrected"].remove(FIX)
+    assert not missing_fixes(saved["cluster"])
     assert session.load(saved).line().simulation.options["bugs"] == []
 
 
@@ -118,3 +100,13 @@ def test_earlier_links_keep_their_rule():
 def test_draft_and_new_link_have_the_fix():
     for source in (SOURCE, publish(SOURCE)):
         assert not has_stopped(drafts().start(source).branch.simulation)
+
+
+def test_stopped_followers_replay_as_saved():
+    loaded = session.loads((SAMPLES / "followers.json").read_text("utf-8"))
+    assert not loaded.differs
+    assert loaded.line().simulation.state("node2")["crashed"]
+
+
+def test_pickle_without_changed_rules_gains_no_bug():
+    assert pickle.loads((SAMPLES / "plain.pickle").read_bytes()).options["bugs"] == []

@@ -9,7 +9,7 @@ from itertools import chain
 
 from raftviz.lessons.execution.runner import run_until_error
 from raftviz.lessons.model import Lesson
-from raftviz.session.migrations import can_affect, enable_bugs, listed_fixes
+from raftviz.session.migrations import applicable, can_affect, enable_bugs, listed_fixes
 from raftviz.simulation import CORRECTED
 
 
@@ -62,7 +62,8 @@ def required_legacy_bugs(lesson: Lesson) -> Sequence[str]:
 
     Return an empty sequence if the lesson fails with those bugs as well.
     """
-    for legacy in (*earlier_versions(lesson), with_bugs(lesson, CORRECTED[lesson.protocol])):
+    every_bug = applicable(CORRECTED[lesson.protocol], lesson.cluster.get("options", {}))
+    for legacy in (*earlier_versions(lesson), with_bugs(lesson, every_bug)):
         run, error = run_until_error(legacy)
         if run.ok and error is None:
             bugs: Sequence[str] = legacy.cluster["options"]["bugs"]

@@ -8,6 +8,9 @@ import { propertyName } from '../lib/property_names.js';
 import { t } from '../lib/i18n.js';
 import { propertyViolatedBy, bugDescription, activeBugs } from './parts/rules.js';
 
+/** Only changed rules reach this bug, so no other earlier run has it. */
+const RULES_BUG = 'stop-at-negative-index';
+
 /**
  * @param {import('../types.js').View} view
  * @returns {Array<{name: string, node?: string}>} The cluster-wide injected bugs, followed by those of individual
@@ -30,8 +33,9 @@ function injectedBugs({ options, nodes }) {
  *   with them, and a stored room does not list them as corrected. Every such version had the bug that was fixed last.
  */
 export function earlierBugs({ fixedBugs = [] }, { options = {}, corrected = [] } = {}) {
-  const bugs = fixedBugs.filter((name) => activeBugs(options).includes(name) || !corrected.includes(name));
-  return bugs.at(-1) === fixedBugs.at(-1) ? bugs : [];
+  const relevant = fixedBugs.filter((name) => name !== RULES_BUG || options.rules);
+  const bugs = relevant.filter((name) => activeBugs(options).includes(name) || !corrected.includes(name));
+  return bugs.at(-1) === relevant.at(-1) ? bugs : [];
 }
 
 /**

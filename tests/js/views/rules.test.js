@@ -96,6 +96,12 @@ test('tells the bugs of an earlier version from the same bugs injected later', (
   assert.deepEqual(earlierBugs(zab, stored), [zxid]);
 });
 
+test('expects the bug of changed rules only in an earlier run that has some', () => {
+  const fixedBugs = ['never-refill', 'stop-at-negative-index'];
+  assert.deepEqual(earlierBugs({ fixedBugs }, { options: {} }), ['never-refill']);
+  assert.deepEqual(earlierBugs({ fixedBugs }, { options: { rules: { wins: 'True' } } }), fixedBugs);
+});
+
 test('sends only changed rules, with null to turn one off', () => {
   assert.deepEqual(
     changedOptions({ pre_vote: true, read_mode: 'local' }, { pre_vote: true, read_mode: 'lease', max_inflight: null }),

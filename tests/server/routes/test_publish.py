@@ -73,7 +73,7 @@ def test_published_source_has_no_notes() -> None:
         "id": "first-vote",
         "title": "The first vote",
         "challenge": False,
-        "source": f"{SAMPLE}# raftviz-fixes: option-switch, ignore-client-zxid\n",
+        "source": f"{SAMPLE}# raftviz-fixes: option-switch, stop-at-negative-index, ignore-client-zxid\n",
     }
 
 
