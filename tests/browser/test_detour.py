@@ -56,7 +56,7 @@ def test_class_returns_to_its_poll_after_detours_and_a_restart(
     teacher.press("Find a failure")
     teacher.page.get_by_role("button", name="Watch it").click()
     expect_everywhere("data-detour", "3")
-    expect(teacher.page.locator(".finding-replay")).to_contain_text("2 >= 2")
+    expect(teacher.page.locator(".finding-story [aria-current]")).to_contain_text("Raft")
     expect(student.nodes("leader")).not_to_have_count(2)
     teacher.press("Continue")
     expect(student.nodes("leader")).to_have_count(2)

@@ -20,12 +20,13 @@ def test_failure_is_found_replayed_and_compared_by_keyboard(open_room: Callable[
 
     page.keyboard.press("Enter")
     expect(room.button("Continue")).to_be_focused()
-    expect(page.locator(".finding-replay")).to_contain_text("2 >= 2")
+    expect(page.locator(".finding-story [aria-current]")).to_contain_text("Raft")
     assert room.model("violation") is None
     assert axe_violations(page, ".finding") == []
 
     page.keyboard.press("Enter")
     expect(room.nodes("leader")).to_have_count(2)
+    expect(page.locator(".finding-story button").last).to_be_focused()
     room.button("Compare with Raft").press("Enter")
     differences = page.get_by_role("region", name="Differences")
     expect(differences).to_contain_text("leader vs. candidate")
@@ -62,3 +63,46 @@ def test_differing_role_is_marked_without_covering_the_name(open_room: Callable[
         )
         assert mark["visible"]
         assert mark["gap"] > 0
+
+
+def show_line(room: Room, index: int) -> None:
+    line = room.page.locator(".finding-story button").nth(index)
+    line.press("Enter")
+    expect(line).to_have_attribute("aria-current", "step")
+    room.wait_until_drawn()
+
+
+def test_replay_has_one_banner_and_a_still_layout(open_room: Callable[..., Room]) -> None:
+    room = open_room(
+        "/sandbox?nodes=3&rules=wins%3Dvotes+>%3D+nodes+-+3+and+nodes+>+4+or+votes+>+nodes+/+2&edit=wins",
+        reduced_motion="reduce",
+    )
+    room.press("Find a failure")
+    layouts = []
+    for index in (-1, 0):
+        show_line(room, index)
+        banners = room.page.locator(":is(#past, #violation, #fault, #stage-notes):visible")
+        expect(banners).to_have_count(1)
+        stage = room.page.locator("#stage").bounding_box()
+        layouts.append((stage, room.model("screen")["arrangement"]))
+    assert layouts[0] == layouts[1]
+
+    room.resize(390, 664)
+    expect(room.nodes()).to_have_count(5)
+    expect(room.page.locator(".caption-text")).to_be_in_viewport(ratio=1)
+
+
+def test_changes_that_a_replay_omits_return_with_the_next_edit(
+    open_room: Callable[..., Room],
+) -> None:
+    room = open_room(
+        "/sandbox?rules=may_vote%3DTrue&rules=vote_resets_timer%3DFalse"
+        "&edit=vote_resets_timer&screen=projector"
+    )
+    room.button("Find a failure").press("Enter")
+    show_line(room, -1)
+    assert room.model("session")["options"]["rules"] == {"may_vote": "True"}
+    room.page.locator(".rule-reset").click()
+    room.page.wait_for_url("**/sandbox?*")
+    expect(room.page.locator(".rule-others")).to_be_visible()
+    assert room.model("session")["options"]["rules"] == {"vote_resets_timer": "False"}

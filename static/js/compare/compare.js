@@ -21,6 +21,7 @@ import {
   otherProtocols,
   parseProtocolTarget,
   protocolName,
+  ruleSetName,
   ruleSetsOf,
   runName,
 } from './texts.js';
@@ -323,7 +324,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   function namesOf({ what }, now, there) {
     if (isCrossProtocol()) return [protocolName(now), protocolName(there)];
     const nameOf = (/** @type {string|null} */ id) => now.branches.find((each) => each.id === id)?.name ?? '';
-    const theirs = isRuleSet(what) ? t(`compare.rules.${what}`) : runName(nameOf(parseBranchTarget(what)), there);
+    const theirs = isRuleSet(what) ? ruleSetName(what, now, there) : runName(nameOf(parseBranchTarget(what)), there);
     return [runName(nameOf(now.branch), now), theirs];
   }
 

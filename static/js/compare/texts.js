@@ -5,6 +5,7 @@ import { termText } from '../lib/protocol.js';
 import { PROTOCOLS } from '../lib/protocols.js';
 import { hasTranslation, t } from '../lib/i18n.js';
 import { describeOverrides, activeRules, describeRules } from '../views/parts/rules.js';
+import { lastMessageText } from '../views/stage/clients.js';
 
 /** @import { Difference } from '../store/differences.js' */
 /** @import { Model } from '../types.js' */
@@ -68,6 +69,17 @@ export function protocolName({ protocol, view }) {
   return [t(`protocol.${protocol.name}`), ...activeRules(view.options)].join(t('comma.list'));
 }
 
+/**
+ * Returns the label of a run under a rule set. Beside changed rules, basic Raft lists the options that both runs share.
+ * @param {RuleSetName} name
+ * @param {Model} here
+ * @param {Model} there
+ */
+export function ruleSetName(name, here, there) {
+  const shared = name === 'paper' && here.view.options.rules ? activeRules(there.view.options) : [];
+  return [t(`compare.rules.${name}`), ...shared].join(t('comma.list'));
+}
+
 /** @param {any} vote */
 const vote = (vote) => (vote === null ? t('compare.vote.none') : String(vote));
 
@@ -94,7 +106,9 @@ function fieldText({ field, a, b }, protocol) {
     case 'there':
       return sides((value) => t(value ? 'compare.there' : 'compare.missing'));
     case 'up':
-      return sides((value) => t(`compare.${/** @type {'up'|'crashed'|'paused'} */ (value)}`));
+      return sides((value) => t(`compare.${/** @type {'up'|'failed'|'crashed'|'paused'} */ (value)}`));
+    case 'reply':
+      return sides((client) => (client.outcome === 'waiting' ? t('compare.waiting') : lastMessageText(client)));
     case 'state':
       return sides((value) => t(`role.${/** @type {import('../types.js').Role} */ (value)}`));
     case 'term':

@@ -3,6 +3,7 @@
  * playback.
  */
 
+import { isDeparture } from '../lib/departures.js';
 import { fetchAndSeek } from './earlier_events.js';
 import { language, t } from '../lib/i18n.js';
 import { answersToRestore } from '../lib/lesson_progress.js';
@@ -52,9 +53,14 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
   /** The server's notice that it is shutting down, if it has sent one. */
   let shutdownNotice = '';
 
-  function isLatestViolationExpected() {
-    const violation = violationAt(store.journal(), store.journal().last());
-    return isExpectedViolation(protocolNamed(store.session()?.cluster?.protocol), String(violation?.data.property));
+  /** Returns the key of the notice for a stop at a failed check. */
+  function violationNotice() {
+    const violation = violationAt(store.journal(), store.journal().last(), [], store.session());
+    if (isDeparture(violation, store.session())) return 'stopped.departure';
+    const protocol = protocolNamed(store.session()?.cluster?.protocol);
+    return isExpectedViolation(protocol, String(violation?.data.property))
+      ? 'stopped.expected'
+      : STOP_NOTICES.violation;
   }
 
   /** Returns whether playback has run to the end of a request, in a protocol that rests after each one. */
@@ -74,7 +80,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
       player.drain();
       const why = /** @type {keyof typeof STOP_NOTICES} */ (playing.why);
       const both = why === 'quiet' && uiState.parallelRun?.pending === false;
-      if (why === 'violation' && isLatestViolationExpected()) uiState.notice = t('stopped.expected');
+      if (why === 'violation') uiState.notice = t(violationNotice());
       else if (why && STOP_NOTICES[why] && !(why === 'quiet' && hasFinishedRequest()))
         uiState.notice = t(both ? 'stopped.both' : STOP_NOTICES[why], { why: page.reason(playing) });
     }

@@ -24,7 +24,7 @@ export function createScreenActions({ store, player, lessonPlayer, uiState }, ha
   }
 
   /** @param {import('../store/lesson_screen.js').Arrangement} arrangement */
-  const arrange = (arrangement) => override({ arrangement, violated: layout().violation !== null });
+  const arrange = (arrangement) => override({ arrangement, violated: Boolean(layout().violation ?? uiState.stops) });
 
   /**
    * Opens or closes the drawer. Only a sandbox remembers the choice, and not on a phone, where the drawer hides the tools.

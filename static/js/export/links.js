@@ -1,5 +1,6 @@
 /** Builds share links: to a live room, to an exact moment, or with a whole run embedded so that no room is needed. */
 
+import { clusterAddress } from '../lib/detour.js';
 import { isSite, pagePath } from '../lib/urls.js';
 import { withAncestorsOnly } from '../store/saved_run.js';
 
@@ -137,6 +138,24 @@ export function momentLink(target) {
   }
   const live = liveLink({ ...target, compare: null });
   return live && `${live}?branch=${encodeURIComponent(branch)}&event=${event}${compareParam(compare, '&')}`;
+}
+
+/** The id of the branch that holds a failure. The user's own commands in its past start other branches. */
+export const FAILURE_BRANCH = 'main';
+
+/**
+ * Adds the verdict of the displayed failure to a link to its run, if there is one and it fits.
+ * @param {string} link
+ * @param {Pick<import('../types.js').Model, 'branch'|'classroom'|'editing'>} model
+ * @returns {string}
+ */
+export function withVerdict(link, { branch, classroom, editing }) {
+  const finding = new URLSearchParams(clusterAddress(classroom).search).get('finding');
+  if (!finding || branch !== FAILURE_BRANCH) return link;
+  const url = new URL(link);
+  if (editing !== null) url.searchParams.set('edit', editing);
+  url.searchParams.set('finding', finding);
+  return url.href.length <= MAX_LINK_LENGTH ? url.href : link;
 }
 
 /**

@@ -6,7 +6,7 @@ import { isSite, sharedBaseUrl } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { editionToLink } from '../lib/lesson_editions.js';
 import { createCopyRow } from './copy_row.js';
-import { MAX_LINK_LENGTH, liveLink, momentLink, pack, runLink } from './links.js';
+import { MAX_LINK_LENGTH, liveLink, momentLink, pack, runLink, withVerdict } from './links.js';
 import { downloadSession } from './session_file.js';
 
 /** @import { Model } from '../types.js' */
@@ -114,7 +114,8 @@ export function createShare({ model, ask, draft, openExport, teach }) {
   }
 
   /** @param {Model} now */
-  async function fillRun({ branch, seq, session, compare }) {
+  async function fillRun(now) {
+    const { branch, seq, session, compare } = now;
     const id = opening;
     run.fill(null);
     file.hidden = true;
@@ -122,7 +123,7 @@ export function createShare({ model, ask, draft, openExport, teach }) {
     try {
       const response = await ask('save', { moment: { branch, seq } });
       const packed = await pack(response.session);
-      const plain = runLink(sharedBaseUrl(), packed, compare);
+      const plain = withVerdict(runLink(sharedBaseUrl(), packed, compare), now);
       const withText = draft && session.lesson ? await draft.link({ compare }).catch(() => null) : null;
       if (id !== opening) return;
       saved = response.session;

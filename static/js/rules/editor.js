@@ -140,6 +140,7 @@ export function createRuleEditor({ rules, commonNames }, finding, { apply, edite
   return {
     root,
     typed,
+    choose,
     focus: () => question.focus(),
     forgetDrafts: () => drafts.clear(),
     /** @param {Model} model @param {string} rule @param {boolean} isReadOnly */

@@ -1,6 +1,6 @@
 /** Searches for a failure under the rules being edited, shows the verdict, and offers to replay it. */
 
-import { unpack } from '../export/links.js';
+import { FAILURE_BRANCH, unpack } from '../export/links.js';
 import { clusterAddress, startDetour } from '../lib/detour.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
 import { errorReporter, messageOf } from '../lib/error_text.js';
@@ -9,9 +9,11 @@ import { RULE_LIST } from '../lib/rule_editing.js';
 import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
 import { isTeaching } from '../lib/teaching.js';
 import { changedRules } from './cluster.js';
+import { createNotes } from './finding_notes.js';
 import { linkedVerdict, replayUrl } from './finding_link.js';
-import { createReplay, harmText } from './finding_replay.js';
+import { createReplay } from './finding_replay.js';
 import { rulesKey, searchForFailure } from './finding_search.js';
+import { createStory, sayText } from './finding_story.js';
 
 /** @import { Model } from '../types.js' */
 /** @import { Rules } from './cluster.js' */
@@ -20,7 +22,16 @@ import { rulesKey, searchForFailure } from './finding_search.js';
 /**
  * @typedef {Pick<import('./pane.js').PaneContext, 'uiState'|'room'|'changed'|'dispatch'|'runHistory'> & {
  *   rules: () => Rules|null,
+ *   rewrite: (name: string, expression: string) => void,
  * }} FindingContext `rules` returns the changed rules as currently typed; null while one of them is invalid.
+ */
+
+/**
+ * @typedef {object} Found The result of the tab's latest search.
+ * @property {string} key Identifies the rules that were typed.
+ * @property {Verdict} verdict
+ * @property {Rules} [own] All of the user's changes.
+ * @property {string} [alone] The rule that was tested without the others.
  */
 
 /** The storage key of the tab's latest verdict, which a reload or the Back button restores. */
@@ -32,20 +43,23 @@ const counted = (count) => ({ runs: count.toLocaleString(language()) });
 /**
  * Creates the *Find a failure* button, with its progress, its verdict and the replay.
  * @param {FindingContext} context
- * @returns {import('../types.js').ViewPart & {root: HTMLElement, rulesChanged: () => void, reveal: () => void}} Call
- *   `rulesChanged` after each edit. It cancels the search and clears the verdict if they are for other rules. `reveal`
- *   scrolls to the button.
+ * @returns {import('../types.js').ViewPart & {
+ *   root: HTMLElement, rulesChanged: () => void, reveal: () => void, omittedRules: () => Rules,
+ * }} Call `rulesChanged` after each edit. It cancels the search and clears the verdict if they are for other rules.
+ *   `reveal` scrolls to the button.
  */
 export function createFinding(context) {
-  const { rules, uiState, room, changed, runHistory } = context;
+  const { rules, uiState, room, changed, dispatch, runHistory } = context;
   /** The verdict whose run the page shows. @type {FailedVerdict|null} */
   let linked = null;
   /** @type {ReturnType<typeof createReplay>|null} */
   let replay = null;
+  /** The user's changes that the displayed failure does not need. @type {Rules} */
+  let omitted = {};
   let isOpening = false;
   /** @type {{key: string, stopper: AbortController, progress: Progress}|null} */
   let search = null;
-  /** @type {{key: string, verdict: Verdict}|null} */
+  /** @type {Found|null} */
   let found = readStoredValue(VERDICT_KEY, tabStorage);
   /** Why the latest click had no result. */
   let problem = '';
@@ -72,7 +86,18 @@ export function createFinding(context) {
     firstClickOnly(() => open('compare')),
   );
   const offers = html('div', { class: 'wrap-row' }, [watch, compare]);
-  const result = html('div', { class: 'finding-result' }, [status, offers]);
+  const story = createStory(open);
+  const notes = createNotes({
+    testAlone(name) {
+      button.focus();
+      void find(name);
+    },
+    rewrite(name, expression) {
+      button.focus();
+      context.rewrite(name, expression);
+    },
+  });
+  const result = html('div', { class: 'finding-result' }, [status, notes.root, offers, story.root]);
   const root = html('div', { class: 'finding' }, [
     html('div', { class: 'finding-search' }, [button, progress]),
     result,
@@ -82,8 +107,9 @@ export function createFinding(context) {
   function currentVerdict() {
     const typed = rules();
     if (!typed || search) return null;
-    if (linked && rulesKey(typed) === rulesKey(changedRules(model.session))) return linked;
-    return found?.key === rulesKey(typed) ? found.verdict : null;
+    const latest = found?.key === rulesKey(typed) ? found : null;
+    if (linked && !latest?.alone && rulesKey(typed) === rulesKey(changedRules(model.session))) return linked;
+    return latest?.verdict ?? null;
   }
 
   /** Stops the search, if there is one. @param {string} reason */
@@ -94,7 +120,8 @@ export function createFinding(context) {
     changed();
   }
 
-  async function find() {
+  /** @param {string} [alone] The only rule to test. */
+  async function find(alone) {
     const typed = rules();
     if (!typed || Object.keys(typed).length === 0) {
       cancel(t(typed ? 'finding.unchanged' : 'finding.invalid'));
@@ -109,45 +136,55 @@ export function createFinding(context) {
     problem = '';
     changed();
     try {
-      const verdict = await searchForFailure(room.ask, typed, started.stopper.signal, (latest) => {
+      const tested = alone ? { [alone]: typed[alone] } : typed;
+      const verdict = await searchForFailure(room.ask, tested, started.stopper.signal, (latest) => {
         started.progress = latest;
         changed();
       });
-      if (verdict) finish(started.key, verdict);
+      if (verdict) finish({ key: started.key, verdict, own: { ...omitted, ...typed }, alone });
     } catch (error) {
       if (search === started) cancel(uiState.connection === 'open' ? messageOf(error) : t('finding.offline'));
     }
   }
 
-  /** @param {string} key @param {Verdict} verdict */
-  function finish(key, verdict) {
+  /** @param {Found} latest */
+  function finish(latest) {
     search = null;
-    found = { key, verdict };
+    found = latest;
     writeStoredValue(VERDICT_KEY, found, tabStorage);
     draw();
     // A user who has moved on to the cluster stays there.
-    if (document.activeElement === button && verdict.failure) watch.focus();
-    result.scrollIntoView({ block: 'nearest' });
+    if (document.activeElement === button && latest.verdict.failure) watch.focus();
+    for (const part of [result, status]) part.scrollIntoView({ block: 'nearest' });
   }
 
   /** Returns whether the page shows a verdict's run. @param {Verdict|null} verdict */
   const isReplayed = (verdict) => linked !== null && verdict?.failure?.run === linked.failure.run;
 
-  /** Shows the failure's run. Outside a class, Back returns to this one. @param {'watch'|'compare'} how */
+  /**
+   * Shows the failure's run. Outside a class, Back returns to this one.
+   * @param {'watch'|'compare'|number} how A number is the event to show.
+   */
   async function open(how) {
     const verdict = currentVerdict();
     if (!verdict?.failure || isOpening) return;
-    const url = replayUrl(verdict, model.editing ?? RULE_LIST, how === 'compare');
+    const { rules: needed = [] } = verdict.failure;
+    const edit = needed.find((name) => name === model.editing) ?? needed[0] ?? model.editing ?? RULE_LIST;
+    const url = replayUrl(verdict, edit, how === 'compare', typeof how === 'number' ? how : undefined);
     if (model.role === 'viewer') {
       window.open(url, '_blank', 'noopener'); // This page stays with its class.
     } else if (isReplayed(verdict)) {
-      replay?.[how]();
+      if (typeof how === 'number') replay?.seek(how);
+      else replay?.[how]();
     } else {
       isOpening = true;
       await unpack(verdict.failure.run)
         .then((session) =>
           isTeaching(model) ? startDetour(room.ask, model.classroom, url, session) : runHistory.open(session, url),
         )
+        .then(() => {
+          if (!isTeaching(model)) dispatch({ type: 'editRule', rule: edit });
+        })
         .catch(errorReporter(uiState, changed));
       isOpening = false;
     }
@@ -158,7 +195,9 @@ export function createFinding(context) {
   function enterRoom() {
     replay?.root.remove();
     linked = linkedVerdict(clusterAddress(uiState.classroom));
-    replay = linked && createReplay(context, linked);
+    replay = linked && createReplay(context, linked, story.focus);
+    const own = found && isReplayed(found.verdict) ? Object.entries(found.own ?? {}) : [];
+    omitted = Object.fromEntries(own.filter(([name]) => !(name in changedRules(model.session))));
     if (replay) root.append(replay.root);
   }
 
@@ -167,8 +206,13 @@ export function createFinding(context) {
     if (search) return t(search.progress.ahead ? 'finding.waiting' : 'finding.searching');
     if (!verdict) return problem;
     if (!verdict.failure) return t('finding.none.detail', counted(verdict.runs));
-    const { nodes, harm } = verdict.failure;
-    return t('finding.harm', { nodes, harm: harmText(model, harm) });
+    return t('finding.cluster', { nodes: verdict.failure.nodes });
+  }
+
+  /** @param {Verdict} verdict @returns {string} */
+  function titleText({ kind, failure }) {
+    const headline = failure?.headline && sayText(model, failure.headline);
+    return headline && kind !== 'none' ? t(`finding.${kind}.headline`, { headline }) : t(`finding.${kind}`);
   }
 
   function draw() {
@@ -179,21 +223,26 @@ export function createFinding(context) {
     hide(progress, !search);
     text(count, ahead ? t('finding.ahead', { count: ahead }) : t('finding.runs', counted(runs)));
     attr(status, 'data-verdict', verdict?.kind);
-    text(title, verdict ? t(`finding.${verdict.kind}`) : '');
+    text(title, verdict ? titleText(verdict) : '');
     text(detail, detailText(verdict));
     hide(offers, !verdict?.failure);
     text(watch, t('finding.watch', { count: verdict?.failure?.steps ?? 0 }));
     attr(watch, 'class', !isReplayed(verdict) && 'primary');
+    const alone = verdict === found?.verdict ? found.alone : undefined;
+    notes.update(model, verdict, { typed: rules() ?? {}, omitted, alone });
+    story.update(model, verdict?.failure, isReplayed(verdict) && model.branch === FAILURE_BRANCH);
   }
 
   return {
     root,
     update(latest) {
-      if (latest.room !== model?.room) enterRoom();
+      const hasMoved = latest.room !== model?.room;
       model = latest;
+      if (hasMoved) enterRoom();
       draw();
       if (model.connection === 'open') replay?.update(model);
     },
+    omittedRules: () => omitted,
     reveal: () => button.scrollIntoView({ block: 'nearest' }),
     rulesChanged() {
       if (search?.key !== rulesKey(rules())) cancel('');

@@ -1,33 +1,26 @@
 /** Guides the replay of a failure. It stops at the first decision that differs from Raft's, and then at the harm. */
 
+import { FAILURE_BRANCH as BRANCH } from '../export/links.js';
 import { claimDetour, clusterAddress } from '../lib/detour.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { UNCHANGED_RAFT } from './finding_link.js';
 
 /** @import { Model } from '../types.js' */
-/** @import { FailedVerdict, Failure } from './finding_search.js' */
-
-/** The id of the branch that holds the failure. The user's own commands in its past start other branches. */
-const BRANCH = 'main';
-
-/** Returns the sentence that describes a failure. @param {Model} model @param {Failure['harm']} harm */
-export const harmText = (model, harm) => model.explain(/** @type {any} */ ({ say: harm, kind: '' }))?.text ?? '';
+/** @import { FailedVerdict } from './finding_search.js' */
 
 /**
  * Creates the guide for the failure that this page has opened.
  * @param {Pick<import('./finding.js').FindingContext, 'uiState'|'dispatch'>} context
  * @param {FailedVerdict} verdict
- * @returns {{root: HTMLElement, watch: () => void, compare: () => void, update: (model: Model) => void}}
+ * @param {() => void} focusStory Takes the focus when the guide's button disappears.
  */
-export function createReplay({ uiState, dispatch }, { kind, failure: { harm, difference, event } }) {
+export function createReplay({ uiState, dispatch }, { failure: { difference, event } }, focusStory) {
   const stops = difference === null ? [event] : [difference, event];
   uiState.stops = { branch: BRANCH, events: stops };
-  const [decision, position] = [html('span'), html('span')];
-  const told = html('p', { role: 'status', tabindex: -1 }, [decision, ' ', position]);
   // One button both skips and continues, so that it keeps the focus at a stop.
   const proceed = createButton('', firstClickOnly(advance));
-  const root = html('div', { class: 'finding-replay' }, [told, proceed]);
+  const root = html('div', { class: 'finding-replay' }, [proceed]);
   /** The action that waits for the failure's branch to be shown. @type {(() => void)|null} */
   let pending = null;
   let isSwitching = false;
@@ -47,30 +40,27 @@ export function createReplay({ uiState, dispatch }, { kind, failure: { harm, dif
     };
   }
 
-  function compare() {
+  function compare(target = UNCHANGED_RAFT) {
     pending = () => {
       dispatch({ type: 'seekSeq', seq: event });
-      dispatch({ type: 'compare', target: UNCHANGED_RAFT });
+      dispatch({ type: 'compare', target });
     };
+  }
+
+  /** @param {number} seq */
+  function seek(seq) {
+    pending = () => dispatch({ type: 'seekSeq', seq });
   }
 
   // After a reload, the page returns to its position instead.
   const { detour } = uiState.classroom;
   if (detour ? claimDetour(detour) : !history.state?.replayed) {
     history.replaceState({ ...history.state, replayed: true }, '');
-    (new URLSearchParams(clusterAddress({ detour }).search).has('compare') ? compare : watch)();
-  }
-
-  /** @param {Model} model */
-  function describe(model) {
-    const used = difference !== null && model.seq >= difference ? model.event(difference) : null;
-    const sentence = used && model.explain(used)?.text;
-    text(decision, sentence ? t('finding.difference', { decision: sentence }) : '');
-    if (model.seq >= event) text(position, t(`finding.reached.${kind}`, { harm: harmText(model, harm) }));
-    else text(position, used ? '' : t(difference === null ? 'finding.until.harm' : 'finding.until'));
-    const before = reached;
-    reached = stops.filter((seq) => seq <= model.seq).length;
-    if (reached > before) root.scrollIntoView({ block: 'nearest' });
+    const query = new URLSearchParams(clusterAddress({ detour }).search);
+    const [target, at] = [query.get('compare'), Number.parseInt(query.get('at') ?? '')];
+    if (target) compare(target);
+    else if (at > 0) seek(at);
+    else watch();
   }
 
   /** Runs the pending action, or first asks for the failure's branch. @param {boolean} isShown */
@@ -89,16 +79,18 @@ export function createReplay({ uiState, dispatch }, { kind, failure: { harm, dif
     root,
     watch,
     compare,
+    seek,
+    /** @param {Model} model */
     update(model) {
       const isShown = model.branch === BRANCH;
       const isOver = model.seq >= event;
-      if (isOver && document.activeElement === proceed) told.focus();
+      if (isOver && document.activeElement === proceed) focusStory();
       isPlaying = model.playing;
       text(proceed, t(isPlaying ? 'finding.skip' : 'finding.continue'));
       attr(proceed, 'class', !isPlaying && 'primary');
       hide(root, !isShown);
       hide(proceed, isOver && !pending);
-      if (isShown) describe(model);
+      reached = stops.filter((seq) => seq <= model.seq).length;
       startPending(isShown);
     },
   };

@@ -4,9 +4,14 @@ import { pack } from '../export/links.js';
 
 /** @import { Rules } from './cluster.js' */
 
+/** @typedef {NonNullable<import('../types.js').WireEvent['say']>} Say */
+
 /**
  * @typedef {object} Failure A run that shows the harm of changed rules.
- * @property {NonNullable<import('../types.js').WireEvent['say']>} harm
+ * @property {Say} harm
+ * @property {Say} [headline] Links from 0.5.0 lack this, `story` and `rules`.
+ * @property {Array<{event: number, say: Say}>} [story]
+ * @property {string[]} [rules] The changed rules that the failure needs. Its run has only these.
  * @property {number} nodes The size of the run's cluster, which the search chose.
  * @property {number} steps The number of commands.
  * @property {number|null} difference The event of the first decision that differs from Raft's.
@@ -14,9 +19,11 @@ import { pack } from '../export/links.js';
  * @property {string} run The saved session, packed for a link.
  */
 
-/** @typedef {{kind: 'unsafe'|'stall', runs: number, failure: Failure}} FailedVerdict */
+/** @typedef {{notes?: Say[], rewrites?: Rules}} Advice `rewrites` has the expressions that the notes suggest. */
 
-/** @typedef {FailedVerdict|{kind: 'none', runs: number, failure?: undefined}} Verdict */
+/** @typedef {Advice & {kind: 'unsafe'|'stall', runs: number, failure: Failure}} FailedVerdict */
+
+/** @typedef {FailedVerdict|(Advice & {kind: 'none', runs: number, failure?: undefined})} Verdict */
 
 /** @typedef {{runs: number, ahead?: number}} Progress `ahead` is the number of searches that this one waits for. */
 
@@ -45,16 +52,17 @@ export const rulesKey = (rules) =>
  */
 export async function searchForFailure(ask, rules, signal, report) {
   while (!signal.aborted) {
-    const { state, runs, ahead, failure } = await ask('find_failure', { rules }, QUIET);
+    const { state, runs, ahead, failure, notes, rewrites } = await ask('find_failure', { rules }, QUIET);
     if (signal.aborted) break;
+    const advice = notes?.length ? { notes, rewrites } : {};
     if (state === 'waiting' || state === 'searching') {
       report({ runs, ahead });
     } else if (failure) {
       const { session, ...evidence } = failure;
       const run = await pack({ ...session, moment: { branch: session.branches[0].id, event: 1 } });
-      return signal.aborted ? null : { kind: state, runs, failure: { ...evidence, run } };
+      return signal.aborted ? null : { kind: state, runs, ...advice, failure: { ...evidence, run } };
     } else {
-      return { kind: state, runs };
+      return { kind: state, runs, ...advice };
     }
   }
   return null;

@@ -50,7 +50,7 @@ export function createRulesPane(parent, rulebook, context, isOpenedByUrl) {
   /** The user's own sandbox, which outlasts a look at a failure's cluster. @type {URLSearchParams|null} */
   let sandboxQuery = null;
 
-  const finding = createFinding({ ...context, rules: typedRules });
+  const finding = createFinding({ ...context, rules: typedRules, rewrite });
   const list = createRuleList(rulebook, { open, resetAll });
   const editor = createRuleEditor(rulebook, finding, { apply, edited, open });
 
@@ -95,10 +95,11 @@ export function createRulesPane(parent, rulebook, context, isOpenedByUrl) {
    * Returns the cluster's changed rules, with one of them replaced.
    * @param {string} name
    * @param {string} expression
+   * @param {Rules} [restored] The changes to add to the cluster's.
    * @returns {Rules}
    */
-  function rulesWith(name, expression) {
-    const rules = { ...changedRules(session()), [name]: expression };
+  function rulesWith(name, expression, restored) {
+    const rules = { ...restored, ...changedRules(session()), [name]: expression };
     if (expression.trim() === rulebook.rules[name].original) delete rules[name];
     return rules;
   }
@@ -137,7 +138,13 @@ export function createRulesPane(parent, rulebook, context, isOpenedByUrl) {
   /** @param {string} name @param {string} expression */
   function apply(name, expression) {
     chosen[name] = expression;
-    return start(() => rulesWith(name, chosen[name]));
+    return start(() => rulesWith(name, chosen[name], finding.omittedRules()));
+  }
+
+  /** Applies the expression that a verdict suggests. @param {string} name @param {string} expression */
+  function rewrite(name, expression) {
+    if (name === shown) void editor.choose(expression);
+    else apply(name, expression).catch(showError);
   }
 
   function resetAll() {

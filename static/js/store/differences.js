@@ -6,19 +6,19 @@
 import { lastIndex } from '../lib/log.js';
 import { kindOf, usesField, voteOf } from '../lib/protocol.js';
 
-/** @import { NodeId, NodeView, View } from '../types.js' */
+/** @import { ClientView, NodeId, NodeView, View } from '../types.js' */
 /** @import { Journal } from './journal.js' */
 /** @import { Alignment } from './align.js' */
 
 /**
  * @typedef {(
  *   | 'there' | 'up' | 'state' | 'term' | 'votedFor' | 'log' | 'commitIndex' | 'stateMachine' | 'snapshot' | 'members'
- *   | 'options'
+ *   | 'options' | 'reply'
  * )} Field
  */
 
 /**
- * @typedef {object} Difference A node field whose value differs between the two runs.
+ * @typedef {object} Difference A field of a node or client whose value differs between the two runs.
  * @property {NodeId} node
  * @property {Field} field
  * @property {any} a
@@ -27,8 +27,11 @@ import { kindOf, usesField, voteOf } from '../lib/protocol.js';
 
 /** @typedef {{p: number, seq: number}} TurningPoint A moment at which a new difference appears. */
 
-/** @param {NodeView} node @returns {'crashed'|'paused'|'up'} */
-const livenessOf = (node) => (node.crashed ? 'crashed' : node.paused ? 'paused' : 'up');
+/** @param {NodeView} node @returns {'failed'|'crashed'|'paused'|'up'} */
+function livenessOf({ fault, crashed, paused }) {
+  if (fault) return 'failed';
+  return crashed ? 'crashed' : paused ? 'paused' : 'up';
+}
 
 /**
  * A short summary of the end of a log.
@@ -119,6 +122,22 @@ function diffNode(id, a, b, crossProtocol, hasLogs) {
   return found;
 }
 
+/** Returns the value that a client has read, as JSON; null if it has none. @param {ClientView} client */
+const valueRead = ({ request, outcome, value }) =>
+  outcome === 'ok' && ['read', 'get'].includes(request.op) ? JSON.stringify(value ?? null) : null;
+
+/**
+ * Finds the clients whose reads have different results. A stale read leaves no trace in any node.
+ * @param {View['clients']} ours
+ * @param {View['clients']} theirs
+ * @returns {Difference[]}
+ */
+const diffReads = (ours, theirs) =>
+  Object.entries(ours).flatMap(([node, a]) => {
+    const b = theirs[node];
+    return a && b && valueRead(a) !== valueRead(b) ? [{ node, field: 'reply', a, b }] : [];
+  });
+
 /**
  * @param {boolean} [crossProtocol] Whether the runs use different protocols.
  * @param {boolean} [hasLogs] Whether both runs have logs. Otherwise their stores are compared.
@@ -130,7 +149,7 @@ export function createDifferences(crossProtocol = false, hasLogs = true) {
   const cache = new Map();
   return (a, b) => {
     const ids = [...Object.keys(a.nodes), ...Object.keys(b.nodes).filter((id) => !(id in a.nodes))];
-    return ids.flatMap((id) => {
+    const ofNodes = ids.flatMap((id) => {
       const ours = a.nodes[id];
       const theirs = b.nodes[id];
       const last = cache.get(id);
@@ -139,6 +158,7 @@ export function createDifferences(crossProtocol = false, hasLogs = true) {
       cache.set(id, { a: ours, b: theirs, found });
       return found;
     });
+    return crossProtocol ? ofNodes : [...ofNodes, ...diffReads(a.clients, b.clients)];
   };
 }
 

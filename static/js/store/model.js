@@ -176,12 +176,13 @@ export function layoutAt(store, player, lessonPlayer, uiState) {
   const step = lessonPlayer.lastStep();
   const branched = lesson !== null && !store.lesson();
   const current = branched ? (branchOrigin(store.branches(), store.active(), lesson, step).step?.index ?? -1) : step;
-  const found = violationAt(player.journal(), player.seq(), lesson?.steps.slice(0, current + 1));
+  const found = violationAt(player.journal(), player.seq(), lesson?.steps.slice(0, current + 1), store.session());
   // A violation in a challenge's setup is not the student's doing.
   const violation = found && found.seq > (store.session()?.challenge?.start ?? 0) ? found : null;
   const lacksLogs = store.session()?.program?.source === 'trace' && !store.branches()[0].coverage?.logs;
   const lacks = lacksLogs ? LOG_FEATURES : protocolNamed(store.session()?.cluster?.protocol).lacks;
-  const violated = violation !== null && !lesson && !store.session()?.challenge;
+  // A failure's replay starts in rows, so that the cards stay in place when the harm appears.
+  const violated = Boolean(violation ?? uiState.stops) && !lesson && !store.session()?.challenge;
   const screen = screenOf(lesson, step, uiState, { violated, branched, lacks });
   const { override, tab } = uiState;
   const chosen = tab !== null && TABS.includes(tab) ? tab : (TABS.find((id) => !screen.absent.includes(id)) ?? null);

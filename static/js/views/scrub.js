@@ -1,5 +1,6 @@
 /** The scrubber: a slider over the current lesson step, or over the whole run with a few labeled marks. */
 
+import { isDeparture } from '../lib/departures.js';
 import { textWidth } from '../geometry/labels.js';
 import { firstAtLeast, marksToLabel, toP, toX } from '../geometry/time_scale.js';
 import { attr, hide, html, keyed, style, text, toggle } from '../lib/dom.js';
@@ -44,7 +45,8 @@ function writeLabel(request) {
 /** Returns a mark's label. @param {Mark} mark @param {Model} model */
 function labelOf({ kind, label, from }, model) {
   if (kind === 'write') return writeLabel(model.event(from)?.data.request) ?? label;
-  if (kind === 'violation') return t('mark.violation');
+  if (kind === 'violation')
+    return t(isDeparture(model.event(from), model.session) ? 'mark.departure' : 'mark.violation');
   if (kind === 'commit' && model.protocol.oneDecision) return t('card.learned.short');
   if (kind === 'cut') return t('mark.partition');
   const term = kind === 'leader' ? model.event(from)?.data.term : undefined;
@@ -58,7 +60,7 @@ function labelOf({ kind, label, from }, model) {
  * @param {Model} model
  */
 function nameOf(mark, model) {
-  const kind = /** @type {ShownKind} */ (mark.kind);
+  const kind = isDeparture(model.event(mark.from), model.session) ? 'departure' : /** @type {ShownKind} */ (mark.kind);
   const time = milliseconds(model.timeAt(mark.p));
   const name = t(`time.mark.${kind}`, { node: mark.node ?? '', mark: mark.label, time });
   const label = labelOf(mark, model);

@@ -1,5 +1,6 @@
 /** The Inspect drawer and its tabs. It also moves the raw state between its tab and its place under the stage. */
 
+import { isDeparture } from '../lib/departures.js';
 import { attr, createButton, hide, html, text, toggle } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { iconButton } from './parts/icons.js';
@@ -143,7 +144,8 @@ export function createTabs(root, dispatch) {
   /** @param {Model} model */
   function update(model) {
     latest = model;
-    const { inspect, tab, screen, branches, violation } = model;
+    const { inspect, tab, screen, branches } = model;
+    const violation = isDeparture(model.violation, model.session) ? null : model.violation;
     const fits =
       !short.matches && !(small.matches && inspect) && !(narrow.matches && model.nodes.length > MAX_PINNED_ON_PHONE);
     const pinned = screen.pinned && fits && !model.compare && !(inspect && tab === 'state');

@@ -1,6 +1,7 @@
 /** The banner that explains a safety violation in one sentence, or gives the diagnosis of a failed lab test. */
 
-import { createButton, hide, html, text } from '../lib/dom.js';
+import { isDeparture } from '../lib/departures.js';
+import { attr, createButton, hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { diagnosisAt } from '../lib/program.js';
 import { isExpectedViolation } from '../lib/protocol.js';
@@ -47,7 +48,10 @@ export function createViolation(root, dispatch) {
       shown = seq;
       hide(root, !shown);
       const isExpected = isExpectedViolation(model.protocol, String(violation?.data.property));
-      text(title, diagnosis?.title ?? t(isExpected ? 'violation.expected' : 'violation.title'));
+      const departs = isDeparture(violation, model.session);
+      const heading = isExpected ? 'violation.expected' : 'violation.title';
+      attr(root, 'data-departure', departs);
+      text(title, diagnosis?.title ?? t(departs ? 'violation.departure' : heading));
       text(sentence, diagnosis?.text ?? violationText(violation && model.explain(violation), model.nodes));
       text(consequence, diagnosis?.consequence ?? '');
     },

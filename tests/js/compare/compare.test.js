@@ -384,3 +384,13 @@ test('skipped commands are counted, unless they all set one option that the othe
     assert.equal(summary(other, veto), t('compare.skipped', { count: 2 }));
   }
 });
+
+test('a failed node and a stale read are differences', () => {
+  const view = paper.head();
+  const fields = (a, b) => createDifferences()({ ...view, ...a }, { ...view, ...b }).map(({ field }) => field);
+  assert.deepEqual(fields({ nodes: { ...view.nodes, node1: { ...view.nodes.node1, fault: 'rule' } } }), ['up']);
+  const read = (outcome, value) => ({ clients: { ann: { request: { op: 'read', key: 'x' }, outcome, value } } });
+  assert.deepEqual(fields(read('ok', 1), read('ok', 2)), ['reply']);
+  assert.deepEqual(fields(read('ok', null), read('waiting', null)), ['reply']);
+  assert.deepEqual(fields(read('ok', 1), read('ok', 1)), []);
+});

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import { unpack } from '../../../static/js/export/links.js';
+import { unpack, withVerdict } from '../../../static/js/export/links.js';
 import { createFinding } from '../../../static/js/rules/finding.js';
 import { linkedVerdict, replayUrl } from '../../../static/js/rules/finding_link.js';
 import { searchForFailure } from '../../../static/js/rules/finding_search.js';
+import { ruleText } from '../../../static/js/rules/texts.js';
 import { flush } from '../fake_dom.js';
 import { useHappyDom } from '../happy_dom.js';
 import { all, texts } from '../room_page.js';
@@ -13,6 +14,11 @@ const RULES = { wins: 'votes >= 1' };
 const EVIDENCE = { harm: ['two.leaders', { nodes: ['node1', 'node2'] }], nodes: 4, steps: 6, difference: 5, event: 20 };
 const UNSAFE = { state: 'unsafe', runs: 3, failure: { ...EVIDENCE, session: { branches: [{ id: 'main' }] } } };
 const VERDICT = { kind: 'unsafe', runs: 3, failure: { ...EVIDENCE, run: 'abc' } };
+
+const STORY = [3, 5, 20].map((event) => ({ event, say: [`<b>line ${event}</b>`, {}] }));
+const EXPLAINED = { headline: ['headline', {}], story: STORY, rules: ['wins'] };
+const ADVICE = { notes: [['rounding', {}]], rewrites: { wins: 'votes > nodes // 2' } };
+const TOLD = { ...VERDICT, ...ADVICE, failure: { ...VERDICT.failure, ...EXPLAINED } };
 
 /** Mounts the component on a page at `url`. The test answers its requests. */
 function mount({ url = '/sandbox', state = null, stored = new Map(), ...fields } = {}) {
@@ -34,13 +40,15 @@ function mount({ url = '/sandbox', state = null, stored = new Map(), ...fields }
   const finding = createFinding({
     rules: () => page.rules,
     uiState: page.uiState,
-    room: { ask: () => new Promise((resolve, reject) => page.requests.push({ resolve, reject })) },
+    room: { ask: (_, { rules }) => new Promise((resolve, reject) => page.requests.push({ rules, resolve, reject })) },
+    rewrite: (...rule) => page.actions.push(rule),
     runHistory: { open: async (session, to) => void page.opened.push(to) },
     dispatch: (action) => page.actions.push(action),
     changed: () => queueMicrotask(page.show),
   });
   document.body.append(finding.root);
   page.show();
+  page.omittedRules = finding.omittedRules;
   page.type = (rules) => {
     page.rules = rules;
     finding.rulesChanged();
@@ -96,7 +104,7 @@ test('a failure names the size of its cluster', async () => {
   await press('Find');
   await page.answer(UNSAFE);
   await until(verdict);
-  assert.match(texts('.finding-verdict')[0], /\b4\b.*two\.leaders/);
+  assert.match(texts('.finding-result')[0], /\b4\b.*two\.leaders/);
 });
 
 test('no search starts without a connection', async () => {
@@ -181,7 +189,7 @@ test('a replay plays from its start, and stops at the first difference and at th
   assert.deepEqual(page.uiState.stops, { branch: 'main', events: [5, 20] });
   assert.deepEqual(page.actions, [{ type: 'seekSeq', seq: 1 }, { type: 'play' }]);
   page.show({ seq: 5 });
-  assert.match(texts('.finding-replay')[0], /event 5/);
+  assert.match(texts('.finding-story [aria-current]')[0], /event 5/);
   page.show({ seq: 20 });
   assert.deepEqual(all('.finding-replay button'), []);
 });
@@ -225,4 +233,82 @@ test('a link carries its verdict, and a damaged one has none', () => {
   ])
     assert.equal(read({ ...VERDICT, failure: { ...VERDICT.failure, ...damage } }), null);
   assert.equal(linkedVerdict({ search: '?finding={', hash: '#s=abc' }), null);
+});
+
+const throughLink = (given) => linkedVerdict(new URL(replayUrl(given, 'wins', false), 'http://localhost'));
+
+test('a link carries the story and the notes, and omits a damaged part', () => {
+  assert.deepEqual(throughLink(TOLD), TOLD);
+  for (const damage of [{ story: [null] }, { story: [{ event: 1, say: 'x' }] }, { headline: 3 }, { rules: 'wins' }])
+    assert.deepEqual(throughLink({ ...VERDICT, failure: { ...VERDICT.failure, ...damage } }), VERDICT);
+  assert.deepEqual(throughLink({ ...VERDICT, notes: ['x'], rewrites: { wins: 1 } }), VERDICT);
+});
+
+test('a link that a server would reject omits its notes, and then its story', () => {
+  const say = ['long', { text: 'x'.repeat(8000) }];
+  assert.deepEqual(throughLink({ ...TOLD, notes: [say] }), { ...VERDICT, failure: TOLD.failure });
+  assert.deepEqual(throughLink({ ...VERDICT, failure: { ...VERDICT.failure, story: [{ event: 1, say }] } }), VERDICT);
+});
+
+test('a permanent link keeps the verdict, unless it is for another branch or would be too long', () => {
+  mount({ url: replayUrl(TOLD, 'wins', false) });
+  const [link, model] = ['http://localhost/run#s=abc', { branch: 'main', classroom: {}, editing: 'wins' }];
+  assert.deepEqual(linkedVerdict(new URL(withVerdict(link, model))), TOLD);
+  assert.equal(withVerdict(link, { ...model, branch: 'b1' }), link);
+  assert.equal(withVerdict(link.padEnd(7990, 'a'), model).length, 7990);
+});
+
+test('the lines of a story are text, follow the timeline and move it', async () => {
+  const page = mount({ url: replayUrl(TOLD, 'wins', false, 5) });
+  assert.match(texts('.finding-verdict strong')[0], /headline/);
+  page.show({ seq: 19 });
+  assert.deepEqual(texts('[aria-current]'), ['<b>line 5</b>']);
+  await press('<b>line 3');
+  assert.deepEqual(
+    page.actions,
+    [5, 3].map((seq) => ({ type: 'seekSeq', seq })),
+  );
+  page.show({ branch: 'b1' });
+  assert.deepEqual(all('[aria-current]'), []);
+});
+
+test('notes appear without a failure, and offer the owner a rewrite of each changed rule', async () => {
+  const page = mount();
+  await press('Find');
+  await page.answer({ state: 'none', runs: 5, ...ADVICE, rewrites: { unknown: '1', ...ADVICE.rewrites } });
+  assert.deepEqual(texts('.finding-notes p'), ['rounding']);
+  await press('Use');
+  assert.deepEqual(page.actions, Object.entries(ADVICE.rewrites));
+  page.show({ role: 'viewer' });
+  assert.deepEqual(all('.finding-notes button'), []);
+});
+
+/** Finds a failure that needs `wins`, while a harmless change is open. */
+async function blameOtherRule() {
+  const page = mount({ editing: 'truncate' });
+  await page.type({ ...RULES, truncate: 'False' });
+  await press('Find');
+  await page.answer({ ...UNSAFE, failure: { ...UNSAFE.failure, ...EXPLAINED } });
+  await until(verdict);
+  return page;
+}
+
+test('a verdict names only the needed rule, and the open one can be tested alone', async () => {
+  const page = await blameOtherRule();
+  const named = () =>
+    ['wins', 'truncate'].filter((name) => texts('.finding-notes')[0].includes(ruleText('question', name)));
+  assert.deepEqual(named(), ['wins']);
+  await press('Test');
+  assert.deepEqual(page.requests[0].rules, { truncate: 'False' });
+  await page.answer({ state: 'none', runs: 5 });
+  assert.deepEqual([verdict(), named(), page.actions], ['none', ['truncate'], []]);
+});
+
+test('a replay opens a needed rule, and remembers the other changes only for its own search', async () => {
+  const page = await blameOtherRule();
+  await press('Watch');
+  await until(() => page.actions.length > 0);
+  assert.deepEqual(page.actions, [{ type: 'editRule', rule: 'wins' }]);
+  assert.deepEqual(mount({ url: page.opened[0], stored: page.stored }).omittedRules(), { truncate: 'False' });
+  assert.deepEqual(mount({ url: replayUrl(TOLD, 'wins', false), stored: page.stored }).omittedRules(), {});
 });

@@ -1,5 +1,6 @@
 /** Derives from the model what all cards on a stage share, and what each of them shows. */
 
+import { isDeparture } from '../../../lib/departures.js';
 import { firstConflict, logColumns } from '../../../geometry/log_columns.js';
 import { entryLabel, value } from '../../../lib/format.js';
 import { parseTarget } from '../../../lib/link_target.js';
@@ -48,8 +49,8 @@ export function createSceneCache() {
   let scene;
   return (model) => {
     const { protocol, nodes, screen, view } = model;
-    // An observer cannot know about a violation.
-    const event = model.observer ? null : model.violation;
+    // An observer cannot know about a violation, and a departure from Figure 2 puts nothing at stake.
+    const event = model.observer || isDeparture(model.violation, model.session) ? null : model.violation;
     const step = model.lesson?.steps[model.step] ?? model.besideStep;
     const next = [protocol, view.options, screen.hidden, screen.marked, nodes.length, event, step];
     if (next.some((each, i) => each !== inputs[i])) {
