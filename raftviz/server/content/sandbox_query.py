@@ -21,7 +21,7 @@ _NAMES = ("nodes", "seed", "protocol", "logs", *DEFAULT_TIMING, *_OPTIONS)
 
 #: Options whose values are combined when the parameter is repeated. For others, the first counts.
 _REPEATABLE = (*cluster_options.NODE_LISTS, cluster_options.TIMEOUTS, cluster_options.RULES)
-_PAGE_SETTINGS = ("lang", "compare", "play", "edit")
+_PAGE_SETTINGS = ("lang", "compare", "play", "edit", "screen")
 
 
 def parse_sandbox_query(query: Mapping[str, Sequence[str]]) -> SandboxConfig:

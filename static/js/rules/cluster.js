@@ -9,7 +9,7 @@ import { urlOf } from '../lib/urls.js';
 /** The expression of each changed rule, by name. @typedef {Record<string, string>} Rules */
 
 /** The query parameters that do not carry over to the new sandbox, or that it gets anew. */
-const REPLACED_PARAMETERS = ['nodes', 'seed', 'rules', 'edit', 'compare', 'class'];
+const REPLACED_PARAMETERS = ['nodes', 'seed', 'rules', 'edit', 'compare', 'class', 'screen'];
 
 /** @param {Session} session @returns {Rules} */
 export const changedRules = (session) => session.options.rules ?? {};

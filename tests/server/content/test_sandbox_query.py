@@ -54,7 +54,7 @@ def options_of(client: FlaskClient, query: str) -> Any:
         ),
         ("protocol=zab&tie_break=highest_id", "tie_break", "highest_id"),
         (
-            "rules=wins%3Dvotes+%3E%3D+2&rules=follower_commit=max(leaderCommit,0)&edit=wins",
+            "rules=wins%3Dvotes+%3E%3D+2&rules=follower_commit=max(leaderCommit,0)&edit=wins&screen=projector",
             "rules",
             {"wins": "votes >= 2", "follower_commit": "max(leaderCommit,0)"},
         ),
