@@ -56,7 +56,7 @@ def test_class_returns_to_its_poll_after_detours_and_a_restart(
     teacher.press("Find a failure")
     teacher.page.get_by_role("button", name="Watch it").click()
     expect_everywhere("data-detour", "3")
-    expect(teacher.page.locator(".finding-story [aria-current]")).to_contain_text("Raft")
+    expect(teacher.page.locator(".finding-story [aria-current]")).to_contain_text("votes (2)")
     expect(student.nodes("leader")).not_to_have_count(2)
     teacher.press("Continue")
     expect(student.nodes("leader")).to_have_count(2)

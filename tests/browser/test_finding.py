@@ -20,7 +20,7 @@ def test_failure_is_found_replayed_and_compared_by_keyboard(open_room: Callable[
 
     page.keyboard.press("Enter")
     expect(room.button("Continue")).to_be_focused()
-    expect(page.locator(".finding-story [aria-current]")).to_contain_text("Raft")
+    expect(page.locator(".finding-story [aria-current]")).to_contain_text("votes (2)")
     assert room.model("violation") is None
     assert axe_violations(page, ".finding") == []
 
@@ -106,3 +106,4 @@ def test_changes_that_a_replay_omits_return_with_the_next_edit(
     room.page.wait_for_url("**/sandbox?*")
     expect(room.page.locator(".rule-others")).to_be_visible()
     assert room.model("session")["options"]["rules"] == {"vote_resets_timer": "False"}
+    expect(room.page.locator("html")).to_have_attribute("data-screen", "projector")

@@ -209,7 +209,7 @@ export function withClassActions(page, handlers) {
         teacherPosition: answer.place ?? null,
         helper: answer.helper ?? false,
         remote: before.remote || (isTeacher() && Boolean(page.wantsRemote)),
-        projecting: before.projecting || wasProjecting(answer.room),
+        projecting: classroom().projecting || wasProjecting(answer.room), // Applying a rule opens another room.
         following: !isTeacher() && (rejoined ? before.following : !urlHasMoment),
         from,
       });

@@ -18,4 +18,4 @@ const MECHANISMS = [
  * @param {Pick<import('../types.js').Session, 'options'>|null} [session]
  */
 export const isDeparture = (violation, session) =>
-  MECHANISMS.includes(violation?.data.property) && Boolean(session?.options?.rules);
+  Boolean(session?.options?.rules) && MECHANISMS.includes(violation?.data.property);

@@ -195,7 +195,7 @@ export function createFinding(context) {
   function enterRoom() {
     replay?.root.remove();
     linked = linkedVerdict(clusterAddress(uiState.classroom));
-    replay = linked && createReplay(context, linked, story.focus);
+    replay = linked && createReplay(context, linked, model.event, story.focus);
     const own = found && isReplayed(found.verdict) ? Object.entries(found.own ?? {}) : [];
     omitted = Object.fromEntries(own.filter(([name]) => !(name in changedRules(model.session))));
     if (replay) root.append(replay.root);

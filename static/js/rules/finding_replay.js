@@ -13,10 +13,13 @@ import { UNCHANGED_RAFT } from './finding_link.js';
  * Creates the guide for the failure that this page has opened.
  * @param {Pick<import('./finding.js').FindingContext, 'uiState'|'dispatch'>} context
  * @param {FailedVerdict} verdict
+ * @param {Model['event']} eventAt
  * @param {() => void} focusStory Takes the focus when the guide's button disappears.
  */
-export function createReplay({ uiState, dispatch }, { failure: { difference, event } }, focusStory) {
-  const stops = difference === null ? [event] : [difference, event];
+export function createReplay({ uiState, dispatch }, { failure: { difference, event, story } }, eventAt, focusStory) {
+  // The story omits earlier differences that play no part in the failure.
+  const decision = story?.find((line) => eventAt(line.event)?.kind === 'rule_used')?.event ?? difference;
+  const stops = decision === null ? [event] : [decision, event];
   uiState.stops = { branch: BRANCH, events: stops };
   // One button both skips and continues, so that it keeps the focus at a stop.
   const proceed = createButton('', firstClickOnly(advance));

@@ -63,7 +63,7 @@ export function createStory(seek) {
       current = reached;
       for (const button of buttons) attr(button, 'aria-current', button === current && 'step');
       announcement.textContent = current?.textContent ?? '';
-      current?.scrollIntoView({ block: 'nearest' });
+      if (current) for (const part of [list, current]) part.scrollIntoView({ block: 'nearest' });
     },
   };
 }

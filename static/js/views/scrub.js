@@ -209,7 +209,7 @@ export function createScrub(root, dispatch) {
     labelCenters = marksToLabel(
       candidates,
       (mark) => toX(bar, mark.p, width),
-      (mark) => weights[mark.kind],
+      (mark) => weights[mark.kind] - (isDeparture(model.event(mark.from), model.session) ? 1 : 0),
       (mark) => labelWidth(mark, model),
       [-LABEL_OVERHANG, width + overhang],
     );

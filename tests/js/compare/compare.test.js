@@ -278,7 +278,7 @@ test("under the paper's rules the runs first diverge when the leader steps down,
 
 test('describes differences in per-node options', () => {
   const node = { log: [], term: 0, votedFor: null, state: 'follower', commitIndex: 0, crashed: false, paused: false };
-  const view = (/** @type {object} */ more) => /** @type {any} */ ({ nodes: { a: { ...node, ...more } } });
+  const view = (/** @type {object} */ more) => /** @type {any} */ ({ nodes: { a: { ...node, ...more } }, clients: {} });
   const found = createDifferences()(view({ options: { pre_vote: true, max_inflight: 2 } }), view({}));
   assert.deepEqual(differenceTexts(found, protocolNamed('raft')), [
     { node: 'a', summary: 'node options PreVote on, Pipelining 2 vs. none' },

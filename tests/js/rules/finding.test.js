@@ -312,3 +312,9 @@ test('a replay opens a needed rule, and remembers the other changes only for its
   assert.deepEqual(mount({ url: page.opened[0], stored: page.stored }).omittedRules(), { truncate: 'False' });
   assert.deepEqual(mount({ url: replayUrl(TOLD, 'wins', false), stored: page.stored }).omittedRules(), {});
 });
+
+test('a replay stops at the decision that its story tells', () => {
+  const url = replayUrl({ ...TOLD, failure: { ...TOLD.failure, difference: 2 } }, 'wins', false);
+  const page = mount({ url, event: (seq) => ({ kind: [2, 5].includes(seq) ? 'rule_used' : 'voted' }) });
+  assert.deepEqual(page.uiState.stops.events, [5, 20]);
+});

@@ -87,7 +87,7 @@ test('only a Raft sandbox has the pane', async () => {
 
 test('an unknown rule opens the list, which marks the changed rules', async () => {
   await openPane('constructor', { rules: { wins: 'votes >= 2' } });
-  assert.equal(all('.rule-row').length, 14);
+  assert.equal(all('.rule-row').length, 17);
   assert.deepEqual(
     all('.rule-mark').map((mark) => mark.parentElement.dataset.rule),
     ['wins'],
