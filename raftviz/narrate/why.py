@@ -39,19 +39,17 @@ def decisions_behind(event: Event, lookup: Lookup) -> list[Event]:
     """Return the decisions that differ from Raft's and lead to a violation or a stop, oldest first.
 
     A decision often acts through a node's state, which a chain of causes does not follow. For each
-    node and rule, take one from the violation's own step, or else the last before its earliest fact.
+    node and rule, take the last one before the violation's earliest fact, and one in its own step.
     """
     if event.kind not in _HARMS or not context.changed_rules(lookup):
         return []
-    found: dict[tuple[str | None, str], Event] = {}
+    found: dict[tuple[str | None, str, bool], Event] = {}
     step = context.triggering_input(event, lookup).seq
     for fact in sorted([*event.data.get("facts", ()), event.seq]):
         for earlier in _happened_before(lookup(fact), lookup):
             use = earlier.data_if(ev.RULE_USED)
             if use and use["value"] != use["raft"]:
-                key = (earlier.node, use["rule"])
-                if key not in found or found[key].seq < step < earlier.seq:
-                    found[key] = earlier
+                found.setdefault((earlier.node, use["rule"], earlier.seq > step), earlier)
     return sorted(found.values(), key=lambda each: each.seq)
 
 

@@ -39,7 +39,7 @@ CHANGES = [
     for name, version in versions.items()
     if f"{rule}.{name}" not in HARMLESS
 ]
-# The follower differs twice here, and only the second decision matters.
+# The follower differs twice here, and the harm needs both decisions.
 CHANGES.append(pytest.param("logs_match", "entries == 0 or myPrevTerm == prevLogTerm"))
 # Here the decision itself breaks the property.
 CHANGES.append(pytest.param("step_down", "not isLeader or commitIndex == myLastIndex"))

@@ -90,7 +90,7 @@ class _Story:
         if before.kind == ev.VOTED and before.data["why"] == "refused_log_behind":
             said = sentence("story.denies", node=str(before.node), peer=before.data["for"])
             self._lines.append(StoryLine(before.seq, said))
-        decision = event.payload
+        decision: object = event.payload
         assert isinstance(decision, context.Decision)
         key, value = f"story.rule.{event.data['rule']}", event.data["value"]
         if value is None or isinstance(value, bool):
@@ -138,7 +138,7 @@ class _Story:
         return sentence(key, peer=data["from"], what=what)
 
     def _describe_stop(self) -> Sentence:
-        decision = self._end.payload
+        decision: object = self._end.payload
         assert isinstance(decision, context.Decision)
         return _with_reason(self._retell_harm(raft=format_rule_answer(decision.raft)), decision)
 

@@ -56,7 +56,8 @@ def used(event: Event, data: ev.RuleUsed, lookup: Lookup) -> Sentence:
     elif written.isidentifier():  # Its value alone would read "1 → 1".
         filled = written
     raft = format_rule_answer(data["raft"])
-    if isinstance(event.payload, context.Decision) and (reason := event.payload.explain()):
+    decision: object = event.payload
+    if isinstance(decision, context.Decision) and (reason := decision.explain()):
         raft = sentence("rule_used.because", answer=raft, reason=reason)
     return sentence(
         key,

@@ -127,7 +127,7 @@ export const withRuleUses = (model, chain) => chain.flatMap((each) => [each, ...
  * Lists the decisions that differ from Raft's and lead to a violation or a stop, as `raftviz.narrate.why` does.
  * @param {Pick<Model, 'event'>} model
  * @param {WireEvent} event
- * @returns {WireEvent[]} For each node and rule, one from the event's own step, or else the last before the earliest fact.
+ * @returns {WireEvent[]} For each node and rule, the last one before the earliest fact, and one in the event's own step.
  */
 export function decisionsBehind(model, event) {
   const { kind, seq, data } = event;
@@ -143,9 +143,8 @@ export function decisionsBehind(model, event) {
       if (each.kind === 'message_dropped' || !(nodes.has(each.node) || causes.has(at))) continue;
       nodes.add(each.node);
       causes.add(each.cause);
-      const key = `${each.node} ${each.data.rule}`;
-      const isBetter = !found.has(key) || (found.get(key).seq < step && step < at);
-      if (isBetter && differsFromRaft(each)) found.set(key, each);
+      const key = `${each.node} ${each.data.rule} ${at > step}`;
+      if (differsFromRaft(each) && !found.has(key)) found.set(key, each);
     }
   }
   return [...found.values()];
