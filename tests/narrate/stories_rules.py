@@ -65,6 +65,7 @@ STORIES: dict[str, Story] = {
         [*ELECT, {"timeout": "node2"}, {"drop": {"to": "node1"}}, SETTLE],
     ),
     "rule next_index": changed("next_index=1", ELECT, **CONFLICT),
+    "rule next_index: too low": changed("next_index=matchIndex", ELECT, **CONFLICT),
     "rule restart_log": changed("restart_log=0; truncate=False", [*ELECT, *WRITE, *RESTART]),
     "rule restart_log: impossible": changed("restart_log=None", RESTART),
     "rule restart_term": changed("restart_term=0", [*ELECT, *RESTART]),

@@ -92,6 +92,7 @@ def test_bare_value_is_shown_with_its_name_or_as_a_constant() -> None:
         )
 
     assert first_use("rule match_index").params["filled"] == "myLastIndex"
+    assert first_use("rule next_index: too low").params["filled"] == "max(0, 1)"
     assert first_use("rule restart_term").key == "rule_used.differs.constant"
 
 

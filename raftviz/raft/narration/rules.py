@@ -53,7 +53,7 @@ def used(event: Event, data: ev.RuleUsed, lookup: Lookup) -> Sentence:
     filled, written = data["filled"], context.changed_rules(lookup).get(data["rule"], "")
     if written.isalnum() and written == filled:
         key += ".constant"
-    elif written.isidentifier():  # Its value alone would read "1 → 1".
+    elif written.isidentifier() and filled.isalnum():  # Its value alone would read "1 → 1".
         filled = written
     raft = format_rule_answer(data["raft"])
     decision: object = event.payload
