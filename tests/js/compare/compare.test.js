@@ -2,7 +2,13 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { countAt, countLabel, countText } from '../../../static/js/compare/counts.js';
-import { differenceTexts, parseProtocolTarget, ruleSetsOf, skippedText } from '../../../static/js/compare/texts.js';
+import {
+  differenceTexts,
+  parseProtocolTarget,
+  ruleSetName,
+  ruleSetsOf,
+  skippedText,
+} from '../../../static/js/compare/texts.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import {
@@ -393,4 +399,10 @@ test('a failed node and a stale read are differences', () => {
   assert.deepEqual(fields(read('ok', 1), read('ok', 2)), ['reply']);
   assert.deepEqual(fields(read('ok', null), read('waiting', null)), ['reply']);
   assert.deepEqual(fields(read('ok', 1), read('ok', 1)), []);
+});
+
+test('beside changed rules, the label of basic Raft has the options that both runs share', () => {
+  const run = (rules) => ({ view: { options: { max_entries_per_append: 7, rules } } });
+  assert.match(ruleSetName('paper', run({ wins: 'True' }), run()), /7/);
+  assert.equal(ruleSetName('paper', run(), run()), t('compare.rules.paper'));
 });
