@@ -142,3 +142,12 @@ def test_steps_say_that_the_delayed_messages_are_replies(capsys: Capture) -> Non
     commands = [command for step in lessons.load(FOUND).steps for command in step.do]
     (delay,) = (command["delay"] for command in commands if "delay" in command)
     assert delay["messages"]["reply"]
+
+
+def test_notes_and_rewrites_are_printed_without_a_failure(capsys: Capture) -> None:
+    rule = "replicas >= nodes / 2 and entryTerm == currentTerm"
+    assert main(["explore", "--rule", f"commit={rule}", "--runs", "5"]) == 0
+    out = capsys.readouterr().out
+    notes = finish(search_rules({"commit": rule}, runs=5)).notes
+    assert notes and all(text(note) in out for note in notes)
+    assert f'--rule "commit={rule.replace("/", "//")}"' in out

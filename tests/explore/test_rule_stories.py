@@ -87,6 +87,9 @@ def assert_turn(simulation: Simulation, line: StoryLine, since: int) -> None:
                 assert did(kind="log_truncated") and entries.isdisjoint(logs[name])
             case "reenters":
                 assert (nodes[name]["term"], nodes[name]["votedFor"]) == (said["term"], None)
+            case "miscounts":
+                assert did(what="matchIndex", peer=said["peer"])
+                assert said["entry"] not in logs[said["peer"]]
             case "crashes":
                 assert did(kind="crashed")
             case "restarts":

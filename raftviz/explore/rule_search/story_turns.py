@@ -101,6 +101,8 @@ class Turns:
             case ev.APPLIED if data["index"] not in self.told_commits:
                 self.told_commits.add(data["index"])
                 self._turn(node, event).commits.append(format_write(data["entry"]))
+            case ev.INDEX_CHANGED if data["what"] == "matchIndex":
+                self._read_match(event, data["peer"], data["to"])
             case ev.CRASHED:
                 self._open(event, sentence("story.crashes"))
             case ev.RESTARTED:
@@ -116,6 +118,12 @@ class Turns:
             self._turn(message["from"], event).copies.setdefault(entry, []).append(node)
         else:
             self._turn(node, event).copies.setdefault(entry, [])
+
+    def _read_match(self, event: Event, peer: str, index: int) -> None:
+        """Tell a false matchIndex for an entry that is not yet committed."""
+        own, held = (self.logs[node][index - 1 : index] for node in (str(event.node), peer))
+        if own and own != held and index not in self.told_commits:
+            self._open(event, sentence("story.miscounts", peer=peer, entry=own[0]))
 
     def _open(self, event: Event, did: Sentence) -> None:
         if self._current and (self._current.copies or self._current.commits):
