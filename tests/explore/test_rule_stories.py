@@ -154,11 +154,12 @@ def assert_story(verdict: Verdict, simulation: Simulation) -> None:
 
 def is_harmed_by(decisions: list[Event], verdict: Verdict) -> bool:
     """Return whether a finding's run does harm if Raft makes all the other decisions."""
-    kept, decide = [(each.node, each.payload.inputs) for each in decisions], Core.decide
+    ignored = {"nextIndex": 0, "matchIndex": 0}  # Other decisions move these.
+    kept, decide = [(each.node, each.payload.inputs | ignored) for each in decisions], Core.decide
 
     def decide_if_kept(node: Core, rule: str, raft: object, **inputs: Any) -> object:
         answer = decide(node, rule, raft, **inputs)
-        if answer == raft or (node.id, node.effects[-1].data.inputs) in kept:
+        if answer == raft or (node.id, node.effects[-1].data.inputs | ignored) in kept:
             return answer
         node.effects.pop()
         return raft

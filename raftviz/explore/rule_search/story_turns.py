@@ -66,8 +66,8 @@ class Turns:
     def describe_votes(self, node: str) -> Sentence:
         """Say who elected a node."""
         peers = sorted(self._voters[node])
-        key = "story.votes" if peers else "story.votes.own"
-        return sentence(key, peers=peers, count=len(peers))
+        key = {0: "story.votes.own", 1: "story.votes.one"}.get(len(peers), "story.votes")
+        return sentence(key, peers=peers)
 
     def truncate(self, event: Event) -> list[str]:
         """Apply a `log_truncated` event, and return the deleted writes: none the second time."""
