@@ -40,7 +40,7 @@ PARSER = _parser()
 
 def test_every_option_is_in_its_table() -> None:
     options = re.findall(r"^\| `(\w+)`", section(DOCS / "options.md", "Options"), re.MULTILINE)
-    assert options == list(Simulation().options)
+    assert options == list(Simulation(options={"empty_heartbeats": True}).options)
     headings = ("Options without consensus", "Cluster options")
     text = "\n".join(section(DOCS / "options.md", heading) for heading in headings)
     more = re.findall(r"^\| `(\w+)` \|", text, re.MULTILINE)

@@ -28,7 +28,7 @@ EQUIVALENT = {"wins": "2 * votes > nodes"}
         ({"wins": "votes >= 2"}, 4, "harm.two_leaders", {"term": 1}),
         ({"truncate": "True"}, 3, "harm.leader_lacks", {"entry": "x=1"}),
         ({"truncate": "False"}, 3, "harm.applied", {"entry": "x=1", "first": "x=2", "index": 1}),
-        ({"match_index": "entries - 1"}, 3, "harm.stopped", {"rule": "match_index"}),
+        ({"match_index": "myLastIndex + 1"}, 3, "harm.stopped", {"rule": "match_index"}),
     ],
 )
 def test_unsafe_rule_gets_a_short_run_on_few_nodes(rules, nodes, key, params):
@@ -47,6 +47,8 @@ def test_unsafe_rule_gets_a_short_run_on_few_nodes(rules, nodes, key, params):
         ({"commit": "replicas > nodes / 2 + 1"}, "leader_lacks", []),
         ({"count_vote": "term != currentTerm"}, "two_leaders", []),
         ({"restart_term": "savedTerm - 1"}, "two_leaders", []),
+        ({"match_index": "prevLogIndex + entries - 1"}, "no_commit", ["stall"]),
+        ({"match_index": "entries - 1"}, "no_commit", ["stall"]),
         ({"count_reply": "True"}, "leader_lacks", []),
         ({"wins": "votes // (nodes - 4) == -3"}, "no_leader", ["stall", "stopped"]),
     ],
