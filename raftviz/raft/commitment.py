@@ -5,6 +5,8 @@ A commit applies entries, unblocks pending reads and advances a membership chang
 
 from __future__ import annotations
 
+from typing import Any
+
 from raftviz.raft import appending, bugs, reading, sending
 from raftviz.raft.changed_rules import ChangedRules
 from raftviz.raft.core import Core
@@ -99,7 +101,7 @@ def _index_by_rule(node: Core, rules: ChangedRules, leader: LeaderState, raft: I
     state = node.state
     log = state.persistent.log
 
-    def inputs(index: Index) -> dict[str, int]:
+    def inputs(index: Index) -> dict[str, Any]:
         replicas = 1 + sum(match >= index for match in leader.match_index.values())
         return {"index": index, "replicas": replicas, "entryTerm": log.entry(index).term}
 
