@@ -45,7 +45,9 @@ def decisions_behind(event: Event, lookup: Lookup) -> list[Event]:
         return []
     found: dict[tuple[str | None, str, bool], Event] = {}
     step = context.triggering_input(event, lookup).seq
-    for fact in sorted([*event.data.get("facts", ()), event.seq]):
+    violation = event.data_if(ev.INVARIANT_VIOLATED)
+    facts = violation.get("facts", []) if violation else []
+    for fact in sorted([*facts, event.seq]):
         for earlier in _happened_before(lookup(fact), lookup):
             use = earlier.data_if(ev.RULE_USED)
             if use and use["value"] != use["raft"]:
