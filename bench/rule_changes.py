@@ -52,7 +52,7 @@ def measure() -> Iterator[Measurement]:
     )
     # A miss counts as endless, so that a search cannot improve its median by giving up early.
     seconds = [float("inf") if each.kind == "none" else each.seconds for each in harmful]
-    yield Measurement("finding a harmful rule change, median", statistics.median(seconds), "s", 2)
+    yield Measurement("finding a harmful rule change, median", statistics.median(seconds), "s", 1)
     accused = sum(each.kind != "none" for each in harmless)
     yield Measurement("harmless rule changes accused", accused, f"of {len(harmless)}", 0)
     slowest = max(each.seconds for each in harmless)
