@@ -75,10 +75,10 @@ def test_every_ui_language_has_narration() -> None:
 
 
 def test_chinese_catalog_has_no_stray_english() -> None:
-    """Only units, RPC names and field names stay untranslated."""
+    """Only units, RPC names, field names and keywords stay untranslated."""
     names = {
         "ms", "RequestVote", "AppendEntries", "TimeoutNow", "PreVote", "commitIndex", "leaderCommit", "nextIndex",
-        "matchIndex", "client", "zxid", "ZAB", "ZooKeeper", "DIFF", "TRUNC", "SNAP", "Ping", "Inform", "sync",
+        "matchIndex", "client", "zxid", "ZAB", "ZooKeeper", "DIFF", "TRUNC", "SNAP", "Ping", "Inform", "sync", "None",
     }  # fmt: skip
     for key, phrase in catalog("zh").items():
         wording = set(re.findall(r"[A-Za-z]+", PLACEHOLDER.sub("", phrase["text"])))
