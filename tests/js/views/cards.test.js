@@ -316,6 +316,24 @@ test('a lost entry becomes a block on the crashed node that had applied it', () 
   assert.equal(createSceneCache()({ ...model, observer: 'node2' }).violation, null);
 });
 
+test("an entry that the latest term's leader has is in conflict, but not lost", () => {
+  /** @param {number} term The term of the follower that applies another entry. */
+  function verdictIn(term) {
+    const nodes = {
+      node1: follower({ state: 'leader', term: 2, log: [entry(1, 2, 2)], commitIndex: 1 }),
+      node2: follower({ term, log: [entry(1, 1, 1)], commitIndex: 1 }),
+    };
+    const message = { say: ['broken.applied', { other: 'node1', index: 1 }] };
+    const model = modelOf(nodes, {
+      violation: { seq: 9, node: 'node2', data: { facts: [4, 9] }, say: ['invariant_violated', { message }] },
+      event: (/** @type {number} */ seq) => ({ seq, node: 'node1' }),
+      viewAt: () => ({ nodes }),
+    });
+    return createSceneCache()(model).violation?.verdict;
+  }
+  assert.deepEqual([2, 3].map(verdictIn), ['conflict', 'lost']);
+});
+
 test('a conflicting Paxos value is marked on a node that holds it', () => {
   const holding = (/** @type {number} */ x, commitIndex = 0) => follower({ log: [entry(1, 5, x)], commitIndex });
   /** @param {string} kind @param {string} node The culprit. @param {object} before */

@@ -66,7 +66,10 @@ export function explainViolation({ event: eventAt, viewAt, protocol }, event) {
   const replaced = !isWrongValue && CONTRADICTIONS.test(kind) && old !== null && !isSameEntry(old, current, protocol);
   const entry = replaced ? old : current;
   // Two entries with the same index and term never overwrite each other, so applying one does not lose the other.
-  const coexist = kind === 'broken.applied' && survives && old?.term === current?.term;
+  // Nor is an entry lost while the latest term's leader has it.
+  const latestTerm = Math.max(...Object.values(after).map(({ term }) => term));
+  const leader = Object.values(after).find(({ state, term }) => state === 'leader' && term === latestTerm);
+  const coexist = kind === 'broken.applied' && survives && (old?.term === current?.term || hasOld(leader));
   const lost = replaced
     ? LOSSES.test(kind) || (before[witness].commitIndex >= params.index && !coexist)
     : kind === 'broken.completeness.elected';
