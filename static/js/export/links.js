@@ -146,15 +146,16 @@ export const FAILURE_BRANCH = 'main';
 /**
  * Adds the verdict of the displayed failure to a link to its run, if there is one and it fits.
  * @param {string} link
- * @param {Pick<import('../types.js').Model, 'branch'|'classroom'|'editing'>} model
+ * @param {Pick<import('../types.js').Model, 'branch'|'classroom'|'editing'|'seq'>} model
  * @returns {string}
  */
-export function withVerdict(link, { branch, classroom, editing }) {
+export function withVerdict(link, { branch, classroom, editing, seq }) {
   const finding = new URLSearchParams(clusterAddress(classroom).search).get('finding');
   if (!finding || branch !== FAILURE_BRANCH) return link;
   const url = new URL(link);
   if (editing !== null) url.searchParams.set('edit', editing);
   url.searchParams.set('finding', finding);
+  url.searchParams.set('at', String(seq));
   return url.href.length <= MAX_LINK_LENGTH ? url.href : link;
 }
 

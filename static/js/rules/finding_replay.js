@@ -43,9 +43,9 @@ export function createReplay({ uiState, dispatch }, { failure: { difference, eve
     };
   }
 
-  function compare(target = UNCHANGED_RAFT) {
+  function compare(target = UNCHANGED_RAFT, seq = event) {
     pending = () => {
-      dispatch({ type: 'seekSeq', seq: event });
+      dispatch({ type: 'seekSeq', seq });
       dispatch({ type: 'compare', target });
     };
   }
@@ -61,7 +61,7 @@ export function createReplay({ uiState, dispatch }, { failure: { difference, eve
     history.replaceState({ ...history.state, replayed: true }, '');
     const query = new URLSearchParams(clusterAddress({ detour }).search);
     const [target, at] = [query.get('compare'), Number.parseInt(query.get('at') ?? '')];
-    if (target) compare(target);
+    if (target) compare(target, at > 0 ? at : event);
     else if (at > 0) seek(at);
     else watch();
   }

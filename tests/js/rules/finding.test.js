@@ -258,6 +258,15 @@ test('a permanent link keeps the verdict, unless it is for another branch or wou
   assert.equal(withVerdict(link.padEnd(7990, 'a'), model).length, 7990);
 });
 
+test('a permanent link opens to the shared event, with or without a comparison', () => {
+  for (const query of ['', '?compare=paper']) {
+    mount({ url: replayUrl(TOLD, 'wins', false) });
+    const model = { branch: 'main', classroom: {}, editing: 'wins', seq: 7 };
+    const { actions } = mount({ url: withVerdict(`http://localhost/run${query}#s=abc`, model) });
+    assert.deepEqual(actions[0], { type: 'seekSeq', seq: 7 });
+  }
+});
+
 test('the lines of a story are text, follow the timeline and move it', async () => {
   const page = mount({ url: replayUrl(TOLD, 'wins', false, 5) });
   assert.match(texts('.finding-verdict strong')[0], /headline/);
