@@ -3,6 +3,7 @@
  * heartbeats remain, describes the situation. It also says when the cluster is in joint consensus.
  */
 
+import { differsFromRaft } from '../lib/changed_rules.js';
 import { attr, hide, html, text } from '../lib/dom.js';
 import { withOutput } from '../lib/program.js';
 import { isRefused } from '../lib/protocol.js';
@@ -43,6 +44,16 @@ function openingHint({ role, session, protocol, screen }) {
  */
 const withBoldNames = (sentence, nodes) =>
   sentence.split(/([\w-]+)/).map((word) => (nodes.includes(word) ? html('b', { text: word }) : word));
+
+/**
+ * Returns the changed decision at a paused cursor, if any. The headlines omit repeated ones, but a story can stop there.
+ * @param {Model} model
+ * @returns {WireEvent[]}
+ */
+function pausedDecision(model) {
+  const event = model.event(model.seq);
+  return !model.playing && event && differsFromRaft(event) ? [event] : [];
+}
 
 /**
  * Creates the caption below the stage.
@@ -123,7 +134,8 @@ export function createCaption(root, dispatch) {
     // A violation has its own banner, and a challenge sends `settle` without the student asking for it.
     const isQuiet = (/** @type {WireEvent} */ { kind, data }) =>
       kind === 'invariant_violated' || (kind === 'command' && 'settle' in data.command && model.session.challenge);
-    const latest = isFree ? headlines(model).find((each) => each.seq > model.origin.seq && !isQuiet(each)) : undefined;
+    const notable = isFree ? [...pausedDecision(model), ...headlines(model)] : [];
+    const latest = notable.find((each) => each.seq > model.origin.seq && !isQuiet(each));
     if (latest !== headline) steady = undefined;
     headline = latest;
     updateSituation(model);

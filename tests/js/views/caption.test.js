@@ -108,3 +108,14 @@ test('a live page that shows a situation does not ask for each later one that it
   show(undefined, { event, live: false });
   assert.equal(actions.length, 1);
 });
+
+test('a changed decision without a mark gets the caption only at a paused cursor', async () => {
+  const { store, show, steady } = await afterRestart();
+  const { event: eventAt } = store.journal();
+  const seq = steady[3].seq - 1;
+  const decision = { ...eventAt(seq), kind: 'rule_used', data: { value: true, raft: false }, say: ['decision', {}] };
+  const event = (each) => (each === seq ? decision : eventAt(each));
+  assert.notDeepEqual(show(seq, { event, playing: true }).say, decision.say);
+  show();
+  assert.deepEqual(show(seq, { event, playing: false }).say, decision.say);
+});
