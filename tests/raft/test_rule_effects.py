@@ -1,4 +1,4 @@
-"""What a node does under a changed `step_down`, `next_index` or `restart_log`, and what rules see."""
+"""A node's behavior under a changed `step_down`, `next_index` or `restart_log`, and what rules see."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What version 0.5.0 wrote replays without the later fix for negative indexes.
+"""Data from version 0.5.0 replays without the later fix for negative indexes.
 
 Never regenerate `fixtures/fixes-0.5.0`. In its samples, a negative index stops a node.
 """

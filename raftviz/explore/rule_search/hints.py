@@ -1,4 +1,4 @@
-"""Hints for a rule that means something else in Go or Java, where `/` rounds and -1 is no node."""
+"""Hints for habits from Go or Java, where `/` rounds and -1 means "no vote"."""
 
 from __future__ import annotations
 

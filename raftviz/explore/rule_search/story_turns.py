@@ -1,4 +1,4 @@
-"""What the nodes did in a run, grouped into turns: consecutive outcomes of the same node."""
+"""The outcomes of a run, grouped into turns: consecutive outcomes of the same node."""
 
 from __future__ import annotations
 
