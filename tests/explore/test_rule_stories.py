@@ -140,7 +140,8 @@ def assert_story(verdict: Verdict, simulation: Simulation) -> None:
             case _:
                 rest = [each.row() for each in events[since:]]
                 assert said.get("count") in (None, sum(map(differs, events[since:])))
-                assert said.get("elections", 0) == sum(row.get("why") == "election" for row in rest)
+                terms = {row["to"] for row in rest if row.get("why") == "election"}
+                assert said.get("elections", 0) == len(terms)
                 assert "count" in said or all(row.get("to") != "leader" for row in rest)
         since = line.event
     assert ending.event == verdict.event and len(verdict.story) <= MAX_LINES

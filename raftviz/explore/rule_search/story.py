@@ -177,5 +177,6 @@ def _summarize(events: Sequence[Event]) -> Iterator[StoryLine]:
     wins = sum(each.kind == ev.ROLE_CHANGED and each.data["to"] == "leader" for each in events)
     key = "story.repeats" + ("" if not elections else ".elections" if wins else ".lost")
     nodes = sorted({str(each.node) for each in elections})
-    said = sentence(key, count=len(repeats), elections=len(elections), nodes=nodes)
+    terms = {each.data["term"] for each in elections}  # Rivals in a term share one election.
+    said = sentence(key, count=len(repeats), elections=len(terms), nodes=nodes)
     yield StoryLine(repeats[-1].seq, said)
