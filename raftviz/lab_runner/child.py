@@ -17,13 +17,13 @@ from raftviz.lab.wire import MAX_ANSWER_BYTES
 from raftviz.lab_runner import pipes
 from raftviz.lab_runner.command import wrap_command
 from raftviz.lab_runner.lifetime import ProcessTree, exit_with_parent
-from raftviz.lab_runner.output import StepOutput
+from raftviz.lab_runner.output import StepOutput, interrupted_stack
 
 MAX_STEP_LOG_BYTES = 32_000_000
 """Amount of log output in one step at which a program is taken to be in an endless loop."""
 
 EXIT_SECONDS = 1.0
-"""How long a program that has timed out gets to exit and so reveal an answer it did not flush."""
+"""How long a program that has timed out gets to exit and so reveal its stack or an answer."""
 
 ENVIRONMENT = {"PYTHONHASHSEED": "0", "PYTHONUTF8": "1", "PYTHONIOENCODING": "utf-8"}
 """Variables that make a Python program repeatable, and its streams UTF-8 on every system."""
@@ -114,7 +114,7 @@ class Child:
             if len(output.partial) > MAX_ANSWER_BYTES + 1:
                 raise ProgramFault("too_long", output=output.log())
             if output.stdout.size + output.stderr.size > MAX_STEP_LOG_BYTES:
-                raise ProgramFault("flood", output=output.log())
+                raise ProgramFault("flood", output=self._log_with_stack())
             if remaining == 0:
                 break
         return bool(output.answers)
@@ -135,7 +135,21 @@ class Child:
                 self._read_answer(EXIT_SECONDS)
             if output.answers:
                 return ProgramFault("unflushed", output=output.log())
-        return ProgramFault("timeout", f"{timeout:g}", output.log())
+        return ProgramFault("timeout", f"{timeout:g}", self._log_with_stack())
+
+    def _log_with_stack(self) -> str:
+        """Interrupt a stuck program, and return its log output, with its stack if it is in Python."""
+        errors = b""
+        if not self.closed and self._tree.send_ctrl_c():
+            deadline = monotonic() + EXIT_SECONDS
+            while (remaining := deadline - monotonic()) > 0:
+                match self._pipes.read(remaining):
+                    case (pipes.STDOUT, b""):
+                        errors += self._pipes.waiting_errors()
+                        break
+                    case (pipes.STDERR, chunk):
+                        errors = errors[-pipes.CHUNK_BYTES :] + chunk
+        return "\n".join(filter(None, (self._output.log(), interrupted_stack(errors))))
 
     def _unasked(self, line: bytes) -> ProgramFault:
         return ProgramFault("unasked", line[:1000].decode(errors="replace"), self._output.log())

@@ -88,6 +88,10 @@ if sys.platform == "win32":
             finally:
                 kernel.CloseHandle(handle)
 
+        def send_ctrl_c(self) -> bool:
+            """Return False, because Windows can send Ctrl+C only to a whole console."""
+            return False
+
         def interrupt(self) -> None:
             """Kill the program without waiting for it. `kill` must still follow."""
             self._process.kill()
@@ -142,6 +146,14 @@ else:
             except BaseException:
                 self.kill()
                 raise
+
+        def send_ctrl_c(self) -> bool:
+            """Send SIGINT to the program and its descendants, and return whether that worked."""
+            try:
+                os.killpg(self._supervisor.pid, signal.SIGINT)
+            except OSError:
+                return False
+            return True
 
         def interrupt(self) -> None:
             """Kill the program without waiting for it. `kill` must still follow."""

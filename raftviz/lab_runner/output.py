@@ -5,12 +5,17 @@ from __future__ import annotations
 import codecs
 import os
 import re
+import sysconfig
 from contextlib import suppress
 
 from raftviz.lab.wire import MAX_OUTPUT_BYTES
+from raftviz.lab_runner import class_runner
 
 LAST_LINES = 12
 """Number of lines that are shown when a program exits."""
+
+_TRACEBACK = "Traceback (most recent call last):"
+_FRAME = re.compile(r'^  File "(?P<path>.*)", line .*(\n    .*)?', re.MULTILINE)
 
 
 class Log:
@@ -34,11 +39,12 @@ class Log:
         return _decode(self._head) if self.size else ""
 
     def last_lines(self) -> str:
-        """Return the end of the output, or more of it if that includes the cause of a Go panic."""
+        """Return the end of the output, or more of it if that includes the cause of a crash."""
         lines = _decode(self._tail).split("\n")
-        causes = ("panic: ", "fatal error: ")
-        panics = [at for at, line in enumerate(lines) if line.startswith(causes)]
-        return "\n".join(lines[min([max(0, len(lines) - LAST_LINES), *panics[-1:]]) :])
+        # Go and Node.js print the cause before the stack.
+        cause = r"\w*Error\b" if lines[-1].startswith("Node.js v") else "panic: |fatal error: "
+        causes = [at for at, line in enumerate(lines) if re.match(cause, line)]
+        return "\n".join(lines[min([max(0, len(lines) - LAST_LINES), *causes[-1:]]) :])
 
 
 def _decode(data: bytes) -> str:
@@ -48,6 +54,15 @@ def _decode(data: bytes) -> str:
         if (folder := os.getcwd() + os.sep) in text:
             return re.sub(rf"(?<![\w.:/-]){re.escape(folder)}", "", text)
     return text
+
+
+def interrupted_stack(errors: bytes) -> str:
+    """Return the program's own frames from Python's traceback for Ctrl+C, or "" if there is none."""
+    before, _, _ = errors.decode(errors="replace").rpartition("\nKeyboardInterrupt")
+    foreign = (sysconfig.get_path("stdlib"), class_runner.__file__, "<frozen ")
+    frames = _FRAME.finditer(before.rpartition(_TRACEBACK)[2])
+    own = [frame[0] for frame in frames if not frame["path"].startswith(foreign)]
+    return _decode("\n".join([_TRACEBACK, *own]).encode()) if own else ""
 
 
 class StepOutput:

@@ -84,7 +84,8 @@ def _start(command: list[str]) -> tuple[int, int]:
 def _wait(pid: int, lifeline: int, signals: int) -> int:
     """Return the program's exit code. Kill it first if the lifeline closes or a signal says to."""
     while lifeline not in select.select([lifeline, signals], [], [])[0]:
-        if set(os.read(signals, 4096)) != {signal.SIGCHLD}:
+        # raftviz sends SIGINT to the whole process group, but means it for the program.
+        if set(os.read(signals, 4096)) - {signal.SIGCHLD, signal.SIGINT}:
             break
         while (ended := os.waitpid(-1, os.WNOHANG))[0]:
             if ended[0] == pid:

@@ -186,6 +186,47 @@ def test_timeout_names_its_likely_cause(
     assert fault_of(program).reason == reason
 
 
+LOOPS = """
+import json, sys
+class Node:
+    def handle(self, event):
+        json.dumps(self, default=self.spin)
+    def spin(self, _):
+        while True: print("again", file=sys.stderr)
+if __name__ == "__main__":
+    Node().handle(None)
+"""
+
+
+@pytest.mark.usefixtures("shell")
+@pytest.mark.parametrize(("command", "reason"), [("a.py", "timeout"), ("a.py:Node", "flood")])
+def test_endless_loop_shows_its_own_frames(tmp_path: Path, monkeypatch, command, reason) -> None:
+    def expire_on_output(self: child.Child, timeout: float) -> bool:
+        while not self._pipes.read(timeout):
+            pass
+        return False
+
+    monkeypatch.chdir(tmp_path)
+    Path("a.py").write_text(LOOPS)
+    monkeypatch.setattr(child, "EXIT_SECONDS", 60)
+    monkeypatch.setattr(child, "MAX_STEP_LOG_BYTES", 2 * MAX_OUTPUT_BYTES)
+    if reason == "timeout":
+        monkeypatch.setattr(child.Child, "_read_answer", expire_on_output)
+    fault = fault_of(ProcessProgram([command]))
+    frames = [line.strip() for line in fault.output.splitlines() if "File" in line]
+    assert (fault.reason, frames[-1].split()[-1]) == (reason, "spin")
+    assert frames[-2] == 'File "a.py", line 5, in handle'
+    assert all('"a.py"' in frame for frame in frames)
+
+
+def test_program_that_ignores_ctrl_c_still_times_out(shell: Shell, monkeypatch) -> None:
+    monkeypatch.setattr(child, "EXIT_SECONDS", 0.02)
+    program = shell('trap "" INT; read l; echo "$1"; exec sleep 600', timeout=0.02)
+    program.exchange("node1", START)
+    fault = fault_of(program, TIMER)
+    assert (fault.reason, fault.output) == ("timeout", "")
+
+
 def test_timeout_is_retried_in_a_new_process(shell: Shell) -> None:
     program = shell('read l; echo "$1"; exec sleep 600', timeout=0.02)
     for _ in range(2):
