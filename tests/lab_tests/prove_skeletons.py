@@ -12,6 +12,7 @@ from raftviz.cli import main
 from tests.lab_tests.skeletons import (
     assert_helpers_work,
     assert_passes_only_stage_0,
+    assert_rejects_misspelled_role,
     fill_in_request_handler,
 )
 
@@ -46,3 +47,8 @@ def test_go_skeleton_performs_every_action() -> None:
     fill_in_request_handler("my_raft.go", code)
     subprocess.run([find_go(), "build", "-o", "node.exe", "my_raft.go"], check=True)
     assert_helpers_work([str(Path("node.exe").resolve())])
+
+
+def test_go_skeleton_rejects_a_misspelled_role() -> None:
+    assert main(["lab", "new", "go"]) == 0
+    assert_rejects_misspelled_role([str(find_go()), "run", "my_raft.go"])

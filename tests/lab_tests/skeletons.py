@@ -11,6 +11,8 @@ from typing import Any
 import pytest
 
 from raftviz.cli import main
+from raftviz.lab import ProgramFault
+from raftviz.lab_runner.process import ProcessProgram
 
 START = {"in": "start", "version": 1, "node": "node1", "nodes": ["node1", "node2"], "seed": 1}
 ELECTION = {"timer": "election", "ms": [150, 300]}
@@ -78,3 +80,11 @@ def assert_helpers_work(command: list[str]) -> None:
             {"reply": "ann", "serial": request["serial"], **result},
         ]
     assert reset["state"] == {**follower, "term": 0, "votedFor": None, "log": []}
+
+
+def assert_rejects_misspelled_role(command: list[str]) -> None:
+    file = Path(command[-1])
+    file.write_text(re.sub(r"(role = .)follower", r"\1Follower", file.read_text("utf-8")), "utf-8")
+    with ProcessProgram(command, None, None) as program, pytest.raises(ProgramFault) as caught:
+        program.exchange("node1", json.dumps({**START, "disk": None}))
+    assert "Follower" in caught.value.output

@@ -12,6 +12,7 @@ from raftviz.cli.lab.new import SKELETONS
 from tests.lab_tests.skeletons import (
     assert_helpers_work,
     assert_passes_only_stage_0,
+    assert_rejects_misspelled_role,
     fill_in_request_handler,
 )
 
@@ -77,3 +78,12 @@ def test_javascript_skeleton_performs_every_action() -> None:
     """
     fill_in_request_handler("my_raft.mjs", code)
     assert_helpers_work(["node", "my_raft.mjs"])
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize(
+    ("language", "command"), [("python", ["my_raft.py"]), ("javascript", ["node", "my_raft.mjs"])]
+)
+def test_skeleton_rejects_a_misspelled_role(language: str, command: list[str]) -> None:
+    assert main(["lab", "new", language]) == 0
+    assert_rejects_misspelled_role(command)
