@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -10,7 +11,7 @@ from raftviz import session
 from raftviz.errors import SessionError
 from raftviz.i18n.narration import languages
 from raftviz.lab import ProgramSimulation
-from raftviz.lab_runner import reports
+from raftviz.lab_runner import reports, stages
 from raftviz.lab_runner.grading import STAGES
 from raftviz.lab_runner.reproduce import Reproduction
 from raftviz.protocols import event_data as ev
@@ -52,6 +53,14 @@ class SavedFailure:
     """The reason for the program's first fault, such as "exit", if it had one."""
     strict: bool = field(default=True, kw_only=True)
     """Whether a departure from Figure 2 was a failure, as it always was before files said so."""
+
+
+def stem(found: Reproduction) -> str:
+    """Return the name of a failure's files, without a suffix. Graders' scripts depend on it."""
+    failure = found.failure
+    name = f"fault {found.fault}" if failure.check == stages.FAULT else failure.check
+    name = re.sub(r"\W+|_", "-", name.removeprefix("lab.").lower())
+    return f"stage{failure.stage}-{name}"
 
 
 def to_session(found: Reproduction, title: str) -> session.Session:

@@ -1,0 +1,71 @@
+"""Graders' scripts depend on `check` values and file names. Add to these lists, but change nothing."""
+
+from __future__ import annotations
+
+import pytest
+
+from raftviz import lab
+from raftviz.i18n.catalogs import CATALOG_ROOT, Catalog
+from raftviz.lab.faults import REASONS
+from raftviz.lab_runner import failure_file, stages
+from raftviz.lab_runner.reproduce import Reproduction
+from raftviz.lab_runner.stages.failure import finding
+from tests.lab_tests import nodes
+
+RULES = {
+    "burst", "candidate", "commit", "commit_lowered", "commit_past", "kept_vote", "late_request",
+    "leader", "leader_campaigns", "majority", "match", "missing", "no_timer", "repeat", "request",
+    "restored", "role", "saved", "stable", "step_down", "timer_reset", "unsaved_term",
+    "unused_vote", "vote", "write",
+}  # fmt: skip
+PROPERTIES = {
+    "Commit by quorum", "Committed entries stay", "Election Safety", "Exactly once",
+    "Leader Append-Only", "Leader Completeness", "Leader knows what it believes", "Linearizability",
+    "Log Matching", "One lease at a time", "One vote a term", "Persisted before answered",
+    "Reads are not stale", "Role transitions", "State Machine Safety", "Terms never fall",
+    "commitIndex within the log",
+}  # fmt: skip
+FAULTS = {
+    "deadlock", "encoding", "exit", "fatal", "flood", "misplaced", "nondeterministic", "panic",
+    "snapshot_index", "timeout", "too_long", "unasked", "unbuilt", "unchecked", "unflushed",
+    "unstartable", "unterminated",
+}  # fmt: skip
+
+
+def test_released_checks_keep_their_names() -> None:
+    keys = Catalog(CATALOG_ROOT / "console").load("en")
+    checks = {finding(key, 1).check for key in keys if key.startswith(("stage.", "warning."))}
+    assert {f"lab.{rule}" for rule in RULES} <= checks
+    assert PROPERTIES.issubset(stages.PROPERTIES[-1])
+    assert FAULTS.issubset(REASONS)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "strict", "check", "stem"),
+    [
+        ("send-to-index", False, "fault", "stage0-fault-invalid"),
+        ("no-heartbeats", False, "lab.stable", "stage1-stable"),
+        ("small-quorum", False, "Election Safety", "stage1-election-safety"),
+        ("small-quorum", True, "lab.majority", "stage1-majority"),
+        ("no-second-election", False, "lab.leader", "stage1-leader"),
+        ("no-second-election", True, "lab.no_timer", "stage1-no-timer"),
+        ("commit-without-majority", False, "Leader Completeness", "stage2-leader-completeness"),
+        ("commit-without-majority", True, "lab.commit", "stage2-commit"),
+        ("no-backoff", False, "lab.write", "stage2-write"),
+        ("never-truncate", False, "State Machine Safety", "stage2-state-machine-safety"),
+        ("always-truncate", False, "lab.match", "stage2-match"),
+        ("never-saves", False, "lab.missing", "stage3-missing"),
+        ("forget-vote", False, "One vote a term", "stage3-one-vote-a-term"),
+        ("forget-vote", True, "Persisted before answered", "stage3-persisted-before-answered"),
+        ("commit-old-terms", False, "Leader Completeness", "stage3-leader-completeness"),
+        ("commit-old-terms", True, "Commit by quorum", "stage3-commit-by-quorum"),
+        ("stale-reads", False, "Linearizability", "stage4-linearizability"),
+    ],
+)
+def test_bug_keeps_its_check_and_file_name(name: str, strict: bool, check: str, stem: str) -> None:
+    program = lab.InProcessProgram(lambda: nodes.make(name).handle)
+    scenes = (scene for scene in stages.SCENES if scene.stage == nodes.FAULTY[name].stage)
+    results = (stages.play_scene(program, scene, strict=strict) for scene in scenes)
+    found = next(filter(None, map(Reproduction.of, results)))
+    assert (found.failure.check, failure_file.stem(found)) == (check, stem)
