@@ -341,9 +341,11 @@ def _indexes(fields: Json, name: str, nodes: Nodes, where: str) -> dict[NodeId, 
     if value is None:
         return None
     where = f"{where}.{name}"
-    for peer in _object(value, where):
+    for peer, index in _object(value, where).items():
         if peer not in nodes:
             _reject("node", where, peer, nodes=", ".join(nodes))
+        if name == "nextIndex" and type(index) is int and index < 0:
+            _reject("next_index", f"{where}.{peer}", index)
     return {peer: _count(value, peer, where) for peer in nodes if value.get(peer) is not None}
 
 

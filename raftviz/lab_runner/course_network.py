@@ -79,10 +79,10 @@ class CourseTarget(ProgramTarget):
         return excuse_stall(self.program, super().run(number))
 
 
-def describe(faults: Sequence[str], lang: str) -> str:
+def describe(faults: Sequence[str], lang: str, *, is_mit: bool = True) -> str:
     """Return the sentence that says which of these faults a failure needs."""
     names = [console_text(f"lab.needs.{fault}", lang) for fault in faults]
-    return Message("lab.needs", {"faults": names}).localize(lang)
+    return Message("lab.needs" if is_mit else "lab.needs.plain", {"faults": names}).localize(lang)
 
 
 @dataclass(frozen=True, slots=True)

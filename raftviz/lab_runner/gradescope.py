@@ -8,11 +8,16 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from pathlib import PurePosixPath
 from typing import Any
 
+from raftviz.errors import Error
 from raftviz.i18n.console import console_text
 from raftviz.lab_runner import reports
-from raftviz.lab_runner.grading import StageResult
+from raftviz.lab_runner.grading import Skip, StageResult
+from raftviz.lab_runner.stages import SNAPSHOTS
+from raftviz.lab_runner.stages.failure import Message
 
 
 def results_json(
@@ -21,15 +26,20 @@ def results_json(
     note: str = "",
     *,
     commands: Mapping[int, str] | None = None,
+    needs_review: bool = False,
 ) -> str:
     """Return a report with one test for each stage.
 
     `note` concerns the whole submission. `commands` has the command that repeats each stage.
+    `needs_review` means that a limit of raftviz kept all stages from running.
     """
     tests = [_test(result, lang, (commands or {}).get(result.stage)) for result in results]
+    if needs_review:
+        for test in tests:
+            test["tags"].append("unchecked")
     notes = [note] if note else []
     notes += _failure_list(results, lang)
-    if any(result.outcome == "unchecked" for result in results):
+    if needs_review or any(result.outcome == "unchecked" for result in results):
         notes.append(console_text("lab.gradescope.unchecked", lang))
     report = {
         "score": sum(test["score"] for test in tests),
@@ -41,6 +51,28 @@ def results_json(
         "tests": tests,
     }
     return json.dumps(report, indent=2) + "\n"
+
+
+def as_required(result: StageResult) -> StageResult:
+    """Return the result of a stage that the teacher named, for which snapshots are not optional."""
+    if (result.stage, result.outcome) != (SNAPSHOTS, "inapplicable"):
+        return result
+    skip = Skip("unimplemented", Message("lab.gradescope.snapshots", {}))
+    return replace(result, skips=dict.fromkeys(result.skips, skip))
+
+
+def explain_layout(error: Error) -> Error:
+    """Reword an error about a path for a student, who can change the upload but not the command."""
+    match error.kind:
+        case "mit.path.several":
+            return Error(kind="lab.gradescope.several", names=error.params["names"])
+        case "mit.path.missing" | "mit.path.none":
+            path = str(error.where)
+            path = path if path.endswith(".go") else str(PurePosixPath(path, "raft.go"))
+            return Error(kind="lab.gradescope.missing", name=path)
+        case "program.missing":
+            return Error(kind="lab.gradescope.missing", name=error.where)
+    return error
 
 
 def is_results(text: str) -> bool:

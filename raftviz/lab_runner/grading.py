@@ -103,6 +103,8 @@ class StageResult:
     """The first departure from each rule that did not fail the stage. They are not shrunk."""
     labgob_warnings: tuple[Message, ...] = field(default=(), kw_only=True)
     """The warnings from an MIT solution's trial run, which fail nothing even with `strict`."""
+    is_mit: bool = field(default=False, kw_only=True)
+    """Whether the report is for a student who also runs MIT's tests."""
 
     @classmethod
     def skipped(cls, stage: int) -> StageResult:

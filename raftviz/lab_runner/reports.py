@@ -12,6 +12,7 @@ from raftviz.checks import property_label
 from raftviz.i18n.console import console_text
 from raftviz.i18n.narration import Sentence
 from raftviz.lab_runner import course_network, stages, triage
+from raftviz.lab_runner.diagnosis.burst import describe_burst
 from raftviz.lab_runner.go_notes import notes_in
 from raftviz.lab_runner.grading import Skip, StageResult
 from raftviz.lab_runner.reproduce import Reproduction
@@ -112,7 +113,9 @@ def failure_paragraphs(found: Reproduction, lang: str) -> list[str]:
 def failure_text(found: Reproduction, lang: str) -> str:
     """Return what went wrong in a failure, and how to reproduce it."""
     reproduction = "\n".join(reproduction_lines(found, lang))
-    notes = [printable(note.localize(lang)) for note in notes_in(found.simulation.event_log)]
+    events = found.simulation.event_log
+    burst = describe_burst(events) if found.failure.check == "lab.burst" else None
+    notes = [printable(note.localize(lang)) for note in (burst, *notes_in(events)) if note]
     return "\n\n".join([*failure_paragraphs(found, lang), *notes, reproduction])
 
 
@@ -128,7 +131,8 @@ def stage_failure_text(result: StageResult, lang: str) -> str:
         # The stages share the first wrong step, but may differ in the harm that followed.
         step, harm = failure_paragraphs(found, lang)
         return "\n\n".join([step, harm.partition("\n")[0].rstrip(":："), same, *assumed])
-    needs = [course_network.describe(result.needs, lang)] if result.needs else []
+    faults = result.needs
+    needs = [course_network.describe(faults, lang, is_mit=result.is_mit)] if faults else []
     return "\n\n".join([failure_text(found, lang), *needs, *assumed])
 
 

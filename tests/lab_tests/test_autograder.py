@@ -115,3 +115,52 @@ def test_program_does_not_start_if_the_wrapper_is_missing(monkeypatch: pytest.Mo
     monkeypatch.setenv(WRAPPER, "./missing --option")
     with pytest.raises(Error, check=is_error("program.missing")):
         ProcessProgram([sys.executable]).require_startable()
+
+
+@pytest.mark.integration
+@pytest.mark.usefixtures("no_package")
+@pytest.mark.parametrize(
+    ("arguments", "files", "folder"),
+    [
+        ("a.py:Node", ["hw 3/a.py"], "hw 3"),
+        ("-- go run a.go", ["ann/作业/a.go"], "作业"),
+        ("--mit src/raft1", ["lab/src/raft1/raft.go", "__MACOSX/lab/src/raft1/._raft.go"], "lab"),
+        ("a.py", ["a.py", "old/a.py"], "submission"),
+        ("a.py", ["new/a.py", "old/a.py"], "submission"),
+        ("-- go run -C src a.go", ["src/a.go"], "submission"),
+    ],
+)
+def test_autograder_enters_the_only_folder_with_the_solution(
+    arguments: str, files: list[str], folder: str
+) -> None:
+    for name in files:
+        write_script(Path("grader/submission", name), "")
+    grade(*arguments.split(), raftviz=f"pwd > {shlex.quote(str(Path('entered').absolute()))}")
+    assert Path(Path("entered").read_text("utf-8").strip()).name == folder
+
+
+@pytest.mark.usefixtures("no_package")
+@pytest.mark.parametrize(
+    ("command", "warns"),
+    [
+        ("my_raft.py:Node", False),
+        ("node my_raft.mjs", False),
+        ("go run my_raft.go", False),
+        ("my_raft.go", True),
+        ("java Raft.java", True),
+        ("/home/ann/my_raft.py", True),
+        ("node ../my_raft.mjs", True),
+    ],
+)
+def test_command_is_installed_or_gets_a_warning(command: str, warns: bool, capsys) -> None:
+    assert main(["lab", "gradescope", "--", *command.split()]) == 0
+    assert bool(capsys.readouterr().err) is warns
+    with ZipFile("autograder.zip") as archive:
+        assert (b"needs_node=true" in archive.read("setup.sh")) is command.startswith("node")
+
+
+@pytest.mark.usefixtures("no_package")
+@pytest.mark.parametrize(("stages", "total"), [("", "7"), ("--stage 1 --stage 6 --stage 1", "2")])
+def test_total_points_are_printed(stages: str, total: str, capsys) -> None:
+    assert main(["lab", "gradescope", *stages.split(), "--mit", "."]) == 0
+    assert total in capsys.readouterr().out

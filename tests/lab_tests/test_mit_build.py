@@ -69,6 +69,15 @@ def test_package_is_found_from_the_repository_or_one_of_its_files(path: str) -> 
     assert find_package(path) == Path("src/raft1").absolute()
 
 
+def test_only_raft_is_found_in_any_folder_but_the_course_name_comes_first() -> None:
+    write({"ann/lab3/raft.go": "", "ann/kv/server.go": "", "__MACOSX/ann/lab3/._raft.go": ""})
+    assert find_package(".") == Path("ann/lab3").absolute()
+    write({"backup/raft.go": ""})
+    assert error_of(find_package, ".").kind == "mit.path.several"
+    write({"src/raft/raft.go": ""})
+    assert find_package(".") == Path("src/raft").absolute()
+
+
 @pytest.mark.parametrize(
     ("path", "kind"),
     [("typo", "missing"), ("", "missing"), ("a/notes", "none"), ("a/kv", "none"), (".", "several")],

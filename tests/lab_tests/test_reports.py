@@ -17,6 +17,7 @@ import pytest
 from raftviz import lab
 from raftviz.cli import main
 from raftviz.cli.lab import reporter
+from raftviz.errors import Error
 from raftviz.i18n.console import console_text
 from raftviz.i18n.narration import sentence as narrated
 from raftviz.lab_runner import grading, reports, retry, stages, triage
@@ -29,7 +30,7 @@ from raftviz.server import export
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes import clocked
 from tests.lab_tests.nodes.faulty import FAULTY
-from tests.lab_tests.nodes.raft import Node
+from tests.lab_tests.nodes.raft import Json, Node
 
 SCENES = {scene.name: scene for scene in stages.SCENES}
 
@@ -53,6 +54,7 @@ def in_process(node: Callable[[], Node]) -> lab.Program:
 
 
 PROGRAMS: dict[str, Callable[[], lab.Program]] = {
+    "correct": partial(in_process, Node),
     "crashes": partial(in_process, Crashes),
     "unchecked": partial(in_process, Unchecked),
     "two-bugs": partial(in_process, TwoBugs),
@@ -290,3 +292,74 @@ def test_gradescope_asks_for_hints_with_a_command_instead_of_its_own_path(
         assert suggested(note) == "--stage 1 --seed 1 --mit ."
         assert all(word in note for word in ("votedFor", "channel", hints.HINT_FILE))
         assert str(tmp_path) not in note
+
+
+@pytest.mark.parametrize(
+    ("error", "tags"),
+    [
+        (Error(kind="mit.channels", fields=["term"]), ["skipped", "unchecked"]),
+        (Error(kind="mit.hints.created", items=["term"], path="."), ["skipped", "unchecked"]),
+        (Error(kind="mit.compile", output="raft.go:1"), ["skipped"]),
+    ],
+)
+def test_only_unreadable_state_is_tagged_for_review(run, monkeypatch, error, tags) -> None:
+    def load(*_: object) -> None:
+        raise error
+
+    monkeypatch.setattr(reporter, "solution_from", load)
+    assert run("--gradescope results.json --mit .")[0] == 2
+    assert [each["tags"] for each in gradescope()["tests"]] == [tags] * 7
+
+
+def test_named_stage_6_is_worth_a_point_in_gradescope_only(run) -> None:
+    code, output = run("--stage 6 --json --gradescope results.json correct")
+    assert (code, output) == (0, run("--stage 6 --json correct")[1])
+    (test,) = gradescope()["tests"]
+    assert (test["score"], test["max_score"], test["tags"]) == (0, 1, ["unimplemented"])
+    run("--gradescope results.json crashes")
+    assert gradescope()["tests"][6]["max_score"] == 0
+
+
+@pytest.mark.parametrize(
+    ("arguments", "named"),
+    [
+        ("--mit src/raft1", "src/raft1/raft.go"),
+        ("--mit kv", "kv/raft.go"),
+        ("--mit .", "backup"),
+        ("my_raft.py:Node", "my_raft.py"),
+    ],
+)
+def test_gradescope_says_what_to_upload(tmp_path, monkeypatch, arguments: str, named: str) -> None:
+    monkeypatch.chdir(tmp_path)
+    for file in map(Path, ("lab3/raft.go", "backup/raft.go", "kv/server.go")):
+        file.parent.mkdir()
+        file.touch()
+    assert main(["lab", "test", "--gradescope", "results.json", *arguments.split()]) == 2
+    note = gradescope()["output"]
+    assert named in note and "upload" in note and "--mit" not in note
+
+
+@pytest.mark.parametrize("is_mit", [False, True])
+def test_only_mit_solutions_are_told_about_its_tests(run, only_scenes, monkeypatch, is_mit) -> None:
+    only_scenes("duplicated-votes")
+    monkeypatch.setattr(grading, "shorten", lambda _, found: found)
+    monkeypatch.setattr(reporter, "Settings", partial(grading.Settings, is_mit=is_mit))
+    output = run("--stage 1 two-bugs")[1]
+    assert console_text("lab.needs.duplicate", "en") in output
+    assert ("MIT" in output) is is_mit
+
+
+def test_endless_exchange_shows_its_request_and_reply() -> None:
+    class Pesters(Node):
+        def on_append_entries_reply(self, sender: str, body: Json) -> None:
+            if sender == "node3":
+                self.replicate(sender)
+
+    cluster = {"nodes": 3, "seed": 1, "timers": "manual", "timing": {"latency": [3, 6]}}
+    run = stages.Run(in_process(Pesters), 1, "search", cluster)
+    run.play([{"timeout": "node1"}, {"advance": 60_000}])
+    text = reports.failure_text(Reproduction.of(run.outcome()), "en")
+    assert re.findall(r"(node\d) -> (node\d): (\w+) .*?(prevLogIndex|success)", text) == [
+        ("node1", "node3", "AppendEntries", "prevLogIndex"),
+        ("node3", "node1", "AppendEntriesReply", "success"),
+    ]

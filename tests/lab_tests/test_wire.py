@@ -116,6 +116,7 @@ INVALID = [
     (answer(log=[], logFrom=0), "state.logFrom", "from 1"),
     (answer(log=[entry(1)], logFrom=2), "state.logFrom", "gap"),
     (answer(matchIndex={"1": 0}), "state.matchIndex", "not a node"),
+    (answer(nextIndex={"node2": -1}), "state.nextIndex.node2", "rejections"),
     (answer(nextIndex={"node2": "1"}), "state.nextIndex.node2", "not an integer"),
     (answer(show="text"), "state.show", "not an object"),
     ({**answer(), "do": {}}, "do", "not a list"),

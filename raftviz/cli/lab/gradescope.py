@@ -9,8 +9,12 @@ import argparse
 import io
 import json
 import posixpath
+import re
 import shlex
 import stat
+import sys
+from collections.abc import Sequence
+from itertools import takewhile
 from pathlib import Path, PureWindowsPath
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
@@ -26,6 +30,8 @@ from raftviz.utils import files
 
 ARCHIVE = "autograder.zip"
 SCRIPTS = Path(__file__).with_name("autograder")
+INSTALLED = ("bash", "go", "node", "python", "python3", "python3.11", "sh")
+"""The interpreters and compilers that the autograder has."""
 
 
 def register(commands: Subparsers) -> None:
@@ -53,14 +59,17 @@ def register(commands: Subparsers) -> None:
 
 
 def _run(arguments: argparse.Namespace) -> int:
+    from raftviz.lab_runner.grading import STAGES
     from raftviz.server.core.sources import source_files
 
+    setup = (SCRIPTS / "setup.sh").read_text("utf-8")
     runner = (SCRIPTS / "run_autograder").read_text("utf-8")
+    runner = runner.replace("@SOLUTION@", shlex.quote(_solution_path(arguments)))
     note = console_text(
         "lab.gradescope.unstarted", output_language(arguments, human_readable=False)
     )
     scripts = {
-        "setup.sh": (SCRIPTS / "setup.sh").read_text("utf-8"),
+        "setup.sh": setup.replace("@NEEDS_NODE@", json.dumps("node" in arguments.command)),
         "run_autograder": runner.replace("@ARGUMENTS@", shlex.join(_test_arguments(arguments))),
     }
     output = arguments.output or ARCHIVE
@@ -75,7 +84,31 @@ def _run(arguments: argparse.Namespace) -> int:
     files.write_all({output: buffer.getvalue()}, arguments.force)
     lang, stream = diagnostic_language(arguments), files.status_stream(output)
     print(console_text("lab.gradescope.written", lang, path=output), file=stream)
+    key = "lab.gradescope.points" if arguments.stage else "lab.gradescope.points.all"
+    print(console_text(key, lang, total=len(set(arguments.stage or STAGES))), file=stream)
+    # This is only a warning, because the teacher may edit the scripts.
+    if arguments.command and (problem := _command_problem(arguments.command)):
+        print(console_text("lab.gradescope.warning", lang, problem=problem), file=sys.stderr)
     return OK
+
+
+def _solution_path(arguments: argparse.Namespace) -> str:
+    """Return the path that a submission must have, or "." if the command does not show one."""
+    # An option, such as Go's -C, can change what the paths after it mean.
+    for word in takewhile(lambda word: not word.startswith("-"), arguments.command):
+        if _is_in_submission(word) and re.search(r"/|\.[a-z]", word):
+            return str(word.partition(":")[0])
+    return arguments.mit or "."
+
+
+def _command_problem(command: Sequence[str]) -> Error | None:
+    """Return the reason why the unedited autograder may not be able to run a command."""
+    for word in filter(None, command):
+        if not _is_in_submission(word):
+            return Error(kind="lab.gradescope.path", name=format_user_value(word))
+    if command[0] in INSTALLED or command[0].partition(":")[0].endswith(".py"):
+        return None
+    return Error(kind="lab.gradescope.command", name=format_user_value(command[0]))
 
 
 def _test_arguments(arguments: argparse.Namespace) -> list[str]:

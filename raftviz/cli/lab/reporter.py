@@ -174,6 +174,7 @@ class Reporter:
 
     def _add(self, result: StageResult, settings: Settings) -> None:
         result = replace(result, warnings=self._new_warnings(result), assumption=self._assumption)
+        result.is_mit = settings.is_mit
         if not self._results:
             result.labgob_warnings = self._labgob_warnings
         for line in (*self._skip_lines(result), *reports.warning_lines(result, self._lang)):
@@ -260,20 +261,25 @@ class Reporter:
             xml = reports.junit_xml(self._results, self._lang, error=error)
             files.write(self._arguments.junit, xml, own=_is_junit)
 
-    def _write_gradescope(self, note: str = "") -> None:
+    def _write_gradescope(self, note: str = "", *, needs_review: bool = False) -> None:
         """Write the scores so far, if asked to. The stages that are still to come count as not run."""
         if self._expected:
             waiting = map(StageResult.skipped, self._expected[len(self._results) :])
             results = [*self._results, *waiting]
+            if self._arguments.stage:
+                results = [gradescope.as_required(result) for result in results]
             commands = {n: student_command(self._arguments, n, self._seed) for n in self._expected}
-            text = gradescope.results_json(results, self._lang, note, commands=commands)
+            text = gradescope.results_json(
+                results, self._lang, note, commands=commands, needs_review=needs_review
+            )
             files.write(self._arguments.gradescope, text, own=gradescope.is_results)
 
     def _write_gradescope_error(self, error: Error) -> None:
         if self._expected:
             command = student_command(self._arguments, self._expected[0], self._seed)
-            reason = hints.for_submission(error, command).localize(self._lang)
-            self._write_gradescope(console_text("lab.gradescope.error", self._lang, error=reason))
+            reason = gradescope.explain_layout(hints.for_submission(error, command))
+            note = console_text("lab.gradescope.error", self._lang, error=reason)
+            self._write_gradescope(note, needs_review=hints.is_unreadable_state(error))
 
     def _write_files(
         self, found: Reproduction, seed: int, schedule: int, paths: dict[str, str]
@@ -286,11 +292,7 @@ class Reporter:
             folder.mkdir(parents=True, exist_ok=True)
         except OSError as error:
             raise Error(kind="file.unwritten", where=str(folder), why=error.strerror) from None
-        check = f"fault {found.fault}" if failure.check == stages.FAULT else failure.check
-        check = re.sub(r"\W+|_", "-", check.removeprefix("lab.").lower())
-        run, page = (
-            str(folder / f"stage{failure.stage}-{check}.{end}") for end in ("json", "html")
-        )
+        run, page = (str(folder / f"{failure_file.stem(found)}.{end}") for end in ("json", "html"))
         name = reports.stage_name(failure.stage, self._lang)
         text = reports.failure_paragraphs(found, self._lang)[0].partition("\n")[0].rstrip(":：")
         where = {"stage": failure.stage, "name": name, "text": text}

@@ -58,6 +58,11 @@ def ask_for_hints(probe: Probe, folder: Path) -> Error | None:
     return Error(kind=kind, items=items, path=str(path), text=probe.hints.rstrip())
 
 
+def is_unreadable_state(error: Error) -> bool:
+    """Return whether an error means that raftviz cannot read a solution that may be correct."""
+    return (error.kind or "").startswith(("mit.channels", "mit.hints."))
+
+
 def for_submission(error: Error, command: str) -> Error:
     """Reword a request for hints for a student who cannot reach the grader's copy of the file."""
     if not (error.kind or "").startswith("mit.hints."):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -65,7 +65,8 @@ def find_package(path: str) -> Path:
     folder = given.parent if given.is_file() else given
     if _has_raft(folder):
         return folder
-    found = list(_search(folder, _SEARCH_DEPTH))
+    found = list(_search(folder, _SEARCH_DEPTH, _is_course_raft))
+    found = found or list(_search(folder, _SEARCH_DEPTH, _has_raft))
     if len(found) > 1:
         names = [os.path.join(path, os.path.relpath(each, given)) for each in found]
         raise Error(kind="mit.path.several", where=path, names=names[:_MAX_CANDIDATES])
@@ -118,13 +119,18 @@ def _has_raft(folder: Path) -> bool:
     )
 
 
-def _search(folder: Path, depth: int) -> Iterator[Path]:
-    """Yield the Raft packages below `folder` that are named as in the course."""
+def _is_course_raft(folder: Path) -> bool:
+    """Return whether `folder` is a Raft package that is named as in the course."""
+    return folder.name in ("raft", "raft1") and _has_raft(folder)
+
+
+def _search(folder: Path, depth: int, matches: Callable[[Path], bool]) -> Iterator[Path]:
+    """Yield the outermost matching folders below `folder`."""
     for child in sorted(folder.glob("[!.]*/") if depth else ()):
-        if child.name in ("raft", "raft1") and _has_raft(child):
+        if matches(child):
             yield child
         elif not child.is_symlink():
-            yield from _search(child, depth - 1)
+            yield from _search(child, depth - 1, matches)
 
 
 def _is_course_file(file: GoFile) -> bool:
