@@ -35,6 +35,8 @@ class Retry:
     refused: int
     may_vary: bool = field(default=False, kw_only=True)
     """Whether a pass may be due to chance, because the program need not repeat its runs."""
+    is_scene_skipped: bool = field(default=False, kw_only=True)
+    """Whether the scene missed its situation, so that only the saved commands have passed."""
 
 
 def retry(program: lab.Program, saved: SavedFailure, settings: Settings) -> Retry:
@@ -62,6 +64,7 @@ def retry(program: lab.Program, saved: SavedFailure, settings: Settings) -> Retr
     found = Reproduction.of(played)
     warnings = played.warnings
     missing: tuple[str, ...] = ()
+    origin = None
     if found is None:
         probe = probe_program(program, saved.stage, settings, saved.exploring)
         missing = not_checked(probe.simulation, saved.stage)
@@ -90,7 +93,8 @@ def retry(program: lab.Program, saved: SavedFailure, settings: Settings) -> Retr
         result.scenes[saved.scene] = "skipped"
         return Retry("not_checked", result, refused)
     verdict: Verdict = "no_longer_applies" if refused else "fixed"
-    return Retry(verdict, result, refused, may_vary=played.simulation.has_clock)
+    may_vary, is_skipped = played.simulation.has_clock, isinstance(origin, stages.Inapplicable)
+    return Retry(verdict, result, refused, may_vary=may_vary, is_scene_skipped=is_skipped)
 
 
 def _play_origin(

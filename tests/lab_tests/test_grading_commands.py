@@ -13,6 +13,7 @@ import pytest
 from raftviz import Simulation, lab, session
 from raftviz.cli import main
 from raftviz.cli.lab import reporter
+from raftviz.i18n.console import console_text
 from raftviz.lab_runner.doubts import Doubt
 from raftviz.lab_runner.grading import Settings, Skip
 from raftviz.lab_runner.stages.failure import Message
@@ -181,6 +182,14 @@ def test_stage_that_does_not_apply_succeeds_alone(run) -> None:
     assert run("test --stage 6 correct")[0] == 0
     report = json.loads(run("test --stage 6 --json correct")[1])
     assert report["passed"] and report["stages"][0]["skipped"]["kind"] == "inapplicable"
+
+
+@pytest.mark.integration
+def test_retry_does_not_claim_that_a_skipped_scene_passes(run) -> None:
+    (stage,) = json.loads(run("test --stage 6 --json discards")[1])["stages"]
+    status, output, _ = run(f"test --again {stage['failure']['run']} snapshots+one-entry")
+    assert status == 0
+    assert console_text("lab.again.scene_skipped", "en", stage=6) in output
 
 
 def test_retry_of_a_stage_that_does_not_apply_is_not_a_fix(run, saved, monkeypatch) -> None:

@@ -9,7 +9,7 @@ from raftviz.errors import CommandError
 from raftviz.lab_runner import stages
 from raftviz.lab_runner.grading import run_stages
 from tests.lab_tests import nodes
-from tests.lab_tests.nodes.snapshots import RollsBack
+from tests.lab_tests.nodes.snapshots import BUGS, KeepsConflictingSuffix, RollsBack
 from tests.lab_tests.scripted import Puppets, answer, entry, kinds
 
 LOG = [entry(1, 1), entry(1, 2), entry(1, 3)]
@@ -142,6 +142,28 @@ def test_stage_6_fails_a_program_that_does_not_start():
 @pytest.mark.parametrize(("name", "fails"), [("conditional", False), ("rolls-back", True)])
 def test_late_snapshot_must_not_roll_back(name, fails):
     assert (stages.run_scene(program(name), SCENES["late-snapshot"]) is not None) == fails
+
+
+@pytest.mark.parametrize(
+    ("name", "check"),
+    [
+        ("applies-conflicting-suffix", "State Machine Safety"),
+        ("shifts-suffix", "Log Matching"),
+        ("rolls-back-after-rejection", "commitIndex within the log"),
+        ("hints-at-snapshot", "lab.write"),
+    ],
+)
+def test_scene_shows_the_harm_of_a_bug(name, check):
+    assert stages.run_scene(program(name), SCENES[BUGS[name][1]]).check == check
+
+
+def test_unused_stale_suffix_is_a_warning_unless_strict():
+    subject = lab.InProcessProgram(lambda: KeepsConflictingSuffix().handle)
+    scene = SCENES["snapshot-over-conflict"]
+    result = stages.play_scene(subject, scene)
+    assert result.failure is None
+    assert [warning.check for warning in result.warnings] == ["lab.stale_suffix"]
+    assert stages.run_scene(subject, scene, strict=True).check == "Log Matching"
 
 
 class SendsSnapshotOnlyOnWrite(RollsBack):

@@ -170,6 +170,7 @@ FAILURES: list[tuple[str | type[Node], str, str]] = [
     ("always-truncate", "late-append-entries", "but then deleted some of them"),
     ("match-own-log+whole-log", "late-replies", "but a majority is 2 of 3 nodes"),
     ("trust-stale-replies", "earlier-term-replies", "raised its matchIndex"),
+    ("count-rejections+lazy", "late-rejections", "nextIndex"),
     ("never-saves", "crash-after-voting", "ever used the `save` action"),
     (ignoring_saved("votedFor"), "crash-after-voting", "restarted without its vote for node3"),
     ("forget-vote+own-names", "crash-after-voting", "had not saved"),

@@ -136,7 +136,8 @@ class Reporter:
         self._verdict = retry.verdict
         counts = {"refused": retry.refused, "total": len(saved.commands)}
         wording = "passed" if retry.verdict == "fixed" and retry.may_vary else retry.verdict
-        self._say(f"lab.again.{wording}", stage=saved.stage, **counts)
+        key = "lab.again.scene_skipped" if retry.is_scene_skipped else f"lab.again.{wording}"
+        self._say(key, stage=saved.stage, **counts)
         self._add(retry.result, settings)
 
     def finish(self, success_key: str | None = None, *, needs_pass: bool = True) -> int:

@@ -79,8 +79,8 @@ def play_scene(
 ) -> Result:
     """Play a scene on a program until it ends or a check fails, and its sequels if harm may follow.
 
-    The result is `Inapplicable` if a program with a clock does not get to the end, or if it differs
-    in a repeat.
+    The result is `Inapplicable` if the scene misses its situation, or if a program with a clock
+    differs in a repeat.
     """
     result = _play(program, scene, seed, ordered, strict)
     for play in scene.sequels:
@@ -112,9 +112,10 @@ def _play(program: lab.Program, scene: Scene, seed: int, ordered: bool, strict: 
     if scene.repeat:
         program.reset()
     run = Run(program, scene.stage, scene.name, {**cluster, "timing": timing}, strict=strict)
+    director = Director(run)
     try:
-        scene.play(Director(run))
-        applies = True
+        scene.play(director)
+        applies = director.is_on_script
     except SceneOver:
         applies = False
     if scene.repeat:
@@ -124,7 +125,7 @@ def _play(program: lab.Program, scene: Scene, seed: int, ordered: bool, strict: 
         # The reproduction has merged waits, so only a run of it can number the differing event.
         again = rejudge(program, result.failure)
         return again if again.failure else result
-    if applies or result.failure or not run.has_clock:
+    if applies or result.failure:
         return result
     return Inapplicable(*result).with_warnings(result.warnings)
 

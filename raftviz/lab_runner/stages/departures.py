@@ -62,14 +62,19 @@ class Departures:
         self._late_grants: set[int] = set()
         """The last events of the steps that voted for the sender of a message from an earlier term."""
         self._last_use = 0
+        self._stale_suffixes: set[tuple[str, int, int]] = set()
+        """The node, index and term of the first entry kept after each conflicting snapshot."""
 
     def observe(self, step: Step) -> None:
-        """Record whether a step uses the node's votedFor as a vote."""
+        """Record whether a step uses the node's votedFor as a vote, or keeps a stale suffix."""
         node, term, vote = step.node, step.after.term, step.after.vote
         key = (node, term)
         if step.input.kind == ev.RESTARTED:
             self._named.pop(key, None)  # A vote may not have left the node before the crash.
             self._forget_unsaved_campaigns(step)
+        if _keeps_stale_suffix(step):
+            base = step.after.snapshot
+            self._stale_suffixes.add((node, base + 1, step.after.log[base]))
         if _votes_on_earlier_request(step):
             self._late_grants.add(step.seq)
         if step.wins_election:
@@ -126,6 +131,10 @@ class Departures:
             self._lowered_from[node] = max(self._lowered_from[node], facts["index"])
         if key == "broken.apply.early" and facts["index"] <= self._lowered_from[facts["node"]]:
             return None  # The node took the entry while its commitIndex still covered it.
+        if key == "broken.snapshot.kept":
+            return self._reconsider_entry(found, facts["index"] + 1, facts["older"])
+        if key in ("broken.matching", "broken.matching.own"):
+            return self._reconsider_entry(found, facts["index"], facts["term"])
         if key == "broken.vote":
             return self._reconsider_vote(found, facts)
         if key == "stage.saved.vote" and self._has_saved_itself(facts["other"], facts["term"]):
@@ -136,6 +145,13 @@ class Departures:
             warning = ROLE_WARNINGS.get((facts["role"].key, facts["into"].key))
             return _warning(warning, found, facts) if warning else found
         return _warning(WARNINGS[key], found, facts) if key in WARNINGS else found
+
+    def _reconsider_entry(self, found: Finding, index: int, term: int) -> Finding:
+        """Return an entry that violates Log Matching as a warning if it starts a stale suffix."""
+        node = found.facts["node"]
+        if (node, index, term) not in self._stale_suffixes:
+            return found
+        return _warning("warning.stale_suffix", found, {"node": node, "index": index - 1})
 
     def _has_saved_itself(self, voter: str, term: int) -> bool:
         """Return whether a voter's disk names the voter itself, which rules out another vote too."""
@@ -160,6 +176,17 @@ class Departures:
         if len(votes) > 1:
             text = sentence("broken.vote", node=node, other=votes[1], term=term, first=votes[0])
             yield Finding(ONE_VOTE_PER_TERM.name, text, seq)
+
+
+def _keeps_stale_suffix(step: Step) -> bool:
+    """Return whether a node installs a snapshot over a conflicting entry, and keeps all later ones.
+
+    Its last index and term are unchanged, so it votes as before until the leader overwrites them.
+    """
+    base, before, after = step.after.snapshot, step.before.log, step.after.log
+    if not step.before.snapshot < base < len(before):
+        return False
+    return before[base - 1] != after[base - 1] and before[base:] == after[base:]
 
 
 def _votes_on_earlier_request(step: Step) -> bool:

@@ -82,6 +82,7 @@ def start_rivals(d: Director, late: str, winner: str) -> None:
     d.campaign(late)
     d.do(delay={"messages": {"from": late}, "by": round(d.scale.shortest / 2, 3)})
     d.campaign(winner)
+    d.expect(d.state(late).term == d.state(winner).term)
 
 
 def rival_candidates(d: Director) -> None:
@@ -138,7 +139,7 @@ def late_requests(d: Director) -> None:
     d.do(delay={"messages": {"from": a}, "by": d.forever})
     for selector in ({"from": b}, {"from": b, "to": voter}):
         d.campaign(b)
-        d.do(drop=selector)
+        d.drop_any(selector)
     d.do(settle=True)
     d.leader()
 
@@ -146,7 +147,7 @@ def late_requests(d: Director) -> None:
 def _win_term(d: Director, rival: str, term: int) -> None:
     """Make a node a candidate for `term`, and let it win among the nodes that it reaches."""
     while d.state(rival).term < term:
-        d.do(drop={"from": rival})
+        d.drop_any({"from": rival})
         d.campaign(rival)
     d.do(settle=True)
     d.leader()

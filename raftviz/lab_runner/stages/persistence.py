@@ -20,7 +20,7 @@ def crash_after_voting(d: Director) -> None:
     a, voter, c = d.nodes
     d.do(cut=[a, c])
     start_rivals(d, a, c)
-    d.step_until(lambda: d.is_leader(c))
+    d.expect(d.step_until(lambda: d.is_leader(c)))
     reboot(d, voter)
     d.do(deliver={"from": a, "to": voter})
     d.do(settle=True)
@@ -85,6 +85,7 @@ def figure_8(d: Director) -> None:
     d.require(d.elect(first, [voter]))
     index = len(d.state(voter).log) + 1
     d.wait(lambda: d.state(first).match.get(voter, 0) >= index, d.scale.longest, closely=True)
+    d.expect(len(d.state(voter).log) >= index)
     d.do(partition=[[rival, voter]])
     d.replicate()
     d.do(heal=True)

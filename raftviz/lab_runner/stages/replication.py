@@ -6,6 +6,9 @@ from functools import partial
 
 from raftviz.lab_runner.stages.scene import Director, Scene
 
+REJECTIONS = 4
+"""Enough rejections to take nextIndex below 1 if each of them decrements it."""
+
 
 def agreement(d: Director) -> None:
     """Write one value, then several at once."""
@@ -22,7 +25,7 @@ def no_majority(d: Director) -> None:
     follower, *rest = d.others(leader)
     d.do(partition=[[leader, follower], rest])
     send_entry(d, leader, follower)
-    d.do(duplicate={"from": follower, "to": leader})
+    d.attempt(duplicate={"from": follower, "to": leader})  # Ordered links have no duplicates.
     d.idle(1)
     d.replicate()
     d.do(heal=True)
@@ -145,6 +148,32 @@ def late_replies(d: Director, *, loses_leader: bool = False) -> None:
     d.replicate()
 
 
+def hold_rejections(d: Director, count: int) -> tuple[str, str]:
+    """Elect a leader whose only follower lacks an entry, and keep up to `count` rejections in flight.
+
+    Return the leader and the follower.
+    """
+    leader, follower = d.others(d.leader())
+    d.do(isolate=follower)
+    d.replicate()
+    index = len(d.state(leader).log)
+    d.do(partition=[[leader, follower]])
+    d.require(d.elect(leader, [follower]))
+    d.do(link={"from": follower, "to": leader, "latency": [d.forever, d.forever]})
+    d.wait(lambda: d.in_flight(follower, leader) >= count, 2 * d.scale.longest)
+    d.do(network={"latency": "usual"})
+    d.require(d.in_flight(follower, leader) and len(d.state(follower).log) < index)
+    return leader, follower
+
+
+def late_rejections(d: Director) -> None:
+    """Deliver several rejections of the same prevLogIndex together."""
+    leader, follower = hold_rejections(d, REJECTIONS)
+    d.expect(d.is_leader(leader))
+    d.do(deliver={"from": follower, "to": leader})
+    d.replicate()
+
+
 def _hold_acknowledgments(d: Director, leader: str, follower: str, entries: int) -> None:
     """Give a follower some entries, and keep its acknowledgment of the last one in flight."""
     link = {"from": follower, "to": leader}
@@ -155,6 +184,7 @@ def _hold_acknowledgments(d: Director, leader: str, follower: str, entries: int)
         if d.wait(lambda: d.state(follower).log == d.state(leader).log, d.scale.longest / 4):
             break
         d.do(deliver=link)  # This leader waits for one acknowledgment before it sends more.
+    d.expect(d.state(follower).log == d.state(leader).log)
 
 
 def _overwrite_and_reelect(d: Director, first: str, slow: str) -> list[str]:
@@ -207,7 +237,7 @@ def earlier_term_replies(
         d.wait(lambda: d.state(first).match.get(voters[0], index) >= index, d.scale.shortest)
     d.do(settle=True)
     if loses_leader:
-        d.do(link={"from": slow, "to": first, "latency": "usual"})
+        d.do(network={"latency": "usual"})
         d.do(partition=[d.others(first, voters[0])])
         d.leader()
 
@@ -252,4 +282,5 @@ SCENES = (
     ),
     Scene(2, "partly-matching-log", 3, partly_matching_log),
     Scene(2, "reelected-leader", 5, reelected_leader),
+    Scene(2, "late-rejections", 3, late_rejections),
 )

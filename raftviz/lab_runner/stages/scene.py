@@ -1,12 +1,13 @@
 """Scenes, and the director through which they drive a cluster.
 
 A scene only sets up a situation. `Run` decides whether the program handled it correctly, so a scene
-that unfolds differently with some legal Raft cannot cause a false alarm.
+that unfolds differently with some legal Raft cannot cause a false alarm. A scene that misses its
+situation is not a pass either.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any, Literal, cast
@@ -57,6 +58,8 @@ class Director:
         self._writes = len(run.commands)  # Values that earlier writes are unlikely to have used.
         self.nodes = run.observer.nodes
         self.has_clock = run.has_clock
+        self.is_on_script = True
+        """Whether everything that the scene needs has happened so far."""
 
     @property
     def scale(self) -> Scale:
@@ -80,14 +83,29 @@ class Director:
         """Return the outcome of a client's last request, or "waiting"."""
         return str(self._run.observer.view["clients"][client]["outcome"])
 
-    def in_flight(self, source: str, target: str) -> int:
-        """Return the number of messages on their way from `source` to `target`."""
+    def _messages(self, source: str | None, target: str | None) -> list[Mapping[str, Any]]:
         messages = self._run.simulation.view()["messages"].values()
-        return sum((m["from"], m["to"], m["lost"]) == (source, target, None) for m in messages)
+        return [m for m in messages if source in (None, m["from"]) and target in (None, m["to"])]
+
+    def in_flight(self, source: str, target: str | None = None) -> int:
+        """Return the number of messages on their way from `source` to `target`, or to any node."""
+        return sum(message["lost"] is None for message in self._messages(source, target))
+
+    def is_sending_snapshot(self, leader: str, follower: str) -> bool:
+        """Return whether a snapshot is in flight, going by nextIndex if its type has another name."""
+        types = {message["type"] for message in self._messages(leader, follower)}
+        if "InstallSnapshot" in types:
+            return True
+        next_index = (self._run.simulation.state(leader)["nextIndex"] or {}).get(follower, 0)
+        return bool(types - {"AppendEntries"}) and 0 < next_index <= self.state(leader).snapshot
 
     def others(self, *nodes: str) -> list[str]:
         """Return all nodes but the given ones."""
         return [node for node in self.nodes if node not in nodes]
+
+    def expect(self, condition: object) -> None:
+        """Rule out a pass unless `condition` is true. The scene goes on, and may still fail."""
+        self.is_on_script &= bool(condition)
 
     def require(self, condition: object) -> None:
         """End the scene, without a failure, unless `condition` is true."""
@@ -95,10 +113,21 @@ class Director:
             raise SceneOver
 
     def do(self, **command: Any) -> bool:
+        """Attempt a command that the scene needs, so that a refusal rules out a pass."""
+        done = self.attempt(**command)
+        self.expect(done)
+        return done
+
+    def attempt(self, **command: Any) -> bool:
         """Run one command, and return False if the cluster refuses it. End the scene on a failure."""
         done = bool(self._run.do(cast("Command", command)))
         self.require(self._run.finding is None)
         return done
+
+    def drop_any(self, selector: Mapping[str, str]) -> None:
+        """Drop the messages with this "from" and "to", if there are any."""
+        if self._messages(selector.get("from"), selector.get("to")):
+            self.do(drop=selector)
 
     # Waiting.
 
@@ -125,7 +154,7 @@ class Director:
         sim = self._run.simulation
         end = sim.now_us + from_ms(self.scale.longest)
         for _ in range(MAX_STEPS):
-            if until() or sim.now_us > end or not self.do(step=1):
+            if until() or sim.now_us > end or not self.attempt(step=1):
                 break
         return bool(until())
 
@@ -172,8 +201,8 @@ class Director:
                 return True
             if attempt > 0 or self.state(node).term == term:
                 for voter in voters:
-                    if self.do(timeout=voter):
-                        self.do(drop={"from": voter})
+                    if self.attempt(timeout=voter):
+                        self.drop_any({"from": voter})
                 voters = ()
         return False
 

@@ -23,7 +23,7 @@ def _commit(d: Director, leader: str, *keys: str) -> None:
     if len(keys) > 1:
         if any(d.in_flight(leader, follower) > 1 for follower in d.others(leader)):
             d.do(drop={"from": leader})
-        else:
+        elif d.in_flight(leader):
             d.do(delay={"messages": {"from": leader}, "by": d.scale.latency[1]})
     d.write(leader, keys[-1])
 
@@ -31,8 +31,8 @@ def _commit(d: Director, leader: str, *keys: str) -> None:
         return d.state(leader).commit >= last
 
     if not d.wait(is_committed, 3 * d.scale.latency[1], closely=True):
-        d.do(heartbeat=leader)  # This leader may send entries only with heartbeats.
-        d.wait(is_committed, d.scale.longest, closely=True)
+        d.attempt(heartbeat=leader)  # This leader may send entries only with heartbeats.
+        d.expect(d.wait(is_committed, d.scale.longest, closely=True))
 
 
 def overlapping_batches(d: Director) -> None:
@@ -51,18 +51,20 @@ def snapshot_during_batch(d: Director) -> None:
     link = {"from": leader, "to": follower}
     applied = d.state(follower).applied
     _commit(d, leader, STALL, SLOW, SLOW)
-    d.do(heartbeat=leader)
+    d.attempt(heartbeat=leader)
     d.wait(lambda: d.state(follower).applied > applied, d.scale.longest, closely=True)
     d.do(pause=follower)  # Its clock stops, so its service is still busy when it resumes.
     d.do(cut=link)
     _commit(d, leader, "x")
     d.wait(lambda: d.state(leader).applied >= d.state(leader).commit, d.scale.longest)
     d.do(snapshot=leader)
+    d.drop_any(link)  # An entry that outlasted the cut would make the snapshot needless.
     d.do(heal=link)
     _commit(d, leader, "x")
-    d.do(heartbeat=leader)
+    d.attempt(heartbeat=leader)
     d.do(resume=follower)
     overlapping_batches(d)
+    d.expect(d.state(follower).snapshot)
 
 
 SCENES = (

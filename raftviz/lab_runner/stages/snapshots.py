@@ -5,7 +5,13 @@ from __future__ import annotations
 from raftviz import lab
 from raftviz.lab_runner.stages.clients import read_back
 from raftviz.lab_runner.stages.persistence import reboot
-from raftviz.lab_runner.stages.replication import delay_entry, diverge, send_entry
+from raftviz.lab_runner.stages.replication import (
+    conflicting_logs,
+    delay_entry,
+    diverge,
+    hold_rejections,
+    send_entry,
+)
 from raftviz.lab_runner.stages.scene import Director, Scene
 
 SNAPSHOTS = 6
@@ -23,6 +29,8 @@ def has_snapshots(program: lab.Program) -> bool | None:
 def _compact(d: Director, *nodes: str) -> None:
     for node in nodes:
         d.do(snapshot=node)
+    # A node may compact in the background.
+    d.expect(d.wait(lambda: all(d.state(node).snapshot for node in nodes), d.scale.shortest / 4))
 
 
 def compaction(d: Director) -> None:
@@ -58,7 +66,7 @@ def _leave_behind(d: Director) -> tuple[str, str]:
     d.replicate("y")
     leader = d.replicate()
     _compact(d, *d.others(absent))
-    d.do(drop={"to": absent})
+    d.drop_any({"to": absent})
     d.do(restart=absent)
     return leader, absent
 
@@ -67,8 +75,9 @@ def lagging_follower(d: Director) -> None:
     """Bring a follower up to date with a snapshot, and then read from its state machine."""
     _, follower = _leave_behind(d)
     leader = d.replicate("z")
+    d.expect(d.state(follower).snapshot)
     d.do(crash=leader)
-    d.elect(follower, d.others(leader, follower))
+    d.expect(d.elect(follower, d.others(leader, follower)))
     read_back(d)
 
 
@@ -76,21 +85,37 @@ def snapshot_over_conflict(d: Director) -> None:
     """Send a snapshot to an old leader whose log is longer, but wrong at the snapshot's index."""
     old, _ = diverge(d, 4)
     _compact(d, *d.others(old))
+    d.replicate()  # Now leaderCommit covers a wrong entry after the snapshot.
     d.do(heal=True)
     d.idle(1)
     d.replicate()
+    d.expect(d.state(old).snapshot)
+
+
+def conflict_after_snapshot(d: Director) -> None:
+    """Repair a log whose conflicting term starts in its snapshot, so a leader may back up into it."""
+    d.replicate()
+    _compact(d, d.replicate())
+    conflicting_logs(d)
 
 
 def _hold_snapshot(d: Director) -> tuple[str, str]:
     """Let a lagging follower install a snapshot, and keep a copy of that message in flight."""
     leader, follower = _leave_behind(d)
     link = {"from": leader, "to": follower}
+
+    def is_sent() -> bool:
+        return d.state(follower).snapshot > 0 or d.is_sending_snapshot(leader, follower)
+
     d.require(d.do(link={**link, "duplicate": 1}))
-    if not d.step_until(lambda: d.state(follower).snapshot):
+    if not d.step_until(is_sent):
         d.write(leader, client="bob")  # Some leaders repair a follower only when they have news.
-        d.require(d.step_until(lambda: d.state(follower).snapshot))
+        d.require(d.step_until(is_sent))
     d.do(delay={"messages": link, "by": d.forever})
     d.do(link={**link, "duplicate": 0})
+    if not d.state(follower).snapshot:
+        d.do(duplicate=link)
+        d.require(d.step_until(lambda: d.state(follower).snapshot))
     return leader, follower
 
 
@@ -121,6 +146,12 @@ def older_snapshot(d: Director) -> None:
     d.replicate()
 
 
+def _await_heartbeat(d: Director, leader: str, follower: str) -> None:
+    """Stop with a leader's next heartbeat in flight, whatever the name of its timer."""
+    if not d.attempt(heartbeat=leader):
+        d.step_until(lambda: d.is_sending_snapshot(leader, follower))
+
+
 def needless_snapshot(d: Director) -> None:
     """Deliver a snapshot to a follower that has none, but has applied later entries."""
     leader = d.replicate()
@@ -128,13 +159,31 @@ def needless_snapshot(d: Director) -> None:
     replies = {"from": follower, "to": leader}
     send_entry(d, leader, follower)
     d.do(delay={"messages": replies, "by": d.forever})
+    d.do(link={**replies, "latency": [d.forever, d.forever]})  # The leader may apply much later.
     d.require(d.step_until(lambda: d.state(leader).applied == len(d.state(leader).log)))
     _compact(d, leader)
-    d.do(heartbeat=leader)
+    _await_heartbeat(d, leader, follower)
+    d.expect(d.is_sending_snapshot(leader, follower))
     d.do(delay={"messages": {"from": leader, "to": follower}, "by": d.forever})
+    d.do(network={"latency": "usual"})
     d.do(deliver=replies)
     d.replicate()
     d.do(settle=True)
+    read_back(d)
+
+
+def rejection_after_snapshot(d: Director) -> None:
+    """Deliver a rejection after the follower has caught up and applied more than the leader's snapshot.
+
+    A leader that believes the rejection sends that snapshot.
+    """
+    leader, follower = hold_rejections(d, 1)
+    term = d.state(leader).term
+    _compact(d, d.replicate())
+    d.replicate()
+    d.expect(d.state(leader).term == term)
+    d.do(deliver={"from": follower, "to": leader})
+    d.idle(0.5)
     read_back(d)
 
 
@@ -158,14 +207,15 @@ def acknowledged_suffix(d: Director) -> None:
     d.do(deliver={"from": other})
     d.require(d.step_until(lambda: d.state(leader).applied >= index))
     _compact(d, leader)
-    d.do(drop=requests)
-    d.do(heartbeat=leader)
+    d.drop_any(requests)
+    _await_heartbeat(d, leader, follower)
     d.do(deliver=requests)
     d.require(d.step_until(lambda: d.state(follower).snapshot >= index))
     d.do(deliver={"from": follower})
     d.step_until(lambda: d.outcome("bob") != "waiting")
     d.do(crash=leader)
-    d.do(drop="all")
+    d.drop_any({"from": leader})
+    d.drop_any({"to": leader})
     d.do(heal=True)
     d.do(restart=other)
     read_back(d)
@@ -200,11 +250,13 @@ def apply_order(d: Director) -> None:
     _compact(d, leader)
     commit_write()
     d.idle(0.5)
+    is_sent = d.is_sending_snapshot(leader, follower)
     d.do(resume=follower)
     d.do(settle=True)
     d.write(leader, client="bob")
     d.do(settle=True)
     read_back(d)
+    d.expect(is_sent or d.state(follower).snapshot)
 
 
 def restart_from_snapshot(d: Director) -> None:
@@ -241,4 +293,6 @@ SCENES = (
     Scene(SNAPSHOTS, "apply-order", 3, apply_order),
     Scene(SNAPSHOTS, "restart-from-snapshot", 3, restart_from_snapshot),
     Scene(SNAPSHOTS, "restart-after-install", 3, restart_after_install),
+    Scene(SNAPSHOTS, "rejection-after-snapshot", 3, rejection_after_snapshot),
+    Scene(SNAPSHOTS, "conflict-after-snapshot", 3, conflict_after_snapshot),
 )

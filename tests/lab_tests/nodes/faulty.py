@@ -218,6 +218,15 @@ class CommitToLogEnd(Faulty):
         self.commit(min(leader_commit, len(self.log)))
 
 
+@fails(2, "count-rejections")
+class CountRejections(Faulty):
+    def on_append_entries_reply(self, sender: str, body: Json) -> None:
+        if body["success"]:
+            super().on_append_entries_reply(sender, body)
+        elif self.role == "leader" and self.is_current(body):
+            self.next_index[sender] -= 1
+
+
 @fails(3, "never-saves")
 class NeverSaves(Faulty):
     def saves(self) -> list[Json]:

@@ -238,8 +238,27 @@ class IgnoresSnapshotData(SnapshotNode):
 
 
 class KeepsConflictingSuffix(SnapshotNode):
+    """A harmless departure, because the leader overwrites the entries before they are used."""
+
     def keeps_suffix(self, snapshot: Json) -> bool:
         return True
+
+
+class AppliesConflictingSuffix(KeepsConflictingSuffix):
+    """InstallSnapshot carries the leader's commitIndex, which then covers the kept entries."""
+
+    def send(self, peer: str, kind: str, **fields: Any) -> None:
+        super().send(peer, kind, **{"leaderCommit": self.commit_index, **fields})
+
+    def on_install_snapshot(self, sender: str, body: Json) -> None:
+        super().on_install_snapshot(sender, body)
+        self.follow_commit(body["leaderCommit"], len(self.log))
+
+
+class ShiftsSuffix(SnapshotNode):
+    def adopt(self, snapshot: Json) -> None:
+        self.compact(snapshot, self.log[snapshot["index"] - 1 :])
+        self.commit_index = self.base
 
 
 class DiscardsSuffix(SnapshotNode):
@@ -255,6 +274,38 @@ class RollsBack(SnapshotNode):
 class ComparesOnlySnapshots(SnapshotNode):
     def is_news(self, snapshot: Json) -> bool:
         return snapshot["index"] > self.base
+
+
+class RollsBackAfterRejection(ComparesOnlySnapshots):
+    """The leader has two legal habits, so that only a late rejection causes a needless snapshot."""
+
+    def take_snapshot(self) -> None:
+        super().take_snapshot()
+        for peer, index in self.next_index.items():
+            self.next_index[peer] = max(index, self.base + 1)
+
+    def on_append_entries_reply(self, sender: str, body: Json) -> None:
+        if body["success"]:
+            super().on_append_entries_reply(sender, body)
+        elif self.role == "leader" and self.is_current(body):
+            self.next_index[sender] = body["prevLogIndex"]
+
+
+class HintsAtSnapshot(SnapshotNode):
+    """The hint for a request from before the snapshot is one too low, so the request repeats."""
+
+    def __init__(self, **switches: Any) -> None:
+        super().__init__(**{**switches, "conflict_hints": True})
+
+    def is_consistent(self, body: Json) -> bool:
+        return body["prevLogIndex"] >= self.base and super().is_consistent(body)
+
+    def conflict_index(self, index: int) -> int:
+        if index > len(self.log):
+            return len(self.log) + 1
+        while index > self.base and self.term_at(index - 1) == self.term_at(index):
+            index -= 1
+        return max(index, self.base)
 
 
 class AcceptsOlderSnapshot(SnapshotNode):
@@ -342,7 +393,10 @@ BUGS: dict[str, tuple[type[SnapshotNode], str]] = {
     "wrong-snapshot-term": (WrongSnapshotTerm, "compaction"),
     "never-applies-snapshot": (NeverAppliesSnapshot, "lagging-follower"),
     "ignores-snapshot-data": (IgnoresSnapshotData, "lagging-follower"),
-    "keeps-conflicting-suffix": (KeepsConflictingSuffix, "snapshot-over-conflict"),
+    "applies-conflicting-suffix": (AppliesConflictingSuffix, "snapshot-over-conflict"),
+    "shifts-suffix": (ShiftsSuffix, "snapshot-over-conflict"),
+    "rolls-back-after-rejection": (RollsBackAfterRejection, "rejection-after-snapshot"),
+    "hints-at-snapshot": (HintsAtSnapshot, "conflict-after-snapshot"),
     "discards": (DiscardsSuffix, "acknowledged-suffix"),
     "rolls-back": (RollsBack, "late-snapshot"),
     "compares-only-snapshots": (ComparesOnlySnapshots, "needless-snapshot"),

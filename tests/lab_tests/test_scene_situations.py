@@ -1,0 +1,66 @@
+"""Every scene reaches the situation that it tests, and one that does not is not a pass."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from raftviz import lab
+from raftviz.lab_runner import stages
+from raftviz.lab_runner.stages.scene import Director
+from tests.lab_tests import nodes
+from tests.lab_tests.nodes import clocked
+
+SCENES = {scene.name: scene for scene in stages.SCENES}
+
+
+def program(name):
+    return lab.InProcessProgram(lambda: nodes.make(name).handle)
+
+
+class Exacting(Director):
+    """Tolerates no refusal, even of a command that the scene can do without."""
+
+    def attempt(self, **command):
+        assert super().attempt(**command), command
+        return True
+
+
+@pytest.mark.parametrize(
+    ("make", "name"),
+    [
+        (program, "snapshots"),
+        pytest.param(program, "conditional+lazy+no-op+own-names", marks=pytest.mark.slow),
+        pytest.param(clocked.program, "snapshots", marks=pytest.mark.slow),
+    ],
+)
+def test_correct_node_reaches_every_situation_with_no_command_refused(make, name, monkeypatch):
+    monkeypatch.setattr(stages, "Director", Exacting)
+    for scene in stages.SCENES:
+        for play in (scene.play, *scene.sequels):
+            result = stages.play_scene(make(name), replace(scene, play=play))
+            assert result.failure is None, scene.name
+            assert not isinstance(result, stages.Inapplicable), scene.name
+
+
+@pytest.mark.parametrize(
+    ("name", "scene", "ordered"),
+    [
+        pytest.param("correct", "duplicated-votes", True, id="refused command"),
+        pytest.param("snapshots+one-entry", "acknowledged-suffix", False, id="early end"),
+        pytest.param("rolls-back-after-rejection", "needless-snapshot", False, id="no snapshot"),
+    ],
+)
+def test_scene_that_misses_its_situation_neither_passes_nor_fails(name, scene, ordered):
+    result = stages.play_scene(program(name), SCENES[scene], ordered=ordered)
+    assert isinstance(result, stages.Inapplicable)
+    assert result.failure is None
+
+
+def test_harm_fails_a_scene_that_has_missed_its_situation():
+    def play(d):
+        d.expect(False)
+        SCENES["rejoining"].play(d)
+
+    assert stages.run_scene(program("no-backoff"), replace(SCENES["rejoining"], play=play))
