@@ -92,6 +92,11 @@ class Chatters(Node):
             self.replicate(sender)
 
 
+class ComparesOnlyLastTerms(Node):
+    def is_up_to_date(self, body: Json) -> bool:
+        return body["lastLogTerm"] >= self.term_at(len(self.log))
+
+
 class NeverFollowsCommit(Node):
     def follow_commit(self, leader_commit: int, last_new: int) -> None:
         pass
@@ -167,6 +172,7 @@ FAILURES: list[tuple[str | type[Node], str, str]] = [
     ("no-backoff", "rejoining", "had not replicated ann's write"),
     ("no-log-check", "outdated-candidate", "but lacks the entry at index 1"),
     ("longest-log-wins", "longer-log", "but lacks the entry at index 1"),
+    (ComparesOnlyLastTerms, "shorter-log", "but lacks the entry at index 2"),
     ("always-truncate", "late-append-entries", "but then deleted some of them"),
     ("match-own-log+whole-log", "late-replies", "but a majority is 2 of 3 nodes"),
     ("trust-stale-replies", "earlier-term-replies", "raised its matchIndex"),

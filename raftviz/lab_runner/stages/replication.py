@@ -63,6 +63,12 @@ def outdated_candidate(d: Director) -> None:
     d.replicate()
 
 
+def shorter_log(d: Director) -> None:
+    """Do the same after a shared entry, so that the logs end in one term and only their lengths differ."""
+    d.replicate()
+    outdated_candidate(d)
+
+
 def diverge(d: Director, entries: int) -> tuple[str, str]:
     """Cut off a leader with uncommitted entries, and commit another entry without it.
 
@@ -283,4 +289,5 @@ SCENES = (
     Scene(2, "partly-matching-log", 3, partly_matching_log),
     Scene(2, "reelected-leader", 5, reelected_leader),
     Scene(2, "late-rejections", 3, late_rejections),
+    Scene(2, "shorter-log", 3, shorter_log),
 )
