@@ -47,3 +47,17 @@ def test_suggestion_brings_the_search_into_view_on_a_phone(open_room: Callable[.
     page.locator(".rule-suggestions button").first.tap()
     page.wait_for_url("**rules=up_to_date*")
     expect(page.locator(".finding-search button")).to_be_in_viewport(ratio=1)
+
+
+def test_field_is_hidden_until_it_has_its_rule(open_room: Callable[..., Room]) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1")
+    first_visible = room.page.evaluate(
+        """() => new Promise((resolve) => {
+          new MutationObserver(() => {
+            const field = document.querySelector('.rules-pane textarea');
+            if (field?.checkVisibility()) resolve(field.value);
+          }).observe(document.body, { subtree: true, childList: true, attributes: true });
+          window.raftviz.dispatch({ type: 'editRule', rule: 'wins' });
+        })"""
+    )
+    assert first_visible == "votes > nodes / 2"

@@ -69,7 +69,7 @@ export function createRulesPane(parent, rulebook, context, isOpenedByUrl) {
     { class: 'quiet rules-back', title: t('rulebook.back.hint') },
   );
   const announcement = html('p', { class: 'visually-hidden', role: 'status' });
-  const root = html('div', { class: 'rules-pane' }, [
+  const root = html('div', { class: 'rules-pane', hidden: true }, [
     html('div', { class: 'rules-head row' }, [title, toList, back, closeButton]),
     body,
     announcement,
