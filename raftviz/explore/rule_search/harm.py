@@ -6,14 +6,13 @@ a committed entry from one follower, because the leader may send it again.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from raftviz.checks import LINEARIZABILITY
 from raftviz.engine.core.events import CheckResult, Event
 from raftviz.i18n.narration import Sentence, sentence
 from raftviz.narrate import describe_event
-from raftviz.narrate.formatting import format_stored_value, format_value
+from raftviz.narrate.formatting import format_stored_value, format_write
 from raftviz.protocols import event_data as ev
 
 STALE_READ = "broken.stale"
@@ -87,9 +86,3 @@ def _describe_stale_read(events: Sequence[Event]) -> Sentence:
 
 def _written(applied: Event) -> str:
     return format_write(applied.data["entry"])
-
-
-def format_write(entry: Mapping[str, Any]) -> str:
-    """Format the write in a log entry, such as x=1. The search appends nothing else."""
-    ((key, value),) = entry["set"].items()
-    return f"{key}={format_value(value)}"

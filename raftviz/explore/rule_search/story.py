@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from raftviz.engine.core.events import Event
-from raftviz.explore.rule_search.harm import describe_harm, format_write, violation_in
+from raftviz.explore.rule_search.harm import describe_harm, violation_in
 from raftviz.explore.rule_search.run import differs
 from raftviz.explore.rule_search.story_turns import Turn, Turns
 from raftviz.explore.rule_search.verdict import StoryLine
 from raftviz.i18n.narration import Sentence, Value, sentence
 from raftviz.narrate import context
-from raftviz.narrate.formatting import format_rule_answer
+from raftviz.narrate.formatting import format_rule_answer, format_write
 from raftviz.narrate.why import decisions_behind
 from raftviz.protocols import event_data as ev
 
