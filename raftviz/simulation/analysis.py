@@ -23,6 +23,7 @@ MAX_NUMBER = 999_999
 MAX_VALUE_CHARACTERS = 20
 
 _NUMBER = re.compile(r"[0-9]{1,6}")
+_DOTTED_BALLOT = re.compile(r"\d+\.\w+")
 _COUNTER = {"raft": "term", "paxos": "promised"}
 """The field that only increases, which a grid may omit."""
 
@@ -112,8 +113,8 @@ def analyze_rows(rows: Sequence[Row], protocol: str, options: Mapping[str, objec
     if not rows:
         raise ClusterError(kind="grid.empty", where="logs")
     names = [row.name for row in rows]
-    fresh = Simulation(names, protocol=protocol, options=options)  # Validates names and options.
     typed = {row.name: _raft_state(row) if protocol == "raft" else _acceptor(row) for row in rows}
+    fresh = Simulation(names, protocol=protocol, options=options)  # Validates names and options.
     if error := next(filter(None, map(_check_row, rows)), None):
         return Analysis(typed, error, None)
     counter = _COUNTER[protocol]
@@ -206,25 +207,29 @@ def _is_in_range(protocol: str, typed: Given) -> bool:
     )
 
 
-def _number(cell: str, name: NodeId) -> int:
+def _number(cell: str, row: Row) -> int:
     if not _NUMBER.fullmatch(cell):
         value = format_user_value(cell)
-        raise ClusterError(kind="grid.number", where=name, value=value, most=MAX_NUMBER)
+        if "promised" in row.fields and _DOTTED_BALLOT.fullmatch(cell):
+            raise ClusterError(kind="propose.ballot", where=row.name, value=value, most=MAX_NUMBER)
+        raise ClusterError(
+            kind="grid.number", where=row.name, value=value, line=row.line, most=MAX_NUMBER
+        )
     return int(cell)
 
 
 def _raft_state(row: Row) -> dict[str, Any]:
-    state: dict[str, Any] = {"log": [_number(cell, row.name) for cell in row.log if cell]}
+    state: dict[str, Any] = {"log": [_number(cell, row) for cell in row.log if cell]}
     for field, name in (("term", "term"), ("commit", "commitIndex")):
         if row.fields[field]:
-            state[name] = _number(row.fields[field], row.name)
+            state[name] = _number(row.fields[field], row)
     return state
 
 
 def _acceptor(row: Row) -> dict[str, Any]:
     promised, accepted, value = (row.fields[field] for field in FIELDS["paxos"])
-    state: dict[str, Any] = {"promised": _number(promised, row.name)} if promised else {}
-    ballot = _number(accepted or "0", row.name)
+    state: dict[str, Any] = {"promised": _number(promised, row)} if promised else {}
+    ballot = _number(accepted or "0", row)
     if bool(ballot) != bool(value):
         raise ClusterError(kind="grid.accepted", where=row.name)
     if len(value) > MAX_VALUE_CHARACTERS:
@@ -236,10 +241,10 @@ def _check_row(row: Row) -> ClusterError | None:
     """Return why a log is impossible in a way that `given` has no notation or explanation for."""
     where = f"given.{row.name}"
     for position, cell in enumerate(row.log):
-        if not cell or not _number(cell, row.name):
+        if not cell or not _number(cell, row):
             kind = "grid.zero" if cell else "grid.hole"
             return ClusterError(kind=kind, where=f"{where}.log[{position}]", index=position + 1)
-    commit = _number(row.fields.get("commit") or "0", row.name)
+    commit = _number(row.fields.get("commit") or "0", row)
     if commit > len(row.log):
         where = f"{where}.commitIndex"
         return ClusterError(kind="grid.commit", where=where, index=commit, last=len(row.log))

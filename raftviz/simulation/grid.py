@@ -1,21 +1,26 @@
 """Parser for a cluster's state as a grid of text, with one row per node: "S1: 1 1 2 term=3".
 
 It accepts rows as people copy them from an exam, a spreadsheet or a Markdown table. This module
-only splits the text into cells. `analysis` interprets them.
+only splits the text into cells. `analysis` interprets them. A line that may not be a node is an
+error, because one node too many changes the verdict.
 """
 
 from __future__ import annotations
 
+import dataclasses
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from itertools import pairwise
+from typing import NamedTuple
 
 from raftviz.engine.core.settings import MAX_NODES
 from raftviz.errors import ClusterError, format_user_value
+from raftviz.simulation.grid_brackets import find_pair_brackets, read_terms
 from raftviz.utils.pasted import TABLE_RULE, clean_pasted
 
 MAX_CHARACTERS = 4_000
 MAX_ENTRIES = 30
+_MAX_QUOTE = 200
 
 FIELDS = {"raft": ("term", "commit"), "paxos": ("promised", "accepted", "value")}
 """The named columns of each protocol. A Raft row also has a cell for each log entry."""
@@ -48,15 +53,35 @@ _ASSIGNED_NAME = re.compile(  # "S1 =", "Server A ->" or "- S1:"
 _SUBSCRIPTED = re.compile(r"\b([nN](?=[pha] ?=)|[vV](?=a ?=))")  # "np=4", which means "n_p=4"
 _LIST_NUMBER = re.compile(r"^ *\(?(\d)[.)](?=\s)", re.MULTILINE)
 _NUMBERED_NAME = re.compile(r"(?:节点|服务器)?(\d+)")
-_HEADER = re.compile(r"(?:log )?(?:index(?:es)?|indices)\b|(?:日志)?索引", re.IGNORECASE)
-_TITLE = re.compile(r"(?:acceptors|nodes|servers|logs|states) ?:?[\s,|]*", re.IGNORECASE)
+_HEADER = re.compile(r"(?:log )?(?:index(?:es)?|indices|idx)\b|(?:日志)?索引", re.IGNORECASE)
+_TITLE = re.compile(
+    r"(?:(?:the|raft|paxos|initial|current|final|cluster|node|server|acceptor) )*"
+    r"(?:acceptors|nodes|servers|logs?|states?|raft|paxos) ?:?[\s,|]*",
+    re.IGNORECASE,
+)
 """A line that would otherwise be a node without cells, and change the size of a quorum."""
+_TITLE_WORD = re.compile(
+    rf"(?:(?:(?:log|last|next|match)[ _-]?)*(?:{_ANY_LABEL}|{_HEADER.pattern}|entry|entries|slot)"
+    r"|fig|figure|table|example|exercise|question|problem|scenario|case|part|step|time|round"
+    r"|pos|position|ballot|proposal|quorum|majority|total|图|表)s?(?![a-z_-]|\d+: *\S)",
+    re.IGNORECASE,
+)
+_CORNER = re.compile(r"(?:node|server|acceptor|replica|log|name|id)s?\b[\s,|]*", re.IGNORECASE)
+"""The first cell of a header, above the names."""
+_ROW_REST = re.compile(
+    r"[^(\[]*[)\]]|\s*\(\d+, *\d+\)"
+)  # After the ";" in "[1; 2]" or "(1,1); (2,1)"
+_CAPTION = re.compile(  # "Homework 2", "i 1 2" or "Q3", but not "Leader 2"
+    r"(?!\w*(?:leader|follower|candidate|learner|primary|backup|master|node|server|acceptor))"
+    r"(?:[a-z]{4,}(?: \d+)?|i(?:\W+\d+){2,}|q\d+\.?)[\s,|]*",
+    re.IGNORECASE,
+)
 _SEPARATOR = re.compile(r" *[,|\t] *| +")
 _DECORATED_TERM = re.compile(r"^[tT](?=\d+$)|(?<=\d)\.0+$")  # "t2", or a spreadsheet's "2.0"
 _EMPTY_WORDS = "none|null|nil|empty|空|无"
 _EMPTY = re.compile(rf"[-_–—.∅⊥]*|{_EMPTY_WORDS}", re.IGNORECASE)
 _MARKER = re.compile(  # "1." or "a)" before a row's name, which is a word that cannot be a cell
-    r"(?:^|(?<=;)) *(?:\(?\d+[.)]|\(?[a-z][.)]\s|\d+、(?=[\w ]+:))[ \t]*"
+    r"(?:^|(?<=;)) *(?:\(?\d+[.)]|\(?[a-z][.)](?!\n[b-z][.)])\s|\d+、(?=[\w ]+:))[ \t]*"
     rf"(?!(?:{_ANY_LABEL}|logs?|n[pha]|va|t\d+|{_EMPTY_WORDS})(?![a-z]))(?=[^\W\d_])",
     re.IGNORECASE | re.MULTILINE,
 )
@@ -68,33 +93,55 @@ _PAIR = re.compile(  # "(2, X)" or "accepted=<2, X>"
 _PUNCTUATION = str.maketrans({"、": ","} | dict.fromkeys("[]{}()<>⟨⟩【】\"'“”", " "))
 
 
-@dataclass(frozen=True, slots=True)
+@dataclasses.dataclass(frozen=True, slots=True)
 class Row:
     """One node's cells, as typed. An empty cell is an empty string."""
 
     name: str
     log: tuple[str, ...]
     fields: dict[str, str]
+    line: str = dataclasses.field(default="", compare=False)
+    """The row's text, quoted for an error."""
+
+
+class _Line(NamedTuple):
+    """A line as it was typed, and without its brackets and list marker."""
+
+    typed: str
+    plain: str
+
+    @property
+    def quoted(self) -> str:
+        return format_user_value(" ".join(self.typed.split()), _MAX_QUOTE)
 
 
 def parse_grid(text: str, protocol: str) -> list[Row]:
-    """Split `text` into rows. Raise ClusterError if it exceeds a limit or has cells left over."""
+    """Split `text` into rows. Raise ClusterError if it exceeds a limit or leaves a doubt."""
     if len(text) > MAX_CHARACTERS:
         raise ClusterError(kind="grid.long", where="logs", most=MAX_CHARACTERS)
-    text = clean_pasted(text)
-    columns = _parse_header(_split_lines(text), protocol)
+    text = typed = clean_pasted(text)
+    columns = _parse_header([line.plain for line in _split_lines(text, typed)], protocol)
     if not columns or columns.get(0) != "value":  # Only a value can be a word.
-        text = _MARKER.sub("", text)
+        # Line breaks stay, so that the lines still match those of `typed`.
+        text = _MARKER.sub(lambda marker: re.sub(r"[\S \t]", "", marker[0]), text)
     if columns is None and protocol == "paxos":
         text = _PAIR.sub(_label_pair, text)
-    lines = _split_lines(text)
+    lines = _split_lines(text, typed)
     if columns is not None:
         del lines[0]
     if len(lines) > MAX_NODES:
         raise ClusterError(kind="nodes.count", where="logs", of=str(len(lines)), most=MAX_NODES)
-    return [
+    for position, line in enumerate(lines):
+        others = [each.plain for each in lines if each is not line]
+        if _may_be_title(line, position, others):
+            raise ClusterError(kind=f"grid.title.{protocol}", where="logs", line=line.quoted)
+    rows = [
         _parse_row(line, number, columns or {}, protocol) for number, line in enumerate(lines, 1)
     ]
+    if protocol == "paxos":
+        return rows
+    brackets = find_pair_brackets(line.typed for line in lines)
+    return [_read_log(row, line, brackets) for row, line in zip(rows, lines, strict=True)]
 
 
 def format_grid(rows: Iterable[Row], separator: str = "\n") -> str:
@@ -106,20 +153,55 @@ def format_grid(rows: Iterable[Row], separator: str = "\n") -> str:
     return separator.join(lines)
 
 
-def _split_lines(text: str) -> list[str]:
-    """Return the lines of `text` that have content, without brackets or full-width characters."""
+def _split_lines(text: str, typed: str) -> list[_Line]:
+    """Return the lines of `text` that have content, each with its original in `typed`."""
     text = _LIST_NUMBER.sub(r"\1:", text)
     text = _SUBSCRIPTED.sub(r"\1_", text)
     # Semicolons separate rows, except in a CSV file that uses them for cells.
     is_csv = "\n" in text.strip() and ":" not in text and not _ASSIGNED_NAME.search(text)
     text = text.replace(";", "," if is_csv else "\n")
+    originals = (typed if is_csv else typed.replace(";", "\n")).splitlines()
     text = re.sub(" +", " ", _ASSIGNED_NAME.sub(r"\1:", text).translate(_PUNCTUATION))
     lines = [
-        line.strip(" ").removeprefix("|").strip(" ")
-        for line in text.splitlines()
+        _Line(original, line.strip(" ").removeprefix("|").strip(" "))
+        for original, line in zip(originals, text.splitlines(), strict=False)
         if line.strip(" \t,|") and not TABLE_RULE.fullmatch(line)
     ]
-    return lines[1:] if lines and _TITLE.fullmatch(lines[0]) else lines
+    return lines[1:] if lines and _TITLE.fullmatch(lines[0].plain) else lines
+
+
+def _may_be_title(line: _Line, position: int, others: Sequence[str]) -> bool:
+    """Return whether a line may be a title, an unread header or the rest of another row."""
+    text = line.plain.strip(" \t,|")
+    if _TITLE.fullmatch(text) or (_TITLE_WORD.match(text) and not re.match(r"\w+=", text)):
+        return True
+    if _split_name(line.plain)[0]:
+        return position == 0 and bool(others) and ":" not in text and _is_heading(line, others)
+    names = [_split_name(each)[0] for each in others]
+    if f"S{position + 1}" in names or (any(names[:position]) and _ROW_REST.match(line.typed)):
+        return True
+    if not names or not all(names) or f"S{position + 2}" in names:
+        return False  # The other rows lack names too, or leave room for this one.
+    return bool(_NAMED_CELL.fullmatch(text)) or (position == 0 and _counts_up(text))
+
+
+def _is_heading(line: _Line, rows: Sequence[str]) -> bool:
+    """Return whether a first line starts with a word that is unlike the names of the `rows` below."""
+    if corner := _CORNER.match(line.plain):
+        cells = line.plain[corner.end() :]
+        has_columns = _counts_up(cells) or bool(_TITLE_WORD.match(cells))
+        peers = (_split_name(each)[0] for each in rows if _CORNER.match(each))
+        return has_columns and all(map(_CORNER.fullmatch, peers))  # Unless "node 3" follows.
+    is_panel = re.fullmatch(r"\([a-z]\)", line.typed.strip()) and rows[0][0].isupper()
+    has_short_names = all(re.match(r"(?:[A-Za-z]|[A-Za-z ]*\d+) ?:", each) for each in rows)
+    return has_short_names and bool(is_panel or _CAPTION.fullmatch(line.plain))
+
+
+def _counts_up(text: str) -> bool:
+    """Return whether `text` is two or more consecutive numbers, as in a header of indexes."""
+    cells = _SEPARATOR.split(text.strip(" \t,|"))
+    is_numeric = len(cells) > 1 and all(map(str.isdecimal, cells))
+    return is_numeric and all(int(low) + 1 == int(high) for low, high in pairwise(cells))
 
 
 def _label_pair(pair: re.Match[str]) -> str:
@@ -150,6 +232,10 @@ def _parse_header(lines: Sequence[str], protocol: str) -> dict[int, str] | None:
     may_be_row = indexes and _NAMED_CELL.search(first) and not re.search(r"[\t|,]", first)
     if may_be_row and not (is_titled and 0 in fields):
         return None  # "S1: 1 term 2" and "node 1 term 2" are rows, but "node term 1 2" is not.
+    if protocol == "raft" and fields == {0: "term"}:
+        widths = {len(_SEPARATOR.split(_split_name(line)[1])) for line in lines[1:]}
+        if (corner == "index" and not indexes) or (corner is None and max(widths) != len(cells)):
+            return None  # "Term" or "(index, term)" describes the entries, and is not a column.
     is_bare = not corner and all(_split_name(line)[0] for line in lines[1:])
     has_only_labels = protocol == "paxos" and not indexes
     return fields if is_titled or is_bare or has_only_labels else None
@@ -181,15 +267,18 @@ def _split_name(line: str) -> tuple[str, str]:
     return name, re.sub(r"^ *[,|\t]? *", "", line[match.end() :])
 
 
-def _parse_row(line: str, number: int, columns: dict[int, str], protocol: str) -> Row:
-    name, rest = _split_name(line)
+def _parse_row(line: _Line, number: int, columns: dict[int, str], protocol: str) -> Row:
+    name, rest = _split_name(line.plain)
     name = name or f"S{number}"
     fields = dict.fromkeys(FIELDS[protocol], "")
 
     def fill(field: str | None, cell: str) -> None:
         if fields.get(field or "") != "":
             raise ClusterError(
-                kind=f"grid.extra.{protocol}", where=name, value=format_user_value(cell)
+                kind=f"grid.extra.{protocol}",
+                where=name,
+                value=format_user_value(cell),
+                line=line.quoted,
             )
         fields[field or ""] = "" if _EMPTY.fullmatch(cell) else cell
 
@@ -212,6 +301,14 @@ def _parse_row(line: str, number: int, columns: dict[int, str], protocol: str) -
         for cell in filter(None, log) if any(fields.values()) else log:
             fill(next(unnamed, None), cell)
         log = []
-    if len(log) > MAX_ENTRIES:
-        raise ClusterError(kind="grid.entries", where=name, most=MAX_ENTRIES)
-    return Row(name, tuple(_DECORATED_TERM.sub("", cell) for cell in log), fields)
+    return Row(name, tuple(_DECORATED_TERM.sub("", cell) for cell in log), fields, line.quoted)
+
+
+def _read_log(row: Row, line: _Line, pair_brackets: set[str]) -> Row:
+    """Return `row` with one cell for each entry."""
+    terms = read_terms(line.typed, row.log, pair_brackets)
+    if terms is None:
+        raise ClusterError(kind="grid.pairs", where="logs", line=line.quoted)
+    if len(terms) > MAX_ENTRIES:
+        raise ClusterError(kind="grid.entries", where=row.name, most=MAX_ENTRIES)
+    return dataclasses.replace(row, log=tuple(terms))

@@ -100,6 +100,96 @@ def test_stray_word_gives_the_same_grid_or_an_error(protocol: str) -> None:
                 assert read_states(changed, protocol) in (None, clean), changed
 
 
+TITLES = (
+    "Figure 8", "Figure 8(c)", "Fig. 7", "Figure 8:", "图 8", "Term 3", "Term: 3", "term=3",
+    "Current term: 3", "Question 2", "Ballot 4", "Slot 1", "Raft logs", "Initial state:", "index",
+    "index 7 8 9", "idx 1 2 3", "Log index: 0 1 2", "10 11 12", "\t7\t8", "Server 7 8 9",
+    "| node | 0 | 1 |", "(index, term)", "(term, index)",
+)  # fmt: skip
+
+
+@pytest.mark.parametrize("protocol", FIELDS)
+def test_title_or_header_gives_the_same_grid_or_an_error(protocol: str) -> None:
+    for seed in range(6):
+        rng = Random(seed)
+        rows = random_grid(rng, protocol)
+        clean = read_states(format_grid(rows), protocol)
+        for text in print_forms(rng, rows, protocol):
+            for title in TITLES:
+                changed = title + ("\n" if "\n" in text else ";") + text
+                assert read_states(changed, protocol) in (None, clean), changed
+
+
+def test_pairs_read_back_as_their_terms() -> None:
+    for seed in range(60):
+        rng = Random(seed)
+        rows = [*random_grid(rng, "raft"), *parse_grid("L:" + " 2" * rng.randint(2, 30), "raft")]
+        form = rng.choice(["({},{})", "<{}, t{}>", "[{} {}]", "（{}，{}）"])
+        paired = [
+            Row(row.name, tuple(form.format(*each) for each in enumerate(row.log, 1)), row.fields)
+            for row in rows
+        ]
+        assert parse_grid(format_grid(paired, rng.choice("\n;")), "raft") == rows
+
+
+@for_each(
+    ("kind", "line", "grid"),
+    [
+        ("pairs", "A: (1,1) (1,2)", "{}"),
+        ("pairs", "A: (7,1) (8,2)", "{}"),
+        ("pairs", "A: (1,1) (2,2) 3", "{}"),
+        ("pairs", "A: (1,1,5) (2,1,7)", "{}"),
+        ("pairs", "A: (t1,1) (t2,3)", "{}"),
+        ("title.raft", "(2,2)", "A: (1,1); {}"),
+        ("pairs", "A: 1(1) 2(1)", "{}"),
+        ("pairs", "A: 1,1 2,1", "{}"),
+        ("pairs", "A: [(1,2)]", "{}"),
+        ("pairs", "B: [1,1]", "A: (1,1) (2,1);{}"),
+        ("title.raft", "Figure 8(c)", "A: 1\n{}"),
+        ("title.raft", "Logs:", "A: 1\n{}"),
+        ("title.raft", "10 11 12", "{}\nS1: 1"),
+        ("title.raft", "7", "{}\nS1: 1"),
+        ("title.raft", "2]", "A: [1;{}"),
+        ("title.raft", "Homework 2", "{};A: 1"),
+        ("title.raft", "(c)", "{};S1: 1"),
+        ("title.raft", "Term", "{}\nA: 1 2"),
+        ("title.raft", "Term,1,2", "{}\nA,1,2"),
+        ("number", "B: [1, x]", "(c)\nA: 1\n{}"),
+        ("extra.raft", "A: term=1 term=2", "{}"),
+    ],
+)
+def test_error_quotes_the_doubtful_line(kind: str, line: str, grid: str) -> None:
+    with pytest.raises(ClusterError, check=is_error(f"grid.{kind}")) as caught:
+        analyze(grid.format(line))
+    assert line in caught.value.message
+
+
+@for_each(
+    ("text", "read"),
+    [
+        ("S1: (1, 2);S2: [1][2]", "S1: 1 2;S2: 1 2"),
+        ("A: [1 1 1] [4 4];B: [1 1] 2", "A: 1 1 1 4 4;B: 1 1 2"),
+        ("Leader 1;A: 1", "Leader: 1;A: 1"),
+        ("Alice 1;Timothy: 1;Casey: 1", "Alice: 1;Timothy: 1;Casey: 1"),
+        ("Log 1: 1;Log 2: 1", "Log1: 1;Log2: 1"),
+        ("node 2 3;node 3 3", "node2: 3;node3: 3"),
+        ("2 3;S2: 2", "S1: 2 3;S2: 2"),
+        ("log: 1 2;S2: 1", "log: 1 2;S2: 1"),
+        ("a)\nb) 1", "a:;b: 1"),
+        ("idx 1 2;A: 1", "A: 1"),
+        ("term,1,2;A,3,1,2;B:", "A: 1 2 term=3;B:"),
+    ],
+)
+def test_rows_that_resemble_titles_or_pairs_are_read(text: str, read: str) -> None:
+    assert format_grid(parse_grid(text, "raft"), ";") == read
+
+
+@for_each("text", ["A: 3.1", "A: (3.1, X)", "A: promised=4 accepted=3.1 value=X"])
+def test_dotted_ballot_gets_the_hint_of_propose(text: str) -> None:
+    with pytest.raises(ClusterError, check=is_error("propose.ballot")):
+        analyze(text, "paxos")
+
+
 def test_stray_number_in_a_table_of_acceptors_gives_the_same_grid_or_an_error() -> None:
     """Without a header, or in a log, a further number can be a valid cell."""
     for seed in range(40):
