@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
 from itertools import permutations
+from typing import NamedTuple
 
 from raftviz.checks.linearizability.timed_history import (
     HistoryResult,
@@ -15,6 +16,8 @@ from raftviz.checks.linearizability.timed_history import (
 )
 from raftviz.checks.linearizability.timed_operation import (
     Operation,
+    Value,
+    apply_operation,
     close_pending,
     format_operation,
     format_times,
@@ -42,6 +45,13 @@ COLUMNS = ("client", "operation", "start", "end")
 _INITIAL = "initial "
 
 
+class Offer(NamedTuple):
+    """Initial values that a history seems to assume, and the history's text with them."""
+
+    initial: str
+    text: str
+
+
 @dataclass(slots=True)
 class HistoryPage:
     """A history with its answer. `status` is "blank", "invalid", "possible" or "impossible"."""
@@ -55,6 +65,7 @@ class HistoryPage:
     """The operations and initial values as they were understood."""
     sentences: list[str] = field(default_factory=list)
     """The error or the conflict, with code between backticks."""
+    offer: Offer | None = None
     order: list[str] = field(default_factory=list)
     values: list[tuple[str, list[str]]] = field(default_factory=list)
     """Each `?` read, with the values that it may return."""
@@ -79,7 +90,7 @@ def build_history_page(text: str, language: str) -> HistoryPage:
         [each["client"], format_operation(each), *format_times(each, format_in_unit)]
         for each in operations
     ]
-    initial = ", ".join(f"{key}={format_value(value)}" for key, value in history.initial.items())
+    initial = _format_initial(history.initial)
     result = check_history(operations, history.initial, history.unknown, format_in_unit)
     status = "possible" if result.is_linearizable else "impossible"
     page = HistoryPage(text, _clarify_rows(rows, initial, operations), initial, status)
@@ -87,6 +98,7 @@ def build_history_page(text: str, language: str) -> HistoryPage:
     page.read += [f"{client}: {action} [{start}, {end}]" for client, action, start, end in rows]
     if result.explanation:
         page.sentences.append(result.explanation.render(language))
+        page.offer = _offer_initial(history, rows)
     for position, _ in result.points:
         operation = operations[position].copy()
         operation["value"] = result.example.get(position, operation["value"])
@@ -112,13 +124,44 @@ def build_history_page(text: str, language: str) -> HistoryPage:
     return page
 
 
+def _format_initial(values: Mapping[str, Value]) -> str:
+    return ", ".join(f"{key}={format_value(value)}" for key, value in values.items())
+
+
+def _format_table(rows: list[list[str]], initial: str) -> str:
+    return "\n".join([*map("\t".join, rows), _INITIAL + initial if initial else ""])
+
+
+def _offer_initial(history: TypedHistory, rows: list[list[str]]) -> Offer | None:
+    """Offer to start each unset key with the first value that is needed before anything writes it."""
+    operations = history.operations
+    appended = {each["key"] for each in operations if each["op"] == "append"}
+    needed: dict[str, Value] = {}
+    for each in sorted(operations, key=lambda each: each["end"]):
+        key, value = each["key"], each.get("expected", each["value"])
+        needs_value = (each["op"] == "read" or each.get("ok")) and not is_pending(each)
+        if not needs_value or key in history.initial or key in appended:
+            continue
+        written = (
+            apply_operation(other, None)
+            for other in operations
+            if other is not each and other["key"] == key and other["start"] < each["end"]
+        )
+        if value not in (None, UNKNOWN, *written):
+            needed.setdefault(key, value)
+    if not needed:
+        return None
+    initial = _format_initial(history.initial | needed)
+    text = _format_table(_clarify_rows(rows, initial, operations), initial)
+    return Offer(_format_initial(needed), text)
+
+
 def _clarify_rows(
     rows: list[list[str]], initial: str, operations: list[Operation]
 ) -> list[list[str]]:
     """Return `rows`, with brackets and quotes if the table would not read back without them."""
-    lines = [*map("\t".join, rows), _INITIAL + initial if initial else ""]
     with suppress(Error):
-        if parse_history("\n".join(lines)).operations == operations:
+        if parse_history(_format_table(rows, initial)).operations == operations:
             return rows
     return [
         [client, _format_call(each), *times]

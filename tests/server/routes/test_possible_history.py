@@ -14,6 +14,7 @@ from raftviz.server.content.possible_history import EXAMPLES, build_history_page
 from raftviz.server.core.limits import Limits
 from raftviz.server.http.locale import translate
 from raftviz.server.manager.registry import RoomRegistry
+from tests.tables import for_each
 
 
 @pytest.fixture(scope="module")
@@ -71,6 +72,39 @@ def test_each_verdict_shows_what_was_read(get, value):
         "A: write x=1 [10:00, ∞]",
         f"B: read x: {value} [10:05, 10:10]",
     ]
+
+
+@for_each(
+    ("text", "initial", "status"),
+    [
+        ("A: W(x,1) 0 30\nB: R(x)0 5 15", "x=0", "possible"),
+        ("A: Wx1 0 10\nB: Rx0 20 30", "x=0", "impossible"),
+        ("A: Rx7 20 30\nB: Rx5 0 10\nC: Wx5 40 50", "x=5", "impossible"),
+        ("initial z=1\ncas(x,3,3) ok 0 9\nR(y,'tea') 0 9\nWz3 0 9", "x=3, y=tea", "possible"),
+        ('[{"op": "read", "key": "x", "value": 0, "start": 0, "end": 1}]', "x=0", "possible"),
+    ],
+)
+def test_unwritten_value_is_offered_as_the_initial_one(text, initial, status):
+    page = build_history_page(text, "en")
+    assert (page.status, page.offer.initial) == ("impossible", initial)
+    again = build_history_page(page.offer.text, "en")
+    assert (again.status, again.offer) == (status, None)
+    assert again.picture["history"] == page.picture["history"]
+
+
+@for_each(
+    "lines",
+    [
+        "initial y=1\nRy0 0 9",
+        "Ry? 0 9",
+        "cas(y,1,2) failed 0 9",
+        "cas(y,1,2) 0 inf",
+        "append(y,a) 0 1\nappend(y,b) 2 3\nR(y,ab) 4 5",
+    ],
+)
+def test_no_initial_value_is_offered_without_a_need(lines):
+    page = build_history_page(f"Wx1 0 1\nWx2 2 3\nRx1 4 5\n{lines}", "en")
+    assert (page.status, page.offer) == ("impossible", None)
 
 
 def test_explanation_gives_times_as_they_were_typed():
