@@ -73,6 +73,30 @@ def test_log_collectors_do_not_change_the_run(folder, wrap):
     assert import_trace(wrapped).simulation.events == import_trace(files).simulation.events
 
 
+@pytest.mark.parametrize(
+    ("logged", "shown"), [("MsgVote", "RequestVote"), ("MsgPreVote", "PreVote")]
+)
+def test_excerpt_keeps_the_type_of_a_request(logged, shown):
+    request = f"a [logterm: 3, index: 20] sent {logged} request to b at term 4"
+    imported = import_trace({"all": f"{request}\nb became follower at term 4"})
+    assert rows(imported, "message_sent", "from", "type") == [("id-a", shown)]
+    assert rows(imported, "voted", "for", "term") == ([("id-a", 4)] if logged == "MsgVote" else [])
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "[term: 6] received a MsgVote message with higher term from b [term: 7]",
+        "[term: 6] received a MsgHeartbeat message with higher term from b [term: 7]",
+        "is starting a new election at term 6",
+        "received MsgVoteResp from b at term 6",
+    ],
+)
+def test_excerpt_keeps_the_term_that_a_member_logs(line):
+    imported = import_trace({"all": f"a {line}\na became follower at term 7"})
+    assert rows(imported, "term_changed", "from", "to")[-1] == (6, 7)
+
+
 def test_merged_logs_give_the_same_timeline():
     files = logs("etcd-json")
     lines = [line for text in files.values() for line in text.splitlines()]

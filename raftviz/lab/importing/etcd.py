@@ -30,6 +30,9 @@ MAX_FLIGHT_US = 2_000_000
 MAX_SHUTDOWN_US = 10_000_000
 """How long a member may keep logging after its shutdown begins, while it hands over leadership."""
 
+_STATE_SENTENCES = ("became", "requested", "replied", "followed", "deserted")
+"""The sentences that show more of a member's state than its term."""
+
 _Link = tuple[str, str, bool, bool]
 """A message's sender and receiver, and whether it is a pre-vote and a reply."""
 
@@ -152,6 +155,10 @@ def _time(record: Record) -> float:
     return record.time_us
 
 
+def _follower(term: int) -> Json:
+    return {"role": "follower", "term": term, "votedFor": None, "leader": None}
+
+
 class _Member:
     """A converter from one member's sentences to records."""
 
@@ -159,7 +166,7 @@ class _Member:
         self._name = names[member]
         self._names = names
         self._sends = sends
-        self._state: Json = {"role": "follower", "term": 0, "votedFor": None, "leader": None}
+        self._state = _follower(0)
         self._requests: dict[tuple[str, str | None, str], Record] = {}
         """The latest unanswered request, by receiver, pre-vote and term."""
 
@@ -198,6 +205,11 @@ class _Member:
 
     def _convert(self, line: Record, is_restart: bool) -> Iterator[Record]:
         fields, send = line.value, None
+        # An excerpt may lack the line in which the member entered its term.
+        term = etcd_lines.own_term(line)
+        if line.kind not in _STATE_SENTENCES and term > self._state["term"]:
+            self._state = _follower(term)
+            yield self._record(line, "state", self._state)
         if line.kind in ("replied", "ignored", "counted", "compared"):
             send = self._sends.claim(line)
             if send:
@@ -220,14 +232,15 @@ class _Member:
             yield self._record(line, "sent", action, line.origin)
 
     def _state_after(self, line: Record) -> Json:
-        if line.kind not in ("became", "replied", "followed", "deserted"):
+        if line.kind not in _STATE_SENTENCES:
             return self._state
         fields, state = line.value, self._state.copy()
         term, peer = int(fields["term"]), self._names.get(fields.get("peer"))
         if term != state["term"]:
-            state = {"role": "follower", "term": term, "votedFor": None, "leader": None}
-        if line.kind == "became":
-            role = state["role"] = fields["role"].replace("-", "")
+            state = _follower(term)
+        if line.kind in ("became", "requested"):
+            requester = "precandidate" if fields.get("pre") else "candidate"
+            role = state["role"] = fields.get("role", requester).replace("-", "")
             state["leader"] = self._name if role == "leader" else None
             if role in ("candidate", "leader"):
                 state["votedFor"] = self._name

@@ -49,6 +49,7 @@ _SENTENCES = {
 }  # fmt: skip
 """The sentences that follow a member's id, by the kind of record that they become."""
 
+_OWN_TERM = re.compile(rf"(?:{_ID} \[term:?|, term:| at term) {_TERM}", re.ASCII)
 _ROLE_CHANGE = re.compile(r"became\s[a-z-]+\sat\sterm\s\d")
 _CANDIDATE = re.compile(
     r"became |new election| leader|starting (?:local )?member|stepped down|newRaft | Msg"
@@ -153,6 +154,12 @@ def scan(files: Mapping[str, str], warnings: Warnings) -> EtcdLog:
         raise TraceError(kind="trace.clusters", where=str(other), other=str(one))
     check_direction((each for each in log.sentences if each.kind in _ORDERED), _rank)
     return log
+
+
+def own_term(sentence: Record) -> int:
+    """Return the term that a sentence gives for its writer, which comes before a peer's, or 0."""
+    match = _OWN_TERM.search(sentence.value["text"])
+    return int(match["term"]) if match else 0
 
 
 def _attribute(records: Sequence[Record], removed: Collection[str], log: EtcdLog) -> None:
