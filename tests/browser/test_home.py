@@ -104,6 +104,11 @@ def test_search_url_shows_its_results(context: Contexts, server: Server) -> None
     expect(page.locator('#results [href="/lesson/split-vote"]')).to_be_visible()
     expect(page.locator("#lesson-what-is-consensus")).to_be_hidden()
 
+    status = page.locator("#found").inner_text()
+    field.fill("")
+    field.fill("split")
+    expect(page.locator("#found")).to_have_text(status)
+
 
 def test_search_at_the_bottom_of_the_window_brings_its_results_into_view(
     context: Contexts, server: Server

@@ -64,10 +64,10 @@ export function createFinder(root, collection, noResults) {
     if (!isSearch) {
       list.replaceChildren();
       if (terms) terms.hidden = true;
-      found.textContent = '';
+      text(found, '');
       return;
     }
-    found.textContent ||= t('catalogue.searching');
+    if (!found.textContent) text(found, t('catalogue.searching'));
     // The visitor may change the query during the wait, and a later search can finish first.
     const isLatest = () => thisSearch === searches;
     results()

@@ -51,7 +51,8 @@ export function attr(element, name, value) {
 }
 
 /**
- * Sets an element's text, skipping the write if it is unchanged.
+ * Sets an element's text, skipping the write if it is unchanged. The last text is cached, so do not also set this
+ * element's `textContent`.
  * @param {Element} element
  * @param {string|number} text
  */
