@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import zipfile
 import zlib
 from collections.abc import Iterator
@@ -18,6 +19,7 @@ MAX_BYTES = 2 * 2**30
 MAX_FILES = 20_000
 
 _UTF8_NAME = 0x800
+_PAIR_OR_BACKSLASH = re.compile(r"([^\x00-\x7f].)|\\")
 _DAMAGE = (zipfile.BadZipFile, zlib.error, RuntimeError, EOFError, ValueError)
 
 
@@ -30,12 +32,23 @@ class Member:
 
     @property
     def name(self) -> str:
-        """The file's path in the archive. Some archivers write UTF-8 without declaring it."""
-        name = self.info.filename
+        """The file's path in the archive."""
+        if (name := self.unicode_name) is not None:
+            return name.replace("\\", "/")
+        # In Big5, GBK and Shift JIS, a character's second byte can be that of a backslash.
+        return _PAIR_OR_BACKSLASH.sub(lambda found: found[1] or "/", self.info.filename)
+
+    @property
+    def unicode_name(self) -> str | None:
+        """The stored name, or None if it is in a code page, which an archive does not identify."""
         if not self.info.flag_bits & _UTF8_NAME:
-            with suppress(UnicodeError):
-                name = name.encode("cp437").decode()
-        return name.replace("\\", "/")
+            try:  # Some archivers write UTF-8 without declaring it.
+                return self.info.filename.encode("cp437").decode()
+            except UnicodeDecodeError:
+                return None
+            except UnicodeEncodeError:  # `zipfile` found the Unicode name in an extra field.
+                pass
+        return self.info.filename
 
     def read(self, size: int) -> bytes:
         """Return at most `size` bytes of the file. Raise Error if it cannot be unpacked."""

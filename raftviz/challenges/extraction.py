@@ -35,7 +35,7 @@ SYSTEM_FILE = re.compile(
     r"\._.*|\.DS_Store|__MACOSX|Thumbs\.db|desktop\.ini|\.git|\..+\.raftviz|~\$.+\.docx",
     re.IGNORECASE,
 )
-_MEDIA = re.compile(r"\.(png|jpe?g|gif|bmp|tiff?|heic|webp|emf|wmf|mov|mp4|webm|o?d?ttf)\Z", re.I)
+MEDIA = re.compile(r"\.(png|jpe?g|gif|bmp|tiff?|heic|webp|emf|wmf|mov|mp4|webm|o?d?ttf)\Z", re.I)
 _PASTED_IMAGE = re.compile(rb"""(?<=src=["'])data:[^"']*""")
 
 _RTF_TOKEN = re.compile(
@@ -113,7 +113,7 @@ def archive_too_large() -> SolutionError:
 
 def _may_hold_solution(member: zipfile.ZipInfo) -> bool:
     is_system = any(map(SYSTEM_FILE.fullmatch, member.filename.split("/")))
-    return member.file_size > 0 and not is_system and not _MEDIA.search(member.filename)
+    return member.file_size > 0 and not is_system and not MEDIA.search(member.filename)
 
 
 def without_images(raw: bytes) -> bytes:

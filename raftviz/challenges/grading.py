@@ -38,12 +38,12 @@ class Grade:
     details: Error | None = None
 
 
-def grade(submission: Submission, challenge: Lesson | None = None) -> list[Grade]:
-    """Grade a file against `challenge`, or else against each built-in challenge that it names.
+def grade(submission: Submission, *assigned: Lesson) -> list[Grade]:
+    """Grade a file against the `assigned` challenges, or else the built-in ones that it names.
 
     Of several solutions or branches for one challenge, the best counts.
     """
-    name, challenge_id = submission.name, challenge.id if challenge else ""
+    name, challenge_id = submission.name, assigned[0].id if len(assigned) == 1 else ""
     if submission.error:
         return [Grade(name, "skipped", challenge_id, details=submission.error)]
     try:
@@ -52,8 +52,10 @@ def grade(submission: Submission, challenge: Lesson | None = None) -> list[Grade
         return [_rejection(name, challenge_id, error)]
     by_challenge: dict[str, list[Grade]] = {}
     for attempt in attempts:
-        for result in _grade_attempt(name, attempt, challenge):
+        for result in _grade_assigned(name, attempt, assigned):
             by_challenge.setdefault(result.challenge, []).append(result)
+    if len(assigned) > 1:  # A solved challenge must not hide the damaged solution to another.
+        return [_best(each) for each in by_challenge.values()]
     unassigned = by_challenge.pop("", [])  # A damaged solution may be for any of the challenges.
     return [_best(each + unassigned) for each in by_challenge.values() or [[]]]
 
@@ -83,6 +85,21 @@ def _rejection(name: str, challenge_id: str, error: Exception) -> Grade:
         error = Error(kind="grade.internal", name=type(error).__name__)
     result = error.status if isinstance(error, SolutionError) else "invalid"
     return Grade(name, result, challenge_id, details=error)
+
+
+def _grade_assigned(name: str, attempt: Attempt | Error, assigned: Sequence[Lesson]) -> list[Grade]:
+    """Grade an attempt at the assigned challenge that it names, or else at those that it solves."""
+    if len(assigned) <= 1:
+        return _grade_attempt(name, attempt, next(iter(assigned), None))
+    if isinstance(attempt, Error):
+        return [_rejection(name, "", attempt)]
+    named, run = attempt.solution.challenge, attempt.run
+    for lesson in assigned:
+        if named == lesson.id or (run and not named and _was_saved_from(run, lesson)):
+            return _grade_attempt(name, attempt, lesson)
+    tried = [each for lesson in assigned for each in _grade_attempt(name, attempt, lesson)]
+    solved = [each for each in tried if each.result == "solved"]
+    return solved or [_rejection(name, "", Error(kind="grade.unassigned"))]
 
 
 def _grade_attempt(name: str, attempt: Attempt | Error, challenge: Lesson | None) -> list[Grade]:

@@ -3,11 +3,17 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
+from unicodedata import normalize
+
+_MAX_DEPTH = 32
+"""Maximum number of folders to look at, because a path in an archive can have thousands."""
 
 _DATE = r"(?:20\d\d_\d\d?|(?:\d\d?_){1,2}20\d\d|20[23]\d[01]\d[0-3]\d_\d{4})(?!\d)"
+# Canvas lowercases a name, and keeps the combining marks that `\w` excludes.
+_LETTER = r"(?:[a-z]|[^\x00-\x7f])"
 _PATTERNS = {
     # Ann Lee_1234_assignsubmission_file, as a folder or before a file's name.
     "moodle": re.compile(r"(?P<name>.+?)_(?P<id>\d+)_(?:assignsubmission_|onlinetext)"),
@@ -15,11 +21,14 @@ _PATTERNS = {
     "anonymous": re.compile(r"(?:LATE_)?(?P<name>anon_(?P<id>[^\W_]{5}))_(?:\d+_|text\.|link\.)"),
     # leeann_LATE_1234_56789_solution.json or leeann_1234_text.html, but not a date.
     "canvas": re.compile(
-        r"(?P<name>[^\W_A-Z]+(?:[-_]+[^\W\d_A-Z]+)*?)_(?:LATE_|late_)?"
+        rf"(?P<name>(?:{_LETTER}|[0-9])+(?:[-_]+{_LETTER}+)*?)_(?:LATE_|late_)?"
         rf"(?!{_DATE})(?P<id>[1-9]\d*)"
         r"_(?:[1-9]\d+_|(?:text|link)\.html)"
     ),
 }
+
+_COURSE = re.compile(r"[^_]+(?:_[^_\d]+)*_\d+_(?:20)?\d\d_")
+"""A folder such as cs_101_2026_hw1, which has a year where Canvas puts a file's id."""
 
 _DEFAULT_GROUP = re.compile(r"(?:^|/)[^/_]+_assignsubmission_")
 """Moodle's folder for the students who are in no group. Only this folder has no id."""
@@ -39,27 +48,54 @@ class Student(NamedTuple):
     platform: str = ""
 
 
-def student_of(path: str) -> Student | None:
-    """Return the student that the outermost matching part of a path names, if any."""
-    for part in path.split("/"):
-        for platform, pattern in _PATTERNS.items():
-            if match := pattern.match(part):
-                return Student(match["name"], match["id"], platform)
+def _student_of(name: str) -> Student | None:
+    """Return the student that a file or folder seems to be named after, if any."""
+    for platform, pattern in _PATTERNS.items():
+        if match := pattern.match(name):
+            return Student(match["name"], match["id"], platform)
     return None
 
 
-def students_of(paths: Sequence[str]) -> list[Student | None]:
-    """Return the student for each path of a download.
+def _candidates(paths: Sequence[str]) -> list[list[Student]]:
+    """Return the students that each path names, outermost first, without a class's folders."""
+    named: list[dict[str, Student]] = []
+    contents: dict[str, set[Student]] = defaultdict(set)
+    for path in paths:
+        by_prefix: dict[str, Student] = {}
+        parts = path.split("/", _MAX_DEPTH)
+        for depth, part in enumerate(parts, 1):
+            student = _student_of(part)
+            is_course = depth < len(parts) and _COURSE.match(part)
+            if student and not (is_course and student.platform == "canvas"):
+                for folder, outer in by_prefix.items():
+                    if outer.platform == "canvas":
+                        contents[folder].add(student)
+                by_prefix["/".join(parts[:depth])] = student
+        named.append(by_prefix)
+    classes = {folder for folder, students in contents.items() if _is_class(students)}
+    return [[each[prefix] for prefix in each if prefix not in classes] for each in named]
 
-    A folder around the whole class, such as cs_101_2026_hw1, can look like a name from Canvas.
-    """
-    students = [student_of(path) for path in paths]
-    named = set(students) - {None}
-    if len(named) == 1 and all(each.platform == "canvas" for each in named if each):
-        inner = students_of([path.partition("/")[2] for path in paths])
-        if len({each.name for each in inner if each}) > 1:
-            return inner
-    return students
+
+def _is_class(students: set[Student]) -> bool:
+    """Tell a class's files from one student's numbered files, such as lab_1_22_a and lab_2_33_a."""
+    names, ids, platforms = map(set, zip(*students, strict=True))
+    return platforms != {"canvas"} or (len(names) > 1 and len(ids) > 1)
+
+
+def students_of(paths: Sequence[str]) -> list[Student | None]:
+    """Return the student for each path of a download. An id keeps the first spelling of its name."""
+    by_id: dict[tuple[str, str], Student] = {}
+    students = [next(iter(each), None) for each in _candidates(paths)]
+    return [each and by_id.setdefault((each.platform, each.id), each) for each in students]
+
+
+def ambiguous_paths(paths: Sequence[str], platform: str) -> dict[str, Student]:
+    """Return the paths that have several ids from `platform`, and who gets the credit for each."""
+    return {
+        path: students[0]
+        for path, students in zip(paths, _candidates(paths), strict=True)
+        if len({each.id for each in students if each.platform == platform}) > 1
+    }
 
 
 def group_submission(paths: Sequence[str]) -> str | None:
@@ -80,5 +116,8 @@ def group_submission(paths: Sequence[str]) -> str | None:
 def student_names(paths: Sequence[str]) -> list[str]:
     """Return the student's name for each path, or "". Students who share a name also get their id."""
     students = [each or Student("", "") for each in students_of(paths)]
-    namesakes = Counter(each.name for each in set(students))
-    return [f"{name} ({number})" if namesakes[name] > 1 else name for name, number, _ in students]
+    namesakes = Counter(normalize("NFC", each.name) for each in set(students))
+    return [
+        f"{name} ({number})" if namesakes[normalize("NFC", name)] > 1 else name
+        for name, number, _ in students
+    ]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import zipfile
 from collections.abc import Callable, Iterator, Sized
 from dataclasses import dataclass
 from itertools import chain, islice
@@ -19,7 +20,7 @@ from raftviz.challenges.solutions import (
     parse_link,
     read_solution,
 )
-from raftviz.challenges.students import student_of
+from raftviz.challenges.students import students_of
 from raftviz.errors import Error, SessionError
 from raftviz.session.migrations import active_fixes
 from raftviz.session.schema import FORMAT, SessionDocument
@@ -107,6 +108,14 @@ def read_attempts(path: str | Member) -> list[Attempt | Error]:
     raise SolutionError(kind="solution.format")
 
 
+def is_single_solution(path: str) -> bool:
+    """Return whether a file holds one solution, and is not an archive."""
+    try:
+        return not zipfile.is_zipfile(path) and len(read_attempts(path)) == 1
+    except Error:
+        return False
+
+
 def _check_count(solutions: Sized) -> None:
     if len(solutions) > MAX_SOLUTIONS:
         raise Error(kind="grade.solutions", most=MAX_SOLUTIONS)
@@ -129,7 +138,7 @@ def _read_members(path: str | Member) -> list[tuple[str, bytes]]:
     if is_cut:
         raise extraction.archive_too_large()
     members = list(extraction.Unpacker().unpack(raw))
-    if len({student_of(name) for name, _ in members} - {None}) > 1:
+    if len(set(students_of([name for name, _ in members])) - {None}) > 1:
         raise Error(kind="grade.class")
     return members
 

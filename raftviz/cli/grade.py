@@ -15,15 +15,11 @@ from pathlib import Path
 from raftviz import challenges, lessons
 from raftviz.challenges.authoring import as_written
 from raftviz.challenges.downloads import open_download
-from raftviz.challenges.gradebook import (
-    PLATFORMS,
-    best_by_student,
-    doubtful_zeros,
-    gradebook_to_csv,
-)
+from raftviz.challenges.gradebook import PLATFORMS, gradebook_to_csv, homework_by_student
 from raftviz.challenges.grading import Grade, grade, grades_to_csv, printable
-from raftviz.challenges.students import group_submission
-from raftviz.challenges.submissions import Submission, find_submissions
+from raftviz.challenges.rules import challenge_of
+from raftviz.challenges.students import ambiguous_paths, group_submission
+from raftviz.challenges.submissions import Submission, find_submissions, is_single_solution
 from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_output
@@ -39,11 +35,14 @@ DEFAULT_POINTS = 100
 def configure(command: argparse.ArgumentParser) -> None:
     """Add the arguments of the `grade` command to its parser."""
     command.add_argument(
-        "folder", metavar="FOLDER", help="a folder or ZIP archive with the students' files"
+        "folder",
+        metavar="FOLDER",
+        help="a folder or ZIP archive with the students' files, or one solution",
     )
     command.add_argument(
-        "--challenge", metavar="CHALLENGE", default=None,
-        help="a challenge id or file (default: the built-in challenge that each file names)",
+        "--challenge", metavar="CHALLENGE", action="append", default=None,
+        help="a challenge id or file; repeat it for several "
+        "(default: the built-in challenge that each file names)",
     )  # fmt: skip
     command.add_argument(
         "--gradebook", metavar="PLATFORM", choices=PLATFORMS, type=str.lower, default=None,
@@ -51,7 +50,7 @@ def configure(command: argparse.ArgumentParser) -> None:
     )  # fmt: skip
     command.add_argument(
         "--points", metavar="N", type=float, default=None,
-        help=f"the gradebook's points for a solved challenge (default: {DEFAULT_POINTS})",
+        help=f"the gradebook's points for solving every challenge (default: {DEFAULT_POINTS})",
     )  # fmt: skip
     add_output(command, "standard output")
     add_lang(command)
@@ -66,11 +65,12 @@ def _grade(arguments: argparse.Namespace) -> int:
         arguments.gradebook and 0 < arguments.points < math.inf
     ):
         raise Error(kind="grade.points")
-    challenge = None if arguments.challenge is None else _load_challenge(arguments.challenge)
+    names = arguments.challenge or []
+    assigned = _load_challenges(names)
     receipt = _Receipt(output)
     files.check_overwrite(output, arguments.force, receipt.matches)
     grades: list[Grade] = []
-    with _open_submissions(arguments.folder, [output, arguments.challenge or output]) as found:
+    with _open_submissions(arguments.folder, [output, *names], lang) as found:
         # Moodle would give a group's grade to the student who happens to have the group's id.
         if arguments.gradebook == "moodle" and (path := group_submission([f.name for f in found])):
             raise Error(kind="grade.gradebook.groups", where=arguments.folder, name=printable(path))
@@ -79,15 +79,16 @@ def _grade(arguments: argparse.Namespace) -> int:
             progress.update(
                 partial(console_text, "grade.progress", lang, done=str(done), total=total)
             )
-            grades += grade(submission, challenge)
+            grades += grade(submission, *assigned)
         progress.end()
-    if arguments.gradebook and challenge:
-        table, grades = _gradebook(grades, arguments, challenge.title, lang)
+    if arguments.gradebook:
+        table, grades = _gradebook(grades, arguments, assigned, lang)
     else:
         table = grades_to_csv(grades, lang)
     files.write(output, table, arguments.force, receipt.matches)
     if output != files.STDIO and os.path.isfile(output):
         receipt.write(table)
+    _note_completion(grades, assigned, lang)
     solved = sum(each.result == "solved" for each in grades)
     rejected = sum(each.verdict is None for each in grades)
     summary = console_text(
@@ -102,26 +103,43 @@ def _grade(arguments: argparse.Namespace) -> int:
 
 
 def _gradebook(
-    grades: list[Grade], arguments: argparse.Namespace, title: str, lang: str
+    grades: list[Grade], arguments: argparse.Namespace, assigned: list[lessons.Lesson], lang: str
 ) -> tuple[str, list[Grade]]:
     """Return the gradebook and its grades, and list on stderr the work that has no grade in it."""
     platform = arguments.gradebook.title()
-    best, unmatched = best_by_student(grades, arguments.gradebook)
-    if not best:
+    by_student, unmatched = homework_by_student(grades, arguments.gradebook, len(assigned))
+    if not by_student:
         raise Error(kind="grade.gradebook.students", where=arguments.folder, platform=platform)
-    for each in unmatched:
-        line = console_text("grade.unmatched", lang, file=each.file, platform=platform)
-        print(printable(line), file=sys.stderr)
-    blank = [each for each in best.values() if each.verdict is None]
-    for key, listed in (("grade.blank", blank), ("grade.zero", doubtful_zeros(grades, best))):
-        for each in listed:
+    for path in unmatched:
+        _warn("grade.unmatched", lang, file=path, platform=platform)
+    paths = [each.file for each in grades]
+    for path, student in ambiguous_paths(paths, arguments.gradebook).items():
+        _warn("grade.ambiguous", lang, file=path, name=student.name, id=student.id)
+    doubtful = "grade.partial" if len(assigned) > 1 else "grade.zero"
+    for homework in sorted(by_student.values(), key=lambda each: each.is_judged()):
+        key = doubtful if homework.is_judged() else "grade.blank"
+        for each in homework.to_review():
             if each.details:
-                line = console_text(key, lang, file=each.file, why=each.details.localize(lang))
-                print(printable(line), file=sys.stderr)
-    if arguments.gradebook == "moodle":  # Groups can have any name, so some go undetected.
-        print(console_text("grade.groups", lang), file=sys.stderr)
+                _warn(key, lang, file=each.file, why=each.details.localize(lang))
+    if arguments.gradebook == "moodle":
+        _warn("grade.groups", lang)  # Groups can have any name, so some go undetected.
+        _warn("grade.moodle", lang)
+    title = " + ".join(each.title for each in assigned)
     points = arguments.points or DEFAULT_POINTS
-    return gradebook_to_csv(best, arguments.gradebook, title, points), list(best.values())
+    best = [each for homework in by_student.values() for each in homework.best()]
+    return gradebook_to_csv(by_student, arguments.gradebook, title, points), best
+
+
+def _note_completion(grades: list[Grade], assigned: list[lessons.Lesson], lang: str) -> None:
+    """Name the graded challenges that can be solved by trying both answers."""
+    graded = {each.challenge for each in grades}
+    for lesson in assigned or challenges.builtin().values():
+        if lesson.id in graded and challenge_of(lesson).decisions:
+            _warn("grade.completion", lang, id=lesson.id)
+
+
+def _warn(key: str, lang: str, **params: str) -> None:
+    print(printable(console_text(key, lang, **params)), file=sys.stderr)
 
 
 class _Receipt:
@@ -146,6 +164,16 @@ class _Receipt:
         return f"sha256 {digest}\n"
 
 
+def _load_challenges(names: list[str]) -> list[lessons.Lesson]:
+    """Load each challenge once. Raise Error if two differ, but a solution cannot tell them apart."""
+    by_id: dict[str, lessons.Lesson] = {}
+    for name in names:
+        lesson = _load_challenge(name)
+        if by_id.setdefault(lesson.id, lesson).tree.value != lesson.tree.value:
+            raise Error(kind="grade.same_id", where=name, id=lesson.id)
+    return list(by_id.values())
+
+
 def _load_challenge(name: str) -> lessons.Lesson:
     """Load the teacher's challenge by id or file. Raise LessonError if it cannot be played."""
     builtin = challenges.builtin()
@@ -162,14 +190,18 @@ def _load_challenge(name: str) -> lessons.Lesson:
 
 
 @contextmanager
-def _open_submissions(folder: str, own_files: list[str]) -> Iterator[list[Submission]]:
+def _open_submissions(folder: str, own_files: list[str], lang: str) -> Iterator[list[Submission]]:
     """List a folder or archive without the teacher's `own_files`. Raise Error if nothing is left."""
     own = {os.path.abspath(name) for name in own_files}
     with ExitStack() as stack:
         try:
-            if os.path.isfile(folder):
+            if os.path.isfile(folder) and is_single_solution(folder):
+                found = [Submission(os.path.basename(folder), folder)]
+            elif os.path.isfile(folder):
                 members = stack.enter_context(open_download(folder))
                 found = [Submission(each.name, each) for each in members]
+                if garbled := [each.name for each in members if each.unicode_name is None]:
+                    _warn("grade.encoding", lang, file=garbled[0])
             else:
                 listed = find_submissions(folder)
                 found = [each for each in listed if os.path.abspath(str(each.path)) not in own]

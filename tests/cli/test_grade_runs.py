@@ -41,7 +41,8 @@ def run_link(saved: object) -> str:
 
 def grade_text(folder: Path, text: str, lesson: lessons.Lesson | None = LESSON) -> Grade:
     (folder / "file").write_text(text, "utf-8")
-    (result,) = grade(Submission("file", str(folder / "file")), lesson)
+    assigned = [lesson] if lesson else []
+    (result,) = grade(Submission("file", str(folder / "file")), *assigned)
     return result
 
 

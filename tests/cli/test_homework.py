@@ -1,0 +1,228 @@
+"""A gradebook counts every assigned challenge, and credits or reports every file."""
+
+from __future__ import annotations
+
+import csv
+import json
+import random
+import zipfile
+from collections.abc import Callable
+from functools import cache
+from pathlib import Path
+from unicodedata import normalize
+
+import pytest
+
+from raftviz import challenges
+from raftviz.challenges.students import student_names
+from raftviz.cli import main
+from raftviz.i18n.console import console_text
+from tests.cli.test_grade import (
+    CHALLENGE,
+    LINK,
+    MOVES,
+    SETUP,
+    WRONG,
+    saved_session,
+    solution,
+    zipped,
+)
+
+Run = Callable[..., tuple[dict[int, str], str]]
+THREE = ("mine.yaml", "elect-node3", "grant-the-vote")
+
+ALPHABETS = (
+    *("abcxyz", "éñüçåøß", "ễặởđ", "İışğ", "άέσω", "йёжї", "张伟功𠮷", "がぱター", "김민준"),
+    *("นักเรียน", "छात्र", "மாணவர்", "ছাত্র", "ကျောင်း", "طَالِب", "دان\u200cش", "תַּלְמִיד", "ተማሪ"),
+)
+FOLDERS = (
+    "",
+    "hw 1/",
+    "作业/a/",
+    "cs_425_2026_hw1/",
+    "ece_428_26_hw1/",
+    "a_101_2026_b/c_202_2027_d/",
+)
+LAYOUTS = {
+    "moodle": ("_assignsubmission_file/a", "_assignsubmission_file_a", "_onlinetext/hw_10_20_a"),
+    "canvas": ("_98765_a.txt", "_text.html", "_98766_hw/src/a.txt", "_98767_hw/lab_1_22_a.txt"),
+}
+
+
+@cache
+def best(name: str) -> str:
+    return json.dumps(challenges.best_solution(challenges.builtin()[name]).to_json())
+
+
+@pytest.fixture(autouse=True)
+def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Run:
+    """Return a function that grades files, or a path, and returns the grades by id and stderr."""
+    monkeypatch.chdir(tmp_path)
+    Path("mine.yaml").write_text(json.dumps(CHALLENGE))
+
+    def grade(
+        source: dict[str, str | bytes] | str, *assigned: str, platform: str = "canvas"
+    ) -> tuple[dict[int, str], str]:
+        if isinstance(source, dict):
+            Path("all.zip").write_bytes(zipped(source))
+            source = "all.zip"
+        options = [f"--challenge={each}" for each in assigned or ["mine.yaml"]]
+        assert (
+            main(["grade", source, *options, "--gradebook", platform, "--lang=en", "-o", "out"])
+            == 0
+        )
+        _, *rows = csv.reader(Path("out").read_text("utf-8-sig").splitlines())
+        number, score = (1, 3) if platform == "canvas" else (0, 2)
+        grades = {int(row[number].split()[-1]): row[score] for row in rows}
+        assert len(grades) == len(rows)
+        return grades, capsys.readouterr().err
+
+    return grade
+
+
+def test_points_are_divided_among_the_challenges(run: Run) -> None:
+    unnamed = json.loads(saved_session(SETUP))
+    credited = {
+        "all_1_100_a": zipped({"a": LINK, "b": best(THREE[1]), "c": best(THREE[2])}),
+        "all_1_101_note": "See the archive.",
+        "two_2_100_a": LINK,
+        "two_2_101_copy": LINK,
+        "two_2_102_draft": solution([{"wipe": "node1"}]),
+        "two_2_103_b": best(THREE[1]),
+        "none_3_100_a": WRONG,
+        "session_4_100_a": saved_session(SETUP + MOVES),
+        "titled_8_100_a": json.dumps({**unnamed, "title": CHALLENGE["title"]}),
+    }
+    reported = {
+        "none_3_101_forbidden": solution([{"wipe": "node1"}]),
+        "damaged_5_100_a": f"{best(THREE[1])} {LINK[:-9]}",
+        "note_6_100_a": "Sorry.",
+        "other_7_100_a": solution([], "last-week"),
+        "nobody": f"{LINK} {best(THREE[1])}",
+    }
+    for assigned in (THREE[::-1], (*THREE, "./mine.yaml")):
+        grades, warnings = run(credited | reported, *assigned)
+        assert grades == {
+            1: "100",
+            2: "66.67",
+            3: "0",
+            4: "33.33",
+            5: "33.33",
+            6: "",
+            7: "",
+            8: "0",
+        }
+        assert {warnings.count(name) for name in reported} == {1}
+        assert not any(name in warnings for name in credited)
+    titles = ["Two leaders", *(challenges.builtin()[each].title for each in THREE[1:])]
+    assert " + ".join(titles) in Path("out").read_text("utf-8")
+
+
+def test_solution_counts_only_for_the_challenge_that_it_names(run: Run) -> None:
+    Path("twin.yaml").write_text(json.dumps({**CHALLENGE, "id": "twin"}))
+    assert run({"ann_1_100_a": LINK}, "mine.yaml", "twin.yaml")[0] == {1: "50"}
+
+
+def test_different_challenges_with_one_id_are_rejected() -> None:
+    Path("twin.yaml").write_text(json.dumps({**CHALLENGE, "title": "Twin"}))
+    Path("a.txt").write_text(LINK)
+    assert main(["grade", ".", "--challenge=mine.yaml", "--challenge=twin.yaml"]) == 2
+
+
+def test_teacher_is_told_about_completion_and_moodles_checkbox(run: Run) -> None:
+    files = {"Ann_1_onlinetext/a": " ".join(map(best, THREE[1:]))}
+    _, warnings = run(files, *THREE, platform="moodle")
+    assert [each for each in THREE if each in warnings] == ["grant-the-vote"]
+    assert console_text("grade.moodle", "en") in warnings
+
+
+@pytest.mark.parametrize("platform", LAYOUTS)
+@pytest.mark.parametrize("seed", range(3))
+def test_every_file_is_credited_or_reported(run: Run, platform: str, seed: int) -> None:
+    rng = random.Random(seed)
+    strays = [f"{folder}stray{number}.txt" for number, folder in enumerate(FOLDERS)]
+    files, expected = dict.fromkeys(strays, LINK), {}
+    for number, alphabet in zip(
+        rng.sample(range(1, 10**6), len(ALPHABETS)), ALPHABETS, strict=True
+    ):
+        words = ["".join(rng.choices(alphabet, k=rng.randint(1, 5))) for _ in range(2)]
+        name = " ".join(words).title()
+        if platform == "canvas":
+            name = rng.choice(["", "-", "_"]).join(words).lower() + rng.choice(["", "_LATE"])
+        contents = rng.choices([LINK, WRONG], k=2)
+        for content, layout in zip(contents, rng.sample(LAYOUTS[platform], 2), strict=True):
+            spelling = normalize(rng.choice(["NFC", "NFD", "NFKC", "NFKD"]), name)
+            files[f"{rng.choice(FOLDERS)}{spelling}_{number}{layout}"] = content
+        expected[number] = "100" if LINK in contents else "0"
+    grades, warnings = run(files, platform=platform)
+    assert grades == expected
+    assert all(each in warnings for each in strays)
+    with zipfile.ZipFile("all.zip") as archive:
+        archive.extractall("all")
+    assert run("all", platform=platform)[0] == expected
+
+
+def test_folder_is_a_student_only_if_it_holds_no_class() -> None:
+    names = {
+        "cs_425_101_hw/ann_1_100_a": "ann",
+        "cs_425_101_hw/bob_2_100_hw/a": "bob",
+        "cs_425_101_hw/notes": "",
+        "cs_425_102_hw/Cy_3_onlinetext/a": "Cy",
+        "cs_425_2026_hw/di_4_100_a": "di",
+        "ed_5_100_hw/lab_1_22_a": "ed",
+        "ed_5_100_hw/test_1_22_a": "ed",
+        "Fay_6_onlinetext/lab_1_22_a": "Fay",
+        "Fay_6_onlinetext/test_2_22_a": "Fay",
+        "gus_700_2026_a": "gus",
+        "user_8_26_onlinetext/a": "user_8",
+        "zoë_9_100_a": "zoë (9)",
+        "zoe\u0308_10_100_a": "zoe\u0308 (10)",
+        "a/" * 1000 + "hal_11_100_a": "",
+    }
+    assert student_names(list(names)) == list(names.values())
+
+
+def test_path_with_two_ids_is_reported(run: Run) -> None:
+    grades, warnings = run({"ann_1_100_hw/bob_2_200_a": LINK, "cy_3_300_hw/cy_3_300_a": LINK})
+    assert grades == {1: "100", 3: "100"}
+    assert "bob_2" in warnings and "cy_3" not in warnings
+
+
+def test_archive_of_a_class_earns_nobody_points(run: Run) -> None:
+    inner = zipped({"cs_101_2026_hw/ann_2_100_a": LINK, "cs_101_2026_hw/bob_3_100_a": WRONG})
+    grades, warnings = run({"cs_101_2026_hw.zip": inner})
+    assert not any(grades.values()) and "cs_101_2026_hw.zip" in warnings
+
+
+@pytest.mark.parametrize(
+    ("name", "encoding", "platform"),
+    [("作业\\张伟", "gbk", "canvas"), ("成功", "big5", "moodle"), ("zoë", "cp437", "canvas")],
+)
+def test_name_in_a_code_page_keeps_its_id_and_gets_a_warning(
+    run: Run, name: str, encoding: str, platform: str
+) -> None:
+    raw, rest = name.encode(encoding), f"_7{LAYOUTS[platform][0]}"
+    blank = "X" * len(raw)
+    Path("all.zip").write_bytes(
+        zipped({blank + rest: LINK}).replace(f"{blank}_".encode(), raw + b"_")
+    )
+    grades, warnings = run("all.zip", platform=platform)
+    assert grades == {7: "100"} and rest in warnings
+
+
+@pytest.mark.parametrize("size", [50_000, 400_000])
+@pytest.mark.parametrize("name", ["ann_1_101_a.png", "ann_1_101_a.PDF"])
+def test_size_of_a_screenshot_does_not_change_the_grade(run: Run, size: int, name: str) -> None:
+    grades, warnings = run({"ann_1_100_a": WRONG, name: random.Random(1).randbytes(size)})
+    assert grades == {1: "0"} and name in warnings
+
+
+def test_draft_earns_no_zero_beside_a_solution_that_is_too_large(run: Run) -> None:
+    assert run({"ann_1_100_a": WRONG, "ann_1_101_a.txt": LINK + " " * 400_000})[0] == {1: ""}
+
+
+def test_single_solution_is_graded_but_not_a_file_of_several(run: Run) -> None:
+    Path("ann_1_100_a.json").write_text(solution(MOVES))
+    assert run("ann_1_100_a.json")[0] == {1: "100"}
+    Path("all.tar").write_text(f"{LINK} {WRONG}")
+    assert main(["grade", "all.tar"]) == 2
