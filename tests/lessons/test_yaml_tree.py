@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from raftviz import lessons
 from raftviz.errors import LessonError
 from raftviz.lessons.syntax.yaml_tree import parse
 
@@ -41,3 +42,14 @@ def test_wrong_tag_is_rejected(text: str, kind: str) -> None:
     with pytest.raises(LessonError) as caught:
         parse(text, "lesson.yaml")
     assert caught.value.kind == kind
+
+
+@pytest.mark.parametrize(
+    ("rule", "lines"), [("! granted", [5]), ("'! granted'", []), ("not granted", [])]
+)
+def test_negation_that_yaml_drops_from_a_rule_gets_a_warning(rule: str, lines: list[int]) -> None:
+    text = (
+        "id: a\ntitle: ! 5\nsummary: A\ncluster:\n"
+        f"  options: {{rules: {{vote_resets_timer: {rule}}}}}\nsteps: [{{say: A}}]"
+    )
+    assert [each.line for each in lessons.loads(text, "a.yaml").warnings] == lines

@@ -37,6 +37,8 @@ def _find_typos(tree: Tree) -> Iterator[tuple[Path, typos.Typo]]:
         if _key(path) in _TEXT_KEYS | _VALUE_KEYS or path[-2:-1] == ("comments",):
             yield path, typos.comment_typo(comment)
     for path, written in tree.plain.items():
+        if "rules" in path and written.startswith("!"):
+            yield path, typos.Typo("typed.negation", {"text": written})
         if _key(path) not in _VALUE_KEYS | {"sources"}:
             continue
         value = plain_scalar(written)

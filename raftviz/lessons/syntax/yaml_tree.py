@@ -219,7 +219,7 @@ class _Builder:
 
     def _record_plain_scalar(self, node: yaml.ScalarNode, path: Path) -> None:
         """Record the source text of an unquoted scalar and any suspicious comment after it."""
-        self.plain[path] = node.value
+        self.plain[path] = f"! {node.value}" if node.tag == "!" else node.value
         end = node.end_mark
         if end is not None and end.line < len(self.source_lines):
             comment = typos.COMMENT.match(self.source_lines[end.line], end.column)
