@@ -16,6 +16,7 @@ from raftviz.cli import main
 from raftviz.practice.catalog import KINDS
 from raftviz.practice.payload import question_payload
 from tests.browser.room import Room
+from tests.browser.test_challenges import download_in_new_tab
 from tests.browser.test_lesson import STEPS, expect_shown
 from tests.engine.runs import dump
 from tests.engine.test_recorded_events import DIGESTS, FAULTS, digest, faulty_run
@@ -164,6 +165,8 @@ def test_a_solved_challenge_is_accepted_by_the_grader(
     with room.page.expect_download() as download:
         room.press("Download solution")
     download.value.save_as(tmp_path / "ann.json")
+    stored = download_in_new_tab(room.page, f"{built_site.url}/challenge/elect-node3/")
+    assert stored == (tmp_path / "ann.json").read_text("utf-8")
     assert main(["grade", str(tmp_path)]) == 0
     (row,) = csv.DictReader(capsys.readouterr().out.splitlines())
     assert row["result"] == "solved"

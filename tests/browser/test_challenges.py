@@ -53,6 +53,15 @@ def best_link(challenge: str) -> str:
     return challenges.best_solution(challenges.builtin()[challenge]).to_link()
 
 
+def download_in_new_tab(page: Page, url: str) -> str:
+    """Return the stored solution that a challenge offers before any move."""
+    with page.context.new_page() as tab:
+        tab.goto(url)
+        with tab.expect_download() as download:
+            tab.locator(".challenge-note").get_by_role("button", name="Download solution").click()
+        return download.value.path().read_text("utf-8")
+
+
 def test_make_it_happen_by_clicks_then_hand_in_the_solution(
     open_room: OpenRoom, server: Server, tmp_path: Path
 ) -> None:
@@ -86,6 +95,8 @@ def test_make_it_happen_by_clicks_then_hand_in_the_solution(
     download.value.save_as(file := tmp_path / "solution.json")
     commands = json.loads(file.read_text("utf-8"))["commands"]
     assert challenges.verify(challenges.builtin()["two-leaders"], commands).solved
+    stored = download_in_new_tab(page, f"{server.url}/challenge/two-leaders")
+    assert stored == file.read_text("utf-8")
 
     page.goto(f"{server.url}/#challenges")
     card = page.locator('[data-challenge="two-leaders"]')

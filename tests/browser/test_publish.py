@@ -14,7 +14,7 @@ from playwright.sync_api import BrowserContext, FrameLocator, Locator, Page, exp
 
 from raftviz.cli import main
 from tests.browser.room import Room
-from tests.browser.test_challenges import expect_solved, move
+from tests.browser.test_challenges import download_in_new_tab, expect_solved, move
 from tests.challenges.samples import LEADERS
 from tests.conventions.files import ROOT
 from tests.server.process import Server
@@ -226,6 +226,7 @@ def test_published_challenge_is_solved_handed_in_and_graded(
     with page.expect_download() as download:
         page.locator(".challenge button.primary:visible").click()
     download.value.save_as(folder / "ann.json")
+    assert download_in_new_tab(page, link) == (folder / "ann.json").read_text("utf-8")
     page.evaluate("navigator.clipboard.writeText = async (text) => { window.copied = text }; 0")
     student.press("Copy replay link")
     replay = page.wait_for_function("() => window.copied").json_value()

@@ -1,7 +1,7 @@
 /** Turns the room page into a challenge: connects the attempt to the pane, the header, the tools and the shortcuts. */
 
 import { chooseSolution, solutionFragment, solutionPath } from '../export/solution_file.js';
-import { storeResult } from '../lib/challenge_progress.js';
+import { readBest, storeResult } from '../lib/challenge_progress.js';
 import { attr } from '../lib/dom.js';
 import { errorReporter } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
@@ -41,6 +41,8 @@ export function startChallenge(context) {
   const isProjector = isFramed && query.get('projector') === '1';
   /** Whether the challenge has a page on this server, unlike a draft. */
   const isListed = kind === 'challenge';
+  const resultId = isListed ? challenge.id : kind === 'published' && location.hash.split('&')[0];
+  const storedBest = () => (resultId && !isFramed && !isReplay ? readBest(resultId) : null);
   const root = document.documentElement;
   attr(root, 'data-framed', isFramed && (isProjector ? 'projector' : 'student'));
   if (isFramed) root.toggleAttribute('data-projector', isProjector);
@@ -66,9 +68,10 @@ export function startChallenge(context) {
     attempt,
     changed,
     showHint: () => (hints += 1),
+    storedBest,
     page: { isFramed, isProjector, isReplay, isListed, isPublished: kind === 'published' },
   });
-  createTitle(challenge, () => void openSolution().catch(errorReporter(uiState, changed)));
+  createTitle(challenge, () => void openSolution().catch(errorReporter(uiState, changed)), storedBest);
   const tools = createChallengeTools(challenge, dispatch);
   const undo = /** @type {Element} */ (document.querySelector('.tools [data-tool="undo"]'));
   if (isReplay) void attempt.replay();
@@ -77,7 +80,7 @@ export function startChallenge(context) {
   function record({ link, moves, solution }) {
     if (link === recorded || isReplay || store.role() !== 'presenter') return;
     recorded = link;
-    if (isListed) storeResult(challenge.id, moves);
+    if (resultId) storeResult(resultId, { moves, solution, link });
     if (isFramed) parent.postMessage({ type: 'raftviz:solved', solution }, location.origin);
   }
 

@@ -8,10 +8,11 @@ import { choicesFor, createButtons } from './buttons.js';
 import { createChecklist } from './checklist.js';
 import { decidedList, decisionParts, feedbackPart, textBlock } from './decision.js';
 import { awaitsHeartbeat, commandName, localized } from './progress.js';
-import { successPart } from './success.js';
+import { storedPart, successPart } from './success.js';
 
 /** @import { Attempt } from './attempt.js' */
 /** @import { Challenge } from './progress.js' */
+/** @typedef {() => import('../lib/challenge_progress.js').Solved|null} StoredBest Reads the solution to offer. */
 /** @typedef {{isFramed: boolean, isProjector: boolean, isReplay: boolean, isListed: boolean, isPublished: boolean}} PageMode */
 
 /**
@@ -60,10 +61,10 @@ function markStage(node, message) {
  * Creates the challenge pane.
  * @param {HTMLElement} root The lesson pane, whose own parts the style sheet hides.
  * @param {Challenge} challenge
- * @param {{attempt: Attempt, changed: () => void, showHint: () => void, page: PageMode}} options
+ * @param {{attempt: Attempt, changed: () => void, showHint: () => void, storedBest: StoredBest, page: PageMode}} options
  * @returns {{update: (state: PaneState) => void}}
  */
-export function createPane(root, challenge, { attempt, changed, showHint, page }) {
+export function createPane(root, challenge, { attempt, changed, showHint, storedBest, page }) {
   const texts = localized(challenge.texts);
   const hasDecisions = challenge.kind === 'node';
   const count = html('p', { class: 'lesson-count hint', role: 'status' });
@@ -82,12 +83,13 @@ export function createPane(root, challenge, { attempt, changed, showHint, page }
   const linkedWords = createLinkedWords(task);
   const allowed = html('p', { class: 'lesson-facts', text: hasDecisions ? '' : allowedText(challenge) });
   const checklist = createChecklist(texts.goals);
-  const [decision, feedback, success, decided, hints, advice] = Array.from({ length: 6 }, createSlot);
+  const [decision, feedback, success, decided, hints, advice, stored] = Array.from({ length: 7 }, createSlot);
   const exhausted = html('p', { class: 'complaint', role: 'alert', hidden: true, text: t('challenge.exhausted') });
   const body = html('div', { class: 'lesson-body', tabindex: 0, role: 'group', 'aria-label': t('challenge.title') }, [
     html('h2', { class: 'lesson-title', text: texts.title }),
     page.isReplay ? html('p', { class: 'eyebrow', text: t('challenge.replaying') }) : null,
     success.root,
+    stored.root,
     feedback.root,
     ...(hasDecisions ? [decision.root, task] : [task, checklist.root]),
     html('div', { 'aria-live': 'polite' }, [advice.root]),
@@ -202,6 +204,14 @@ export function createPane(root, challenge, { attempt, changed, showHint, page }
     body.scrollTop = 0;
   }
 
+  /** Offers an earlier solution until the first move. The title's menu always has it. @param {PaneState} state */
+  function drawStored({ status, progress }) {
+    stored.show(status?.moves || progress.solved ? '' : 'start', () => {
+      const best = storedBest();
+      return best ? [storedPart(challenge.id, best, page)] : [];
+    });
+  }
+
   return {
     update(state) {
       const { model, progress, status } = state;
@@ -231,6 +241,7 @@ export function createPane(root, challenge, { attempt, changed, showHint, page }
       metBefore = met;
       drawAdvice(state);
       drawHints(state);
+      drawStored(state);
       drawSuccess(state);
     },
   };

@@ -21,12 +21,20 @@ export function scoreText({ kind, best }, moves) {
   });
 }
 
+/** Downloads a solution as the file to hand in. @param {string} id The challenge's id. @param {object} solution */
+export function saveSolution(id, solution) {
+  const file = new Blob([`${JSON.stringify(solution)}\n`], { type: 'application/json' });
+  download(file, fileName(id, 'solution', 'json'));
+}
+
 /**
  * Creates the button that copies a link to a solution's replay.
- * @param {string} page The challenge's path and fragment, up to the solution.
+ * @param {string} id The id of a listed or published challenge.
  * @param {string} link The encoded solution.
+ * @param {import('./pane.js').PageMode} mode
  */
-function createCopyButton(page, link) {
+function createCopyButton(id, link, { isListed }) {
+  const page = isListed ? `/challenge/${encodeURIComponent(id)}#` : `/published${location.hash.split('&')[0]}&`;
   const button = createButton(t('challenge.copy'), async () => {
     const copied = await copy(sharedBaseUrl() + pagePath(`${page}solution=${link}`));
     text(button, t(copied ? 'share.copied' : 'challenge.copy.failed'));
@@ -41,10 +49,7 @@ function createCopyButton(page, link) {
  * @param {import('./pane.js').PageMode} page
  */
 export function successPart(challenge, { moves, success, solution, link }, page) {
-  const save = createButton(t('challenge.save'), () => {
-    const file = new Blob([`${JSON.stringify(solution)}\n`], { type: 'application/json' });
-    download(file, fileName(challenge.id, 'solution', 'json'));
-  });
+  const save = createButton(t('challenge.save'), () => saveSolution(challenge.id, solution));
   // A class collects solutions by itself, and a replay may be someone else's work.
   const canHandIn = !page.isFramed && !page.isReplay;
   toggle(save, 'primary', canHandIn);
@@ -52,9 +57,7 @@ export function successPart(challenge, { moves, success, solution, link }, page)
     save,
     canHandIn ? html('small', { text: t('challenge.handin') }) : null,
   ]);
-  const address = page.isListed
-    ? `/challenge/${encodeURIComponent(challenge.id)}#`
-    : page.isPublished && `/published${location.hash.split('&')[0]}&`;
+  const hasLink = !page.isProjector && (page.isListed || page.isPublished);
   const title = t('challenge.solved');
   return html('section', { class: 'challenge-success', 'aria-label': title, tabindex: -1 }, [
     html('h3', { class: 'row' }, [
@@ -64,6 +67,22 @@ export function successPart(challenge, { moves, success, solution, link }, page)
     html('p', { class: 'lesson-facts', text: scoreText(challenge, moves) }),
     page.isProjector ? null : handIn,
     textBlock(success ?? ''),
-    page.isProjector || !address ? null : html('p', { class: 'wrap-row' }, [createCopyButton(address, link)]),
+    hasLink ? html('p', { class: 'wrap-row' }, [createCopyButton(challenge.id, link, page)]) : null,
+  ]);
+}
+
+/**
+ * Renders the offer to hand in the solution from an earlier attempt.
+ * @param {string} id The challenge's id.
+ * @param {import('../lib/challenge_progress.js').Solved} best
+ * @param {import('./pane.js').PageMode} page
+ */
+export function storedPart(id, { solution, link }, page) {
+  return html('div', { class: 'challenge-note' }, [
+    html('strong', { text: t('challenge.stored') }),
+    html('p', { class: 'wrap-row' }, [
+      createButton(t('challenge.save'), () => saveSolution(id, solution)),
+      createCopyButton(id, link, page),
+    ]),
   ]);
 }

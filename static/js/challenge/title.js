@@ -6,13 +6,20 @@ import { urlOf } from '../lib/urls.js';
 import { attachDropdown, dropdownGroup, dropdownItem } from '../views/parts/dropdown.js';
 import { icon } from '../views/parts/icons.js';
 import { localized } from './progress.js';
+import { saveSolution } from './success.js';
 
 /**
  * Adds the title to the header. The style sheet hides the sandbox's title.
  * @param {import('./progress.js').Challenge} challenge
  * @param {() => void} openSolution
+ * @param {import('./pane.js').StoredBest} storedBest
  */
-export function createTitle({ texts, needs, next }, openSolution) {
+export function createTitle(challenge, openSolution, storedBest) {
+  const { texts, needs, next } = challenge;
+  function saveItem() {
+    const best = storedBest();
+    return best && dropdownItem(t('challenge.save'), () => saveSolution(challenge.id, best.solution));
+  }
   const button = html('button', { id: 'challenge-button', type: 'button', class: 'plain' }, [
     html('span', { text: localized(texts).title }),
     icon('down'),
@@ -28,7 +35,7 @@ export function createTitle({ texts, needs, next }, openSolution) {
           urlOf(`/challenge/${encodeURIComponent(next.id)}`),
         ),
     ]),
-    dropdownGroup([dropdownItem(t('challenge.open'), openSolution)]),
+    dropdownGroup([saveItem(), dropdownItem(t('challenge.open'), openSolution)]),
     dropdownGroup([
       dropdownItem(t('challenge.all'), urlOf('/#challenges')),
       dropdownItem(t('glossary.title'), urlOf('/glossary')),

@@ -7,7 +7,7 @@ import { scoreText } from '../../../static/js/challenge/success.js';
 import { separateCommand } from '../../../static/js/views/parts/partition_picker.js';
 import { readSolution } from '../../../static/js/export/solution_file.js';
 import { planCut } from '../../../static/js/geometry/cut_line.js';
-import { CHALLENGES_KEY, readResults, storeResult } from '../../../static/js/lib/challenge_progress.js';
+import { CHALLENGES_KEY, readBest, readResults, storeResult } from '../../../static/js/lib/challenge_progress.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { asFewestMoves } from '../../../static/js/views/stage/gestures.js';
 import { menuFor, quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
@@ -117,11 +117,25 @@ test("a decision in a protocol without a log shows that protocol's own fields", 
   assert.deepEqual([transaction, phase, lastZxid], ['1', 'uncertain', undefined]);
 });
 
+const solved = (moves) => ({ moves, solution: { commands: Array(moves).fill({ heal: true }) }, link: `1.${moves}` });
+
+function storageWith(results) {
+  const items = new Map([[CHALLENGES_KEY, results]]);
+  return () => /** @type {any} */ ({ getItem: items.get.bind(items), setItem: items.set.bind(items) });
+}
+
 test('the shortest solution is kept, and damaged records are ignored', () => {
-  const items = new Map([[CHALLENGES_KEY, '{"old": {"moves": "many"}, "none": null}']]);
-  const storage = () => /** @type {any} */ ({ getItem: items.get.bind(items), setItem: items.set.bind(items) });
-  for (const moves of [5, 3, 4]) storeResult('two-leaders', moves, storage);
-  assert.deepEqual([...readResults(storage)], [['two-leaders', { moves: 3 }]]);
+  const storage = storageWith('{"old": {"moves": "many"}, "none": null}');
+  for (const moves of [5, 3, 4]) storeResult('two-leaders', solved(moves), storage);
+  assert.deepEqual([...readResults(storage)], [['two-leaders', { moves: 3, best: solved(3) }]]);
+  assert.equal(readBest('a', storageWith('{"a": {"moves": 1, "best": {"moves": 1}}}')), null);
+});
+
+test('a result from 0.5.0 keeps its record, and gains even a longer solution', () => {
+  const storage = storageWith('{"two-leaders":{"moves":3},"two-down":{"moves":2}}');
+  assert.equal(readBest('two-leaders', storage), null);
+  for (const moves of [6, 4, 5]) storeResult('two-leaders', solved(moves), storage);
+  assert.deepEqual([...readResults(storage).values()], [{ moves: 3, best: solved(4) }, { moves: 2 }]);
 });
 
 test('a file that is not a solution is rejected with a reason', async () => {

@@ -30,7 +30,7 @@ test('the partition walkthrough offers lesson 5, challenge 4 until it is solved,
   const { show } = await finish('partition');
   assert.deepEqual(offers(), ['/lesson/two-sides', '/challenge/two-leaders', '/lesson/partition-paper']);
   assert.match(texts('.completion-offer').at(-1), /Figure 2.*exam/);
-  storeResult('two-leaders', 3);
+  storeResult('two-leaders', { moves: 3, solution: {}, link: '1.a' });
   show({ answers: {} });
   assert.deepEqual(offers(), ['/lesson/two-sides', '/lesson/partition-paper']);
 });

@@ -4,14 +4,18 @@ from __future__ import annotations
 
 import re
 from html import unescape
+from pathlib import Path
 
 import pytest
 import requests
 
 from raftviz import challenges, lessons
+from raftviz.cli import main
 from raftviz.lessons.chapters import ORDER, number_of
 from raftviz.lessons.course.exercises import EXERCISES, exercises
 from raftviz.lessons.course.lectures import lecture_plans
+from tests.cli.test_grade import zipped
+from tests.cli.test_homework import best
 from tests.server.process import DEADLINE, Server
 
 
@@ -135,3 +139,18 @@ def test_unknown_exercise_is_404_with_a_suggestion(server: Server, asked: str) -
     localized = get(server, f"/api/{asked}s/two-leader.yaml")
     assert localized.status_code == 404
     assert localized.json()["error"]["facts"]["known"][0] == "two-leaders"
+
+
+@pytest.mark.integration
+def test_teach_page_has_the_command_that_grades_each_plan(
+    server: Server, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    commands = re.findall(r"<code>raftviz (grade .*?)</code>", get(server, "/teach").text)
+    for plan, command in zip(lecture_plans("en"), commands, strict=True):
+        first, *rest = map(best, plan["homework"]["challenges"])
+        files = {"A_1_onlinetext/a": "\n".join([first, *rest]), "B_2_onlinetext/a": first}
+        Path("submissions.zip").write_bytes(zipped({**files}))
+        assert main(re.sub(r"<.*?>", "", command).split()) == 0
+        rows = Path("grades.csv").read_text("utf-8").splitlines()[1:]
+        assert [float(row.split(",")[2]) for row in rows] == [100, round(100 / (1 + len(rest)), 2)]
