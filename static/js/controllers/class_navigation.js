@@ -8,11 +8,11 @@ import { isPresenting } from '../lib/presenting.js';
 /**
  * Creates the handlers for forward, Back and a poll's buttons.
  * @param {import('./class_actions.js').ClassContext} context
- * @param {Pick<import('./class_actions.js').Presses, 'press'|'isPending'>} presses
+ * @param {Pick<import('./class_actions.js').Presses, 'press'|'isPending'|'mayGoBack'>} presses
  * @param {ReturnType<typeof import('./class_requests.js').createClassRequests>} requests
  * @param {() => void} revealLocally
  */
-export function createClassNavigation(context, { press, isPending }, requests, revealLocally) {
+export function createClassNavigation(context, { press, isPending, mayGoBack }, requests, revealLocally) {
   const { store, player, lessonPlayer, uiState, room, classroom, update, showError, handlers } = context;
   const isTeaching = () => classroom().taught && store.role() === 'presenter';
 
@@ -52,7 +52,7 @@ export function createClassNavigation(context, { press, isPending }, requests, r
     else if (isCovered) press('forward');
     else if (challenge) forwardInChallenge(challenge).catch(showError);
     else if (!lesson || lessonPlayer.partway()) next();
-    else if (isPending()) press('forward');
+    else if (lessonPlayer.ended() ? mayGoBack() : isPending()) press('forward');
     else if (lessonPlayer.ended() && upcoming) room.ask('next', { lesson: upcoming.id }).catch(showError);
     else if (lessonPlayer.ended()) context.showDialog('report');
     else if (step === lesson.steps.length - 1 && player.seq() < lesson.steps[step].end) press('go', step);

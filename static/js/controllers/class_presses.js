@@ -50,6 +50,8 @@ export function createPressSender({ room, uiState, classroom, showError, schedul
       void send();
     },
     isPending: () => pending.length > 0,
+    /** Returns whether an unacknowledged press may take the class to an earlier step. */
+    mayGoBack: () => pending.some(({ button }) => button === 'back' || button === 'go'),
     resend: () => void send(),
   };
 }

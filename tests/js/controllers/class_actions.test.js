@@ -295,3 +295,21 @@ test("forward at the end of a lesson opens the lecture's next lesson, and after 
   }
   assert.deepEqual([asked, done], [[['next', { lesson: 'two-sides' }]], ['dialog report']]);
 });
+
+test('forward leaves a summary that arrived before its press was acknowledged, unless Back is on its way', () => {
+  for (const [first, expected] of [
+    ['next', ['press', 'next']],
+    ['back', ['press']],
+  ]) {
+    const { lessonPlayer, store, classroom, dispatch, asked } = page('lesson', 'presenter');
+    classroom.onClassChanged({ taught: true, acts: [], question: null, upcoming: { id: 'two-sides', title: 'Next' } });
+    lessonPlayer.go(store.lesson().steps.length - 1);
+    dispatch({ type: first });
+    lessonPlayer.next(0);
+    dispatch({ type: 'forward' });
+    assert.deepEqual(
+      asked.map(([name]) => name),
+      expected,
+    );
+  }
+});
