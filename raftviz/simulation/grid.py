@@ -11,6 +11,7 @@ import dataclasses
 import re
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
+from string import digits
 from typing import NamedTuple
 
 from raftviz.engine.core.settings import MAX_NODES
@@ -55,8 +56,9 @@ _LIST_NUMBER = re.compile(r"^ *\(?(\d)[.)](?=\s)", re.MULTILINE)
 _NUMBERED_NAME = re.compile(r"(?:节点|服务器)?(\d+)")
 _HEADER = re.compile(r"(?:log )?(?:index(?:es)?|indices|idx)\b|(?:日志)?索引", re.IGNORECASE)
 _TITLE = re.compile(
-    r"(?:(?:the|raft|paxos|initial|current|final|cluster|node|server|acceptor) )*"
-    r"(?:acceptors|nodes|servers|logs?|states?|raft|paxos) ?:?[\s,|]*",
+    r"(?:(?:the|raft|paxos|initial|current|final|cluster|node|server|acceptor|replica|peer|name|id)"
+    r"[\s,|]+)*"
+    r"(?:acceptors|nodes|servers|logs?|states?|raft|paxos|answer|notes?|source) ?:?[\s,|]*",
     re.IGNORECASE,
 )
 """A line that would otherwise be a node without cells, and change the size of a quorum."""
@@ -71,11 +73,16 @@ _CORNER = re.compile(r"(?:node|server|acceptor|replica|log|name|id)s?\b[\s,|]*",
 _ROW_REST = re.compile(
     r"[^(\[]*[)\]]|\s*\(\d+, *\d+\)"
 )  # After the ";" in "[1; 2]" or "(1,1); (2,1)"
-_CAPTION = re.compile(  # "Homework 2", "i 1 2" or "Q3", but not "Leader 2"
-    r"(?!\w*(?:leader|follower|candidate|learner|primary|backup|master|node|server|acceptor))"
-    r"(?:[a-z]{4,}(?: \d+)?|i(?:\W+\d+){2,}|q\d+\.?)[\s,|]*",
+_ROLE = re.compile(
+    r"\w*(?:lead|ldr|follower|candidate|learner|primary|backup|master|node|server|acceptor)",
     re.IGNORECASE,
 )
+_CAPTION = re.compile(  # "Homework 2", "HW 2", "i 1 2" or "Q3"
+    r"(?:[a-z]{4,}(?: \d+)?|(?:hw|lab|ex|q) ?\d+\.?|i(?:\W+\d+){2,})[\s,|:]*", re.IGNORECASE
+)
+_SHORT_NAME = re.compile(r"[a-z]?|[a-z]+\d+", re.IGNORECASE)
+_SHORT_RULE = re.compile(r":?-+:? ?\|[-|: ]+")
+"""Markdown's "|-|-|" under a header. Among rows without names, it is an empty row."""
 _SEPARATOR = re.compile(r" *[,|\t] *| +")
 _DECORATED_TERM = re.compile(r"^[tT](?=\d+$)|(?<=\d)\.0+$")  # "t2", or a spreadsheet's "2.0"
 _EMPTY_WORDS = "none|null|nil|empty|空|无"
@@ -117,9 +124,9 @@ class _Line(NamedTuple):
 
 def parse_grid(text: str, protocol: str) -> list[Row]:
     """Split `text` into rows. Raise ClusterError if it exceeds a limit or leaves a doubt."""
-    if len(text) > MAX_CHARACTERS:
+    if len(text) > MAX_CHARACTERS or len(typed := clean_pasted(text)) > MAX_CHARACTERS:
         raise ClusterError(kind="grid.long", where="logs", most=MAX_CHARACTERS)
-    text = typed = clean_pasted(text)
+    text = typed
     columns = _parse_header([line.plain for line in _split_lines(text, typed)], protocol)
     if not columns or columns.get(0) != "value":  # Only a value can be a word.
         # Line breaks stay, so that the lines still match those of `typed`.
@@ -140,7 +147,7 @@ def parse_grid(text: str, protocol: str) -> list[Row]:
     ]
     if protocol == "paxos":
         return rows
-    brackets = find_pair_brackets(line.typed for line in lines)
+    brackets = find_pair_brackets((line.typed for line in lines), (row.log for row in rows))
     return [_read_log(row, line, brackets) for row, line in zip(rows, lines, strict=True)]
 
 
@@ -167,7 +174,11 @@ def _split_lines(text: str, typed: str) -> list[_Line]:
         for original, line in zip(originals, text.splitlines(), strict=False)
         if line.strip(" \t,|") and not TABLE_RULE.fullmatch(line)
     ]
-    return lines[1:] if lines and _TITLE.fullmatch(lines[0].plain) else lines
+    if lines and _TITLE.fullmatch(lines[0].plain):
+        del lines[0]
+    if len(lines) > 2 and _SHORT_RULE.fullmatch(lines[1].plain) and _split_name(lines[2].plain)[0]:
+        del lines[1]
+    return lines
 
 
 def _may_be_title(line: _Line, position: int, others: Sequence[str]) -> bool:
@@ -176,13 +187,15 @@ def _may_be_title(line: _Line, position: int, others: Sequence[str]) -> bool:
     if _TITLE.fullmatch(text) or (_TITLE_WORD.match(text) and not re.match(r"\w+=", text)):
         return True
     if _split_name(line.plain)[0]:
+        if _is_caption(line.plain, position, others):
+            return True
         return position == 0 and bool(others) and ":" not in text and _is_heading(line, others)
     names = [_split_name(each)[0] for each in others]
     if f"S{position + 1}" in names or (any(names[:position]) and _ROW_REST.match(line.typed)):
         return True
     if not names or not all(names) or f"S{position + 2}" in names:
         return False  # The other rows lack names too, or leave room for this one.
-    return bool(_NAMED_CELL.fullmatch(text)) or (position == 0 and _counts_up(text))
+    return bool(_NAMED_CELL.fullmatch(text)) or (position in (0, len(others)) and _counts_up(text))
 
 
 def _is_heading(line: _Line, rows: Sequence[str]) -> bool:
@@ -194,7 +207,24 @@ def _is_heading(line: _Line, rows: Sequence[str]) -> bool:
         return has_columns and all(map(_CORNER.fullmatch, peers))  # Unless "node 3" follows.
     is_panel = re.fullmatch(r"\([a-z]\)", line.typed.strip()) and rows[0][0].isupper()
     has_short_names = all(re.match(r"(?:[A-Za-z]|[A-Za-z ]*\d+) ?:", each) for each in rows)
-    return has_short_names and bool(is_panel or _CAPTION.fullmatch(line.plain))
+    is_caption = _CAPTION.fullmatch(line.plain) and not _ROLE.match(line.plain)
+    return has_short_names and bool(is_panel or is_caption)
+
+
+def _is_caption(line: str, position: int, rows: Sequence[str]) -> bool:
+    """Return whether a line stands apart from `rows` that are a cluster by themselves, like S1 to S3."""
+    name, cells = _split_name(line)
+    names = [_split_name(each)[0] for each in rows]
+    if len(rows) < 3 or not all(map(_SHORT_NAME.fullmatch, names)):
+        return False
+    if _ROLE.match(name) or name.rstrip(digits) in (each.rstrip(digits) for each in names):
+        return False
+    is_caption = bool(_CAPTION.fullmatch(line))
+    if position > 0:
+        return is_caption and ":" not in line and all(":" in each for each in rows)
+    is_header = ":" not in line and _counts_up(cells) and not _SHORT_NAME.fullmatch(name)
+    is_first_node = re.fullmatch(r"[bB]|\D+2", names[0])
+    return (is_caption or is_header) and not is_first_node
 
 
 def _counts_up(text: str) -> bool:

@@ -154,6 +154,21 @@ def test_pairs_read_back_as_their_terms() -> None:
         ("title.raft", "(c)", "{};S1: 1"),
         ("title.raft", "Term", "{}\nA: 1 2"),
         ("title.raft", "Term,1,2", "{}\nA,1,2"),
+        ("title.raft", "HW 2", "{};A: 1"),
+        ("title.raft", "Before:", "{};A: 1;B: 1;C: 1"),
+        ("title.raft", "Q2:", "{};A: 1;B: 1;C: 1"),
+        ("title.raft", "Homework 2", "{};S1 1;S2 1;S3 1"),
+        ("title.raft", "Homework 2", "{};1 1;1;1"),
+        ("title.raft", "|Peer|4|5|", "{}\n|A|1|1|\n|B|1||\n|C|1||"),
+        ("title.raft", "Page 3", "A: 1;B: 1;C: 1;{}"),
+        ("title.raft", "Answer:", "A: 1;{}"),
+        ("title.raft", "1 2 3", "A: 1;B: 1;C: 1;{}"),
+        ("pairs", "|A|1,1|2,1|", "{}"),
+        ("pairs", "A: ... 4 4", "{}"),
+        ("pairs", "A: [1,1] [1,2]", "{}"),
+        ("pairs", "A: [1,7] [1,5]", "{}"),
+        ("pairs", "A: (1,1) (3,3)", "{}"),
+        ("pairs", "A: (1,1) (2,1,5)", "{}"),
         ("number", "B: [1, x]", "(c)\nA: 1\n{}"),
         ("extra.raft", "A: term=1 term=2", "{}"),
     ],
@@ -169,6 +184,23 @@ def test_error_quotes_the_doubtful_line(kind: str, line: str, grid: str) -> None
     [
         ("S1: (1, 2);S2: [1][2]", "S1: 1 2;S2: 1 2"),
         ("A: [1 1 1] [4 4];B: [1 1] 2", "A: 1 1 1 4 4;B: 1 1 2"),
+        ("A: [1,1,2] [3,3];B: [1,1] [3,3]", "A: 1 1 2 3 3;B: 1 1 3 3"),
+        ("A: [1,1,2] [2,3];B: [1,1,4] [3,3]", "A: 1 1 2 2 3;B: 1 1 4 3 3"),
+        ("A: [1,1] [3,4]", "A: 1 1 3 4"),
+        ("A: [1,1] [2,2];B: 1 1", "A: 1 1 2 2;B: 1 1"),
+        ("A: [1,1] [2,2];B: [1,1]", "A: 1 2;B: 1"),
+        ("Leader 1 2;A;B;C", "Leader: 1 2;A:;B:;C:"),
+        ("L 1 2;A;B;C", "L: 1 2;A:;B:;C:"),
+        ("Alice: 1 2;A;B;C", "Alice: 1 2;A:;B:;C:"),
+        ("Alice 1;S2;S3;S4", "Alice: 1;S2:;S3:;S4:"),
+        ("Alice 1;Bob;Cy;Di", "Alice: 1;Bob:;Cy:;Di:"),
+        ("Alice 1;X;Y", "Alice: 1;X:;Y:"),
+        ("Q0:;Q1:;Q2:;Q3:", "Q0:;Q1:;Q2:;Q3:"),
+        ("A:;B:;C:;Spare:", "A:;B:;C:;Spare:"),
+        ("A;B;C;Spare 1", "A:;B:;C:;Spare: 1"),
+        ("|node|1|2|\n|-|:-:|--|\n|A|1|1|", "A: 1 1"),
+        ("|1|1|\n|-|-|\n|1|-|", "S1: 1 1;S2:;S3: 1"),
+        ("| Server | Log |\n|---|---|\n| A | 1 1 |", "A: 1 1"),
         ("Leader 1;A: 1", "Leader: 1;A: 1"),
         ("Alice 1;Timothy: 1;Casey: 1", "Alice: 1;Timothy: 1;Casey: 1"),
         ("Log 1: 1;Log 2: 1", "Log1: 1;Log2: 1"),
@@ -182,6 +214,11 @@ def test_error_quotes_the_doubtful_line(kind: str, line: str, grid: str) -> None
 )
 def test_rows_that_resemble_titles_or_pairs_are_read(text: str, read: str) -> None:
     assert format_grid(parse_grid(text, "raft"), ";") == read
+
+
+def test_text_that_grows_when_normalized_is_too_long() -> None:
+    with pytest.raises(ClusterError, check=is_error("grid.long")):
+        parse_grid(f"A: [1,{'⑳' * 3000}] [3,3]", "raft")
 
 
 @for_each("text", ["A: 3.1", "A: (3.1, X)", "A: promised=4 accepted=3.1 value=X"])
