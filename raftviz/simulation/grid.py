@@ -174,11 +174,13 @@ def _split_lines(text: str, typed: str) -> list[_Line]:
         for original, line in zip(originals, text.splitlines(), strict=False)
         if line.strip(" \t,|") and not TABLE_RULE.fullmatch(line)
     ]
-    if lines and _TITLE.fullmatch(lines[0].plain):
-        del lines[0]
-    if len(lines) > 2 and _SHORT_RULE.fullmatch(lines[1].plain) and _split_name(lines[2].plain)[0]:
-        del lines[1]
-    return lines
+    rules = [
+        line
+        for line, below in pairwise(lines[1:4])  # A title may precede the header.
+        if _SHORT_RULE.fullmatch(line.plain) and _split_name(below.plain)[0]
+    ]
+    lines = [line for line in lines if line not in rules]
+    return lines[1:] if lines and _TITLE.fullmatch(lines[0].plain) else lines
 
 
 def _may_be_title(line: _Line, position: int, others: Sequence[str]) -> bool:
