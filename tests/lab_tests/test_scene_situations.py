@@ -11,6 +11,7 @@ from raftviz.lab_runner import stages
 from raftviz.lab_runner.stages.scene import Director
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes import clocked
+from tests.lab_tests.nodes.departing import CampaignsAsLeader
 
 SCENES = {scene.name: scene for scene in stages.SCENES}
 
@@ -56,6 +57,16 @@ def test_scene_that_misses_its_situation_neither_passes_nor_fails(name, scene, o
     result = stages.play_scene(program(name), SCENES[scene], ordered=ordered)
     assert isinstance(result, stages.Inapplicable)
     assert result.failure is None
+
+
+@pytest.mark.parametrize(
+    ("make", "scene"),
+    [(lambda: nodes.make("everything"), "figure-8"), (CampaignsAsLeader, "late-rejections")],
+)
+def test_situation_does_not_depend_on_the_seed(make, scene):
+    for seed in (1, 2, 3):
+        result = stages.play_scene(lab.InProcessProgram(lambda: make().handle), SCENES[scene], seed)
+        assert not isinstance(result, stages.Inapplicable), seed
 
 
 def test_harm_fails_a_scene_that_has_missed_its_situation():

@@ -80,6 +80,8 @@ def figure_8(d: Director) -> None:
     rival, voter = d.others(first)
     d.require(d.elect(rival, [voter]))
     d.do(partition=[[first, voter]])
+    if d.state(rival).term in d.state(rival).log:
+        d.drop_any({"from": rival})  # Its no-op entry may be past the cut already.
     d.write(rival, client="bob")
     d.do(restart=first)
     d.require(d.elect(first, [voter]))

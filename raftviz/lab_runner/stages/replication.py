@@ -166,6 +166,8 @@ def hold_rejections(d: Director, count: int) -> tuple[str, str]:
     d.do(partition=[[leader, follower]])
     d.require(d.elect(leader, [follower]))
     d.do(link={"from": follower, "to": leader, "latency": [d.forever, d.forever]})
+    for _ in range(count - 1):
+        d.attempt(heartbeat=leader)  # With CheckQuorum, it would not wait that long for a reply.
     d.wait(lambda: d.in_flight(follower, leader) >= count, 2 * d.scale.longest)
     d.do(network={"latency": "usual"})
     d.require(d.in_flight(follower, leader) and len(d.state(follower).log) < index)
