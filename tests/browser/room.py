@@ -180,8 +180,9 @@ class Room:
 
     def wait_until_idle(self) -> None:
         """Wait until playback stops and the position is stable for a few frames."""
-        # The server may still be playing after the page has stopped.
-        self.wait_for("model.connection !== 'open' || !raftviz.store.playing().on")
+        # The server may still be playing after the page has stopped, or running a command.
+        is_busy = "raftviz.store.playing().on || raftviz.hasPendingCommands"
+        self.wait_for(f"model.connection !== 'open' || !({is_busy})")
         seen = None
         while seen is None or seen != self.model("p"):
             self.wait_for("!model.playing && !model.live")

@@ -491,6 +491,9 @@ Object.assign(window, {
     get needsDraw() {
       return dirty;
     },
+    get hasPendingCommands() {
+      return maxDuration() !== undefined;
+    },
     get end() {
       return player.journal().end();
     },
