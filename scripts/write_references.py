@@ -33,7 +33,8 @@ EVENTS_HEAD = """\
 
 Everything that happens in a run is an event. Select events by kind with
 [`sim.records(kind)`](python.md#inspecting-a-run), or with `event: {kind: …}` in a lesson's expectations and a
-challenge's goals. `raftviz run partition --format events` prints those of a lesson.
+challenge's goals. `raftviz run partition --format events` prints those of a lesson,
+and a server [streams](stream.md) them.
 
 | every event has | meaning |
 |---|---|

@@ -712,7 +712,7 @@ class ProgramFailed(TypedDict):
 
 
 class FirstReported(TypedDict):
-    """The optional parts of the wire protocol that a node uses for the first time since it started."""
+    """The optional parts of the lab protocol that a node uses for the first time since it started."""
 
     what: list[str]
 
@@ -1123,7 +1123,7 @@ PROGRAM_FAILED: Kind[ProgramFailed] = _kind("program_failed")
 Values of `reason`:
 
 - `rule`: A changed rule gave an impossible value.
-- `invalid`: The answer breaks the wire protocol.
+- `invalid`: The answer breaks the lab protocol.
 - `timeout`: No answer came in time.
 - `exit`: The program exited.
 - `panic`: An MIT solution panicked.
@@ -1143,7 +1143,7 @@ Values of `reason`:
 - `unchecked`: The program said that it cannot be checked.
 """
 FIRST_REPORTED: Kind[FirstReported] = _kind("first_reported")
-"""A lab program used optional parts of the wire protocol for the first time since it started.
+"""A lab program used optional parts of the lab protocol for the first time since it started.
 
 Values of `what`:
 

@@ -77,7 +77,9 @@ def test_page_examples_run_as_documented(
     Path("submissions", "ann").mkdir(parents=True)  # For `raftviz grade`.
     names: dict[str, object] = {}
     for example in examples(page):
-        if example.language == "python":
+        if re.match(r"# \w+\.py\n", example.text):
+            write_file(example)
+        elif example.language == "python":
             run_python(example, names)
         else:
             RUNNERS[example.language](example)
@@ -123,6 +125,8 @@ def run(line: str) -> tuple[int, str]:
         if line.startswith(begin) or argv[0] == begin:
             assert (ROOT / file).is_file()
             return dry_run(argv, settings) if begin == "make" else (0, "")
+    if argv[0] == "python":
+        return run_client(argv[1])
     assert argv[0] == "raftviz", f"no runner for the example {line}"
     if argv[1:2] in ([], ["serve"]) or "--watch" in argv:
         return start_and_interrupt(argv[1:], settings)
@@ -135,6 +139,13 @@ def run(line: str) -> tuple[int, str]:
     if target is None:
         output.unlink()
     return code, captured
+
+
+def run_client(script: str) -> tuple[int, str]:
+    """Run a Python script with a real server's address, and return its exit code and output."""
+    command = [sys.executable, script, server().url]
+    done = subprocess.run(command, capture_output=True, text=True, timeout=60, check=False)
+    return done.returncode, done.stdout + done.stderr
 
 
 def dry_run(argv: list[str], settings: dict[str, str]) -> tuple[int, str]:
