@@ -62,6 +62,37 @@ def download_in_new_tab(page: Page, url: str) -> str:
         return download.value.path().read_text("utf-8")
 
 
+def expect_offer(room: Room, in_pane: bool, in_menu: bool) -> None:
+    """Check where the page offers to download a stored solution."""
+    offers = room.page.get_by_text("Download solution")
+    expect(room.page.locator(".challenge-note").locator(offers)).to_have_count(int(in_pane))
+    room.page.locator("#challenge-button").dispatch_event("click")  # A frame hides the header.
+    menu = room.page.locator("#challenge-button-menu")
+    expect(menu).not_to_be_empty()
+    expect(menu.locator(offers)).to_have_count(int(in_menu))
+
+
+def test_stored_solution_is_offered_only_in_the_students_own_attempt(
+    open_room: OpenRoom, server: Server
+) -> None:
+    path = "/challenge/two-leaders"
+    room = open_room(path)
+    best = {"moves": 3, "solution": {}, "link": best_link("two-leaders")}
+    results = json.dumps({"two-leaders": {"moves": 3, "best": best}})
+    room.page.evaluate("results => localStorage.setItem('raftviz:challenges', results)", results)
+    room.page.reload()
+    wait_until_ready(room)
+    expect_offer(room, in_pane=True, in_menu=True)
+    room.page.keyboard.press("Escape")
+    move(room, "node2", "Time out")
+    expect_offer(room, in_pane=False, in_menu=True)
+
+    for ending in ("?framed=1", f"#solution={best['link']}"):
+        room.page.goto(server.url + path + ending)
+        room.wait_for("document.querySelector('.challenge-moves b')?.textContent")
+        expect_offer(room, in_pane=False, in_menu=False)
+
+
 def test_make_it_happen_by_clicks_then_hand_in_the_solution(
     open_room: OpenRoom, server: Server, tmp_path: Path
 ) -> None:
