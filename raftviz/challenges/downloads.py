@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import re
+import struct
 import zipfile
 import zlib
 from collections.abc import Iterator
@@ -19,6 +20,7 @@ MAX_BYTES = 2 * 2**30
 MAX_FILES = 20_000
 
 _UTF8_NAME = 0x800
+_UNICODE_PATH_FIELD = 0x7075
 _PAIR_OR_BACKSLASH = re.compile(r"([^\x00-\x7f].)|\\")
 _DAMAGE = (zipfile.BadZipFile, zlib.error, RuntimeError, EOFError, ValueError)
 
@@ -41,14 +43,13 @@ class Member:
     @property
     def unicode_name(self) -> str | None:
         """The stored name, or None if it is in a code page, which an archive does not identify."""
-        if not self.info.flag_bits & _UTF8_NAME:
-            try:  # Some archivers write UTF-8 without declaring it.
-                return self.info.filename.encode("cp437").decode()
-            except UnicodeDecodeError:
-                return None
-            except UnicodeEncodeError:  # `zipfile` found the Unicode name in an extra field.
-                pass
-        return self.info.filename
+        if self.info.flag_bits & _UTF8_NAME:
+            return self.info.filename
+        stored = self.info.orig_filename.encode("cp437")
+        try:  # Some archivers write UTF-8 without declaring it.
+            return (_unicode_path(self.info.extra, stored) or stored).decode()
+        except UnicodeDecodeError:
+            return None
 
     def read(self, size: int) -> bytes:
         """Return at most `size` bytes of the file. Raise Error if it cannot be unpacked."""
@@ -57,6 +58,17 @@ class Member:
             with suppress(*_DAMAGE), self.archive.open(self.info) as stream:
                 return stream.read(size)
         raise Error(kind="grade.zip")
+
+
+def _unicode_path(extra: bytes, stored: bytes) -> bytes | None:
+    """Return the UTF-8 form of a `stored` name from the extra fields, which Python 3.11 ignores."""
+    header = struct.pack("<BL", 1, zlib.crc32(stored))  # The checksum differs after a rename.
+    while len(extra) >= 4:
+        kind, size = struct.unpack_from("<HH", extra)
+        field, extra = extra[4 : 4 + size], extra[4 + size :]
+        if kind == _UNICODE_PATH_FIELD and field.startswith(header):
+            return field.removeprefix(header)
+    return None
 
 
 @contextmanager

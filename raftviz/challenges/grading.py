@@ -47,7 +47,7 @@ def grade(submission: Submission, *assigned: Lesson) -> list[Grade]:
     if submission.error:
         return [Grade(name, "skipped", challenge_id, details=submission.error)]
     try:
-        attempts = read_attempts(submission.path)
+        attempts = read_attempts(submission.path, every_member=len(assigned) > 1)
     except Exception as error:  # One file must never cost the rest of the class their grades.
         return [_rejection(name, challenge_id, error)]
     by_challenge: dict[str, list[Grade]] = {}

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter, defaultdict
 from collections.abc import Sequence
+from itertools import combinations
 from typing import NamedTuple
 from unicodedata import normalize
 
@@ -13,7 +14,8 @@ _MAX_DEPTH = 32
 
 _DATE = r"(?:20\d\d_\d\d?|(?:\d\d?_){1,2}20\d\d|20[23]\d[01]\d[0-3]\d_\d{4})(?!\d)"
 # Canvas lowercases a name, and keeps the combining marks that `\w` excludes.
-_LETTER = r"(?:[a-z]|[^\x00-\x7f])"
+# In a garbled Big5, GBK or Shift JIS name, a character's second byte can be any from @ to ~.
+_LETTER = r"(?:[a-z]|[^\x00-\x7f]|(?<=[^\x00-\x7f])(?:[@-^`{-~]|_(?=_[L\d])))"
 _PATTERNS = {
     # Ann Lee_1234_assignsubmission_file, as a folder or before a file's name.
     "moodle": re.compile(r"(?P<name>.+?)_(?P<id>\d+)_(?:assignsubmission_|onlinetext)"),
@@ -29,6 +31,12 @@ _PATTERNS = {
 
 _COURSE = re.compile(r"[^_]+(?:_[^_\d]+)*_\d+_(?:20)?\d\d_")
 """A folder such as cs_101_2026_hw1, which has a year where Canvas puts a file's id."""
+
+_DATED = re.compile(
+    r"[^_]+(?:_[^_\d]+)*_"
+    r"(?:\d\d?_\d\d|(?:(?:20)?[23]\d)?(?:0\d|1[0-2])[0-3]\d_[12]\d(?:[0-5]\d){1,2})_"
+)
+"""A name such as vote_12_30_26 or vote_1230_1415_a, whose numbers may be a date instead of ids."""
 
 _DEFAULT_GROUP = re.compile(r"(?:^|/)[^/_]+_assignsubmission_")
 """Moodle's folder for the students who are in no group. Only this folder has no id."""
@@ -56,23 +64,32 @@ def _student_of(name: str) -> Student | None:
     return None
 
 
-def _candidates(paths: Sequence[str]) -> list[list[Student]]:
-    """Return the students that each path names, outermost first, without a class's folders."""
-    named: list[dict[str, Student]] = []
+def _students_by_prefix(path: str) -> dict[str, Student]:
+    """Return the student that each part of a path seems to name, outermost first."""
+    by_prefix = {}
+    parts = path.split("/", _MAX_DEPTH)
+    for depth, part in enumerate(parts, 1):
+        student = _student_of(part)
+        is_course = depth < len(parts) and _COURSE.match(part)
+        if student and not (is_course and student.platform == "canvas"):
+            by_prefix["/".join(parts[:depth])] = student
+    return by_prefix
+
+
+def class_folders(paths: Sequence[str]) -> set[str]:
+    """Return the folders that are named like a Canvas submission, but seem to hold a class."""
     contents: dict[str, set[Student]] = defaultdict(set)
     for path in paths:
-        by_prefix: dict[str, Student] = {}
-        parts = path.split("/", _MAX_DEPTH)
-        for depth, part in enumerate(parts, 1):
-            student = _student_of(part)
-            is_course = depth < len(parts) and _COURSE.match(part)
-            if student and not (is_course and student.platform == "canvas"):
-                for folder, outer in by_prefix.items():
-                    if outer.platform == "canvas":
-                        contents[folder].add(student)
-                by_prefix["/".join(parts[:depth])] = student
-        named.append(by_prefix)
-    classes = {folder for folder, students in contents.items() if _is_class(students)}
+        for (folder, outer), (prefix, inner) in combinations(_students_by_prefix(path).items(), 2):
+            is_dated = inner.platform == "canvas" and _DATED.match(prefix.rpartition("/")[2])
+            if outer.platform == "canvas" and not is_dated:
+                contents[folder].add(inner)
+    return {folder for folder, students in contents.items() if _is_class(students)}
+
+
+def _candidates(paths: Sequence[str]) -> list[list[Student]]:
+    """Return the students that each path names, outermost first, without a class's folders."""
+    classes, named = class_folders(paths), map(_students_by_prefix, paths)
     return [[each[prefix] for prefix in each if prefix not in classes] for each in named]
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import zipfile
 from collections.abc import Callable, Iterator, Sized
 from dataclasses import dataclass
@@ -31,6 +32,9 @@ from raftviz.utils.program_name import program_name
 
 MAX_DEPTH = 8
 """Maximum nesting of subfolders. It also ends a loop of Windows junctions."""
+
+_DOCUMENT_PART = re.compile(r"(?:\.xml|\.rels|\.rdf|mimetype)\Z")
+"""A part of an office document, which is an archive too."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,9 +88,10 @@ def _submissions_at(entry: os.DirEntry[str], name: str) -> list[Submission]:
     return [Submission(name, entry.path, error)]
 
 
-def read_attempts(path: str | Member) -> list[Attempt | Error]:
+def read_attempts(path: str | Member, every_member: bool = False) -> list[Attempt | Error]:
     """Return the different solutions in a file, and an error for each that cannot be read.
 
+    With `every_member`, one more error lists the files of an archive that have no solution.
     Raise Error if the file has none at all, and OSError if it cannot be read.
     """
     members = _read_members(path)
@@ -97,6 +102,8 @@ def read_attempts(path: str | Member) -> list[Attempt | Error]:
         distinct = list({repr(each): each for each in found}.values())
         runs = [each.run for each in distinct if isinstance(each, Attempt) and each.run]
         _check_count([branch for run in runs for branch in run["branches"]])
+        if every_member and (names := _unjudged_members(members, texts)):
+            distinct.append(Error(kind="grade.members", names=", ".join(names)))
         return distinct
     if texts and not any(text.strip() for text in texts):
         raise Error(kind="grade.empty.file")
@@ -106,6 +113,14 @@ def read_attempts(path: str | Member) -> list[Attempt | Error]:
     if error := next(filter(None, map(extraction.explain_link, texts)), None):
         raise error
     raise SolutionError(kind="solution.format")
+
+
+def _unjudged_members(members: list[tuple[str, bytes]], texts: list[str]) -> list[str]:
+    return [
+        name
+        for (name, _), text in zip(members, texts, strict=True)
+        if not _DOCUMENT_PART.search(name) and not any(_attempts_in(text))
+    ]
 
 
 def is_single_solution(path: str) -> bool:

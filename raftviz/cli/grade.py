@@ -18,7 +18,7 @@ from raftviz.challenges.downloads import open_download
 from raftviz.challenges.gradebook import PLATFORMS, gradebook_to_csv, homework_by_student
 from raftviz.challenges.grading import Grade, grade, grades_to_csv, printable
 from raftviz.challenges.rules import challenge_of
-from raftviz.challenges.students import ambiguous_paths, group_submission
+from raftviz.challenges.students import ambiguous_paths, class_folders, group_submission
 from raftviz.challenges.submissions import Submission, find_submissions, is_single_solution
 from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
@@ -115,6 +115,8 @@ def _gradebook(
     paths = [each.file for each in grades]
     for path, student in ambiguous_paths(paths, arguments.gradebook).items():
         _warn("grade.ambiguous", lang, file=path, name=student.name, id=student.id)
+    for folder in sorted(class_folders(paths)):
+        _warn("grade.class_folder", lang, folder=folder)
     doubtful = "grade.partial" if len(assigned) > 1 else "grade.zero"
     for homework in sorted(by_student.values(), key=lambda each: each.is_judged()):
         key = doubtful if homework.is_judged() else "grade.blank"

@@ -264,10 +264,10 @@ def test_failure_on_one_file_does_not_stop_the_run(
     error: Exception,
     details: str,
 ) -> None:
-    def read_attempts(path: str) -> object:
+    def read_attempts(path: str, every_member: bool) -> object:
         if path.endswith("a.json"):
             raise error
-        return submissions.read_attempts(path)
+        return submissions.read_attempts(path, every_member)
 
     monkeypatch.setattr(grading, "read_attempts", read_attempts)
     for name in ("a.json", "b.json"):

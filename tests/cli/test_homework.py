@@ -5,7 +5,9 @@ from __future__ import annotations
 import csv
 import json
 import random
+import struct
 import zipfile
+import zlib
 from collections.abc import Callable
 from functools import cache
 from pathlib import Path
@@ -25,6 +27,7 @@ from tests.cli.test_grade import (
     WRONG,
     saved_session,
     solution,
+    word,
     zipped,
 )
 
@@ -188,6 +191,31 @@ def test_path_with_two_ids_is_reported(run: Run) -> None:
     assert "bob_2" in warnings and "cy_3" not in warnings
 
 
+@pytest.mark.parametrize("date", ["1{}_30_26", "122{}_1415_a", "2026122{}_141500_a"])
+def test_dates_in_a_students_folder_are_not_ids(run: Run, date: str) -> None:
+    files = {
+        f"ann_7_9000_hw/mine_{date.format(1)}": LINK,
+        f"ann_7_9000_hw/elect_{date.format(2)}": best(THREE[1]),
+    }
+    assert run(files, *THREE)[0] == {7: "66.67"}
+
+
+def test_folder_that_is_treated_as_a_class_is_reported(run: Run) -> None:
+    grades, warnings = run({"cs_4_101_hw/ann_1_100_a": LINK, "cs_4_101_hw/bob_2_200_a": WRONG})
+    assert grades == {1: "100", 2: "0"} and warnings.count("cs_4_101_hw") == 1
+
+
+def test_solution_does_not_hide_an_unjudged_file_in_its_archive(run: Run) -> None:
+    files = {
+        "ann_1_100_a.zip": zipped({"a": LINK, "elect.pdf": "%PDF"}),
+        "bob_2_200_a.zip": zipped({"a.docx": word(f"<w:t>{LINK}</w:t>"), "styles.xml": "<a/>"}),
+    }
+    grades, warnings = run(files, *THREE)
+    assert grades == {1: "33.33", 2: "33.33"}
+    assert "elect.pdf" in warnings and "bob" not in warnings
+    assert run({"ann_1_100_a.zip": zipped({"a": WRONG, "note": "Sorry."})})[0] == {1: "0"}
+
+
 def test_archive_of_a_class_earns_nobody_points(run: Run) -> None:
     inner = zipped({"cs_101_2026_hw/ann_2_100_a": LINK, "cs_101_2026_hw/bob_3_100_a": WRONG})
     grades, warnings = run({"cs_101_2026_hw.zip": inner})
@@ -196,7 +224,14 @@ def test_archive_of_a_class_earns_nobody_points(run: Run) -> None:
 
 @pytest.mark.parametrize(
     ("name", "encoding", "platform"),
-    [("作业\\张伟", "gbk", "canvas"), ("成功", "big5", "moodle"), ("zoë", "cp437", "canvas")],
+    [
+        ("作业\\张伟", "gbk", "canvas"),
+        ("成功", "big5", "moodle"),
+        ("zoë", "cp437", "canvas"),
+        ("許功蓋", "gbk", "canvas"),
+        ("許功蓋", "big5", "canvas"),
+        ("北北", "big5", "canvas"),
+    ],
 )
 def test_name_in_a_code_page_keeps_its_id_and_gets_a_warning(
     run: Run, name: str, encoding: str, platform: str
@@ -208,6 +243,28 @@ def test_name_in_a_code_page_keeps_its_id_and_gets_a_warning(
     )
     grades, warnings = run("all.zip", platform=platform)
     assert grades == {7: "100"} and rest in warnings
+
+
+@pytest.mark.parametrize("is_stale", [False, True])
+@pytest.mark.parametrize(("name", "encoding"), [("成功", "big5"), ("zoë", "cp437")])
+def test_name_comes_from_the_unicode_extra_field_unless_it_is_stale(
+    run: Run, name: str, encoding: str, is_stale: bool
+) -> None:
+    path = f"{name}_7_100_a"
+    stored = path.replace("7", "8" if is_stale else "7").encode(encoding)
+    field = struct.pack("<BL", 1, zlib.crc32(path.encode(encoding))) + path.encode()
+    info = zipfile.ZipInfo("X" * len(stored))
+    info.extra = struct.pack("<HHBHH", 0x5455, 1, 0, 0x7075, len(field)) + field
+    download = Path("all.zip")
+    with zipfile.ZipFile(download, "w") as archive:
+        archive.writestr(info, LINK)
+    download.write_bytes(download.read_bytes().replace(info.filename.encode(), stored))
+    grades, warnings = run("all.zip")
+    if is_stale:
+        assert grades == {8: "100"} and warnings
+    else:
+        assert grades == {7: "100"} and not warnings
+        assert name in Path("out").read_text("utf-8")
 
 
 @pytest.mark.parametrize("size", [50_000, 400_000])
