@@ -101,7 +101,7 @@ build: ## Bundle the browser code into static/dist, and prerender the first pict
 	node scripts/build.mjs
 	$(BIN)/python scripts/prerender.py
 
-site: ## Write a website that needs no server (OUT=build/site, ARGS="--base /raft")
+site: ## Write a static website (OUT=build/site, ARGS="--base /raft")
 	@scripts/environment.sh run
 	@$(if $(findstring --no-engine,$(ARGS)),,scripts/node_modules.sh)
 	@$(BIN)/python -m raftviz site "$(OUT)" $(ARGS)

@@ -54,7 +54,7 @@ def configure(command: argparse.ArgumentParser) -> None:
     command.add_argument(
         "--first-index", choices=("0", "1"),
         help="the index of the placeholder entry with term 0 that a log starts with (default: 0, "
-        "but a violation that 1 would explain is not checked)",
+        "but a commitIndex that is too high by one is reported only with this option)",
     )  # fmt: skip
     add_lang(command)
     command.set_defaults(run=_import)

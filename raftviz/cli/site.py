@@ -1,4 +1,4 @@
-"""The `site` command, which writes a website that needs no server."""
+"""The `site` command, which writes a static website."""
 
 from __future__ import annotations
 

@@ -147,7 +147,8 @@ COMMANDS: dict[str, Spec] = {
             },
             min_fields=1,
         ),
-        "advance virtual time until all the conditions hold, for at most `within` ms (default: 60,000)",
+        "advance virtual time until all the conditions hold, for at most `within` ms (default: 60,000); "
+        "`elected` waits for a new leader, `committed` for a commit index, and `quiet` for an idle network",
         {"leader": True, "within": 2000},
     ),
     "partition": Spec(
