@@ -11,89 +11,48 @@ import dataclasses
 import re
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
-from string import digits
-from typing import NamedTuple
 
 from raftviz.engine.core.settings import MAX_NODES
 from raftviz.errors import ClusterError, format_user_value
 from raftviz.simulation.grid_brackets import find_pair_brackets, read_terms
+from raftviz.simulation.grid_syntax import (
+    ANY_LABEL,
+    HEADER,
+    LABELS,
+    NAMED_CELL,
+    SEPARATOR,
+    SPELLINGS,
+    Line,
+    split_name,
+)
+from raftviz.simulation.grid_titles import TITLE, may_be_title
 from raftviz.utils.pasted import TABLE_RULE, clean_pasted
 
 MAX_CHARACTERS = 4_000
 MAX_ENTRIES = 30
-_MAX_QUOTE = 200
 
 FIELDS = {"raft": ("term", "commit"), "paxos": ("promised", "accepted", "value")}
 """The named columns of each protocol. A Raft row also has a cell for each log entry."""
-
-# The short names are those of Lamport's TLA+ specification and of lecture notes.
-_SPELLINGS = {
-    "term": r"(?:cur(?:r|rent)?[ _-]?)?term|(?:当前)?任期",
-    "commit": r"commit(?:ted)?(?:[ _-]?(?:index|idx))?|提交索引",
-    "promised": r"promised?(?:[ _-]?(?:ballot|proposal|id))?|min[ _-]?proposal|maxBal|n_[ph]"
-    r"|已?承诺",
-    "value": r"(?:accepted[ _-]?)?value|maxVal|v_a|值",
-    "accepted": r"accepted(?:[ _-]?(?:ballot|proposal|id))?|maxVBal|n_a|已?接受",
-}
-_LABELS = {field: re.compile(each, re.IGNORECASE) for field, each in _SPELLINGS.items()}
-_ANY_LABEL = "|".join(_SPELLINGS.values())
-_NAMED_CELL = re.compile(
-    rf"(?<!\w)({_ANY_LABEL})(?![a-z]) *[=:]? *([^\s,|=:]+)(?![^\s,|])[, ]*", re.IGNORECASE
-)
-_NAME = re.compile(
-    rf"(\d+|[^\W\d][\w-]*(?: (?!{_ANY_LABEL}|log)\w+)?) ?:"  # "S1:", "1:" or "Server A:"
-    r"|(?!t\d+\W+t\d)([^\W\d][\w-]*)(?:\.|(?![^\s,|]))",  # "S1" or "a.", but not the terms "t1 t1"
-    re.IGNORECASE,
-)
 _ASSIGNED_NAME = re.compile(  # "S1 =", "Server A ->" or "- S1:"
-    rf"^ *(?:[-*•] +)?(?!(?:{_ANY_LABEL}|logs?)\b)"
+    rf"^ *(?:[-*•] +)?(?!(?:{ANY_LABEL}|logs?)\b)"
     r"((?:(?:node|server|acceptor|节点|服务器) )?[^\W\d][\w-]*|(?:(?:node|server|节点|服务器) )?\d+(?= *=))"
     r" *(?:=>?|->|→|:)",
     re.IGNORECASE | re.MULTILINE,
 )
 _SUBSCRIPTED = re.compile(r"\b([nN](?=[pha] ?=)|[vV](?=a ?=))")  # "np=4", which means "n_p=4"
 _LIST_NUMBER = re.compile(r"^ *\(?(\d)[.)](?=\s)", re.MULTILINE)
-_NUMBERED_NAME = re.compile(r"(?:节点|服务器)?(\d+)")
-_HEADER = re.compile(r"(?:log )?(?:index(?:es)?|indices|idx)\b|(?:日志)?索引", re.IGNORECASE)
-_TITLE = re.compile(
-    r"(?:(?:the|raft|paxos|initial|current|final|cluster|node|server|acceptor|replica|peer|name|id)"
-    r"[\s,|]+)*"
-    r"(?:acceptors|nodes|servers|logs?|states?|raft|paxos|answer|notes?|source) ?:?[\s,|]*",
-    re.IGNORECASE,
-)
-"""A line that would otherwise be a node without cells, and change the size of a quorum."""
-_TITLE_WORD = re.compile(
-    rf"(?:(?:(?:log|last|next|match)[ _-]?)*(?:{_ANY_LABEL}|{_HEADER.pattern}|entry|entries|slot)"
-    r"|fig|figure|table|example|exercise|question|problem|scenario|case|part|step|time|round"
-    r"|pos|position|ballot|proposal|quorum|majority|total|图|表)s?(?![a-z_-]|\d+: *\S)",
-    re.IGNORECASE,
-)
-_CORNER = re.compile(r"(?:node|server|acceptor|replica|log|name|id)s?\b[\s,|]*", re.IGNORECASE)
-"""The first cell of a header, above the names."""
-_ROW_REST = re.compile(
-    r"[^(\[]*[)\]]|\s*\(\d+, *\d+\)"
-)  # After the ";" in "[1; 2]" or "(1,1); (2,1)"
-_ROLE = re.compile(
-    r"\w*(?:lead|ldr|follower|candidate|learner|primary|backup|master|node|server|acceptor)",
-    re.IGNORECASE,
-)
-_CAPTION = re.compile(  # "Homework 2", "HW 2", "i 1 2" or "Q3"
-    r"(?:[a-z]{4,}(?: \d+)?|(?:hw|lab|ex|q) ?\d+\.?|i(?:\W+\d+){2,})[\s,|:]*", re.IGNORECASE
-)
-_SHORT_NAME = re.compile(r"[a-z]?|[a-z]+\d+", re.IGNORECASE)
 _SHORT_RULE = re.compile(r":?-+:? ?\|[-|: ]+")
 """Markdown's "|-|-|" under a header. Among rows without names, it is an empty row."""
-_SEPARATOR = re.compile(r" *[,|\t] *| +")
 _DECORATED_TERM = re.compile(r"^[tT](?=\d+$)|(?<=\d)\.0+$")  # "t2", or a spreadsheet's "2.0"
 _EMPTY_WORDS = "none|null|nil|empty|空|无"
 _EMPTY = re.compile(rf"[-_–—.∅⊥]*|{_EMPTY_WORDS}", re.IGNORECASE)
 _MARKER = re.compile(  # "1." or "a)" before a row's name, which is a word that cannot be a cell
     r"(?:^|(?<=;)) *(?:\(?\d+[.)]|\(?[a-z][.)](?!\n[b-z][.)])\s|\d+、(?=[\w ]+:))[ \t]*"
-    rf"(?!(?:{_ANY_LABEL}|logs?|n[pha]|va|t\d+|{_EMPTY_WORDS})(?![a-z]))(?=[^\W\d_])",
+    rf"(?!(?:{ANY_LABEL}|logs?|n[pha]|va|t\d+|{_EMPTY_WORDS})(?![a-z]))(?=[^\W\d_])",
     re.IGNORECASE | re.MULTILINE,
 )
 _PAIR = re.compile(  # "(2, X)" or "accepted=<2, X>"
-    rf"(?:(?<!\w)(?:{_SPELLINGS['accepted']}) *[=:]? *)?"
+    rf"(?:(?<!\w)(?:{SPELLINGS['accepted']}) *[=:]? *)?"
     r"[(<⟨\[] *(\d+) *, *([^\s,;|=:()<>⟨⟩\[\]]+) *[)>⟩\]]",
     re.IGNORECASE,
 )
@@ -109,17 +68,6 @@ class Row:
     fields: dict[str, str]
     line: str = dataclasses.field(default="", compare=False)
     """The row's text, quoted for an error."""
-
-
-class _Line(NamedTuple):
-    """A line as it was typed, and without its brackets and list marker."""
-
-    typed: str
-    plain: str
-
-    @property
-    def quoted(self) -> str:
-        return format_user_value(" ".join(self.typed.split()), _MAX_QUOTE)
 
 
 def parse_grid(text: str, protocol: str) -> list[Row]:
@@ -140,7 +88,7 @@ def parse_grid(text: str, protocol: str) -> list[Row]:
         raise ClusterError(kind="nodes.count", where="logs", of=str(len(lines)), most=MAX_NODES)
     for position, line in enumerate(lines):
         others = [each.plain for each in lines if each is not line]
-        if _may_be_title(line, position, others):
+        if may_be_title(line, position, others):
             raise ClusterError(kind=f"grid.title.{protocol}", where="logs", line=line.quoted)
     rows = [
         _parse_row(line, number, columns or {}, protocol) for number, line in enumerate(lines, 1)
@@ -160,7 +108,7 @@ def format_grid(rows: Iterable[Row], separator: str = "\n") -> str:
     return separator.join(lines)
 
 
-def _split_lines(text: str, typed: str) -> list[_Line]:
+def _split_lines(text: str, typed: str) -> list[Line]:
     """Return the lines of `text` that have content, each with its original in `typed`."""
     text = _LIST_NUMBER.sub(r"\1:", text)
     text = _SUBSCRIPTED.sub(r"\1_", text)
@@ -170,70 +118,17 @@ def _split_lines(text: str, typed: str) -> list[_Line]:
     originals = (typed if is_csv else typed.replace(";", "\n")).splitlines()
     text = re.sub(" +", " ", _ASSIGNED_NAME.sub(r"\1:", text).translate(_PUNCTUATION))
     lines = [
-        _Line(original, line.strip(" ").removeprefix("|").strip(" "))
+        Line(original, line.strip(" ").removeprefix("|").strip(" "))
         for original, line in zip(originals, text.splitlines(), strict=False)
         if line.strip(" \t,|") and not TABLE_RULE.fullmatch(line)
     ]
     rules = [
         line
         for line, below in pairwise(lines[1:4])  # A title may precede the header.
-        if _SHORT_RULE.fullmatch(line.plain) and _split_name(below.plain)[0]
+        if _SHORT_RULE.fullmatch(line.plain) and split_name(below.plain)[0]
     ]
     lines = [line for line in lines if line not in rules]
-    return lines[1:] if lines and _TITLE.fullmatch(lines[0].plain) else lines
-
-
-def _may_be_title(line: _Line, position: int, others: Sequence[str]) -> bool:
-    """Return whether a line may be a title, an unread header or the rest of another row."""
-    text = line.plain.strip(" \t,|")
-    if _TITLE.fullmatch(text) or (_TITLE_WORD.match(text) and not re.match(r"\w+=", text)):
-        return True
-    if _split_name(line.plain)[0]:
-        if _is_caption(line.plain, position, others):
-            return True
-        return position == 0 and bool(others) and ":" not in text and _is_heading(line, others)
-    names = [_split_name(each)[0] for each in others]
-    if f"S{position + 1}" in names or (any(names[:position]) and _ROW_REST.match(line.typed)):
-        return True
-    if not names or not all(names) or f"S{position + 2}" in names:
-        return False  # The other rows lack names too, or leave room for this one.
-    return bool(_NAMED_CELL.fullmatch(text)) or (position in (0, len(others)) and _counts_up(text))
-
-
-def _is_heading(line: _Line, rows: Sequence[str]) -> bool:
-    """Return whether a first line starts with a word that is unlike the names of the `rows` below."""
-    if corner := _CORNER.match(line.plain):
-        cells = line.plain[corner.end() :]
-        has_columns = _counts_up(cells) or bool(_TITLE_WORD.match(cells))
-        peers = (_split_name(each)[0] for each in rows if _CORNER.match(each))
-        return has_columns and all(map(_CORNER.fullmatch, peers))  # Unless "node 3" follows.
-    is_panel = re.fullmatch(r"\([a-z]\)", line.typed.strip()) and rows[0][0].isupper()
-    has_short_names = all(re.match(r"(?:[A-Za-z]|[A-Za-z ]*\d+) ?:", each) for each in rows)
-    is_caption = _CAPTION.fullmatch(line.plain) and not _ROLE.match(line.plain)
-    return has_short_names and bool(is_panel or is_caption)
-
-
-def _is_caption(line: str, position: int, rows: Sequence[str]) -> bool:
-    """Return whether a line stands apart from `rows` that are a cluster by themselves, like S1 to S3."""
-    name, cells = _split_name(line)
-    names = [_split_name(each)[0] for each in rows]
-    if len(rows) < 3 or not all(map(_SHORT_NAME.fullmatch, names)):
-        return False
-    if _ROLE.match(name) or name.rstrip(digits) in (each.rstrip(digits) for each in names):
-        return False
-    is_caption = bool(_CAPTION.fullmatch(line))
-    if position > 0:
-        return is_caption and ":" not in line and all(":" in each for each in rows)
-    is_header = ":" not in line and _counts_up(cells) and not _SHORT_NAME.fullmatch(name)
-    is_first_node = re.fullmatch(r"[bB]|\D+2", names[0])
-    return (is_caption or is_header) and not is_first_node
-
-
-def _counts_up(text: str) -> bool:
-    """Return whether `text` is two or more consecutive numbers, as in a header of indexes."""
-    cells = _SEPARATOR.split(text.strip(" \t,|"))
-    is_numeric = len(cells) > 1 and all(map(str.isdecimal, cells))
-    return is_numeric and all(int(low) + 1 == int(high) for low, high in pairwise(cells))
+    return lines[1:] if lines and TITLE.fullmatch(lines[0].plain) else lines
 
 
 def _label_pair(pair: re.Match[str]) -> str:
@@ -244,38 +139,38 @@ def _label_pair(pair: re.Match[str]) -> str:
 
 
 def _field_of(label: str) -> str | None:
-    return next((field for field, each in _LABELS.items() if each.fullmatch(label)), None)
+    return next((field for field, each in LABELS.items() if each.fullmatch(label)), None)
 
 
 def _parse_header(lines: Sequence[str], protocol: str) -> dict[int, str] | None:
     """Return the position of each named column if the first line is a header, or else None."""
     if len(lines) < 2:
         return None
-    first = _HEADER.sub("index", lines[0])
+    first = HEADER.sub("index", lines[0])
     first = _split_accepted_value(first)
-    first = re.sub(_ANY_LABEL, lambda label: label[0].replace(" ", "_"), first, flags=re.IGNORECASE)
-    cells = _SEPARATOR.split(first.rstrip(" \t,|"))
+    first = re.sub(ANY_LABEL, lambda label: label[0].replace(" ", "_"), first, flags=re.IGNORECASE)
+    cells = SEPARATOR.split(first.rstrip(" \t,|"))
     corner = None if cells[0].isdigit() or _field_of(cells[0]) else cells.pop(0)
     fields = {at: field for at, cell in enumerate(cells) if (field := _field_of(cell))}
     indexes = [cell for at, cell in enumerate(cells) if at not in fields]
     if not cells or indexes != [str(index) for index in range(1, len(indexes) + 1)]:
         return None
     is_titled = (corner or "").rstrip(":").lower() in ("index", "node", "server", "节点")
-    may_be_row = indexes and _NAMED_CELL.search(first) and not re.search(r"[\t|,]", first)
+    may_be_row = indexes and NAMED_CELL.search(first) and not re.search(r"[\t|,]", first)
     if may_be_row and not (is_titled and 0 in fields):
         return None  # "S1: 1 term 2" and "node 1 term 2" are rows, but "node term 1 2" is not.
     if protocol == "raft" and fields == {0: "term"}:
-        widths = {len(_SEPARATOR.split(_split_name(line)[1])) for line in lines[1:]}
+        widths = {len(SEPARATOR.split(split_name(line)[1])) for line in lines[1:]}
         if (corner == "index" and not indexes) or (corner is None and max(widths) != len(cells)):
             return None  # "Term" or "(index, term)" describes the entries, and is not a column.
-    is_bare = not corner and all(_split_name(line)[0] for line in lines[1:])
+    is_bare = not corner and all(split_name(line)[0] for line in lines[1:])
     has_only_labels = protocol == "paxos" and not indexes
     return fields if is_titled or is_bare or has_only_labels else None
 
 
 def _split_accepted_value(header: str) -> str:
     """Read "accepted value" as two columns, unless separators or another label show it to be one."""
-    labels = re.findall(_ANY_LABEL, header, re.IGNORECASE)
+    labels = re.findall(ANY_LABEL, header, re.IGNORECASE)
     if re.search(r"[\t|,]", header.strip("\t|,")) or "accepted" in map(_field_of, labels):
         return header
     return re.sub(r"(accepted) (value)", r"\1,\2", header, flags=re.IGNORECASE)
@@ -287,20 +182,8 @@ def _list_further_columns(columns: dict[int, str]) -> Sequence[str]:
     return FIELDS["paxos"][max(order, default=-1) + 1 :] if order == sorted(order) else ()
 
 
-def _split_name(line: str) -> tuple[str, str]:
-    """Return a row's name, or "" if it has none, and the text of its cells."""
-    line = re.sub(r"^(node|server|节点|服务器) (?=\d)", r"\1", line, flags=re.IGNORECASE)
-    match = _NAME.match(line)
-    if match is None:
-        return "", line
-    name = (match[1] or match[2]).replace(" ", "")
-    if numbered := _NUMBERED_NAME.fullmatch(name):
-        name = f"S{numbered[1]}"
-    return name, re.sub(r"^ *[,|\t]? *", "", line[match.end() :])
-
-
-def _parse_row(line: _Line, number: int, columns: dict[int, str], protocol: str) -> Row:
-    name, rest = _split_name(line.plain)
+def _parse_row(line: Line, number: int, columns: dict[int, str], protocol: str) -> Row:
+    name, rest = split_name(line.plain)
     name = name or f"S{number}"
     fields = dict.fromkeys(FIELDS[protocol], "")
 
@@ -314,11 +197,11 @@ def _parse_row(line: _Line, number: int, columns: dict[int, str], protocol: str)
             )
         fields[field or ""] = "" if _EMPTY.fullmatch(cell) else cell
 
-    for match in _NAMED_CELL.finditer(rest):
+    for match in NAMED_CELL.finditer(rest):
         fill(_field_of(match[1]), match[2])
-    rest = re.sub(r"^logs? *[=:]?", "", _NAMED_CELL.sub("", rest).strip(" "), flags=re.IGNORECASE)
+    rest = re.sub(r"^logs? *[=:]?", "", NAMED_CELL.sub("", rest).strip(" "), flags=re.IGNORECASE)
     log = []
-    for position, cell in enumerate(_SEPARATOR.split(rest.strip(" "))):
+    for position, cell in enumerate(SEPARATOR.split(rest.strip(" "))):
         if position in columns:
             fill(columns[position], cell)
         elif columns and protocol == "paxos":
@@ -336,7 +219,7 @@ def _parse_row(line: _Line, number: int, columns: dict[int, str], protocol: str)
     return Row(name, tuple(_DECORATED_TERM.sub("", cell) for cell in log), fields, line.quoted)
 
 
-def _read_log(row: Row, line: _Line, pair_brackets: set[str]) -> Row:
+def _read_log(row: Row, line: Line, pair_brackets: set[str]) -> Row:
     """Return `row` with one cell for each entry."""
     terms = read_terms(line.typed, row.log, pair_brackets)
     if terms is None:
