@@ -94,8 +94,8 @@ def _run(arguments: argparse.Namespace) -> int:
 
 def _solution_path(arguments: argparse.Namespace) -> str:
     """Return the path that a submission must have, or "." if the command does not show one."""
-    # An option, such as Go's -C, can change what the paths after it mean.
-    for word in takewhile(lambda word: not word.startswith("-"), arguments.command):
+    # An option, such as Go's -C, can change what the paths after it mean. Python's -u does not.
+    for word in takewhile(lambda word: word == "-u" or not word.startswith("-"), arguments.command):
         if _is_in_submission(word) and re.search(r"/|\.[a-z]", word):
             return str(word.partition(":")[0])
     return arguments.mit or "."
