@@ -135,6 +135,8 @@ class ProgramNode:
             return [*effects, Fail(partial(faults.failure, *step.answer, line, step.output))]
         try:
             report, actions = _parse(step.answer, nodes, old.snapshots)
+            if not tree.allows_negative_next_index:
+                wire.reject_negative_next_index(report)
             if tree.legacy:
                 wire.require_terms(actions)
             own_clock = clock.next_clock(old, report)

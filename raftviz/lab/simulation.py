@@ -70,6 +70,7 @@ class ProgramSimulation(Simulation):
         """Load a pickle of version 0.3.0, which names this method."""
         tree = Tree.from_json(recording)
         tree.legacy = True
+        tree.allows_negative_next_index = False
         return from_config(tree, start, max_events).replay_log(entries, last)
 
 

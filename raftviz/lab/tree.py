@@ -50,6 +50,8 @@ class Tree:
         self.steps: list[Step] = []
         self.diverged = False
         self.legacy = False
+        self.allows_negative_next_index = True
+        """False for a recording from 0.5.0 or earlier, where such an answer was invalid."""
         self._numbers: dict[tuple[int | None, str], int] = {}
 
     def __len__(self) -> int:

@@ -282,6 +282,11 @@ def _count(fields: Json, name: str, where: str, minimum: int = 0) -> int:
     return value
 
 
+def _signed_count(fields: Json, name: str, where: str) -> int:
+    value = fields.get(name)
+    return value if type(value) is int and is_count(-value) else _count(fields, name, where)
+
+
 def _optional_count(fields: Json, name: str, where: str) -> int | None:
     return None if fields.get(name) is None else _count(fields, name, where)
 
@@ -341,12 +346,12 @@ def _indexes(fields: Json, name: str, nodes: Nodes, where: str) -> dict[NodeId, 
     if value is None:
         return None
     where = f"{where}.{name}"
-    for peer, index in _object(value, where).items():
+    for peer in _object(value, where):
         if peer not in nodes:
             _reject("node", where, peer, nodes=", ".join(nodes))
-        if name == "nextIndex" and type(index) is int and index < 0:
-            _reject("next_index", f"{where}.{peer}", index)
-    return {peer: _count(value, peer, where) for peer in nodes if value.get(peer) is not None}
+    # A leader may let nextIndex fall below the log's start, and clamp it only when it sends.
+    read = _signed_count if name == "nextIndex" else _count
+    return {peer: read(value, peer, where) for peer in nodes if value.get(peer) is not None}
 
 
 def parse_report(
@@ -443,6 +448,13 @@ def _apply(action: Json, nodes: Nodes, where: str) -> ApplyAction:
     if is_command(entry):
         return ApplyAction(index, {**entry, "term": 0}, has_term=False)
     return ApplyAction(index, _entry(entry, f"{where}.entry"))
+
+
+def reject_negative_next_index(report: Report) -> None:
+    """Raise WireError if the nextIndex for any peer is negative."""
+    for peer, index in (report.next_index or {}).items():
+        if index < 0:
+            _reject("integer", f"state.nextIndex.{peer}", index, least=0)
 
 
 def require_terms(actions: Sequence[Action]) -> None:

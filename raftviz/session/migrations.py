@@ -3,8 +3,8 @@
 Loading a session replays it, and its commands refer to messages by id, so a protocol rule that was
 fixed after the save would produce a different run. Format 2 therefore lists the fixes it includes
 in `cluster.corrected`; format 1 includes none. For each missing fix, the old behavior is restored
-through the `bugs` option. The exceptions are `REQUEST_QUEUE`, `OPTION_SWITCH` and
-`LEGAL_VARIATIONS`, which fixed the simulator itself. A violation is a numbered event, so the list
+through the `bugs` option. The exceptions are `REQUEST_QUEUE`, `OPTION_SWITCH`, `LEGAL_VARIATIONS` and
+`NEGATIVE_NEXT_INDEX`, which fixed the simulator itself. A violation is a numbered event, so the list
 also names the checks that were added later. A run that does not list a check replays without it.
 
 Format 3 adds recordings and traces (see `raftviz.session.recordings`) and changes nothing else, so
@@ -23,6 +23,8 @@ from raftviz.simulation.inputs import ClusterConfig
 
 LEGAL_VARIATIONS = "legal-variations"
 """The fix that accepts a program's harmless values of votedFor, and its `apply` without a term."""
+NEGATIVE_NEXT_INDEX = "negative-next-index"
+"""The fix that lets a program report a negative nextIndex."""
 CLIENT_ZXID = "ignore-client-zxid"
 """The fixed ZAB bug that served a client from a state older than it had seen."""
 NEGATIVE_INDEX = "stop-at-negative-index"

@@ -10,7 +10,7 @@ from dataclasses import replace
 from typing import cast
 
 from raftviz.engine.core.settings import node_ids
-from raftviz.session.migrations import LEGAL_VARIATIONS, start_built_in
+from raftviz.session.migrations import LEGAL_VARIATIONS, NEGATIVE_NEXT_INDEX, start_built_in
 from raftviz.session.schema import SavedCluster
 from raftviz.simulation import Simulation
 
@@ -27,7 +27,10 @@ def recorded_part(simulation: Simulation) -> SavedCluster:
         trace = simulation.trace
         return {"corrected": _fixes(trace.legacy), "trace": trace.to_json()}
     tree = cast("ProgramSimulation", simulation).tree
-    return {"corrected": _fixes(tree.legacy), "recording": tree.to_json()}
+    fixes = _fixes(tree.legacy)
+    if tree.allows_negative_next_index:
+        fixes.append(NEGATIVE_NEXT_INDEX)
+    return {"corrected": fixes, "recording": tree.to_json()}
 
 
 def _fixes(legacy: bool) -> list[str]:
@@ -49,4 +52,5 @@ def start_cluster(cluster: SavedCluster, max_events: int) -> Simulation:
         return TraceSimulation(replace(trace, legacy=legacy), max_events=max_events)
     tree = lab.Tree.from_json(cluster["recording"], "session.cluster.recording")
     tree.legacy = legacy
+    tree.allows_negative_next_index = NEGATIVE_NEXT_INDEX in cluster.get("corrected", ())
     return lab.from_config(tree, cluster, max_events)

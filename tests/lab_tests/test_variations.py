@@ -181,3 +181,17 @@ def test_run_from_before_these_variations_replays_unchanged(name):
     assert loaded.differs == ()
     assert [each.data["property"] for each in simulation.violations] == [ONE_VOTE]
     assert session.save(loaded) == saved
+
+
+def test_negative_next_index_is_valid_in_a_new_recording():
+    puppets = Puppets()
+    puppets.play("node1", answer(nextIndex={"node2": -1}))
+    loaded = session.loads(session.dumps(session.Session.of(puppets.sim)))
+    assert (loaded.differs, loaded.line().simulation.faults) == ((), [])
+
+
+def test_negative_next_index_stays_invalid_in_a_recording_from_0_5():
+    saved = json.loads((SAMPLES / "negative-next-index.json").read_text("utf-8"))
+    loaded = session.load(saved)
+    assert (loaded.differs, len(loaded.line().simulation.faults)) == ((), 1)
+    assert session.save(loaded) == saved

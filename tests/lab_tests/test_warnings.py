@@ -110,7 +110,25 @@ class NeverSavesOwnVote(Node):
         return {**super().persistent_state(), "votedFor": vote}
 
 
+class ClampsWhenSending(FAULTY["count-rejections"]):
+    def replicate(self, peer: str) -> None:
+        self.next_index[peer] = max(self.next_index[peer], 1)
+        super().replicate(peer)
+
+
+class WrapsNegativeIndexes(FAULTY["count-rejections"]):
+    """Counts a negative index from the end, as Python does, which is harmless in an empty log."""
+
+    def replace_log(self, index: int, entries: list[Json]) -> None:
+        super().replace_log(index if index > 0 else max(len(self.log) + index, 1), entries)
+
+    def merge(self, previous: int, entries: list[Json]) -> None:
+        for offset, entry in enumerate(entries):
+            super().merge(previous + offset, [entry])
+
+
 HARMLESS = [
+    (ClampsWhenSending, "late-rejections", "lab.next_index"),
     (departing.SavesTermLazily, "repaired-log", "lab.unsaved_term"),
     (departing.CampaignsAsLeader, "timer-resets", "lab.leader_campaigns"),
     (departing.VotesInOldTerms, "late-requests", "lab.late_request"),
@@ -138,6 +156,13 @@ def test_harmless_departure_fails_only_strict_checks(
     strict = stages.play_scene(program(node), SCENES[scene], strict=True)
     assert strict.failure is not None
     assert strict.warnings == ()
+
+
+@pytest.mark.parametrize("node", ["count-rejections", WrapsNegativeIndexes])
+def test_leader_that_sends_from_a_negative_next_index_fails(node: str | type[Node]) -> None:
+    result = stages.play_scene(program(node), SCENES["late-rejections"])
+    assert result.failure is not None
+    assert result.warnings[0].check == "lab.next_index"
 
 
 def test_obedient_candidate_with_a_clock_gets_a_warning() -> None:

@@ -28,6 +28,7 @@ WARNINGS = {
     "stage.timer_reset.stale": "stage.timer_reset.stale",
     "stage.vote.kept": "warning.kept_vote",
     "warning.candidate": "warning.candidate",
+    "warning.next_index": "warning.next_index",
 }
 """The catalog key of the warning for each finding that is never harm in itself."""
 

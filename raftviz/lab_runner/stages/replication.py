@@ -182,6 +182,12 @@ def late_rejections(d: Director) -> None:
     d.replicate()
 
 
+def rejections_after_agreement(d: Director) -> None:
+    """Do the same after a shared entry, which a negative prevLogIndex may overwrite."""
+    d.replicate()
+    late_rejections(d)
+
+
 def _hold_acknowledgments(d: Director, leader: str, follower: str, entries: int) -> None:
     """Give a follower some entries, and keep its acknowledgment of the last one in flight."""
     link = {"from": follower, "to": leader}
@@ -290,6 +296,6 @@ SCENES = (
     ),
     Scene(2, "partly-matching-log", 3, partly_matching_log),
     Scene(2, "reelected-leader", 5, reelected_leader),
-    Scene(2, "late-rejections", 3, late_rejections),
+    Scene(2, "late-rejections", 3, late_rejections, sequels=(rejections_after_agreement,)),
     Scene(2, "shorter-log", 3, shorter_log),
 )

@@ -31,7 +31,7 @@ class Rules:
         """The times of the first and the last in each node's series of needless timer resets."""
         by_stage: list[list[Rule]] = [
             [self._vote, self._majority, self._step_down, self._timer_reset, self._timer_running],
-            [self._commit, self._match],
+            [self._commit, self._match, self._next_index],
             [self._saved_votes, self._restored],
         ]
         self._rules = [rule for rules in by_stage[:stage] for rule in rules]
@@ -174,6 +174,14 @@ class Rules:
         return finding(
             "stage.commit", step.seq, node=step.node, index=index, holders=holders, **counts
         )
+
+    def _next_index(self, step: Step) -> Finding | None:
+        """Check that nextIndex is not negative. It may be 0, because a program may count from 0."""
+        for peer, index in step.after.next_index.items():
+            if index < 0:
+                facts = {"node": step.node, "other": peer, "index": index}
+                return finding("warning.next_index", step.seq, **facts)
+        return None
 
     def _match(self, step: Step) -> Finding | None:
         """Check that a follower has the leader's entries up to its new matchIndex."""

@@ -39,6 +39,7 @@ class NodeState(Immutable):
     """Whether the node is paused, or may be waiting for a stalled disk."""
     snapshot: int = 0
     """The index through which the log is compacted."""
+    next_index: Mapping[str, int] = {}
 
     @classmethod
     def of(cls, view: Mapping[str, Any], *, compacted: tuple[int, ...] = ()) -> NodeState:
@@ -57,6 +58,7 @@ class NodeState(Immutable):
             view["crashed"],
             view["paused"] or view["stalled"],
             len(compacted),
+            dict(view["nextIndex"] or {}),
         )
 
 
