@@ -4,7 +4,7 @@
     python scripts/prerender.py --check   fails if they are stale (`make check`)
 
 This script starts their runs, and scripts/prerender.mjs renders them with the page's own views.
-It also stores the lessons' text for the home page's search.
+It also stores the lessons' text for the home page's search, and the list of the package's files.
 """
 
 from __future__ import annotations
@@ -29,6 +29,7 @@ from raftviz.server.content.previews import (  # noqa: E402
 )
 from raftviz.server.content.reload import edition  # noqa: E402
 from raftviz.server.content.search import TEXTS_FILE, texts_json  # noqa: E402
+from raftviz.server.core.sources import FILE_LIST, file_list  # noqa: E402
 from raftviz.server.http import catalogs, locale  # noqa: E402
 from raftviz.server.http.assets import read_manifest  # noqa: E402
 from raftviz.server.http.opening import DEFAULT_SANDBOX, Section  # noqa: E402
@@ -111,9 +112,9 @@ def update(
     write_atomically(path, result.stdout)
 
 
-def update_search_texts(library: LessonLibrary, path: Path, check: bool) -> None:
-    """Write the search's lesson text if it is stale. With `check`, exit with an error instead."""
-    content = texts_json(library).encode()
+def update_text(text: str, path: Path, check: bool) -> None:
+    """Write a text file if it is stale. With `check`, exit with an error instead."""
+    content = text.encode()
     if path.is_file() and path.read_bytes() == content:
         return
     if check:
@@ -129,14 +130,15 @@ def write_atomically(path: Path, content: bytes) -> None:
 
 
 def main() -> None:
-    """Update or check the file of each language, and the search's text."""
+    """Update or check the file of each language, the search's text and the list of files."""
     library = LessonLibrary()
     challenges = {each: preview_challenge(library, each) for each in library.challenges.outlines()}
     folder = ROOT / "static" / "prerendered"
     folder.mkdir(exist_ok=True)
     for language in locale.ui_catalogs():
         update(library, challenges, language, folder / f"{language}.json", "--check" in sys.argv)
-    update_search_texts(library, ROOT / "static" / TEXTS_FILE, "--check" in sys.argv)
+    update_text(texts_json(library), ROOT / "static" / TEXTS_FILE, "--check" in sys.argv)
+    update_text(file_list(), ROOT / FILE_LIST, "--check" in sys.argv)
 
 
 if __name__ == "__main__":

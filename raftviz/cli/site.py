@@ -45,6 +45,7 @@ def configure(site: argparse.ArgumentParser) -> None:
 
 
 def _site(arguments: argparse.Namespace) -> int:
+    from raftviz.server.content.builtin_notes import has_builtin_notes
     from raftviz.site.build import build_site
 
     lang, progress = system_language(), ProgressLine()
@@ -71,4 +72,6 @@ def _site(arguments: argparse.Namespace) -> int:
     print(console_text("site.serve", lang, base=f"{base}/"))
     key = "site.public.notes" if arguments.notes else "site.public"
     print(f"raftviz: {console_text(key, lang)}", file=sys.stderr)
+    if arguments.notes and not has_builtin_notes():
+        print(f"raftviz: {console_text('site.notes.omitted', lang)}", file=sys.stderr)
     return OK

@@ -26,6 +26,7 @@ from raftviz.server.routes import (
     errors,
     join,
     manual,
+    package,
     pages,
     possible,
     practice,
@@ -82,6 +83,7 @@ def create_http_app(
     app.register_blueprint(possible.blueprint())
     app.register_blueprint(practice.blueprint(lesson_library))
     app.register_blueprint(manual.blueprint())
+    app.register_blueprint(package.blueprint())
     install_teacher_key(app, TeacherKey(teacher_key, limits))
     shared = deployment.shared if deployment else ""
     app.context_processor(lambda: {"base": flask.request.script_root})

@@ -15,15 +15,15 @@ from raftviz.explore.workers import map_in_order
 from raftviz.practice.catalog import KINDS, VERSION, VERSIONS
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import LessonFiles
+from raftviz.server.content.wheel import build_wheel
 from raftviz.server.http.locale import ui_catalogs
-from raftviz.server.http.site import Site
+from raftviz.server.http.site import WHEEL_NAME, Site
 from raftviz.site.engine import check_tools, write_engine
 from raftviz.site.notes import copy_without_notes
 from raftviz.site.output import list_files, replace_site
 from raftviz.site.questions import Batch, pack_questions
 from raftviz.site.render import Files, Renderer
 from raftviz.site.routes import Contents
-from raftviz.site.wheel import write_wheel
 
 QUESTIONS_PER_KIND = 200
 
@@ -82,7 +82,7 @@ def build_site(
         site = replace(contents.site, assets=f"{base}/assets/{version}")
         pages = Renderer(replace(contents, site=site)).pages()
         _write(folder, pages, partial(on_progress, "site.step.pages"))
-        write_wheel(folder, notes=notes)
+        (folder / WHEEL_NAME).write_bytes(build_wheel(notes=notes))
         (folder / ".nojekyll").touch()  # GitHub Pages then publishes the files as they are.
         sizes = [(folder / name).stat().st_size for name in list_files(folder)]
     return Size(len(sizes), sum(sizes))

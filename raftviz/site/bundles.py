@@ -13,10 +13,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 from raftviz.lessons import load
+from raftviz.server.content.builtin_notes import remove_builtin_notes
 from raftviz.server.core.paths import WEB
+from raftviz.server.core.sources import published_files
 from raftviz.server.http.assets import read_manifest
 from raftviz.server.single_user import LESSON_LIST
-from raftviz.site.notes import remove_builtin_notes
 
 Files = dict[str, bytes]
 
@@ -38,7 +39,6 @@ HTTP_LIBRARIES = {
 }
 """The package of each library that only forwarded routes import."""
 
-_PACKAGE = Path(__file__).parents[1]
 _UNUSED_PARTS = ("__main__.py", "cli", "command_line", "lab_runner", "site", "web")
 _WEB_IN_BUNDLE = "raftviz/web"
 
@@ -71,8 +71,8 @@ def http_bundle() -> Files:
 
 
 def _raftviz_files(notes: bool) -> Iterator[tuple[str, bytes]]:
-    for path in _PACKAGE.rglob("[!.]*"):
-        relative = path.relative_to(_PACKAGE)
+    for path, _, in_wheel in published_files():
+        relative = Path(in_wheel).relative_to("raftviz")
         if path.suffix in (".py", ".json", ".yaml") and relative.parts[0] not in _UNUSED_PARTS:
             text = path.read_text("utf-8")
             if path.suffix == ".yaml" and not notes:

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from html import escape
+
+from raftviz.i18n.console import console_text
 from raftviz.server.core.paths import WEB
 from raftviz.server.http.assets import read_manifest
 from raftviz.server.http.middleware import content_security_policy, hash_source
@@ -10,7 +13,7 @@ _CHARSET = '<meta charset="utf-8">'
 
 
 class Head:
-    """The Content Security Policy, and the script that reloads a page of an earlier build."""
+    """The Content Security Policy, and the script that handles missing assets."""
 
     def __init__(self, engine: bool) -> None:
         self._engine = engine
@@ -19,15 +22,24 @@ class Head:
         # It is inline because it must run when the assets are gone.
         self._script = (static / "dist" / name).read_text("utf-8")
 
-    def add_to(self, page: str, policy: str | None) -> str:
-        """Return `page` with the head's elements. `policy` is its header, if it has inline code."""
+    def add_to(self, page: str, policy: str | None, file: str, language: str) -> str:
+        """Return `page` with the head's elements.
+
+        `policy` is its header, if it has inline code, and `file` is its path in the site.
+        """
+        data = {
+            "file": file,
+            "disk": console_text("site.address.disk", language),
+            "moved": console_text("site.address.moved", language, base="{base}"),
+        }
+        attributes = "".join(f' data-{name}="{escape(value)}"' for name, value in data.items())
         before, charset, after = page.partition(_CHARSET)
         assert charset, "the page does not extend base.html"
         return (
             f"{before}{charset}\n"
             f'  <meta http-equiv="Content-Security-Policy" content="{self._adapt(policy)}">\n'
             '  <meta name="referrer" content="same-origin">\n'
-            f"  <script>{self._script}</script>{after}"
+            f"  <script{attributes}>{self._script}</script>{after}"
         )
 
     def _adapt(self, policy: str | None) -> str:

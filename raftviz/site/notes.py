@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 
 from raftviz.lessons import Lesson, load
@@ -15,16 +14,6 @@ from raftviz.lessons.syntax.yaml_writer import dumping
 from raftviz.lessons.translations import parse_translation
 from raftviz.utils import files
 from raftviz.utils.generators import finish
-
-_NOTES_BLOCK = re.compile(r"^    notes: \|\n(?:\n*      .*\n)+", re.MULTILINE)
-
-
-def remove_builtin_notes(text: str) -> str:
-    """Return a built-in lesson or translation without its notes, keeping its comments and layout.
-
-    These files all write notes in the same way, which a test checks.
-    """
-    return _NOTES_BLOCK.sub("", text)
 
 
 def copy_without_notes(path: Path, folder: Path) -> Path:

@@ -42,16 +42,16 @@ class Renderer:
         site = self._contents.site
         head = Head(site.engine)
 
-        def render(url: str, language: str, status: int = 200) -> bytes:
+        def render(url: str, file: str, language: str, status: int = 200) -> tuple[str, bytes]:
             content, policy = self._get(url, language, status)
-            return head.add_to(content.decode(), policy).encode()
+            return file.lstrip("/"), head.add_to(content.decode(), policy, file, language).encode()
 
         pages = [each for each in self._urls() if not is_asset(each.path)]
         for language in self._contents.languages:
             folder = site.root(language).removeprefix(site.base)
             for url, path in pages:
-                yield f"{site.locate(path, folder)}index.html".lstrip("/"), render(url, language)
-        yield "404.html", render("/404", DEFAULT_LANGUAGE, 404)
+                yield render(url, f"{site.locate(path, folder)}index.html", language)
+        yield render("/404", "/404.html", DEFAULT_LANGUAGE, 404)
 
     def _urls(self) -> Iterator[Variant]:
         for list_urls in RENDERED.values():

@@ -184,6 +184,8 @@ SERVER_ONLY = {
     # Redirects, and responses that depend on a query
     "manual.normalize",
     "api.picture",
+    # The build writes its own, which may have notes
+    "package.download",
     # For other programs
     "api.commands",
     "api.lessons",

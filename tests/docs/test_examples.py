@@ -30,7 +30,7 @@ from tests.server.process import Server
 
 TESTED_SEPARATELY = {
     "pip install": "tests/browser/test_installed.py",
-    "pipx": "tests/site_tests/prove_install.py",
+    "uv tool": "tests/site_tests/prove_install.py",
     "python3 -m venv": "tests/browser/test_installed.py",
     ". ~/raftviz-env/bin/activate": "tests/browser/test_installed.py",
     "pip download": "tests/site_tests/test_runtime.py",

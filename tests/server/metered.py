@@ -98,7 +98,8 @@ class MeteredServer:
         """End the server's tasks, which would otherwise continue in later tests, and close its storage."""
         while self._tasks:
             self._tasks.pop().g.kill()
-        self.rooms.disk.close()
+        if self.rooms.disk is not None:
+            self.rooms.disk.close()
 
     def run_until(self, done: Callable[[], object]) -> None:
         """Run the event loop until `done()`."""

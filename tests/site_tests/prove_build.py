@@ -177,6 +177,18 @@ def test_page_that_stays_outdated_reloads_only_once(page: Page, site: HostedSite
     assert len(loads) == 2
 
 
+def test_site_at_another_address_says_how_to_fix_it(
+    page: Page, site: HostedSite, versions: list[Path]
+) -> None:
+    shutil.rmtree(site.folder)
+    shutil.copytree(versions[0], site.folder / "moved")
+    for path in ("", "zh/lesson/partition/"):
+        page.goto(f"{site.url}/moved/{path}", wait_until="commit")
+        expect(page.locator("body")).to_contain_text(f"--base {BASE}/moved”")
+    page.goto((versions[0] / "index.html").as_uri())
+    expect(page.locator("body")).to_contain_text("http.server")
+
+
 def test_compressed_proof_plays_without_the_engine(page: Page, site: HostedSite) -> None:
     page.goto(f"{site.url}/practice/vote/?v=2&seed=1")
     page.locator("#response label").first.click()

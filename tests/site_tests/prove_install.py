@@ -17,7 +17,9 @@ from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixtur
 from tests.conventions.files import ROOT
 from tests.site_tests.hosting import BASE, host
 
-REBUILD = "import pathlib, raftviz.site.wheel as wheel; wheel.write_wheel(pathlib.Path())"
+REBUILD = (
+    f"import raftviz.server.content.wheel as w; open({WHEEL_NAME!r}, 'wb').write(w.build_wheel())"
+)
 
 
 def run(folder: Path, *command: str | Path) -> None:
@@ -38,7 +40,7 @@ def test_command_installs_a_copy_that_publishes_the_same_wheel(
     with host(tmp_path / "host") as site, browser.new_page() as page:
         build_site(site.folder, base=BASE, engine=False, questions=1, only=[])
         page.goto(f"{site.url}/docs/lab/")
-        address = page.locator("#install-command").inner_text().removeprefix("pipx install ")
+        address = page.locator("#install-command").inner_text().removeprefix("uv tool install ")
         assert address == f"{site.url}/{WHEEL_NAME}"
         pip = (sys.executable, "-I", "-m", "pip", "--python", home, "install")
         run(tmp_path, *pip, "--no-index", "--no-deps", "--no-compile", "--force-reinstall", address)

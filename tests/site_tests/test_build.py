@@ -121,7 +121,7 @@ def lesson(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Make builds small, and return a teacher's lesson with the id `mine`."""
     small = functools.partial(build.build_site, questions=1, only=["mine"])
     monkeypatch.setattr(build, "build_site", small)
-    monkeypatch.setattr(build, "write_wheel", lambda *_, **__: None)
+    monkeypatch.setattr(build, "build_wheel", lambda **_: b"")
     monkeypatch.setattr("raftviz.cli.site.available_cores", lambda: 1)
     monkeypatch.setattr(build, "KINDS", {"vote": KINDS["vote"]})
     monkeypatch.setattr(render, "RENDERED", {name: RENDERED[name] for name in FEW_ROUTES})
@@ -132,6 +132,18 @@ def lesson(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def site(out: Path, lesson: Path, *more: str) -> int:
     return main(["site", str(out), "--no-engine", "--lesson", str(lesson), *more])
+
+
+@pytest.mark.parametrize("has_notes", [False, True])
+def test_copy_without_builtin_notes_warns_if_they_are_requested(
+    lesson: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+    has_notes: bool,
+) -> None:
+    monkeypatch.setattr("raftviz.server.content.builtin_notes.has_builtin_notes", lambda: has_notes)
+    assert site(lesson.parent / "out", lesson, "--notes") == 0
+    assert (console_text("site.notes.omitted", "en") in capsys.readouterr().err) != has_notes
 
 
 def test_site_with_an_engine_has_files_only_for_the_latest_questions(

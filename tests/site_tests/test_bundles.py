@@ -10,8 +10,9 @@ import pytest
 import yaml
 
 from raftviz import Error, lessons
+from raftviz.server.content.builtin_notes import remove_builtin_notes
 from raftviz.site.bundles import HTTP_LIBRARIES, ROOM_LIBRARIES, room_bundle
-from raftviz.site.notes import copy_without_notes, remove_builtin_notes
+from raftviz.site.notes import copy_without_notes
 from raftviz.site.notices import license_notices
 from tests.conventions.files import PACKAGE, files_in
 from tests.errors import is_error

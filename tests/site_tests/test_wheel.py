@@ -14,10 +14,10 @@ import pytest
 from packaging.requirements import Requirement
 
 from raftviz import VERSION, lessons
+from raftviz.server.content import wheel
 from raftviz.server.content.reload import edition
 from raftviz.server.core import sources
 from raftviz.server.http.site import WHEEL_NAME
-from raftviz.site import wheel
 from tests.conventions.files import ROOT
 from tests.site_tests.test_pages import render
 from tests.tables import for_each
@@ -30,11 +30,11 @@ PAGES = "raftviz/web/static/prerendered/en.json"
 def _few_files(monkeypatch: pytest.MonkeyPatch) -> None:
     kept = (LESSON, PAGES, "raftviz/web/LICENSE")
     files = [file for file in sources.source_files() if file.in_wheel in kept]
-    monkeypatch.setattr(wheel, "source_files", lambda: files)
+    monkeypatch.setattr(wheel, "published_files", lambda: files)
 
 
 def write(folder: Path, notes: bool = False) -> ZipFile:
-    wheel.write_wheel(folder, notes=notes)
+    (folder / WHEEL_NAME).write_bytes(wheel.build_wheel(notes=notes))
     return ZipFile(folder / WHEEL_NAME)
 
 
@@ -75,12 +75,12 @@ def test_hidden_files_and_caches_are_not_published(
 
 
 @for_each("path", ["/docs/install", "/docs/lab"])
-def test_only_a_site_offers_its_wheel(path: str) -> None:
+def test_site_and_server_offer_their_wheel(path: str) -> None:
     for language in ("en", "zh"):
         page = render(path, "no-engine", language)
         assert f'data-path="/raft/{WHEEL_NAME}"' in page
         assert f'href="/raft/{WHEEL_NAME}"' in page
-    assert WHEEL_NAME not in render(path, "server")
+    assert f'data-path="/raft/{WHEEL_NAME}"' in render(path, "server")
 
 
 def test_nothing_advises_installing_by_the_bare_name() -> None:

@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from raftviz import lessons
+from raftviz import lessons, narrate
 from raftviz.errors import LessonError, format_user_value
 from raftviz.lessons import Lesson, Run
 from raftviz.lessons.course.editions import EDITIONS, earlier_editions
 from raftviz.lessons.execution.legacy_rules import disabled_fixes, without_fixes
+from raftviz.lessons.format import template
 from raftviz.lessons.translations import localize_sources
+from raftviz.server.content.builtin_notes import has_builtin_notes
 from raftviz.server.content.challenges import ChallengeLibrary, start_challenge
 from raftviz.server.content.course import Course
 from raftviz.server.content.outlines import Outline, builtin_outlines
@@ -19,6 +21,7 @@ from raftviz.server.content.sandbox import sandbox_title
 from raftviz.server.core.errors import ErrorCode, RequestError, UnknownLessonError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.once import compute_once
+from raftviz.server.http.ui_texts import translate
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.start import RoomStart, describe_session, library_lesson_id
 from raftviz.server.wire.lessons import (
@@ -206,9 +209,13 @@ class LessonLibrary:
     def notes(self, lesson_id: str, language: str) -> list[StepNotes]:
         """Return the presenter notes for each step, translated where possible.
 
-        Raises RequestError or LessonError.
+        If this copy of raftviz omits them, each step says so. Raises RequestError or LessonError.
         """
-        return notes(lessons.translate_run(self._run(self.find(lesson_id)), language))
+        steps = notes(lessons.translate_run(self._run(self.find(lesson_id)), language))
+        if lesson_id in self._supplied or has_builtin_notes():
+            return steps
+        reason = template.html(translate("talk.omitted", narrate.language(language) or "en"))
+        return [{**step, "html": reason} for step in steps]
 
     def outcome(self, lesson_id: str, step: int) -> Outcome:
         """Return the events that resolve the prediction in a lesson step (1-based).

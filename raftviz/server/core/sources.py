@@ -8,8 +8,13 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from raftviz.server.core.paths import WEB
+from raftviz.utils.yielding import yield_between
+
+FILE_LIST = "static/prerendered/files.txt"
+"""The names of raftviz's own files, which `make build` records."""
 
 _PACKAGE = Path(__file__).resolve().parents[2]
+_BUNDLES = "static/dist/"  # Not listed, because each build renames them.
 
 
 class SourceFile(NamedTuple):
@@ -31,11 +36,25 @@ def source_files() -> Iterator[SourceFile]:
     roots = {name: WEB / name for name in web_files}
     roots |= {f"raftviz/{each.name}": each for each in _PACKAGE.iterdir() if each != WEB}
     for name, root in sorted(roots.items()):
-        for path in [root, *sorted(root.rglob("*"))]:
+        for path in yield_between([root, *sorted(yield_between(root.rglob("*")))]):
             relative = path.relative_to(root)
             in_checkout, in_wheel = name / relative, web_files.get(name, name) / relative
             if path.is_file() and not any(map(_is_ignored, in_checkout.parts)):
                 yield SourceFile(path, in_checkout.as_posix(), in_wheel.as_posix())
+
+
+def published_files() -> Iterator[SourceFile]:
+    """Yield the source files that students may have, without any that a teacher saved among them."""
+    listed = set((WEB / FILE_LIST).read_text("utf-8").splitlines())
+    for file in source_files():
+        if file.in_checkout in listed or file.in_checkout.startswith(_BUNDLES):
+            yield file
+
+
+def file_list() -> str:
+    """Return the text of `FILE_LIST` for the files that exist now."""
+    names = {FILE_LIST, *(file.in_checkout for file in source_files())}
+    return "".join(f"{name}\n" for name in sorted(names) if not name.startswith(_BUNDLES))
 
 
 def _is_ignored(name: str) -> bool:

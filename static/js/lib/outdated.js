@@ -25,8 +25,9 @@ function claimReload(assets) {
  * Checks whether the assets folder still exists whenever a request to it may have failed. A worker's requests are not
  * visible here, so its owner dispatches `assetfailed` on the window.
  * @param {string} assets The URL path of the page's assets folder.
+ * @param {() => void} onMissing Called if the assets are still missing after the reload.
  */
-export function reloadWhenOutdated(assets) {
+export function reloadWhenOutdated(assets, onMissing) {
   const folder = `${location.origin}${assets}/`;
   const probe = `${folder}static/icon.svg?probe`;
   let isChecking = false;
@@ -36,7 +37,9 @@ export function reloadWhenOutdated(assets) {
     isChecking = true;
     const response = await fetch(probe, { method: 'HEAD', cache: 'no-store' }).catch(() => null);
     isChecking = false;
-    if (response && MISSING.includes(response.status) && claimReload(assets)) location.reload();
+    if (!response || !MISSING.includes(response.status)) return;
+    if (claimReload(assets)) location.reload();
+    else onMissing();
   }
 
   /** Some browsers do not report the status. @param {PerformanceEntry & {responseStatus?: number}} request */

@@ -1,6 +1,6 @@
-/** The address in a static site's install command. */
+/** The address in the manual's install command. */
 
-/** Completes the package's path with the origin, which the site's build does not know. */
+/** Completes the package's path with the origin, which only the browser knows. */
 export function showWheelAddress() {
   const address = document.getElementById('wheel-address');
   if (address) address.textContent = `${location.origin}${address.dataset.path}`;

@@ -1,4 +1,4 @@
-/** The entry point of the manual's pages. It sets up their search, and a site's install command. */
+/** The entry point of the manual's pages. It sets up their search, and the install command. */
 
 import { createFinder } from '../catalog/finder.js';
 import { fetchTranslations, setLanguage } from '../lib/i18n.js';

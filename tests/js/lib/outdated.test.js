@@ -11,7 +11,7 @@ const ASSETS = '/raft/assets/1';
  * @param {number|null} status The status of the files in the assets folder; null if the browser is offline.
  * @param {Map<string, string>} stored
  */
-function openPage(status, stored = new Map()) {
+function openPage(status, stored = new Map(), onMissing = () => {}) {
   let reloads = 0;
   let notify = (/** @type {object} */ _requests) => {};
   Object.assign(globalThis, {
@@ -27,7 +27,7 @@ function openPage(status, stored = new Map()) {
       observe() {}
     },
   });
-  reloadWhenOutdated(ASSETS);
+  reloadWhenOutdated(ASSETS, onMissing);
   return async (/** @type {string} */ path, /** @type {number|undefined} */ responseStatus) => {
     notify({ getEntries: () => [{ name: ORIGIN + path, responseStatus }] });
     await settle();
@@ -40,6 +40,18 @@ test('a page whose assets are gone reloads once', async () => {
   assert.equal(await openPage(404, stored)(`${ASSETS}/api/demo.json`, 404), 1);
   assert.equal(await openPage(404, stored)(`${ASSETS}/api/demo.json`, 404), 0);
   assert.equal(await openPage(403)(`${ASSETS}/api/demo.json`, undefined), 1);
+});
+
+test('assets count as missing only if the reload did not help', async (t) => {
+  const [stored, onMissing] = [new Map(), t.mock.fn()];
+  for (const [status, calls] of [
+    [404, 0],
+    [200, 0],
+    [404, 1],
+  ]) {
+    await openPage(status, stored, onMissing)(`${ASSETS}/api/demo.json`, 404);
+    assert.equal(onMissing.mock.callCount(), calls);
+  }
 });
 
 test('other failures do not reload the page', async () => {

@@ -12,10 +12,10 @@ from raftviz import lessons
 from raftviz.lessons.course.glossary import glossary
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
-from raftviz.server.content.search import SEARCHED_PAGES, TEXTS_FILE, search_documents
+from raftviz.server.content.search import SEARCHED_PAGES, TEXTS_FILE, search_documents, texts_json
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.registry import RoomRegistry
-from scripts.prerender import update_search_texts
+from scripts.prerender import update_text
 
 LIBRARY = LessonLibrary()
 
@@ -24,7 +24,7 @@ LIBRARY = LessonLibrary()
 def static(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("static")
     (folder / TEXTS_FILE).parent.mkdir()
-    update_search_texts(LIBRARY, folder / TEXTS_FILE, check=False)
+    update_text(texts_json(LIBRARY), folder / TEXTS_FILE, check=False)
     return folder
 
 
@@ -78,8 +78,8 @@ def test_pages_weigh_less_than_lessons(static: Path) -> None:
 def test_check_notices_missing_or_changed_text(tmp_path: Path) -> None:
     lesson, path = LIBRARY.find("election"), tmp_path / "search.json"
     with pytest.raises(SystemExit, match="make build"):
-        update_search_texts(LessonLibrary([lesson]), path, check=True)
-    update_search_texts(LessonLibrary([lesson]), path, check=False)
-    update_search_texts(LessonLibrary([lesson]), path, check=True)
+        update_text(texts_json(LessonLibrary([lesson])), path, check=True)
+    update_text(texts_json(LessonLibrary([lesson])), path, check=False)
+    update_text(texts_json(LessonLibrary([lesson])), path, check=True)
     with pytest.raises(SystemExit, match="make build"):
-        update_search_texts(LessonLibrary([replace(lesson, recap="New.")]), path, check=True)
+        update_text(texts_json(LessonLibrary([replace(lesson, recap="New.")])), path, check=True)

@@ -1,4 +1,4 @@
-"""This copy of raftviz as a wheel, which students install from a site.
+"""This copy of raftviz as a wheel, which students install from a site or a server.
 
 It is written here because an installed raftviz has no build backend. The same files always give
 the same bytes.
@@ -10,26 +10,28 @@ import base64
 import csv
 import hashlib
 import io
+import re
 import stat
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from raftviz import VERSION
+from raftviz.server.content.builtin_notes import remove_builtin_notes
 from raftviz.server.content.reload import edition_of_text
-from raftviz.server.core.sources import read_pyproject, source_files
-from raftviz.server.http.site import WHEEL_NAME
-from raftviz.site.notes import remove_builtin_notes
+from raftviz.server.core.sources import published_files, read_pyproject
+from raftviz.utils.yielding import yield_between, yielding_slices
 
 _INFO = f"raftviz-{VERSION}.dist-info"
 _WHEEL = b"Wheel-Version: 1.0\nGenerator: raftviz\nRoot-Is-Purelib: true\nTag: py3-none-any\n"
 _PRERENDERED = "raftviz/web/static/prerendered/"
+_EDITION = re.compile(rb'"([0-9a-f]{8})"')
+_SLICE_BYTES = 65_536
 
 
-def write_wheel(folder: Path, *, notes: bool = False) -> None:
-    """Write the wheel into `folder`. Its lessons keep their presenter notes only if `notes` is set."""
-    files = {file.in_wheel: file.path.read_bytes() for file in source_files()}
+def build_wheel(*, notes: bool = False) -> bytes:
+    """Return the wheel. Its lessons keep their presenter notes only if `notes` is set."""
+    files = {file.in_wheel: file.path.read_bytes() for file in published_files()}
     if not notes:
         _remove_notes(files)
     project = read_pyproject()["project"]
@@ -39,25 +41,29 @@ def write_wheel(folder: Path, *, notes: bool = False) -> None:
     files[f"{_INFO}/entry_points.txt"] = f"[console_scripts]\n{scripts}".encode()
     files[f"{_INFO}/licenses/LICENSE"] = files["raftviz/web/LICENSE"]
     files[f"{_INFO}/RECORD"] = _record(files)
-    with ZipFile(folder / WHEEL_NAME, "w") as archive:
+    output = io.BytesIO()
+    with ZipFile(output, "w") as archive:
         for name, content in files.items():
             member = ZipInfo(name)
             member.create_system = 3  # Unix, so that the mode counts.
             member.external_attr = (stat.S_IFREG | 0o644) << 16
-            archive.writestr(member, content, ZIP_DEFLATED)
+            member.compress_type = ZIP_DEFLATED
+            with archive.open(member, "w") as stream:
+                stream.writelines(map(bytes, yielding_slices(content, _SLICE_BYTES)))
+    return output.getvalue()
 
 
 def _remove_notes(files: dict[str, bytes]) -> None:
     """Remove the lessons' presenter notes, and keep their prerendered pages valid."""
-    prerendered = [name for name in files if name.startswith(_PRERENDERED)]
-    for name in [name for name in files if name.endswith(".yaml")]:
+    editions = {}
+    for name in yield_between([name for name in files if name.endswith(".yaml")]):
         text = files[name].decode().replace("\r\n", "\n")
         public = remove_builtin_notes(text)
         files[name] = public.encode()
-        # A page is used only if it has the edition of its lesson's text.
-        old, new = (f'"{edition_of_text(each)}"'.encode() for each in (text, public))
-        for page in prerendered:
-            files[page] = files[page].replace(old, new)
+        editions[edition_of_text(text).encode()] = f'"{edition_of_text(public)}"'.encode()
+    # A page is used only if it has the edition of its lesson's text.
+    for name in yield_between([name for name in files if name.startswith(_PRERENDERED)]):
+        files[name] = _EDITION.sub(lambda found: editions.get(found[1], found[0]), files[name])
 
 
 def _metadata(project: dict[str, Any]) -> Iterator[str]:
@@ -80,7 +86,7 @@ def _record(files: dict[str, bytes]) -> bytes:
     """Return the RECORD file, which lists each file with its hash and size."""
     output = io.StringIO()
     rows = csv.writer(output, lineterminator="\n")
-    for name, content in files.items():
+    for name, content in yield_between(files.items()):
         digest = base64.urlsafe_b64encode(hashlib.sha256(content).digest()).decode().rstrip("=")
         rows.writerow([name, f"sha256={digest}", len(content)])
     rows.writerow([f"{_INFO}/RECORD", "", ""])

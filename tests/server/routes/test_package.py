@@ -1,0 +1,138 @@
+"""The package that students install from a server."""
+
+from __future__ import annotations
+
+import io
+import re
+import shutil
+import subprocess
+import sys
+import time
+from contextlib import closing
+from pathlib import Path
+from unittest.mock import Mock
+from zipfile import ZipFile
+
+import pytest
+from flask.testing import FlaskClient
+
+from raftviz import lessons
+from raftviz.server.content import library, wheel
+from raftviz.server.content.builtin_notes import remove_builtin_notes
+from raftviz.server.core import sources
+from raftviz.server.core.limits import Limits
+from raftviz.server.http.site import WHEEL_NAME
+from raftviz.server.http.ui_texts import translate
+from raftviz.server.http_app import create_http_app
+from raftviz.server.manager.registry import RoomRegistry
+from tests.server.metered import CALLS_PER_SLICE, MeteredServer
+from tests.tables import for_each
+
+URL = f"/{WHEEL_NAME}"
+KEY = "open sesame"
+STRAYS = (
+    "raftviz/my_raft.py",
+    "raftviz/grades.json",
+    "raftviz/var/rooms.sqlite",
+    "raftviz/lessons/library/exam.yaml",
+    "raftviz/lessons/library/partition.yaml~",
+    "raftviz/web/docs/exam.md",
+    "raftviz/web/exam.yaml",
+)
+SERVE_AGAIN = f"""
+import sys
+from raftviz.server import create_app
+from raftviz.server.content.builtin_notes import has_builtin_notes
+from raftviz.site.bundles import room_bundle
+assert not has_builtin_notes()
+assert room_bundle({{}}, [], False).keys().isdisjoint({STRAYS})
+app = create_app(lesson_files=["raftviz/lessons/library/exam.yaml"])
+sys.stdout.buffer.write(app.test_client().get("{URL}").data)
+"""
+
+
+@pytest.fixture
+def _one_file(monkeypatch: pytest.MonkeyPatch) -> None:
+    file = sources.SourceFile(sources.WEB / "LICENSE", "LICENSE", "raftviz/web/LICENSE")
+    monkeypatch.setattr(wheel, "published_files", lambda: [file])
+
+
+def visit(key: str = "") -> FlaskClient:
+    rooms = RoomRegistry(Limits(), time.monotonic, None)
+    return create_http_app(library.LessonLibrary(), rooms, Limits(), teacher_key=key).test_client()
+
+
+@pytest.mark.usefixtures("_one_file")
+def test_public_package_stays_out_of_caches() -> None:
+    response = visit().get(URL)
+    assert response.data == wheel.build_wheel()
+    assert response.cache_control.no_store
+
+
+@pytest.mark.usefixtures("_one_file")
+def test_only_teachers_get_the_package_if_there_is_a_key() -> None:
+    teacher = visit(KEY)
+    response = teacher.post("/teacher", data={"key": KEY, "next": URL}, follow_redirects=True)
+    assert response.data == wheel.build_wheel()
+    assert response.cache_control.no_store
+    other = teacher.application.test_client()
+    assert other.get(URL, headers={"Authorization": f"Bearer {KEY}"}).data == response.data
+    assert other.get(URL).status_code == 403
+    page = other.get("/docs/lab").text
+    assert translate("install.restricted", "en") in page
+    assert f"install ./{WHEEL_NAME}" in page
+    assert f'href="{URL}"' in page
+
+
+def test_download_takes_turns_with_other_tasks(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(wheel, "build_wheel", lambda: bytes(1_000_000))
+    client, pause = visit(), Mock()
+    client.application.scheduler.sleep = pause
+    assert len(client.get(URL).data) == 1_000_000
+    assert pause.call_count > 10
+
+
+@pytest.mark.integration
+def test_simultaneous_requests_share_one_build_that_yields(monkeypatch: pytest.MonkeyPatch) -> None:
+    build = Mock(wraps=wheel.build_wheel)
+    monkeypatch.setattr(wheel, "build_wheel", build)
+    bodies: list[bytes] = []
+    busy = Limits(long_jobs=0, long_job_seconds=0.01)
+    with closing(MeteredServer(limits=busy)) as server, server.meter.counting():
+        for _ in range(5):
+            server.io.start_background_task(
+                lambda: bodies.append(server.app.test_client().get(URL).data)
+            )
+        server.run_until(lambda: len(bodies) == 5)
+    assert build.call_count == len(set(bodies)) == 1
+    assert server.meter.longest < 3 * CALLS_PER_SLICE < server.meter.work
+
+
+@pytest.mark.integration
+def test_package_has_no_notes_and_ignores_a_teachers_files(tmp_path: Path) -> None:
+    package = visit().get(URL).data
+    ZipFile(io.BytesIO(package)).extractall(tmp_path)
+    texts = [file.read_text("utf-8") for file in tmp_path.rglob("*.yaml")]
+    assert not any(re.search(r"^[ -]*notes:", text, re.MULTILINE) for text in texts)
+    for name in STRAYS:
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        shutil.copy(tmp_path / "raftviz/lessons/library/partition.yaml", tmp_path / name)
+    served = subprocess.check_output([sys.executable, "-c", SERVE_AGAIN], cwd=tmp_path)
+    assert set(ZipFile(io.BytesIO(served)).namelist()).isdisjoint(STRAYS)
+    assert served == package
+
+
+@for_each("notes", ["Private.", ">-\n      Private.\n\n      More.", "|\n      Private."])
+def test_edited_notes_are_removed_too(notes: str) -> None:
+    for rest in ("", "\n    say: Hello\n"):
+        text = f"  - title: A\n    notes: {notes}{rest}"
+        assert remove_builtin_notes(text) == f"  - title: A\n{rest[1:]}"
+
+
+def test_copy_without_notes_says_so_for_builtin_lessons(monkeypatch: pytest.MonkeyPatch) -> None:
+    builtin, own = library.LessonLibrary(), library.LessonLibrary([lessons.find("partition")])
+    written = builtin.notes("partition", "en")
+    monkeypatch.setattr(library, "has_builtin_notes", lambda: False)
+    assert own.notes("partition", "en") == written
+    for asked, language in (("zh", "zh"), ("fr", "en")):
+        assert translate("talk.omitted", language) in builtin.notes("partition", asked)[0]["html"]
