@@ -103,7 +103,7 @@ def test_no_route_serves_secrets_without_the_key(app):
             # Without a count, the bank route would generate a whole bank.
             for query in ("?count=1", f"?count=1&answers=1&lesson={LESSON}"):
                 response = app.test_client().get(path + query, headers=headers)
-                body = response.json if response.is_json else response.text
+                body = response.json if response.is_json else response.data.decode(errors="replace")
                 if leaks(body) and rule.endpoint not in ("api.phrases", "api.ui_catalog"):
                     leaking[who].add(rule.endpoint)
     assert leaking == {
