@@ -219,6 +219,7 @@ def test_gif_export_has_every_frame_and_can_be_canceled(open_room: Open, tmp_pat
     step = room.model("lesson.steps[1]")
     took = room.model(f"pOf({step['end']})") - room.model(f"pOf({step['start'] - 1})")
     assert width == 840
+    assert file.stat().st_size < 8_000 * len(delays)  # Frames store only what has changed.
     assert len(delays) == round(took / 1e6 * 100 * 20) + 1
     assert (set(delays[:-1]), delays[-1]) == ({5}, 160)
 

@@ -22,6 +22,9 @@ export const FRAME_DURATION = 1000 / FRAMES_PER_SECOND;
 /** The size of the GIF palette. Figures need few colors, plus some for antialiasing. */
 const PALETTE_SIZE = 256;
 
+/** The GIF disposal method that leaves a frame in place under the next one. */
+const KEEP_FRAME = 1;
+
 /**
  * @typedef {{span: Span, rate: number}} Clip The time window to record, in µs of presentation time, and the playback
  *   rate, in virtual seconds per real second.
@@ -97,7 +100,7 @@ async function buildPalette({ frames, figure, scale, signal }) {
     all.set(each, at);
     at += each.length;
   }
-  return gifenc.quantize(all, PALETTE_SIZE);
+  return gifenc.quantize(all, PALETTE_SIZE - 1); // One index is reserved for transparency.
 }
 
 /**
@@ -109,13 +112,22 @@ export async function encodeGif(job) {
   const colors = await buildPalette(job);
   const encoder = gifenc.GIFEncoder();
   const canvas = document.createElement('canvas');
+  const transparentIndex = colors.length;
+  /** @type {Uint8Array|undefined} */
+  let previous;
   for (let index = 0; index < frames; index += 1) {
     signal.throwIfAborted();
     await paintFigure(figure(index), scale, canvas);
     const indexed = gifenc.applyPalette(pixels(canvas), colors);
     const delay = index === frames - 1 ? LAST_FRAME_DURATION : FRAME_DURATION;
-    encoder.writeFrame(indexed, canvas.width, canvas.height, {
-      palette: index === 0 ? colors : undefined,
+    // Most of a figure stays the same, and runs of transparent pixels compress to almost nothing.
+    const changes = indexed.map((color, at) => (color === previous?.[at] ? transparentIndex : color));
+    previous = indexed;
+    encoder.writeFrame(changes, canvas.width, canvas.height, {
+      palette: index === 0 ? [...colors, [0, 0, 0]] : undefined,
+      transparent: true,
+      transparentIndex,
+      dispose: KEEP_FRAME,
       delay,
       repeat: 0,
     });
