@@ -20,6 +20,7 @@ INDEX = "index.md"
 PROJECT = "Project"
 """The table's last section, which is about raftviz's own development."""
 
+_IMAGE_SUFFIXES = (".gif", ".png")
 _IMAGE_SOURCE = re.compile(r'(?:(?<= src=")|(?<= srcset="))[^"]+')
 _SCHEME = re.compile(r"\w+:")
 _HEADING_TOKENS = 3  # The opening tag, the text and the closing tag.
@@ -67,7 +68,9 @@ class Manual:
         self._lists_project = lists_project
         files = [*root.glob("*.md"), *root.glob("docs/*.md")]
         self.pages = {_page_name(file.name): file for file in files}
-        self.images = {file.name: file for file in root.glob("docs/*.png")}
+        self.images = {
+            file.name: file for file in root.glob("docs/*") if file.suffix in _IMAGE_SUFFIXES
+        }
         # The files are ours, so their HTML is trusted.
         self._parser = create_markdown_parser(html=True).enable("table")
         # Wide tables and code scroll, which a keyboard can do only if they take the focus.

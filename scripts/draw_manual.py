@@ -1,48 +1,32 @@
-"""Regenerate the manual's light and dark screenshots: `python scripts/draw_manual.py`."""
+"""Regenerate the manual's screenshots and the README's animation: `python scripts/draw_manual.py`."""
 
 from __future__ import annotations
 
+import re
 import struct
 import sys
 import zlib
 from base64 import b64decode, b64encode
-from dataclasses import dataclass
-from itertools import product
 from pathlib import Path
 from typing import Literal
 
 from find_browser import FLAGS, find_browser
-from playwright.sync_api import Page, ViewportSize, sync_playwright
+from playwright.sync_api import Browser, Page, ViewportSize, sync_playwright
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from bench.page import wait_until
 from bench.server import ROOT, running_server
 
-
-@dataclass(frozen=True, kw_only=True)
-class Picture:
-    """A screenshot of a lesson step. `area` and `awaited` are CSS selectors."""
-
-    path: str
-    area: str = "body"
-    key: str = ""
-    """A shortcut to press first."""
-    awaited: str = "#stage .message"
-
-
-PICTURES = {
-    "partition": Picture(path="/lesson/partition?step=9"),
-    "cards": Picture(path="/lesson/leader-crash?step=6", area="#stage"),
-    "rows": Picture(path="/lesson/log-repair?step=1", area="#stage", awaited="#stage .node"),
-    "why": Picture(
-        path="/lesson/partition?step=12",
-        area="[role=tabpanel]:visible",
-        key="w",
-        awaited="[role=tabpanel] li:visible",
-    ),
+LESSON_PICTURES = {
+    "cards": ("/lesson/leader-crash?step=6", "#stage .message"),
+    "rows": ("/lesson/log-repair?step=1", "#stage .node"),
 }
+"""Each picture's lesson step, and a CSS selector to wait for."""
+
+DOCS = ROOT / "docs"
 THEMES: tuple[Literal["light", "dark"], ...] = ("light", "dark")
 SIZE: ViewportSize = {"width": 1366, "height": 768}
+TUTORIAL_SIZE: ViewportSize = {"width": 1120, "height": 680}
 
 # Decodes a PNG and returns its RGBA pixels. Both are in Base64.
 DECODE = """async (png) => {
@@ -56,9 +40,9 @@ DECODE = """async (png) => {
 }"""
 
 
-def recompress(png: bytes, blank_page: Page) -> bytes:
+def recompress(png: bytes, page: Page) -> bytes:
     """Re-encode a screenshot losslessly without row filters, which compress flat colors poorly."""
-    pixels = bytearray(b64decode(blank_page.evaluate(DECODE, b64encode(png).decode())))
+    pixels = bytearray(b64decode(page.evaluate(DECODE, b64encode(png).decode())))
     del pixels[3::4]  # Drop the alpha channel.
     width, height = struct.unpack_from(">II", png, 16)  # The start of the IHDR chunk's data.
     stride = 3 * width
@@ -71,30 +55,91 @@ def recompress(png: bytes, blank_page: Page) -> bytes:
     )
 
 
-def capture(page: Page, url: str, picture: Picture) -> bytes:
-    """Open a picture's lesson step on the server at `url`, and return its screenshot."""
-    page.goto(url + picture.path)
-    wait_until(page, "globalThis.raftviz !== undefined")
-    wait_until(page, "raftviz.model().connection === 'open' && !raftviz.model().playing")
-    if picture.key:
-        page.keyboard.press(picture.key)
-    page.locator(picture.awaited).first.wait_for()
+def open_page(browser: Browser, url: str, size: ViewportSize) -> Page:
+    """Open a lesson or a sandbox, and wait until it is connected."""
+    page = browser.new_page(viewport=size, locale="en-US")
+    page.goto(url)
+    wait_until(page, "globalThis.raftviz?.model().connection === 'open'")
+    return page
+
+
+def save_picture(page: Page, name: str, area: str) -> None:
+    """Save a screenshot of the CSS selector `area` in both themes."""
+    wait_until(page, "!raftviz.model().playing")
+    page.mouse.move(0, 0)
     page.wait_for_load_state("networkidle")
-    return page.locator(picture.area).screenshot(animations="disabled")
+    for theme in THEMES:
+        page.emulate_media(color_scheme=theme)
+        png = page.locator(area).screenshot(animations="disabled")
+        (DOCS / f"{name}-{theme}.png").write_bytes(recompress(png, page))
+
+
+def follow_tutorial(page: Page) -> None:
+    """Perform the steps of `docs/tutorial.md` in a new sandbox, and save their pictures."""
+
+    def press(name: str) -> None:
+        page.get_by_role("button", name=name, exact=True).click()
+
+    def wait_for_nodes(count: int, condition: str) -> None:
+        nodes = "Object.values(raftviz.model().view?.nodes ?? {})"
+        wait_until(page, f"{nodes}.filter((node) => {condition}).length === {count}")
+
+    def pause_for_picture(name: str) -> None:
+        press("Pause")
+        save_picture(page, name, "body")
+        press("Play")
+
+    wait_for_nodes(1, "node.state === 'leader'")
+    press("Write x=1")
+    wait_for_nodes(5, "node.commitIndex === 1")
+    pause_for_picture("write")
+    press("Partition")
+    wait_for_nodes(2, "node.state === 'leader'")
+    press("Write y=2")
+    wait_for_nodes(3, "node.commitIndex === 2")
+    pause_for_picture("partition")
+    press("Heal")
+    wait_for_nodes(5, "node.commitIndex === 2")
+    wait_until(page, "raftviz.model().flights.length === 0")
+    press("Pause")
+    page.get_by_role("button", name=re.compile(r"^node\d leader")).get_by_text(
+        "commitIndex"
+    ).click()
+    page.locator("[role=tabpanel] li:visible").first.wait_for()
+    save_picture(page, "why", "body")
+
+
+def export_animation(page: Page) -> None:
+    """Export the partition lesson as a GIF, from just before the links fail until the commit."""
+    wait_until(page, "!raftviz.model().playing")
+    page.keyboard.press("s")
+    dialog = page.get_by_role("dialog", name="Export")
+    for choice in ("GIF", "Cluster", "0.75×", "Custom"):
+        dialog.get_by_role("radio", name=choice, exact=True).check()
+    dialog.get_by_role("checkbox").uncheck()  # The legend.
+    dialog.get_by_role("spinbutton", name="From").fill("36")
+    dialog.get_by_role("spinbutton", name="to").fill("190")
+    dialog.get_by_role("combobox", name="Speed").select_option("1/50×")
+    with page.expect_download(timeout=180_000) as download:
+        dialog.get_by_role("button", name="Save GIF").click()
+    download.value.save_as(DOCS / "partition.gif")
 
 
 def main() -> None:
-    """Start a server and a browser, and save each picture in both themes in `docs/`."""
+    """Start a server and a browser, and save every picture in `docs/`."""
     with running_server() as url, sync_playwright() as playwright:
         # Grayscale antialiasing leaves no color fringes when the image is scaled.
         flags = [*FLAGS, "--disable-lcd-text"]
         browser = playwright.chromium.launch(executable_path=find_browser(), args=flags)
-        for (name, picture), theme in product(PICTURES.items(), THEMES):
-            page = browser.new_page(viewport=SIZE, color_scheme=theme, locale="en-US")
-            png = capture(page, url, picture)
-            page.goto("about:blank")
-            (ROOT / "docs" / f"{name}-{theme}.png").write_bytes(recompress(png, page))
-            page.close()
+        for name, (path, awaited) in LESSON_PICTURES.items():
+            with open_page(browser, url + path, SIZE) as page:
+                page.locator(awaited).first.wait_for()
+                save_picture(page, name, "#stage")
+        # A step's highlights would show in every frame, and the last step has none.
+        with open_page(browser, f"{url}/lesson/partition?step=22", SIZE) as page:
+            export_animation(page)
+        with open_page(browser, f"{url}/sandbox?seed=1", TUTORIAL_SIZE) as page:
+            follow_tutorial(page)
         browser.close()
 
 

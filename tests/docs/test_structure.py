@@ -188,8 +188,6 @@ def test_every_setting_is_in_its_table() -> None:
 
 def test_readme_counts_are_up_to_date() -> None:
     text = " ".join((ROOT / "README.md").read_text("utf-8").split())
-    oldest = json.loads((ROOT / "package.json").read_text("utf-8"))["browserslist"]
-    chrome, safari, firefox = (each.split()[1] for each in oldest)
     wanted = [
         f"**{len(library())} lessons**",
         f"**{len(challenges.builtin())} challenges**",
@@ -197,6 +195,12 @@ def test_readme_counts_are_up_to_date() -> None:
         f"**{len(BUGS)} bugs**",
         f"| Nodes per cluster | {MAX_NODES} |",
         f"| Users per server process | {Limits().clients:,} at a time",
-        f"Chrome and Edge {chrome}, Safari {safari}, Firefox {firefox}, or later",
     ]
     assert_no_violations([f"README.md should say: {each}" for each in wanted if each not in text])
+
+
+def test_documented_browsers_are_the_build_targets() -> None:
+    oldest = json.loads((ROOT / "package.json").read_text("utf-8"))["browserslist"]
+    text = section(DOCS / "install.md", "Platforms")
+    for name, version in map(str.split, oldest):
+        assert re.search(rf"{name}[^,|]*\b{re.escape(version)}\b", text, re.IGNORECASE), name

@@ -1,11 +1,14 @@
-"""Print the documents that the home page's search ranks, for the JavaScript tests."""
+"""Print the documents that the home page and the manual search, for the JavaScript tests."""
 
 from __future__ import annotations
 
 import json
 
+from raftviz.manual import Manual
 from raftviz.server.content.library import LessonLibrary
-from raftviz.server.content.search import search_documents
+from raftviz.server.content.search import manual_document, search_documents
+from raftviz.server.core.paths import WEB
 
 if __name__ == "__main__":
-    print(json.dumps(search_documents(LessonLibrary(), "en")))
+    manual = [manual_document(passage) for passage in Manual(WEB).passages()]
+    print(json.dumps({"course": search_documents(LessonLibrary(), "en"), "manual": manual}))

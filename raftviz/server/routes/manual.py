@@ -40,7 +40,8 @@ def blueprint() -> flask.Blueprint:
     def page(name: str = "") -> str | Response:
         manual = _manual()
         if name in manual.images:
-            return flask.send_file(manual.images[name], mimetype="image/png")
+            image = manual.images[name]
+            return flask.send_file(image, mimetype=f"image/{image.suffix[1:]}")
         if name not in manual.pages:
             flask.abort(404)
         return flask.render_template(

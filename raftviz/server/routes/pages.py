@@ -59,8 +59,12 @@ def _add_index_pages(pages: flask.Blueprint, lesson_library: LessonLibrary) -> N
 
     @pages.get("/")
     def home() -> str:
-        chapters = build_catalog(lesson_library.course(locale.request_language()))
-        return flask.render_template("home.html", title="raftviz", chapters=chapters)
+        course = lesson_library.course(locale.request_language())
+        chapters = build_catalog(course)
+        optional = sum(len(deeper) for each in course.chapters for deeper in each.lessons.values())
+        return flask.render_template(
+            "home.html", title="raftviz", chapters=chapters, optional_lessons=optional
+        )
 
     @pages.get("/glossary", strict_slashes=False)
     def glossary() -> str:

@@ -8,7 +8,7 @@ import { HELD_OUT, TUNING } from './questions.js';
 
 const options = { cwd: new URL('../../..', import.meta.url), encoding: 'utf8', maxBuffer: Infinity };
 const documents = JSON.parse(execFileSync('python', ['-m', 'tests.js.search_documents'], options));
-const search = createSearch(MiniSearch, documents);
+const search = createSearch(MiniSearch, documents.course);
 
 /** Returns the questions that have none of their lessons among the first `count` results. */
 async function missed(questions, count = 3) {
@@ -88,4 +88,15 @@ test('finds synonyms, step text, sources, typos and prefixes, in any case, width
 
 test('finds nothing for an unknown number, an unknown word or punctuation', async () => {
   assert.deepEqual(await Promise.all(['6.824', 'zzzzzz', '???'].map(search)), [[], [], []]);
+});
+
+test("the manual's first result answers a newcomer's question", async () => {
+  const searchManual = createSearch(MiniSearch, documents.manual);
+  const cases = [
+    ['reset progress', '/docs/screen#saving-and-resetting-progress'],
+    ['dark mode', '/docs/screen#dark-mode-and-language'],
+    ['change language', '/docs/screen#dark-mode-and-language'],
+    ['tutorial', '/docs/tutorial'],
+  ];
+  for (const [typed, path] of cases) assert.equal((await searchManual(typed))[0].path, path, typed);
 });

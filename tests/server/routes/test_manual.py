@@ -78,9 +78,17 @@ def test_other_files_are_not_found(browser: FlaskClient, path: str) -> None:
     assert browser.get(f"/docs/{path}").status_code == 404
 
 
-@pytest.mark.parametrize(("path", "target"), [("/", "/docs/"), ("/format", "/docs/events")])
+@pytest.mark.parametrize(
+    ("path", "target"), [("/", "/docs/"), ("/", "/docs/tutorial"), ("/format", "/docs/events")]
+)
 def test_site_links_to_the_manual(browser: FlaskClient, path: str, target: str) -> None:
     assert PREFIX + target in Document(browser.get(path, headers=PROXIED).text).targets
+
+
+@pytest.mark.parametrize(("name", "kind"), [("partition.gif", "gif"), ("write-dark.png", "png")])
+def test_image_has_its_media_type(browser: FlaskClient, name: str, kind: str) -> None:
+    with browser.get(f"/docs/{name}") as response:
+        assert response.mimetype == f"image/{kind}"
 
 
 def test_search_documents_lead_to_the_pages_and_their_headings(browser: FlaskClient) -> None:
