@@ -36,7 +36,6 @@ TESTED_SEPARATELY = {
     "pip download": "tests/site_tests/test_runtime.py",
     "npm pack": "tests/site_tests/test_runtime.py",
     "make": "Makefile",
-    "uv tool install": "tests/site_tests/prove_install.py",
     "raftviz lab test": "tests/lab_tests/test_manual.py",
     "raftviz lab explore": "tests/lab_tests/test_manual.py",
     "raftviz site": "tests/site_tests/conftest.py",
