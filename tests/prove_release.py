@@ -41,7 +41,7 @@ INTENDED: dict[str, str] = {
     r"\[say\]\[0\] was .*old_promise'": "Paxos says that it ignores an old promise.",
     r"\[say\]\[1\]\[type\] is missing": "That sentence needs no message type.",
     r"\[corrected\] had 7 items, and has 8": "A Raft run lists the fix for negative indexes.",
-    r"lab test.*\[corrected\] had 1 items, and has 2": "A program may report a negative nextIndex.",
+    r"lab-failures.*\[corrected\] had 1 items, and has 2": "A program may report a negative nextIndex.",
     r"\[corrected\]\[\d\] was ": "That fix comes before the simulator's.",
     r"lesson-schema.*\[bugs\]\[(items\]\[enum|maxItems)\]": "The schema lists its bug.",
 }
