@@ -131,6 +131,16 @@ def test_writes_before_the_first_election_can_be_undone_or_succeed(
     assert outcomes == ["ok", "ok"]
 
 
+def test_past_banner_fits_its_text_above_the_inspector_on_a_phone(open_room: Open) -> None:
+    room = elected(open_room, "/sandbox?nodes=5&seed=3", viewport={"width": 390, "height": 664})
+    room.seek(0.3)
+    room.press("Inspect")
+    banner = room.page.locator("#past")
+    expect(room.page.get_by_role("tabpanel")).to_be_visible()
+    expect(banner).to_be_visible()
+    assert banner.evaluate("(element) => element.scrollHeight - element.clientHeight") == 0
+
+
 def test_command_in_the_past_forks_and_keeps_the_old_branch(open_room: Open) -> None:
     room = elected(open_room)
     last = room.model("last")
