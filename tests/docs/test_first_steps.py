@@ -35,3 +35,12 @@ def test_readme_and_home_page_count_the_same_lessons() -> None:
     optional = f"{len(library()) - numbered} optional"
     assert f" {optional}" in home
     assert f"a course of {numbered}, and {optional}" in (ROOT / "README.md").read_text("utf-8")
+
+
+def test_tutorial_names_in_full_the_buttons_pressed_for_its_pictures() -> None:
+    """Require whole labels, because the suggestion "Write to node1" picks the old leader."""
+    script = (ROOT / "scripts/draw_manual.py").read_text("utf-8")
+    labels = set(re.findall(r' press\("(.+)"\)', script)) - {"Play", "Pause"}  # These are icons.
+    tutorial = (ROOT / "docs/tutorial.md").read_text("utf-8")
+    assert labels
+    assert [label for label in labels if f"*{label}*" not in tutorial] == []
