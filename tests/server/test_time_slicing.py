@@ -15,6 +15,7 @@ import pytest
 from raftviz import Simulation, challenges, session
 from raftviz.server.core.auth import token_hash
 from raftviz.server.core.limits import Limits
+from raftviz.server.http.site import WHEEL_NAME
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
 from raftviz.server.wire.requests import MESSAGE_KINDS
@@ -178,6 +179,7 @@ ROUTES = {
     "pages.published": "/published",
     "pages.edit": "/edit",
     "pages.embed": "/embed?lesson=long",
+    "package.download": f"/{WHEEL_NAME}",
     "api.phrases": "/api/phrases/zh.json",
     "api.ui_catalog": "/static/words/zh.json",
     "api.glossary": "/api/glossary/zh.json",
