@@ -104,7 +104,7 @@ class Director:
         return [node for node in self.nodes if node not in nodes]
 
     def expect(self, condition: object) -> None:
-        """Rule out a pass unless `condition` is true. The scene goes on, and may still fail."""
+        """Rule out a pass unless `condition` is true. The scene continues, and may still fail."""
         self.is_on_script &= bool(condition)
 
     def require(self, condition: object) -> None:
