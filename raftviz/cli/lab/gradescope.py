@@ -69,7 +69,7 @@ def _run(arguments: argparse.Namespace) -> int:
         "lab.gradescope.unstarted", output_language(arguments, human_readable=False)
     )
     scripts = {
-        "setup.sh": setup.replace("@NEEDS_NODE@", json.dumps("node" in arguments.command)),
+        "setup.sh": setup.replace("@NEEDS_NODE@", json.dumps(arguments.command[:1] == ["node"])),
         "run_autograder": runner.replace("@ARGUMENTS@", shlex.join(_test_arguments(arguments))),
     }
     output = arguments.output or ARCHIVE
