@@ -50,6 +50,7 @@ INTENDED: dict[str, str] = {
 PROSE = {
     "description",
     "details",
+    "help",
     "message",
     "narration",
     "remedy",
