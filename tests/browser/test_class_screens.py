@@ -277,6 +277,7 @@ def test_teacher_experiments_on_the_projector(context: Context, server: Server) 
     projector.wait_for(f"model.seq > {seq}")
     expect(page.locator("#stage .menu")).to_be_hidden()
 
+    projector.wait_until_idle()  # Each further command would clear the notice.
     page.keyboard.press("e")  # There is no later election, and a notice says so.
     expect(page.locator(".banner:visible")).to_be_visible()
     notice = page.locator(".banner:visible").bounding_box()
