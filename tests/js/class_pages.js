@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { createHandlers } from '../../static/js/controllers/actions.js';
-import { withClassActions } from '../../static/js/controllers/class_actions.js';
+import { withClassActions } from '../../static/js/controllers/class/actions.js';
 import { withLessonActions } from '../../static/js/controllers/lesson_actions.js';
 import { classActivity } from '../../static/js/lib/class_activity.js';
 import { createDispatch } from '../../static/js/lib/dispatch.js';

@@ -30,7 +30,7 @@ async function frameUrl({ challenge, replay }, isProjector) {
 /**
  * Creates the frame. It keeps its page while a question or the student's own browsing covers it. On the
  * projector, a page stays invisible until it has drawn its cluster.
- * @param {Pick<import('../controllers/class_parts.js').ClassSource, 'dispatch'|'showError'|'changed'>} source
+ * @param {Pick<import('../controllers/class/parts.js').ClassSource, 'dispatch'|'showError'|'changed'>} source
  * @returns {{
  *   root: HTMLElement,
  *   isLoading: () => boolean,

@@ -30,7 +30,7 @@ export function rankChallenges(cards, lesson, protocol) {
 
 /**
  * Creates the challenge dialog.
- * @param {Pick<import('../controllers/class_parts.js').ClassSource, 'model'|'dispatch'|'ask'>} source
+ * @param {Pick<import('../controllers/class/parts.js').ClassSource, 'model'|'dispatch'|'ask'>} source
  * @returns {{root: HTMLElement, show: () => void}}
  */
 export function createChallengePicker({ model, dispatch, ask }) {

@@ -7,7 +7,7 @@ import { urlOf } from '../lib/urls.js';
 
 /**
  * Creates the dialog.
- * @param {Pick<import('../controllers/class_parts.js').ClassSource, 'model'|'ask'|'showError'>} source
+ * @param {Pick<import('../controllers/class/parts.js').ClassSource, 'model'|'ask'|'showError'>} source
  * @returns {{root: HTMLElement, show: () => void}}
  */
 export function createEndDialog({ model, ask, showError }) {

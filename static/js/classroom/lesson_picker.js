@@ -13,7 +13,7 @@ import { urlOf } from '../lib/urls.js';
 
 /**
  * Creates the dialog, which lists the detours, the class's own lessons and then the whole course.
- * @param {Pick<import('../controllers/class_parts.js').ClassSource, 'model'|'ask'|'dispatch'>} source
+ * @param {Pick<import('../controllers/class/parts.js').ClassSource, 'model'|'ask'|'dispatch'>} source
  * @returns {{root: HTMLElement, show: () => void}}
  */
 export function createLessonPicker({ model, ask, dispatch }) {

@@ -20,7 +20,7 @@ import { createPermissions } from './permissions.js';
 /**
  * @typedef {Pick<Model, 'room'|'classroom'|'connection'> & {session: {title: string}}} ClassModel The part of the model
  *   that the dialog shows.
- * @typedef {Pick<import('../controllers/class_parts.js').ClassSource, 'dispatch'|'ask'|'changed'> & {
+ * @typedef {Pick<import('../controllers/class/parts.js').ClassSource, 'dispatch'|'ask'|'changed'> & {
  *   model: () => ClassModel,
  * }} PanelSource
  */

@@ -62,7 +62,7 @@ export function projectorStatus(model, activity) {
 
 /**
  * Creates the projector view.
- * @param {import('../controllers/class_parts.js').ClassSource} source
+ * @param {import('../controllers/class/parts.js').ClassSource} source
  * @param {HTMLElement} desk
  * @returns {{update: (model: Model) => void}}
  */

@@ -60,7 +60,7 @@ export function voteStatus({ connection }, question, rows) {
 
 /**
  * Creates the card that shows a classroom question and a chart of the answers.
- * @param {import('../controllers/class_parts.js').ClassSource} source
+ * @param {import('../controllers/class/parts.js').ClassSource} source
  * @returns {{root: HTMLElement, update: (model: Model, screen: string|null) => void}}
  */
 export function createQuestionCard({ dispatch, richText, saveAnswers, showError, changed }) {

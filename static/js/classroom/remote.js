@@ -95,7 +95,7 @@ function createTextBox(className, richText, heading = []) {
 
 /**
  * Creates the remote.
- * @param {import('../controllers/class_parts.js').ClassSource} source
+ * @param {import('../controllers/class/parts.js').ClassSource} source
  * @returns {{root: HTMLElement, update: (model: Model) => void}}
  */
 export function createRemote(source) {

@@ -8,7 +8,7 @@ import { t } from '../lib/i18n.js';
 
 /**
  * Creates the list, which reloads whenever the challenge's results change.
- * @param {Pick<import('../controllers/class_parts.js').ClassSource, 'model'|'dispatch'|'ask'|'changed'>} source
+ * @param {Pick<import('../controllers/class/parts.js').ClassSource, 'model'|'dispatch'|'ask'|'changed'>} source
  * @returns {{root: HTMLElement, update: (model: import('../types.js').Model) => void}}
  */
 export function createSolutionList({ model, dispatch, ask, changed }) {

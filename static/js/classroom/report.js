@@ -7,7 +7,7 @@ import { t } from '../lib/i18n.js';
 import { closeButton } from '../views/parts/icons.js';
 import { reportSections, reportSubtitle } from './report_sections.js';
 
-/** @import { ClassSource } from '../controllers/class_parts.js' */
+/** @import { ClassSource } from '../controllers/class/parts.js' */
 
 const CSV_COLUMNS = /** @type {const} */ ([
   'number',

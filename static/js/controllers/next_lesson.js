@@ -1,7 +1,7 @@
 /** Leaves a lesson's summary for the next lesson, when there is no class to take along. */
 
 import { urlOf } from '../lib/urls.js';
-import { replacePage } from './class_page.js';
+import { replacePage } from './class/page.js';
 
 /**
  * Opens the course's next lesson. A presentation continues there, and follows the URL's `lessons` if they include

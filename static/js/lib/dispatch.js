@@ -9,7 +9,7 @@
 
 /**
  * @typedef {'resumeRun'|'saveRun'|'discardRun'|'detour'|'endDetour'} RunAction The actions handled in
- *   controllers/run_autosave.js and controllers/class_detour.js.
+ *   controllers/run_autosave.js and controllers/class/detour.js.
  */
 
 /**
@@ -28,7 +28,7 @@
  *   | 'replyClass' | 'dismissQuestion' | 'allowClass' | 'dropBranch' | 'forward' | 'newRound' | 'chooseChallenge'
  *   | 'closeQuestion' | 'skipQuestion' | 'chooseLesson'
  *   | 'setChallenge' | 'showSolution' | 'submitSolution' | 'showJoin' | 'showReport' | 'project' | 'lookAround'
- * )} ClassAction The classroom actions; see controllers/class_actions.js.
+ * )} ClassAction The classroom actions; see controllers/class/actions.js.
  */
 
 /**

@@ -5,11 +5,11 @@
 
 import { createHandlers } from '../controllers/actions.js';
 import { preloadChallenge, solutionToOpen, withChallenge } from '../controllers/challenge_page.js';
-import { withClassActions } from '../controllers/class_actions.js';
-import { createDetourActions } from '../controllers/class_detour.js';
-import { replacePage, replacementUrl } from '../controllers/class_page.js';
-import { wasProjecting } from '../controllers/class_requests.js';
-import { createClassView } from '../controllers/class_view.js';
+import { withClassActions } from '../controllers/class/actions.js';
+import { createDetourActions } from '../controllers/class/detour.js';
+import { replacePage, replacementUrl } from '../controllers/class/page.js';
+import { wasProjecting } from '../controllers/class/requests.js';
+import { createClassView } from '../controllers/class/view.js';
 import { createDialogs } from '../controllers/dialogs.js';
 import { DEFAULT_RATE, followRoom } from '../controllers/follow_room.js';
 import { createLastPicture } from '../controllers/last_picture.js';

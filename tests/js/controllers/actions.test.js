@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { deflateSync } from 'node:zlib';
 import { createHandlers } from '../../../static/js/controllers/actions.js';
-import { withClassActions } from '../../../static/js/controllers/class_actions.js';
+import { withClassActions } from '../../../static/js/controllers/class/actions.js';
 import { withLessonActions } from '../../../static/js/controllers/lesson_actions.js';
 import { createDispatch } from '../../../static/js/lib/dispatch.js';
 import { t } from '../../../static/js/lib/i18n.js';

@@ -4,7 +4,7 @@ import test from 'node:test';
 import { pollRows } from '../../../static/js/classroom/poll.js';
 import { remoteControls } from '../../../static/js/classroom/remote_controls.js';
 import { createHandlers } from '../../../static/js/controllers/actions.js';
-import { withClassActions } from '../../../static/js/controllers/class_actions.js';
+import { withClassActions } from '../../../static/js/controllers/class/actions.js';
 import { withLessonActions } from '../../../static/js/controllers/lesson_actions.js';
 import { classActivity } from '../../../static/js/lib/class_activity.js';
 import { createDispatch } from '../../../static/js/lib/dispatch.js';

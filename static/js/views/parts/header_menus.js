@@ -69,7 +69,7 @@ export function lessonMenu(model, lesson, dispatch) {
   const link = (label, id, number) =>
     dropdownItem(label, urlOf(`/lesson/${encodeURIComponent(id)}`), number ? t('header.number', { number }) : '');
   const { deeper = [], chapter } = lesson.course ?? {};
-  // In a class, these links move everyone; see controllers/class_links.js.
+  // In a class, these links move everyone; see controllers/class/links.js.
   const { taught, upcoming } = model.classroom;
   const next = upcoming ? { ...upcoming, number: null } : lesson.course?.next;
   const movesClass = taught && model.role === 'presenter';

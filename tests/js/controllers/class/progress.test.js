@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { PROGRESS_KEY, createProgress } from '../../../static/js/lib/lesson_progress.js';
-import { lessonMenu } from '../../../static/js/views/parts/header_menus.js';
-import { revealLimit } from '../../../static/js/views/parts/reveal_limit.js';
-import { openClassRoom } from '../class_pages.js';
+import { PROGRESS_KEY, createProgress } from '../../../../static/js/lib/lesson_progress.js';
+import { lessonMenu } from '../../../../static/js/views/parts/header_menus.js';
+import { revealLimit } from '../../../../static/js/views/parts/reveal_limit.js';
+import { openClassRoom } from '../../class_pages.js';
 
 const SIDE_QUESTION = { question: { text: 'Why?', choices: ['a', 'b'] } };
 

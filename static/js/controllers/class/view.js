@@ -1,23 +1,23 @@
 /** Selects the class screen that the page shows. The class code and styles are loaded only for a class or to present. */
 
-import { attr, hide } from '../lib/dom.js';
-import { errorReporter } from '../lib/error_text.js';
-import { setProjectorMode } from '../lib/projector_mode.js';
-import { loadStylesheet } from '../lib/stylesheet.js';
-import { classScreen, hasClass } from '../store/classroom.js';
+import { attr, hide } from '../../lib/dom.js';
+import { errorReporter } from '../../lib/error_text.js';
+import { setProjectorMode } from '../../lib/projector_mode.js';
+import { loadStylesheet } from '../../lib/stylesheet.js';
+import { classScreen, hasClass } from '../../store/classroom.js';
 
-/** @import { Model } from '../types.js' */
-/** @typedef {ReturnType<typeof import('./class_parts.js').createClassParts>} ClassParts */
+/** @import { Model } from '../../types.js' */
+/** @typedef {ReturnType<typeof import('./parts.js').createClassParts>} ClassParts */
 
 /**
  * Creates the view that loads and updates the class screens and dialogs.
  * @param {{
  *   model: () => Model,
- *   ask: import('../net/room.js').Room['ask'],
- *   uiState: import('../store/model.js').UiState,
+ *   ask: import('../../net/room.js').Room['ask'],
+ *   uiState: import('../../store/model.js').UiState,
  *   changed: () => void,
  * }} source
- * @param {import('../types.js').Dispatch} dispatch
+ * @param {import('../../types.js').Dispatch} dispatch
  */
 export function createClassView({ model, ask, uiState, changed }, dispatch) {
   const bar = document.getElementById('class');
@@ -28,7 +28,7 @@ export function createClassView({ model, ask, uiState, changed }, dispatch) {
 
   async function load() {
     const [{ createClassParts }] = await Promise.all([
-      import('./class_parts.js'),
+      import('./parts.js'),
       loadStylesheet(String(document.body.dataset.classSheet)),
     ]);
     parts ??= createClassParts({ model, dispatch, ask, changed, showError });
@@ -37,7 +37,7 @@ export function createClassView({ model, ask, uiState, changed }, dispatch) {
   }
 
   return {
-    /** Opens one of the teacher's dialogs. @param {import('./class_parts.js').ClassDialog} name */
+    /** Opens one of the teacher's dialogs. @param {import('./parts.js').ClassDialog} name */
     showDialog(name) {
       load()
         .then((loaded) => loaded.showDialog(name))

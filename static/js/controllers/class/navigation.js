@@ -1,15 +1,15 @@
 /** Handles the buttons that move a lesson. In a class, the teacher's become presses, and the room decides the rest. */
 
-import { AUTHORS_SOLUTION, classActivity } from '../lib/class_activity.js';
-import { isPresenting } from '../lib/presenting.js';
+import { AUTHORS_SOLUTION, classActivity } from '../../lib/class_activity.js';
+import { isPresenting } from '../../lib/presenting.js';
 
-/** @import { Handlers } from '../lib/dispatch.js' */
+/** @import { Handlers } from '../../lib/dispatch.js' */
 
 /**
  * Creates the handlers for forward, Back and a poll's buttons.
- * @param {import('./class_actions.js').ClassContext} context
- * @param {Pick<import('./class_actions.js').Presses, 'press'|'isPending'|'mayGoBack'>} presses
- * @param {ReturnType<typeof import('./class_requests.js').createClassRequests>} requests
+ * @param {import('./actions.js').ClassContext} context
+ * @param {Pick<import('./actions.js').Presses, 'press'|'isPending'|'mayGoBack'>} presses
+ * @param {ReturnType<typeof import('./requests.js').createClassRequests>} requests
  * @param {() => void} revealLocally
  */
 export function createClassNavigation(context, { press, isPending, mayGoBack }, requests, revealLocally) {
@@ -26,7 +26,7 @@ export function createClassNavigation(context, { press, isPending, mayGoBack }, 
 
   /**
    * Replays the best solution, and then ends the challenge.
-   * @param {import('../store/classroom.js').ClassChallenge} challenge
+   * @param {import('../../store/classroom.js').ClassChallenge} challenge
    */
   async function forwardInChallenge({ id: assignment, solved, replay }) {
     const end = () => requests.setChallenge({ type: 'setChallenge', id: null });

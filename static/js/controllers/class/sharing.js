@@ -5,8 +5,8 @@ const SHARE_INTERVAL = 120;
 
 /**
  * Creates the sender of the teacher's view.
- * @param {import('./class_actions.js').ClassContext} context
- * @param {import('./class_actions.js').Presses} presses
+ * @param {import('./actions.js').ClassContext} context
+ * @param {import('./actions.js').Presses} presses
  */
 export function createViewSharing({ store, player, lessonPlayer, uiState, room, classroom, schedule }, presses) {
   /** Whether the view results from this user's actions, and not from following the room. */
@@ -17,7 +17,7 @@ export function createViewSharing({ store, player, lessonPlayer, uiState, room, 
   /** The version with which the class catches up with this page. */
   let ownVersion = -1;
 
-  /** @returns {import('../store/classroom.js').TeacherPosition} */
+  /** @returns {import('../../store/classroom.js').TeacherPosition} */
   function currentPosition() {
     const lesson = store.lesson();
     const aside = lessonPlayer.aside();
@@ -78,7 +78,7 @@ export function createViewSharing({ store, player, lessonPlayer, uiState, room, 
     bringClass,
     /**
      * Returns whether a position only repeats what this page has sent.
-     * @param {import('../store/classroom.js').TeacherPosition} position
+     * @param {import('../../store/classroom.js').TeacherPosition} position
      * @param {string|null} self
      */
     isEcho: ({ by, version }, self) => isOwn && (by ? by === self : version === ownVersion),

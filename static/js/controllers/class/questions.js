@@ -1,14 +1,14 @@
 /** Decides which question and answers a page shows: the room's in a class, and the page's own when presenting alone. */
 
-import { isWithheld } from '../lib/choice_verdict.js';
-import { isPresenting } from '../lib/presenting.js';
+import { isWithheld } from '../../lib/choice_verdict.js';
+import { isPresenting } from '../../lib/presenting.js';
 
-/** @import { ClassQuestion } from '../store/classroom.js' */
+/** @import { ClassQuestion } from '../../store/classroom.js' */
 
 /** The id of a question that is presented without a class. The room never hears of it. */
 const LOCAL_QUESTION = Number.MAX_SAFE_INTEGER;
 
-/** Creates the page's question state. @param {import('./class_actions.js').ClassContext} context */
+/** Creates the page's question state. @param {import('./actions.js').ClassContext} context */
 export function createQuestions({ store, player, lessonPlayer, uiState, classroom, update, handlers }) {
   /** The current step, once its animation has finished. @type {number|null} */
   let reached = null;

@@ -3,32 +3,32 @@
  * Loaded on first use.
  */
 
-import { createClassBar } from '../classroom/bar.js';
-import { createChallengeFrame } from '../classroom/challenge_frame.js';
-import { createChallengePicker } from '../classroom/challenge_picker.js';
-import { createQuestionForm } from '../classroom/compose.js';
-import { createEndDialog } from '../classroom/end_dialog.js';
-import { createLessonPicker } from '../classroom/lesson_picker.js';
-import { createTeachPanel } from '../classroom/panel.js';
-import { createProjector } from '../classroom/projector.js';
-import { createQuestionCard } from '../classroom/question.js';
-import { createRemote } from '../classroom/remote.js';
-import { createReport, downloadAnswers } from '../classroom/report.js';
-import { attr } from '../lib/dom.js';
-import { classActivity } from '../lib/class_activity.js';
-import { wallNow } from '../store/clock.js';
-import { richText } from '../views/parts/rich_text.js';
-import { keepClassOnLinks } from './class_links.js';
+import { createClassBar } from '../../classroom/bar.js';
+import { createChallengeFrame } from '../../classroom/challenge_frame.js';
+import { createChallengePicker } from '../../classroom/challenge_picker.js';
+import { createQuestionForm } from '../../classroom/compose.js';
+import { createEndDialog } from '../../classroom/end_dialog.js';
+import { createLessonPicker } from '../../classroom/lesson_picker.js';
+import { createTeachPanel } from '../../classroom/panel.js';
+import { createProjector } from '../../classroom/projector.js';
+import { createQuestionCard } from '../../classroom/question.js';
+import { createRemote } from '../../classroom/remote.js';
+import { createReport, downloadAnswers } from '../../classroom/report.js';
+import { attr } from '../../lib/dom.js';
+import { classActivity } from '../../lib/class_activity.js';
+import { wallNow } from '../../store/clock.js';
+import { richText } from '../../views/parts/rich_text.js';
+import { keepClassOnLinks } from './links.js';
 
-/** @import { Model } from '../types.js' */
+/** @import { Model } from '../../types.js' */
 /** @typedef {'teach'|'compose'|'challenge'|'lesson'|'report'|'end'} ClassDialog */
 /** @typedef {{root?: HTMLElement, show?: () => void, update?: (model: Model) => void}} Part */
 
 /**
  * @typedef {object} ClassSource The page state and callbacks that the parts of a class need.
  * @property {() => Model} model
- * @property {import('../types.js').Dispatch} dispatch
- * @property {import('../net/room.js').Room['ask']} ask
+ * @property {import('../../types.js').Dispatch} dispatch
+ * @property {import('../../net/room.js').Room['ask']} ask
  * @property {() => void} changed Requests a redraw.
  * @property {() => number} now Returns the wall time, ms.
  * @property {(error: unknown) => void} showError
@@ -76,7 +76,7 @@ export function createClassParts(page) {
   return {
     /** @param {ClassDialog} name */
     showDialog: (name) => use(name).show?.(),
-    /** @param {Model} model @param {import('../store/classroom.js').ClassScreen|null} screen */
+    /** @param {Model} model @param {import('../../store/classroom.js').ClassScreen|null} screen */
     update(model, screen) {
       frame.update(model, screen);
       const activity = classActivity(model.classroom, screen);

@@ -1,13 +1,13 @@
 /** Keeps a teacher's links from leaving the class behind. */
 
-import { isSandboxUrl, startDetour } from '../lib/detour.js';
-import { language } from '../lib/i18n.js';
-import { isTeaching, openPage } from '../lib/teaching.js';
-import { urlOf } from '../lib/urls.js';
+import { isSandboxUrl, startDetour } from '../../lib/detour.js';
+import { language } from '../../lib/i18n.js';
+import { isTeaching, openPage } from '../../lib/teaching.js';
+import { urlOf } from '../../lib/urls.js';
 
 /**
  * While this page teaches, makes a link to a lesson or a sandbox move the whole class, and opens other pages in a new tab.
- * @param {Pick<import('./class_parts.js').ClassSource, 'model'|'ask'|'showError'>} source
+ * @param {Pick<import('./parts.js').ClassSource, 'model'|'ask'|'showError'>} source
  */
 export function keepClassOnLinks({ model, ask, showError }) {
   /** Returns the id of the lesson that a link opens at its start, if any. @param {HTMLAnchorElement} link */

@@ -1,17 +1,17 @@
 /** Handles the teacher's actions that start a class, present it, or set it a task. */
 
-import { language } from '../lib/i18n.js';
-import { readStored, tabStorage, writeStored } from '../lib/storage.js';
-import { rememberTaught } from '../lib/taught_rooms.js';
-import { dateNow } from '../store/clock.js';
+import { language } from '../../lib/i18n.js';
+import { readStored, tabStorage, writeStored } from '../../lib/storage.js';
+import { rememberTaught } from '../../lib/taught_rooms.js';
+import { dateNow } from '../../store/clock.js';
 
 /** Returns whether this tab was presenting a room before a reload. @param {string} room */
 export const wasProjecting = (room) => readStored(`raftviz:projecting:${room}`, tabStorage) === 'on';
 
 /**
  * Creates the teacher's handlers.
- * @param {import('./class_actions.js').ClassContext} context
- * @param {import('./class_actions.js').Presses['press']} press
+ * @param {import('./actions.js').ClassContext} context
+ * @param {import('./actions.js').Presses['press']} press
  * @param {{onAudienceChanged: () => void, bringClass: () => void}} page
  */
 export function createClassRequests(context, press, { onAudienceChanged, bringClass }) {
@@ -34,7 +34,7 @@ export function createClassRequests(context, press, { onAudienceChanged, bringCl
     showDialog('teach');
   }
 
-  return /** @satisfies {Partial<import('../lib/dispatch.js').Handlers>} */ ({
+  return /** @satisfies {Partial<import('../../lib/dispatch.js').Handlers>} */ ({
     teach: () => (classroom().taught ? showDialog('teach') : void startClass().catch(showError)),
     composeQuestion: () => showDialog('compose'),
     chooseChallenge: () => showDialog('challenge'),

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { withClassActions } from '../../../static/js/controllers/class_actions.js';
-import { createDispatch } from '../../../static/js/lib/dispatch.js';
-import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
-import { createUiState } from '../../../static/js/store/model.js';
-import { createPlayer } from '../../../static/js/store/player.js';
-import { createStore } from '../../../static/js/store/store.js';
-import { recorded } from '../recorded.js';
+import { withClassActions } from '../../../../static/js/controllers/class/actions.js';
+import { createDispatch } from '../../../../static/js/lib/dispatch.js';
+import { createLessonPlayer } from '../../../../static/js/store/lesson_player.js';
+import { createUiState } from '../../../../static/js/store/model.js';
+import { createPlayer } from '../../../../static/js/store/player.js';
+import { createStore } from '../../../../static/js/store/store.js';
+import { recorded } from '../../recorded.js';
 
 /**
  * Returns a headless page in a room. It records side effects in `done` and requests in `asked`.

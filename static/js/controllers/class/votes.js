@@ -3,14 +3,14 @@
  * after a reconnect or a reload. Resending is safe because the server keeps one per student and question or challenge.
  */
 
-import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
+import { readStoredValue, tabStorage, writeStoredValue } from '../../lib/storage.js';
 
-/** @import { Classroom } from '../store/classroom.js' */
+/** @import { Classroom } from '../../store/classroom.js' */
 
 /**
  * @typedef {object} Context
- * @property {Pick<import('../net/room.js').Room, 'ask'>} room
- * @property {import('../store/model.js').UiState} uiState
+ * @property {Pick<import('../../net/room.js').Room, 'ask'>} room
+ * @property {import('../../store/model.js').UiState} uiState
  * @property {(part: Partial<Classroom>) => void} update
  * @property {(error: unknown) => void} showError
  * @property {(call: () => void, ms: number) => void} schedule

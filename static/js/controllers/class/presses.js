@@ -1,14 +1,14 @@
 /** Delivers the teacher's presses to the room, in order. Resending is safe because the room handles each one once. */
 
-import { language } from '../lib/i18n.js';
-import { RETRY_CODES, RETRY_DELAY } from './class_votes.js';
+import { language } from '../../lib/i18n.js';
+import { RETRY_CODES, RETRY_DELAY } from './votes.js';
 
 /** @typedef {'forward'|'back'|'go'|'reveal'|'skip'|'dismiss'|'again'|'join'|'unjoin'} Button */
 
 /**
  * Creates the sender of this page's presses.
- * @param {import('./class_actions.js').ClassContext} context
- * @param {(applied: boolean, state?: import('../store/classroom.js').ClassState) => void} onAnswered
+ * @param {import('./actions.js').ClassContext} context
+ * @param {(applied: boolean, state?: import('../../store/classroom.js').ClassState) => void} onAnswered
  */
 export function createPressSender({ room, uiState, classroom, showError, schedule }, onAnswered) {
   const device = crypto.getRandomValues(new Uint32Array(2)).join('-');

@@ -3,27 +3,27 @@
  * page draws the progress that comes back.
  */
 
-import { errorReporter } from '../lib/error_text.js';
-import { t } from '../lib/i18n.js';
-import { rememberEnded } from '../lib/taught_rooms.js';
-import { emptyClassroom } from '../store/classroom.js';
-import { createFollower } from './class_follow.js';
-import { createClassNavigation } from './class_navigation.js';
-import { createPressSender } from './class_presses.js';
-import { createQuestions } from './class_questions.js';
-import { createClassRequests, wasProjecting } from './class_requests.js';
-import { createViewSharing } from './class_sharing.js';
-import { createStudent } from './class_student.js';
-import { createVoteSender } from './class_votes.js';
+import { errorReporter } from '../../lib/error_text.js';
+import { t } from '../../lib/i18n.js';
+import { rememberEnded } from '../../lib/taught_rooms.js';
+import { emptyClassroom } from '../../store/classroom.js';
+import { createFollower } from './follow.js';
+import { createClassNavigation } from './navigation.js';
+import { createPressSender } from './presses.js';
+import { createQuestions } from './questions.js';
+import { createClassRequests, wasProjecting } from './requests.js';
+import { createViewSharing } from './sharing.js';
+import { createStudent } from './student.js';
+import { createVoteSender } from './votes.js';
 
-/** @import { ClassAction, Handlers } from '../lib/dispatch.js' */
-/** @import { Classroom, ClassState, TeacherPosition } from '../store/classroom.js' */
+/** @import { ClassAction, Handlers } from '../../lib/dispatch.js' */
+/** @import { Classroom, ClassState, TeacherPosition } from '../../store/classroom.js' */
 
 /**
- * @typedef {Pick<import('./actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'|'room'|'now'|'changed'> & {
+ * @typedef {Pick<import('../actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'|'room'|'now'|'changed'> & {
  *   saveToken: (room: string, token: string) => void,
  *   compareWith: (what: string|null) => void,
- *   showDialog: (name: import('./class_parts.js').ClassDialog) => void,
+ *   showDialog: (name: import('./parts.js').ClassDialog) => void,
  *   openNextLesson?: () => void,
  *   wantsRemote?: boolean,
  *   wantsReport?: boolean,
@@ -195,7 +195,7 @@ export function withClassActions(page, handlers) {
     prepare,
     part: { update: sharing.share },
     /**
-     * @param {import('../types.js').Opened} answer
+     * @param {import('../../types.js').Opened} answer
      * @param {boolean} rejoined
      * @param {boolean} urlHasMoment Whether the URL specifies a moment.
      * @param {string|null} from The id of the teacher's room, if this room is a copy of it.

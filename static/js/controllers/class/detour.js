@@ -1,12 +1,12 @@
 /** Handles the start of a class's detour, the arrival on it, and the return. */
 
-import { claimDetour, clusterAddress, startDetour } from '../lib/detour.js';
-import { errorReporter } from '../lib/error_text.js';
+import { claimDetour, clusterAddress, startDetour } from '../../lib/detour.js';
+import { errorReporter } from '../../lib/error_text.js';
 
 /**
  * Creates the controller for a class's detours.
- * @param {Pick<import('./actions.js').Context, 'store'|'player'|'uiState'|'room'|'changed'>} context
- * @param {import('../types.js').Dispatch} dispatch
+ * @param {Pick<import('../actions.js').Context, 'store'|'player'|'uiState'|'room'|'changed'>} context
+ * @param {import('../../types.js').Dispatch} dispatch
  */
 export function createDetourActions({ store, player, uiState, room, changed }, dispatch) {
   const showError = errorReporter(uiState, changed);

@@ -1,7 +1,7 @@
 /** Decides when a class has outgrown the page that shows it. A page holds one run, so it must then be replaced. */
 
-import { html } from '../lib/dom.js';
-import { urlOf } from '../lib/urls.js';
+import { html } from '../../lib/dom.js';
+import { urlOf } from '../../lib/urls.js';
 
 /** The query parameters that still apply on the room's own page. */
 const KEPT_PARAMETERS = ['lang', 'screen'];
@@ -11,7 +11,7 @@ const KEPT_PARAMETERS = ['lang', 'screen'];
  * detours and an ended class are shown at the room's own URL, so that a lesson's URL opens that lesson again.
  * @param {{kind?: string, lesson?: string, detour?: string}} page What the server rendered the page for.
  * @param {string} room
- * @param {Pick<import('../store/classroom.js').ClassState, 'lesson'|'detour'|'ended'>} state
+ * @param {Pick<import('../../store/classroom.js').ClassState, 'lesson'|'detour'|'ended'>} state
  * @param {string} search The page's query string.
  * @returns {string|null}
  */

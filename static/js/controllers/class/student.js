@@ -1,15 +1,15 @@
 /** Handles a student's actions: voting, leaving and rejoining the class's position, and copying the room. */
 
-import { stepLimit } from '../lib/class_activity.js';
-import { t } from '../lib/i18n.js';
-import { urlOf } from '../lib/urls.js';
+import { stepLimit } from '../../lib/class_activity.js';
+import { t } from '../../lib/i18n.js';
+import { urlOf } from '../../lib/urls.js';
 
-/** @import { Handlers } from '../lib/dispatch.js' */
+/** @import { Handlers } from '../../lib/dispatch.js' */
 
 /**
  * Creates the student's handlers, and the checks that keep their page with the class.
- * @param {import('./class_actions.js').ClassContext} context
- * @param {ReturnType<typeof import('./class_votes.js').createVoteSender>} voteSender
+ * @param {import('./actions.js').ClassContext} context
+ * @param {ReturnType<typeof import('./votes.js').createVoteSender>} voteSender
  * @param {() => void} follow
  */
 export function createStudent(context, voteSender, follow) {

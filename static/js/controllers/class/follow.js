@@ -1,19 +1,19 @@
 /** Moves this page to the class's position. */
 
-import { playToStop } from './actions.js';
-import { fetchAndSeek } from './earlier_events.js';
+import { playToStop } from '../actions.js';
+import { fetchAndSeek } from '../earlier_events.js';
 
 /** The maximum time that a page takes to catch up with the teacher, ms. */
 const MAX_CATCH_UP_TIME = 900;
 
 /**
  * Creates the function that moves the cursor, the selection and Inspect to the class's position.
- * @param {import('./class_actions.js').ClassContext} context
+ * @param {import('./actions.js').ClassContext} context
  */
 export function createFollower(context) {
   const { store, player, lessonPlayer, uiState, room, now, changed, classroom, handlers } = context;
 
-  /** @param {import('../store/classroom.js').TeacherPosition} position */
+  /** @param {import('../../store/classroom.js').TeacherPosition} position */
   function followInLesson(position) {
     const lesson = store.lesson();
     const step = position.step ?? 0;
