@@ -42,8 +42,15 @@ CASES = {
     "no quorum and loss": ([{"crash": MAJORITY}, LOSS, SLOW], "no_quorum peer.down.many stale"),
     "one way": ([{"cut": {"from": "node1", "to": "node2"}}], "leads.cut cut.one_way"),
     "deaf": ([{"cut": {"from": n, "to": "node2"}} for n in MAJORITY], "commits cut.one_way"),
+    "leader is deaf": (
+        [{"cut": {"from": n, "to": "node1"}} for n in MAJORITY],
+        "leader.alone cut.one_way",
+    ),
     "bridge": ([{"cut": ["node1", "node2"]}, {"cut": ["node1", "node3"]}], "leads.cut cut.links"),
     "slow": ([SLOW], "leads.slow"),
+    # The shortest election timeout is 150 ms.
+    "round trip within the timeout": ([{"network": {"latency": [10, 70]}}], "idle"),
+    "round trip beyond the timeout": ([{"network": {"latency": [10, 80]}}], "leads.slow"),
     "wiped": ([{"wipe": "node2"}, {"restart": "node2"}], "leads"),
 }
 

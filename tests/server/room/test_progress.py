@@ -12,7 +12,18 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.room.classroom import Classroom
 from raftviz.server.room.polls import Question, Questions, step_poll
 from raftviz.server.room.report import class_csv, class_report
-from raftviz.server.wire.requests import Ask, Assign, Close, Do, Press, Reply, Show, Teach, Unassign
+from raftviz.server.wire.requests import (
+    Ask,
+    Assign,
+    Close,
+    Do,
+    EndDetour,
+    Press,
+    Reply,
+    Show,
+    Teach,
+    Unassign,
+)
 from tests.server.room_helpers import lesson, sandbox
 from tests.server.storage_helpers import detour
 
@@ -93,6 +104,22 @@ def test_skipped_question_is_asked_again_only_if_nobody_voted(voters, state):
         teacher.request(Reply(1, 0, voter))
     teacher.press("skip", "back")
     assert teacher.states[2] == state
+
+
+def test_skipped_question_with_votes_in_an_earlier_round_is_not_asked_again():
+    teacher = Teacher()
+    teacher.request(Reply(1, 0, "ann"))
+    teacher.press("again", "skip", "back")
+    assert teacher.states[2] == "revealed"
+
+
+def test_step_does_not_play_again_after_a_detour():
+    teacher = Teacher(step=0)
+    teacher.press("forward")
+    assert teacher.progress["goes"]
+    for request in (detour(1), EndDetour(1)):
+        teacher.request(request)
+    assert (teacher.progress["step"], teacher.progress["goes"]) == (1, False)
 
 
 def test_rounds_stay_together_around_a_side_question():
