@@ -6,11 +6,11 @@ from raftviz.errors import Error
 from raftviz.utils.lazy import lazy_exports
 
 if TYPE_CHECKING:
+    from raftviz.possible.analysis import analyze
     from raftviz.simulation import Simulation
-    from raftviz.simulation.analysis import analyze
 else:
     __getattr__, __dir__ = lazy_exports(
-        __name__, {"Simulation": "raftviz.simulation", "analyze": "raftviz.simulation.analysis"}
+        __name__, {"Simulation": "raftviz.simulation", "analyze": "raftviz.possible.analysis"}
     )
 
 #: The package version. Must match pyproject.toml.

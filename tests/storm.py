@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import random
 
-from tests.lab import Network
+from tests.network import Network
 
 
 def inject_faults(

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 
 from raftviz import narrate
 from raftviz.cli.side_by_side import ProtocolRun, protocol_name, runs_by_protocol
-from raftviz.engine.diagnosis import WaitAnswer
+from raftviz.diagnosis.answers import WaitAnswer
 from raftviz.lessons import Ask, Prediction, Run, StepResult
 from raftviz.lessons.format import template
 from raftviz.narrate.formatting import clip, format_rules

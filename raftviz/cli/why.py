@@ -11,8 +11,8 @@ from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_max_events
 from raftviz.cli.saved_session import open_session
+from raftviz.diagnosis.answers import WaitAnswer
 from raftviz.engine.changes import View
-from raftviz.engine.diagnosis import WaitAnswer
 from raftviz.errors import Error
 from raftviz.narrate.waits import describe_verdict
 from raftviz.simulation import Simulation

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from raftviz.diagnosis.connections import Connections, heartbeat_command, timeout_command
 from raftviz.primary_backup.state import Role, State
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import Connections, heartbeat_command, timeout_command
 from raftviz.protocols.waits import LastRequest, Reason, Situation, Wait, WaitPhrase, phrase
 
 

@@ -10,17 +10,17 @@ from typing import Any
 
 from raftviz.checks import Monitor, Verdict
 from raftviz.checks.linearizability import checking_linearizability
+from raftviz.diagnosis.answers import IncrementalDiagnosis, WaitAnswer, diagnose
+from raftviz.diagnosis.situation import CommitLookup, situation
 from raftviz.drawing import svg
 from raftviz.engine.actions.leader import LEADER
 from raftviz.engine.changes import View, advance, copy_view, empty_view
 from raftviz.engine.core import view as visible
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import KINDS, Event
-from raftviz.engine.diagnosis import IncrementalDiagnosis, WaitAnswer, diagnose
 from raftviz.engine.event_log import EventLog
 from raftviz.engine.journal import CommandLogItem, Journal
 from raftviz.engine.past import cluster_at, walk
-from raftviz.engine.situation import CommitLookup, situation
 from raftviz.engine.state_lines import document_lines, entry_text
 from raftviz.engine.stats import Counts, count
 from raftviz.errors import CommandError, format_user_value, suggestion_params, translatable_name

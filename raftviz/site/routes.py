@@ -7,12 +7,13 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from raftviz.manual import Manual
+from raftviz.possible import grid
 from raftviz.practice.catalog import KINDS
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import MAX_NODES, MIN_NODES
 from raftviz.server.core.paths import WEB
 from raftviz.server.http.site import Site
-from raftviz.simulation import PROTOCOLS, grid
+from raftviz.simulation import PROTOCOLS
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

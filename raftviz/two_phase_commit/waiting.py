@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
+from raftviz.diagnosis.connections import Connections, revive_command, timeout_command
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.bugs import OPTION
-from raftviz.protocols.connections import Connections, revive_command, timeout_command
 from raftviz.protocols.waits import (
     CommandSequence,
     LastRequest,

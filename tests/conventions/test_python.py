@@ -30,6 +30,7 @@ DETERMINISTIC = (
     "protocols",
     "engine",
     "checks",
+    "diagnosis",
     "simulation",
 )
 
@@ -48,6 +49,11 @@ def imports_of(path: Path) -> Iterator[tuple[int, str]]:
 
 def files_in(*packages: str) -> list[Path]:
     return [path for package in packages for path in python_files(PACKAGE / package)]
+
+
+def deterministic_files() -> list[Path]:
+    """Return the simulation code. The subpackage of `possible` only parses histories."""
+    return [*files_in(*DETERMINISTIC), *sorted((PACKAGE / "possible").glob("*.py"))]
 
 
 PATCHES = PACKAGE / "server" / "patches"
@@ -151,14 +157,14 @@ def set_iterations(path: Path) -> Iterator[str]:
 
 
 def test_nothing_depends_on_the_order_of_a_set() -> None:
-    files = files_in(*DETERMINISTIC)
+    files = deterministic_files()
     assert_no_violations([rule for path in files for rule in set_iterations(path)])
 
 
 def test_nothing_depends_on_hash_or_id() -> None:
     violations = [
         format_violation(path, node.lineno, f"{node.func.id}() differs from run to run")
-        for path in files_in(*DETERMINISTIC)
+        for path in deterministic_files()
         for node in nodes_of(path)
         if isinstance(node, ast.Call)
         and isinstance(node.func, ast.Name)
@@ -205,7 +211,7 @@ def changes_to_module_state(path: Path) -> Iterator[str]:
 
 
 def test_no_state_is_shared_between_simulations() -> None:
-    files = files_in(*DETERMINISTIC)
+    files = deterministic_files()
     assert_no_violations([rule for path in files for rule in changes_to_module_state(path)])
 
 

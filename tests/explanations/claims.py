@@ -13,7 +13,7 @@ from importlib import import_module
 from typing import Any
 
 from raftviz import Simulation
-from raftviz.engine.diagnosis import WaitAnswer
+from raftviz.diagnosis.answers import WaitAnswer
 from raftviz.narrate import catalog
 from tests.explanations.facts import Facts
 
@@ -176,7 +176,7 @@ SHARED: dict[str, Claim] = {
     "waits.unstable.cut.one_way": lambda s: s.facts.is_cut(s["a"], s["b"]),
     "waits.unstable.latency": lambda s: float(s["trip"]) >= float(s["ms"]),
     "waits.unstable.heartbeat": lambda s: float(s["interval"]) >= float(s["ms"]),
-    # These describe a stretch of time, which tests/engine/test_instability.py checks.
+    # These describe a stretch of time, which tests/diagnosis/test_instability.py checks.
     **{
         f"waits.unstable.{name}": _is_automatic
         for name in ("failing", "ballots", "cuts", "loss", "timeouts", "timeouts.narrow")

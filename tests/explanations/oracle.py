@@ -7,9 +7,9 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 
 from raftviz import Simulation
+from raftviz.diagnosis.answers import WaitAnswer
+from raftviz.diagnosis.situation import situation
 from raftviz.engine.core import loop
-from raftviz.engine.diagnosis import WaitAnswer
-from raftviz.engine.situation import situation
 from tests.explanations.claims import FLAGS, Said, find_claim, table_for
 from tests.explanations.cluster_claims import CLAIMS, PREDICTIONS, cuts, has_new_members, is_lossy
 from tests.explanations.continuations import Future, continuations

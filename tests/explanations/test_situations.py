@@ -10,7 +10,7 @@ import pytest
 from raftviz.narrate import catalog, describe_resolution, text
 from raftviz.protocols.waits import Reason, phrase
 from raftviz.simulation import PROTOCOLS
-from tests.engine.waits import SETTLE, run
+from tests.diagnosis.waits import SETTLE, run
 from tests.explanations.facts import Facts
 from tests.explanations.oracle import check_situation
 from tests.explanations.situations import false_claims

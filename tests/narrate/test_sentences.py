@@ -182,7 +182,7 @@ FROM_CHECKS = (
     "times.", "verdict.", "who.",
 )  # fmt: skip
 
-#: Stall diagnosis phrases, covered by tests/engine/test_waiting.py.
+#: Stall diagnosis phrases, covered by tests/diagnosis/test_waiting.py.
 DIAGNOSIS_PREFIXES = ("help.", "paxos.waits.", "peer.", "timer.", "waits.", "zab.waits.")
 DIAGNOSIS_PREFIXES += ("primary_backup.help.", "primary_backup.waits.")  # See tests/primary_backup.
 DIAGNOSIS_PREFIXES += ("2pc.help.", "2pc.waits.")  # See tests/two_phase_commit.

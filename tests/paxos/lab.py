@@ -6,7 +6,7 @@ from typing import Any
 
 from raftviz.paxos import MULTIPAXOS, PAXOS
 from raftviz.paxos.slots import Entry
-from tests.lab import Envelope, Network
+from tests.network import Envelope, Network
 
 __all__ = ["Envelope", "Lab"]
 

@@ -12,7 +12,7 @@ from raftviz.errors import CommandError
 from raftviz.narrate import wait_sources
 from raftviz.simulation import PROTOCOLS
 from tests.campaigns import campaign
-from tests.engine.waits import (
+from tests.diagnosis.waits import (
     SETTLE,
     assert_diagnosis,
     assert_suggestion_helps,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from raftviz.simulation.analysis import analyze
+from raftviz.possible.analysis import analyze
 from tests.practice.log_questions import logs_of, play, questions
 
 SEEDS = range(24)

@@ -7,8 +7,8 @@ from dataclasses import replace
 import pytest
 
 from raftviz import Simulation
+from raftviz.diagnosis.instability import _Activity
 from raftviz.drawing.scene import card_role
-from raftviz.engine.instability import _Activity
 from raftviz.explore import recovery, tree
 from raftviz.lessons.execution.waits import is_election_win
 from raftviz.protocols.default_rules import DefaultRules

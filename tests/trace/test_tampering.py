@@ -15,8 +15,8 @@ import pytest
 from raftviz import Simulation
 from raftviz.trace import trace
 from tests.engine.runs import rollback, storm
-from tests.evidence.runs import busy_run
 from tests.raft import quorum_runs
+from tests.raft.evidence.runs import busy_run
 from tests.tables import for_each
 from tests.trace import checker, extensions, spec, world
 from tests.trace.checker import check_step, check_steps, first_members

@@ -13,8 +13,8 @@ from raftviz.raft.bugs import BUGS
 from raftviz.trace import OWN, SPECIFIED, trace
 from tests.campaigns import campaign, slow
 from tests.engine.runs import rollback, storm
-from tests.evidence.runs import busy_run
 from tests.lessons.cached_runs import played
+from tests.raft.evidence.runs import busy_run
 from tests.trace.checker import ACTIONS, check_steps
 from tests.trace.invariants import check_invariants
 from tests.trace.world import Record, RejectedError

@@ -9,7 +9,7 @@ import pytest
 
 from raftviz.errors import Error
 from raftviz.lab import wire
-from raftviz.practice.typed import parse_history
+from raftviz.possible.history import parse_history
 from raftviz.server.single_user import Host
 from raftviz.session.parsing import parse
 from raftviz.utils import json_depth

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from raftviz.zab import ZAB
-from tests.lab import Envelope, Network
+from tests.network import Envelope, Network
 
 __all__ = ["Envelope", "Lab"]
 

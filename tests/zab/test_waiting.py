@@ -9,7 +9,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.narrate import wait_sources
 from tests.campaigns import campaign
-from tests.engine.waits import (
+from tests.diagnosis.waits import (
     SETTLE,
     assert_diagnosis,
     assert_suggestion_helps,

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
+from raftviz.diagnosis.connections import heartbeat_command, timeout_command, with_last_resort
 from raftviz.narrate.formatting import format_write
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import NodeState
@@ -17,7 +18,6 @@ from raftviz.paxos.waiting import decision, leaders, log, nodes
 from raftviz.paxos.waiting.cluster_view import MAX_TIMEOUTS, ClusterView, knows_chosen
 from raftviz.paxos.waiting.fates import explain_verdict
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import heartbeat_command, timeout_command, with_last_resort
 from raftviz.protocols.replica import Pending
 from raftviz.protocols.roles import Roles
 from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, phrase

@@ -5,6 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 
+from raftviz.diagnosis.connections import (
+    count_with_status,
+    missing_members,
+    peers_phrase,
+    sent_messages,
+    timeout_command,
+)
+from raftviz.diagnosis.replica_view import ReplicaView
 from raftviz.paxos import bugs
 from raftviz.paxos.ballots import Ballot, proposer_position
 from raftviz.paxos.messages import Accepted, Prepare, Promise
@@ -13,14 +21,6 @@ from raftviz.paxos.slots import Index
 from raftviz.paxos.state import NodeState, Role
 from raftviz.paxos.waiting.verdicts import Verdicts
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import (
-    count_with_status,
-    missing_members,
-    peers_phrase,
-    sent_messages,
-    timeout_command,
-)
-from raftviz.protocols.replica_view import ReplicaView
 from raftviz.protocols.waits import CommandSequence, Situation, Tally, Verdict, WaitPhrase, phrase
 
 MAX_TIMEOUTS = 3

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
+from raftviz.diagnosis.connections import heartbeat_command, timeout_command
 from raftviz.paxos.decision import SLOT, SingleDecreeNode
 from raftviz.paxos.messages import Learn
 from raftviz.paxos.node import PaxosNode
@@ -23,7 +24,6 @@ from raftviz.paxos.waiting.cluster_view import (
 from raftviz.paxos.waiting.fates import explain_untold, explain_verdict
 from raftviz.paxos.waiting.verdicts import proposal_of
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import heartbeat_command, timeout_command
 from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, WaitPhrase, phrase
 
 

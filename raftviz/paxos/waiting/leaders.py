@@ -5,6 +5,14 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Collection
 
+from raftviz.diagnosis.connections import (
+    heartbeat_command,
+    peers_phrase,
+    sent_messages,
+    simulate_exchange,
+    timeout_command,
+)
+from raftviz.diagnosis.overview import Overview
 from raftviz.paxos.messages import Prepare, Promise
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import Role
@@ -15,15 +23,7 @@ from raftviz.paxos.waiting.cluster_view import (
     is_leader,
 )
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import (
-    heartbeat_command,
-    peers_phrase,
-    sent_messages,
-    simulate_exchange,
-    timeout_command,
-)
 from raftviz.protocols.node import ELECTION, HEARTBEAT
-from raftviz.protocols.overview import Overview
 from raftviz.protocols.roles import Roles
 from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, WaitPhrase, phrase
 

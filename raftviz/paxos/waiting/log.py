@@ -7,6 +7,7 @@ from dataclasses import replace
 from functools import partial
 from itertools import groupby
 
+from raftviz.diagnosis.connections import heartbeat_command, missing_members, timeout_command
 from raftviz.paxos import learning
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.slots import Index
@@ -26,7 +27,6 @@ from raftviz.paxos.waiting.fates import explain_untold, explain_verdict
 from raftviz.paxos.waiting.leaders import explain_rejected_leader, explain_vacancy
 from raftviz.paxos.waiting.nodes import explain_stale_leader
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import heartbeat_command, missing_members, timeout_command
 from raftviz.protocols.waits import CommandSequence, PhraseParam, Reason, Wait, WaitPhrase, phrase
 
 MAX_WRITES = 5

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
+from raftviz.diagnosis.connections import heartbeat_command, timeout_command
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import Role
 from raftviz.paxos.waiting.cluster_view import (
@@ -21,7 +22,6 @@ from raftviz.paxos.waiting.leaders import (
     is_running_leader,
 )
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import heartbeat_command, timeout_command
 from raftviz.protocols.waits import Reason, Situation, Wait, WaitPhrase, phrase
 
 

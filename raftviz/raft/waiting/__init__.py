@@ -9,8 +9,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
+from raftviz.diagnosis.connections import with_last_resort
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import with_last_resort
 from raftviz.protocols.waits import Situation, Wait
 from raftviz.raft.node import RaftNode
 from raftviz.raft.state import NodeState

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
+from raftviz.diagnosis.connections import heartbeat_command
 from raftviz.narrate.formatting import format_write
-from raftviz.protocols.connections import heartbeat_command
 from raftviz.protocols.waits import CommandSequence, LastRequest, Reason, Wait, phrase
 from raftviz.raft import commitment, reading
 from raftviz.raft.core import READ_INDEX, Core

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping
 
-from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import (
+from raftviz.diagnosis.connections import (
     Connections,
     heartbeat_command,
     peers_phrase,
@@ -13,6 +12,7 @@ from raftviz.protocols.connections import (
     simulate_exchange,
     timeout_command,
 )
+from raftviz.protocols.base import NodeId
 from raftviz.protocols.node import HEARTBEAT
 from raftviz.protocols.quorums import majority
 from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase, phrase

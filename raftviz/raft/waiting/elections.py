@@ -8,8 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import (
+from raftviz.diagnosis.connections import (
     count_with_status,
     heartbeat_command,
     missing_members,
@@ -18,6 +17,7 @@ from raftviz.protocols.connections import (
     simulate_exchange,
     timeout_command,
 )
+from raftviz.protocols.base import NodeId
 from raftviz.protocols.node import ELECTION
 from raftviz.protocols.waits import (
     CommandSequence,

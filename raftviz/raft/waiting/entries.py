@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 
+from raftviz.diagnosis.connections import count_with_status, heartbeat_command, missing_members
 from raftviz.protocols.base import Message, NodeId
 from raftviz.protocols.command_types import Command
-from raftviz.protocols.connections import count_with_status, heartbeat_command, missing_members
 from raftviz.protocols.waits import (
     CommandSequence,
     Reason,

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
+from raftviz.diagnosis.connections import heartbeat_command, timeout_command
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import heartbeat_command, timeout_command
 from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, phrase
 from raftviz.raft.core import Core
 from raftviz.raft.types import Index, Term

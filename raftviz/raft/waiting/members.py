@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 
+from raftviz.diagnosis.connections import heartbeat_command
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import heartbeat_command
 from raftviz.protocols.node import ELECTION
 from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, phrase
 from raftviz.raft import membership

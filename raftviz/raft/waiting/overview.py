@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+from raftviz.diagnosis.overview import Overview
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.overview import Overview
 from raftviz.protocols.waits import Reason, Wait, WaitPhrase, phrase
 from raftviz.raft.core import TRANSFER
 from raftviz.raft.membership import may_campaign

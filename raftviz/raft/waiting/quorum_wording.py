@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from raftviz.protocols.overview import MAX_SENTENCES, NO_QUORUM
+from raftviz.diagnosis.overview import MAX_SENTENCES, NO_QUORUM
 from raftviz.protocols.waits import Wait, WaitPhrase, phrase
 from raftviz.raft.options import Options
 

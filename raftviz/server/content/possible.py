@@ -9,12 +9,12 @@ from itertools import count, groupby
 
 from raftviz.errors import Error
 from raftviz.i18n.errors import as_full_sentence, format_hint, format_template
+from raftviz.possible.analysis import Analysis, analyze_rows
+from raftviz.possible.grid import FIELDS, Row, format_grid, parse_grid
 from raftviz.protocols.quorums import Quorums
 from raftviz.server.content.sandbox import DEFAULT_NODES, MIN_NODES
 from raftviz.server.http.ui_texts import translate
 from raftviz.simulation import PROTOCOLS, Simulation
-from raftviz.simulation.analysis import Analysis, analyze_rows
-from raftviz.simulation.grid import FIELDS, Row, format_grid, parse_grid
 from raftviz.simulation.queries import Outlook
 
 OPTIONS = {

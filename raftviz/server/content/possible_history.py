@@ -26,8 +26,8 @@ from raftviz.checks.linearizability.timed_operation import (
 )
 from raftviz.checks.linearizability.timed_search import MAX_VALUES
 from raftviz.errors import Error
-from raftviz.practice.typed import MAX_OPERATIONS, TypedHistory, parse_history
-from raftviz.practice.typed.notation import UNKNOWN, format_time
+from raftviz.possible.history import MAX_OPERATIONS, TypedHistory, parse_history
+from raftviz.possible.history.notation import UNKNOWN, format_time
 from raftviz.server.content.possible import explain_error
 from raftviz.server.http.ui_texts import translate
 

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from typing import Any, TypedDict, cast
 
 from raftviz.errors import ClusterError, Part
+from raftviz.possible.analysis import Analysis, analyze
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.http.ui_texts import translate
@@ -14,7 +15,6 @@ from raftviz.server.room.branches import Branch
 from raftviz.server.room.start import RoomStart, describe_session
 from raftviz.server.wire.messages import validate_fields
 from raftviz.simulation import DEFAULT_PROTOCOL, Simulation, require_known_protocol
-from raftviz.simulation.analysis import Analysis, analyze
 from raftviz.validation import any_fields, fields, integer, of_type
 
 MIN_NODES, MAX_NODES = 3, 9

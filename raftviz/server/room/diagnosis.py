@@ -9,7 +9,7 @@ from collections import OrderedDict
 from collections.abc import Callable, Generator
 from typing import TypedDict
 
-from raftviz.engine.diagnosis import WaitAnswer
+from raftviz.diagnosis.answers import WaitAnswer
 from raftviz.narrate import describe_resolution, describe_wait, sentence, wait_sources, wire
 from raftviz.server.core.errors import internal_error
 from raftviz.server.core.time_slicing import run_sliced

@@ -7,14 +7,14 @@ from urllib.parse import urlencode
 import flask
 
 from raftviz.drawing.scene import term_color
-from raftviz.practice import typed
+from raftviz.possible import grid, history
+from raftviz.possible.analysis import require_grid_protocol
 from raftviz.server.content import possible_history
 from raftviz.server.content.possible import EXAMPLES, OPTIONS, build_page
 from raftviz.server.content.sandbox import MAX_NODES, MIN_NODES
 from raftviz.server.http import locale
 from raftviz.server.http.site import engine_template
-from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS, grid
-from raftviz.simulation.analysis import require_grid_protocol
+from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 from raftviz.validation import match_name
 
 
@@ -65,9 +65,9 @@ def _history_page(text: str) -> str:
         columns=possible_history.COLUMNS,
         examples=possible_history.EXAMPLES,
         limits={
-            "operations": typed.MAX_OPERATIONS,
-            "overlap": typed.MAX_OVERLAP,
-            "unknown": typed.MAX_UNKNOWN,
-            "characters": typed.MAX_CHARACTERS,
+            "operations": history.MAX_OPERATIONS,
+            "overlap": history.MAX_OVERLAP,
+            "unknown": history.MAX_UNKNOWN,
+            "characters": history.MAX_CHARACTERS,
         },
     )

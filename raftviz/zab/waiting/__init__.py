@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
+from raftviz.diagnosis.connections import with_last_resort
 from raftviz.narrate.formatting import format_write
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import with_last_resort
 from raftviz.protocols.replica import Pending
 from raftviz.protocols.waits import Reason, Situation, Wait, phrase
 from raftviz.zab.node import ZabNode

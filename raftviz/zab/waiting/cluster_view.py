@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable
 
-from raftviz.protocols.base import NodeId
-from raftviz.protocols.command_types import Command
-from raftviz.protocols.connections import (
+from raftviz.diagnosis.connections import (
     format_ms,
     heartbeat_command,
     missing_members,
     timeout_command,
 )
+from raftviz.diagnosis.replica_view import ReplicaView
+from raftviz.protocols.base import NodeId
+from raftviz.protocols.command_types import Command
 from raftviz.protocols.node import ELECTION
-from raftviz.protocols.replica_view import ReplicaView
 from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase, phrase
 from raftviz.zab.core import CHECK_QUORUM, MORE_VOTES
 from raftviz.zab.history import Epoch, Index

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from itertools import groupby
 
-from raftviz.protocols.connections import count_with_status, heartbeat_command
+from raftviz.diagnosis.connections import count_with_status, heartbeat_command
 from raftviz.protocols.waits import PhraseParam, Reason, Situation, Wait, phrase
 from raftviz.zab.history import Index, Transaction
 from raftviz.zab.node import ZabNode

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
-from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import (
+from raftviz.diagnosis.connections import (
     count_with_status,
 )
-from raftviz.protocols.overview import Overview
+from raftviz.diagnosis.overview import Overview
+from raftviz.protocols.base import NodeId
 from raftviz.protocols.waits import (
     CommandSequence,
     Reason,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from raftviz.protocols.connections import count_with_status
+from raftviz.diagnosis.connections import count_with_status
 from raftviz.protocols.waits import (
     CommandSequence,
     PhraseParam,

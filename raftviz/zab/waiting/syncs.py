@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from raftviz.protocols.connections import timeout_command
+from raftviz.diagnosis.connections import timeout_command
 from raftviz.protocols.waits import PhraseParam, Reason, phrase
 from raftviz.zab.node import ZabNode
 from raftviz.zab.state import PendingRequest

@@ -1,0 +1,213 @@
+"""Diagnosis of what a cluster is waiting for, and of which commands would unblock it.
+
+The protocol inspects a `Situation`, a global snapshot of the cluster, and proposes reasons and
+fixes. Each fix is tried on a copy of the cluster, so only fixes that work are suggested. A wait
+is said to end by itself only if it does so when the copy runs on without commands.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from raftviz.diagnosis.connections import revive_command
+from raftviz.diagnosis.faults import describe_faults, mentions
+from raftviz.diagnosis.instability import Instability, find_instability
+from raftviz.diagnosis.overview import LEADERLESS, MAX_SENTENCES, NO_QUORUM
+from raftviz.diagnosis.situation import CommitLookup, situation
+from raftviz.diagnosis.trials import Forecast, Trials
+from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.core.events import Event
+from raftviz.protocols.bugs import OPTION as BUGS
+from raftviz.protocols.command_types import Command
+from raftviz.protocols.waits import (
+    CommandSequence,
+    Reason,
+    Situation,
+    Topic,
+    Verdict,
+    Wait,
+    WaitPhrase,
+    phrase,
+)
+
+AUTOMATIC_COMMANDS = ("heartbeat", "timeout", "timer", "advance")
+"""Commands whose effect also occurs on its own when timers are automatic."""
+
+
+@dataclass(frozen=True, slots=True)
+class WaitAnswer:
+    """The diagnosis of one blocked operation: its topic, its cause and a fix.
+
+    `passes` means that the wait resolves without intervention. Otherwise, `helps` lists commands
+    that resolve it when run in order, letting messages settle after each; it is empty if no fix is
+    known. `main` means that it also explains why the cluster as a whole makes no progress.
+    `verdict` is the fate of every entry in the topic's range, or None for other topics.
+    """
+
+    about: Topic
+    reason: Reason
+    passes: bool
+    helps: CommandSequence
+    main: bool
+    verdict: Verdict | None = None
+
+
+def diagnose(
+    cluster: Cluster, known: CommitLookup, then: Cluster | None = None, events: Sequence[Event] = ()
+) -> Iterator[WaitAnswer]:
+    """Yield a diagnosis for everything that is blocked in a cluster.
+
+    If `then` is given, it is a copy of the cluster taken during the last step, and that moment is
+    diagnosed. `events` are those of the run, which show whether elections have been repeating.
+    """
+    now = situation(cluster, known, then)
+    trouble = find_instability(cluster, known, events)
+    yield from _diagnose(cluster, now, Trials(cluster, known), Forecast(cluster, known), trouble)
+
+
+def _diagnose(
+    cluster: Cluster,
+    now: Situation,
+    trials: Trials,
+    forecast: Forecast,
+    trouble: Instability | None,
+) -> Iterator[WaitAnswer]:
+    for wait in cluster.rules.waits(now):
+        is_cluster = wait.about == ("cluster",)
+        fault = next(describe_faults(now), None) if is_cluster else None
+        fix = trials.find_fix(wait)
+        may_pass = fix == () or (not now.manual_timers and _timers_suffice(wait, fix, trials))
+        # An election may end by itself, but the fault that the answer names does not.
+        passes = fault is None and may_pass and forecast.ends(wait)
+        helps = () if fix is None or passes else fix
+        reason, caveat = wait.reason, _caveat(wait.about, now.voided, cluster.has_bugs)
+        if is_cluster:
+            if trouble:
+                passes, (reason, helps) = False, _explain_instability(trouble, reason, helps)
+            has_overview = cluster.protocol.has_quorums and not cluster.protocol.single_decree
+            limit = MAX_SENTENCES - bool(caveat) if has_overview else len(reason.said) + 1
+            reason = replace(reason, said=_shorten(reason.said, limit, fault))
+        if caveat:
+            reason = replace(reason, said=(*reason.said, phrase(caveat)))
+        yield WaitAnswer(wait.about, reason, passes, helps, wait.main, _verdict(wait, now))
+    yield from _diagnose_faults(now, f"{cluster.protocol.phrase_prefix}waits")
+
+
+def _shorten(
+    said: tuple[WaitPhrase, ...], limit: int, fault: WaitPhrase | None
+) -> tuple[WaitPhrase, ...]:
+    """Return at most `limit` phrases, of which one names the most important lasting fault."""
+    if fault is None or mentions(said[:limit], fault):
+        return said[:limit]
+    return (*said[: limit - 1], fault)
+
+
+def _explain_instability(
+    trouble: Instability, present: Reason, helps: CommandSequence
+) -> tuple[Reason, CommandSequence]:
+    """Return the cluster's explanation and fix, given those of the present moment alone.
+
+    The moment is misleading if its leader will not last, or if timing defeats every election.
+    """
+    said = (trouble.said, *(cause.said for cause in trouble.causes))
+    if present.said[0] == NO_QUORUM:
+        return (replace(present, said=(NO_QUORUM, *said)) if trouble.causes else present), helps
+    repairs = tuple(cause.repair for cause in trouble.causes)
+    is_timing = any("heal" not in repair for repair in repairs)
+    if trouble.symptom == "failing" and not is_timing:
+        # Failing elections already imply that there is no leader.
+        details = present.said[1:] if present.said[0].key == LEADERLESS else present.said
+        new = (each for each in details if not mentions(said, each))
+        return replace(present, said=(*said, *new)), helps
+    return Reason(said), () if is_timing else repairs
+
+
+def _caveat(about: Topic, voided: tuple[str, ...], has_bugs: bool) -> str | None:
+    """Return the key of the phrase that says why the usual guarantees do not cover a topic."""
+    if has_bugs and about[0] != "entry":
+        return "waits.mistaken" if BUGS in voided else f"waits.voided.{voided[0]}"
+    return f"waits.voided.{voided[0]}" if voided and about[0] in ("entry", "client") else None
+
+
+def _verdict(wait: Wait, now: Situation) -> Verdict | None:
+    if wait.about[0] != "entry":
+        return None
+    return "open" if now.voided or wait.verdict is None else wait.verdict
+
+
+def _timers_suffice(wait: Wait, fix: CommandSequence | None, trials: Trials) -> bool:
+    """Return whether timers alone can end a wait, even if `fix`, the first to work, has repairs."""
+    if fix is None:
+        return False
+    if all(map(_is_automatic, fix)):
+        return True
+    fixes = tuple(tuple(filter(_is_automatic, each)) for each in wait.reason.fixes)
+    return trials.find_fix(replace(wait, reason=replace(wait.reason, fixes=fixes))) is not None
+
+
+def _is_automatic(command: Command) -> bool:
+    return all(name in AUTOMATIC_COMMANDS for name in command)
+
+
+def _diagnose_faults(now: Situation, stem: str) -> Iterator[WaitAnswer]:
+    """Yield diagnoses for impaired nodes and cut links. `stem` is the protocol's catalog prefix."""
+    for node, reasons in now.stalled.items():
+        phrases = tuple(phrase(f"{stem}.{why}", node=node) for why in reasons)
+        helps = tuple(revive_command(node, why) for why in reasons)
+        yield WaitAnswer(("node", node), Reason(phrases), False, helps, True)
+    for source, target in now.cuts:
+        cut = phrase(f"{stem}.cut", **{"from": source, "to": target})
+        heal: Command = {"heal": {"from": source, "to": target}}
+        yield WaitAnswer(("link", source, target), Reason((cut,)), False, (heal,), False)
+
+
+class IncrementalDiagnosis:
+    """Incremental diagnosis of consecutive moments in a run, reusing unchanged results."""
+
+    def __init__(self, events: Sequence[Event] = ()) -> None:
+        self._events = events
+        self._trouble: Instability | None = None
+        self._checked_seq = 0
+        self._trials: Trials | None = None
+        self._forecast: Forecast | None = None
+        self._position: tuple[Cluster, int] | None = None
+        self._now: Situation | None = None
+        self._found: tuple[WaitAnswer, ...] = ()
+
+    def at(
+        self, cluster: Cluster, known: CommitLookup, then: Cluster | None = None
+    ) -> tuple[WaitAnswer, ...]:
+        """Return the diagnoses of everything that is blocked in `cluster`.
+
+        If they are unchanged since the previous call, return the same object.
+        """
+        position = (cluster, cluster.last_seq)
+        moved = self._trials is None or position != self._position
+        if moved:
+            self._trials, self._position = Trials(cluster, known, self._trials), position
+            self._forecast = Forecast(cluster, known)
+            self._update_trouble(cluster, known)
+        assert self._trials is not None and self._forecast is not None
+        now = situation(cluster, known, then)
+        if moved or self._now is None or not _is_same(now, self._now):
+            found = tuple(_diagnose(cluster, now, self._trials, self._forecast, self._trouble))
+            self._now = now
+            if found != self._found:
+                self._found = found
+        return self._found
+
+    def _update_trouble(self, cluster: Cluster, known: CommitLookup) -> None:
+        """Look for lasting election trouble, which is slow, unless only routine events have occurred."""
+        new = self._events[self._checked_seq : cluster.last_seq]
+        self._checked_seq = cluster.last_seq
+        if not all(event.kind.startswith(("message_", "timer_set")) for event in new):
+            self._trouble = find_instability(cluster, known, self._events, self._trouble)
+
+
+def _is_same(now: Situation, before: Situation) -> bool:
+    """Return whether two `Situation` snapshots of a cluster are equal, ignoring `committed`.
+
+    Any change to that lookup of committed entries also shows in the node states.
+    """
+    return replace(now, committed=before.committed) == before

@@ -1,0 +1,257 @@
+"""Analysis of a state that is given as a grid of text: can a cluster reach it, and if not, why?"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from itertools import combinations, pairwise
+from typing import Any, Literal, NamedTuple
+
+from raftviz.errors import ClusterError, format_user_value, suggestion_params
+from raftviz.paxos.protocol import PaxosRules
+from raftviz.possible.grid import FIELDS, Row, parse_grid
+from raftviz.possible.witness import find_witness
+from raftviz.protocols.base import NodeId
+from raftviz.protocols.given import guess_terms
+from raftviz.raft.reachability import find_strict_impossibility
+from raftviz.simulation import Simulation
+from raftviz.validation import match_name
+
+MAX_NUMBER = 999_999
+MAX_VALUE_CHARACTERS = 20
+
+_NUMBER = re.compile(r"[0-9]{1,6}")
+_DOTTED_BALLOT = re.compile(r"\d+\.\w+")
+_COUNTER = {"raft": "term", "paxos": "promised"}
+"""The field that only increases, which a grid may omit."""
+
+_TOLERATED = frozenset(
+    ("given.branches.held", "given.commit.indirect", "given.ballot.count", "given.ballot.taken")
+)
+"""The rules that are newer than the sandbox's `logs`. Links to states that break them still open."""
+
+Given = dict[NodeId, dict[str, Any]]
+
+
+class GridSize(NamedTuple):
+    """The highest term or ballot in a grid, and its longest log.
+
+    With `logs_only`, the grid has no current terms or commit indexes.
+    """
+
+    terms: int
+    entries: int = 0
+    logs_only: bool = False
+
+
+COMPARED_NODES = 3
+COMPARED = {"raft": (GridSize(5, 3, logs_only=True), GridSize(3, 2)), "paxos": (GridSize(5),)}
+"""The sizes up to which `tests/possible/prove_analysis.py` checks the answer for every grid."""
+
+
+@dataclass(frozen=True, slots=True)
+class Analysis:
+    """The result of `analyze`. Exactly one of `error` and `simulation` is None."""
+
+    given: Given
+    """The state, as the `given` argument of `Simulation`, with omitted terms or promises filled in."""
+    error: ClusterError | None
+    """The reason why no run can reach the state."""
+    simulation: Simulation | None
+    """A simulation that starts from the state."""
+    is_reached: bool = False
+    """Whether some run is known to reach the state. The grid is small, or has a witness."""
+
+    @property
+    def possible(self) -> bool:
+        """Whether the state breaks none of the protocol's rules. If false, no run reaches it."""
+        return self.error is None
+
+    @property
+    def verdict(self) -> Literal["possible", "no rule is broken", "impossible"]:
+        """The answer, which is "possible" only if that is certain."""
+        if self.error is not None:
+            return "impossible"
+        return "possible" if self.is_reached else "no rule is broken"
+
+    @property
+    def opens_in_sandbox(self) -> bool:
+        """Whether a sandbox can start from the state, if only with `error` as a warning."""
+        return self.error is None or self.error.kind in _TOLERATED
+
+
+def analyze(
+    text: str, protocol: str = "raft", options: Mapping[str, object] | None = None
+) -> Analysis:
+    """Check whether a cluster with fixed membership can reach the state in `text`.
+
+    For "raft", each line has a node's name and the term of each entry, such as "S1: 1 1 2", and may
+    add "term=3" and "commit=2". For "paxos", each line is an acceptor, such as "A: promised=4
+    accepted=2 value=X". `options` are protocol options, such as quorum sizes.
+
+    Raise ClusterError if the text cannot be read, and OptionError if an option is invalid.
+    """
+    protocol = match_name(protocol, FIELDS)
+    require_grid_protocol(protocol)
+    if not isinstance(text, str):
+        raise ClusterError(kind="grid.shape", where="logs", value=format_user_value(text))
+    return analyze_rows(parse_grid(text, protocol), protocol, options or {})
+
+
+def require_grid_protocol(protocol: str) -> None:
+    """Raise ClusterError unless a grid can describe the state of `protocol`."""
+    if protocol not in FIELDS:
+        known = suggestion_params(protocol, FIELDS)
+        name = format_user_value(protocol)
+        raise ClusterError(kind="grid.protocol", where="protocol", name=name, **known)
+
+
+def analyze_rows(rows: Sequence[Row], protocol: str, options: Mapping[str, object]) -> Analysis:
+    """Analyze parsed rows as `analyze` does."""
+    if not rows:
+        raise ClusterError(kind="grid.empty", where="logs")
+    names = [row.name for row in rows]
+    typed = {row.name: _raft_state(row) if protocol == "raft" else _acceptor(row) for row in rows}
+    fresh = Simulation(names, protocol=protocol, options=options)  # Validates names and options.
+    if error := next(filter(None, map(_check_row, rows)), None):
+        return Analysis(typed, error, None)
+    counter = _COUNTER[protocol]
+    stated = [state[counter] for state in typed.values() if counter in state]
+    guesses = guess_terms(map(_last_term, typed.values()), stated)
+    failed = []
+    for guess in guesses[:1] if len(stated) == len(typed) else guesses:
+        given = {name: {counter: guess, **state} for name, state in typed.items()}
+        try:
+            simulation = _start(fresh, given, options)
+        except ClusterError as found:
+            failed.append(Analysis(given, found, None))
+        else:
+            return Analysis(
+                given, None, simulation, not options and _is_reached(fresh, typed, given)
+            )
+    if tolerated := next((each for each in failed if each.opens_in_sandbox), None):
+        return tolerated
+    _check_spelling(rows)
+    return failed[-1]
+
+
+def _check_spelling(rows: Sequence[Row]) -> None:
+    """Reject X beside x or "X.", because the state may be possible if they mean the same."""
+    spellings: dict[str, str] = {}
+    for row in rows:
+        if value := row.fields.get("value"):
+            first = spellings.setdefault(value.casefold().strip(".。!?:…`*"), value)
+            if first != value:
+                raise ClusterError(kind="history.case", where=row.name, first=first, second=value)
+
+
+def _start(fresh: Simulation, given: Given, options: Mapping[str, object]) -> Simulation:
+    """Return the cluster `fresh` in the state `given`, or raise ClusterError if no run reaches it."""
+    error, rules = None, fresh.rules
+    if not (fresh.live_cluster.has_bugs or fresh.options.get("bugs")):
+        if isinstance(rules, PaxosRules):
+            error = rules.find_strict_impossibility(given)
+        else:
+            error = find_strict_impossibility(rules, fresh.node_ids, given)
+    if error:
+        raise error
+    simulation = Simulation(list(given), protocol=fresh.protocol, options=options, given=given)
+    if simulation.start_error:
+        raise simulation.start_error
+    return simulation
+
+
+def _is_reached(fresh: Simulation, typed: Given, given: Given) -> bool:
+    """Return whether a state that breaks no rule is known to be reachable."""
+    if _is_in_range(fresh.protocol, typed):
+        return True
+    if fresh.protocol == "raft":
+        return find_witness(given) is not None
+    for ranked in _rank_ballots(given) if len(given) == COMPARED_NODES else ():
+        with suppress(ClusterError):  # The run may need a gap that this ranking has closed.
+            _start(fresh, ranked, {})
+            return True
+    return False
+
+
+def _rank_ballots(given: Given) -> Iterator[Given]:
+    """Yield the acceptors with their ballots renumbered, in order, to fit the compared size.
+
+    No gap between two ballots grows, so a run that reaches a result can be renumbered to reach `given`.
+    """
+    ballots = sorted(
+        {0, *(each["promised"] for each in given.values()), *map(_last_term, given.values())}
+    )
+    for ranks in combinations(range(1, COMPARED["paxos"][0].terms + 1), len(ballots) - 1):
+        rank = dict(zip(ballots, (0, *ranks), strict=True))
+        if all(rank[high] - rank[low] <= high - low for low, high in pairwise(ballots)):
+            ranked: Given = {}
+            for name, state in given.items():
+                ranked[name] = {"promised": rank[state["promised"]]}
+                if accepted := state.get("accepted"):
+                    ranked[name]["accepted"] = {**accepted, "ballot": rank[accepted["ballot"]]}
+            yield ranked
+
+
+def _is_in_range(protocol: str, typed: Given) -> bool:
+    """Return whether the rules were compared with an exhaustive model on a grid of this size."""
+    counter, states = _COUNTER[protocol], typed.values()
+    highest = max(max(_last_term(state), state.get(counter, 0)) for state in states)
+    longest = max(len(state.get("log", ())) for state in states)
+    has_details = any("term" in state or state.get("commitIndex") for state in states)
+    return len(typed) == COMPARED_NODES and any(
+        highest <= each.terms and longest <= each.entries and not (each.logs_only and has_details)
+        for each in COMPARED[protocol]
+    )
+
+
+def _number(cell: str, row: Row) -> int:
+    if not _NUMBER.fullmatch(cell):
+        value = format_user_value(cell)
+        if "promised" in row.fields and _DOTTED_BALLOT.fullmatch(cell):
+            raise ClusterError(kind="propose.ballot", where=row.name, value=value, most=MAX_NUMBER)
+        raise ClusterError(
+            kind="grid.number", where=row.name, value=value, line=row.line, most=MAX_NUMBER
+        )
+    return int(cell)
+
+
+def _raft_state(row: Row) -> dict[str, Any]:
+    state: dict[str, Any] = {"log": [_number(cell, row) for cell in row.log if cell]}
+    for field, name in (("term", "term"), ("commit", "commitIndex")):
+        if row.fields[field]:
+            state[name] = _number(row.fields[field], row)
+    return state
+
+
+def _acceptor(row: Row) -> dict[str, Any]:
+    promised, accepted, value = (row.fields[field] for field in FIELDS["paxos"])
+    state: dict[str, Any] = {"promised": _number(promised, row)} if promised else {}
+    ballot = _number(accepted or "0", row)
+    if bool(ballot) != bool(value):
+        raise ClusterError(kind="grid.accepted", where=row.name)
+    if len(value) > MAX_VALUE_CHARACTERS:
+        raise ClusterError(kind="grid.value", where=row.name, most=MAX_VALUE_CHARACTERS)
+    return {**state, "accepted": {"ballot": ballot, "value": value}} if ballot else state
+
+
+def _check_row(row: Row) -> ClusterError | None:
+    """Return why a log is impossible in a way that `given` has no notation or explanation for."""
+    where = f"given.{row.name}"
+    for position, cell in enumerate(row.log):
+        if not cell or not _number(cell, row):
+            kind = "grid.zero" if cell else "grid.hole"
+            return ClusterError(kind=kind, where=f"{where}.log[{position}]", index=position + 1)
+    commit = _number(row.fields.get("commit") or "0", row)
+    if commit > len(row.log):
+        where = f"{where}.commitIndex"
+        return ClusterError(kind="grid.commit", where=where, index=commit, last=len(row.log))
+    return None
+
+
+def _last_term(state: Mapping[str, Any]) -> int:
+    """Return the highest term or ballot among a node's entries."""
+    terms: list[int] = [*state.get("log", ()), state.get("accepted", {}).get("ballot", 0)]
+    return max(terms)

@@ -1,0 +1,97 @@
+"""Detection of the titles, captions and unread headers that are pasted along with a grid."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from itertools import pairwise
+from string import digits
+
+from raftviz.possible.grid_syntax import (
+    ANY_LABEL,
+    HEADER,
+    NAMED_CELL,
+    SEPARATOR,
+    Line,
+    split_name,
+)
+
+TITLE = re.compile(
+    r"(?:(?:the|raft|paxos|initial|current|final|cluster|node|server|acceptor|replica|peer|name|id)"
+    r"[\s,|]+)*"
+    r"(?:acceptors|nodes|servers|logs?|states?|raft|paxos|answer|notes?|source) ?:?[\s,|]*",
+    re.IGNORECASE,
+)
+"""A line that would otherwise be a node without cells, and change the size of a quorum."""
+_TITLE_WORD = re.compile(
+    rf"(?:(?:(?:log|last|next|match)[ _-]?)*(?:{ANY_LABEL}|{HEADER.pattern}|entry|entries|slot)"
+    r"|fig|figure|table|example|exercise|question|problem|scenario|case|part|step|time|round"
+    r"|pos|position|ballot|proposal|quorum|majority|total|图|表)s?(?![a-z_-]|\d+: *\S)",
+    re.IGNORECASE,
+)
+_CORNER = re.compile(r"(?:node|server|acceptor|replica|log|name|id)s?\b[\s,|]*", re.IGNORECASE)
+"""The first cell of a header, above the names."""
+_ROW_REST = re.compile(
+    r"[^(\[]*[)\]]|\s*\(\d+, *\d+\)"
+)  # After the ";" in "[1; 2]" or "(1,1); (2,1)"
+_ROLE = re.compile(
+    r"\w*(?:lead|ldr|follower|candidate|learner|primary|backup|master|node|server|acceptor)",
+    re.IGNORECASE,
+)
+_CAPTION = re.compile(  # "Homework 2", "HW 2", "i 1 2" or "Q3"
+    r"(?:[a-z]{4,}(?: \d+)?|(?:hw|lab|ex|q) ?\d+\.?|i(?:\W+\d+){2,})[\s,|:]*", re.IGNORECASE
+)
+_SHORT_NAME = re.compile(r"[a-z]?|[a-z]+\d+", re.IGNORECASE)
+
+
+def may_be_title(line: Line, position: int, others: Sequence[str]) -> bool:
+    """Return whether a line may be a title, an unread header or the rest of another row."""
+    text = line.plain.strip(" \t,|")
+    if TITLE.fullmatch(text) or (_TITLE_WORD.match(text) and not re.match(r"\w+=", text)):
+        return True
+    if split_name(line.plain)[0]:
+        if _is_caption(line.plain, position, others):
+            return True
+        return position == 0 and bool(others) and ":" not in text and _is_heading(line, others)
+    names = [split_name(each)[0] for each in others]
+    if f"S{position + 1}" in names or (any(names[:position]) and _ROW_REST.match(line.typed)):
+        return True
+    if not names or not all(names) or f"S{position + 2}" in names:
+        return False  # The other rows lack names too, or leave room for this one.
+    return bool(NAMED_CELL.fullmatch(text)) or (position in (0, len(others)) and _counts_up(text))
+
+
+def _is_heading(line: Line, rows: Sequence[str]) -> bool:
+    """Return whether a first line starts with a word that is unlike the names of the `rows` below."""
+    if corner := _CORNER.match(line.plain):
+        cells = line.plain[corner.end() :]
+        has_columns = _counts_up(cells) or bool(_TITLE_WORD.match(cells))
+        peers = (split_name(each)[0] for each in rows if _CORNER.match(each))
+        return has_columns and all(map(_CORNER.fullmatch, peers))  # Unless "node 3" follows.
+    is_panel = re.fullmatch(r"\([a-z]\)", line.typed.strip()) and rows[0][0].isupper()
+    has_short_names = all(re.match(r"(?:[A-Za-z]|[A-Za-z ]*\d+) ?:", each) for each in rows)
+    is_caption = _CAPTION.fullmatch(line.plain) and not _ROLE.match(line.plain)
+    return has_short_names and bool(is_panel or is_caption)
+
+
+def _is_caption(line: str, position: int, rows: Sequence[str]) -> bool:
+    """Return whether a line stands apart from `rows` that are a cluster by themselves, like S1 to S3."""
+    name, cells = split_name(line)
+    names = [split_name(each)[0] for each in rows]
+    if len(rows) < 3 or not all(map(_SHORT_NAME.fullmatch, names)):
+        return False
+    if _ROLE.match(name) or name.rstrip(digits) in (each.rstrip(digits) for each in names):
+        return False
+    is_caption = bool(_CAPTION.fullmatch(line))
+    if position > 0:
+        return is_caption and ":" not in line and all(":" in each for each in rows)
+    is_header = ":" not in line and _counts_up(cells) and not _SHORT_NAME.fullmatch(name)
+    is_first_node = re.fullmatch(r"[bB]|\D+2", names[0])
+    return (is_caption or is_header) and not is_first_node
+
+
+def _counts_up(text: str) -> bool:
+    """Return whether `text` is two or more consecutive numbers, as in a header of indexes."""
+    cells = SEPARATOR.split(text.strip(" \t,|"))
+    is_numeric = len(cells) > 1 and all(map(str.isdecimal, cells))
+    return is_numeric and all(int(low) + 1 == int(high) for low, high in pairwise(cells))

@@ -1,0 +1,40 @@
+"""`analyze` agrees with the exhaustive models on every grid that it can call possible."""
+
+from __future__ import annotations
+
+import random
+
+import pytest
+
+from raftviz import analyze
+from raftviz.possible.analysis import COMPARED
+from tests.possible import compare_models as compare
+from tests.possible.exhaustive_models import Sizes, paxos_states, raft_states
+
+
+@pytest.mark.parametrize("size", COMPARED["raft"], ids=str)
+def test_raft_rules_are_exact(size):
+    assert compare.disagreements(compare.raft_grids(*size), "raft") == []
+
+
+@pytest.mark.parametrize("size", COMPARED["paxos"], ids=str)
+def test_paxos_rules_are_exact(size):
+    assert compare.disagreements(compare.paxos_grids(size.terms), "paxos") == []
+
+
+@pytest.mark.parametrize("size", COMPARED["raft"], ids=str)
+def test_longer_runs_reach_no_more_grids(size):
+    assert list(compare.raft_grids(*size)) == list(compare.raft_grids(*size, spare=(3, 1)))
+
+
+@pytest.mark.parametrize("sizes", [Sizes(3, 3, 1), Sizes(4, 3, 2), Sizes(5, 3, 3)], ids=str)
+@pytest.mark.parametrize("protocol", ["raft", "paxos"])
+def test_reached_states_of_other_clusters_break_no_rule(protocol, sizes):
+    if protocol == "raft":
+        terms = 3 if sizes.nodes == 5 else 4
+        states, as_text = raft_states(terms, 2, terms, False, sizes), compare.raft_text
+    else:
+        states, as_text = paxos_states(4, "XYZ", sizes), compare.paxos_text
+    options = {"election_quorum": sizes.election, "commit_quorum": sizes.commit}
+    for state in random.Random(1).sample(sorted(states), min(len(states), 2000)):
+        assert analyze(as_text(state), protocol, options).possible, state
