@@ -3,6 +3,9 @@
 A static site runs it in a Web Worker under Pyodide. It uses the real server's dispatcher, rooms
 and routes. Arguments and results are JSON text, which crosses to JavaScript cheaply.
 
+It gives the dispatcher another `Transport`, and has no tasks, so a JavaScript timer calls `tick`.
+Rate limits do not apply, class messages are rejected, and a room closes when the page leaves it.
+
 Every import delays the first command, so Flask is imported only for the first HTTP request.
 """
 

@@ -1,5 +1,6 @@
 """The `engine` folder of a site: Pyodide, and the Python code that runs in it.
 
+The code is two bundles of bytecode: one for rooms, and one with Flask for forwarded routes.
 `static/js/site/boot.js` reads this folder. The same inputs give the same bytes, so a rebuild does
 not make visitors download it again.
 """

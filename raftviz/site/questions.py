@@ -1,4 +1,8 @@
-"""The practice questions that a site has as files."""
+"""The practice questions that a site has as files.
+
+Questions and proofs are packed into a few compressed `.bin` files, because hosts limit the number
+of files and their size.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Compiling a solution, once for each version of its sources."""
+"""Compiling a solution, once for each version of its workspace and of Go."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The Go workspace that a solution is built in: our module, and a copy of the student's code."""
+"""The Go workspace that a solution is built in: our module, and a copy of the student's code.
+
+The copy imports stand-ins for the course's packages and for `time`, `sync`, `context` and `rand`.
+It is a module of its own, which keeps the student's language version apart from ours.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Fresh practice questions as class polls, in every language at once."""
+"""Fresh practice questions as class polls, in every language at once.
+
+A stored poll therefore reopens without the generator. Its solution is withheld until it closes.
+"""
 
 from __future__ import annotations
 

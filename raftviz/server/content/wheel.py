@@ -1,7 +1,8 @@
 """This copy of raftviz as a wheel, which students install from a site or a server.
 
-It is written here because an installed raftviz has no build backend. The same files always give
-the same bytes.
+It is written here because an installed raftviz has no build backend. It takes only the bundles and
+the files that `make build` listed in `static/prerendered/files.txt`. The same files always give the
+same bytes.
 """
 
 from __future__ import annotations

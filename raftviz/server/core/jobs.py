@@ -3,6 +3,9 @@
 Every socket message, HTTP request and room update runs as a job. At each yield point
 (`raftviz.utils.yielding`), a job that has used up its time slice lets the other tasks run. That is
 also where it reports progress, notices that it was canceled, and is checked against the limits.
+
+The job that has worked least resumes first, and commands run before the requests of new visitors.
+Long reads let waiting requests go first between their steps.
 """
 
 from __future__ import annotations

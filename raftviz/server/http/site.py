@@ -1,4 +1,8 @@
-"""The URLs of a static website, whose pages `raftviz site` renders through this application."""
+"""The URLs of a static website, whose pages `raftviz site` renders through this application.
+
+A page is a folder, each language has its own tree, and other files are in a folder named by their
+hash. Templates test `site` to omit what needs a server.
+"""
 
 from __future__ import annotations
 

@@ -3,6 +3,11 @@
 The state covers the join code, the teacher's position and presence, the commands students may run,
 helper keys, remotes, polls, challenges and the lecture. Like the room, it does no I/O and reads no
 clock.
+
+A `press` names the button that the teacher pressed. The room moves the class and opens or sets
+aside the poll, persists the result, and broadcasts both in one update. Only votes and presence are
+throttled. A `show` carries details of the view. For older clients, a `show` without a version also
+sets the step, and they must `ask` and `close` polls themselves.
 """
 
 from __future__ import annotations

@@ -1,8 +1,11 @@
 """The lessons that a class works through in one room.
 
-`plan` stores the lessons. `next` and `goto` replace the room's session and branches with a lesson's.
-A repeated lesson is listed again, so that each poll keeps its lesson. `end` clears the join code and
-refuses everyone but the presenter and the remotes, until `teach` resumes the class with a new code.
+`plan` stores the lessons. `next` and `goto` replace the room's session and branches with a lesson's
+in one write. Each page then loads the room again, including the projector, which is a second
+presenter page. A repeated lesson is listed again, so that each poll keeps its lesson.
+
+`end` clears the join code and refuses everyone but the presenter and the remotes, until `teach`
+resumes the class with a new code.
 """
 
 from __future__ import annotations

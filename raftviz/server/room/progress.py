@@ -2,6 +2,11 @@
 
 A question is unasked until its step has a poll, and revealed once that poll is closed. In between,
 it is open while the class is shown the poll, and otherwise set aside. This module does no I/O.
+
+A press carries the version that its page saw. It applies if that version is current, or if every
+later change came from the same device. Two quick presses therefore both count, but two presenters
+who press at once move the class once. Presses are numbered, so a repeated one does nothing, even
+after a restart.
 """
 
 from __future__ import annotations

@@ -2,7 +2,8 @@
 
 A search can take many seconds, and a client's requests run one at a time. Each request therefore
 advances the search only briefly, and the client asks again until it gets a verdict. Its cluster
-responds meanwhile, and a search that nobody asks for any more does no work.
+responds meanwhile, and a search that nobody asks for any more does no work, so canceling one needs
+no message.
 
 Searches are deterministic, so clients with the same rules share one search and its verdict.
 """

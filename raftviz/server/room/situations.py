@@ -1,7 +1,9 @@
 """The sentence about a cluster's situation that a frame carries for the caption.
 
 A cluster is *steady* from the first event that follows its last change by `STEADY_US`. The page
-finds the same event (`static/js/views/parts/steady.js`), and asks for a sentence that it has missed.
+finds the same event (`static/js/views/parts/steady.js`) and keeps the sentence with it, so the
+caption follows the cursor and survives a fork. Rooms do not store the sentence: a page that missed
+the frame sends a `brief` `why` request.
 """
 
 from __future__ import annotations

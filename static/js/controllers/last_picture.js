@@ -1,5 +1,6 @@
 /**
  * Keeps a static site's picture across a reload. The room ends with the page, and its replacement takes seconds to open.
+ * Commands are held until then.
  */
 
 import { language } from '../lib/i18n.js';

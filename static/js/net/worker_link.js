@@ -16,7 +16,7 @@ const SILENCE = 1000;
 
 /**
  * Creates the link to the worker. Python starts at the first request. Canceling a request ends the worker and its
- * room, so the link then reconnects to a new one.
+ * room, so the link then reconnects to a new one, in which the page resumes its run.
  * @param {(progress: import('../types.js').Progress|null) => void} showProgress
  * @param {() => Promise<Engine>} [load]
  * @returns {Link}

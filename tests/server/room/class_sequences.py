@@ -2,6 +2,9 @@
 
 A request may be lost, repeated or overtaken, even across a restart. Messages to a page arrive in
 order, as on a socket, but late, and are lost when it reconnects.
+
+Screens must agree, a question must be asked only once, no student may be sent an answer early, and
+no acknowledged vote may be lost.
 """
 
 from __future__ import annotations
