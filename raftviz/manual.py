@@ -20,6 +20,12 @@ INDEX = "index.md"
 PROJECT = "Project"
 """The table's last section, which is about raftviz's own development."""
 
+_MERGED = {"challenges": "grading.md"}
+"""The former pages, by the file in `docs/` that has their headings now.
+
+The old name serves that file, because a static host could not redirect it and keep the anchor.
+"""
+
 _IMAGE_SUFFIXES = (".gif", ".png")
 _IMAGE_SOURCE = re.compile(r'(?:(?<= src=")|(?<= srcset="))[^"]+')
 _SCHEME = re.compile(r"\w+:")
@@ -39,6 +45,8 @@ class Page:
     """A rendered page, with links to its second-level headings."""
 
     title: str
+    url: str
+    """The URL by which the navigation lists the page."""
     html: str
     sections: Sequence[Link]
 
@@ -68,6 +76,7 @@ class Manual:
         self._lists_project = lists_project
         files = [*root.glob("*.md"), *root.glob("docs/*.md")]
         self.pages = {_page_name(file.name): file for file in files}
+        self.pages |= {name: root / "docs" / file for name, file in _MERGED.items()}
         self.images = {
             file.name: file for file in root.glob("docs/*") if file.suffix in _IMAGE_SUFFIXES
         }
@@ -87,6 +96,7 @@ class Manual:
         )
         return Page(
             title=headings[0][1].title,
+            url=_url(self.pages[name].name),
             html=html.replace("<pre>", '<pre tabindex="0">'),
             sections=[link for tag, link in headings if tag == "h2"],
         )

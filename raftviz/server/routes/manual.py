@@ -44,11 +44,12 @@ def blueprint() -> flask.Blueprint:
             return flask.send_file(image, mimetype=f"image/{image.suffix[1:]}")
         if name not in manual.pages:
             flask.abort(404)
+        rendered = compute_once(pages, name, lambda: manual.render(name))
         return flask.render_template(
             "manual.html",
-            page=compute_once(pages, name, lambda: manual.render(name)),
+            page=rendered,
             navigation=compute_once(navigation, None, manual.navigation),
-            current=f"./{name}",
+            current=rendered.url,
         )
 
     @routes.get("/api/search/manual.json")

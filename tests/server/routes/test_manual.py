@@ -73,6 +73,12 @@ def test_other_spellings_redirect(browser: FlaskClient, path: str, target: str) 
     assert browser.get(path, headers=PROXIED).location == PREFIX + target
 
 
+def test_merged_page_keeps_its_url_and_anchors(browser: FlaskClient) -> None:
+    page = Document(browser.get("/docs/challenges", follow_redirects=True).text)
+    assert {"assigning-challenges", "exercises-in-the-editor"} <= {*page.ids}
+    assert "aria-current" in page.attributes and "#grading-challenges" in page.targets
+
+
 @pytest.mark.parametrize("path", ["nothing", "nothing/", "LICENSE", "..%2Fapp.py", "a.png"])
 def test_other_files_are_not_found(browser: FlaskClient, path: str) -> None:
     assert browser.get(f"/docs/{path}").status_code == 404
