@@ -230,9 +230,7 @@ window.layoutChecks = (() => {
 
   /** Waits until the current model is drawn, and skips to the end of all transitions. */
   async function settle() {
-    await nextFrame();
-    // After a slow frame, the page draws nothing until the browser is idle.
-    while (window.raftviz?.needsDraw) await nextFrame();
+    await (window.raftviz?.settled() ?? nextFrame());
     await document.fonts.ready;
     await nextFrame();
     for (const animation of document.getAnimations()) {
@@ -255,8 +253,6 @@ window.layoutChecks = (() => {
   /** Shows a step of the open lesson, counted from 0, and returns the arrangement of its cards. */
   async function visit(index) {
     raftviz.dispatch({ type: 'lessonStep', index });
-    // In a class, the room moves the page.
-    for (let frames = 0; frames < 3600 && raftviz.model().step !== index; frames += 2) await settle();
     await settle();
     for (let frames = 0; frames < 600 && !isComparisonReady(); frames += 2) await settle();
     if (raftviz.model().screen.beside) await settle();

@@ -28,6 +28,12 @@ POLL = f"""async (holds) => {{
 Playwright's `wait_for_function` would first load a 340 KB script into every page.
 """
 
+SETTLED = f"""() => new Promise((resolve) => {{
+  const timer = setTimeout(resolve, {TIMEOUT_MS}, false);
+  Promise.resolve(window.raftviz?.settled()).then(() => {{ clearTimeout(timer); resolve(true); }});
+}})"""
+"""JavaScript function that awaits `raftviz.settled()` on a room page, and returns whether it came in time."""
+
 SPEEDS = (-2, -1.7, -1.3, -1, -0.7, -0.3, 0, 0.3, 0.7, 1)
 """Preset slider values: log10 of virtual seconds per real second."""
 
@@ -84,26 +90,6 @@ DRAWN = (
 )
 """JavaScript condition: the stage is hidden or drawn at its current size."""
 
-SEND_COMMAND = """command => {
-  const parse = JSON.parse;
-  window.commandResult = null;
-  JSON.parse = (...args) => {
-    const packet = parse(...args);
-    const response = packet?.[0];
-    if (response?.ok && response.branch && 'first' in response && !('events' in response)) {
-      window.commandResult = response;
-      JSON.parse = parse;
-    }
-    return packet;
-  };
-  raftviz.dispatch({type: 'command', command});
-}"""
-"""JavaScript function that sends a command and stores the server's response in `commandResult`.
-
-Only the response identifies the command's last event. It is read as Socket.IO decodes it, which
-works on any transport.
-"""
-
 
 class Room:
     """A browser page that shows a room."""
@@ -122,13 +108,13 @@ class Room:
         """Wait for the fonts and for the parts of the page that load when the browser is idle."""
         self.wait_for("document.querySelector('#panel-why > *')")
         self.page.evaluate("document.fonts.ready.then(() => true)")
-        self.wait_until_drawn()
+        self.settle()
 
     # Queries
 
     def lines(self) -> list[str]:
         """Return the exact text of each line in the state panel."""
-        return self.page.evaluate(
+        return self.evaluate(
             "[...document.querySelectorAll('[data-node-line]')].map(line => line.textContent)"
         )
 
@@ -155,21 +141,34 @@ class Room:
 
     def model(self, field: str) -> Any:
         """Return a field of the page's view model, for state that is not visible as text."""
-        return self.page.evaluate(f"raftviz.model().{field}")
+        return self.evaluate(f"raftviz.model().{field}")
+
+    def evaluate(self, expression: str, argument: object = None) -> Any:
+        """Evaluate JavaScript once the page has settled."""
+        self.settle()
+        return self.page.evaluate(expression, argument)
 
     def wait_for(self, condition: str) -> None:
-        """Wait until a JavaScript condition over `model` holds."""
+        """Wait until a JavaScript condition over `model` holds, and the page has settled."""
         check = (
             f"() => {{ const model = window.raftviz?.model(); return model && !!({condition}); }}"
         )
+        self._wait(f"({POLL})({check})", condition)
+        self.settle()
+
+    def settle(self) -> None:
+        """Wait until every request is answered, its events have arrived and the model is drawn."""
+        self._wait(SETTLED, "the page to settle")
+
+    def _wait(self, script: str, what: str) -> None:
         while True:
             try:
-                held = self.page.evaluate(f"({POLL})({check})")
+                held = self.page.evaluate(script)
                 break
             except Error as error:
                 if "navigation" not in error.message:  # Otherwise, wait in the new document.
                     raise
-        assert held, f"timed out waiting for {condition} at {self.debug_state()}"
+        assert held, f"timed out waiting for {what} at {self.debug_state()}"
 
     def debug_state(self) -> Any:
         """Return the playback and connection state, for failure messages."""
@@ -179,27 +178,16 @@ class Room:
         )
 
     def wait_until_idle(self) -> None:
-        """Wait until playback stops and the position is stable for a few frames."""
-        # The server may still be playing after the page has stopped, or running a command.
-        is_busy = "raftviz.store.playing().on || raftviz.hasPendingCommands"
-        self.wait_for(f"model.connection !== 'open' || !({is_busy})")
-        seen = None
-        while seen is None or seen != self.model("p"):
-            self.wait_for("!model.playing && !model.live")
-            seen = self.model("p")
-            self.wait_until_drawn()
-
-    def wait_until_drawn(self) -> None:
-        """Wait until the current model has been drawn."""
-        self.page.evaluate(
-            "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
-        )
+        """Wait until playback stops."""
+        self.settle()  # The answer to a command may start playback.
+        # The server may still be playing after the page has stopped.
+        is_playing = "model.connection === 'open' && raftviz.store.playing().on"
+        self.wait_for(f"!model.playing && !model.live && !({is_playing})")
 
     def resize(self, width: int, height: int) -> None:
         """Resize the window and wait until the stage is redrawn."""
         self.page.set_viewport_size({"width": width, "height": height})
         self.wait_for(f"innerWidth === {width} && {DRAWN}")
-        self.wait_until_drawn()
 
     # Actions
 
@@ -209,7 +197,7 @@ class Room:
 
     def press(self, name: str) -> None:
         """Press a button, first opening the menu or the tab that contains it."""
-        self.wait_until_drawn()
+        self.settle()
         may_be_hidden = name in (*OVERFLOW_ITEMS, *JUMP_ITEMS, *TAB_OF_BUTTON, *DRAWER_BUTTONS)
         button = self.button(name).and_(self.page.locator(":not(.tab-views *)"))
         if may_be_hidden and not button.is_visible():
@@ -223,6 +211,7 @@ class Room:
             elif name in DRAWER_BUTTONS and (name.endswith("event") or self.model("lesson?.id")):
                 self.show_stepping()
         button.click()
+        self.settle()
 
     def show_stepping(self) -> None:
         """Open Inspect on a view with the playback bar, which Why? has only in a lesson."""
@@ -231,12 +220,12 @@ class Room:
 
     def next_step(self) -> None:
         """Go to the lesson's next step, skipping the question if it is unanswered."""
-        self.wait_until_drawn()
+        self.settle()
         self.button("Next step").or_(self.button("Skip question")).click()
+        self.settle()
 
     def inspect(self, view: str | None = None) -> Locator:
         """Open the Inspect drawer, optionally on one of `VIEWS`, and return the visible panel."""
-        self.wait_until_drawn()
         if not self.model("inspect"):
             # Unlike the button, the action also works before a lesson introduces it.
             self.page.evaluate("raftviz.dispatch({type: 'inspect', open: true})")
@@ -245,11 +234,11 @@ class Room:
         if view is not None:
             tab, name = VIEWS[view]
             drawer.get_by_role("tab", name=re.compile(f"^{re.escape(tab)}")).click()
-            self.wait_until_drawn()
+            self.settle()
             switch = drawer.locator(".tab-views").get_by_role("button", name=name, pressed=False)
             if name and switch.is_visible():
                 switch.click()
-        self.wait_until_drawn()
+        self.settle()
         return drawer.get_by_role("tabpanel")
 
     def log_entries(self, node: str) -> Locator:
@@ -260,13 +249,13 @@ class Room:
         """Close the Inspect drawer if it is open."""
         if self.model("inspect"):
             self.press("Close Inspect")
-        self.wait_until_drawn()
 
     def overflow(self, item: str) -> None:
         """Choose an item from the header's overflow menu."""
         self.press("More options")
         menu = self.page.get_by_role("dialog", name="More options")
         menu.get_by_text(item, exact=True).click()
+        self.settle()
 
     def arrange(self, name: str) -> None:
         """Switch to "Ring" or "Rows", and wait until the stage shows it."""
@@ -277,7 +266,6 @@ class Room:
     def tools(self) -> Locator:
         """Return the sandbox tools. In a lesson, press "Try it" first if they are hidden."""
         tools = self.page.get_by_role("toolbar", name="Tools")
-        self.wait_until_drawn()
         if self.model("lesson?.id") and not self.model("trying"):
             self.press("Try it")
         return tools
@@ -289,7 +277,7 @@ class Room:
         if menu != "More":
             items.filter(has_text=menu).click()
         items.filter(has_text=re.compile(f"^{re.escape(item)}")).first.click()
-        self.wait_until_drawn()  # The stage learns of a new tool with the next frame.
+        self.settle()
 
     def open_setup(self) -> Locator:
         """Open the cluster menu's form for a new sandbox, with all its settings, and return it."""
@@ -312,17 +300,18 @@ class Room:
 
     def choose(self, verb: str) -> None:
         """Choose an item from the open context menu, looking under "More" if necessary."""
-        self.wait_until_drawn()  # Until then, the previous menu may still be open.
+        self.settle()
         expect(self.menu()).to_be_visible()
         item = self.menu().get_by_role("button", name=verb, exact=True)
         more = self.menu().get_by_role("button", name="More", exact=True)
         if not item.is_visible() and more.is_visible():
             more.click()
         item.click()
+        self.settle()
 
     def do_to_node(self, name: str, verb: str) -> None:
         """Choose an item from a node's context menu."""
-        self.wait_until_drawn()
+        self.settle()
         self.node(name).click()
         self.choose(verb)
 
@@ -337,7 +326,7 @@ class Room:
     def act(self, what: str) -> Locator:
         """Open the action form, select the action labeled `what`, and return the form."""
         sheet = self.page.get_by_role("dialog", name="Cluster actions")
-        self.wait_until_drawn()  # After a command, the form closes with the next frame.
+        self.settle()
         if not sheet.is_visible():
             self.tool("Actions…")
         sheet.get_by_role("combobox", name="Action", exact=True).select_option(label=what)
@@ -347,25 +336,24 @@ class Room:
         """Click the scrubber at a fraction of its length, above the marks, which are also
         clickable. In a lesson, the scrubber covers the current step.
         """
-        self.wait_until_drawn()
+        self.settle()
         track = self.page.get_by_role("slider", name="Timeline", exact=True)
         box = track.bounding_box()
         assert box is not None
         self.page.mouse.click(box["x"] + box["width"] * share, box["y"] + box["height"] * 0.3)
+        self.settle()
 
     def do(self, *commands: str) -> None:
         """Run commands, wait for all of their events, and jump to the end without animating."""
         for command in commands:
-            self.page.evaluate(f"({SEND_COMMAND})({{{command}}})")
-            self.wait_for(
-                "model.branch === commandResult?.branch && model.last >= commandResult.last"
-            )
-            self.page.evaluate("raftviz.seekSeq(raftviz.last)")
+            self.page.evaluate(f"raftviz.dispatch({{type: 'command', command: {{{command}}}}})")
+            error = self.evaluate("raftviz.model().error ?? raftviz.seekSeq(raftviz.last)")
+            assert error is None, f"{command} failed: {error}"
 
     def speed(self, index: int) -> None:
         """Choose a preset speed: 0 is the slowest, 9 the fastest."""
         button = self.page.get_by_role("button", name=re.compile("^Speed: "))
-        self.wait_until_drawn()
+        self.settle()
         needs_drawer = not button.is_visible()  # In a lesson, only the drawer has the button.
         if needs_drawer:
             self.inspect()

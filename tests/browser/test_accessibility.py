@@ -20,7 +20,7 @@ PHONE = {"width": 390, "height": 844}
 
 RUN = """async ([where, tags]) => {
   // A new theme or size takes effect with the next frame.
-  await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+  await (window.raftviz?.settled() ?? new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
   const found = await axe.run(where ?? document, {
     iframes: false, preload: false, resultTypes: ['violations'], runOnly: tags,
   });

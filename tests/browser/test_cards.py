@@ -35,7 +35,7 @@ def part(room: Room, node: str, selector: str) -> Locator:
 
 def fields(room: Room, node: str) -> dict[str, str]:
     """Return the text of each field on a node's card."""
-    room.wait_until_drawn()
+    room.settle()
     pairs = part(room, node, "[data-field]").evaluate_all(
         """all => all.map(field => [
           field.dataset.field,
@@ -226,7 +226,7 @@ STATE_LINE_FAULTS = """async (count) => {
   const faults = [];
   for (let index = 0; index < count; index += 1) {
     raftviz.dispatch({ type: 'lessonStep', index });
-    await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)));
+    await raftviz.settled();
     const pinned = document.querySelector('#cluster .state-lines');
     if (!pinned?.checkVisibility()) return [`step ${index + 1}: not pinned`];
     const bounds = pinned.getBoundingClientRect();
@@ -274,10 +274,10 @@ def test_question_takes_the_focus_and_survives_rapid_presses(open_room: Open, de
         page.clock.run_for(250)
         if press == 0:
             expect(page.locator(".question-text")).to_be_focused()
+    page.clock.resume()
     assert room.model("step") == number - 1
     assert room.model("answers") == {}
 
-    page.clock.resume()
     room.button("Skip question").click()
     room.expect_step(number + 1)
 

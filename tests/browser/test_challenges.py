@@ -24,7 +24,7 @@ def pane(room: Room) -> Locator:
 
 def wait_until_ready(room: Room) -> None:
     """Wait until the last action has been played and judged."""
-    room.wait_until_drawn()
+    room.settle()
     room.wait_for("document.querySelector('.challenge:not([data-busy])')")
 
 

@@ -279,7 +279,7 @@ def test_unsaved_warning_stays_until_the_room_is_saved_or_it_is_dismissed(
     expect(warning).to_be_visible()
     room.do("crash: 'node1'")
     room.page.evaluate("raftviz.dispatch({type: 'dismissError'})")  # As when a notice times out.
-    room.wait_until_drawn()
+    room.settle()
     bar, header = warning.bounding_box(), room.page.get_by_role("banner").bounding_box()
     assert bar and header and bar["y"] >= header["y"] + header["height"]
     warning.get_by_role("button", name="Dismiss").click()

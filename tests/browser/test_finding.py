@@ -69,7 +69,7 @@ def show_line(room: Room, index: int) -> None:
     line = room.page.locator(".finding-story button").nth(index)
     line.press("Enter")
     expect(line).to_have_attribute("aria-current", "step")
-    room.wait_until_drawn()
+    room.settle()
 
 
 def test_replay_has_one_banner_and_a_still_layout(open_room: Callable[..., Room]) -> None:

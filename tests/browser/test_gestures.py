@@ -18,7 +18,7 @@ CUT = "Object.values(model.view.links).filter(link => link.cut).length"
 
 def middle(room: Room, name: str) -> Point:
     """Return the screen coordinates of a node's center."""
-    room.wait_until_drawn()
+    room.settle()
     box = room.node(name).locator(".card-frame").bounding_box()
     assert box is not None
     return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
@@ -41,7 +41,7 @@ LINK_POINT = """([link, share]) => {
 
 def on_link(room: Room, link: str, share: float) -> Point:
     """Return the screen coordinates of the point at a fraction of a link's length."""
-    room.wait_until_drawn()
+    room.settle()
     x, y = room.page.evaluate(LINK_POINT, [link, share])
     return x, y
 

@@ -163,6 +163,6 @@ def test_log_cells_are_reused_and_updated_after_a_seek(open_room: Open) -> None:
     last.focus()
     for _ in range(room.model("view.nodes.node1.log.length") - 1):
         page.keyboard.press("ArrowUp")
-        room.wait_until_drawn()
+        room.settle()
     page.keyboard.press("Enter")
     expect(heading(room, "at index 1?")).to_be_visible()

@@ -119,7 +119,7 @@ def test_labels_do_not_overlap(watcher: Page, server: Server, nodes: int) -> Non
             room.resize(width, height)
         for share in MOMENTS:
             watcher.evaluate(f"raftviz.seek({start + (end - start) * share})")
-            room.wait_until_drawn()
+            room.settle()
             if share == 1.0:
                 assert room.model("flights.length") >= CROWD
             assert len(measure(room, "fontSizes")) > nodes

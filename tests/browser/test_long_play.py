@@ -29,7 +29,7 @@ class ObjectCounts(NamedTuple):
 
 def count_objects(room: Room) -> ObjectCounts:
     """Run the garbage collector and count the remaining objects."""
-    room.wait_until_drawn()
+    room.settle()
     cdp = room.page.context.new_cdp_session(room.page)
     cdp.send("Performance.enable")
     kind = cdp.send("Runtime.evaluate", {"expression": "Animation.prototype"})["result"]

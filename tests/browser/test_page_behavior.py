@@ -342,7 +342,7 @@ def test_phone_shows_all_panels_in_a_bottom_sheet(open_room: Open) -> None:
     speed.tap()
     expect(page.get_by_role("slider", name="Speed")).to_be_in_viewport()
     page.keyboard.press("Escape")
-    room.wait_until_drawn()
+    room.settle()
     assert page.evaluate(MISPLACED) == []
     handle.press("ArrowDown")
     for name in (

@@ -32,7 +32,7 @@ def test_key_value_rows_align_and_projector_mode_enlarges_card_text(
     room = open_room("/lesson/partition?step=12")
     room.inspect("Key-value")
     expect(room.page.get_by_role("cell").filter(has_text="–")).to_have_count(2)
-    room.wait_until_drawn()
+    room.settle()
     assert room.page.evaluate(CELL_TOPS) == [1, 1]
     room.close_inspect()
     room.resize(1280, 720)
@@ -51,7 +51,6 @@ def test_logs_scroll_to_what_a_step_changed(open_room: Open) -> None:
         logs = room.inspect("Logs")
         room.page.keyboard.press("PageDown")
         room.wait_for("model.step === 7")
-        room.wait_until_drawn()
         next_index = room.model("view.nodes.L.nextIndex")
         for node in "bef":
             header = logs.locator(f'th[data-log="{node}"]')
@@ -72,7 +71,6 @@ def test_manual_log_scroll_is_kept_until_the_next_step(open_room: Open) -> None:
     seq = room.model("seq")
     room.press("Previous event")
     room.wait_for(f"model.seq < {seq}")
-    room.wait_until_drawn()
     assert room.page.evaluate(scroll_top) == 0
     room.page.evaluate(f"raftviz.seekSeq({seq})")
     room.page.keyboard.press("PageDown")

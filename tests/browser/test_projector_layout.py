@@ -173,11 +173,11 @@ def test_slide_stays_until_the_challenge_is_drawn_as_large_as_a_lesson(open_room
     room.page.route("**/challenge/elect-node3?*", lambda route: held.insert(0, route))
     with room.page.expect_request("**/challenge/elect-node3?*"):
         dispatch(room, "setChallenge", id="elect-node3")
-    room.wait_until_drawn()
+    room.settle()
     expect(room.page.locator(card)).to_be_visible()
     held[0].continue_()
     expect(room.page.locator(card)).to_be_hidden()
-    room.wait_until_drawn()
+    room.settle()
     after = room.page.frame_locator(".class-challenge iframe").locator(card).bounding_box()
     assert before is not None
     assert after is not None

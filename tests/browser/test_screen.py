@@ -119,7 +119,6 @@ def test_only_a_sandbox_remembers_whether_the_drawer_was_open(open_room: Open) -
     expect(drawer).to_be_visible()
 
     open_room("/lesson/partition", page=room.page)
-    room.wait_until_drawn()
     expect(drawer).to_be_hidden()
     room.press("Inspect")
     for size in (LAPTOP, {"width": 1200, "height": 600}):
@@ -130,7 +129,6 @@ def test_only_a_sandbox_remembers_whether_the_drawer_was_open(open_room: Open) -
     open_room("/sandbox?nodes=3&seed=1", page=room.page)
     room.press("Close Inspect")
     open_room("/sandbox?nodes=3&seed=1", page=room.page)
-    room.wait_until_drawn()
     expect(drawer).to_be_hidden()
 
 

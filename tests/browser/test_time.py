@@ -106,7 +106,6 @@ def test_diagram_zooms_pans_and_highlights_messages(open_room: Open) -> None:
     page.mouse.wheel(0, -400)
     keys.up("Control")
     room.wait_for(f"model.timeWindow.p1 - model.timeWindow.p0 < {whole * 0.8}")
-    room.wait_until_drawn()  # A drag starts from the window on screen.
     shown = room.model("timeWindow")
     share = (about - shown["p0"]) / (shown["p1"] - shown["p0"])
     assert abs(share - 0.25) < 0.01, "zooming is anchored at the pointer"
@@ -187,7 +186,6 @@ def test_messages_follow_the_timeline_while_scrubbing(open_room: Open) -> None:
         room.wait_for(
             f"Math.abs((model.p - {arrow['p0']}) / {arrow['p1'] - arrow['p0']} - {share}) < 0.1"
         )
-        room.wait_until_drawn()
         found = page.locator(f"[data-message='{arrow['id']}']").bounding_box()
         assert found is not None
         places.append((found["x"] + found["width"] / 2, found["y"] + found["height"] / 2))
@@ -211,7 +209,7 @@ def test_lost_message_is_restored_when_seeking_back(open_room: Open) -> None:
         (arrow["p1"] - 100, False),
     ):
         room.page.evaluate(f"raftviz.seek({p})")
-        room.wait_until_drawn()
+        room.settle()
         expect(message).to_have_class(re.compile(r"\bdead\b" if dead else r"^(?!.*\bdead\b)"))
         title = str(message.get_attribute("title"))
         assert ("dropped" in title) == dead, title
@@ -278,7 +276,7 @@ def test_timeline_and_diagram_show_the_same_time(open_room: Open) -> None:
 
     def expect_same_time() -> None:
         """Check both playheads. The timeline covers the run, and the diagram its visible range."""
-        room.wait_until_drawn()
+        room.settle()
         for axis, playhead, shown in (
             (track, ".scrub-knob", room.model("scrub")),
             (diagram, ".spacetime-cursor", room.model("timeWindow")),
@@ -305,7 +303,7 @@ def test_timeline_and_diagram_show_the_same_time(open_room: Open) -> None:
     shown = room.model("timeWindow")
     for _ in range(6):
         keys.press("PageUp")
-        room.wait_until_drawn()
+        room.settle()
     room.wait_for(f"model.p > {shown['p1']} && model.timeWindow.p0 > 0")
     expect_same_time()
     keys.press("End")
@@ -320,7 +318,7 @@ def test_diagram_follows_a_drag_past_the_ends_of_the_timeline(open_room: Open) -
     room.do("run_until: {leader: true, within: 5000}", "advance: 3000")
     room.inspect("Space-time")
     page.evaluate("raftviz.seek(400000)")
-    room.wait_until_drawn()
+    room.settle()
     track = box_of(page.get_by_role("slider", name="Timeline", exact=True))
     y = track["y"] + track["height"] * 0.75
     first = room.model("timeWindow")
@@ -349,7 +347,7 @@ def test_heartbeats_are_small_and_messages_do_not_overlap(open_room: Open) -> No
 
     def dot(arrow: dict[str, Any]) -> FloatRect:
         page.evaluate(f"raftviz.seek({(arrow['p0'] + arrow['p1']) / 2})")
-        room.wait_until_drawn()
+        room.settle()
         return box_of(page.locator(f"[data-message='{arrow['id']}'] > svg"))
 
     assert dot(quiet)["width"] < 0.75 * dot(loud)["width"]
@@ -361,7 +359,7 @@ def test_heartbeats_are_small_and_messages_do_not_overlap(open_room: Open) -> No
     together = 0
     for share in range(1, 20):
         page.evaluate(f"raftviz.seek({loud['p0']} + {loud['p1'] - loud['p0']} * {share / 20})")
-        room.wait_until_drawn()
+        room.settle()
         near = page.evaluate(CLOSEST)
         together += len(near)
         assert all(gap > 0 for gap in near), f"at {share}"
@@ -387,7 +385,7 @@ def test_layout_does_not_shift_when_the_overview_appears(
 
     def places() -> list[FloatRect]:
         """Return the boxes of the page's parts."""
-        room.wait_until_drawn()
+        room.settle()
         boxes = [box_of(each) for each in parts]
         if window.is_visible():
             diagram = box_of(page.get_by_role("application", name=DIAGRAM))

@@ -11,11 +11,13 @@ from playwright.sync_api import Browser, Route, expect
 
 from raftviz import Simulation, session
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
-from tests.browser.room import Room
+from tests.browser.room import POLL, Room
 from tests.site_tests.hosting import HostedSite
 
 HOLD_ENGINE = """
 const released = new Promise((resolve) => (window.releaseEngine = resolve));
+window.isEngineHeld = true;
+released.then(() => (isEngineHeld = false));
 const { postMessage } = Worker.prototype;
 Worker.prototype.postMessage = function (message) {
   released.then(() => postMessage.call(this, message));
@@ -34,6 +36,16 @@ window.barHeights = new Set();
 """
 
 
+class WaitingRoom(Room):
+    """A page whose requests stay unanswered while its engine is held."""
+
+    def settle(self) -> None:
+        if self.page.evaluate("isEngineHeld"):
+            assert self.page.evaluate(f"({POLL})(() => !window.raftviz?.needsDraw)")
+        else:
+            super().settle()
+
+
 @pytest.fixture(params=[(1366, 650), (390, 664)], ids=["laptop", "phone"])
 def room(browser: Browser, request: pytest.FixtureRequest) -> Iterator[Room]:
     """Yield a page whose engine starts only at `release`, and fail on an uncaught error."""
@@ -46,7 +58,7 @@ def room(browser: Browser, request: pytest.FixtureRequest) -> Iterator[Room]:
         page.set_default_timeout(15_000)
         errors: list[str] = []
         page.on("pageerror", lambda error: errors.append(error.message))
-        yield Room(page)
+        yield WaitingRoom(page)
         assert errors == []
 
 
@@ -72,7 +84,6 @@ def reload(room: Room) -> None:
     before = room.page.evaluate(labels)
     room.page.reload()
     room.wait_for("model.last > 0")
-    room.wait_until_drawn()
     assert room.page.evaluate(labels) == before != []
 
 
@@ -201,7 +212,7 @@ def test_progress_waits_for_its_styles(room: Room, built_site: HostedSite) -> No
     panel = room.page.locator("[data-engine=loading]")
     expect(panel).to_be_attached()
     expect(panel).to_be_hidden()
-    room.wait_until_drawn()
+    room.settle()
     held[0].continue_()
     expect(panel).to_be_visible()
 

@@ -92,6 +92,9 @@ export function createLastPicture({ store, player, lessonPlayer, uiState }, curs
       else dispatch(action);
     },
 
+    /** Returns whether actions are waiting for a room that is still opening. */
+    hasHeldActions: () => Boolean(held?.length) && uiState.connection === 'connecting',
+
     /** Runs the held actions. Call it when the room has opened. */
     release() {
       const actions = held ?? [];

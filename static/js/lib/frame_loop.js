@@ -14,6 +14,7 @@ const MAX_YIELD = 200;
 /**
  * @typedef {object} FrameLoop
  * @property {() => void} request Schedules one frame.
+ * @property {() => Promise<void>} nextDraw Schedules one frame, and resolves after it or when drawing is suspended.
  * @property {() => void} stop Cancels drawing until the next request.
  * @property {() => void} suspend Suspends drawing while the page is in the background.
  * @property {() => void} resume Resumes drawing, and schedules a frame if one was requested in the meantime.
@@ -42,12 +43,16 @@ export function createFrameLoop(
   let previousTime = null;
   /** Whether the next frame is deferred until the browser is idle. */
   let yielding = false;
+  /** @type {Array<() => void>} */
+  const waiting = [];
+  const releaseWaiting = () => waiting.splice(0).forEach((resolve) => resolve());
 
   /** @param {number} time */
   function frame(time) {
     pending = null;
     const slow = previousTime !== null && time - previousTime > SLOW_FRAME;
     const needsFrame = draw(time);
+    releaseWaiting();
     previousTime = needsFrame && !slow ? time : null;
     if (needsFrame && slow) yieldUntilIdle();
     else if (needsFrame) request();
@@ -70,6 +75,12 @@ export function createFrameLoop(
     if (!suspended && !yielding && pending === null) pending = schedule(frame);
   }
 
+  /** @type {FrameLoop['nextDraw']} */
+  function nextDraw() {
+    request();
+    return suspended ? Promise.resolve() : new Promise((resolve) => waiting.push(resolve));
+  }
+
   function stop() {
     if (pending !== null) cancel(pending);
     pending = null;
@@ -81,6 +92,7 @@ export function createFrameLoop(
     requested = pending !== null || yielding;
     stop();
     suspended = true;
+    releaseWaiting();
   }
 
   function resume() {
@@ -88,7 +100,7 @@ export function createFrameLoop(
     if (requested) request();
   }
 
-  return { request, stop, suspend, resume };
+  return { request, nextDraw, stop, suspend, resume };
 }
 
 /** Runs a callback once the browser has painted a whole frame. @param {() => void} callback */

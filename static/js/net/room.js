@@ -63,6 +63,9 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
  * @property {(id: string) => Promise<void>} switchTo Makes a branch active for the whole room.
  * @property {(id: string) => Promise<void>} visit Shows a branch on this page only.
  * @property {() => Promise<void>} whenJoined Resolves once the room is joined. Rejects if it cannot be.
+ * @property {() => boolean} isBusy Returns whether a request, or the events that its response announced, are still
+ *   outstanding. A failure counts as an answer. What a disconnect cuts off is outstanding until the room is rejoined, or
+ *   for `JOIN_TIMEOUT`.
  * @property {() => void} start
  * @property {() => void} again Retries immediately, if the server was busy or opening was stopped.
  * @property {(next: JoinOptions) => void} resumeRun Joins a replacement for a room that no longer exists.
@@ -84,6 +87,13 @@ const LASTS = {
   'lab.page.reloaded.branches': false,
   'lab.page.reloaded.fault': false,
 };
+
+/**
+ * Returns whether a request runs in the background: it reports its own progress, or recurs throughout playback.
+ * @param {Parameters<Link['request']>} request
+ */
+const isBackground = (...[name, message, watcher]) =>
+  Boolean(watcher || message.brief) || name === REQUEST.show || name === REQUEST.variant;
 
 /** How long a request waits for the room to be joined before it fails as offline, ms. */
 const JOIN_TIMEOUT = 10_000;
@@ -121,6 +131,27 @@ export function createRoom(
   let sharedBranch = '';
   /** Messages that arrived while the join response was being decompressed. @type {Array<() => void>} */
   let buffered = [];
+  /** The number of requests in flight, except `open` and those in the background. */
+  let unanswered = 0;
+  /** The last event that a response has announced, by branch. @type {Map<string, number>} */
+  const announced = new Map();
+
+  /** @type {Room['isBusy']} */
+  const isBusy = () =>
+    !closed && (unanswered > 0 || waiting.size > 0 || [...announced].some(([id, last]) => store.last(id) < last));
+
+  /** Sends a request, and tracks it for `isBusy`. @type {Link['request']} */
+  async function send(name, message, watcher) {
+    if (isBackground(name, message, watcher)) return link.request(name, message, watcher);
+    unanswered += 1;
+    try {
+      const response = await link.request(name, message, watcher);
+      if (response.branch && response.last) announced.set(response.branch, response.last);
+      return response;
+    } finally {
+      unanswered -= 1;
+    }
+  }
 
   /** @param {() => void} change */
   function notifyGrowth(change) {
@@ -172,7 +203,7 @@ export function createRoom(
       if (!joined && name === REQUEST.save) throw offlineError();
       if (!joined) await waitForJoin();
       try {
-        return await link.request(name, message, watcher);
+        return await send(name, message, watcher);
       } catch (error) {
         if (!(error instanceof RequestError) || error.code !== 'unsent') throw error;
         joined = false;
@@ -186,7 +217,7 @@ export function createRoom(
    */
   async function resync(branch, have) {
     try {
-      const response = await link.request(REQUEST.resync, { branch, have });
+      const response = await send(REQUEST.resync, { branch, have });
       notifyGrowth(() => store.loaded(branch, response, response.now));
       if (response.slow) listeners.slow?.();
       queue.filled(branch);
@@ -228,6 +259,7 @@ export function createRoom(
     hasJoined = true;
     replacing = false;
     queue.clear();
+    announced.clear();
     const branch = store.active();
     const before = store.last(branch);
     const isVisiting = again && branch !== sharedBranch && response.branches.some(({ id }) => id === branch);
@@ -324,6 +356,9 @@ export function createRoom(
   });
   link.onDisconnect(() => {
     joined = false;
+    // Rejoining brings the events of a request that was cut off, and resends a press or a vote.
+    if (isBusy()) waitForJoin().catch(() => {});
+    announced.clear();
     if (!closed) listeners.connection('reconnecting', null);
   });
   /**
@@ -343,6 +378,7 @@ export function createRoom(
     PUSH.branch,
     afterJoin((/** @type {{branch: Branch, active: string, gone?: string}} */ { branch, active, gone }) => {
       store.branched(branch, active, gone);
+      if (gone) announced.delete(gone);
       sharedBranch = active;
       const lastStored = store.last(active);
       const reached = store.branches().find(({ id }) => id === active)?.last ?? lastStored;
@@ -402,6 +438,7 @@ export function createRoom(
     ask: (name, message = {}, watcher) => request(name, message, watcher),
     switchTo,
     visit,
+    isBusy,
     async whenJoined() {
       if (closed) throw goneError();
       if (!joined) await waitForJoin();

@@ -226,6 +226,7 @@ export function createLink(showProgress) {
     } finally {
       tracked.end();
     }
+    await unpacking; // The response must not overtake the messages that were sent before it.
     if (!response || response.ok !== true) {
       throw new RequestError(response?.error ?? { code: 'internal', message: t('error.nonsense') });
     }

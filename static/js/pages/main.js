@@ -26,6 +26,7 @@ import { deferIdleUntilDrawn } from '../lib/idle.js';
 import { linkedEdition } from '../lib/lesson_editions.js';
 import { createProgress } from '../lib/lesson_progress.js';
 import { describeBadValues, readPosition } from '../lib/page_query.js';
+import { whenSettled } from '../lib/settled.js';
 import { linkedSolution } from '../lib/solution_link.js';
 import { readStored } from '../lib/storage.js';
 import { isSite, lessonRunUrl, urlOf } from '../lib/urls.js';
@@ -205,6 +206,7 @@ function draw(wall) {
 }
 
 const loop = createFrameLoop(draw);
+if (document.hidden) loop.suspend();
 
 /**
  * Resumes drawing when the browser tab becomes visible again. After a long absence, a page that follows a live run
@@ -479,12 +481,18 @@ resume(() => {
   draw(wallNow());
 });
 
-/** A console API, also used for benchmarks: `raftviz.seek(p)` moves the cursor and draws immediately. */
+/** A console API, also used by tests and benchmarks: `raftviz.seek(p)` moves the cursor and draws immediately. */
 Object.assign(window, {
   raftviz: {
     store,
     model,
     dispatch,
+    settled: () =>
+      whenSettled({
+        nextDraw: loop.nextDraw,
+        isBusy: () => room.isBusy() || lastPicture.hasHeldActions(),
+        needsDraw: () => dirty,
+      }),
     get last() {
       return player.journal().last();
     },

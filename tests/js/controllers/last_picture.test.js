@@ -81,8 +81,10 @@ test('commands wait for the room in order, but a selection does not', () => {
   picture.show(POSITION);
   for (const type of ['command', 'select', 'undo']) dispatch({ type });
   assert.deepEqual(handled, ['select']);
+  assert.equal(picture.hasHeldActions(), true);
   join({ ...SANDBOX, room: 'new' });
   picture.release();
+  assert.equal(picture.hasHeldActions(), false);
   dispatch({ type: 'play' });
   assert.deepEqual(handled, ['select', 'command', 'undo', 'play']);
 });

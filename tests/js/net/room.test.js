@@ -369,3 +369,89 @@ test('applies a class update that overtakes the response to a rejoin after that 
   await settle();
   assert.deepEqual(calls.slice(-3), ['opened again', `grew from ${LAST}`, 'class of 2']);
 });
+
+/** Returns a joined room whose server answers a command with two new events. */
+async function roomWithCommands() {
+  const page = openRoom();
+  page.answers.do = () => ({ ok: true, branch: 'main', first: LAST + 1, last: LAST + 2 });
+  page.room.start();
+  await page.settle();
+  assert.equal(page.room.isBusy(), false);
+  return page;
+}
+
+test('is busy from a command until its last event has arrived', async () => {
+  const { room, listeners } = await roomWithCommands();
+  const answered = room.ask('do');
+  assert.equal(room.isBusy(), true);
+  await answered;
+  listeners.frame(frame(LAST + 1, LAST + 1));
+  assert.equal(room.isBusy(), true);
+  listeners.frame(frame(LAST + 2, LAST + 2));
+  assert.equal(room.isBusy(), false);
+});
+
+test('is busy while it fetches missing events', async () => {
+  const { room, listeners, answers, settle } = await roomWithCommands();
+  answers.resync = () => ({ ok: true, events: frame(LAST + 1, LAST + 2).events });
+  listeners.frame(frame(LAST + 2, LAST + 2));
+  assert.equal(room.isBusy(), true);
+  await settle();
+  assert.equal(room.isBusy(), false);
+});
+
+test('is not busy after a rejected command, or during background requests', async () => {
+  const { room, answers } = await roomWithCommands();
+  answers.do = () => ({ error: { code: 'command', message: 'no' } });
+  await assert.rejects(room.ask('do'));
+  answers.show = answers.variant = answers.why = answers.find_failure = () => new Promise(() => {});
+  void room.ask('show');
+  void room.ask('variant');
+  void room.ask('why', { brief: true });
+  void room.ask('find_failure', {}, { signal: new AbortController().signal, progress() {} });
+  assert.equal(room.isBusy(), false);
+});
+
+test('stops waiting for events that can no longer arrive', async () => {
+  const endings = {
+    'the branch is removed': ({ listeners, store }) =>
+      listeners.branch({ branch: store.branches()[0], active: 'main', gone: 'b1' }),
+    'the room closes': ({ listeners }) => listeners.gone({ code: 'gone', message: 'over' }),
+    'the page moves to another room': ({ room }) => room.moveTo({ lesson: 'election' }, () => {}),
+  };
+  for (const [name, end] of Object.entries(endings)) {
+    const page = await roomWithCommands();
+    page.answers.fork = () => ({ ok: true, branch: 'b1', last: 1 });
+    await page.room.ask('fork');
+    assert.equal(page.room.isBusy(), true, name);
+    await end(page);
+    assert.equal(page.room.isBusy(), false, name);
+  }
+});
+
+test('a press that a disconnect cuts off keeps the room busy until it is rejoined', async () => {
+  const { room, listeners, answers, settle } = await roomWithCommands();
+  answers.press = () => ({ error: { code: 'offline', message: 'dropped' } });
+  const pressed = room.ask('press');
+  listeners.disconnect(null);
+  await assert.rejects(pressed);
+  assert.equal(room.isBusy(), true);
+  listeners.connect(null);
+  await settle();
+  assert.equal(room.isBusy(), false);
+});
+
+test('while the server is down, the room is busy only until its requests time out', async () => {
+  const idle = await roomWithCommands();
+  idle.listeners.disconnect(null);
+  assert.equal(idle.room.isBusy(), false);
+
+  const { room, listeners, later } = await roomWithCommands();
+  await room.ask('do');
+  listeners.disconnect(null);
+  const unsent = room.ask('do');
+  assert.equal(room.isBusy(), true);
+  for (const timeOut of later) timeOut();
+  await assert.rejects(unsent);
+  assert.equal(room.isBusy(), false);
+});
