@@ -6,477 +6,66 @@ each branch's final state with the saved one. A file can run cluster commands, b
 The run of a user's program includes the program's recorded answers, so it replays without it.
 """
 
-from __future__ import annotations
-
-import hashlib
-import json
-import logging
-from collections.abc import Callable, Generator, Iterable, Iterator, Mapping, Sequence
-from contextlib import closing
-from dataclasses import dataclass
-from typing import Any
-
-from raftviz.engine.core.commands import validate
-from raftviz.engine.core.events import Event
-from raftviz.engine.core.gc import pause_gc
-from raftviz.engine.journal import CommandLogItem
-from raftviz.errors import Error, SessionError, format_user_value
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.command_types import Command
-from raftviz.session import parsing, schema, validation
-from raftviz.session.migrations import (
-    cluster_with_bugs,
-    command_with_bugs,
-    fork_point,
-    included_fixes,
-    unfixed_bugs,
-    with_harmless_fixes,
+from raftviz.session.loading import (
+    EVENTS_AT_ONCE,
+    LARGE_COMMAND_PARTS,
+    SLICE_EVENTS,
+    SLICE_US,
+    Check,
+    events_in,
+    load,
+    loads,
+    redo,
+    replay,
 )
-from raftviz.session.recordings import recorded_part, start_cluster
+from raftviz.session.model import Moment, SavedBranch, Session
+from raftviz.session.parsing import parse, parse_incrementally
+from raftviz.session.saving import cluster, digest, dumps, file_pieces, file_text, save
 from raftviz.session.schema import (
     FORMAT,
-    PLAIN_VERSION,
+    LOG_ENTRY_SCHEMA,
+    MAX_COMMANDS,
+    READABLE,
+    SESSION_SCHEMA,
     VERSION,
-    BranchDocument,
-    SavedCluster,
-    SessionDocument,
 )
-from raftviz.session.validation import measuring, validating
-from raftviz.simulation import Simulation
-from raftviz.simulation.inputs import initial_config
-from raftviz.utils.generators import finish
-from raftviz.utils.yielding import yield_between
-
-parse = parsing.parse
-parse_incrementally = parsing.parse_incrementally
-
-EVENTS_AT_ONCE = 1_000_000
-"""Default limit on the events that one command in a file may cause."""
-
-LARGE_COMMAND_PARTS = 1_000
-"""Size above which a command goes to the `check` callback before it is validated."""
-
-SLICE_US = 5_000
-SLICE_EVENTS = 1_000
-"""Target number of events per slice when replaying the passage of time."""
-
-
-@dataclass(frozen=True, slots=True)
-class SavedBranch:
-    """A branch of a session: its simulation and the point where it forked from its parent.
-
-    `inherited` is the command log at the time of the fork.
-    """
-
-    id: str
-    name: str
-    simulation: Simulation
-    parent: str | None = None
-    at: int | None = None
-    inherited: Sequence[CommandLogItem] = ()
-
-    def own_log(self) -> list[CommandLogItem]:
-        """Return the command log entries added on this branch since it forked."""
-        log = self.simulation.command_log
-        count = len(self.inherited)
-        if count and log[count - 1] != self.inherited[-1]:
-            count -= 1  # The last inherited `run_to` entry was extended on this branch.
-        return log[count:]
-
-
-@dataclass(frozen=True, slots=True)
-class Moment:
-    """A position in a session: just after the given event on the given branch."""
-
-    branch: str
-    event: int
-
-
-@dataclass(frozen=True, slots=True)
-class Session:
-    """A run and its branches, with parents before their children.
-
-    `differs` lists the branches whose replay did not match the saved result.
-    """
-
-    lines: tuple[SavedBranch, ...]
-    title: str = ""
-    lesson: str | None = None
-    moment: Moment | None = None
-    differs: tuple[str, ...] = ()
-
-    @classmethod
-    def of(cls, simulation: Simulation, title: str = "", lesson: str | None = None) -> Session:
-        """Create a session with `simulation` as its only branch."""
-        return cls((SavedBranch("main", "Main", simulation),), title, lesson)
-
-    @property
-    def warnings(self) -> tuple[Error, ...]:
-        """Problems that did not prevent loading, such as an initial state that no run can reach."""
-        return self.lines[0].simulation.warnings
-
-    def line(self, branch: str | None = None) -> SavedBranch:
-        """Return the branch with the given id. Raise SessionError if there is none.
-
-        The default is the branch that was being viewed, or else the last branch.
-        """
-        wanted = branch or (self.moment.branch if self.moment else self.lines[-1].id)
-        for line in self.lines:
-            if line.id == wanted:
-                return line
-        raise SessionError(
-            kind="branch",
-            where="session",
-            id=format_user_value(wanted),
-            known=[line.id for line in self.lines],
-        )
-
-
-def digest(simulation: Simulation, unsaid: Sequence[str] = ()) -> str:
-    """Return a hash of the simulation's current state, including in-flight messages and timers.
-
-    The bugs named in `unsaid` are left out of the hashed options, to match digests that were saved
-    before those bugs had names.
-    """
-    view: Mapping[str, Any] = simulation.view()
-    if unsaid:
-        nodes = {name: _without_bugs(node, unsaid) for name, node in view["nodes"].items()}
-        view = {**_without_bugs(view, unsaid), "nodes": nodes}
-    hashed = hashlib.sha256()
-    for piece in yield_between(_json_pieces(view, depth=2)):
-        hashed.update(piece.encode())
-    return hashed.hexdigest()[:32]
-
-
-def _without_bugs(view: Mapping[str, Any], names: Sequence[str]) -> Mapping[str, Any]:
-    """Return the view of a cluster or a node without the bugs `names` in its options."""
-    if "bugs" not in view.get("options", ()):
-        return view
-    bugs = [name for name in view["options"]["bugs"] if name not in names]
-    return {**view, "options": {**view["options"], "bugs": bugs}}
-
-
-def _json_pieces(value: object, depth: int) -> Iterator[str]:
-    """Encode `value` as canonical JSON in pieces, splitting `depth` levels of string-keyed dicts."""
-    if not (depth and isinstance(value, dict)):
-        yield json.dumps(value, sort_keys=True, separators=(",", ":"), allow_nan=False)
-        return
-    yield "{"
-    for position, key in enumerate(sorted(value)):
-        yield f"{',' if position else ''}{json.dumps(key)}:"
-        yield from _json_pieces(value[key], depth - 1)
-    yield "}"
-
-
-# Saving.
-
-
-def save(session: Session) -> SessionDocument:
-    """Serialize a session to a JSON-compatible dict."""
-    first = session.lines[0].simulation
-    version = PLAIN_VERSION if first.description.program is None else VERSION
-    saved: SessionDocument = {"format": FORMAT, "version": version}
-    if session.title:
-        saved["title"] = session.title
-    if session.lesson is not None:
-        saved["lesson"] = session.lesson
-    saved["cluster"] = cluster(first)
-    saved["branches"] = [_serialize_branch(line) for line in session.lines]
-    if session.moment is not None:
-        saved["moment"] = {"branch": session.moment.branch, "event": session.moment.event}
-    return saved
-
-
-def cluster(simulation: Simulation) -> SavedCluster:
-    """Serialize a simulation's initial configuration, its rule fixes, and any recording or trace."""
-    saved: SavedCluster = json.loads(json.dumps(initial_config(simulation.event_log)))
-    corrected = [] if "program" in saved else included_fixes(simulation)
-    return {**saved, "corrected": corrected, **recorded_part(simulation)}
-
-
-def _serialize_branch(line: SavedBranch) -> BranchDocument:
-    saved: BranchDocument = {"id": line.id, "name": line.name}
-    if line.parent is not None:
-        saved |= {"parent": line.parent, "at": line.at}
-    return {
-        **saved,
-        "log": line.own_log(),
-        "events": len(line.simulation.event_log),
-        "digest": digest(line.simulation),
-    }
-
-
-def dumps(session: Session) -> str:
-    """Serialize a session to a JSON string. Raise SessionError as `file_text` does."""
-    return file_text(save(session))
-
-
-def file_text(saved: SessionDocument) -> str:
-    """Format a saved session. Raise SessionError for a program's run that could not be reopened."""
-    return "".join(file_pieces(saved))
-
-
-def file_pieces(saved: SessionDocument) -> Iterator[str]:
-    """Yield the text of `file_text` in pieces, so that a large file need not be in memory at once."""
-    size = len("\n")
-    for piece in yield_between(json.JSONEncoder(ensure_ascii=False, indent=1).iterencode(saved)):
-        size += len(piece.encode(errors="surrogatepass"))
-        if size > schema.MAX_FILE_BYTES and "program" in saved["cluster"]:
-            raise SessionError(kind="session.unsavable", most=schema.MAX_FILE_BYTES // 1_000_000)
-        yield piece
-    yield "\n"
-
-
-# Loading.
-
-Check = Callable[[Command, str], None]
-"""Callback that receives a command and its path in the file, and raises Error to reject it."""
-
-
-def events_in(value: object) -> int:
-    """Return the number of events that a parsed session file declares, without replaying it."""
-    branches = value.get("branches") if isinstance(value, Mapping) else None
-    spans = [
-        (branch.get("events"), branch.get("at", 0))
-        for branch in (branches if isinstance(branches, Sequence) else ())
-        if isinstance(branch, Mapping)
-    ]
-    return sum(max(0, end - at) for end, at in spans if type(end) is type(at) is int)
-
-
-def loads(text: str) -> Session:
-    """Load a session from a JSON string. Raise SessionError if it is invalid."""
-    return load(parse(text))
-
-
-def load(value: object) -> Session:
-    """Load a session from parsed JSON by replaying it. Raise SessionError if it is invalid."""
-    with pause_gc():
-        return _warn(finish(replay(value)))
-
-
-def _warn(session: Session) -> Session:
-    """Log a session's warnings and return it. Python warnings would be errors under `-W error`."""
-    for each in session.warnings:
-        logging.getLogger(__name__).warning("%s", each)
-    return session
-
-
-def replay(
-    value: object,
-    check: Check | None = None,
-    max_events: int = EVENTS_AT_ONCE,
-    on_event: Callable[[Event], object] | None = None,
-    follow: Callable[[SavedBranch], object] | None = None,
-) -> Generator[int, None, Session]:
-    """Load a session incrementally, yielding the number of new events every few milliseconds.
-
-    The generator returns the session. No command may cause more than `max_events` events.
-    `on_event` is called for every replayed event. `follow` is called with the current branch before
-    each yield, even in the middle of a command, and may free memory it no longer needs.
-
-    Raise SessionError with the path in the file if the session is invalid.
-    """
-    saved = with_harmless_fixes((yield from validating(value)))
-    return (yield from redo(saved, check, max_events, on_event, follow))
-
-
-def redo(
-    saved: SessionDocument,
-    check: Check | None = None,
-    max_events: int = EVENTS_AT_ONCE,
-    on_event: Callable[[Event], object] | None = None,
-    follow: Callable[[SavedBranch], object] | None = None,
-    known: Iterable[SavedBranch] = (),
-    started: Mapping[str, SavedBranch] | None = None,
-) -> Generator[int, None, Session]:
-    """Replay a validated saved session, yielding event counts, and return the loaded session.
-
-    `known` holds branches that are already loaded. The branches in `saved` are added after them.
-    `started` holds branches, by id, that are partly replayed: `saved` has the rest of their logs.
-    See `replay` for the other arguments.
-    """
-    legacy_bugs = unfixed_bugs(saved["cluster"])
-    config = cluster_with_bugs(saved["cluster"], legacy_bugs)
-    lines = {line.id: line for line in known}
-    differs: list[str] = []
-    for position, branch in enumerate(saved["branches"]):
-        where = f"session.branches[{position}]"
-        line = (started or {}).get(branch["id"])
-        line = line or _start_branch(config, branch, lines, where, max_events)
-        if follow is not None:
-            follow(line)
-        yield len(line.simulation.event_log) - (line.at or 0)
-        line.simulation.on_event = on_event
-        for number, entry in enumerate(branch["log"]):
-            if "command" in entry:
-                entry = {**entry, "command": command_with_bugs(entry["command"], legacy_bugs)}
-            for written in _replay_entry(line.simulation, entry, f"{where}.log[{number}]", check):
-                if follow is not None:
-                    follow(line)
-                yield written
-        line.simulation.on_event = None
-        lines[line.id] = line
-        saved_digest = branch.get("digest")
-        same = len(line.simulation.event_log) == branch["events"]
-        if not same or (
-            saved_digest is not None and saved_digest != digest(line.simulation, legacy_bugs)
-        ):
-            differs.append(line.id)
-    moment = _moment(saved, lines, differs)
-    return Session(
-        tuple(lines.values()),
-        saved.get("title", ""),
-        saved.get("lesson"),
-        moment,
-        tuple(differs),
-    )
-
-
-def _start_branch(
-    cluster: SavedCluster,
-    branch: BranchDocument,
-    lines: dict[str, SavedBranch],
-    where: str,
-    max_events: int,
-) -> SavedBranch:
-    """Create a saved branch in its initial state, by forking its parent or starting a new cluster.
-
-    Raise SessionError if the branch is invalid.
-    """
-    parent, at = branch.get("parent"), branch.get("at")
-    if branch["id"] in lines:
-        raise SessionError(
-            kind="session.twice",
-            where=f"{where}.id",
-            id=format_user_value(branch["id"]),
-        )
-    if (parent is None) != (at is None) or (parent is None) != (not lines):
-        raise SessionError(
-            kind="session.begin",
-            where=where,
-        )
-    try:
-        if parent is None:
-            simulation = start_cluster(cluster, max_events)
-        elif parent in lines:
-            at = fork_point(cluster, lines[parent].simulation, at)
-            simulation = lines[parent].simulation.fork(at=at)
-        else:
-            raise SessionError(
-                kind="session.parent",
-                where=f"{where}.parent",
-                id=format_user_value(parent),
-                known=list(lines),
-            )
-    except SessionError:
-        raise
-    except Error as error:
-        raise _to_session_error(
-            error, "session.cluster" if parent is None else f"{where}.at"
-        ) from None
-    simulation.max_events = max_events
-    inherited = simulation.command_log if parent is not None else ()
-    return SavedBranch(branch["id"], branch["name"], simulation, parent, at, inherited)
-
-
-def _replay_entry(
-    simulation: Simulation, entry: CommandLogItem, where: str, check: Check | None
-) -> Generator[int, None, None]:
-    """Replay one command log entry, yielding event counts and advancing time in slices.
-
-    Raise SessionError if the entry fails.
-    """
-    if ("command" in entry) == ("run_to" in entry):
-        raise SessionError(
-            kind="session.done",
-            where=where,
-        )
-    stop = entry.get("stop")
-    try:
-        if "command" in entry:
-            parts = yield from measuring(entry["command"], f"{where}.command")
-            if check is not None and parts > LARGE_COMMAND_PARTS:
-                check(entry["command"], f"{where}.command")
-            command = validate(entry["command"])
-            if check is not None:
-                check(command.to_json(), f"{where}.command")
-            yield from _counting(simulation.redoing(command, stop))
-            return
-        slice_us = SLICE_US
-        until = entry["run_to"]
-        while True:
-            next_us = until
-            if not simulation.nothing_pending:
-                next_us = min(until, simulation.now_us + slice_us)
-            events = yield from _counting(simulation.running_to(next_us, stop=stop))
-            if simulation.now_us >= until or _has_stopped(simulation, events, stop):
-                return
-            slice_us = slice_us * 2 if len(events) < SLICE_EVENTS else max(1_000, slice_us // 2)
-    except SessionError:
-        raise
-    except Error as error:
-        raise _to_session_error(error, where) from None
-
-
-def _counting(work: Generator[int, None, list[Event]]) -> Generator[int, None, list[Event]]:
-    """Run an incremental command, and also yield the number of events after its last pause."""
-    counted = 0
-    with closing(work):
-        while True:
-            try:
-                count = next(work)
-            except StopIteration as done:
-                events: list[Event] = done.value
-                break
-            counted += count
-            yield count
-    yield len(events) - counted
-    return events
-
-
-def _has_stopped(simulation: Simulation, events: Sequence[Event], stop: int | None) -> bool:
-    """Return whether the run reached event `stop` or was halted by a property violation."""
-    violated = any(event.kind == ev.INVARIANT_VIOLATED for event in events)
-    return violated or (stop is not None and len(simulation.event_log) >= stop)
-
-
-def _moment(
-    saved: SessionDocument, lines: Mapping[str, SavedBranch], differs: Sequence[str]
-) -> Moment | None:
-    """Return the saved viewing position, if any. Raise SessionError if it does not exist."""
-    moment = saved.get("moment")
-    if moment is None:
-        return None
-    line = lines.get(moment["branch"])
-    if line is None:
-        raise SessionError(
-            kind="branch",
-            where="session.moment.branch",
-            id=format_user_value(moment["branch"]),
-            known=list(lines),
-        )
-    last = len(line.simulation.event_log)
-    if moment["event"] > last and line.id not in differs:
-        raise SessionError(
-            kind="session.moment",
-            where="session.moment.event",
-            event=str(moment["event"]),
-            branch=line.id,
-            last=str(last),
-        )
-    return Moment(line.id, min(moment["event"], last))
-
-
-def _to_session_error(error: Error, where: str | None = None) -> SessionError:
-    """Convert `error` to a SessionError, prefixing its location with the path `where`."""
-    path = error.where if where is None else f"{where}: {error.where}" if error.where else where
-    return SessionError.of(error, path)
-
+from raftviz.session.validation import ENTRIES_AT_ONCE
 
 # Backward-compatible aliases.
 Line = SavedBranch
-ENTRIES_AT_ONCE = validation.ENTRIES_AT_ONCE
-LOG_ENTRY_SCHEMA, SESSION_SCHEMA = schema.LOG_ENTRY_SCHEMA, schema.SESSION_SCHEMA
-MAX_COMMANDS, READABLE = schema.MAX_COMMANDS, schema.READABLE
 COMMANDS_MOST, DONE, SHAPE = MAX_COMMANDS, LOG_ENTRY_SCHEMA, SESSION_SCHEMA
+
+__all__ = [
+    "COMMANDS_MOST",
+    "DONE",
+    "ENTRIES_AT_ONCE",
+    "EVENTS_AT_ONCE",
+    "FORMAT",
+    "LARGE_COMMAND_PARTS",
+    "LOG_ENTRY_SCHEMA",
+    "MAX_COMMANDS",
+    "READABLE",
+    "SESSION_SCHEMA",
+    "SHAPE",
+    "SLICE_EVENTS",
+    "SLICE_US",
+    "VERSION",
+    "Check",
+    "Line",
+    "Moment",
+    "SavedBranch",
+    "Session",
+    "cluster",
+    "digest",
+    "dumps",
+    "events_in",
+    "file_pieces",
+    "file_text",
+    "load",
+    "loads",
+    "parse",
+    "parse_incrementally",
+    "redo",
+    "replay",
+    "save",
+]

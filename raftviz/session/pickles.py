@@ -10,12 +10,11 @@ import sys
 from collections.abc import Callable, Sequence
 from typing import Any, cast
 
-from raftviz import session
 from raftviz.engine.core.cluster import REQUEST_QUEUE
 from raftviz.engine.core.commands import validate
 from raftviz.engine.journal import CommandLogEntry, CommandLogItem
 from raftviz.errors import SessionError
-from raftviz.session import migrations
+from raftviz.session import migrations, saving
 from raftviz.session.recordings import start_cluster
 from raftviz.session.schema import SavedCluster, SessionDocument
 from raftviz.simulation import Simulation
@@ -27,7 +26,7 @@ def reduce(
     simulation: Simulation, entries: Sequence[CommandLogEntry]
 ) -> tuple[Callable[..., Simulation], tuple[object, ...]]:
     """Return the function and the arguments that rebuild `simulation` from its log `entries`."""
-    cluster, log = session.cluster(simulation), [entry.to_json() for entry in entries]
+    cluster, log = saving.cluster(simulation), [entry.to_json() for entry in entries]
     return load, (FORMAT, cluster, simulation.max_events, log, len(simulation.event_log))
 
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import Simulation, session
+from raftviz import Simulation, session, variants
 from raftviz.errors import SessionError
 from raftviz.session import pickles
 
@@ -31,7 +31,9 @@ class PlainUnpickler(pickle.Unpickler):
 
 def load_sample(name):
     loaded = pickle.loads(SAMPLES[name][0])
-    return loaded.line().simulation if isinstance(loaded, session.Session) else loaded
+    if isinstance(loaded, session.Session):
+        return loaded.line().simulation
+    return loaded.simulation if isinstance(loaded, variants.Variant) else loaded
 
 
 @pytest.mark.parametrize("name", SAMPLES)

@@ -11,7 +11,7 @@ import { lastMessageText } from '../views/stage/clients.js';
 /** @import { Model } from '../types.js' */
 /** @import { Protocol } from '../lib/protocol.js' */
 
-/** The named rule sets, as in raftviz/variants/__init__.py. */
+/** The named rule sets, as in raftviz/variants/rule_sets.py. */
 export const RULE_SETS = /** @type {const} */ (['paper', 'document', 'prevote', 'checkquorum', 'careful']);
 
 /** @typedef {typeof RULE_SETS[number]} RuleSetName */
