@@ -129,7 +129,7 @@ def _blocked_reasons(simulation: Simulation, seq: int, lang: str) -> Iterator[st
 
 def explain_wait(answer: WaitAnswer, lang: str, *, prefix: str = "") -> str:
     """Return text that explains why something is waiting and what would end the wait."""
-    ends = narrate.describe_resolution(answer.passes, answer.helps, prefix=prefix)
+    ends = narrate.describe_resolution(*answer.advice, prefix=prefix)
     why = narrate.describe_wait(answer.reason.said)
     both = narrate.sentence("help.sentences", a=why, b=ends) if ends else why
     return narrate.text(both, lang)

@@ -8,7 +8,7 @@ is said to end by itself only if it does so when the copy runs on without comman
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from raftviz.diagnosis.connections import revive_command
 from raftviz.diagnosis.faults import describe_faults, mentions
@@ -43,6 +43,9 @@ class WaitAnswer:
     that resolve it when run in order, letting messages settle after each; it is empty if no fix is
     known. `main` means that it also explains why the cluster as a whole makes no progress.
     `verdict` is the fate of every entry in the topic's range, or None for other topics.
+
+    `fault_lasts` means that `reason` names a fault that only a command can end. An election may
+    pass even so. `shortcut` then lists the commands that end it without waiting.
     """
 
     about: Topic
@@ -51,6 +54,13 @@ class WaitAnswer:
     helps: CommandSequence
     main: bool
     verdict: Verdict | None = None
+    fault_lasts: bool = field(default=False, kw_only=True)
+    shortcut: CommandSequence = field(default=(), kw_only=True)
+
+    @property
+    def advice(self) -> tuple[bool, CommandSequence]:
+        """`passes` and `helps` as shown to a reader, who must not think that a fault ends by itself."""
+        return self.passes and not self.fault_lasts, self.helps or self.shortcut
 
 
 def diagnose(
@@ -78,9 +88,8 @@ def _diagnose(
         fault = next(describe_faults(now), None) if is_cluster else None
         fix = trials.find_fix(wait)
         may_pass = fix == () or (not now.manual_timers and _timers_suffice(wait, fix, trials))
-        # An election may end by itself, but the fault that the answer names does not.
-        passes = fault is None and may_pass and forecast.ends(wait)
-        helps = () if fix is None or passes else fix
+        passes = (fault is None or wait.is_election) and may_pass and forecast.ends(wait)
+        helps = () if fix is None or (passes and fault is None) else fix
         reason, caveat = wait.reason, _caveat(wait.about, now.voided, cluster.has_bugs)
         if is_cluster:
             if trouble:
@@ -90,7 +99,16 @@ def _diagnose(
             reason = replace(reason, said=_shorten(reason.said, limit, fault))
         if caveat:
             reason = replace(reason, said=(*reason.said, phrase(caveat)))
-        yield WaitAnswer(wait.about, reason, passes, helps, wait.main, _verdict(wait, now))
+        yield WaitAnswer(
+            wait.about,
+            reason,
+            passes,
+            () if passes else helps,
+            wait.main,
+            _verdict(wait, now),
+            fault_lasts=fault is not None,
+            shortcut=helps if passes else (),
+        )
     yield from _diagnose_faults(now, f"{cluster.protocol.phrase_prefix}waits")
 
 
@@ -155,11 +173,13 @@ def _diagnose_faults(now: Situation, stem: str) -> Iterator[WaitAnswer]:
     for node, reasons in now.stalled.items():
         phrases = tuple(phrase(f"{stem}.{why}", node=node) for why in reasons)
         helps = tuple(revive_command(node, why) for why in reasons)
-        yield WaitAnswer(("node", node), Reason(phrases), False, helps, True)
+        yield WaitAnswer(("node", node), Reason(phrases), False, helps, True, fault_lasts=True)
     for source, target in now.cuts:
         cut = phrase(f"{stem}.cut", **{"from": source, "to": target})
         heal: Command = {"heal": {"from": source, "to": target}}
-        yield WaitAnswer(("link", source, target), Reason((cut,)), False, (heal,), False)
+        yield WaitAnswer(
+            ("link", source, target), Reason((cut,)), False, (heal,), False, fault_lasts=True
+        )
 
 
 class IncrementalDiagnosis:

@@ -77,7 +77,7 @@ class Overview(ABC):
             # That says who can elect a leader, so the timer that they wait for matters most.
             details.sort(key=lambda each: not each.key.startswith("timer."))
         said = (headline, *faults, *details)[:MAX_SENTENCES]
-        return replace(election, reason=replace(election.reason, said=said))
+        return replace(election, reason=replace(election.reason, said=said), is_election=True)
 
     def with_leader(
         self, leader: NodeId, last_index: int, unblock: CommandSequence, busy: str | None = None

@@ -98,7 +98,7 @@ class Wait:
 
     `over` tests whether the wait has ended in a later situation. A `main` wait also explains why
     the cluster as a whole makes no progress. A wait for entries has a `verdict`, which holds for
-    every index in its range.
+    every index in its range. `is_election` means that the cluster waits for a new leader.
     """
 
     about: Topic
@@ -106,6 +106,7 @@ class Wait:
     over: Callable[[Situation], bool]
     main: bool = False
     verdict: Verdict | None = None
+    is_election: bool = field(default=False, kw_only=True)
 
 
 class InFlight(Protocol):

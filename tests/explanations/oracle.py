@@ -133,7 +133,7 @@ def check_situation(facts: Facts) -> Iterator[Fault]:
     answer = next(each for each in facts.answers if each.about == ("cluster",))
     said = answer.reason.said
     if words := _lasting_fault(facts):
-        if answer.passes:
+        if answer.advice[0]:
             yield Fault("lasting fault passes", answer)
         if not any(words.intersection(each.key.split(".")) for each in said):
             yield Fault("lasting fault is not named", answer, str(sorted(words)))
@@ -184,13 +184,13 @@ def check_resolutions(facts: Facts) -> Iterator[Fault]:
         over = _ending(facts, answer, waits[position].over if position < len(waits) else None)
         if answer.passes:
             pending.append((answer, over))
-        elif answer.helps:
+        if helps := answer.advice[1]:
             future = Future(sim)
-            future.do(SETTLE, *(each for command in answer.helps for each in (command, SETTLE)))
-            if len(future.commands) <= 2 * len(answer.helps):
-                yield Fault("helps is rejected", answer, str(answer.helps))
+            future.do(SETTLE, *(each for command in helps for each in (command, SETTLE)))
+            if len(future.commands) <= 2 * len(helps):
+                yield Fault("helps is rejected", answer, str(helps))
             elif not over(future):
-                yield Fault("helps does not help", answer, str(answer.helps))
+                yield Fault("helps does not help", answer, str(helps))
     future = Future(sim)
     while pending := [(answer, over) for answer, over in pending if not over(future)]:
         is_bounded = len(future.cluster.events) < 10_000

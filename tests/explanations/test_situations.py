@@ -7,8 +7,10 @@ from dataclasses import replace
 
 import pytest
 
+from raftviz.cli.plain_output import explain_wait
 from raftviz.narrate import catalog, describe_resolution, text
 from raftviz.protocols.waits import Reason, phrase
+from raftviz.server.room.diagnosis import serialize_wait
 from raftviz.simulation import PROTOCOLS
 from tests.diagnosis.waits import SETTLE, run
 from tests.explanations.facts import Facts
@@ -97,6 +99,32 @@ def test_heartbeats_do_not_change_the_first_sentence(protocol, fault):
         assert (answer.reason.said[0], answer.passes) == (first, False)
 
 
+@pytest.mark.parametrize("protocol", LED)
+def test_election_passes_although_its_fault_lasts(protocol):
+    sim = led(protocol, {"crash": "node1"}, timers="auto")
+    answer = sim.waiting()[0]
+    assert (answer.passes, answer.helps, answer.fault_lasts) == (True, (), True)
+    assert serialize_wait(answer)["helps"] == list(answer.shortcut)
+    assert text(describe_resolution(True, ())) not in explain_wait(answer, "en")
+    while sim.waiting()[0].passes:
+        sim.do({"step": 1})
+    assert sim.leader
+
+
+@pytest.mark.parametrize("protocol", LED)
+def test_write_does_not_pass_while_a_fault_lasts(protocol):
+    answer = led(protocol, {"crash": "node2"}, WRITE, timers="auto").waiting()[0]
+    assert (answer.passes, answer.fault_lasts) == (False, True)
+
+
+@pytest.mark.parametrize("protocol", LED)
+def test_election_without_timers_or_a_quorum_does_not_pass(protocol):
+    assert not led(protocol, {"crash": "node1"}).waiting()[0].passes
+    assert (
+        not led(protocol, {"crash": ["node1", "node2", "node3"]}, timers="auto").waiting()[0].passes
+    )
+
+
 def test_quorums_follow_the_configuration():
     small = {"election_quorum": 4, "commit_quorum": 2}
     assert names(led("raft", SPLIT, options=small)) == "commits cut.off.many"
@@ -148,7 +176,7 @@ def test_oracle_finds_false_answers(protocol):
         phrase("waits.cluster.stale", node=sim.leader),
         phrase("waits.cluster.no_quorum"),
     )
-    answer = replace(sim.waiting()[0], reason=Reason(lies), passes=True)
+    answer = replace(sim.waiting()[0], reason=Reason(lies), passes=True, fault_lasts=False)
     assert [fault.kind for fault in check_situation(Facts(sim, [answer]))] == [
         "lasting fault passes",
         "lasting fault is not named",

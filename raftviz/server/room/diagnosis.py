@@ -41,10 +41,11 @@ def serialize_wait(answer: WaitAnswer, cited_prefix: str = "") -> Wait:
         wait["verdict"] = answer.verdict
     if sources := wait_sources(reason.said, prefix=cited_prefix):
         wait["sources"] = sources
-    if ends := describe_resolution(answer.passes, answer.helps, prefix=cited_prefix):
+    passes, helps = answer.advice
+    if ends := describe_resolution(passes, helps, prefix=cited_prefix):
         wait["ends"] = wire(ends)
-    if answer.helps:
-        wait["helps"] = [dict(command) for command in answer.helps]
+    if helps:
+        wait["helps"] = [dict(command) for command in helps]
     if reason.counts:
         wait["counts"] = [
             {"needed": count.needed, "members": dict(count.members)} for count in reason.counts
