@@ -24,7 +24,8 @@ TITLE = re.compile(
 )
 """A line that would otherwise be a node without cells, and change the size of a quorum."""
 _TITLE_WORD = re.compile(
-    rf"(?:(?:(?:log|last|next|match)[ _-]?)*(?:{ANY_LABEL}|{HEADER.pattern}|entry|entries|slot)"
+    r"(?:(?P<column>(?:(?:log|last|next|match)[ _-]?)*"
+    rf"(?:{ANY_LABEL}|{HEADER.pattern}|entry|entries|slot))"
     r"|fig|figure|table|example|exercise|question|problem|scenario|case|part|step|time|round"
     r"|pos|position|ballot|proposal|quorum|majority|total|图|表)s?(?![a-z_-]|\d+: *\S)",
     re.IGNORECASE,
@@ -47,8 +48,10 @@ _SHORT_NAME = re.compile(r"[a-z]?|[a-z]+\d+", re.IGNORECASE)
 def may_be_title(line: Line, position: int, others: Sequence[str]) -> bool:
     """Return whether a line may be a title, an unread header or the rest of another row."""
     text = line.plain.strip(" \t,|")
-    if TITLE.fullmatch(text) or (_TITLE_WORD.match(text) and not re.match(r"\w+=", text)):
+    if TITLE.fullmatch(text):
         return True
+    if (word := _TITLE_WORD.match(text)) and not re.match(r"\w+=", text):
+        return not _is_like_rows(text, word, position, others)
     if split_name(line.plain)[0]:
         if _is_caption(line.plain, position, others):
             return True
@@ -59,6 +62,32 @@ def may_be_title(line: Line, position: int, others: Sequence[str]) -> bool:
     if not names or not all(names) or f"S{position + 2}" in names:
         return False  # The other rows lack names too, or leave room for this one.
     return bool(NAMED_CELL.fullmatch(text)) or (position in (0, len(others)) and _counts_up(text))
+
+
+def _is_like_rows(line: str, word: re.Match[str], position: int, rows: Sequence[str]) -> bool:
+    """Return whether a line that starts with a title's `word` is a node, like the other `rows`."""
+    name, cells = split_name(line)
+    names = [split_name(each)[0] for each in rows]
+    if not name or not names or name in names:
+        return False
+    if 2 * sum(each.startswith(word[0]) for each in names) >= len(names):
+        return True  # "part1" among "part2" and "part3"
+    has_same_form = all(names) and any((":" in each) == (":" in line) for each in rows)
+    if word["column"] or not (has_same_form and line.startswith(name)):
+        return False
+    is_log = bool(SEPARATOR.search(cells)) and not _counts_up(cells)
+    is_third_row = len(rows) == 2 and ":" in line and bool(cells)
+    is_header = ":" not in line and _counts_up(cells)
+    if is_header or not (is_log or is_third_row or name.islower()):
+        return False  # "time 0 1 2", "Figure 8" or "Quorum: 2"
+    # A caption can have a node's form too, so require two signs. Most clusters have an odd size.
+    signs = (is_log, not _is_cluster(names), 0 < position < len(rows), len(rows) % 2 == 0)
+    return sum(signs) >= 2
+
+
+def _is_cluster(names: Sequence[str]) -> bool:
+    """Return whether the rows with these names are a cluster by themselves, like S1 to S3."""
+    return len(names) >= 3 and all(map(_SHORT_NAME.fullmatch, names))
 
 
 def _is_heading(line: Line, rows: Sequence[str]) -> bool:
@@ -75,10 +104,10 @@ def _is_heading(line: Line, rows: Sequence[str]) -> bool:
 
 
 def _is_caption(line: str, position: int, rows: Sequence[str]) -> bool:
-    """Return whether a line stands apart from `rows` that are a cluster by themselves, like S1 to S3."""
+    """Return whether a line stands apart from `rows` that are a cluster by themselves."""
     name, cells = split_name(line)
     names = [split_name(each)[0] for each in rows]
-    if len(rows) < 3 or not all(map(_SHORT_NAME.fullmatch, names)):
+    if not _is_cluster(names):
         return False
     if _ROLE.match(name) or name.rstrip(digits) in (each.rstrip(digits) for each in names):
         return False
