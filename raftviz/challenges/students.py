@@ -29,7 +29,7 @@ _PATTERNS = {
     ),
 }
 
-_COURSE = re.compile(r"[^_]+(?:_[^_\d]+)*_\d+_(?:20)?\d\d_")
+_COURSE = re.compile(r"[^_]+(?:_[^_\d]+)*_\d+_(?:20\d|[23])\d_")
 """A folder such as cs_101_2026_hw1, which has a year where Canvas puts a file's id."""
 
 _DATED = re.compile(
@@ -69,22 +69,29 @@ def _students_by_prefix(path: str) -> dict[str, Student]:
     by_prefix = {}
     parts = path.split("/", _MAX_DEPTH)
     for depth, part in enumerate(parts, 1):
-        student = _student_of(part)
-        is_course = depth < len(parts) and _COURSE.match(part)
-        if student and not (is_course and student.platform == "canvas"):
+        if student := _student_of(part):
             by_prefix["/".join(parts[:depth])] = student
     return by_prefix
 
 
-def class_folders(paths: Sequence[str]) -> set[str]:
-    """Return the folders that are named like a Canvas submission, but seem to hold a class."""
+def class_folders(paths: Sequence[str]) -> dict[str, bool]:
+    """Return the folders that are named like a Canvas submission, but seem to hold a class.
+
+    Each maps to whether that is certain: it is named like a course, and holds several students.
+    """
+    courses: set[str] = set()
     contents: dict[str, set[Student]] = defaultdict(set)
     for path in paths:
         for (folder, outer), (prefix, inner) in combinations(_students_by_prefix(path).items(), 2):
-            is_dated = inner.platform == "canvas" and _DATED.match(prefix.rpartition("/")[2])
-            if outer.platform == "canvas" and not is_dated:
+            if outer.platform != "canvas":
+                continue
+            if inner != outer and _COURSE.match(folder.rpartition("/")[2]):
+                courses.add(folder)
+            if inner.platform != "canvas" or not _DATED.match(prefix.rpartition("/")[2]):
                 contents[folder].add(inner)
-    return {folder for folder, students in contents.items() if _is_class(students)}
+    classes = {folder for folder, students in contents.items() if _is_class(students)}
+    certain = courses & classes
+    return {folder: folder in certain for folder in sorted(courses | classes)}
 
 
 def _candidates(paths: Sequence[str]) -> list[list[Student]]:

@@ -115,8 +115,9 @@ def _gradebook(
     paths = [each.file for each in grades]
     for path, student in ambiguous_paths(paths, arguments.gradebook).items():
         _warn("grade.ambiguous", lang, file=path, name=student.name, id=student.id)
-    for folder in sorted(class_folders(paths)):
-        _warn("grade.class_folder", lang, folder=folder)
+    for folder, is_certain in class_folders(paths).items():
+        if not is_certain:
+            _warn("grade.class_folder", lang, folder=folder)
     doubtful = "grade.partial" if len(assigned) > 1 else "grade.zero"
     for homework in sorted(by_student.values(), key=lambda each: each.is_judged()):
         key = doubtful if homework.is_judged() else "grade.blank"

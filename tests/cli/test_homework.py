@@ -185,6 +185,25 @@ def test_folder_is_a_student_only_if_it_holds_no_class() -> None:
     assert student_names(list(names)) == list(names.values())
 
 
+@pytest.mark.parametrize("around", ["", "cs_425_2026_hw1/", "ece_428_26_hw1/"])
+def test_folder_with_a_short_file_id_is_graded(run: Run, around: str) -> None:
+    paths = (
+        "ann_21_98_hw/a",
+        "bob_22_26_hw/a",
+        "cy_723_2026_hw/a",
+        "di_24_27_hw/di_24_27_a",
+        "ed_25_99_hw/lab_1_22_a",
+    )
+    grades, _ = run({around + path: LINK for path in paths})
+    assert grades == dict.fromkeys((21, 22, 723, 24, 25), "100")
+
+
+def test_course_folder_is_reported_only_if_it_may_be_a_student(run: Run) -> None:
+    files = {"cs_4_26_hw/ann_1_100_a": LINK}
+    assert "cs_4_26_hw" in run(files)[1]
+    assert run(files | {"cs_4_26_hw/bob_2_200_a": LINK}) == ({1: "100", 2: "100"}, "")
+
+
 def test_path_with_two_ids_is_reported(run: Run) -> None:
     grades, warnings = run({"ann_1_100_hw/bob_2_200_a": LINK, "cy_3_300_hw/cy_3_300_a": LINK})
     assert grades == {1: "100", 3: "100"}
