@@ -27,13 +27,15 @@ def results_json(
     *,
     commands: Mapping[int, str] | None = None,
     needs_review: bool = False,
+    named: bool = False,
 ) -> str:
     """Return a report with one test for each stage.
 
     `note` concerns the whole submission. `commands` has the command that repeats each stage.
-    `needs_review` means that a limit of raftviz kept all stages from running.
+    `needs_review` means that a limit of raftviz kept all stages from running. `named` means that
+    the teacher chose the stages.
     """
-    tests = [_test(result, lang, (commands or {}).get(result.stage)) for result in results]
+    tests = [_test(result, lang, (commands or {}).get(result.stage), named) for result in results]
     if needs_review:
         for test in tests:
             test["tags"].append("unchecked")
@@ -53,7 +55,7 @@ def results_json(
     return json.dumps(report, indent=2) + "\n"
 
 
-def as_required(result: StageResult) -> StageResult:
+def _as_required(result: StageResult) -> StageResult:
     """Return the result of a stage that the teacher named, for which snapshots are not optional."""
     if (result.stage, result.outcome) != (SNAPSHOTS, "inapplicable"):
         return result
@@ -94,7 +96,10 @@ def _failure_list(results: Sequence[StageResult], lang: str) -> list[str]:
     return [console_text("lab.gradescope.failures", lang), *lines] if len(lines) > 1 else []
 
 
-def _test(result: StageResult, lang: str, command: str | None) -> dict[str, Any]:
+def _test(result: StageResult, lang: str, command: str | None, named: bool) -> dict[str, Any]:
+    tags = [result.outcome]
+    if named and (result := _as_required(result)).outcome not in tags:
+        tags.append(result.outcome)
     lines = [reports.stage_line(result, lang), *reports.skip_lines(result, lang)]
     if result.not_checked:
         lines.append(reports.not_checked_line(result.not_checked, lang))
@@ -108,6 +113,6 @@ def _test(result: StageResult, lang: str, command: str | None) -> dict[str, Any]
         "name": reports.stage_name(result.stage, lang),
         "score": int(result.status == "passed"),
         "max_score": int(result.outcome != "inapplicable"),
-        "tags": [result.outcome],
+        "tags": tags,
         "output": reports.printable("\n".join(lines)),
     }

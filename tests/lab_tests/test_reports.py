@@ -315,7 +315,8 @@ def test_named_stage_6_is_worth_a_point_in_gradescope_only(run) -> None:
     code, output = run("--stage 6 --json --gradescope results.json correct")
     assert (code, output) == (0, run("--stage 6 --json correct")[1])
     (test,) = gradescope()["tests"]
-    assert (test["score"], test["max_score"], test["tags"]) == (0, 1, ["unimplemented"])
+    assert (test["score"], test["max_score"]) == (0, 1)
+    assert test["tags"] == ["inapplicable", "unimplemented"]
     run("--gradescope results.json crashes")
     assert gradescope()["tests"][6]["max_score"] == 0
 

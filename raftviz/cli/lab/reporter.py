@@ -267,11 +267,10 @@ class Reporter:
         if self._expected:
             waiting = map(StageResult.skipped, self._expected[len(self._results) :])
             results = [*self._results, *waiting]
-            if self._arguments.stage:
-                results = [gradescope.as_required(result) for result in results]
+            named = bool(self._arguments.stage)
             commands = {n: student_command(self._arguments, n, self._seed) for n in self._expected}
             text = gradescope.results_json(
-                results, self._lang, note, commands=commands, needs_review=needs_review
+                results, self._lang, note, commands=commands, needs_review=needs_review, named=named
             )
             files.write(self._arguments.gradescope, text, own=gradescope.is_results)
 
