@@ -32,18 +32,18 @@ from tests.docs.pages import command_examples, examples, table_urls
 from tests.docs.test_examples import HEAD, SETUP_COMMANDS, WRITTEN
 from tests.server.process import DEADLINE, Client, Server
 
-PREVIOUS_RELEASE = "5b77526f"
+PREVIOUS_RELEASE = "ee55a61a"
+
+RELEASE_0_5 = "5b77526f"
+"""The baseline for the results that 0.6.0 broke."""
 
 INTENDED: dict[str, str] = {
-    r"\[say\]\[0\] was .*ok\.committed'": "The reply to a write says that it is committed.",
-    r"\[say\]\[1\]\[value\] is missing": "That reply names the write instead of its result.",
-    r"\[say\]\[0\] was .*refused\.(short|term|shared)'": "A jump of nextIndex cites its hint.",
-    r"\[say\]\[0\] was .*old_promise'": "Paxos says that it ignores an old promise.",
-    r"\[say\]\[1\]\[type\] is missing": "That sentence needs no message type.",
-    r"\[corrected\] had 7 items, and has 8": "A Raft run lists the fix for negative indexes.",
-    r"lab-failures.*\[corrected\] had 1 items, and has 2": "A program may report a negative nextIndex.",
-    r"\[corrected\]\[\d\] was ": "That fix comes before the simulator's.",
-    r"lesson-schema.*\[bugs\]\[(items\]\[enum|maxItems)\]": "The schema lists its bug.",
+    r"^\[election .*\]\[passes\] was False, and is True": "An election passes while a fault lasts.",
+    r"^\[election .*\]\[helps\] had \d+ items, and has 0": "It then needs no help.",
+    r"^\[grid .*\] was 'grid\.title\.raft'": "A row that is shaped like its neighbors is a node.",
+    r"^\[canvas\] had 1 items, and has 3": "A folder with a short file id is graded.",
+    r"^\[stage 6\]\[tags\] had 1 items, and has 2": "A named stage 6 without snapshots has two tags.",
+    r"^\[stage 6\]\[tags\]\[0\] was 'unimplemented', and is 'inapplicable'": "The tag of 0.5.0 comes first.",
 }
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
@@ -89,6 +89,11 @@ Results = dict[str, Any]
 def pair(tmp_path_factory: pytest.TempPathFactory) -> Pair:
     commit = os.environ.get("BASELINE") or PREVIOUS_RELEASE
     return Pair(unpack(ROOT, commit, tmp_path_factory.mktemp("release")), Version(ROOT))
+
+
+@pytest.fixture(scope="module")
+def release_0_5(tmp_path_factory: pytest.TempPathFactory) -> Version:
+    return unpack(ROOT, RELEASE_0_5, tmp_path_factory.mktemp("release"))
 
 
 # Comparison.
@@ -225,6 +230,82 @@ def test_printed_seed_repeats_its_bank(pair: Pair, tmp_path: Path, printer: str)
     printed = " ".join(re.findall(rf"--(?:{flags}) \w+", first.stderr.decode()))
     again = run(pair.current, tmp_path, f"{line} {printed}")
     assert_compatible({printed: json.loads(first.stdout)}, {printed: parse(again.stdout)})
+
+
+# Results that 0.6.0 broke.
+
+ELECTIONS = """
+import json
+from itertools import product
+from raftviz import Simulation
+
+found = {}
+for protocol, nodes, seed in product(("raft", "multipaxos", "zab"), (3, 5), range(3)):
+    sim = Simulation(protocol=protocol, nodes=nodes, seed=seed, timers="auto")
+    for command in ({"run_until": {"leader": True}}, {"advance": 100}, {"crash": "leader"}):
+        sim.do(command)
+    wait = sim.waiting()[0]
+    found[f"election {protocol} {nodes} {seed}"] = {"passes": wait.passes, "helps": wait.helps}
+print(json.dumps(found))
+"""
+
+GRIDS = """
+import json
+from raftviz import Error, analyze
+
+found = {}
+for grid in (
+    "majority: 1 1 2; minority: 1 1; other: 1",
+    "part1 1 1; part2 1; part3 1",
+    "Case A: 1 1; Case B: 1; Case C:",
+    "S1: 1 1; quorum: 1 1; S3: 1",
+):
+    try:
+        found[f"grid {grid}"] = " ".join(analyze(grid).given)
+    except Error as error:
+        found[f"grid {grid}"] = error.kind
+print(json.dumps(found))
+"""
+
+
+def election_waits(version: Version, folder: Path) -> Results:
+    return json.loads(version.python("-c", ELECTIONS))
+
+
+def grid_nodes(version: Version, folder: Path) -> Results:
+    return json.loads(version.python("-c", GRIDS))
+
+
+def canvas_grades(version: Version, folder: Path) -> Results:
+    solution = {"raftviz_solution": 1, "challenge": "two-leaders", "commands": []}
+    for name in ("ann_21_100_hw", "bob_22_26_hw", "cy_23_98_hw"):
+        (folder / name).mkdir()
+        (folder / name / "solution.json").write_text(json.dumps(solution), "utf-8")
+    done = run(version, folder, "raftviz grade . --challenge two-leaders --gradebook canvas")
+    return {"canvas": parse(done.stdout, ".csv")}
+
+
+def gradescope_tags(version: Version, folder: Path) -> Results:
+    program = f"python {shlex.quote(str(version.root / 'tests/lab_tests/nodes'))} correct"
+    line = f"raftviz lab test --stage 6 --gradescope results.json -- {program}"
+    (test,) = outcome(version, folder, line)["results.json"]["tests"]
+    return {"stage 6": {"score": test["score"], "tags": test["tags"]}}
+
+
+@pytest.mark.parametrize("work", [election_waits, grid_nodes, canvas_grades, gradescope_tags])
+def test_results_of_0_5_are_restored(
+    pair: Pair,
+    release_0_5: Version,
+    tmp_path_factory: pytest.TempPathFactory,
+    work: Callable[[Version, Path], Results],
+) -> None:
+    right, old, new = (
+        work(each, tmp_path_factory.mktemp("work")) for each in (release_0_5, *pair.versions)
+    )
+    assert_compatible(old, new)
+    if work is gradescope_tags:
+        right["stage 6"]["tags"].append("unimplemented")  # The tag of 0.6.0 stays too.
+    assert new == right
 
 
 # The server.
