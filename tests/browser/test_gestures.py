@@ -41,8 +41,7 @@ LINK_POINT = """([link, share]) => {
 
 def on_link(room: Room, link: str, share: float) -> Point:
     """Return the screen coordinates of the point at a fraction of a link's length."""
-    room.settle()
-    x, y = room.page.evaluate(LINK_POINT, [link, share])
+    x, y = room.evaluate(LINK_POINT, [link, share])
     return x, y
 
 
@@ -316,7 +315,7 @@ def test_context_menus_work_by_mouse_and_keyboard(open_room: Open) -> None:
     client = stage.get_by_role("button", name=re.compile("^Client client: .*colour=1"))
     client.click()
     room.choose("Retry")
-    room.wait_for("model.events.filter(e => e.data.command?.retry).length === 1")
+    assert room.model("events.filter(e => e.data.command?.retry).length") == 1
 
 
 def test_touch_draws_a_wall_between_rows_and_drags_a_node_across_it(open_room: Open) -> None:

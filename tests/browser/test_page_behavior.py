@@ -152,17 +152,14 @@ def test_viewer_sees_how_far_behind_it_is_and_can_jump_to_live(open_room: Open) 
     viewer.wait_for("model.live && model.last - model.seq < 200")
 
 
-COUNT_CHANGES = """async () => {
-    const frame = () => new Promise(requestAnimationFrame);
-    await frame();
-    await frame();
+COUNT_CHANGES = """() => {
     window.drawn = [];
     const note = changes => window.drawn.push(...changes.map(({ type, target, attributeName }) =>
         `${type} ${attributeName} ${target.outerHTML.slice(0, 200)}`));
     const all = { subtree: true, childList: true, attributes: true };
     new MutationObserver(note).observe(document.querySelector('main'), all);
 }"""
-"""Script that records DOM changes, after two frames so that a pending frame can finish."""
+"""Script that records DOM changes."""
 
 
 @pytest.mark.slow
@@ -177,7 +174,7 @@ def test_background_page_draws_nothing_and_catches_up_when_shown(open_room: Open
         " document.dispatchEvent(new Event('visibilitychange')); }"
     )
     room.page.evaluate(hide, arg=True)
-    room.page.evaluate(COUNT_CHANGES)
+    room.evaluate(COUNT_CHANGES)
     seq, last = room.model("seq"), room.model("last")
     # At this speed virtual time is real time. After a second away, the page skips what it missed.
     later = room.model("events.at(-1).time") + 1_200_000
@@ -342,8 +339,7 @@ def test_phone_shows_all_panels_in_a_bottom_sheet(open_room: Open) -> None:
     speed.tap()
     expect(page.get_by_role("slider", name="Speed")).to_be_in_viewport()
     page.keyboard.press("Escape")
-    room.settle()
-    assert page.evaluate(MISPLACED) == []
+    assert room.evaluate(MISPLACED) == []
     handle.press("ArrowDown")
     for name in (
         "Previous key moment",

@@ -32,8 +32,7 @@ def test_key_value_rows_align_and_projector_mode_enlarges_card_text(
     room = open_room("/lesson/partition?step=12")
     room.inspect("Key-value")
     expect(room.page.get_by_role("cell").filter(has_text="–")).to_have_count(2)
-    room.settle()
-    assert room.page.evaluate(CELL_TOPS) == [1, 1]
+    assert room.evaluate(CELL_TOPS) == [1, 1]
     room.close_inspect()
     room.resize(1280, 720)
     default_scale = room.page.evaluate(CARD_SCALE)

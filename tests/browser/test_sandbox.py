@@ -33,7 +33,7 @@ def test_five_nodes_play_and_elect(open_room: Open) -> None:
     last = room.model("last")
     assert room.model("seq") == last
     room.press("Step forward")  # At the head, this runs the next event.
-    room.wait_for(f"model.last > {last}")
+    assert room.model("last") > last
     room.wait_until_idle()
     assert room.model("seq") == room.model("last")
 

@@ -209,7 +209,6 @@ def test_lost_message_is_restored_when_seeking_back(open_room: Open) -> None:
         (arrow["p1"] - 100, False),
     ):
         room.page.evaluate(f"raftviz.seek({p})")
-        room.settle()
         expect(message).to_have_class(re.compile(r"\bdead\b" if dead else r"^(?!.*\bdead\b)"))
         title = str(message.get_attribute("title"))
         assert ("dropped" in title) == dead, title
@@ -276,7 +275,6 @@ def test_timeline_and_diagram_show_the_same_time(open_room: Open) -> None:
 
     def expect_same_time() -> None:
         """Check both playheads. The timeline covers the run, and the diagram its visible range."""
-        room.settle()
         for axis, playhead, shown in (
             (track, ".scrub-knob", room.model("scrub")),
             (diagram, ".spacetime-cursor", room.model("timeWindow")),
@@ -359,8 +357,7 @@ def test_heartbeats_are_small_and_messages_do_not_overlap(open_room: Open) -> No
     together = 0
     for share in range(1, 20):
         page.evaluate(f"raftviz.seek({loud['p0']} + {loud['p1'] - loud['p0']} * {share / 20})")
-        room.settle()
-        near = page.evaluate(CLOSEST)
+        near = room.evaluate(CLOSEST)
         together += len(near)
         assert all(gap > 0 for gap in near), f"at {share}"
     assert together > 20, "some messages must share a link"
