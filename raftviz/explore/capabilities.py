@@ -23,7 +23,7 @@ def usable_part(protocol: Description, fixed: Mapping[str, object]) -> Descripti
         return protocol
     return replace(
         protocol,
-        options=protocol.options_with_rules,
+        option_specs={name: protocol.option_specs[name] for name in protocol.options_with_rules},
         admin_commands=(),
         read_modes=protocol.read_modes[:1],
         non_voters="",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import cast
+from typing import Annotated, cast
 
 from raftviz.primary_backup.node import PrimaryBackupNode
 from raftviz.primary_backup.state import DISK, FIELDS, Persistent, Role, State
@@ -13,6 +13,7 @@ from raftviz.protocols import cluster_options, table
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.default_rules import DefaultRules
+from raftviz.protocols.option_spec import OptionSpec
 from raftviz.protocols.options import Options
 from raftviz.protocols.table import Row
 from raftviz.protocols.waits import Situation, Wait
@@ -20,19 +21,17 @@ from raftviz.protocols.waits import Situation, Wait
 
 @dataclass(frozen=True, slots=True)
 class PrimaryBackupOptions(Options):
-    """The options of primary-backup replication.
+    """The options of primary-backup replication."""
 
-    synchronous: reply to a write only after every backup has acknowledged it.
-    """
-
-    synchronous: bool = False
+    synchronous: Annotated[bool, OptionSpec(shared=True, always_listed=True)] = False
+    """The primary replies to a write only after every backup has acknowledged it."""
 
 
 class PrimaryBackupRules(DefaultRules[State, Persistent]):
     """The rules of primary-backup replication."""
 
     NAME = "primary-backup"
-    OPTIONS = ("synchronous", "bugs", cluster_options.TIMEOUTS)
+    OPTIONS = ("bugs", cluster_options.TIMEOUTS)
     OPTIONS_TYPE = PrimaryBackupOptions
     _options: PrimaryBackupOptions
 

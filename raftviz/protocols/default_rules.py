@@ -5,15 +5,17 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import Enum
+from functools import cache
 from typing import Any, ClassVar, Generic, Protocol, Self, TypeVar, cast
 
-from raftviz.errors import ClusterError, CommandError, OptionError, Part, translatable_name
+from raftviz.errors import ClusterError, CommandError, translatable_name
 from raftviz.protocols import cluster_options, table
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Change, ClientRequest, Effect, Given, Message, Node, NodeId
 from raftviz.protocols.bugs import OPTION, BugTable
 from raftviz.protocols.description import Timing, leading_roles
 from raftviz.protocols.initial_state import InitialState, complete
+from raftviz.protocols.option_spec import OptionSpecs, listed_values, read_specs, reject_shared
 from raftviz.protocols.options import Options
 from raftviz.protocols.quorums import Quorums
 from raftviz.protocols.table import Row
@@ -39,8 +41,9 @@ class DefaultRules(ABC, Generic[S, P]):
 
     NAME: ClassVar[str]
     OPTIONS: ClassVar[Sequence[str]] = (OPTION,)
+    """The fields of `Options` that the protocol takes."""
     OPTIONS_TYPE: ClassVar[type[Options]] = Options
-    """A protocol with flags of its own declares them in a subclass."""
+    """A protocol with options of its own declares them in a subclass."""
     BUGS: ClassVar[BugTable] = {}
 
     def __init__(
@@ -68,9 +71,17 @@ class DefaultRules(ABC, Generic[S, P]):
         return cls(members, ordinals, cls.parse_options(members, options), timing)
 
     @classmethod
+    @cache
+    def option_specs(cls) -> OptionSpecs:
+        """Return the declarations of the protocol's own options, then those of `OPTIONS`."""
+        specs = read_specs(cls.OPTIONS_TYPE)
+        own = (name for name in specs if not hasattr(Options, name))
+        return {name: specs[name] for name in (*own, *cls.OPTIONS)}
+
+    @classmethod
     def parse_options(cls, members: tuple[NodeId, ...], options: Mapping[str, object]) -> Options:
         """Parse a new cluster's wire-format options. Raise OptionError if they are invalid."""
-        changed = cls.OPTIONS_TYPE().updated(options, cls.OPTIONS, cls.BUGS, cls.NAME)
+        changed = cls.OPTIONS_TYPE().updated(options, cls.option_specs(), cls.BUGS, cls.NAME)
         return cluster_options.resolve(changed, cls.NAME, members)
 
     @staticmethod
@@ -192,25 +203,15 @@ class DefaultRules(ABC, Generic[S, P]):
 
     def options(self) -> dict[str, Any]:
         """Return the current options in wire format."""
-        return cluster_options.to_wire(
-            {name: getattr(self._options, name) for name in self.OPTIONS}, self.NAME
-        )
+        return cluster_options.to_wire(listed_values(self._options, self.option_specs()), self.NAME)
 
     def with_options(self, options: Mapping[str, object], states: Sequence[S]) -> Self:
         """Return a copy of these rules with some options changed, or raise OptionError."""
-        changed = self._options.updated(options, self.OPTIONS, self.BUGS, self.NAME)
+        changed = self._options.updated(options, self.option_specs(), self.BUGS, self.NAME)
         return type(self)(self._members, self._ordinals, changed, self._timing)
 
     def with_own(self, options: Mapping[str, object]) -> Self:
-        """Return a copy of these rules with per-node options, of which only `bugs` is allowed.
-
-        Any other option raises OptionError: state machines would diverge if nodes disagreed on it.
-        """
+        """Return a copy of these rules with per-node options, or raise OptionError."""
         changed = self.with_options(options, ())
-        for name in options:
-            if name != OPTION:
-                reason = Part(f"option.shared.{name}")
-                raise OptionError(
-                    kind="option.shared", where=f"options.{name}", name=name, reason=reason
-                )
+        reject_shared(options, self.option_specs())
         return changed

@@ -15,6 +15,7 @@ from typing import Any, Literal
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.bugs import BugTable
 from raftviz.protocols.fields import Field, ValueType
+from raftviz.protocols.option_spec import OptionSpecs
 from raftviz.protocols.rules import Rules
 from raftviz.registry import REGISTERED
 from raftviz.validation import Schema
@@ -199,10 +200,8 @@ class Description:
     """Names of the admin commands that a node accepts (see `Node.order`)."""
     read_modes: Sequence[str] = ("linearizable",)
     """Read modes available to clients. The first is the default unless an option overrides it."""
-    options: Sequence[str] = ()
-    """Names of all the protocol's options."""
-    options_with_rules: Sequence[str] = ()
-    """The options that can be combined with the option `rules`, if the protocol has it."""
+    option_specs: OptionSpecs = field(default_factory=dict)
+    """The declarations of all the protocol's options, by name."""
     fields: Sequence[Field]
     """Visible node fields, in display order. The only required one is `state`, the node's role."""
     disk: Sequence[Field] = ()
@@ -281,10 +280,6 @@ class Description:
     """Catalog key prefix for this protocol's versions of the phrases common to all protocols."""
     shared_sources: bool = False
     """Whether the common phrases keep their citations, which are mostly of the Raft paper."""
-    offered_options: Sequence[str] = ()
-    """Options offered as switches for a new cluster. Each has a label in the UI catalog."""
-    node_options: Sequence[str] = ()
-    """Flags offered as switches for a single node. Each has a label in the UI catalog."""
     rulebook: Rulebook | None = None
     """The rules that a user can rewrite, or None if there are none."""
     program: Mapping[str, Any] | None = None
@@ -321,6 +316,21 @@ class Description:
     def requests(self) -> tuple[str, ...]:
         """Return the names of the protocol's request message types."""
         return tuple(self.messages)
+
+    @property
+    def options(self) -> tuple[str, ...]:
+        """The names of all the protocol's options."""
+        return tuple(self.option_specs)
+
+    @property
+    def options_with_rules(self) -> tuple[str, ...]:
+        """The options that can be combined with the option `rules`, if the protocol has it."""
+        return tuple(name for name, spec in self.option_specs.items() if spec.with_rules)
+
+    @property
+    def option_defaults(self) -> dict[str, Any]:
+        """The default of each flag, choice and count, which a view of the options may omit."""
+        return {name: spec.default for name, spec in self.option_specs.items() if spec.is_simple}
 
     @property
     def has_leader(self) -> bool:

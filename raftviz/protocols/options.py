@@ -1,10 +1,10 @@
-"""Protocol options shared by Paxos and ZAB."""
+"""The options that the protocols other than Raft choose from (see `DefaultRules.OPTIONS`)."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Annotated, Any
 
 from raftviz.errors import OptionError, format_user_value, suggestion_params, translatable_name
 from raftviz.protocols import bugs as bugs_option
@@ -12,42 +12,36 @@ from raftviz.protocols import cluster_options
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.bugs import BugTable
 from raftviz.protocols.description import NodeTimeouts
+from raftviz.protocols.option_spec import OptionSpec, OptionSpecs
 
 
 @dataclass(frozen=True, slots=True)
 class Options:
-    """Options that select variants of the algorithm.
+    """Options that select variants of the algorithm (see `protocols.option_spec`)."""
 
-    client_sessions: execute a client's command only once, however often it is sent.
-
-    bugs: names of the injected bugs (see `protocols.bugs`).
-
-    proposers, acceptors: the nodes in these Paxos roles; empty for all nodes.
-
-    learners: the Paxos learners, of which there may be none; None for all nodes.
-
-    election_quorum, commit_quorum: the quorum sizes of Paxos phases 1 and 2; None for a majority.
-
-    observers: the ZAB nodes that never vote.
-
-    tie_break: which id wins a ZAB election between equally up-to-date nodes.
-
-    election_timeouts: the nodes that have their own election timeout.
-    """
-
-    client_sessions: bool = False
-    bugs: tuple[str, ...] = ()
+    client_sessions: Annotated[bool, OptionSpec(shared=True, always_listed=True)] = False
+    """A client's command is executed once, however often it is sent."""
+    bugs: Annotated[tuple[str, ...], OptionSpec(always_listed=True)] = ()
+    """Names of the injected bugs (see `protocols.bugs`)."""
     proposers: tuple[NodeId, ...] = ()
+    """The Paxos proposers; empty for all nodes."""
     acceptors: tuple[NodeId, ...] = ()
+    """The Paxos acceptors; empty for all nodes."""
     learners: tuple[NodeId, ...] | None = None
+    """The Paxos learners, of which there may be none; None for all nodes."""
     election_quorum: int | None = None
+    """The quorum size of Paxos phase 1; None for a majority."""
     commit_quorum: int | None = None
+    """The quorum size of Paxos phase 2; None for a majority."""
     observers: tuple[NodeId, ...] = ()
+    """The ZAB nodes that never vote."""
     tie_break: str = cluster_options.TIE_BREAKS[0]
+    """Which id wins a ZAB election between equally up-to-date nodes."""
     election_timeouts: NodeTimeouts = ()
+    """The nodes that have their own election timeout."""
 
     def updated(
-        self, options: Mapping[str, Any], known: Sequence[str], bugs: BugTable, protocol: str
+        self, options: Mapping[str, Any], known: OptionSpecs, bugs: BugTable, protocol: str
     ) -> Options:
         """Return a copy of the protocol options with the values in `options` changed.
 
@@ -61,17 +55,12 @@ class Options:
                     where="options",
                     name=format_user_value(name),
                     protocol=translatable_name("protocol", protocol),
-                    **suggestion_params(name, known),
+                    **suggestion_params(name, list(known)),
                 )
             if name == bugs_option.OPTION:
                 changes[name] = bugs_option.parse(value, bugs, protocol)
             elif name in cluster_options.DEFAULTS:
                 changes[name] = cluster_options.parse(name, value, protocol)
-            elif type(value) is not bool:
-                raise OptionError(
-                    kind="value.flag",
-                    where=f"options.{name}",
-                    name=name,
-                    value=format_user_value(value),
-                )
+            else:
+                known[name].validate(name, value)
         return replace(self, **changes)

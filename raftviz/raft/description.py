@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import fields
 
 from raftviz.protocols import cluster_options
 from raftviz.protocols.base import NodeId
@@ -20,7 +19,7 @@ from raftviz.protocols.description import (
 )
 from raftviz.raft import bugs, rulebook, types, wire
 from raftviz.raft.node import ADMIN_COMMANDS
-from raftviz.raft.options import COMPATIBLE_WITH_RULES, READ_MODES, Options, Timing
+from raftviz.raft.options import READ_MODES, SPECS, Options, Timing
 from raftviz.raft.protocol import RaftRules
 from raftviz.raft.rule_suggestions import SUGGESTIONS
 from raftviz.raft.view import DISK
@@ -43,11 +42,7 @@ _RULEBOOK = Rulebook(
         for name, rule in rulebook.RULES.items()
     },
     common_names=rulebook.COMMON_NAMES,
-    fixed_options={
-        option.name: option.default
-        for option in fields(Options)
-        if option.name not in COMPATIBLE_WITH_RULES
-    },
+    fixed_options={name: spec.default for name, spec in SPECS.items() if not spec.with_rules},
 )
 
 RAFT = Description(
@@ -78,16 +73,7 @@ RAFT = Description(
     read_modes=READ_MODES,
     log_matching=True,
     heartbeat="AppendEntries",
-    options=tuple(option.name for option in fields(Options)),
-    options_with_rules=COMPATIBLE_WITH_RULES,
-    offered_options=(
-        "pre_vote",
-        "check_quorum",
-        "leader_stickiness",
-        "noop_on_election",
-        "conflict_hints",
-        "client_sessions",
-    ),
+    option_specs=SPECS,
     rulebook=_RULEBOOK,
     fields=RaftRules.fields,
     disk=DISK,

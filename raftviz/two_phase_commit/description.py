@@ -6,7 +6,6 @@ from raftviz.protocols.description import Description, Purpose, Question, Role, 
 from raftviz.protocols.node import ELECTION
 from raftviz.two_phase_commit import events, state
 from raftviz.two_phase_commit.coordinator import SAVE
-from raftviz.two_phase_commit.options import VOTE_NO
 from raftviz.two_phase_commit.protocol import CommitRules
 
 TEXTBOOK_MESSAGES = {
@@ -32,8 +31,7 @@ TWO_PHASE_COMMIT = Description(
     replies=("VoteRequest",),
     timers=(ELECTION, SAVE),
     unsupported=("read", "delete", "cas", "duel", "inject"),
-    options=CommitRules.OPTIONS,
-    node_options=(VOTE_NO,),
+    option_specs=CommitRules.option_specs(),
     fields=state.FIELDS,
     disk=state.DISK,
     bugs=CommitRules.BUGS,

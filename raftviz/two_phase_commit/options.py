@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Annotated
 
 from raftviz.protocols.bugs import BugTable
+from raftviz.protocols.option_spec import OptionSpec
 from raftviz.protocols.options import Options
 
 VOTE_NO = "vote_no"
@@ -26,9 +28,7 @@ BUGS: BugTable = {
 
 @dataclass(frozen=True, slots=True)
 class CommitOptions(Options):
-    """The options of two-phase commit.
+    """The options of two-phase commit."""
 
-    vote_no: a participant votes no on every new transaction. It can be set for a single node.
-    """
-
-    vote_no: bool = False
+    vote_no: Annotated[bool, OptionSpec(node_only=True, always_listed=True)] = False
+    """A participant votes no on every new transaction."""

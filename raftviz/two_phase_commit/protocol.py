@@ -3,18 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Self, cast
+from typing import cast
 
 from raftviz.protocols import event_data as ev
 from raftviz.protocols import table
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.bugs import OPTION
 from raftviz.protocols.default_rules import DefaultRules
 from raftviz.protocols.table import Row
 from raftviz.protocols.waits import Situation, Wait
 from raftviz.two_phase_commit import waiting
 from raftviz.two_phase_commit.coordinator import Coordinator
-from raftviz.two_phase_commit.options import BUGS, VOTE_NO, CommitOptions
+from raftviz.two_phase_commit.options import BUGS, CommitOptions
 from raftviz.two_phase_commit.participant import Participant
 from raftviz.two_phase_commit.state import DISK, FIELDS, Disk, Role, State
 
@@ -23,7 +22,6 @@ class CommitRules(DefaultRules[State, Disk]):
     """Two-phase commit configured for one cluster, whose first node is the coordinator."""
 
     NAME = "2pc"
-    OPTIONS = (VOTE_NO, OPTION)
     OPTIONS_TYPE = CommitOptions
     BUGS = BUGS
 
@@ -43,10 +41,6 @@ class CommitRules(DefaultRules[State, Disk]):
         kind = Coordinator if state.role is Role.COORDINATOR else Participant
         options = cast("CommitOptions", self._options)
         return kind(node_id, state, self._members, options, self._timing)
-
-    def with_own(self, options: Mapping[str, object]) -> Self:
-        """Return a copy of these rules for one node. Every option may differ between nodes."""
-        return self.with_options(options, ())
 
     def disk_view(self, durable: Disk | None) -> ev.Disk:
         """Return a node's current record and its store, in wire format."""

@@ -17,7 +17,6 @@ from raftviz.engine.core.events import KINDS, DropReason
 from raftviz.lab.faults import REASONS
 from raftviz.lessons.chapters import chapters, number_of
 from raftviz.protocols import event_data
-from raftviz.raft.options import COMPATIBLE_WITH_RULES, Options
 from raftviz.raft.rulebook import RULES
 from raftviz.simulation import PROTOCOLS
 from tests.conventions.files import ROOT
@@ -121,8 +120,10 @@ def test_every_property_is_listed_by_label_and_name() -> None:
 
 
 def test_options_have_their_protocols_and_defaults() -> None:
-    defaults = {title: Simulation(protocol=name).options for name, title in TITLES.items()}
-    defaults["Raft"]["empty_heartbeats"] = Options().empty_heartbeats  # listed only while it is on
+    defaults = {
+        title: PROTOCOLS[name].option_defaults | Simulation(protocol=name).options
+        for name, title in TITLES.items()
+    }
     for cell, protocols, _, default, _ in rows(section(DOCS / "options.md", "Options"))[1:]:
         name = cell.strip("`")
         titles = defaults if protocols == "all" else protocols.split(", ")
@@ -141,7 +142,7 @@ def test_every_rule_is_listed_with_the_version_of_raft() -> None:
 
 def test_options_that_work_with_changed_rules_are_listed() -> None:
     listed = code_spans(section(DOCS / "rules.md", "What conflicts"))
-    assert {*listed, "rules"} == set(COMPATIBLE_WITH_RULES)
+    assert {*listed, "rules"} == set(PROTOCOLS["raft"].options_with_rules)
 
 
 def test_every_command_is_listed_by_purpose() -> None:

@@ -13,12 +13,13 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import VERSION, Simulation, challenges
+from raftviz import VERSION, challenges
 from raftviz.checks import property_label
 from raftviz.cli import _parser
 from raftviz.engine.reference import reference
 from raftviz.lessons import library
 from raftviz.paxos.bugs import MULTI_PAXOS_BUGS
+from raftviz.protocols import cluster_options
 from raftviz.protocols.bugs import BugTable
 from raftviz.raft.bugs import BUGS
 from raftviz.raft.checks.suite import PROPERTIES
@@ -40,7 +41,9 @@ PARSER = _parser()
 
 def test_every_option_is_in_its_table() -> None:
     options = re.findall(r"^\| `(\w+)`", section(DOCS / "options.md", "Options"), re.MULTILINE)
-    assert options == list(Simulation(options={"empty_heartbeats": True}).options)
+    assert options == [
+        name for name in PROTOCOLS["raft"].options if name not in cluster_options.DEFAULTS
+    ]
     headings = ("Options without consensus", "Cluster options")
     text = "\n".join(section(DOCS / "options.md", heading) for heading in headings)
     more = re.findall(r"^\| `(\w+)` \|", text, re.MULTILINE)

@@ -42,10 +42,11 @@ def test_new_cluster_matches_description(protocol: Description) -> None:
     assert list(node["disk"]) == [field.name for field in protocol.disk]
     # Without a quorum to elect one, the first node leads from the start.
     assert (protocol.role(node["state"]).kind is RoleKind.LEADING) is not protocol.has_quorums
-    options = simulation.options
-    assert all(
-        options[name] is False for name in (*protocol.offered_options, *protocol.node_options)
-    )
+    for spec in protocol.option_specs.values():  # The page assumes these defaults.
+        if spec.is_simple:
+            assert spec.default == (
+                spec.choices[0] if spec.choices else None if spec.count else False
+            )
     assert all(
         role.required_option is None or role.required_option in protocol.options
         for role in protocol.roles

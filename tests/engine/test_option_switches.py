@@ -6,14 +6,14 @@ The switches are derived from each protocol's description, so a new option or bu
 from __future__ import annotations
 
 import random
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 import pytest
 
 from raftviz import Error, Simulation, session
 from raftviz.protocols import cluster_options
-from raftviz.raft.options import MEMBERSHIPS, NUMBER_OPTIONS, READ_MODES
+from raftviz.protocols.option_spec import OptionSpec
 from raftviz.simulation import PROTOCOLS
 from raftviz.two_phase_commit.coordinator import SAVE
 from tests.engine.runs import dump
@@ -25,26 +25,25 @@ LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
 SETTLE = {"settle": True}
 ELECT = ({"timeout": "node1"}, SETTLE)
 BEAT = ({"heartbeat": "node1"}, SETTLE)
-VALUES: dict[str, list[Any]] = {
-    **{name: [1] for name in NUMBER_OPTIONS},
-    "read_mode": list(READ_MODES[1:]),
-    "membership": list(MEMBERSHIPS[1:]),
-    "election_timeouts": [{"node2": 400}],
-}
-"""Values other than the default, for the options that are not flags."""
+
+
+def other_values(name: str, spec: OptionSpec) -> Sequence[Any]:
+    """Return values of an option other than its default."""
+    if name == cluster_options.TIMEOUTS:
+        return [{"node2": 400}]
+    return spec.choices[1:] or [1 if spec.count else not spec.default]
 
 
 def switches(protocol: str) -> Iterator[tuple[Options, Options]]:
     """Yield the off and on settings of everything that can change during a run."""
-    description, defaults = PROTOCOLS[protocol], Simulation(protocol=protocol).options
-    defaults = {"empty_heartbeats": False, **defaults}  # It is listed only while it is on.
-    for name in description.options:
+    description = PROTOCOLS[protocol]
+    for name, spec in description.option_specs.items():
         if name == "bugs":
             yield from (({name: []}, {name: [bug]}) for bug in description.bugs)
         elif name not in cluster_options.FIXED:
-            for value in [True] if defaults.get(name) is False else VALUES[name]:
+            for value in other_values(name, spec):
                 on = LEASE if value == "lease" else {name: value}
-                yield {each: defaults.get(each) for each in on}, on
+                yield {each: description.option_defaults.get(each) for each in on}, on
 
 
 def write(value: int) -> tuple[Options, Options]:

@@ -7,7 +7,6 @@ import json
 import re
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import fields
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -19,7 +18,6 @@ from raftviz.i18n.catalogs import Catalog
 from raftviz.i18n.errors import error_catalog
 from raftviz.i18n.narration import languages
 from raftviz.paxos.checks.suite import PAXOS
-from raftviz.raft.options import MEMBERSHIPS, READ_MODES, Options
 from raftviz.registry import protocol_folders
 from raftviz.server.http.catalogs import browser_ui_catalog
 from raftviz.simulation import PROTOCOLS
@@ -116,10 +114,10 @@ def test_ui_property_texts_match_the_checks() -> None:
 
 
 def test_ui_catalog_covers_every_option_and_bug() -> None:
-    options = [option.name for option in fields(Options) if option.name not in ("bugs", "rules")]
+    specs = {name: spec for each in PROTOCOLS.values() for name, spec in each.option_specs.items()}
+    options = [name for name in specs if name not in ("bugs", "rules", "tie_break")]
     wanted = [f"rule.{name}{part}" for name in options for part in ("", ".hint", ".shown")]
-    wanted += [f"rule.read_mode.{mode}" for mode in READ_MODES]
-    wanted += [f"rule.membership.{way}" for way in MEMBERSHIPS]
+    wanted += [f"rule.{name}.{choice}" for name in options for choice in specs[name].choices]
     wanted += [f"mistake.{name}" for protocol in PROTOCOLS.values() for name in protocol.bugs]
     assert_no_violations([f"en.json: missing key {key}" for key in wanted if key not in ENGLISH])
 

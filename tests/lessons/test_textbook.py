@@ -165,11 +165,8 @@ def test_options_schema_matches_the_protocols(protocol):
     known = options_schema()["properties"]
     defaults = Simulation(protocol=protocol).options
     assert Draft202012Validator(options_schema()).is_valid(defaults)
-    for name in PROTOCOLS[protocol].options:
-        if name == "empty_heartbeats":  # Listing it while off would change older runs' events.
-            assert name not in defaults
-        elif known[name].get("type") == "boolean":
-            assert defaults[name] is False
+    for name, spec in PROTOCOLS[protocol].option_specs.items():
+        assert (known[name].get("type") == "boolean") == (spec.default is False)
         needed = {"check_quorum": True, "leader_stickiness": True} if protocol == "raft" else {}
         for value in known[name].get("enum", ()):
             Simulation(protocol=protocol, options={**needed, name: value})

@@ -172,9 +172,11 @@ def test_a_protocol_can_declare_a_flag_of_its_own():
         eager: bool = False
 
     class OwnRules(ToyRules):
-        OPTIONS, OPTIONS_TYPE = ("bugs", "eager"), OwnOptions
+        OPTIONS_TYPE = OwnOptions
 
-    sim = Simulation(protocol=replace(TOY, options=OwnRules.OPTIONS, rules=OwnRules.create))
+    sim = Simulation(
+        protocol=replace(TOY, option_specs=OwnRules.option_specs(), rules=OwnRules.create)
+    )
     sim.do({"option": {"eager": True}})
     assert sim.options == {"bugs": [], "eager": True}
 

@@ -34,7 +34,7 @@ def option(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
         else:
             rules.with_options(changes, [node.state for node in cluster.nodes.values()])
 
-    with usable_hints(options, attempt, rules.options()):
+    with usable_hints(options, attempt, cluster.protocol.option_defaults | rules.options()):
         attempt(options)
     old_nodes = [node for node in cluster.nodes.values() if isinstance(node, BaseNode)]
     if "node" not in argument:
@@ -101,8 +101,8 @@ def _set_for_cluster(cluster: Cluster, options: Mapping[str, object], cause: int
         for node_id, overrides in current.items():
             changes += _changes(node_id, overrides, _without(overrides, (name,)))
             current[node_id] = _without(overrides, (name,))
-        omitted = False if options[name] is False else None  # A flag that is off may be left out.
-        data: ev.OptionChanged = {"name": name, "value": after.get(name, omitted)}
+        default = cluster.protocol.option_defaults.get(name)
+        data: ev.OptionChanged = {"name": name, "value": after.get(name, default)}
         cluster.emit(ev.OPTION_CHANGED, None, cause, data, tuple(changes))
 
 
@@ -113,21 +113,22 @@ def _set_for_node(
     current = cluster.option_overrides(node_id)
     changed = cluster.rules.with_own({**current, **options})
     _install(cluster, cluster.rules, {**cluster.node_rules, node_id: changed})
-    after, shared = changed.options(), cluster.rules.options()
+    defaults = cluster.protocol.option_defaults
+    after, shared = defaults | changed.options(), defaults | cluster.rules.options()
     for name in options:
-        value = after.get(name, False)
+        value = after[name]
         overrides = _without(current, (name,))
-        if value != shared.get(name, False):
+        if value != shared[name]:
             overrides[name] = value
         data: ev.OptionChanged = {"name": name, "value": value}
         changes = tuple(_changes(node_id, current, overrides))
         cluster.emit(ev.OPTION_CHANGED, node_id, cause, data, changes)
         current = overrides
-    all_options = [cluster.rules_of(each).options() for each in cluster.node_ids]
+    all_options = [defaults | cluster.rules_of(each).options() for each in cluster.node_ids]
     everywhere = {
         name: value
         for name, value in current.items()
-        if all(each.get(name, False) == value for each in all_options)
+        if all(each[name] == value for each in all_options)
     }
     if everywhere:
         _set_for_cluster(cluster, everywhere, cause)

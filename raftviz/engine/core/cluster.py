@@ -191,7 +191,8 @@ class Cluster:
         if node_id not in self.node_rules:
             return {}
         shared, own = self.rules.options(), self.node_rules[node_id].options()
-        own = dict.fromkeys(shared, False) | own  # A flag that is off may be left out.
+        defaults = self.protocol.option_defaults
+        own = {name: defaults.get(name) for name in shared} | own
         return {name: value for name, value in own.items() if value != shared.get(name)}
 
     def add(self, node_id: NodeId) -> None:

@@ -10,7 +10,8 @@ from typing import Any
 from raftviz.engine.core.commands import MESSAGE_FILTER, MESSAGE_TYPE
 from raftviz.errors import Part
 from raftviz.lessons.format.schema_parts import FLAG, LABELS, NODE_NAME, NODES, RANGE
-from raftviz.protocols import vocabulary
+from raftviz.protocols import cluster_options, vocabulary
+from raftviz.protocols.quorums import SIZE_OPTIONS
 from raftviz.simulation import PROTOCOLS
 from raftviz.validation import Schema, choice, integer, list_of
 
@@ -22,13 +23,13 @@ def options_schema() -> Schema:
     nodes = {**NODES, "type": ["array", "string", "null"]}
     count = {**integer(1), "type": ["integer", "string", "null"]}
     bugs = dict.fromkeys(bug for each in protocols for bug in (*each.bugs, *each.fixed_bugs))
+    specs = {name: spec for each in protocols for name, spec in each.option_specs.items()}
     values: dict[str, Schema] = {
-        **dict.fromkeys(("proposers", "acceptors", "learners", "observers"), nodes),
-        **dict.fromkeys(("election_quorum", "commit_quorum", "max_inflight"), count),
-        **dict.fromkeys(("max_entries_per_append", "snapshot_threshold"), count),
-        "read_mode": choice(*PROTOCOLS["raft"].read_modes),
-        "membership": choice("single", "joint"),
-        "tie_break": choice("lowest_id", "highest_id"),
+        **{name: count for name, spec in specs.items() if spec.count},
+        **{name: choice(*spec.choices) for name, spec in specs.items() if spec.choices},
+        **dict.fromkeys(cluster_options.NODE_LISTS, nodes),
+        **dict.fromkeys(SIZE_OPTIONS, count),
+        cluster_options.TIE_BREAK: choice(*cluster_options.TIE_BREAKS),
         "bugs": list_of(choice(*bugs), 0, len(bugs)),
         "rules": {
             "type": ["object", "array", "string", "null"],
@@ -41,10 +42,9 @@ def options_schema() -> Schema:
             "description": Part("lesson.options.timeouts"),
         },
     }
-    names = (name for each in protocols for name in each.options)
     return {
         "type": "object",
-        "properties": {name: values.get(name, FLAG) for name in names},
+        "properties": {name: values.get(name, FLAG) for name in specs},
         "description": Part("lesson.options"),
     }
 

@@ -10,13 +10,13 @@ from raftviz.engine.core.spelling import normalize_timing
 from raftviz.protocols import cluster_options
 from raftviz.server.content.sandbox import NODE_BOUNDS, SandboxConfig
 from raftviz.server.core.errors import invalid_parameter
-from raftviz.simulation import NUMBER_OPTIONS, PROTOCOLS
+from raftviz.simulation import PROTOCOLS
 from raftviz.validation import match_keys, match_name
 
 BOOLEANS = {"true": True, "1": True, "yes": True, "false": False, "0": False, "no": False}
 
 _NUMBERS = ("nodes", "seed", "step", "event")
-_OPTIONS = {name for protocol in PROTOCOLS.values() for name in protocol.options}
+_OPTIONS = {name: spec for each in PROTOCOLS.values() for name, spec in each.option_specs.items()}
 _NAMES = ("nodes", "seed", "protocol", "logs", *DEFAULT_TIMING, *_OPTIONS)
 
 #: Options whose values are combined when the parameter is repeated. For others, the first counts.
@@ -89,6 +89,6 @@ def _parse_option(name: str, value: str) -> object:
     if name in cluster_options.DEFAULTS:
         # These options parse their own text. A blank list is empty; any other blank is the default.
         return value if value.strip() or name in cluster_options.NODE_LISTS else None
-    if name not in NUMBER_OPTIONS and value.lower() in BOOLEANS:
+    if not (name in _OPTIONS and _OPTIONS[name].count) and value.lower() in BOOLEANS:
         return BOOLEANS[value.lower()]
     return int(value) if value.isascii() and value.isdigit() and len(value) < 10 else value

@@ -9,6 +9,7 @@ from dataclasses import asdict
 
 from raftviz.i18n.catalogs import Template
 from raftviz.protocols.description import Description, Role, Rulebook, registered
+from raftviz.protocols.option_spec import OptionSpec
 
 #: The keys that end with a protocol's name for a term, as in "legend.color.ballot".
 _TERM_KEYS = (
@@ -67,9 +68,8 @@ def _describe(protocol: Description) -> dict[str, object]:
         "expectedViolations": list(protocol.expected_violations),
         "fixedBugs": list(protocol.fixed_bugs),
         "eventKinds": list(protocol.event_kinds),
-        "switches": list(protocol.offered_options),
+        **_describe_options(protocol),
         "optionsWithRules": list(protocol.options_with_rules),
-        "nodeSwitches": list(protocol.node_options),
         "rulebook": protocol.rulebook and _describe_rulebook(protocol.rulebook),
     }
     has_promises = any(role.tally_field == "promises" for role in protocol.roles)
@@ -106,6 +106,28 @@ def _describe(protocol: Description) -> dict[str, object]:
         "options": list(protocol.options),
         "mistakes": {name: breaks for name, (breaks, _) in protocol.bugs.items()},
     }
+
+
+def _describe_options(protocol: Description) -> dict[str, object]:
+    """Describe the options that forms offer: flags, then choices, then counts."""
+    specs = sorted(
+        ((name, spec) for name, spec in protocol.option_specs.items() if spec.is_simple),
+        key=lambda item: _rank(item[1]),
+    )
+    return {
+        "switches": [name for name, spec in specs if not spec.node_only],
+        "nodeSwitches": [name for name, spec in specs if not spec.shared],
+        "choices": {
+            name: sorted(spec.choices, key=lambda choice: choice == spec.last_choice)
+            for name, spec in specs
+            if spec.choices
+        },
+        "maximums": {name: spec.count[1] for name, spec in specs if spec.count},
+    }
+
+
+def _rank(spec: OptionSpec) -> tuple[int, ...]:
+    return bool(spec.count), bool(spec.choices), spec.shared, spec.order
 
 
 def _describe_rulebook(rulebook: Rulebook) -> dict[str, object]:

@@ -4,7 +4,7 @@ import { branchName } from '../lib/format.js';
 import { termText } from '../lib/protocol.js';
 import { PROTOCOLS } from '../lib/protocols.js';
 import { hasTranslation, t } from '../lib/i18n.js';
-import { describeOverrides, activeRules, describeRules } from '../views/parts/rules.js';
+import { describeOverrides, activeOptions, describeOptions } from '../views/parts/options.js';
 import { lastMessageText } from '../views/stage/clients.js';
 
 /** @import { Difference } from '../store/differences.js' */
@@ -58,7 +58,7 @@ export const ruleSetsOf = ({ options }) => (options.includes('pre_vote') ? RULE_
  * @returns {string}
  */
 export function runName(name, { protocol, view }) {
-  return t('compare.run', { name: branchName(name), rules: describeRules(protocol, view.options) });
+  return t('compare.run', { name: branchName(name), rules: describeOptions(protocol, view.options) });
 }
 
 /**
@@ -66,7 +66,7 @@ export function runName(name, { protocol, view }) {
  * @returns {string} The name of the run's protocol, followed by its non-default rules.
  */
 export function protocolName({ protocol, view }) {
-  return [t(`protocol.${protocol.name}`), ...activeRules(view.options)].join(t('comma.list'));
+  return [t(`protocol.${protocol.name}`), ...activeOptions(view.options)].join(t('comma.list'));
 }
 
 /**
@@ -76,7 +76,7 @@ export function protocolName({ protocol, view }) {
  * @param {Model} there
  */
 export function ruleSetName(name, here, there) {
-  const shared = name === 'paper' && here.view.options.rules ? activeRules(there.view.options) : [];
+  const shared = name === 'paper' && here.view.options.rules ? activeOptions(there.view.options) : [];
   return [t(`compare.rules.${name}`), ...shared].join(t('comma.list'));
 }
 

@@ -26,6 +26,12 @@ import { hasTranslation, t } from './i18n.js';
  */
 
 /**
+ * An option that the catalog explains. It also needs the keys rule.NAME and rule.NAME.shown.
+ * @template [Key=import('./i18n.js').TranslationKey]
+ * @typedef {Key extends `rule.${infer Name}.hint` ? Name : never} OptionName
+ */
+
+/**
  * @typedef {object} Rulebook
  * @property {Record<string, {group: string, names: string[], original: string, suggestions: Record<string, string>}>} rules
  * @property {string[]} commonNames The names that every rule can use, besides its own.
@@ -66,8 +72,10 @@ import { hasTranslation, t } from './i18n.js';
  * @property {string[]} disk
  * @property {string[]} options The names of all the protocol's options.
  * @property {string[]} [optionsWithRules] The options that can be combined with changed rules.
- * @property {string[]} [switches] The flags that a user can set for the whole cluster.
- * @property {string[]} [nodeSwitches] The flags that a user can set for a single node.
+ * @property {OptionName[]} [switches] The options that a user can set for the whole cluster, in display order.
+ * @property {OptionName[]} [nodeSwitches] The options that a user can set for a single node.
+ * @property {Record<string, string[]>} [choices] The values of each option that has a fixed list, the default first.
+ * @property {Record<string, number>} [maximums] The maximum of each option that is an optional positive integer.
  * @property {Rulebook} [rulebook] Present if a user can rewrite the protocol's rules.
  * @property {Record<string, string>} mistakes The injectable bugs, each with the property that it violates.
  * @property {import('../types.js').Program} [program] Present if the nodes are not built in.
@@ -104,7 +112,6 @@ export function protocolOf({ cluster, program }, saves = false) {
       orders: [],
       reads: ['linearizable'],
       options: [],
-      switches: [],
       mistakes: {},
       program,
       refused,
@@ -200,8 +207,8 @@ export const hasSilentLeader = (protocol) => hasLeaders(protocol) && !protocol.h
  */
 export const newRunOptions = ({ options }) => (options.includes('tie_break') ? { tie_break: 'highest_id' } : {});
 
-/** @param {Protocol} protocol @returns {boolean} Whether the protocol has rules that a run can turn on or off. */
-export const hasRules = ({ options }) => options.some((name) => !['bugs', ...CLUSTER_OPTIONS].includes(name));
+/** @param {Protocol} protocol @returns {boolean} Whether the protocol has options that a run can turn on or off. */
+export const hasOptions = ({ options }) => options.some((name) => !['bugs', ...CLUSTER_OPTIONS].includes(name));
 
 /**
  * @param {Protocol} protocol

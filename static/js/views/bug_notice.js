@@ -6,7 +6,7 @@
 import { attr, html, text } from '../lib/dom.js';
 import { propertyName } from '../lib/property_names.js';
 import { t } from '../lib/i18n.js';
-import { propertyViolatedBy, bugDescription, activeBugs } from './parts/rules.js';
+import { propertyViolatedBy, bugDescription, activeBugs } from './parts/options.js';
 
 /** Only changed rules reach this bug, so no other earlier run has it. */
 const RULES_BUG = 'stop-at-negative-index';

@@ -6,7 +6,7 @@ import { adjacentEvent } from '../../../static/js/store/queries.js';
 import { answerFor } from '../../../static/js/views/parts/answers.js';
 import { createHeadlines } from '../../../static/js/views/parts/narration.js';
 import { explainRejection } from '../../../static/js/views/parts/rejections.js';
-import { activeRules } from '../../../static/js/views/parts/rules.js';
+import { activeOptions } from '../../../static/js/views/parts/options.js';
 import { event } from '../recorded.js';
 
 /** @param {string} rule @param {boolean} value */
@@ -59,8 +59,8 @@ test('only the first of several differences in a row gets a mark and a caption',
 });
 
 test("a cluster's description names its changed rules", () => {
-  assert.match(activeRules({ rules: { wins: 'True' } }).join(), /wins/);
-  assert.deepEqual(activeRules({}), []);
+  assert.match(activeOptions({ rules: { wins: 'True' } }).join(), /wins/);
+  assert.deepEqual(activeOptions({}), []);
 });
 
 test('Why? on a violation has the decisions that can have influenced it', () => {

@@ -5,7 +5,7 @@ import { explainNoMoment } from '../../../static/js/controllers/next_moment.js';
 import { partitionSides } from '../../../static/js/geometry/sides.js';
 import { createChosenValue } from '../../../static/js/lib/chosen_value.js';
 import { messageDetail, messageLabel } from '../../../static/js/lib/messages.js';
-import { hasRules, termColor, usablePart } from '../../../static/js/lib/protocol.js';
+import { hasOptions, termColor, usablePart } from '../../../static/js/lib/protocol.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { votersOf } from '../../../static/js/lib/quorums.js';
 import { addRoles, markOf } from '../../../static/js/store/marks.js';
@@ -18,7 +18,7 @@ import { messageFields } from '../../../static/js/views/parts/inject_form.js';
 import { duelCommand, writeCommand } from '../../../static/js/views/parts/quick_commands.js';
 import { describeQuorums } from '../../../static/js/views/parts/quorum_text.js';
 import { leaderCounts } from '../../../static/js/views/parts/replication.js';
-import { activeRules } from '../../../static/js/views/parts/rules.js';
+import { activeOptions } from '../../../static/js/views/parts/options.js';
 import { parseTimeout } from '../../../static/js/views/parts/timeout_fields.js';
 import { menuFor, quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
 import { describeNode } from '../../../static/js/views/stage/node_description.js';
@@ -166,7 +166,7 @@ test('the Actions form offers no membership change once a quorum size is set', (
       [true, false],
     );
   }
-  assert.deepEqual([raft, multipaxos, paxos, zab].map(hasRules), [true, true, false, true]);
+  assert.deepEqual([raft, multipaxos, paxos, zab].map(hasOptions), [true, true, false, true]);
 });
 
 test('a run with changed rules is offered only what Figure 2 has', () => {
@@ -189,7 +189,7 @@ test('descriptions name the roles and the options', () => {
   const model = run(paxos, ROLES, { a: { state: 'acceptor', term: 4 }, d: { state: 'idle' } });
   assert.equal(describeNode('a', model), 'a: acceptor, learner, ballot 4, log length 0, commit index 0');
   assert.equal(describeNode('d', model), 'd: idle, proposer, log length 0, commit index 0');
-  assert.deepEqual(activeRules({ learners: [], commit_quorum: 2, election_timeouts: { a: [9, 9], b: [20, 30] } }), [
+  assert.deepEqual(activeOptions({ learners: [], commit_quorum: 2, election_timeouts: { a: [9, 9], b: [20, 30] } }), [
     'learners: none',
     'commit quorum 2',
     'timeouts: a 9 ms / b 20–30 ms',

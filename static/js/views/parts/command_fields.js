@@ -2,7 +2,7 @@
 
 import { attr, createButton, html } from '../../lib/dom.js';
 import {
-  hasRules,
+  hasOptions,
   newRunOptions,
   protocolNamed,
   protocolText,
@@ -28,8 +28,8 @@ import {
 import { injectForm } from './inject_form.js';
 import { proposeForm } from './propose_form.js';
 import { configurationOf, currentConfiguration, leaderOf } from './roles.js';
-import { rulesOf } from './rules.js';
-import { bugsForm, rulesForm } from './rule_forms.js';
+import { offeredOptions } from './options.js';
+import { bugsForm, optionsForm } from './option_forms.js';
 import { timeoutsForm } from './timeout_fields.js';
 
 /** @import { Protocol } from '../../lib/protocol.js' */
@@ -236,11 +236,11 @@ function anyProposeForm(model) {
 /** Forces a chosen node to form a new cluster. @type {ActionForm} */
 const anyForceForm = (model) => withNodeSelect(model, votersOf(model), forceForm);
 
-/** Changes the rules of one node or of all nodes. @type {ActionForm} */
-function anyRulesForm(model) {
-  const cluster = rulesOf(model.protocol).length > 0 ? [['', t('act.rules.all')]] : [];
-  const nodes = rulesOf(model.protocol, true).length > 0 ? model.nodes : [];
-  return withNodeSelect(model, [...cluster, ...nodes], rulesForm);
+/** Changes the options of one node or of all nodes. @type {ActionForm} */
+function anyOptionsForm(model) {
+  const cluster = offeredOptions(model.protocol).length > 0 ? [['', t('act.rules.all')]] : [];
+  const nodes = offeredOptions(model.protocol, true).length > 0 ? model.nodes : [];
+  return withNodeSelect(model, [...cluster, ...nodes], optionsForm);
 }
 
 /** Injects bugs into one node or into all nodes. @type {ActionForm} */
@@ -301,7 +301,7 @@ export const COMMANDS = /** @type {const} */ ([
   ['force', 'cluster', anyForceForm],
   ['write', 'clients', requestForm],
   ['client', 'clients', clientForm],
-  ['rules', 'rules', anyRulesForm],
+  ['rules', 'rules', anyOptionsForm],
   ['timeouts', 'rules', timeoutsForm],
   ['bugs', 'rules', anyBugsForm],
   ['protocol', 'rules', protocolForm],
@@ -321,7 +321,7 @@ export function isSupported(protocol, act, options) {
   if (act === 'timeouts') return protocol.options.includes('election_timeouts');
   if (act === 'inject') return !protocol.program && Object.keys(protocol.injectable).length > 0;
   if (act === 'bugs') return Object.keys(usablePart(protocol, options).mistakes).length > 0;
-  if (act === 'rules') return hasRules(protocol);
+  if (act === 'rules') return hasOptions(protocol);
   if (act === 'protocol') return !protocol.program && !('recorded' in document.body.dataset);
   return supportsCommand(protocol, COMMAND_NAMES[act] ?? act, options);
 }

@@ -4,7 +4,7 @@ import { changesRule } from '../../lib/changed_rules.js';
 import { hasLeaders, isLeading } from '../../lib/protocol.js';
 import { canLead, quorumSize, votersOf } from '../../lib/quorums.js';
 import { configurationOf } from './roles.js';
-import { activeBugs } from './rules.js';
+import { activeBugs } from './options.js';
 
 /** @typedef {Pick<import('../../types.js').Model, 'view'|'nodes'|'protocol'>} Cluster */
 

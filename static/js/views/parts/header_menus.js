@@ -8,7 +8,7 @@ import { changeRuleAction } from '../../lib/rule_editing.js';
 import { isTeaching } from '../../lib/teaching.js';
 import { isSite, urlOf } from '../../lib/urls.js';
 import { dropdownGroup, dropdownItem } from './dropdown.js';
-import { activeRules, describeNodeOverrides, describeRules } from './rules.js';
+import { activeOptions, describeNodeOverrides, describeOptions } from './options.js';
 
 /** @import { Dispatch, Model } from '../../types.js' */
 
@@ -36,8 +36,8 @@ export const canTeach = ({ room, role, classroom, session }) =>
 function optionsLine({ protocol, view }) {
   if (protocol.program) return null;
   const overrides = describeNodeOverrides(view);
-  const summary = describeRules(protocol, view.options, overrides);
-  const title = [t('transport.options'), ...activeRules(view.options), ...overrides].join('\n');
+  const summary = describeOptions(protocol, view.options, overrides);
+  const title = [t('transport.options'), ...activeOptions(view.options), ...overrides].join('\n');
   return summary ? html('p', { class: 'dropdown-text rules hint', title, text: summary }) : null;
 }
 

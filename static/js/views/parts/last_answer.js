@@ -7,7 +7,7 @@ import { hasLeaders, hasLog, termText } from '../../lib/protocol.js';
 import { quorumSize } from '../../lib/quorums.js';
 import { entryFor } from './lost_write.js';
 import { leaderOf } from './roles.js';
-import { activeBugs } from './rules.js';
+import { activeBugs } from './options.js';
 import { entryInFlight, latestAction, latestMark, sidesOf, votingOf, writeBeforeCrash } from './sandbox_state.js';
 
 /** @import { Entry, Mark, Model, NodeView } from '../../types.js' */

@@ -8,7 +8,7 @@ import { t } from '../../lib/i18n.js';
 import { forceForm } from './forced_cluster.js';
 import { clockForm, createSelect, field, nodeChoiceForm, numberInput, readNumber, writeForm } from './forms.js';
 import { proposeForm } from './propose_form.js';
-import { rulesForm } from './rule_forms.js';
+import { optionsForm } from './option_forms.js';
 
 /** @import { Model } from '../../types.js' */
 /** @import { Form } from './forms.js' */
@@ -130,7 +130,7 @@ export const MENU_FORMS = {
   delete: requestForm('delete'),
   transfer: transferForm,
   clock: ({ view }, id) => clockForm(() => id, view.nodes[id]?.clock ?? 1),
-  rules: rulesForm,
+  rules: optionsForm,
   force: forceForm,
   side: sideForm,
   link: linkForm,

@@ -1,4 +1,4 @@
-/** The cluster menu's form, which opens a new sandbox with any protocol, size, seed, rules, roles and bugs. */
+/** The cluster menu's form, which opens a new sandbox with any protocol, size, seed, options, roles and bugs. */
 
 import { html, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
@@ -7,8 +7,8 @@ import { protocolNamed, usablePart } from '../../lib/protocol.js';
 import { PROTOCOLS } from '../../lib/protocols.js';
 import { urlOf } from '../../lib/urls.js';
 import { field, numberInput } from './forms.js';
-import { bugFields, linkLeaseRules, ruleField } from './rule_fields.js';
-import { rulesOf } from './rules.js';
+import { bugFields, linkLeaseOptions, optionField } from './option_fields.js';
+import { offeredOptions } from './options.js';
 import { setupFields } from './setup_fields.js';
 
 const MAX_SEED = 999_999_999;
@@ -33,13 +33,13 @@ function choices(name, options, current) {
 }
 
 /**
- * Creates the fields for a protocol's rules, cluster setup and bugs.
+ * Creates the fields for a protocol's options, cluster setup and bugs.
  * @param {import('../../lib/protocol.js').Protocol} protocol
  * @param {() => number} nodeCount
  */
 function protocolFields(protocol, nodeCount) {
-  const rules = rulesOf(protocol).map((rule) => ruleField(rule));
-  linkLeaseRules(rules.map(({ control }) => control));
+  const options = offeredOptions(protocol).map((option) => optionField(option));
+  linkLeaseOptions(options.map(({ control }) => control));
   const setup = setupFields(protocol, nodeCount);
   const bugs = bugFields(protocol);
   const mistakes = html('details', { class: 'mistakes', hidden: Object.keys(protocol.mistakes).length === 0 }, [
@@ -48,12 +48,12 @@ function protocolFields(protocol, nodeCount) {
     bugs.root,
   ]);
   return {
-    elements: [...rules.map(({ label }) => label), setup.root, mistakes],
+    elements: [...options.map(({ label }) => label), setup.root, mistakes],
     update: setup.update,
     /** Makes the form's data hold only the choices that differ from the defaults. @param {FormData} data */
     write(data) {
-      for (const { rule, value } of rules) {
-        if (value() === (rule.choices?.[0][0] ?? null)) data.delete(rule.name);
+      for (const { option, value } of options) {
+        if (value() === (option.choices?.[0][0] ?? null)) data.delete(option.name);
       }
       for (const [name, value] of Object.entries(setup.parameters())) data.set(name, String(value));
       if (bugs.chosen().length > 0) data.set('bugs', bugs.chosen().join(','));

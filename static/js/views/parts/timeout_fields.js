@@ -4,7 +4,7 @@ import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { protocolText } from '../../lib/protocol.js';
 import { field, textInput } from './forms.js';
-import { timeoutText } from './rules.js';
+import { timeoutText } from './options.js';
 
 /** The longest timeout, ms, matching the server. */
 const MAX_TIMEOUT = 60_000;

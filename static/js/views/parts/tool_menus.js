@@ -15,7 +15,7 @@ import {
   splitCommand,
   splitSizes,
 } from './quick_commands.js';
-import { activeBugs, bugDescription } from './rules.js';
+import { activeBugs, bugDescription } from './options.js';
 
 /** @import { Model } from '../../types.js' */
 /** @import { Command } from './quick_commands.js' */

@@ -9,7 +9,7 @@ import { topicOfSelection } from '../../lib/why_topic.js';
 import { t } from '../../lib/i18n.js';
 import { diskState, diskText } from '../parts/disk.js';
 import { standingLabels } from '../parts/roles.js';
-import { describeOverrides, rulesOf, timeoutText } from '../parts/rules.js';
+import { describeOverrides, offeredOptions, timeoutText } from '../parts/options.js';
 import { lastMessageText } from './clients.js';
 import { clientMenuItems, linkMenuItems, messageMenuItems } from './link_menu_items.js';
 import { linkState } from './link_state.js';
@@ -200,7 +200,7 @@ function isOffered(model, { action, commands = [], form }) {
   if (action) return true;
   const names = form ? [FORM_COMMANDS[form]] : commands.flatMap((command) => Object.keys(command));
   if (!names.every((name) => supportsCommand(model.protocol, name, model.view.options))) return false;
-  if (form === 'rules' && rulesOf(model.protocol, true).length === 0) return false;
+  if (form === 'rules' && offeredOptions(model.protocol, true).length === 0) return false;
   const { challenge, program } = model.session;
   const isRestricted = model.role === 'viewer' || Boolean(challenge) || program?.source === 'trace';
   return !isRestricted || (names.length > 0 && names.every(model.may));

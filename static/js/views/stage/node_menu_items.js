@@ -6,7 +6,7 @@ import { canLead, votersOf } from '../../lib/quorums.js';
 import { hasTranslation, t } from '../../lib/i18n.js';
 import { nextWrite } from '../parts/quick_commands.js';
 import { configurationOf, currentConfiguration, leaderOf, membershipOf } from '../parts/roles.js';
-import { rulesOf } from '../parts/rules.js';
+import { offeredOptions } from '../parts/options.js';
 
 /** @import { Model } from '../../types.js' */
 /** @import { MenuItem } from './menu_items.js' */
@@ -35,8 +35,8 @@ const idleTimer = ({ protocol, view }, id) =>
  */
 function switchItems({ protocol, view }, id) {
   const { state, options } = view.nodes[id];
-  const rules = isLeading(state) ? [] : rulesOf(protocol, true).filter(({ nodeOnly }) => nodeOnly);
-  return rules.map(({ name }) => {
+  const flags = isLeading(state) ? [] : offeredOptions(protocol, true).filter(({ nodeOnly }) => nodeOnly);
+  return flags.map(({ name }) => {
     const isOn = Boolean({ ...view.options, ...options }[name]);
     const label = t(isOn ? 'verb.switch.off' : 'verb.switch.on', { rule: t(`rule.${name}`) });
     return { group: 'raft', label, commands: [{ option: { node: id, [name]: !isOn } }] };

@@ -6,22 +6,24 @@ import { unusedName, partitionGroups } from '../../../static/js/views/parts/comm
 import { parseClockRate, requestCommand } from '../../../static/js/views/parts/forms.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { propertyOnRequest, checkedProperties } from '../../../static/js/views/parts/properties.js';
-import { changedOptions } from '../../../static/js/views/parts/rule_forms.js';
+import { changedOptions, optionsForm } from '../../../static/js/views/parts/option_forms.js';
 import {
   propertyViolatedBy,
-  activeRules,
+  activeOptions,
   activeBugs,
   bugDescription,
   describeNodeOverrides,
   describeOverrides,
-  RULES,
-} from '../../../static/js/views/parts/rules.js';
+  offeredOptions,
+  OPTIONS,
+} from '../../../static/js/views/parts/options.js';
+import { useHappyDom } from '../happy_dom.js';
 
-test('lists only the rules that differ from the defaults', () => {
+test('lists only the options that differ from the defaults', () => {
   const defaults = { pre_vote: false, read_mode: 'linearizable', membership: 'single', bugs: [] };
-  assert.deepEqual(activeRules(defaults), []);
+  assert.deepEqual(activeOptions(defaults), []);
   assert.deepEqual(
-    activeRules({
+    activeOptions({
       ...defaults,
       check_quorum: true,
       read_mode: 'lease',
@@ -31,7 +33,7 @@ test('lists only the rules that differ from the defaults', () => {
     }),
     ['CheckQuorum', 'lease reads', 'joint consensus', 'snapshot threshold 10', '4 in flight'],
   );
-  assert.equal(new Set(RULES.map(({ name }) => name)).size, RULES.length);
+  assert.equal(new Set(OPTIONS.map(({ name }) => name)).size, OPTIONS.length);
 });
 
 test('lists per-node options with their values, excluding injected bugs', () => {
@@ -102,7 +104,7 @@ test('expects the bug of changed rules only in an earlier run that has some', ()
   assert.deepEqual(earlierBugs({ fixedBugs }, { options: { rules: { wins: 'True' } } }), fixedBugs);
 });
 
-test('sends only changed rules, with null to turn one off', () => {
+test('sends only changed options, with null to turn one off', () => {
   assert.deepEqual(
     changedOptions({ pre_vote: true, read_mode: 'local' }, { pre_vote: true, read_mode: 'lease', max_inflight: null }),
     { read_mode: 'lease' },
@@ -145,4 +147,29 @@ test('separates continuously checked properties from the one checked on request'
   assert.equal(propertyOnRequest(session), session.properties[2]);
   assert.equal(checkedProperties(/** @type {any} */ ({})).length, 5);
   assert.equal(propertyOnRequest(/** @type {any} */ ({})).name, 'Linearizability');
+});
+
+test('offers flags, then choices, then counts, and only unshared options for a node', () => {
+  const names = (protocol, forNode) => offeredOptions(protocol, forNode).map(({ name }) => name);
+  const flags = ['pre_vote', 'check_quorum', 'leader_stickiness', 'noop_on_election', 'conflict_hints'];
+  const shared = ['client_sessions', 'read_mode', 'membership'];
+  const counts = ['snapshot_threshold', 'max_inflight', 'max_entries_per_append'];
+  const listed = (forNode) =>
+    names(PROTOCOLS.raft, forNode).filter((name) => [...flags, ...shared, ...counts].includes(name));
+  assert.deepEqual(listed(false), [...flags, ...shared, ...counts]);
+  assert.deepEqual(listed(true), [...flags, ...counts]);
+  assert.deepEqual([names(PROTOCOLS['2pc'], false), names(PROTOCOLS['2pc'], true)], [[], ['vote_no']]);
+  assert.deepEqual(
+    OPTIONS.find(({ name }) => name === 'read_mode').choices.map(([value]) => value),
+    ['linearizable', 'lease', 'follower', 'local'],
+  );
+});
+
+test('an untouched form changes nothing, even where the view omits a default', () => {
+  useHappyDom();
+  const model = { protocol: PROTOCOLS.raft, view: { options: { pre_vote: true }, nodes: {} } };
+  const form = optionsForm(model, '');
+  assert.equal(typeof form.read(), 'string');
+  form.fields[0].querySelector('[name=empty_heartbeats]').checked = true;
+  assert.deepEqual(form.read(), { option: { empty_heartbeats: true } });
 });

@@ -1,10 +1,10 @@
-/** Forms that change the protocol rules and injected bugs, for the whole cluster or for one node. */
+/** Forms that change the options and injected bugs, for the whole cluster or for one node. */
 
 import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { usablePart } from '../../lib/protocol.js';
-import { linkLeaseRules, bugFields, ruleField } from './rule_fields.js';
-import { activeBugs, rulesOf } from './rules.js';
+import { linkLeaseOptions, bugFields, optionField } from './option_fields.js';
+import { activeBugs, offeredOptions } from './options.js';
 
 /** @import { Model } from '../../types.js' */
 /** @import { Form } from './forms.js' */
@@ -29,25 +29,27 @@ const optionsOf = (model, id) => ({ ...model.view.options, ...model.view.nodes[i
 const optionCommand = (id, changes) => ({ option: { ...(id ? { node: id } : {}), ...changes } });
 
 /**
- * Describes the form that changes the protocol rules of one node or of the whole cluster.
+ * Describes the form that changes the options of one node or of the whole cluster.
  * @param {Model} model
  * @param {string} id A node id, or an empty string for the cluster.
  * @returns {Form}
  */
-export function rulesForm(model, id) {
+export function optionsForm(model, id) {
   const options = optionsOf(model, id);
-  const fields = rulesOf(usablePart(model.protocol, options), Boolean(id)).map((rule) =>
-    ruleField(rule, options[rule.name]),
+  const fields = offeredOptions(usablePart(model.protocol, options), Boolean(id)).map((option) =>
+    optionField(option, options[option.name]),
   );
-  linkLeaseRules(fields.map(({ control }) => control));
+  linkLeaseOptions(fields.map(({ control }) => control));
+  const chosen = () => Object.fromEntries(fields.map(({ option, value }) => [option.name, value()]));
+  const before = chosen(); // Unlike the view, this includes every option that has its default.
   const labels = fields.map(({ label }) => label);
   return {
     fields: [html('div', { class: 'rule-list stack' }, labels)],
     label: t('act.rules.do'),
     read() {
       const invalid = fields.find(({ value }) => Number.isNaN(value()));
-      if (invalid) return t('rule.wrong', { rule: t(`rule.${invalid.rule.name}`), most: invalid.rule.max ?? '' });
-      const found = changedOptions(options, Object.fromEntries(fields.map(({ rule, value }) => [rule.name, value()])));
+      if (invalid) return t('rule.wrong', { rule: t(`rule.${invalid.option.name}`), most: invalid.option.max ?? '' });
+      const found = changedOptions(before, chosen());
       return Object.keys(found).length > 0 ? optionCommand(id, found) : t('act.rules.same');
     },
   };

@@ -1,16 +1,16 @@
-/** Form fields for a cluster's protocol rules and injected bugs. */
+/** Form fields for a cluster's options and injected bugs. */
 
 import { html } from '../../lib/dom.js';
 import { propertyName } from '../../lib/property_names.js';
 import { t } from '../../lib/i18n.js';
 import { checkboxGroup, createSelect, field, numberInput, readInteger } from './forms.js';
-import { bugDescription } from './rules.js';
+import { bugDescription } from './options.js';
 
-/** @import { Rule } from './rules.js' */
+/** @import { OptionSpec } from './options.js' */
 
 /**
- * @typedef {object} RuleField
- * @property {Rule} rule
+ * @typedef {object} OptionField
+ * @property {OptionSpec} option
  * @property {HTMLInputElement|HTMLSelectElement} control
  * @property {HTMLElement} label Contains the control.
  * @property {() => any} value Returns the selected value: a boolean, a string, a number or null; NaN for an invalid or
@@ -22,24 +22,24 @@ const tickCaption = (name, hint) =>
   html('span', {}, [html('b', { text: name }), html('span', { class: 'tick-hint', text: ` ${hint}` })]);
 
 /**
- * Creates the form control for one protocol rule, set to its current value.
- * @param {Rule} rule
+ * Creates the form control for one option, set to its current value.
+ * @param {OptionSpec} option
  * @param {any} [current] The current value.
- * @returns {RuleField}
+ * @returns {OptionField}
  */
-export function ruleField(rule, current) {
-  const { name, choices, max } = rule;
+export function optionField(option, current) {
+  const { name, choices, max } = option;
   const caption = t(`rule.${name}`);
   const description = t(`rule.${name}.hint`);
-  /** @param {RuleField['control']} control @param {RuleField['value']} value @param {HTMLElement} [label] */
+  /** @param {OptionField['control']} control @param {OptionField['value']} value @param {HTMLElement} [label] */
   function describe(control, value, label = field(caption, control)) {
     control.name = name;
     label.title = description;
-    return { rule, control, label, value };
+    return { option, control, label, value };
   }
   if (choices) {
-    const options = choices.map(([value, label]) => [value, t(label)]);
-    const select = createSelect(options, current ?? undefined);
+    const labeled = choices.map(([value, label]) => [value, t(label)]);
+    const select = createSelect(labeled, current ?? undefined);
     return describe(select, () => select.value);
   }
   if (max) {
@@ -51,11 +51,11 @@ export function ruleField(rule, current) {
 }
 
 /**
- * Links lease reads to the two rules they require, CheckQuorum and leader stickiness. Selecting leases enables both,
+ * Links lease reads to the two options they require, CheckQuorum and leader stickiness. Selecting leases enables both,
  * and disabling either deselects leases.
- * @param {Array<RuleField['control']>} controls
+ * @param {Array<OptionField['control']>} controls
  */
-export function linkLeaseRules(controls) {
+export function linkLeaseOptions(controls) {
   const reads = controls.find(({ name }) => name === 'read_mode');
   for (const box of controls) {
     if (!reads || !(box instanceof HTMLInputElement) || !['check_quorum', 'leader_stickiness'].includes(box.name))
