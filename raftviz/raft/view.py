@@ -253,7 +253,10 @@ FIELDS = (
     Row("learners", ValueType.NODES, "leader", "learners", _as_list),
     Row("lease", ValueType.FLAG, "leader", "lease.held", _is_held),
 )
-"""The visible fields of a Raft node, in display order."""
+"""The visible fields of a Raft node, in display order.
+
+A saved run's digest covers all of them, so a new row makes every older file differ on replay.
+"""
 
 DISK = (
     Field("term", ValueType.NUMBER),
