@@ -20,6 +20,7 @@ from raftviz.lab_runner.diagnosis import Mistake, diagnose
 from raftviz.lab_runner.process import ProcessProgram
 from raftviz.lab_runner.schedules import ProgramTrial
 from raftviz.lab_runner.stages.failure import Message
+from raftviz.lab_runner.stages.grave import mistake_kind
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.command_types import Command
 
@@ -75,13 +76,13 @@ class Reproduction:
         text = Message(
             "mistake.departure", {"text": replace(self.failure, sentence=departure.sentence)}
         )
-        return Mistake(departure.seq, text, kind=str(departure.key).split(".")[1])
+        return Mistake(departure.seq, text, mistake_kind(departure), is_departure=True)
 
     @property
     def follows_warning(self) -> bool:
         """Whether the first wrong step is merely an earlier warning, which may be unrelated."""
-        departure = self.failure.departure
-        return bool(self.mistake and self.mistake.kind and departure and departure.is_warning)
+        mistake, departure = self.mistake, self.failure.departure
+        return bool(mistake and mistake.is_departure and departure and departure.is_warning)
 
     @property
     def fault(self) -> str | None:

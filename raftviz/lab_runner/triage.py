@@ -30,7 +30,7 @@ def diagnosis(found: Reproduction) -> str | None:
 
     The same harmless departure may precede failures that have different causes.
     """
-    return found.mistake.name if found.mistake and found.mistake.kind is None else None
+    return found.mistake.name if found.mistake and not found.mistake.is_departure else None
 
 
 def identity(found: Reproduction) -> Hashable:

@@ -222,7 +222,8 @@ def test_passing_retry_of_a_program_with_a_clock_does_not_claim_a_fix(
 )
 def test_earlier_warning_is_not_presented_as_the_cause(name, scene, is_warning, key) -> None:
     departure = replace(
-        finding("warning.unused_vote", 1, node="node1", term=1), is_warning=is_warning
+        finding("lab.unused_vote", "warning.unused_vote", 1, node="node1", term=1),
+        is_warning=is_warning,
     )
     result = stages.play_scene(in_process(partial(nodes.make, name)), SCENES[scene])
     found = Reproduction(replace(result.failure, departure=departure), result.simulation)
@@ -231,7 +232,7 @@ def test_earlier_warning_is_not_presented_as_the_cause(name, scene, is_warning, 
 
 
 def test_shared_warning_does_not_make_two_failures_the_same() -> None:
-    departure = finding("warning.role", 1, node="node1")
+    departure = finding("lab.role", "warning.role", 1, node="node1")
     identities = set()
     for name, scene in (("no-heartbeats", "first-leader"), ("fixed-timeout", "split-vote")):
         result = stages.play_scene(in_process(partial(nodes.make, name)), SCENES[scene])

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import ast
+
 import pytest
 
 from raftviz import lab
-from raftviz.i18n.catalogs import CATALOG_ROOT, Catalog
 from raftviz.lab.faults import REASONS
 from raftviz.lab_runner import failure_file, stages
 from raftviz.lab_runner.reproduce import Reproduction
-from raftviz.lab_runner.stages.failure import finding
+from raftviz.lab_runner.stages.failure import Finding, Message
+from raftviz.lab_runner.stages.grave import mistake_kind
+from tests.conventions.files import PACKAGE, nodes_of, python_files
 from tests.lab_tests import nodes
 
 RULES = {
@@ -33,11 +36,27 @@ FAULTS = {
 
 
 def test_released_checks_keep_their_names() -> None:
-    keys = Catalog(CATALOG_ROOT / "console").load("en")
-    checks = {finding(key, 1).check for key in keys if key.startswith(("stage.", "warning."))}
-    assert {f"lab.{rule}" for rule in RULES} <= checks
+    literals = {
+        node.value
+        for path in python_files(PACKAGE / "lab_runner" / "stages")
+        for node in nodes_of(path)
+        if isinstance(node, ast.Constant)
+    }
+    assert {f"lab.{rule}" for rule in RULES} <= literals
     assert PROPERTIES.issubset(stages.PROPERTIES[-1])
     assert FAULTS.issubset(REASONS)
+
+
+@pytest.mark.parametrize(
+    ("check", "kind"),
+    [
+        ("Commit by quorum", "quorum"),
+        ("Persisted before answered", "durable"),
+        ("lab.no_timer", "no_timer"),
+    ],
+)
+def test_kind_of_mistake_does_not_depend_on_the_catalog_key(check: str, kind: str) -> None:
+    assert mistake_kind(Finding(check, Message("renamed", {}), 1)) == kind
 
 
 @pytest.mark.slow

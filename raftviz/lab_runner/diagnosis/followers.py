@@ -49,9 +49,10 @@ class FollowerRules:
         ]
         if not lost:
             return None
-        key = "deleted.snapshot" if after.snapshot > before.snapshot else "deleted"
-        key += ".one" if len(lost) == 1 else ""
-        return mistake(key, events[0], other=name, first=lost[0], last=lost[-1])
+        case = "one" if len(lost) == 1 else ""
+        if after.snapshot > before.snapshot:
+            case = "snapshot.one" if len(lost) == 1 else "snapshot"
+        return mistake("deleted", events[0], case, other=name, first=lost[0], last=lost[-1])
 
     def commit(self, step: Step) -> Mistake | None:
         """Blame a commitIndex that covers an entry that the leader's log does not have."""
@@ -64,9 +65,8 @@ class FollowerRules:
             return None
         if own is None:
             facts = {"index": index, "last": len(step.after.log)}
-            return (
-                mistake("follower_commit.missing", events[-1], **facts) if step.after.log else None
-            )
+            missing = mistake("follower_commit", events[-1], "missing", **facts)
+            return missing if step.after.log else None
         if holds(leader, index, own):
             return None
         return mistake("follower_commit", events[-1], other=name, index=index, term=own)
@@ -101,11 +101,11 @@ def _unfounded(step: Step, event: Event, reply: Fields, request: Fields) -> Mist
         return index <= last and not any(holds(state, index, term) for state in states)
 
     if lacks(previous, request["prevLogTerm"]):
-        key = "unchecked" if request["entries"] else "unchecked.heartbeat"
-        return mistake(key, event, other=leader, index=previous, term=request["prevLogTerm"])
+        case, term = "" if request["entries"] else "heartbeat", request["prevLogTerm"]
+        return mistake("unchecked", event, case, other=leader, index=previous, term=term)
     for entry in request["entries"]:
         index, own = entry["index"], term_at(step.after, entry["index"])
         if lacks(index, entry["term"]):
-            key = "not_stored" if own is None else "kept_conflict"
-            return mistake(key, event, other=leader, index=index, term=entry["term"], own=own)
+            name = "not_stored" if own is None else "kept_conflict"
+            return mistake(name, event, other=leader, index=index, term=entry["term"], own=own)
     return None

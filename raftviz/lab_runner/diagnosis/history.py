@@ -22,21 +22,19 @@ class Mistake:
 
     seq: int
     sentence: Message
-    kind: str | None = field(default=None, kw_only=True)
-    """The kind of mistake, if the sentence's key does not name it."""
-
-    @property
-    def name(self) -> str:
-        """The kind of mistake, such as "deleted"."""
-        return self.kind or self.sentence.key.split(".")[1]
+    name: str
+    """The kind of mistake, such as "deleted". Graders' scripts depend on it."""
+    is_departure: bool = field(default=False, kw_only=True)
+    """Whether the step is the failure's `departure`, which no rule of the diagnosis found."""
 
 
 Rule = Callable[[Step], Mistake | None]
 
 
-def mistake(key: str, event: Event, /, **params: object) -> Mistake:
-    """Return a mistake of the event's node, for the catalog key `mistake.KEY`."""
-    return Mistake(event.seq, Message(f"mistake.{key}", {"node": event.node, **params}))
+def mistake(name: str, event: Event, case: str = "", /, **params: object) -> Mistake:
+    """Return a mistake of the event's node, with the sentence `mistake.NAME[.CASE]`."""
+    key = f"mistake.{name}.{case}" if case else f"mistake.{name}"
+    return Mistake(event.seq, Message(key, {"node": event.node, **params}), name)
 
 
 def term_at(state: NodeState, index: int) -> int | None:

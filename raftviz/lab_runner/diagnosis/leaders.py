@@ -56,9 +56,10 @@ class LeaderRules:
                 continue
             if not self._claims(peer, step, index):
                 sent = self._replies[step.node, peer]["term"]
-                key = "match_index.stale" if sent < state.term else "match_index"
-                key = "match_index.kept" if step.wins_election else key
-                return mistake(key, event, other=peer, index=index, term=state.term, sent=sent)
+                case = "stale" if sent < state.term else ""
+                case = "kept" if step.wins_election else case
+                facts = {"other": peer, "index": index, "term": state.term, "sent": sent}
+                return mistake("match_index", event, case, **facts)
         return None
 
     def commit(self, step: Step) -> Mistake | None:

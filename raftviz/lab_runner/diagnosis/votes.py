@@ -120,5 +120,5 @@ class VoteRules:
         if theirs >= own or (leader == vote and own[0] == step.after.term):
             return None  # A late request may be granted after the winner's entries have arrived.
         if theirs[0] == own[0] or not candidate.log:
-            return mistake("outdated_vote.index", event, other=vote, last=theirs[1], own=own[1])
-        return mistake("outdated_vote.term", event, other=vote, last=theirs[0], own=own[0])
+            return mistake("outdated_vote", event, "index", other=vote, last=theirs[1], own=own[1])
+        return mistake("outdated_vote", event, "term", other=vote, last=theirs[0], own=own[0])

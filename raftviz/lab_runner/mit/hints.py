@@ -12,6 +12,9 @@ HINT_FILE = "raftviz_hints.go"
 ESSENTIAL = frozenset({"role", "term", "votedFor"})
 """The items without which no stage can run."""
 
+_REQUESTS = ("mit.hints.created", "mit.hints.shown", "mit.hints.unfilled")
+"""The kinds of error that ask for hints."""
+
 
 def needed(probe: Probe) -> list[Finding]:
     """Return the missing items that matter yet: a solution without `Start` needs no log."""
@@ -60,12 +63,12 @@ def ask_for_hints(probe: Probe, folder: Path) -> Error | None:
 
 def is_unreadable_state(error: Error) -> bool:
     """Return whether an error means that raftviz cannot read a solution that may be correct."""
-    return (error.kind or "").startswith(("mit.channels", "mit.hints."))
+    return error.kind in ("mit.channels", *_REQUESTS)
 
 
 def for_submission(error: Error, command: str) -> Error:
     """Reword a request for hints for a student who cannot reach the grader's copy of the file."""
-    if not (error.kind or "").startswith("mit.hints."):
+    if error.kind not in _REQUESTS:
         return error
     items = error.params["items"]
     return Error(kind="mit.hints.submit", items=items, file=HINT_FILE, command=command)

@@ -202,9 +202,10 @@ def _compare_with_repeat(run: Run, processes: str) -> bool:
         events, detail = run.simulation.event_log, difference.params["detail"]
         if timer := _first_other_wait(events, repeat.simulation.event_log):
             facts = {"node": timer.node, "timer": timer.data["name"], "detail": detail}
-            run.finding = finding("stage.repeat.random", timer.seq, **facts)
+            run.finding = finding("lab.repeat", "stage.repeat.random", timer.seq, **facts)
         else:
-            run.finding = finding(f"stage.repeat.{processes}", len(events), detail=detail)
+            key = f"stage.repeat.{processes}"
+            run.finding = finding("lab.repeat", key, len(events), detail=detail)
     return difference is None
 
 

@@ -104,6 +104,7 @@ class ClockRules:
             return None
         is_snapshot = heard.input.data["type"] == "InstallSnapshot"
         return finding(
+            "lab.timer_reset",
             "stage.timer_reset.missing.snapshot" if is_snapshot else "stage.timer_reset.missing",
             step.seq,
             node=step.node,
@@ -122,6 +123,7 @@ class ClockRules:
         if span_us < POSTPONED_WAITS * self._longest_us:
             return None
         return finding(
+            "lab.timer_reset",
             streak.key,
             step.seq,
             node=step.node,

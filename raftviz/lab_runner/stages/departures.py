@@ -19,22 +19,22 @@ from raftviz.protocols import event_data as ev
 from raftviz.raft.checks.node_invariants import ONE_VOTE_PER_TERM
 
 WARNINGS = {
-    "broken.believes": "warning.match.disk",
-    "broken.commit.fell": "warning.commit_lowered",
-    "broken.commit.past": "warning.commit_past",
-    "stage.match": "warning.match",
-    "stage.step_down": "warning.step_down",
-    "stage.timer_reset.denied": "stage.timer_reset.denied",
-    "stage.timer_reset.stale": "stage.timer_reset.stale",
-    "stage.vote.kept": "warning.kept_vote",
-    "warning.candidate": "warning.candidate",
-    "warning.next_index": "warning.next_index",
+    "broken.believes": ("lab.match", "warning.match.disk"),
+    "broken.commit.fell": ("lab.commit_lowered", "warning.commit_lowered"),
+    "broken.commit.past": ("lab.commit_past", "warning.commit_past"),
+    "stage.match": ("lab.match", "warning.match"),
+    "stage.step_down": ("lab.step_down", "warning.step_down"),
+    "stage.timer_reset.denied": ("lab.timer_reset", "stage.timer_reset.denied"),
+    "stage.timer_reset.stale": ("lab.timer_reset", "stage.timer_reset.stale"),
+    "stage.vote.kept": ("lab.kept_vote", "warning.kept_vote"),
+    "warning.candidate": ("lab.candidate", "warning.candidate"),
+    "warning.next_index": ("lab.next_index", "warning.next_index"),
 }
-"""The catalog key of the warning for each finding that is never harm in itself."""
+"""The check and the catalog key of the warning for each finding that is never harm in itself."""
 
 ROLE_WARNINGS = {
-    ("role.follower", "role.leader"): "warning.role",
-    ("role.leader", "role.candidate"): "warning.leader_campaigns",
+    ("role.follower", "role.leader"): ("lab.role", "warning.role"),
+    ("role.leader", "role.candidate"): ("lab.leader_campaigns", "warning.leader_campaigns"),
 }
 """The same for each change of role that Figure 4 lacks."""
 
@@ -139,20 +139,22 @@ class Departures:
         if key == "broken.vote":
             return self._reconsider_vote(found, facts)
         if key == "stage.saved.vote" and self._has_saved_itself(facts["other"], facts["term"]):
-            return _warning("warning.unused_vote", found, {**facts, "node": facts["other"]})
+            facts = {**facts, "node": facts["other"]}
+            return _warning("lab.unused_vote", "warning.unused_vote", found, facts)
         if key == "stage.vote.stale" and found.seq in self._late_grants:
-            return _warning("warning.late_request", found, facts)
+            return _warning("lab.late_request", "warning.late_request", found, facts)
         if key == "broken.role":
             warning = ROLE_WARNINGS.get((facts["role"].key, facts["into"].key))
-            return _warning(warning, found, facts) if warning else found
-        return _warning(WARNINGS[key], found, facts) if key in WARNINGS else found
+            return _warning(*warning, found, facts) if warning else found
+        return _warning(*WARNINGS[key], found, facts) if key in WARNINGS else found
 
     def _reconsider_entry(self, found: Finding, index: int, term: int) -> Finding:
         """Return an entry that violates Log Matching as a warning if it starts a stale suffix."""
         node = found.facts["node"]
         if (node, index, term) not in self._stale_suffixes:
             return found
-        return _warning("warning.stale_suffix", found, {"node": node, "index": index - 1})
+        facts = {"node": node, "index": index - 1}
+        return _warning("lab.stale_suffix", "warning.stale_suffix", found, facts)
 
     def _has_saved_itself(self, voter: str, term: int) -> bool:
         """Return whether a voter's disk names the voter itself, which rules out another vote too."""
@@ -169,7 +171,7 @@ class Departures:
             del self._named[key]
             return failure
         is_own = node in names and node in self._unused[key] and key not in self._not_pre_votes
-        return _warning("warning.unused_vote", found, facts) if is_own else None
+        return _warning("lab.unused_vote", "warning.unused_vote", found, facts) if is_own else None
 
     def _second_vote(self, key: tuple[str, int], seq: int) -> Iterator[Finding]:
         node, term = key
@@ -211,5 +213,5 @@ def _grants_request(step: Step) -> bool:
     )
 
 
-def _warning(key: str, found: Finding, facts: Mapping[str, Any]) -> Finding:
-    return replace(finding(key, found.seq, **facts), is_warning=True)
+def _warning(check: str, key: str, found: Finding, facts: Mapping[str, Any]) -> Finding:
+    return replace(finding(check, key, found.seq, **facts), is_warning=True)

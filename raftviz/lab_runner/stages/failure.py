@@ -52,9 +52,11 @@ class Finding:
         return self.sentence.params
 
 
-def finding(key: str, seq: int, explains_from: int | None = None, /, **params: object) -> Finding:
-    """Return a finding for the catalog key `stage.RULE` or `stage.RULE.case`."""
-    return Finding(f"lab.{key.split('.')[1]}", Message(key, params), seq, explains_from)
+def finding(
+    check: str, key: str, seq: int, explains_from: int | None = None, /, **params: object
+) -> Finding:
+    """Return a finding with the sentence `key`. Graders' scripts depend on the name `check`."""
+    return Finding(check, Message(key, params), seq, explains_from)
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,7 +7,7 @@ step. Otherwise the mistake itself is the failure.
 from __future__ import annotations
 
 from raftviz.lab_runner.stages.failure import Finding
-from raftviz.raft.checks import figure3
+from raftviz.raft.checks import durability, figure3
 from raftviz.raft.checks.node_invariants import ONE_VOTE_PER_TERM
 
 _ELECTION_HARM = frozenset((figure3.ELECTION_SAFETY.name, ONE_VOTE_PER_TERM.name))
@@ -27,6 +27,17 @@ HARM = {
     "stage.saved.vote": _ELECTION_HARM,
 }
 """The checks that show the harm of each grave mistake, by the mistake's catalog key."""
+
+_KINDS = {
+    durability.PERSISTED_BEFORE_ANSWERED.name: "durable",
+    durability.COMMIT_BY_QUORUM.name: "quorum",
+}
+"""The kind of each grave mistake that violates a property. Other kinds are named after their rule."""
+
+
+def mistake_kind(found: Finding) -> str:
+    """Return the name that reports give a grave mistake or a warning as the first wrong step."""
+    return _KINDS.get(found.check, found.check.removeprefix("lab."))
 
 
 def is_grave(found: Finding) -> bool:

@@ -90,4 +90,5 @@ def _check_binding_message(
 
 def _warning(found: Finding) -> Finding:
     facts = {name: found.facts[name] for name in ("node", "term")}
-    return replace(finding("warning.unsaved_term", found.seq, **facts), is_warning=True)
+    warning = finding("lab.unsaved_term", "warning.unsaved_term", found.seq, **facts)
+    return replace(warning, is_warning=True)

@@ -169,9 +169,8 @@ class Progress:
         is_lasting = now - self._heard_at.setdefault(key, now) >= from_ms(self.scale.longest)
         if is_lasting and key not in self._obedient:
             self._obedient.add(key)
-            yield finding(
-                "warning.candidate", step.seq, node=step.node, other=sender.node, term=term
-            )
+            facts = {"node": step.node, "other": sender.node, "term": term}
+            yield finding("lab.candidate", "warning.candidate", step.seq, **facts)
 
     def _record_request(self, step: Step, request: ev.ClientRequest, calm_since: int) -> None:
         client, now, state = request["client"], step.input.time, step.before
@@ -193,7 +192,7 @@ class Progress:
         term, group = step.before.term, self.majority()
         others = [self._observer.state(node).term for node in group if node != step.node]
         if (settled or calm_since == 0) and step.node in group and set(others) == {term}:
-            yield finding("stage.stable.leader", step.seq, node=step.node, term=term)
+            yield finding("lab.stable", "stage.stable.leader", step.seq, node=step.node, term=term)
 
     def _check_election(self, step: Step, calm_since: int) -> Iterator[Finding]:
         """Check that a node does not start an election once its leader has had time to reach it."""
@@ -212,7 +211,7 @@ class Progress:
             silence = step.input.time - self._sent_at.get(leader, 0)
             if silence >= from_ms(self.scale.shortest):
                 key, facts["ms"] = "stage.stable.follower.silent", silence // 1000
-            yield finding(key, step.seq, **facts)
+            yield finding("lab.stable", key, step.seq, **facts)
 
     # Checks after each command.
 
@@ -231,7 +230,7 @@ class Progress:
             key = "stage.leader.none" if term else "stage.leader.no_election"
             if term and self.scale.shortest == self.scale.longest:
                 key = "stage.leader.lockstep"
-            yield finding(key, seq, term=term, **facts)
+            yield finding("lab.leader", key, seq, term=term, **facts)
             return
         facts |= {"node": leader, "term": self._observer.state(leader).term}
         for node in self._dissenters(group, leader):
@@ -239,15 +238,15 @@ class Progress:
             key = "stage.leader.second" if state.role == LEADER else "stage.leader.ignored"
             if (state.role, state.term) == (CANDIDATE, facts["term"]):
                 key = "stage.leader.candidate"
-            yield finding(key, seq, other=node, own=state.term, **facts)
+            yield finding("lab.leader", key, seq, other=node, own=state.term, **facts)
         for request in self._requests.values():
             # A leader may back off, and then catch up, by only one entry per heartbeat.
             allowed = deadline + 2 * request.log_length * from_ms(self.scale.shortest)
             overdue = now_us - request.time_us >= allowed and self._is_due(request)
             if overdue and (unmet := self._unmet(request)):
-                key, node = unmet
+                check, key, node = unmet
                 facts["ms"] = allowed // 1000
-                yield finding(key, seq, other=node, client=request.client, **facts)
+                yield finding(check, key, seq, other=node, client=request.client, **facts)
 
     def is_served(self, client: str) -> bool:
         """Return whether the client's last request has had every effect that the stage requires."""
@@ -267,15 +266,16 @@ class Progress:
         client = self._observer.view["clients"][request.client]
         return client["outcome"] in ("failed", "unknown") and client["why"] != "cas_mismatch"
 
-    def _unmet(self, request: Request) -> tuple[str, str] | None:
-        """Return the catalog key for the first thing that a request lacks, and the node at fault."""
+    def _unmet(self, request: Request) -> tuple[str, str, str] | None:
+        """Return the check, catalog key and node at fault for the first thing that a request lacks."""
+        rejected = ("lab.request", "stage.request.rejected", request.leader)
         if self._stage >= REPLICATION and request.op == "set" and (gap := self._gap(request)):
-            return ("stage.request.rejected", request.leader) if self._is_rejected(request) else gap
+            return rejected if self._is_rejected(request) else ("lab.write", *gap)
         if self._stage >= CLIENTS and self._is_rejected(request):
-            return "stage.request.rejected", request.leader
+            return rejected
         outcome = self._observer.view["clients"][request.client]["outcome"]
         if self._stage >= CLIENTS and outcome == "waiting":
-            return "stage.request.unanswered", request.leader
+            return "lab.request", "stage.request.unanswered", request.leader
         return None
 
     def _gap(self, request: Request) -> tuple[str, str] | None:

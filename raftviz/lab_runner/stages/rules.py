@@ -73,7 +73,7 @@ class Rules:
         if kept and sender and (sender.after.role, sender.after.term) == (LEADER, term):
             return None
         key = "stage.vote.kept" if kept else "stage.vote.stale"
-        return finding(key, step.seq, node=step.node, term=term, other=vote)
+        return finding("lab.vote", key, step.seq, node=step.node, term=term, other=vote)
 
     def _majority(self, step: Step) -> Finding | None:
         """Check that a majority voted for a new leader in its term."""
@@ -83,6 +83,7 @@ class Rules:
         if len(voters) >= self._quorum:
             return None
         return finding(
+            "lab.majority",
             "stage.majority.stayed" if step.before.role == LEADER else "stage.majority",
             step.seq,
             step.input.seq,
@@ -106,6 +107,7 @@ class Rules:
         if reply.before.term <= term or any((s.role, s.term) != (LEADER, term) for s in states):
             return None
         return finding(
+            "lab.step_down",
             "stage.step_down",
             step.seq,
             node=step.node,
@@ -127,7 +129,7 @@ class Rules:
         if now - first < STALLED_WAITS * timer["high"]:
             return found
         times = {"ms": (now - first) // 1000, "longest": timer["high"] // 1000}
-        return finding("stage.leader.postponed", step.seq, node=step.node, **times)
+        return finding("lab.leader", "stage.leader.postponed", step.seq, node=step.node, **times)
 
     def _needless_reset(self, step: Step) -> Finding | None:
         """Check that a denied candidate or a deposed leader does not postpone a follower's timeout.
@@ -146,7 +148,7 @@ class Rules:
         else:
             return None
         terms = {"term": after.term, "sent": sender.after.term}
-        return finding(key, step.seq, node=step.node, other=sender.node, **terms)
+        return finding("lab.timer_reset", key, step.seq, node=step.node, other=sender.node, **terms)
 
     def _timer_running(self, step: Step) -> Finding | None:
         """Check that a node that is not the leader can still time out."""
@@ -154,7 +156,7 @@ class Rules:
         if state.role == LEADER or state.timers or state.crashed or state.suspended:
             return None
         key = "stage.no_timer.follower" if state.role == FOLLOWER else "stage.no_timer.candidate"
-        return finding(key, step.seq, node=step.node, term=state.term)
+        return finding("lab.no_timer", key, step.seq, node=step.node, term=state.term)
 
     # Replication. Unlike the durability properties, these rules do not depend on `save`.
 
@@ -170,17 +172,15 @@ class Rules:
         holders = [node for node in nodes if self._has_prefix(node, log, index)]
         if len(holders) >= self._quorum:
             return None
-        counts = {"needed": self._quorum, "nodes": len(nodes)}
-        return finding(
-            "stage.commit", step.seq, node=step.node, index=index, holders=holders, **counts
-        )
+        facts = {"holders": holders, "needed": self._quorum, "nodes": len(nodes)}
+        return finding("lab.commit", "stage.commit", step.seq, node=step.node, index=index, **facts)
 
     def _next_index(self, step: Step) -> Finding | None:
         """Check that nextIndex is not negative. It may be 0, because a program may count from 0."""
         for peer, index in step.after.next_index.items():
             if index < 0:
                 facts = {"node": step.node, "other": peer, "index": index}
-                return finding("warning.next_index", step.seq, **facts)
+                return finding("lab.next_index", "warning.next_index", step.seq, **facts)
         return None
 
     def _match(self, step: Step) -> Finding | None:
@@ -203,7 +203,7 @@ class Rules:
                 )
                 key = "stage.match.unstored" if _confirms(step, peer, index) else "stage.match"
                 key = "stage.match.deleted" if acknowledged else key
-                return finding(key, step.seq, node=step.node, other=peer, index=index)
+                return finding("lab.match", key, step.seq, node=step.node, other=peer, index=index)
         return None
 
     # Persistence.
@@ -222,23 +222,25 @@ class Rules:
         ]
         if not unsaved or len(voters) - len(unsaved) >= self._quorum:
             return None
-        return finding("stage.saved.vote", step.seq, node=step.node, term=term, other=unsaved[0])
+        facts = {"node": step.node, "term": term, "other": unsaved[0]}
+        return finding("lab.saved", "stage.saved.vote", step.seq, **facts)
 
     def _restored(self, step: Step) -> Finding | None:
         """Check that a restarted node has its saved state, and the last term that it sent in."""
         if step.input.kind != ev.RESTARTED or step.after.crashed:
             return None
         node, state, disk = step.node, step.after, step.before.disk
-        events = (step.seq, step.input.seq)
+
+        def lost(key: str, **facts: object) -> Finding:
+            return finding("lab.restored", key, step.seq, step.input.seq, node=node, **facts)
+
         term = max(disk["term"], self._sent_in_term.get(node, 0))
         if state.term < term:
-            return finding("stage.restored.term", *events, node=node, term=term, now=state.term)
+            return lost("stage.restored.term", term=term, now=state.term)
         if state.term == disk["term"] > 0 and disk["votedFor"] not in (None, state.vote):
-            vote = disk["votedFor"]
-            return finding("stage.restored.vote", *events, node=node, term=term, other=vote)
+            return lost("stage.restored.vote", term=term, other=disk["votedFor"])
         if len(state.log) < disk["lastIndex"]:
-            ends = {"index": len(state.log), "last": disk["lastIndex"]}
-            return finding("stage.restored.log", *events, node=node, **ends)
+            return lost("stage.restored.log", index=len(state.log), last=disk["lastIndex"])
         return None
 
 

@@ -190,7 +190,7 @@ class Run:
         if disturbs:
             self.progress.disturb(self._links_clear_at())
         if self.finding is None and endless:
-            self.finding = finding("stage.burst", events[-1].seq, count=MAX_BURST)
+            self.finding = finding("lab.burst", "stage.burst", events[-1].seq, count=MAX_BURST)
         if self.finding is None and self._needs_progress:
             self.finding = self._first(self.progress.check_deadlines(sim.now_us, events[-1].seq))
         if self.stage >= CLIENTS and self._violates_linearizability(events):
@@ -264,7 +264,7 @@ class Run:
             if needed is None or needed in self.simulation.reported:
                 return found
             if not self.partial:
-                return finding(f"stage.missing.{needed}", found.seq)
+                return finding("lab.missing", f"stage.missing.{needed}", found.seq)
         return None
 
     def _check(self, events: Sequence[Event]) -> Finding | None:
@@ -318,7 +318,8 @@ class Run:
             return None
         for node in self.observer.nodes:
             if ELECTION not in self.observer.state(node).timers:
-                return finding("stage.missing.election", len(self.simulation.event_log), node=node)
+                seq = len(self.simulation.event_log)
+                return finding("lab.missing", "stage.missing.election", seq, node=node)
         return None
 
     def _count_messages(self, event: Event) -> None:
